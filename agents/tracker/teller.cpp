@@ -7,8 +7,10 @@
 
 namespace relevo::agents::tracker {
 
-std::vector<std::string> Teller::look(const std::string& instance, bool may_have, bool has_address, bool has_come) {
+std::vector<std::string> Teller::look(const std::string& instance, bool may_have, Held held, bool has_come) {
   auto& last = told_[instance];
+  // An address that is taken out of the files does not end the service of the others.
+  const bool has_address = held == Held::all || (held == Held::some && last == "MASTER");
   std::vector<std::string> out;
   const auto tell = [&](const char* event) {
     if (last == event) return;

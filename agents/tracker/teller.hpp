@@ -10,13 +10,16 @@
 
 namespace relevo::agents::tracker {
 
+/// How many of an instance's addresses are on this server.
+enum class Held : std::uint8_t { none, some, all };
+
 class Teller {
  public:
   /// `told`: the last event of each instance, from a tracker that was here before.
   explicit Teller(std::map<std::string, std::string> told) : told_(std::move(told)) {}
 
   /// What the scripts are to hear now, the oldest first. `has_come`: since the last look.
-  std::vector<std::string> look(const std::string& instance, bool may_have, bool has_address, bool has_come = false);
+  std::vector<std::string> look(const std::string& instance, bool may_have, Held held, bool has_come = false);
   /// The cluster is stopped here.
   std::vector<std::string> stop(const std::string& instance);
   [[nodiscard]] const std::map<std::string, std::string>& told() const { return told_; }

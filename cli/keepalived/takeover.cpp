@@ -10,6 +10,7 @@
 #include "cli/keepalived/routes.hpp"
 #include "cli/verbs/lookup.hpp"
 #include "cli/vip/checks.hpp"
+#include "cli/vip/standing.hpp"
 #include "common/base/text.hpp"
 #include "common/base/worth.hpp"
 #include "common/xml/tree.hpp"
@@ -20,6 +21,7 @@ namespace {
 
 using vip::element;
 using vip::id_of;
+using vip::later_group_of;
 using vip::remove_by_id;
 using vip::set_parameters;
 using vip::set_primitive;
@@ -32,6 +34,12 @@ bool tells(const std::string& parameter) {
   return std::any_of(about.begin(), about.end(), [&](const char* start) { return parameter.starts_with(start); });
 }
 
+/// The id of what moves for an instance that an import has made.
+std::string moving_for(const cib::Document& document, const std::string& instance) {
+  const auto place = xml::find(document.section("constraints"), "rsc_location", instance + "-priority");
+  return xml::attribute_or(place, "rsc") == later_group_of(instance) ? later_group_of(instance) : instance;
+}
+
 class Worker {
  public:
   Worker(const cib::Document& document, const Plan& plan, Extent extent)
@@ -42,10 +50,11 @@ class Worker {
   [[nodiscard]] std::set<std::string> imported_before() const;
   void refuse_foreign(const Service& service, const std::set<std::string>& before);
   void add_service(const Service& service);
-  void add_address(pugi::xml_node parent, const std::string& id, const Service& service, const VirtualAddress& address,
-                   bool is_first);
-  void add_stand_in(pugi::xml_node primitive, const Service& service);
-  void add_constraints(const std::string& id);
+  [[nodiscard]] pugi::xml_node make_group(const Service& service);
+  void fill_group(pugi::xml_node group, const Service& service);
+  void set_address(pugi::xml_node primitive, const Service& service, const VirtualAddress& address);
+  void set_stickiness(pugi::xml_node primitive, const Service& service, bool holds_on);
+  void add_constraints(const std::string& instance, const std::string& moving);
   void add_tracker();
   void remove(const std::string& id);
   void set_options();
@@ -54,6 +63,7 @@ class Worker {
   const Plan& plan_;
   Extent extent_;
   verbs::Draft draft_;
+  std::set<std::string> instances_;  ///< of the plan
   std::vector<std::string> replaced_;
   Takeover out_;
 };
@@ -62,7 +72,7 @@ class Worker {
 std::set<std::string> Worker::imported_before() const {
   std::set<std::string> names;
   for (const auto& place : document_.section("constraints").children("rsc_location"))
-    if (const auto name = std::string(xml::attribute_or(place, "rsc"));
+    if (const auto name = id_of(place).substr(0, id_of(place).rfind('-'));
         id_of(place) == name + "-priority" &&
         xml::attribute_or(place.child("rule"), "score-attribute") == worth::attribute_of(name))
       names.insert(name);
@@ -76,7 +86,7 @@ std::set<std::string> Worker::imported_before() const {
 
 void Worker::refuse_foreign(const Service& service, const std::set<std::string>& before) {
   const auto id = plain_name(service.name);
-  if (std::find(out_.resources.begin(), out_.resources.end(), id) != out_.resources.end())
+  if (!instances_.insert(id).second)
     out_.refusals.push_back(fmt::format("two instances would be called {}: give one of them another name", id));
   if (!before.contains(id) && verbs::id_exists(document_, id))
     out_.refusals.push_back(
@@ -84,8 +94,9 @@ void Worker::refuse_foreign(const Service& service, const std::set<std::string>&
   for (const auto& resource : verbs::resource_ids(document_)) {
     const auto found = verbs::find_resource(document_, resource);
     if (!found || found->name() != std::string_view("primitive")) continue;
-    const auto owner = verbs::collection_of(*found);
-    if (before.contains(resource) || before.contains(id_of(owner))) continue;
+    const auto moving = vip::moving_id(document_, resource);
+    const auto is_it = [&](const std::string& one) { return one == resource || moving_for(document_, one) == moving; };
+    if (std::any_of(before.begin(), before.end(), is_it)) continue;
     for (const auto& set : found->children("instance_attributes"))
       for (const auto& pair : set.children("nvpair"))
         for (const auto& address : service.addresses)
@@ -100,9 +111,7 @@ void Worker::refuse_foreign(const Service& service, const std::set<std::string>&
   }
 }
 
-void Worker::add_address(pugi::xml_node parent, const std::string& id, const Service& service,
-                         const VirtualAddress& address, bool is_first) {
-  auto primitive = element(parent, "primitive", id);
+void Worker::set_address(pugi::xml_node primitive, const Service& service, const VirtualAddress& address) {
   set_primitive(primitive, "heartbeat", "IPaddr2");
   std::map<std::string, verbs::Pairs> by_server;
   for (std::size_t i = 0; i < service.candidates.size(); ++i) {
@@ -124,64 +133,101 @@ void Worker::add_address(pugi::xml_node parent, const std::string& id, const Ser
       pairs.emplace_back("preferred_lft", life);
   }
   set_parameters(draft_, primitive, by_server);
-  const auto stays = worth::stickiness(service.candidates.front().nopreempt && !plan_.checks_decide);
-  // A group adds up what its members are worth, so only the first one holds on to its place.
-  verbs::update_block(draft_, primitive, "meta_attributes",
-                      {{"failure-timeout", "10s"},
-                       {"multiple-active", ""},
-                       {"resource-stickiness", is_first ? std::to_string(stays) : "0"}});
+  verbs::update_block(draft_, primitive, "meta_attributes", {{"failure-timeout", "10s"}, {"multiple-active", ""}});
 }
 
-/// Its scripts bring the address somewhere else, in a cloud: it only says on which server.
-void Worker::add_stand_in(pugi::xml_node primitive, const Service& service) {
-  set_primitive(primitive, "heartbeat", "Dummy");
-  const bool stays = service.candidates.front().nopreempt && !plan_.checks_decide;
+void Worker::set_stickiness(pugi::xml_node primitive, const Service& service, bool holds_on) {
+  const auto stays = worth::stickiness(service.candidates.front().nopreempt && !plan_.checks_decide);
   verbs::update_block(draft_, primitive, "meta_attributes",
-                      {{"failure-timeout", "10s"}, {"resource-stickiness", std::to_string(worth::stickiness(stays))}});
+                      {{"resource-stickiness", holds_on ? std::to_string(stays) : "0"}});
+}
+
+/// An address that was alone so far goes into it as it is.
+pugi::xml_node Worker::make_group(const Service& service) {
+  const auto id = plain_name(service.name), later = later_group_of(id);
+  auto resources = draft_.section("resources");
+  if (moving_for(document_, id) == later) return element(resources, "group", later);
+  const auto alone = resources.find_child_by_attribute("primitive", "id", id.c_str());
+  const auto is_it = [&](const VirtualAddress& one) { return one.ip == vip::parameter_of(alone, "ip"); };
+  const auto is_called_so = [&](const Service& one) { return plain_name(one.name) == later; };
+  if (std::none_of(service.addresses.begin(), service.addresses.end(), is_it) || verbs::id_exists(document_, later) ||
+      std::any_of(plan_.services.begin(), plan_.services.end(), is_called_so))
+    return element(resources, "group", id);
+  auto group = resources.insert_child_before("group", alone);
+  xml::set_attribute(group, "id", later);
+  group.append_move(alone);
+  return group;
+}
+
+/// What is there keeps its place, and what is new comes last: whatever stands behind a member is started anew with it.
+void Worker::fill_group(pugi::xml_node group, const Service& service) {
+  const auto id = plain_name(service.name);
+  const auto oldest = group.find_child_by_attribute("primitive", "id", id.c_str());
+  std::set<std::string> members;
+  for (const auto& address : service.addresses) {
+    const auto member = vip::parameter_of(oldest, "ip") == address.ip ? id : plain_name(id + "-" + address.ip);
+    set_address(element(group, "primitive", member), service, address);
+    members.insert(member);
+  }
+  const auto routes = add_routes(draft_, group, plan_, service);
+  std::vector<std::string> gone;
+  bool has_lost_address = false;
+  for (const auto& member : group.children("primitive")) {
+    if (members.contains(id_of(member)) || std::find(routes.begin(), routes.end(), id_of(member)) != routes.end())
+      continue;
+    gone.push_back(id_of(member));
+    has_lost_address = has_lost_address || !vip::parameter_of(member, "ip").empty();
+  }
+  for (const auto& member : gone) remove(member);
+  // A route may need the address that came instead.
+  if (has_lost_address)
+    for (const auto& route : routes) group.append_move(element(group, "primitive", route));
+  // A group adds up what its members are worth, so only one holds on to its place: the first, for that one runs.
+  for (const auto& member : group.children("primitive"))
+    if (members.contains(id_of(member))) set_stickiness(member, service, member == group.child("primitive"));
 }
 
 void Worker::add_service(const Service& service) {
   const auto id = plain_name(service.name);
   auto resources = draft_.section("resources");
-  out_.resources.push_back(id);
   const bool has_routes = std::any_of(service.instances.begin(), service.instances.end(), [](const auto& all) {
     return std::any_of(all.begin(), all.end(), [](const Instance* one) { return !one->routes.empty(); });
   });
+  const auto before = moving_for(document_, id);
+  pugi::xml_node moving;
   if (service.addresses.empty()) {
-    add_stand_in(element(resources, "primitive", id), service);
-  } else if (service.addresses.size() == 1 && !has_routes && !xml::find(resources, "group", id)) {
+    // Its scripts bring the address somewhere else, in a cloud: this only says on which server.
+    if (before != id) remove(before);
+    moving = element(resources, "primitive", id);
+    set_primitive(moving, "heartbeat", "Dummy");
+    verbs::update_block(draft_, moving, "meta_attributes", {{"failure-timeout", "10s"}});
+    set_stickiness(moving, service, true);
+  } else if (service.addresses.size() == 1 && !has_routes && !xml::find(resources, "group", before)) {
     // A group that is left with one address stays a group: the address would go and come back.
-    add_address(resources, id, service, service.addresses.front(), true);
+    moving = element(resources, "primitive", id);
+    set_address(moving, service, service.addresses.front());
+    set_stickiness(moving, service, true);
   } else {
-    auto group = element(resources, "group", id);
-    std::set<std::string> members;
-    for (const auto& address : service.addresses) {
-      const auto member = plain_name(id + "-" + address.ip);
-      add_address(group, member, service, address, members.empty());
-      members.insert(member);
-    }
-    for (auto& route : add_routes(draft_, group, plan_, service)) members.insert(std::move(route));
-    std::vector<std::string> gone;
-    for (const auto& member : group.children("primitive"))
-      if (!members.contains(id_of(member))) gone.push_back(id_of(member));
-    for (const auto& member : gone) remove_by_id(group, member);
+    moving = make_group(service);
+    fill_group(moving, service);
   }
-  add_constraints(id);
+  out_.resources.push_back(id_of(moving));
+  add_constraints(id, id_of(moving));
 }
 
-void Worker::add_constraints(const std::string& id) {
+void Worker::add_constraints(const std::string& instance, const std::string& moving) {
   auto constraints = draft_.section("constraints");
-  auto place = element(constraints, "rsc_location", id + "-priority");
-  xml::set_attribute(place, "rsc", id);
-  auto rule = element(place, "rule", id + "-priority-rule");
-  xml::set_attribute(rule, "score-attribute", worth::attribute_of(id));
-  auto expression = element(rule, "expression", id + "-priority-rule-expr");
+  auto place = element(constraints, "rsc_location", instance + "-priority");
+  xml::set_attribute(place, "rsc", moving);
+  auto rule = element(place, "rule", instance + "-priority-rule");
+  xml::set_attribute(rule, "score-attribute", worth::attribute_of(instance));
+  auto expression = element(rule, "expression", instance + "-priority-rule-expr");
   xml::set_attribute(expression, "attribute", "#uname");
   xml::set_attribute(expression, "operation", "defined");
   // When a server stops, its scripts are told before the address is gone.
-  auto order = element(constraints, "rsc_order", id + "-then-" + tracker_id);
+  auto order = element(constraints, "rsc_order", instance + "-then-" + tracker_id);
   xml::set_attribute(order, "kind", "Optional");
-  xml::set_attribute(order, "first", id);
+  xml::set_attribute(order, "first", moving);
   xml::set_attribute(order, "then", vip::clone_of(tracker_id));
 }
 
@@ -195,9 +241,13 @@ void Worker::add_tracker() {
   vip::set_tracker(draft_, tracker_id, by_server);
 }
 
-/// What an earlier import made, and its files do not have any more.
+/// What an earlier import made, and its files do not have any more; with what 'relevo vip take' and others say of it.
 void Worker::remove(const std::string& id) {
-  remove_by_id(draft_.section("resources"), id);
+  const auto found = draft_.section("resources").find_node([&](const auto& one) { return id_of(one) == id; });
+  std::vector<std::string> members;
+  for (const auto& member : found.children("primitive")) members.push_back(id_of(member));
+  for (const auto& member : members) remove(member);
+  found.parent().remove_child(found);
   auto constraints = draft_.section("constraints");
   std::vector<pugi::xml_node> gone;
   for (const auto& constraint : constraints.children())
@@ -243,8 +293,8 @@ Takeover Worker::run() {
     out_.operations = draft_.operations();
     return std::move(out_);
   }
-  for (const auto& id : out_.resources) before.erase(id);
-  for (const auto& id : before) remove(id);
+  for (const auto& id : instances_) before.erase(id);
+  for (const auto& id : before) remove(moving_for(document_, id));
   for (const auto& id : replaced_) {
     vip::set_checks(draft_, id, {});
     remove(id);
@@ -273,7 +323,7 @@ bool is_carried(const Service& service) {
 
 bool has_new_address(const cib::Document& document, const Plan& plan) {
   return std::any_of(plan.services.begin(), plan.services.end(), [&](const Service& service) {
-    return is_carried(service) && !verbs::id_exists(document, plain_name(service.name));
+    return is_carried(service) && !verbs::id_exists(document, moving_for(document, plain_name(service.name)));
   });
 }
 

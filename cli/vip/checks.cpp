@@ -118,8 +118,41 @@ std::string script_named(const cib::Document& document, const std::string& check
   return parameters_of(document, worth::own_tracker)["script-" + check];
 }
 
-bool is_imported(const cib::Document& document, const std::string& id) {
-  return parameters_of(document, worth::import_tracker).contains("instance-" + id);
+std::string instance_of(const cib::Document& document, const std::string& id) {
+  const auto all = parameters_of(document, worth::import_tracker);
+  if (all.contains("instance-" + id)) return id;
+  const auto instance = id.substr(0, id.rfind('-'));
+  const bool is_later_group = id == later_group_of(instance) && all.contains("instance-" + instance);
+  const auto place = xml::find(document.section("constraints"), "rsc_location", instance + "-priority");
+  // Somebody's own group may have such a name.
+  return is_later_group && xml::attribute_or(place, "rsc") == id ? instance : std::string();
+}
+
+bool is_imported(const cib::Document& document, const std::string& id) { return !instance_of(document, id).empty(); }
+
+void forget_address(verbs::Draft& draft, const std::string& instance, const std::string& id) {
+  const auto going = xml::find(draft.section("resources"), "primitive", id);
+  const auto address = parameter_of(going, "ip");
+  const auto stays = going.child("meta_attributes").find_child_by_attribute("nvpair", "name", "resource-stickiness");
+  const auto next = going.parent().find_child(
+      [&](const pugi::xml_node& one) { return one != going && !parameter_of(one, "ip").empty(); });
+  if (const std::string points(xml::attribute_or(stays, "value")); next && parse_int(points).value_or(0) > 0) {
+    verbs::update_block(draft, next, "meta_attributes", {{"resource-stickiness", points}});
+    xml::set_attribute(stays, "value", "0");
+  }
+  constexpr std::string_view key = "addresses=";
+  const auto tracker = xml::find(draft.section("resources"), "primitive", worth::import_tracker);
+  for (const auto& set : tracker.children("instance_attributes")) {
+    const auto pair = set.find_child_by_attribute("nvpair", "name", ("instance-" + instance).c_str());
+    auto all = words(xml::attribute_or(pair, "value"));
+    for (auto& word : all) {
+      if (!word.starts_with(key)) continue;
+      auto left = split(word.substr(key.size()), ',');
+      std::erase(left, address);
+      word = fmt::format("{}{}", key, join(left, ","));
+    }
+    if (pair) xml::set_attribute(pair, "value", join(all, " "));
+  }
 }
 
 void forget_import(verbs::Draft& draft, const std::string& id) {

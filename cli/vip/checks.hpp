@@ -19,9 +19,14 @@ namespace relevo::cli::vip {
 [[nodiscard]] std::vector<std::string> checks_of(const cib::Document& document, const std::string& id);
 /// The script of a check, by the name that trackers use.
 [[nodiscard]] std::string script_named(const cib::Document& document, const std::string& check);
+/// The instance of a keepalived.conf that a resource or group stands for; empty: no import has made it.
+[[nodiscard]] std::string instance_of(const cib::Document& document, const std::string& id);
 /// Whether its checks come from the files of an import.
 [[nodiscard]] bool is_imported(const cib::Document& document, const std::string& id);
-/// An address that files have brought is gone. Its checks and scripts go, and with the last such address all else that
+/// One of several addresses of an instance is about to go, by its id: the scripts wait for it no more, and another one
+/// keeps them in their place.
+void forget_address(verbs::Draft& draft, const std::string& instance, const std::string& id);
+/// The last address of an instance is gone. Its checks and scripts go, and with the last such address all else that
 /// came from them.
 void forget_import(verbs::Draft& draft, const std::string& id);
 /// The servers look at these from now on; none: at nothing for this address.

@@ -23,6 +23,15 @@ std::string plain_name(const std::string& name) {
 
 std::string clone_of(const std::string& tracker) { return tracker + "-clone"; }
 
+std::string later_group_of(const std::string& instance) { return instance + "-group"; }
+
+std::string parameter_of(const pugi::xml_node& resource, std::string_view name) {
+  for (const auto& set : resource.children("instance_attributes"))
+    for (const auto& pair : set.children("nvpair"))
+      if (xml::attribute_or(pair, "name") == name) return std::string(xml::attribute_or(pair, "value"));
+  return {};
+}
+
 pugi::xml_node set_tracker(verbs::Draft& draft, const std::string& id,
                            const std::map<std::string, verbs::Pairs>& by_server) {
   auto clone = element(draft.section("resources"), "clone", clone_of(id));

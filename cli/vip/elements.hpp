@@ -20,6 +20,11 @@ void remove_by_id(pugi::xml_node parent, const std::string& id);
 pugi::xml_node set_tracker(verbs::Draft& draft, const std::string& id,
                            const std::map<std::string, verbs::Pairs>& by_server);
 [[nodiscard]] std::string clone_of(const std::string& tracker);
+/// The group of an instance that began with one address. That one bears the instance's name, and would go and come
+/// back if it got another.
+[[nodiscard]] std::string later_group_of(const std::string& instance);
+/// The address of an IPaddr2, or another parameter of which all servers have the same; empty: it has none.
+[[nodiscard]] std::string parameter_of(const pugi::xml_node& resource, std::string_view name);
 
 /// Its agent, and a look at it every 10 s where it has no operations yet.
 void set_primitive(pugi::xml_node primitive, const char* provider, const char* type);

@@ -7,19 +7,13 @@
 #include "cli/console/board.hpp"
 #include "cli/verbs/lookup.hpp"
 #include "cli/vip/checks.hpp"
+#include "cli/vip/elements.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
 #include "common/xml/tree.hpp"
 
 namespace relevo::cli::vip {
 namespace {
-
-std::string parameter(const pugi::xml_node& resource, std::string_view name) {
-  for (const auto& set : resource.children("instance_attributes"))
-    for (const auto& pair : set.children("nvpair"))
-      if (xml::attribute_or(pair, "name") == name) return std::string(xml::attribute_or(pair, "value"));
-  return {};
-}
 
 std::string span_of(std::int64_t seconds) {
   if (seconds < 120) return fmt::format("{} s", std::max<std::int64_t>(seconds, 0));
@@ -85,7 +79,7 @@ std::vector<Shared> addresses_in(access::Session& session) {
     if (!resource) continue;
     const bool is_address = xml::attribute_or(*resource, "type") == "IPaddr2";
     if (!is_address && !(xml::attribute_or(*resource, "type") == "Dummy" && is_imported(document, row.id))) continue;
-    Shared one{is_address ? parameter(*resource, "ip") : row.id, row.id, row.node, row.state, row.since};
+    Shared one{is_address ? parameter_of(*resource, "ip") : row.id, row.id, row.node, row.state, row.since};
     one.together = moving_id(document, row.id);
     for (const auto& script : checks_of(document, one.together)) one.checks.push_back(spoken(script));
     one.standings = standings(document, row.id);

@@ -35,9 +35,10 @@ std::string moving_id(const cib::Document& document, const std::string& resource
 }
 
 std::vector<Standing> standings(const cib::Document& document, const std::string& resource) {
-  const auto id = moving_id(document, resource);
-  const bool has_own = !checks_of(document, id).empty();
-  if (!has_own && !is_imported(document, id)) return {};
+  const auto moving = moving_id(document, resource);
+  const bool has_own = !checks_of(document, moving).empty();
+  const auto id = has_own ? moving : instance_of(document, moving);
+  if (id.empty()) return {};
   const auto worths = published(document, worth::attribute_of(id));
   const auto reasons = published(document, worth::reasons_of(has_own ? worth::own_tracker : worth::import_tracker));
   std::vector<Standing> out;

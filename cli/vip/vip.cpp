@@ -362,6 +362,37 @@ int give_back(const Words& args) {
   });
 }
 
+/// `is_last`: no other address moves with it. Gives the exit code.
+int take_away(access::Session& session, const Shared& shared, bool is_last) {
+  const auto instance = instance_of(session.document(), shared.together);
+  // With the last address of an import the routes go that moved with it.
+  const auto id = !instance.empty() && is_last ? shared.together : shared.id;
+  const auto step = [&session](const std::function<int()>& work) {
+    if (const int code = work(); code != exit_ok) return code;
+    const auto again = session.refresh();
+    return again ? exit_ok : print_error(again.error());
+  };
+  const auto write = [&session](const std::function<void(verbs::Draft&)>& edit) {
+    verbs::Draft draft(session.document());
+    edit(draft);
+    return send(session, draft);
+  };
+  int code = exit_ok;
+  // While it is known how the address was made it can still be taken down. In a group that would take along those
+  // behind it, and the cluster stops by itself what it does not know any more.
+  if (id == shared.together)
+    code = step([&] { return send(session, verbs::disable({session.document(), false, true}, {id})); });
+  else if (!instance.empty())
+    code = step([&] { return write([&](verbs::Draft& draft) { forget_address(draft, instance, id); }); });
+  if (code == exit_ok && is_last && !shared.checks.empty())
+    code = step([&] { return begin_checks(session, shared.together, {}); });
+  if (code == exit_ok)
+    code = step([&] { return send(session, verbs::remove({session.document(), false, true}, {id})); });
+  if (code == exit_ok && is_last && !instance.empty())
+    code = write([&](verbs::Draft& draft) { forget_import(draft, instance); });
+  return code;
+}
+
 int remove(const Words& args) {
   Options options("relevo vip remove ADDRESS", "Nobody has the address any more.");
   Words words;
@@ -369,34 +400,12 @@ int remove(const Words& args) {
   auto session = open_servers();
   if (!session) return print_error(session.error());
   const auto all = addresses_in(*session);
-  for (auto one : all) {
-    if (one.address != words[0]) continue;
-    const auto moving = moving_id(session->document(), one.id);
-    const bool is_imported_one = is_imported(session->document(), moving);
-    // With the last address of several the routes go that moved with them.
-    if (is_imported_one && std::count_if(all.begin(), all.end(), [&](const Shared& other) {
-                             return moving_id(session->document(), other.id) == moving;
-                           }) == 1)
-      one.id = moving;
-    // While it is known how the address was made it can still be taken down.
-    if (const int code = send(*session, verbs::disable({session->document(), false, true}, {one.id})); code != exit_ok)
-      return code;
-    if (auto again = session->refresh(); !again) return print_error(again.error());
-    if (!one.checks.empty())
-      if (const int code = begin_checks(*session, moving_id(session->document(), one.id), {}); code != exit_ok)
-        return code;
-    if (auto again = session->refresh(); !again) return print_error(again.error());
-    int code = send(*session, verbs::remove({session->document(), false, true}, {one.id}));
-    if (auto again = session->refresh(); !again) return print_error(again.error());
-    if (code == exit_ok && is_imported_one && !verbs::id_exists(session->document(), moving)) {
-      verbs::Draft draft(session->document());
-      forget_import(draft, moving);
-      code = send(*session, draft);
-    }
-    if (code == exit_ok) say("{}: nobody has it any more", one.address);
-    return code;
-  }
-  return print_error({fmt::format("{} is not shared", words[0]), ErrorKind::not_found});
+  const auto found = std::find_if(all.begin(), all.end(), [&](const Shared& one) { return one.address == words[0]; });
+  if (found == all.end()) return print_error({words[0] + " is not shared", ErrorKind::not_found});
+  const auto moves_with_it = [&](const Shared& one) { return one.together == found->together; };
+  const int code = take_away(*session, *found, std::count_if(all.begin(), all.end(), moves_with_it) == 1);
+  if (code == exit_ok) say("{}: nobody has it any more", found->address);
+  return code;
 }
 
 }  // namespace

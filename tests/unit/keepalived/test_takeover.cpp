@@ -8,6 +8,7 @@
 #include "cli/keepalived/takeover.hpp"
 #include "cli/verbs/lookup.hpp"
 #include "cli/verbs/pairs.hpp"
+#include "cli/vip/checks.hpp"
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
 
@@ -49,6 +50,13 @@ cib::Document changed(const cib::Document& document, const Plan& plan) {
   auto applied = cib::apply(document, {std::move(wanted.operations), "nodo1", "import", "root", WallTime{1}});
   if (!applied) FAIL(applied.error().message);
   return std::move(applied->document);
+}
+
+std::string members_of(const cib::Document& document, const std::string& group) {
+  std::vector<std::string> ids;
+  for (const auto& member : xml::find(document.section("resources"), "group", group).children("primitive"))
+    ids.push_back(vip::id_of(member));
+  return join(ids, " ");
 }
 
 }  // namespace
@@ -107,16 +115,72 @@ TEST_CASE("keepalived: addresses come and go with the files", "[keepalived]") {
   const auto one = imported({{"nodo1", file_with(3)}}),
              two = imported({{"nodo1", file_with(3, "172.31.0.20\nfd00::2")}});
   const auto none = imported({{"nodo1", "vrrp_instance X {\nvirtual_ipaddress {\n172.31.0.30\n}\n}\n"}});
-  const auto grown = changed(changed(three_nodes(), one), two);
-  CHECK(verbs::find_resource(grown, "VI_1")->name() == std::string_view("group"));
-  CHECK(verbs::find_resource(grown, "VI_1-fd00--2"));
-  const auto shrunk = changed(grown, one);
+  const auto both = changed(three_nodes(), two);
+  CHECK(members_of(both, "VI_1") == "VI_1-172.31.0.20 VI_1-fd00--2");
+  const auto shrunk = changed(both, one);
   // Taken out of its group the address would go and come back.
   CHECK(verbs::find_resource(shrunk, "VI_1-172.31.0.20"));
   CHECK_FALSE(verbs::find_resource(shrunk, "VI_1-fd00--2"));
   const auto other = changed(shrunk, none);
   CHECK_FALSE(verbs::find_resource(other, "VI_1"));
   CHECK(verbs::find_resource(other, "X"));
+}
+
+TEST_CASE("keepalived: an address that gets company stays what it is", "[keepalived]") {
+  const auto with = [](const std::string& addresses) { return imported({{"nodo1", file_with(3, addresses)}}); };
+  const auto alone = changed(three_nodes(), with("172.31.0.20"));
+  const auto two = with("172.31.0.19\n172.31.0.20");
+  const auto grown = changed(alone, two);
+  CHECK(members_of(grown, "VI_1-group") == "VI_1 VI_1-172.31.0.19");
+  // With its stickiness: the new one runs nowhere yet, and would keep nothing in its place.
+  CHECK(xml::equal(*verbs::find_resource(alone, "VI_1"), *verbs::find_resource(grown, "VI_1")));
+  CHECK(vip::instance_of(grown, "VI_1-group") == "VI_1");
+  CHECK(take_over(grown, two).operations.empty());
+  CHECK_FALSE(has_new_address(grown, two));
+
+  const auto second = with("172.31.0.19");
+  const auto left = changed(grown, second);
+  CHECK(members_of(left, "VI_1-group") == "VI_1-172.31.0.19");
+  CHECK(take_over(left, second).operations.empty());
+  CHECK_FALSE(has_new_address(left, second));
+
+  const auto other = imported({{"nodo1", "vrrp_instance X {\nvirtual_ipaddress {\n172.31.0.30\n}\n}\n"}});
+  for (const auto* document : {&grown, &left}) {
+    CHECK(changed(*document, other).text().find("VI_1") == std::string::npos);
+    const auto without = changed(*document, with(""));
+    CHECK(xml::attribute_or(*verbs::find_resource(without, "VI_1"), "type") == std::string_view("Dummy"));
+    CHECK(without.text().find("VI_1-group") == std::string::npos);
+  }
+}
+
+TEST_CASE("keepalived: somebody's own group is not taken for an import's by its name", "[keepalived]") {
+  auto document = changed(three_nodes(), imported({{"nodo1", file_with(3)}}));
+  auto own = vip::element(document.section("resources"), "group", "VI_1-group");
+  vip::set_primitive(vip::element(own, "primitive", "mine"), "pacemaker", "Dummy");
+  CHECK_FALSE(vip::is_imported(document, "VI_1-group"));
+  const auto grown = changed(document, imported({{"nodo1", file_with(3, "172.31.0.20\n172.31.0.21")}}));
+  CHECK(members_of(grown, "VI_1-group") == "mine");
+  CHECK(members_of(grown, "VI_1") == "VI_1-172.31.0.20 VI_1-172.31.0.21");
+}
+
+TEST_CASE("keepalived: routes come behind an address that takes the place of another", "[keepalived]") {
+  const auto with = [](const std::string& addresses) {
+    return imported({{"nodo1", "vrrp_instance V {\nvirtual_ipaddress {\n" + addresses +
+                                   "\n}\nvirtual_routes {\n10.9.0.0/16 via 10.0.0.254\n}\n}\n"}});
+  };
+  const auto first = changed(three_nodes(), with("10.0.0.1/24"));
+  CHECK(members_of(changed(first, with("10.0.0.2/24")), "V") == "V-10.0.0.2 V-to-10.9.0.0-16");
+  CHECK(members_of(changed(first, with("10.0.0.2/24\n10.0.0.1/24")), "V") == "V-10.0.0.1 V-to-10.9.0.0-16 V-10.0.0.2");
+}
+
+TEST_CASE("keepalived: an address that goes takes along what was said of its place", "[keepalived]") {
+  auto document = changed(three_nodes(), imported({{"nodo1", file_with(3, "172.31.0.20\n172.31.0.21")}}));
+  auto wish = vip::element(document.section("constraints"), "rsc_location", "cli-prefer-VI_1-172.31.0.21");
+  for (const auto& [name, value] : {std::pair("rsc", "VI_1-172.31.0.21"), {"node", "nodo1"}, {"score", "INFINITY"}})
+    xml::set_attribute(wish, name, value);
+  const auto other = imported({{"nodo1", "vrrp_instance X {\nvirtual_ipaddress {\n172.31.0.30\n}\n}\n"}});
+  for (const auto& plan : {imported({{"nodo1", file_with(3)}}), other})
+    CHECK(changed(document, plan).text().find("172.31.0.21") == std::string::npos);
 }
 
 TEST_CASE("keepalived: processes, files and mail in the words of the checks' process", "[keepalived]") {

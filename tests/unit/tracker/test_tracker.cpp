@@ -95,17 +95,17 @@ TEST_CASE("tracker: what cannot be understood is named", "[tracker]") {
 TEST_CASE("tracker: scripts hear of each event once, a backup before it is a master", "[tracker]") {
   using Events = std::vector<std::string>;
   Teller teller(std::map<std::string, std::string>{});
-  CHECK(teller.look("V", true, true) == Events{"BACKUP", "MASTER"});
-  CHECK(teller.look("V", true, true).empty());
+  CHECK(teller.look("V", true, Held::all) == Events{"BACKUP", "MASTER"});
+  CHECK(teller.look("V", true, Held::all).empty());
   // It was away for a moment that nobody saw.
-  CHECK(teller.look("V", true, true, true) == Events{"MASTER"});
-  CHECK(teller.look("V", true, false) == Events{"BACKUP"});
-  CHECK(teller.look("V", false, false) == Events{"FAULT"});
-  CHECK(teller.look("V", true, false) == Events{"BACKUP"});
+  CHECK(teller.look("V", true, Held::all, true) == Events{"MASTER"});
+  CHECK(teller.look("V", true, Held::none) == Events{"BACKUP"});
+  CHECK(teller.look("V", false, Held::none) == Events{"FAULT"});
+  CHECK(teller.look("V", true, Held::none) == Events{"BACKUP"});
   CHECK(teller.stop("V") == Events{"STOP"});
   CHECK(teller.stop("V").empty());
   Teller again(std::map<std::string, std::string>{{"V", "MASTER"}});
-  CHECK(again.look("V", true, true).empty());
+  CHECK(again.look("V", true, Held::all).empty());
   const auto rules = read_rules(
       {{"instance-A-1", "priority=9 addresses=10.0.0.1"}, {"notify-A-1-master", "up"}, {"notify-A-1-any", "all x"}});
   REQUIRE(rules);
@@ -116,6 +116,15 @@ TEST_CASE("tracker: scripts hear of each event once, a backup before it is a mas
   CHECK_FALSE(read_rules({{"notify-B-master", "up"}}));
   const auto earlier = read_rules({{"instance-A", ""}, {"notify-A-master", "runuser -u 'x' -- up"}});
   CHECK(commands_for(earlier->instances[0], "MASTER", 9) == Commands{{"runuser -u 'x' -- up", "root"}});
+}
+
+TEST_CASE("tracker: a server is the master from its last address that comes to the last one that goes", "[tracker]") {
+  using Events = std::vector<std::string>;
+  Teller teller(std::map<std::string, std::string>{});
+  CHECK(teller.look("V", true, Held::some) == Events{"BACKUP"});
+  CHECK(teller.look("V", true, Held::all) == Events{"MASTER"});
+  CHECK(teller.look("V", true, Held::some).empty());
+  CHECK(teller.look("V", true, Held::none) == Events{"BACKUP"});
 }
 
 TEST_CASE("tracker: in a group each instance's scripts hear its own name, then the group's", "[tracker]") {

@@ -264,7 +264,10 @@ void Keeper::look() {
     // It was away for a moment: another server had it, too, and may have taken along what scripts bring somewhere.
     const bool is_new = here && !is_first && *here != seen->second;
     if (here) seen->second = *here;
-    tell(instance, teller_.look(instance.name, standing->may_have, here.has_value(), is_new));
+    const bool has_some = std::any_of(instance.addresses.begin(), instance.addresses.end(),
+                                      [&](const std::string& one) { return addresses.contains(one); });
+    const auto held = here ? Held::all : has_some ? Held::some : Held::none;
+    tell(instance, teller_.look(instance.name, standing->may_have, held, is_new));
   }
 }
 
