@@ -33,6 +33,7 @@ struct Turn {
   WallTime wall;
   Output out;
   std::size_t looked_at = 0;  ///< of the notes: what is for the journal has been taken out
+  Told ended{};               ///< what is known of the operation that the next of them is about
   template <class... Args>
   void say(Level level, fmt::format_string<Args...> format, Args&&... args) {
     out.notes.push_back(note(level, format, std::forward<Args>(args)...));

@@ -2,6 +2,7 @@
 #include "resmgr/controller/history.hpp"
 #include "resmgr/controller/impl.hpp"
 #include "resmgr/executor/fence_agent.hpp"
+#include "resmgr/model/choice.hpp"
 
 namespace relevo::controller {
 namespace {
@@ -128,6 +129,11 @@ void Controller::Impl::heard(const groups::Member& from, OpResult&& m, Turn& tur
   else if (const auto done = done_text(result.operation.task);
            !done.empty() && result.status == executor::OpStatus::done)
     turn.say(Level::notice, "{} {} on {}", result.operation.resource, done, m.node);
+  if (turn.out.notes.size() > turn.looked_at) {
+    turn.ended.took = result.exec_time;
+    if (const auto choice = result.operation.meta.find(model::choice_attribute); choice != result.operation.meta.end())
+      turn.ended.choice = choice->second;
+  }
   leader.on_result(m, unexpected, turn.now);
 }
 

@@ -5,6 +5,7 @@
 
 #include "common/base/text.hpp"
 #include "resmgr/controller/history.hpp"
+#include "resmgr/model/choice.hpp"
 
 namespace relevo::controller {
 namespace {
@@ -38,6 +39,7 @@ executor::Operation operation_of(const transition::Firing& firing, NodeId by, st
   op.start_delay = action.start_delay;
   op.parameters = action.parameters;
   op.meta = action.meta;
+  if (!action.choice.empty()) op.meta[model::choice_attribute] = action.choice;
   op.expected_rc = action.expected_rc;
   op.transition_key =
       fmt::format("{}{:08x}-0000-4000-8000-{:012x}", transition::key_of(firing), by.value, lineage & 0xffffffffffffU);

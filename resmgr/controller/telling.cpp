@@ -35,7 +35,10 @@ void Controller::Impl::tell(std::optional<std::uint64_t> mark, bool for_all, Tur
     const bool is_part =
         !replica.quorum().quorate && (!replica.ignores_quorum() || note.text.starts_with("quorum lost"));
     const auto own = fmt::format("{} {}", instance, turn.now.time_since_epoch().count());
-    turn.out.told.push_back({note.text, fmt::format("{:016x}", mark.value_or(fingerprint(own))), for_all && !is_part});
+    auto& told = turn.out.told.emplace_back(std::exchange(turn.ended, {}));
+    told.text = note.text;
+    told.mark = fmt::format("{:016x}", mark.value_or(fingerprint(own)));
+    told.by_all = for_all && !is_part;
   }
 }
 

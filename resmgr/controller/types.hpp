@@ -185,6 +185,9 @@ struct Told {
   std::string text;
   std::string mark;     ///< of the input that it follows from: the same on every host that got it in the agreed order
   bool by_all = false;  ///< false: this host speaks of itself, or for a part of the cluster without quorum
+  // ---- of an operation that has ended
+  std::chrono::milliseconds took{0};
+  std::string choice{};  ///< see planner::Action
   bool operator==(const Told&) const = default;
 };
 

@@ -204,10 +204,14 @@ void Daemon::persist(controller::Persist what) {
 /// What an administrator will ask for later: `relevo history`.
 void Daemon::write_down(const std::vector<controller::Told>& told) {
   if (told.empty()) return;
+  const auto now_ms = to_ms(std::chrono::system_clock::now().time_since_epoch());
   std::vector<journal::Entry> entries;
   for (const auto& one : told) {
-    auto& entry = entries.emplace_back(journal::event_entry(loop_.wall(), {one.text}));
+    auto& entry = entries.emplace_back(journal::event_entry({now_ms / 1000}, {one.text}));
+    entry.ms = now_ms % 1000;
     entry.mark = one.mark;
+    entry.took_ms = one.took.count();
+    entry.choice = one.choice;
     if (!one.by_all) entry.origin = node_name_.empty() ? host_name() : node_name_;
   }
   loop_.offload(

@@ -13,6 +13,7 @@ namespace relevo::journal {
 namespace {
 
 constexpr std::int64_t longest_stop = 60;
+constexpr std::uint64_t longest_operation_ms = to_ms(std::chrono::days(365));
 
 /// `pcs resource delete` stops what it is going to delete, and that is a change of its own.
 bool was_for(const Entry& stop, const Entry& removal) {
@@ -63,6 +64,9 @@ Entry change_entry(const cib::Document& before, const cib::Document& after) {
 std::string encode(const Entry& entry) {
   nlohmann::json json{{"at", entry.at.seconds}, {"what", entry.what}};
   if (!entry.mark.empty()) json["mark"] = entry.mark;
+  if (entry.ms) json["ms"] = *entry.ms;
+  if (entry.took_ms != 0) json["took_ms"] = entry.took_ms;
+  if (!entry.choice.empty()) json["choice"] = entry.choice;
   if (!entry.origin.empty() || !entry.version.empty()) json["origin"] = entry.origin;
   if (!entry.version.empty()) {
     json["version"] = entry.version;
@@ -84,11 +88,19 @@ std::vector<Entry> decode(std::string_view text) {
       const auto found = json.find(key);
       return found != json.end() && found->is_string() ? found->get<std::string>() : std::string();
     };
+    const auto number = [&](const char* key, std::uint64_t most) -> std::optional<std::int64_t> {
+      const auto found = json.find(key);
+      if (found == json.end() || !found->is_number_unsigned() || found->get<std::uint64_t>() > most) return {};
+      return found->get<std::int64_t>();
+    };
     const auto at = json.find("at"), what = json.find("what");
     if (at == json.end() || !at->is_number_integer() || what == json.end() || !what->is_array()) continue;
     Entry entry;
     entry.at = {at->get<std::int64_t>()};
     entry.mark = word("mark");
+    entry.ms = number("ms", 999);
+    entry.took_ms = number("took_ms", longest_operation_ms).value_or(0);
+    entry.choice = word("choice");
     entry.origin = word("origin");
     entry.version = word("version");
     entry.user = word("user");

@@ -2,6 +2,8 @@
 // the file is written by the resource manager of each node, and read by `relevo history` and `relevo undo`.
 #pragma once
 
+#include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -24,6 +26,10 @@ struct Entry {
   /// The host where a change was made. Of an event: the one that tells it, where the others saw nothing or something
   /// else.
   std::string origin;
+  // ---- only for events; the first release wrote none of these
+  std::optional<std::int64_t> ms;  ///< after `at`: 0..999
+  std::int64_t took_ms = 0;        ///< how long the operation had run that it tells of
+  std::string choice;              ///< of a start: why on that node, one of model::choices
   // ---- only for changes of the configuration
   std::string version;  ///< of the configuration that it made; empty: an event
   std::string user, client;

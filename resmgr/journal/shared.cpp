@@ -95,10 +95,11 @@ std::string key_of(const Entry& entry) {
   return entry.mark.empty() ? std::string() : entry.mark + " " + join(entry.what, "\n");
 }
 
-/// A change that came together with others, while its host was away, has no way back and is later.
+/// A change that came together with others, while its host was away, has no way back and is later. Where clocks differ
+/// the slowest one gives all times, so what lies between two events stays true.
 bool is_less(const Line& a, const Line& b) {
-  return std::tuple(a.entry.undo.empty(), a.entry.at.seconds, std::string_view(a.text)) <
-         std::tuple(b.entry.undo.empty(), b.entry.at.seconds, std::string_view(b.text));
+  return std::tuple(a.entry.undo.empty(), a.entry.at.seconds, a.entry.ms, std::string_view(a.text)) <
+         std::tuple(b.entry.undo.empty(), b.entry.at.seconds, b.entry.ms, std::string_view(b.text));
 }
 
 /// Torn lines are left out. What a later release may have written keeps its place.

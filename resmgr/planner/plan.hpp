@@ -50,6 +50,7 @@ struct Action {
   int priority = 0;
   std::vector<ActionId> after;  ///< these must have succeeded first (or be optional)
   std::string reason;           ///< why it is in the plan
+  std::string choice{};         ///< of a start that is no copy's: why on this node, one of model::choices
 };
 
 /// How fast the plan may be carried out, as the cluster's options say.

@@ -10,6 +10,7 @@
 
 #include "common/base/text.hpp"
 #include "resmgr/fencer/fencer.hpp"
+#include "resmgr/model/choice.hpp"
 #include "resmgr/model/score.hpp"
 #include "resmgr/scheduler/scheduler.hpp"
 
@@ -50,6 +51,35 @@ void add_attributes(const scheduler::Plan& plan, const scheduler::Action& from, 
       to.parameters.emplace(name, value);
   }
   if (const auto on_fail = to.meta.find("on_fail"); on_fail != to.meta.end()) to.on_fail = on_fail->second;
+}
+
+std::string_view choice_of(scheduler::Decision decision) {
+  switch (decision) {
+    case scheduler::Decision::only_node:
+      return model::only_one_left.id;
+    case scheduler::Decision::score:
+      return model::highest_score.id;
+    case scheduler::Decision::capacity:
+      return model::most_room.id;
+    case scheduler::Decision::load:
+      return model::least_load.id;
+    case scheduler::Decision::name:
+      return model::first_of_equals.id;
+    case scheduler::Decision::none:
+    case scheduler::Decision::runs_there:
+      break;
+  }
+  return {};
+}
+
+/// Copies go everywhere: nobody asks why.
+void tell_choices(const scheduler::Plan& from, Plan& to) {
+  std::vector<scheduler::Decision> decisions(from.resources.size());
+  for (const auto& placement : from.placements) decisions[placement.resource] = placement.decided_by;
+  for (Action& action : to.actions)
+    if (const auto& own = from.actions[action.id];
+        own.task == scheduler::Task::start && action.instance.find(':') == std::string::npos)
+      action.choice = choice_of(decisions[own.resource]);
 }
 
 Action action_of(const scheduler::Plan& plan, const scheduler::Action& from, ActionId id) {
@@ -187,6 +217,7 @@ Result<Plan> plan(const cib::Document& document, WallTime now, const PlanOptions
   plan.pace = pace_of(decided->pace);
   plan.warnings = std::move(decided->warnings);
   plan.recheck_at = decided->recheck_at;
+  tell_choices(*decided, plan);
   hurry_milestones(plan);
   hold_fencing(document, options, plan);
   drop_dependents(plan);

@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <optional>
 
-#include "resmgr/scheduler/facts.hpp"
 #include "resmgr/scheduler/ledger.hpp"
+#include "resmgr/scheduler/plan.hpp"
 
 namespace relevo::scheduler {
 
@@ -28,9 +28,6 @@ enum class Outcome : std::uint8_t {
   member_stopped,  ///< `because_of`, an earlier member of its group, has no place
   not_wanted,      ///< everything else
 };
-
-/// What made the chosen node better than the second best. They are asked in this order.
-enum class Decision : std::uint8_t { none, only_node, score, capacity, load, runs_there, name };
 
 /// Why something that has a place must not be started (or promoted) there in this plan. What runs is not touched by it.
 enum class Hold : std::uint8_t { none, no_quorum, no_fence_device, node_pending };

@@ -97,6 +97,9 @@ enum class Why : std::uint8_t {
   loop,             ///< dropped: it would wait for itself
 };
 
+/// What made the chosen node better than the second best. They are asked in this order.
+enum class Decision : std::uint8_t { none, only_node, score, capacity, load, runs_there, name };
+
 struct Because {
   Why why = Why::none;
   Task task = Task::milestone;
@@ -123,8 +126,9 @@ struct Placement {
   std::uint32_t from = no_entry, to = no_entry;  ///< nodes
   bool promotable = false, was_promoted = false, promoted = false;
   Verdict verdict = Verdict::leave;
+  Decision decided_by = Decision::none;
   bool blocked = false;  ///< wanted, but not done in this plan
-  Because because;
+  Because because{};
 };
 
 struct Action {

@@ -330,8 +330,7 @@ void add_placements(const Decided& d, Plan& plan) {
   for (const InstanceIndex i : d.facts.instances.indexes()) {
     const Course &run = d.courses[running_state(i)], &lead = d.courses[promoted_state(i)];
     const Place& place = d.places.places[i];
-    Placement placement;
-    placement.resource = i.value;
+    Placement placement{.resource = i.value, .decided_by = place.decided_by};
     if (place.now) placement.from = place.now->value;
     if (place.wanted) placement.to = place.wanted->value;
     placement.promotable = d.facts.resources[d.facts.instances[i].resource].copies.promotable;

@@ -64,15 +64,16 @@ void Desk::look(std::function<void(Result<std::string>)> done) {
 void Desk::prepare(Order order, const std::string& address, Prepared done) {
   look([=, this, order = std::move(order), done = std::move(done)](const Result<std::string>& event) {
     if (!event) return done(pass(event.error()));
-    // Only who takes something back has to know what was before.
-    if (order.what != "undo") return plan_with(order, *event, "", address, done);
-    around_.history([=, this, alive = std::weak_ptr(alive_)](const std::string& journal) {
-      if (!alive.expired()) plan_with(order, *event, journal, address, done);
+    // Only who takes something back has to know the newest entries.
+    if (order.what != "undo") return plan_with(order, *event, watch_.journal(), address, done);
+    around_.history([=, this, alive = std::weak_ptr(alive_)](std::string journal) {
+      if (alive.expired()) return;
+      plan_with(order, *event, std::make_shared<const std::string>(std::move(journal)), address, done);
     });
   });
 }
 
-void Desk::plan_with(const Order& order, const std::string& event, const std::string& journal,
+void Desk::plan_with(const Order& order, const std::string& event, const SharedText& journal,
                      const std::string& address, const Prepared& done) {
   const auto& certificate = around_.book().get("web/certificate");
   const auto certified =
@@ -81,10 +82,10 @@ void Desk::plan_with(const Order& order, const std::string& event, const std::st
     const auto sight = read_sight(event);
     if (!sight) return pass(sight.error());
     const auto local = io::local_time(now);
-    const auto past = journal::decode(journal);
+    const auto past = journal ? journal::decode(*journal) : std::vector<journal::Entry>();
     auto intention = intend(order, sight->document, {local, ask, access::look_around(root.prefix), past});
     if (!intention) return tl::unexpected(intention.error());
-    auto preview = preview_of(order, sight->document, *intention, local, address, certified);
+    auto preview = preview_of(order, sight->document, *intention, local, address, certified, past);
     if (!preview) return pass(preview.error());
     return std::make_shared<Job>(Job{order, std::move(*intention), std::move(*preview)});
   };
@@ -206,14 +207,11 @@ void Desk::answer_alone(const Browser& browser, std::function<Result<json>()> qu
 
 void Desk::tell_past(std::shared_ptr<const std::string> journal, const EventsWanted& wanted,
                      std::function<void(const json&)> done) {
-  const auto work = [journal = std::move(journal), wanted, ask = agents_, event = cluster_.latest()] {
+  const auto work = [journal = std::move(journal), wanted, ask = agents_, event = cluster_.latest(),
+                     root = around_.root] {
     const auto sight = event ? read_sight(*event) : Result<Sight>(fail("the cluster does not run here"));
-    const auto outages = sight ? std::optional<Outages>(sight->document) : std::nullopt;
-    const auto outage = [&outages](const std::string& resource, bool is_failure) {
-      return outages ? outages->ms(resource, is_failure) : 0;
-    };
     const auto past = journal::decode(*journal);
-    return events_of(past, wanted, outage, secrets_in(ask, sight ? &sight->document : nullptr, past));
+    return events_of(past, wanted, notice_time(root), secrets_in(ask, sight ? &sight->document : nullptr, past));
   };
   offload<json>(work, [done = std::move(done)](const json& events) { done(events); });
 }

@@ -53,7 +53,7 @@ class Desk {
   using Made = tl::expected<std::shared_ptr<Job>, Refusal>;
   using Prepared = std::function<void(Made)>;
   void prepare(Order order, const std::string& address, Prepared done);
-  void plan_with(const Order& order, const std::string& event, const std::string& journal, const std::string& address,
+  void plan_with(const Order& order, const std::string& event, const SharedText& journal, const std::string& address,
                  const Prepared& done);
   void carry_out(const Asker& asker, const Browser& browser, const Job& job);
   void follow_up(const std::string& user, const Order& order);

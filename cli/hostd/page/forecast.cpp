@@ -68,8 +68,10 @@ std::map<std::string, std::string> moves_ahead(const cib::Document& document, Lo
   return moves;
 }
 
-Outages::Outages(const cib::Document& document)
-    : guard_ms_(to_ms(cib::duration_option(document, "relevo-guard-time"))) {
+Outages::Outages(const cib::Document& document, const std::vector<Move>& moves, Duration notice)
+    : wait_ms_(to_ms(notice + cib::duration_option(document, "relevo-guard-time"))) {
+  for (const auto& move : moves)
+    if (move.is_typical) (move.stop ? known_[move.resource].move_ms : known_[move.resource].failover_ms) = move.out_ms;
   for (const auto& state : document.section("status").children("node_state"))
     for (const auto& record : state.child("lrm").child("lrm_resources").children("lrm_resource")) {
       auto& known = known_[std::string(xml::attribute_or(record, "id"))];
@@ -84,12 +86,11 @@ Outages::Outages(const cib::Document& document)
 }
 
 std::int64_t Outages::ms(const std::string& resource, bool is_failure) const {
-  // From the last heartbeat to the verdict, and the time that a node which is only cut off gets to stop what it has.
-  constexpr std::int64_t notice_ms = 305;
-  const auto known = known_.find(resource);
-  if (known == known_.end() || known->second.start.at < 0) return 0;
-  const auto start = known->second.start.ms;
-  return is_failure ? start + notice_ms + guard_ms_ : start + known->second.stop.ms;
+  const auto found = known_.find(resource);
+  if (found == known_.end()) return 0;
+  const auto& known = found->second;
+  if (const auto measured = is_failure ? known.failover_ms : known.move_ms; measured > 0) return measured;
+  return known.start.at < 0 ? 0 : known.start.ms + (is_failure ? wait_ms_ : known.stop.ms);
 }
 
 }  // namespace relevo::cli::hostd::page

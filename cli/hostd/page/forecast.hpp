@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "cli/hostd/page/moves.hpp"
 #include "common/base/local_time.hpp"
 #include "resmgr/cib/document.hpp"
 
@@ -24,10 +25,12 @@ struct Successor {
 /// Where resources are about to go, or to start, by the plan that the cluster carries out now.
 [[nodiscard]] std::map<std::string, std::string> moves_ahead(const cib::Document& document, LocalTime now);
 
-/// How long resources are missing when they move, by what their last operations took that worked, on any node.
+/// How long resources are missing when they move, by their last move of that kind, else by what their last operations
+/// took that worked, on any node.
 class Outages {
  public:
-  explicit Outages(const cib::Document& document);
+  /// `notice`: see moves_in().
+  Outages(const cib::Document& document, const std::vector<Move>& moves, Duration notice);
   /// 0: nobody knows yet. With `is_failure` also the time until everybody has noticed.
   [[nodiscard]] std::int64_t ms(const std::string& resource, bool is_failure) const;
 
@@ -37,9 +40,10 @@ class Outages {
   };
   struct Known {
     Last start, stop;
+    std::int64_t move_ms = 0, failover_ms = 0;
   };
   std::map<std::string, Known> known_;
-  std::int64_t guard_ms_;
+  std::int64_t wait_ms_;  ///< from the death of a node until its resources may start elsewhere
 };
 
 }  // namespace relevo::cli::hostd::page

@@ -3,8 +3,10 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <map>
 
+#include "resmgr/model/choice.hpp"
 #include "resmgr/model/meta_attributes.hpp"
 #include "resmgr/model/secret.hpp"
 
@@ -16,6 +18,9 @@ constexpr std::int64_t reason_seconds = 30;
 
 /// What was away for longer was switched off by somebody.
 constexpr std::int64_t longest_outage_seconds = 600;
+
+/// Between two operations of a move there is at most a guard time, and a busy host's delay.
+constexpr std::int64_t longest_pause_ms = 2000;
 
 /// `VIP started on n1` in its parts.
 struct Step {
@@ -37,12 +42,15 @@ std::string lost_node(const std::string& sentence) {
   return sentence.substr(begin.size(), sentence.size() - begin.size() - end.size());
 }
 
+bool is_failure_of(const std::string& resource, const std::string& sentence) {
+  return sentence.find(fmt::format(" of {} on ", resource)) != std::string::npos &&
+         sentence.find(" failed") != std::string::npos;
+}
+
 bool is_reason(const journal::Entry& entry, const std::string& sentence, const std::string& resource) {
   if (!entry.version.empty()) return true;
   if (journal::is_one_view(entry)) return false;
-  const bool is_failure = sentence.find(fmt::format(" of {} on ", resource)) != std::string::npos &&
-                          sentence.find(" failed") != std::string::npos;
-  return is_failure || !lost_node(sentence).empty() ||
+  return is_failure_of(resource, sentence) || !lost_node(sentence).empty() ||
          (sentence.starts_with("node ") && sentence.ends_with(" wants to leave"));
 }
 
@@ -69,9 +77,46 @@ void find_reason(const std::vector<journal::Entry>& past, Move& move) {
       }
 }
 
+/// Two entries may be of any years.
+std::int64_t ms_between(const journal::Entry& first, const journal::Entry& second) {
+  const auto seconds = static_cast<double>(second.at.seconds) - static_cast<double>(first.at.seconds);
+  constexpr double most = longest_outage_seconds;
+  return static_cast<std::int64_t>(std::clamp(seconds, -most, most)) * 1000 + second.ms.value_or(0) -
+         first.ms.value_or(0);
+}
+
+/// Whether all the time between two entries went into operations and fences, not into waiting for a node or a person.
+bool is_at_work(const std::vector<journal::Entry>& past, std::size_t first, std::size_t last) {
+  const auto is_fenced = [](const std::string& sentence) {
+    return sentence.find(" was fenced (") != std::string::npos;
+  };
+  for (auto before = first, i = first + 1; i <= last; ++i) {
+    if (!past[i].ms || journal::is_one_view(past[i])) continue;
+    if (ms_between(past[before], past[i]) > past[i].took_ms + longest_pause_ms &&
+        std::none_of(past[i].what.begin(), past[i].what.end(), is_fenced))
+      return false;
+    before = i;
+  }
+  return true;
+}
+
+/// `begin`: the entry that tells of its stop, or of the loss of its node. `before`: it was gone that long by then.
+void measure(const std::vector<journal::Entry>& past, std::size_t begin, std::int64_t before_ms, Move& move) {
+  const auto &first = past[begin], &last = past[move.start];
+  const auto between = ms_between(first, last);
+  if (between < 0 || between > (longest_outage_seconds - 1) * 1000) return;
+  if (!first.ms || !last.ms) {
+    // Whole seconds say nothing of a short one.
+    if (between > 1000) move.out_ms = between;
+    return;
+  }
+  move.out_ms = std::max<std::int64_t>(between + before_ms, 1);
+  move.is_typical = is_at_work(past, begin, move.start);
+}
+
 }  // namespace
 
-std::vector<Move> moves_in(const std::vector<journal::Entry>& past) {
+std::vector<Move> moves_in(const std::vector<journal::Entry>& past, Duration notice) {
   struct Place {
     std::string node;
     std::optional<std::size_t> stop{}, loss{};  ///< of the resource, of its node
@@ -92,14 +137,26 @@ std::vector<Move> moves_in(const std::vector<journal::Entry>& past) {
         continue;
       }
       if (!place.node.empty() && place.node != step->node && (place.stop || place.loss)) {
-        moves.push_back({step->resource, place.node, step->node, i, place.stop});
-        const auto seconds = past[i].at.seconds - past[place.stop ? *place.stop : *place.loss].at.seconds;
-        if (seconds > 1 && seconds < longest_outage_seconds) moves.back().out_ms = seconds * 1000;
-        find_reason(past, moves.back());
+        auto& move = moves.emplace_back(Move{step->resource, place.node, step->node, i, place.stop});
+        move.why_there = model::choice_text(past[i].choice, step->node);
+        find_reason(past, move);
+        if (!place.stop) {
+          measure(past, *place.loss, to_ms(notice), move);
+        } else if (move.cause && is_failure_of(move.resource, move.why)) {
+          measure(past, *move.cause, past[*move.cause].took_ms, move);
+          move.is_typical = false;  // it may have been a monitor that hung
+        } else {
+          measure(past, *place.stop, past[*place.stop].took_ms, move);
+        }
       }
       place = {step->node};
     }
   return moves;
+}
+
+nlohmann::json move_json(const Move& move) {
+  return {
+      {"from", move.from}, {"to", move.to}, {"why", move.why}, {"why_there", move.why_there}, {"out_ms", move.out_ms}};
 }
 
 }  // namespace relevo::cli::hostd::page

@@ -17,7 +17,21 @@ std::uint32_t mark_of(const std::string& journal) {
   return static_cast<std::uint32_t>(std::hash<std::string>{}(journal));
 }
 
+/// Errors: not_found where there is no file.
+Result<config::ClusterConfig> configuration_in(const io::Root& root) {
+  const auto path = io::file_exists(root.cluster_conf()) ? root.cluster_conf() : root.corosync_conf();
+  const auto text = io::read_file(path);
+  if (!text) return fail(ErrorKind::not_found, "no file");
+  return config::parse_cluster_config(*text, path);
+}
+
 }  // namespace
+
+Duration notice_time(const io::Root& root) {
+  const auto config = configuration_in(root);
+  // Its last heartbeat was half an interval before its death.
+  return config ? config->totem.link_timeout - config->totem.heartbeat / 2 : Duration{};
+}
 
 Result<Sight> read_sight(const std::string& event) {
   const auto json = resmgr::read_json(event);
@@ -47,29 +61,20 @@ nlohmann::json Painter::paint(const SharedText& event, const SharedText& journal
   // Whoever looks over an address that is about to move learns where it goes while he still can.
   const bool is_busy = !sight_->snapshot.idle;
   auto moves = is_busy ? moves_ahead(sight_->document, io::local_time(now)) : std::map<std::string, std::string>();
-  auto state = state_of({sight_->document, sight_->snapshot, *cluster, past_, successors_, std::move(moves)});
+  auto state = state_of(
+      {sight_->document, sight_->snapshot, *cluster, past_, successors_, std::move(moves), notice_time(root_)});
   state["journal"] = journal_ ? mark_of(*journal_) : 0;
   return state;
 }
 
-std::string Painter::config_path() const {
-  return io::file_exists(root_.cluster_conf()) ? root_.cluster_conf() : root_.corosync_conf();
-}
-
 bool Painter::has_cluster() const {
-  const auto path = config_path();
-  const auto text = io::read_file(path);
-  if (!text) return false;
-  const auto config = config::parse_cluster_config(*text, path);
-  return !config || !config::is_unfinished(*config);
+  const auto config = configuration_in(root_);
+  return config ? !config::is_unfinished(*config) : config.error().kind != ErrorKind::not_found;
 }
 
 const std::string& Painter::cluster_name() {
-  if (!cluster_name_.empty()) return cluster_name_;
-  const auto path = config_path();
-  const auto text = io::read_file(path);
-  const auto config = text ? config::parse_cluster_config(*text, path) : Result<config::ClusterConfig>(fail("no file"));
-  if (config) cluster_name_ = config->totem.cluster_name;
+  if (cluster_name_.empty())
+    if (const auto config = configuration_in(root_)) cluster_name_ = config->totem.cluster_name;
   return cluster_name_;
 }
 

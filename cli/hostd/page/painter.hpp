@@ -25,6 +25,9 @@ struct Sight {
 };
 Result<Sight> read_sight(const std::string& event);
 
+/// How long a node is dead, on average, before the others know: by the configuration of this host's links.
+[[nodiscard]] Duration notice_time(const io::Root& root);
+
 class Painter {
  public:
   Painter(io::Root root, std::string host) : root_(std::move(root)), host_(std::move(host)) {}
@@ -38,7 +41,6 @@ class Painter {
   [[nodiscard]] bool is_idle() const { return !sight_ || sight_->snapshot.idle; }
 
  private:
-  [[nodiscard]] std::string config_path() const;
   /// Looked for each time: a cluster is set up, and ended, while nothing runs.
   [[nodiscard]] bool has_cluster() const;
   /// As the membership daemon's configuration has it; resources need none.

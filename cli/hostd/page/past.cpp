@@ -46,27 +46,26 @@ std::string outage_text(std::int64_t ms) {
                   : fmt::format("about {:.1f} s without it", static_cast<double>(ms) / 1000);
 }
 
-void add_move(const Move& move, std::int64_t out_ms, nlohmann::json& event) {
-  event["move"] = {
-      {"resource", move.resource}, {"from", move.from}, {"to", move.to}, {"why", move.why}, {"out_ms", out_ms}};
+void add_move(const Move& move, nlohmann::json& event) {
+  event["move"] = move_json(move);
+  event["move"]["resource"] = move.resource;
   auto what = nlohmann::json::array();
   what.push_back(fmt::format("{} moved from {} to {}", move.resource, move.from, move.to));
-  if (out_ms > 0) what.push_back(outage_text(out_ms));
+  if (move.out_ms > 0) what.push_back(outage_text(move.out_ms));
   if (!move.why.empty()) what.push_back(fmt::format("because of: {}", move.why));
+  if (!move.why_there.empty()) what.push_back(move.why_there);
   event["what"] = std::move(what);
 }
 
 }  // namespace
 
-nlohmann::json events_of(const std::vector<Entry>& past, const EventsWanted& wanted, const OutageOf& outage,
+nlohmann::json events_of(const std::vector<Entry>& past, const EventsWanted& wanted, Duration notice,
                          const model::IsSecret& is_secret) {
   const auto undoable = undoable_in(past);
   std::map<std::size_t, const Move*> moved;
   std::set<std::size_t> told;  // with the move that they begin
-  std::map<std::string, const Move*> newest;
-  const auto moves = moves_in(past);
+  const auto moves = moves_in(past, notice);
   for (const auto& move : moves) {
-    newest[move.resource] = &move;
     if (past[move.start].what.size() != 1) continue;  // it tells of others, too
     moved[move.start] = &move;
     if (move.stop && past[*move.stop].what.size() == 1) told.insert(*move.stop);
@@ -86,8 +85,7 @@ nlohmann::json events_of(const std::vector<Entry>& past, const EventsWanted& wan
     const auto& what = *move->second;
     const auto& cause = what.cause ? past[*what.cause] : entry;
     list.push_back(event_json(entry, false, is_secret));
-    add_move(what, newest[what.resource] == &what && outage ? outage(what.resource, !what.stop) : what.out_ms,
-             list.back());
+    add_move(what, list.back());
     list.back()["user"] = cause.user;
     list.back()["client"] = cause.client;
     list.back()["host"] = cause.origin;

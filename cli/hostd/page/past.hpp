@@ -2,7 +2,6 @@
 // to where it runs. Pure.
 #pragma once
 
-#include <functional>
 #include <string>
 #include <vector>
 
@@ -17,11 +16,10 @@ struct EventsWanted {
   std::int64_t before = 0;  ///< 0: the newest
   std::size_t most = 100;   ///< entries of one second are not torn apart, so there may be a few more
 };
-/// How long a resource that has just moved was missing; `is_failure`: its node was lost.
-using OutageOf = std::function<std::int64_t(const std::string& resource, bool is_failure)>;
 /// The newest first. What stopped here and started there is one event, with its reason and who brought it about.
+/// `notice`: see moves_in().
 [[nodiscard]] nlohmann::json events_of(const std::vector<journal::Entry>& past, const EventsWanted& wanted,
-                                       const OutageOf& outage = {}, const model::IsSecret& is_secret = {});
+                                       Duration notice = {}, const model::IsSecret& is_secret = {});
 
 /// When a node last came, went, or was put in or out of standby or maintenance; 0: not known. What another host took
 /// for lost while it was cut off counts only where this one is, too.

@@ -129,13 +129,14 @@ bool is_in_force(const Order& order, const cib::Document& before, const cib::Doc
 }  // namespace
 
 Result<Preview> preview_of(const Order& order, const cib::Document& document, const Intention& intention, LocalTime now,
-                           const std::string& address, const std::vector<std::string>& certified) {
+                           const std::string& address, const std::vector<std::string>& certified,
+                           const std::vector<journal::Entry>& past) {
   const auto moves = consequences(document, intention.after, now);
   if (!moves) return pass(moves.error());
   auto actions = json::array(), warnings = json::array();
   std::vector<std::string> ending;
   std::string seen = order.words.dump(-1, ' ', false, json::error_handler_t::replace) + order.what;
-  const Outages outages(document);
+  const Outages outages(document, moves_in(past, {}), {});  // nobody dies of an order
   const auto page_address = resource_with(document, address);
   for (const auto& p : moves->placements) {
     const auto id = plain_name(p);

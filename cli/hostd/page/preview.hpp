@@ -17,8 +17,9 @@ struct Preview {
 };
 
 /// `address`: the one under which the page was called. `certified`: whom its certificate names; nobody where it is the
-/// site's own.
+/// site's own. `past` tells how long moves take.
 Result<Preview> preview_of(const Order& order, const cib::Document& document, const Intention& intention, LocalTime now,
-                           const std::string& address, const std::vector<std::string>& certified = {});
+                           const std::string& address, const std::vector<std::string>& certified = {},
+                           const std::vector<journal::Entry>& past = {});
 
 }  // namespace relevo::cli::hostd::page

@@ -136,7 +136,7 @@ json understand_any(std::string_view text, int depth) {
 /// Under these names stand sentences; under others what people and agents call their things.
 bool is_for_sentences(std::string_view name) {
   constexpr std::array names{"about",   "change",   "client",  "message", "rest", "text",
-                             "trouble", "unusable", "verdict", "what",    "why"};
+                             "trouble", "unusable", "verdict", "what",    "why",  "why_there"};
   return std::find(names.begin(), names.end(), name) != names.end();
 }
 

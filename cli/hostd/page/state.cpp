@@ -79,8 +79,8 @@ class StateMaker {
   explicit StateMaker(const Scene& scene)
       : scene_(scene),
         board_(console::make_board(scene.cluster, scene.document, {})),
-        moves_(moves_in(scene.past)),
-        outages_(scene.document) {}
+        moves_(moves_in(scene.past, scene.notice)),
+        outages_(scene.document, moves_, scene.notice) {}
 
   json make() {
     auto nodes = json::array(), resources = json::array();
@@ -178,13 +178,10 @@ class StateMaker {
   }
 
   void add_last_move(const std::string& id, json& out) const {
-    for (const auto& move : moves_)
-      if (move.resource == id)
-        out["last_move"] = {{"at", scene_.past[move.start].at.seconds},
-                            {"from", move.from},
-                            {"to", move.to},
-                            {"why", move.why},
-                            {"out_ms", outages_.ms(id, !move.stop)}};
+    const auto move = std::find_if(moves_.rbegin(), moves_.rend(), [&](const Move& one) { return one.resource == id; });
+    if (move == moves_.rend()) return;
+    out["last_move"] = move_json(*move);
+    out["last_move"]["at"] = scene_.past[move->start].at.seconds;
   }
 
   json successors(const std::string& id, const view::ResourceLine& resource) const {

@@ -21,6 +21,7 @@ struct Scene {
   const std::vector<journal::Entry>& past;
   const std::vector<Successor>& successors;
   std::map<std::string, std::string> moves{};  ///< what the cluster is about to take elsewhere
+  Duration notice{};                           ///< see moves_in()
 };
 
 [[nodiscard]] nlohmann::json state_of(const Scene& scene);

@@ -24,6 +24,8 @@ class Watch {
   Watch(const SiteSurroundings& around, Gate& gate, std::function<void(SharedText journal, Done done)> tell_past);
 
   [[nodiscard]] ClusterLink& cluster() { return link_; }
+  /// As it was read last; null while nobody has looked.
+  [[nodiscard]] const SharedText& journal() const { return journal_; }
   /// The state as it is now, with what would happen if a node failed.
   void ask(Done done);
   /// Says where resources go before they do: whoever looks over an address that moves does not hear it afterwards.

@@ -31,6 +31,8 @@ export interface Move {
   from: string;
   to: string;
   why: string;
+  /** Why to that node. Empty: not known. */
+  why_there?: string;
   /** How long it was missing. 0: not known. */
   out_ms?: number;
 }

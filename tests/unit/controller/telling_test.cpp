@@ -1,6 +1,7 @@
 // What goes into the journals: the same mark on all hosts for what they got in the agreed order, and whose view it is.
 #include <catch2/catch.hpp>
 
+#include "resmgr/model/choice.hpp"
 #include "tests/unit/controller/alone.hpp"
 
 using namespace relevo;
@@ -49,4 +50,25 @@ TEST_CASE("told: what a host says without quorum, or of itself, is its own", "[c
   REQUIRE_FALSE(asked.empty());
   CHECK_FALSE(asked[0].by_all);
   CHECK(asked[0].mark != told_of(one, ShutdownRequested{})[0].mark);
+}
+
+TEST_CASE("told: a start says how long it took, and why it was on that node", "[controller]") {
+  auto node = with_configuration(R"(<primitive id="VIP" class="ocf" provider="heartbeat" type="Dummy"/>)", "", 1);
+  const auto next_result = [&node](const std::string& task) {
+    REQUIRE_FALSE(node.commands.empty());
+    const auto operation = std::get<Execute>(node.commands.back()).operation;
+    REQUIRE(operation.task == task);
+    return done(operation, operation.expected_rc);
+  };
+  node.feed(next_result("monitor"));
+  auto result = next_result("start");
+  result.exec_time = 120ms;
+  node.connected = false;
+  const auto sent = node.feed(result).multicasts;
+  REQUIRE(sent.size() == 1);
+  const auto told = told_of(node, groups::GroupMessage{group_name, node.me, sent[0].guarantee, sent[0].payload});
+  REQUIRE_FALSE(told.empty());
+  CHECK(told[0].text == "VIP started on n1");
+  CHECK(told[0].took == 120ms);
+  CHECK(told[0].choice == model::only_one_left.id);
 }

@@ -1,9 +1,12 @@
 // What the journal says to the page.
 #include <catch2/catch.hpp>
 
+#include "cli/hostd/page/forecast.hpp"
 #include "cli/hostd/page/moves.hpp"
 #include "cli/hostd/page/past.hpp"
+#include "cli/hostd/page/said.hpp"
 #include "cli/hostd/page/secrets.hpp"
+#include "resmgr/model/choice.hpp"
 #include "tests/unit/hostd_page/cluster.hpp"
 
 using namespace relevo;
@@ -13,6 +16,14 @@ using model::without_secrets;
 namespace {
 
 journal::Entry event(std::int64_t at, const std::string& sentence) { return journal::event_entry({at}, {sentence}); }
+
+/// As today's resource managers write it.
+journal::Entry timed(std::int64_t at_ms, const std::string& sentence, std::int64_t took_ms = 0) {
+  auto entry = event(at_ms / 1000, sentence);
+  entry.ms = at_ms % 1000;
+  entry.took_ms = took_ms;
+  return entry;
+}
 
 journal::Entry change(std::int64_t at, const std::string& version, const std::string& sentence) {
   auto entry = event(at, sentence);
@@ -86,34 +97,76 @@ TEST_CASE("past: a deletion is taken back where it was complete, not where the r
 }
 
 TEST_CASE("past: what stopped here and started there is one event, with its reason and who wanted it", "[hostd_page]") {
-  const std::vector<journal::Entry> past{event(10, "VIP started on n1"),  change(100, "0.4", "n1: standby is on"),
-                                         event(101, "VIP stopped on n1"), event(102, "VIP started on n2"),
-                                         event(200, "VIP stopped on n2"), event(201, "VIP started on n2")};
-  const auto moves = moves_in(past);
+  std::vector<journal::Entry> past{event(10, "VIP started on n1"),           change(100, "0.4", "n1: standby is on"),
+                                   timed(101'900, "VIP stopped on n1", 120), timed(102'200, "VIP started on n2", 250),
+                                   event(200, "VIP stopped on n2"),          event(201, "VIP started on n2")};
+  past[3].choice = model::only_one_left.id;
+  const auto moves = moves_in(past, {});
   REQUIRE(moves.size() == 1);
   CHECK(moves[0].from + " " + moves[0].to + " " + moves[0].why == "n1 n2 n1: standby is on");
-  const auto events = events_of(past, {}, [](const auto&, bool is_failure) { return is_failure ? 1 : 420; })["events"];
+  const auto events = events_of(past, {}, 300ms)["events"];
   REQUIRE(events.size() == 5);
   const auto& moved = events[2];
   CHECK(moved["at"] == 102);
   CHECK(moved["user"] == "ana");
-  CHECK(moved["what"] ==
-        nlohmann::json::array({"VIP moved from n1 to n2", "about 0.4 s without it", "because of: n1: standby is on"}));
+  CHECK(moved["what"] == nlohmann::json::array({"VIP moved from n1 to n2", "about 0.4 s without it",
+                                                "because of: n1: standby is on", "n2 was the only one left"}));
+  CHECK(moved["move"]["why_there"] == "n2 was the only one left");
   CHECK(moved["move"]["out_ms"] == 420);
   CHECK(changed_at(past, "n1") == 100);
   CHECK(changed_at(past, "n2") == 0);
 }
 
-TEST_CASE("past: of older moves the long ones say how long they took", "[hostd_page]") {
+TEST_CASE("past: of moves that the first release wrote down the long ones say how long they took", "[hostd_page]") {
   const std::vector<journal::Entry> past{
       event(10, "VIP started on n1"),    event(100, "VIP stopped on n1"),   event(107, "VIP started on n2"),
       event(200, "node n2 is lost"),     event(203, "VIP started on n1"),   event(300, "VIP stopped on n1"),
       event(90000, "VIP started on n2"), event(90100, "VIP stopped on n2"), event(90101, "VIP started on n1")};
-  const auto events = events_of(past, {}, [](const auto&, bool) { return 420; })["events"];
+  const auto events = events_of(past, {}, 300ms)["events"];
   std::vector<int> outages;
   for (const auto& one : events)
     if (one["move"].is_object()) outages.push_back(one["move"]["out_ms"]);
-  CHECK(outages == std::vector<int>{420, 0, 3000, 7000});
+  CHECK(outages == std::vector<int>{0, 0, 3000, 7000});
+}
+
+TEST_CASE("past: a resource is missing from the death of its node, or from its failure", "[hostd_page]") {
+  const auto moves =
+      moves_in({timed(10'000, "VIP started on n1"), timed(100'950, "node n1 is lost"),
+                timed(101'270, "VIP started on n2", 15), timed(200'000, "monitor of VIP on n2 failed: rc 7", 10),
+                timed(200'100, "VIP stopped on n2", 20), timed(200'150, "VIP started on n3", 15)},
+               300ms);
+  REQUIRE(moves.size() == 2);
+  CHECK(moves[0].out_ms == 620);
+  CHECK(moves[1].out_ms == 160);
+}
+
+TEST_CASE("past: the next move takes as long as the last one that waited for nobody", "[hostd_page]") {
+  std::vector<journal::Entry> past{timed(10'000, "VIP started on n1")};
+  const auto outage = [&past](bool is_failure) {
+    return Outages(test::cluster(), moves_in(past, 300ms), 300ms).ms("VIP", is_failure);
+  };
+  CHECK(outage(false) == 40);  // by its operations
+  const auto failover = outage(true);
+  past.insert(past.end(), {timed(100'000, "VIP stopped on n1", 100), timed(109'000, "db stopped on n1", 8900),
+                           timed(109'500, "VIP started on n2", 400)});
+  CHECK(outage(false) == 9600);
+  CHECK(outage(true) == failover);
+  // No node could take it for a minute.
+  past.insert(past.end(), {timed(200'000, "VIP stopped on n2", 100), timed(260'000, "VIP started on n1", 400)});
+  CHECK(moves_in(past, {}).back().out_ms == 60'100);
+  CHECK(outage(false) == 9600);
+  past.insert(past.end(), {timed(300'000, "node n1 is lost"), timed(312'000, "n1 was fenced (reboot)"),
+                           timed(312'400, "VIP started on n2", 400)});
+  CHECK(outage(true) == 12'700);
+}
+
+TEST_CASE("past: each reason for a node is a sentence that the page has in its languages", "[hostd_page]") {
+  for (const auto& choice : model::choices) {
+    const auto said = understand(model::choice_text(choice.id, "n2"));
+    REQUIRE(said.is_object());
+    CHECK(said["id"] == "chosen_" + std::string(choice.id));
+  }
+  CHECK(model::choice_text("of a later release", "n2").empty());
 }
 
 TEST_CASE("past: a lost node is a reason, an old change is none; copies of a clone do not move", "[hostd_page]") {
@@ -121,7 +174,7 @@ TEST_CASE("past: a lost node is a reason, an old change is none; copies of a clo
                                          event(100, "node n1 is lost"),   event(101, "VIP started on n2"),
                                          event(900, "VIP stopped on n2"), event(901, "VIP started on n1"),
                                          event(902, "C started on n1"),   event(902, "C started on n2")};
-  const auto moves = moves_in(past);
+  const auto moves = moves_in(past, {});
   REQUIRE(moves.size() == 2);
   CHECK(moves[0].why == "node n1 is lost");
   CHECK_FALSE(moves[0].stop);

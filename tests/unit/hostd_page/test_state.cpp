@@ -34,7 +34,7 @@ json picture(const cib::Document& document, bool is_idle = true, const std::stri
   const auto cluster = cli::view::build(document, snapshot, today);
   REQUIRE(cluster);
   const auto successors = forecast(document, today);
-  return state_of({document, snapshot, *cluster, past, successors, moves});
+  return state_of({document, snapshot, *cluster, past, successors, moves, 305ms});
 }
 
 }  // namespace

@@ -285,3 +285,22 @@ TEST_CASE("journal: 30 days are kept up to 20 MB, and older ones while all is sh
   CHECK(first_day(much_text) > 80);
   CHECK(kept_part(much_text, {now}).size() < (20U << 20));
 }
+
+TEST_CASE("shared: the slowest clock gives all times, so the time between two events stays true", "[journal]") {
+  const auto journal_of = [](std::int64_t ahead_ms) {
+    auto stop = event(5, "a", "VIP stopped on n1"), start = event(5, "b", "VIP started on n2");
+    stop.ms = 95 + ahead_ms;
+    start.ms = 400 + ahead_ms;
+    start.took_ms = 12;
+    start.choice = "only";
+    return text_of({stop, start});
+  };
+  // As texts 105 would come before 95.
+  const auto slow = journal_of(0), quick = journal_of(10);
+  CHECK(asked(quick, slow) == slow);
+  CHECK(asked(slow, quick) == slow);
+  const auto start = decode(slow).back();
+  CHECK(start.ms == 400);
+  CHECK(start.took_ms == 12);
+  CHECK(start.choice == "only");
+}

@@ -48,11 +48,12 @@ export function Sentence({ prefix, said }: { prefix: string; said: Said | string
   return <span>{say(key, Object.fromEntries(values))}</span>;
 }
 
-/** From where to where, for how long it was missing, and why. */
+/** From where to where, for how long it was missing, why, and why there. */
 export const MoveText = ({ move }: { move: Move }) => (
   <Fragment>
     <NodeName of={move.from} /> → <NodeName of={move.to} />
     {move.out_ms ? <Fragment>, {say("move.without", { time: seconds(move.out_ms) })}</Fragment> : ""}
     {move.why && <Fragment>: <Told text={move.why} /></Fragment>}
+    {move.why_there && <Fragment>{move.why ? "; " : ": "}<Told text={move.why_there} /></Fragment>}
   </Fragment>
 );
