@@ -18,7 +18,8 @@ inline constexpr Choice highest_score{"score", "had the highest score"};
 inline constexpr Choice most_room{"capacity", "had the most free capacity"};
 inline constexpr Choice least_load{"load", "ran the fewest resources"};
 inline constexpr Choice first_of_equals{"name", "was the first of equals"};
-inline constexpr std::array choices{only_one_left, highest_score, most_room, least_load, first_of_equals};
+inline constexpr Choice with_leader{"with", "has what it must run with"};
+inline constexpr std::array choices{only_one_left, highest_score, most_room, least_load, first_of_equals, with_leader};
 
 /// The meta attribute of a start that holds the id. Every release gives it back with the result.
 inline constexpr const char* choice_attribute = "relevo_choice";

@@ -10,8 +10,8 @@
 
 #include "common/base/text.hpp"
 #include "resmgr/fencer/fencer.hpp"
-#include "resmgr/model/choice.hpp"
 #include "resmgr/model/score.hpp"
+#include "resmgr/planner/choices.hpp"
 #include "resmgr/scheduler/scheduler.hpp"
 
 namespace relevo::planner {
@@ -51,35 +51,6 @@ void add_attributes(const scheduler::Plan& plan, const scheduler::Action& from, 
       to.parameters.emplace(name, value);
   }
   if (const auto on_fail = to.meta.find("on_fail"); on_fail != to.meta.end()) to.on_fail = on_fail->second;
-}
-
-std::string_view choice_of(scheduler::Decision decision) {
-  switch (decision) {
-    case scheduler::Decision::only_node:
-      return model::only_one_left.id;
-    case scheduler::Decision::score:
-      return model::highest_score.id;
-    case scheduler::Decision::capacity:
-      return model::most_room.id;
-    case scheduler::Decision::load:
-      return model::least_load.id;
-    case scheduler::Decision::name:
-      return model::first_of_equals.id;
-    case scheduler::Decision::none:
-    case scheduler::Decision::runs_there:
-      break;
-  }
-  return {};
-}
-
-/// Copies go everywhere: nobody asks why.
-void tell_choices(const scheduler::Plan& from, Plan& to) {
-  std::vector<scheduler::Decision> decisions(from.resources.size());
-  for (const auto& placement : from.placements) decisions[placement.resource] = placement.decided_by;
-  for (Action& action : to.actions)
-    if (const auto& own = from.actions[action.id];
-        own.task == scheduler::Task::start && action.instance.find(':') == std::string::npos)
-      action.choice = choice_of(decisions[own.resource]);
 }
 
 Action action_of(const scheduler::Plan& plan, const scheduler::Action& from, ActionId id) {
@@ -208,16 +179,16 @@ Result<Plan> plan(const cib::Document& document, WallTime now, const PlanOptions
   scheduler::PlanOptions wishes;
   wishes.guarded_nodes = options.guarded_nodes;
   wishes.utc_offset = options.utc_offset;
-  auto decided = scheduler::plan(document, now, wishes);
-  if (!decided) return pass(decided.error());
+  const auto facts = scheduler::read_facts(document, now, options.utc_offset);
+  auto decided = scheduler::plan(facts, wishes);
   Plan plan;
-  for (std::size_t i = 0; i < decided->actions.size(); ++i)
-    plan.actions.push_back(action_of(*decided, decided->actions[i], static_cast<ActionId>(i)));
-  for (const auto& placement : decided->placements) plan.placements.push_back(placement_of(*decided, placement));
-  plan.pace = pace_of(decided->pace);
-  plan.warnings = std::move(decided->warnings);
-  plan.recheck_at = decided->recheck_at;
-  tell_choices(*decided, plan);
+  for (std::size_t i = 0; i < decided.actions.size(); ++i)
+    plan.actions.push_back(action_of(decided, decided.actions[i], static_cast<ActionId>(i)));
+  for (const auto& placement : decided.placements) plan.placements.push_back(placement_of(decided, placement));
+  plan.pace = pace_of(decided.pace);
+  plan.warnings = std::move(decided.warnings);
+  plan.recheck_at = decided.recheck_at;
+  tell_choices(facts, decided, plan);
   hurry_milestones(plan);
   hold_fencing(document, options, plan);
   drop_dependents(plan);

@@ -56,6 +56,7 @@ std::span<const Sentence> said_of_events() {
       {"chosen_capacity", "{node} had the most free capacity"},
       {"chosen_load", "{node} ran the fewest resources"},
       {"chosen_name", "{node} was the first of equals"},
+      {"chosen_with", "{node} has what it must run with"},
       {"sent", "it was sent there"},
       {"sent_away", "it was sent away"},
       {"failed", "{task} of {resource} on {place} failed: {why+}"},
@@ -162,6 +163,7 @@ std::span<const Sentence> said_of_events() {
        "{resource}: {why!}: it is started nowhere else until {node} is back. If it is surely down there, say so: pcs "
        "resource refresh {id} node={name}"},
       {"held_maintenance", "{node} is in maintenance and may still run it"},
+      {"held_paused", "this node stood still, and {node} may have taken over"},
       {"held_left", "it still ran on {node} when that node left"},
       {"starts_no_device",
        "no resource starts: fencing is enabled and there is no fence device. Create one, or set stonith-enabled=false"},

@@ -72,3 +72,21 @@ TEST_CASE("told: a start says how long it took, and why it was on that node", "[
   CHECK(told[0].took == 120ms);
   CHECK(told[0].choice == model::only_one_left.id);
 }
+
+TEST_CASE("told: what must run with another resource was not the one to choose", "[controller]") {
+  const auto dummy = [](const char* id) {
+    return fmt::format(R"(<primitive id="{}" class="ocf" provider="heartbeat" type="Dummy"/>)", id);
+  };
+  auto node = with_configuration("<group id='g'>" + dummy("first") + dummy("second") + "</group>" + dummy("with") +
+                                     "<clone id='c'>" + dummy("copy") + "</clone>",
+                                 "<rsc_colocation id='l' rsc='with' with-rsc='g' score='INFINITY'/>", 1);
+  std::map<std::string, std::string> choices;
+  while (!node.commands.empty())
+    for (const auto& command : std::exchange(node.commands, {})) {
+      auto operation = std::get<Execute>(command).operation;
+      if (operation.task == "start") choices[operation.resource] = operation.meta[model::choice_attribute];
+      node.feed(done(operation, operation.expected_rc));
+    }
+  CHECK(choices ==
+        std::map<std::string, std::string>{{"first", "only"}, {"second", "with"}, {"with", "with"}, {"copy", ""}});
+}
