@@ -35,6 +35,10 @@ class HeldLease {
 
 /// `folder`/lease-`resource`.
 [[nodiscard]] std::string lease_path(const std::string& folder, const std::string& resource);
+/// The file that is written whenever another host has given this address up while it was here, too.
+[[nodiscard]] inline std::string claim_path(const std::string& folder, const std::string& ip) {
+  return folder + "/claimed-" + ip;
+}
 /// Waits while the record that it replaces is held.
 Status write_lease(const std::string& folder, const std::string& resource, const LeaseRecord& record);
 /// Nothing when there is no record, or none that can be read.

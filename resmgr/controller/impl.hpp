@@ -128,6 +128,8 @@ struct Controller::Impl {
   // ---- small things
   void send(const Message& message, Turn&, groups::Guarantee guarantee = groups::Guarantee::agreed);
   void execute(executor::Operation operation, Turn&);
+  /// Of one resource, which another node has stopped; without a name of all. Only what runs here and stays is meant.
+  void claim(const std::string& contested, Turn&) const;
   /// To whom it may concern.
   void alert(const alerts::Event& event, Turn&);
   /// By this node itself, in the order in which a DC would do it; what is still there later, once more.
@@ -190,6 +192,7 @@ struct Controller::Impl {
 
   // ---- the sync
   bool synced = false, was_synced = false, image_sent = false;
+  bool has_claimed = false;  ///< since the last sync
   bool comparable = false;  ///< no ring, quorum or view has changed since the cluster came to rest
   std::optional<Instant> last_resync;
   std::optional<Instant> unheard_since;     ///< this node leads, and its state does not count before others have spoken

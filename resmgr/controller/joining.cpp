@@ -139,7 +139,7 @@ void Controller::Impl::end_round(bool newcomer, Turn& turn) {
   left_out.clear();
   left_out_since.reset();
   rejoin_delay = first_rejoin_delay;
-  shutdown_announced = false;
+  shutdown_announced = has_claimed = false;
   trouble_told.reset();
   alert_trouble_told = false;
   judged.reset();

@@ -26,6 +26,9 @@ transition::Limits limits_of(const planner::Pace& pace) {
 /// A host that dies shows the end of its process a moment before its own.
 constexpr auto both_died_within = std::chrono::milliseconds(500);
 
+/// After a pause of this host the ring has found the others again within that time.
+constexpr Duration found_again_within = std::chrono::seconds(1);
+
 bool is_active_work(const planner::Placement& placement) {
   return placement.verdict != "Leave" && !placement.verdict.empty();
 }
@@ -81,6 +84,7 @@ void Leader::on_departure(const Replica& replica, NodeId node, Standing standing
   else
     absent = {now, standing, false, false};
   absent.standing = standing;
+  absent.unseen = standing == Standing::lost && woke_ && now < *woke_ + found_again_within;
 }
 
 void Leader::on_quorum(Instant now) {
@@ -137,10 +141,11 @@ std::set<std::string> Leader::guarded(const Replica& replica, Instant now) const
 }
 
 Duration Leader::patience(const Replica& replica, const Absent& absent) {
+  const auto least = absent.unseen ? found_again_within : Duration::zero();
   // Who is fenced need not be waited for.
-  if (absent.standing == Standing::lost && cib::bool_option(replica.cib(), "stonith-enabled")) return Duration::zero();
+  if (absent.standing == Standing::lost && cib::bool_option(replica.cib(), "stonith-enabled")) return least;
   const bool process = absent.standing == Standing::process_gone || absent.lease;
-  return process ? replica.option("relevo-process-grace") : replica.guard_time();
+  return std::max(least, process ? replica.option("relevo-process-grace") : replica.guard_time());
 }
 
 void Leader::set_timers(const Replica& replica, Instant now) {
@@ -211,6 +216,9 @@ void Leader::plan(const Replica& replica, Instant now, WallTime wall, Duties& du
     return;
   }
   hold_left_running(replica.cib(), *plan);
+  for (const auto& [node, absent] : absent_)
+    if (const auto name = replica.name_of(node); absent.unseen && guarded_before_.contains(name))
+      hold_starts(fmt::format("this node stood still, and {} may have taken over", name), *plan);
   await_fences(*plan, delayed, now);
   engine_.set_plan(*plan, limits_of(plan->pace), nothing_happened);
   tell_plan(*plan, duties);

@@ -27,6 +27,8 @@ class Leader {
   /// This partition may act from now on. The arbiter decides some time after the split, and those who lose only then stop what
   /// they have: the guard time begins anew.
   void on_quorum(Instant now);
+  /// This process did not run for a while. The others have given its node up, and for a moment it takes them for lost.
+  void on_pause(Instant now) { woke_ = now; }
   /// The grace of a vanished process is over.
   void on_declared_lost(NodeId node);
   /// Something that may need another plan.
@@ -62,6 +64,7 @@ class Leader {
     Standing standing = Standing::lost;
     bool told = false;   ///< NodeLost was sent
     bool lease = false;  ///< lost long after its process: its addresses may outlive it
+    bool unseen = false;  ///< lost while this process did not run: it may live, and have taken everything over
   };
   [[nodiscard]] static Duration patience(const Replica& replica, const Absent& absent);
   /// Attempts to fence a node that failed one after the other.
@@ -98,6 +101,7 @@ class Leader {
   std::chrono::seconds utc_offset_{0};
   bool fired_ = false;  ///< something was sent since the last plan: its end calls for one more look
   Instant arrived_;     ///< since then it knows how the others go
+  std::optional<Instant> woke_;
   std::map<NodeId, Absent> absent_;
   std::set<std::string> guarded_before_;
   std::map<std::string, Failing> failing_;  ///< by the target's name

@@ -78,7 +78,20 @@ bool must_wait(const planner::Action& action, const Left& left) {
   return !is_instance && (action.task == "start" || action.task == "migrate_from");
 }
 
+void hold(planner::Action& action, const std::string& why, planner::Plan& plan) {
+  action.runnable = false;
+  action.reason = why;
+  for (auto& placement : plan.placements)
+    if (placement.resource == action.instance) placement.blocked = true, placement.reason = why;
+}
+
 }  // namespace
+
+void hold_starts(const std::string& why, planner::Plan& plan) {
+  const Left anywhere{"", true};
+  for (auto& action : plan.actions)
+    if (must_wait(action, anywhere)) hold(action, why, plan);
+}
 
 void hold_left_running(const cib::Document& cib, planner::Plan& plan) {
   const auto all = left_running(cib);
@@ -89,10 +102,7 @@ void hold_left_running(const cib::Document& cib, planner::Plan& plan) {
     const auto& node = found->second.node;
     const auto why = found->second.in_maintenance ? fmt::format("{} is in maintenance and may still run it", node)
                                                   : fmt::format("it still ran on {} when that node left", node);
-    action.runnable = false;
-    action.reason = why;
-    for (auto& placement : plan.placements)
-      if (placement.resource == action.instance) placement.blocked = true, placement.reason = action.reason;
+    hold(action, why, plan);
     plan.warnings.push_back(
         fmt::format("{0}: {2}: it is started nowhere else until {1} is back. If it is surely down there, say so: "
                     "pcs resource refresh {0} node={1}",

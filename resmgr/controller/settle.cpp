@@ -12,6 +12,7 @@ constexpr auto join_anyway_after = std::chrono::seconds(10);
 void Controller::Impl::notice_pause(Turn& turn) {
   if (started && connected && turn.now - last_step > longest_rest() + settings.pause_limit) {
     paused = true;
+    leader.on_pause(turn.now);
     turn.out.ping = true;
     turn.say(Level::warning, "this process did not run for {} ms: no lease is renewed until the membership answers",
              to_ms(turn.now - last_step));

@@ -191,6 +191,12 @@ struct Told {
   bool operator==(const Told&) const = default;
 };
 
+/// A resource that runs here, of which the network may believe otherwise.
+struct Claim {
+  executor::Operation started;
+  bool was_contested = false;  ///< another node ran it, too, and has just stopped it; else nodes were apart
+};
+
 struct Output {
   std::optional<Persist> persist;
   /// The list of perhaps running resources changed: to be saved before the commands below are performed.
@@ -202,6 +208,7 @@ struct Output {
   bool ping = false;   ///< ask the membership daemon for a sign of life
   std::vector<Multicast> multicasts;
   std::vector<ExecutorCommand> commands;
+  std::vector<Claim> claims;
   std::vector<Reply> replies;
   std::vector<alerts::Call> alerts;  ///< programs to be told what has happened
   /// The programs of all alerts, by their ids, when that has changed.

@@ -128,6 +128,8 @@ void Daemon::perform(controller::Output& output) {
   send_waiting();
   if (output.drop_addresses && leases_) leases_->drop_addresses();
   for (const auto& command : output.commands) perform(command);
+  if (claims_)
+    for (const auto& claim : output.claims) claims_->make(claim);
   if (output.alert_programs) alerts_.watch(std::move(*output.alert_programs));
   alerts_.run(std::move(output.alerts));
   for (const auto& reply : output.replies) clients_.answer(reply);
@@ -173,6 +175,7 @@ void Daemon::make_executor(const std::string& node_name, const std::string& node
   runner_ = std::make_unique<AgentRunner>(loop_, options);
   runner_->on_result([this](const executor::OperationResult& result) { feed(result); });
   runner_->on_note([](const Note& n) { log::write(n); });
+  claims_ = std::make_unique<Claims>(loop_, runner_->state_folder());
   leases_ = std::make_unique<LeaseKeeper>(loop_, LeaseKeeperOptions{runner_->state_folder()});
   leases_->on_note([](const Note& n) { log::write(n); });
   leases_->on_lost([this](const std::string& resource, const std::string& reason) {

@@ -17,6 +17,7 @@
 #include "resmgr/daemon/agent_runner.hpp"
 #include "resmgr/daemon/alert_runner.hpp"
 #include "resmgr/daemon/cib_store.hpp"
+#include "resmgr/daemon/claims.hpp"
 #include "resmgr/daemon/clients.hpp"
 #include "resmgr/daemon/journal_file.hpp"
 #include "resmgr/daemon/lease_keeper.hpp"
@@ -74,6 +75,7 @@ class Daemon {
   std::unique_ptr<AgentRunner> runner_;
   AlertRunner alerts_;
   std::unique_ptr<LeaseKeeper> leases_;
+  std::unique_ptr<Claims> claims_;
   std::unique_ptr<LinkWatch> links_;
   std::optional<std::set<std::string>> links_up_;
   std::string node_name_;

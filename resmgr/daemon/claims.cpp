@@ -1,0 +1,47 @@
+// See claims.hpp.
+#include "resmgr/daemon/claims.hpp"
+
+#include "common/io/file.hpp"
+#include "common/net/announce.hpp"
+#include "common/net/lease.hpp"
+
+namespace relevo::resmgr {
+namespace {
+
+constexpr int repetitions = 2;
+constexpr Duration between_announcements = std::chrono::milliseconds(200);
+
+}  // namespace
+
+void Claims::make(const controller::Claim& claim) {
+  const auto& started = claim.started;
+  const auto count = started.parameters.find("arp_count");
+  const bool is_silent = count != started.parameters.end() && count->second == "0";
+  const auto address = announce(started.resource, is_silent);
+  if (address.empty()) return;
+  if (claim.was_contested) (void)io::write_file_durably(net::claim_path(folder_, address), "", 0644);
+  if (is_silent) return;
+  if (left_.empty()) timer_.after(between_announcements, [this] { repeat(); });
+  left_[started.resource] = repetitions;
+}
+
+/// A stop takes the record away first, and waits while it is held: nothing is announced that is another node's by now.
+std::string Claims::announce(const std::string& resource, bool is_silent) const {
+  const auto lease = net::try_hold_lease(folder_, resource);
+  if (!lease) return {};
+  const auto& record = lease->record();
+  const auto all = net::addresses();
+  if (!all || net::find_leased(*all, record) == nullptr) return {};
+  // The next one is the answer to a failure.
+  if (const auto link = net::find_link(record.interface_name); link && !is_silent)
+    (void)net::announce(*link, record.ip);
+  return ip_text(record.ip);
+}
+
+void Claims::repeat() {
+  for (auto& [resource, left] : left_) left = announce(resource, false).empty() ? 0 : left - 1;
+  std::erase_if(left_, [](const auto& one) { return one.second == 0; });
+  if (!left_.empty()) timer_.after(between_announcements, [this] { repeat(); });
+}
+
+}  // namespace relevo::resmgr
