@@ -2,6 +2,7 @@
 #include "cli/keepalived/carry_out.hpp"
 
 #include <algorithm>
+#include <ctime>
 #include <nlohmann/json.hpp>
 #include <set>
 
@@ -62,6 +63,17 @@ std::vector<std::string> with_keepalived(const Plan& plan, const Reports& report
     if (report.runs_keepalived) out.push_back(server == plan.servers.end() ? node : server->name);
   }
   return out;
+}
+
+/// An address that two servers had has no holder.
+Holders holders_in(const Reports& reports) {
+  Holders holders{{}, WallTime{std::time(nullptr)}};
+  std::set<std::string> twice;
+  for (const auto& [node, report] : reports)
+    for (const auto& instance : report.holds)
+      if (!holders.nodes.emplace(instance, node).second) twice.insert(instance);
+  for (const auto& instance : twice) holders.nodes.erase(instance);
+  return holders;
 }
 
 /// What speaks against ending keepalived.
@@ -230,7 +242,7 @@ int carry_out(access::Session& session, Plan plan, const Wishes& wishes) {
       (void)let_servers_look(session, plan, *reports, Extent::checks);  // that nobody has it is told below
     }
     if (const auto read = session.refresh(); !read) return end_with(read.error(), plan, wishes);
-    wanted = take_over(session.document(), plan);
+    wanted = take_over(session.document(), plan, Extent::all, ended.empty() ? Holders{} : holders_in(*reports));
     if (wanted.operations.empty()) return finish(plan, wishes, false, nothing);
     if (const auto done = send(session, std::move(wanted.operations)); !done) {
       if (!ended.empty()) print_warning(fmt::format("keepalived has ended on {}: {}", join(ended, ", "), way_back));
@@ -249,6 +261,10 @@ int carry_out(access::Session& session, Plan plan, const Wishes& wishes) {
   // An IPv6 address takes a second longer than the others of its group.
   constexpr Duration longest_start = std::chrono::seconds(10);
   (void)session.client().wait_idle(longest_start);
+  // The addresses have their places: where keepalived had them counts no more.
+  if (!ended.empty() && session.refresh())
+    if (auto last = take_over(session.document(), plan); !last.operations.empty())
+      (void)send(session, std::move(last.operations));
   if (session.refresh())
     for (const auto& server : without_balancing(session, plan))
       print_warning(fmt::format("keepalived balances no load on {}: 'pcs status' says why", server));

@@ -74,7 +74,8 @@ std::vector<std::string> add_routes(verbs::Draft& draft, pugi::xml_node group, c
       }
   std::vector<std::string> ids;
   for (const auto& [id, by_server] : routes) {
-    set_route(draft, group, id, by_server, {{"failure-timeout", "10s"}, {"resource-stickiness", "0"}});
+    set_route(draft, group, id, by_server,
+              {{"failure-timeout", "10s"}, {"multiple-active", worth::after_a_split}, {"resource-stickiness", "0"}});
     ids.push_back(id);
   }
   return ids;

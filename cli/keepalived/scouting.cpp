@@ -45,6 +45,8 @@ Report read_report(const std::string& text) {
   for (const auto& word : words(text)) {
     out.runs_keepalived = out.runs_keepalived || word == "running";
     out.starts_keepalived = out.starts_keepalived || word == "at-boot";
+    if (constexpr std::string_view holds = "holds:"; word.starts_with(holds))
+      out.holds.insert(word.substr(holds.size()));
     if (const auto equals = word.find('='); equals != std::string::npos)
       out.troubles[word.substr(0, equals)] = word.substr(equals + 1);
   }

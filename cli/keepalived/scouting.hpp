@@ -4,6 +4,7 @@
 
 #include <chrono>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -20,6 +21,7 @@ constexpr std::chrono::milliseconds a_moment{100};
 struct Report {
   bool runs_keepalived = false;
   bool starts_keepalived = false;               ///< at the next boot
+  std::set<std::string> holds;                  ///< the instances whose addresses it has
   std::map<std::string, std::string> troubles;  ///< `check:chk_http` -> `missing`; `nic:eth1` -> `eth0.`
 };
 /// By node: those that are there.

@@ -9,6 +9,7 @@
 #include "cli/keepalived/balancing.hpp"
 #include "cli/keepalived/routes.hpp"
 #include "cli/verbs/lookup.hpp"
+#include "cli/verbs/placing.hpp"
 #include "cli/vip/checks.hpp"
 #include "cli/vip/standing.hpp"
 #include "common/base/text.hpp"
@@ -42,8 +43,8 @@ std::string moving_for(const cib::Document& document, const std::string& instanc
 
 class Worker {
  public:
-  Worker(const cib::Document& document, const Plan& plan, Extent extent)
-      : document_(document), plan_(plan), extent_(extent), draft_(document) {}
+  Worker(const cib::Document& document, const Plan& plan, Extent extent, const Holders& holders)
+      : document_(document), plan_(plan), extent_(extent), holders_(holders), draft_(document) {}
   Takeover run();
 
  private:
@@ -53,8 +54,11 @@ class Worker {
   [[nodiscard]] pugi::xml_node make_group(const Service& service);
   void fill_group(pugi::xml_node group, const Service& service);
   void set_address(pugi::xml_node primitive, const Service& service, const VirtualAddress& address);
+  /// Nobody takes its addresses from a server that is well.
+  [[nodiscard]] bool keeps(const Service& service) const;
   void set_stickiness(pugi::xml_node primitive, const Service& service, bool holds_on);
   void add_constraints(const std::string& instance, const std::string& moving);
+  void keep_holder(const Service& service, const std::string& moving);
   void add_tracker();
   void remove(const std::string& id);
   void set_options();
@@ -62,6 +66,7 @@ class Worker {
   const cib::Document& document_;
   const Plan& plan_;
   Extent extent_;
+  const Holders& holders_;
   verbs::Draft draft_;
   std::set<std::string> instances_;  ///< of the plan
   std::vector<std::string> replaced_;
@@ -133,13 +138,17 @@ void Worker::set_address(pugi::xml_node primitive, const Service& service, const
       pairs.emplace_back("preferred_lft", life);
   }
   set_parameters(draft_, primitive, by_server);
-  verbs::update_block(draft_, primitive, "meta_attributes", {{"failure-timeout", "10s"}, {"multiple-active", ""}});
+  verbs::update_block(draft_, primitive, "meta_attributes",
+                      {{"failure-timeout", "10s"}, {"multiple-active", worth::after_a_split}});
+}
+
+bool Worker::keeps(const Service& service) const {
+  return service.candidates.front().nopreempt && !plan_.checks_decide;
 }
 
 void Worker::set_stickiness(pugi::xml_node primitive, const Service& service, bool holds_on) {
-  const auto stays = worth::stickiness(service.candidates.front().nopreempt && !plan_.checks_decide);
   verbs::update_block(draft_, primitive, "meta_attributes",
-                      {{"resource-stickiness", holds_on ? std::to_string(stays) : "0"}});
+                      {{"resource-stickiness", std::to_string(holds_on ? worth::stickiness(keeps(service)) : 0)}});
 }
 
 /// An address that was alone so far goes into it as it is.
@@ -213,6 +222,7 @@ void Worker::add_service(const Service& service) {
   }
   out_.resources.push_back(id_of(moving));
   add_constraints(id, id_of(moving));
+  keep_holder(service, id_of(moving));
 }
 
 void Worker::add_constraints(const std::string& instance, const std::string& moving) {
@@ -229,6 +239,24 @@ void Worker::add_constraints(const std::string& instance, const std::string& mov
   xml::set_attribute(order, "kind", "Optional");
   xml::set_attribute(order, "first", moving);
   xml::set_attribute(order, "then", vip::clone_of(tracker_id));
+}
+
+/// The import takes that away when it is done; if it is ended before, it is over by itself.
+void Worker::keep_holder(const Service& service, const std::string& moving) {
+  constexpr auto longest = std::chrono::minutes(1);
+  const auto instance = plain_name(service.name), id = instance + "-was-here";
+  auto constraints = draft_.section("constraints");
+  const auto holder = holders_.nodes.find(instance);
+  if (holder == holders_.nodes.end()) return remove_by_id(constraints, id);
+  auto place = element(constraints, "rsc_location", id);
+  xml::set_attribute(place, "rsc", moving);
+  auto rule = element(place, "rule", id + "-rule");
+  // A stickiness would not do: a tracker that has just begun gives way to the better server.
+  xml::set_attribute(rule, "score", keeps(service) ? "INFINITY" : std::to_string(worth::stays));
+  vip::set_server(element(rule, "expression", id + "-rule-expr"), holder->second);
+  auto end = element(rule, "date_expression", id + "-rule-end");
+  xml::set_attribute(end, "operation", "lt");
+  xml::set_attribute(end, "end", verbs::end_of(holders_.now, longest));
 }
 
 void Worker::add_tracker() {
@@ -333,8 +361,8 @@ std::string node_of(const Plan& plan, const std::string& server) {
   return server;
 }
 
-Takeover take_over(const cib::Document& document, const Plan& plan, Extent extent) {
-  return Worker(document, plan, extent).run();
+Takeover take_over(const cib::Document& document, const Plan& plan, Extent extent, const Holders& holders) {
+  return Worker(document, plan, extent, holders).run();
 }
 
 }  // namespace relevo::cli::keepalived

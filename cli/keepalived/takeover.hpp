@@ -1,6 +1,7 @@
 // The configuration that does what a plan says: addresses, who may hold them, and the checks that decide.
 #pragma once
 
+#include <map>
 #include <string>
 #include <vector>
 
@@ -23,8 +24,15 @@ enum class Extent {
   checks,         ///< only what makes the servers say how they stand
   silent_checks,  ///< the same while addresses and scripts are still keepalived's
 };
+/// Where keepalived had the addresses. Until they run there again, that counts as if they did: else one that does not
+/// return to the better server would, and of equal servers the first would get it.
+struct Holders {
+  std::map<std::string, std::string> nodes;  ///< by instance
+  WallTime now;
+};
 /// What an earlier import made is changed or removed; what others made is left alone.
-[[nodiscard]] Takeover take_over(const cib::Document& document, const Plan& plan, Extent extent = Extent::all);
+[[nodiscard]] Takeover take_over(const cib::Document& document, const Plan& plan, Extent extent = Extent::all,
+                                 const Holders& holders = {});
 
 /// The node of a server of the plan.
 [[nodiscard]] std::string node_of(const Plan& plan, const std::string& server);

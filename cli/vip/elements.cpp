@@ -73,6 +73,12 @@ void set_primitive(pugi::xml_node primitive, const char* provider, const char* t
   xml::set_attribute(monitor, "interval", "10s");
 }
 
+void set_server(pugi::xml_node expression, const std::string& server) {
+  xml::set_attribute(expression, "attribute", "#uname");
+  xml::set_attribute(expression, "operation", "eq");
+  xml::set_attribute(expression, "value", server);
+}
+
 void set_parameters(verbs::Draft& draft, pugi::xml_node primitive,
                     const std::map<std::string, verbs::Pairs>& by_server) {
   std::map<std::pair<std::string, std::string>, std::size_t> count;
@@ -104,11 +110,7 @@ void set_parameters(verbs::Draft& draft, pugi::xml_node primitive,
     auto rule = set.append_child("rule");
     xml::set_attribute(rule, "id", id + "-rule");
     xml::set_attribute(rule, "score", "INFINITY");
-    auto expression = rule.append_child("expression");
-    xml::set_attribute(expression, "id", id + "-rule-expr");
-    xml::set_attribute(expression, "attribute", "#uname");
-    xml::set_attribute(expression, "operation", "eq");
-    xml::set_attribute(expression, "value", server);
+    set_server(element(rule, "expression", id + "-rule-expr"), server);
     for (const auto& pair : pairs) {
       if (is_common(pair)) continue;
       auto line = set.append_child("nvpair");

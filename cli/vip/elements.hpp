@@ -28,6 +28,8 @@ pugi::xml_node set_tracker(verbs::Draft& draft, const std::string& id,
 
 /// Its agent, and a look at it every 10 s where it has no operations yet.
 void set_primitive(pugi::xml_node primitive, const char* provider, const char* type);
+/// An expression of a rule becomes true on this server alone.
+void set_server(pugi::xml_node expression, const std::string& server);
 /// Parameters of a resource, by server: what is the same everywhere once, the rest for each.
 void set_parameters(verbs::Draft& draft, pugi::xml_node primitive,
                     const std::map<std::string, verbs::Pairs>& by_server);

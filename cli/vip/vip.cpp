@@ -202,6 +202,7 @@ int add(const Words& args) {
   std::replace(wanted.id.begin(), wanted.id.end(), ':', '-');
   wanted.agent = {"ocf", "heartbeat", "IPaddr2"};
   wanted.parameters = {{"ip", text}};
+  wanted.meta = {{"multiple-active", worth::after_a_split}};
   if (text != words[0]) wanted.parameters.emplace_back("cidr_netmask", words[0].substr(text.size() + 1));
   const int code = send(
       *session, verbs::create({session->document(), force, true}, wanted, pcs::ask_agent, access::look_around("")));

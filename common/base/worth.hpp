@@ -23,6 +23,9 @@ constexpr std::int64_t highest_priority = 255;
 /// The resource-stickiness of an address. `keeps`: nobody takes it from who has it and is well.
 [[nodiscard]] constexpr std::int64_t stickiness(bool keeps) { return keeps ? healthy : stays; }
 
+/// Its multiple-active: when a split has healed, the better server keeps it without a gap.
+constexpr const char* after_a_split = "stop_unexpected";
+
 /// What a server publishes that has yet to wait before it may take the address from another: enough for one that nobody
 /// has.
 [[nodiscard]] constexpr std::int64_t while_waiting(std::int64_t priority) { return priority; }

@@ -1,29 +1,76 @@
-"""The network between two servers breaks, and both have the address; then it heals.
+"""Two servers are apart, because the network breaks or one of them stands still, and come together again.
 
 Who talked to the wrong one must not go on with it until its neighbour table forgets, and the scripts of the right one are called again: in a cloud the
-address went with the other's.
+address went with the other's. The right one never lets go of it.
 """
-from labkit import Lab, expect, main, run, wait_until
+from labkit import Lab, Ownership, expect, main, run, wait_until
 
 import files
 
-ADDRESS = "172.31.0.20"
+ADDRESS, SECOND = "172.31.0.20", "172.31.0.21"
 FILE = """vrrp_instance VI_1 {
+    nopreempt
     interface eth0
     virtual_router_id 21
     priority <priority>
-    virtual_ipaddress { 172.31.0.20 }
-    notify_master "/bin/sh -c 'echo master >> /tmp/log'"
+    virtual_ipaddress {
+        172.31.0.20
+        172.31.0.21
+    }
+    notify "/bin/sh -c 'echo $2 >> /tmp/log'"
 }
 """
 
 
-def neighbour(lab):
-    return run("ip", "-n", f"{lab.name}-client", "neigh", "show", ADDRESS, check=False).stdout
+def neighbour(lab, address=ADDRESS):
+    return run("ip", "-n", f"{lab.name}-client", "neigh", "show", address, check=False).stdout
 
 
-def calls(lab, node):
-    return lab.sh(node, "cat", "/tmp/log", check=False).count("master")
+def talks_to(lab, node):
+    return all(lab.mac(node) in neighbour(lab, address) for address in (ADDRESS, SECOND))
+
+
+def hear(lab, what, *events):
+    """What the scripts of each server have heard since the last time."""
+    def heard():
+        return tuple(" ".join(lab.sh(node, "cat", "/tmp/log", check=False).split()) for node in lab.nodes())
+    wait_until(f"the scripts hear {events}", lambda: all(len(one) >= len(wanted) for one, wanted in zip(heard(), events)))
+    lab.sh("nodo1", "crm_resource", "--wait")
+    expect(heard() == events, f"{what} {heard()}")
+    for node in lab.nodes():
+        lab.sh(node, "rm", "-f", "/tmp/log")
+
+
+def splits(lab):
+    with Ownership(lab, ADDRESS) as first, Ownership(lab, SECOND) as second:
+        lab.lab("partition", "1:2")
+        wait_until("both have the addresses", lambda: lab.owners(SECOND) == ["nodo1", "nodo2"])
+        wait_until("the client talks to the second server", lambda: talks_to(lab, "nodo2"))
+        hear(lab, "the network breaks: both have them, each on its side", "", "MASTER")
+        lab.lab("heal")
+        lab.wait_owner("nodo1", address=ADDRESS)
+        wait_until("the client talks to the first server", lambda: talks_to(lab, "nodo1"), limit=5)
+        hear(lab, "it heals: the better server tells the neighbours and calls its script again", "MASTER", "BACKUP")
+        expect(all(gained for _, node, gained in first.events + second.events if node == "nodo1"), "and has had them all the while")
+
+
+def comes_back(lab):
+    """As if the client had been on the other side, with a holder that has given up by itself."""
+    lab.sh("nodo2", "relevo", "cluster", "stop")
+    run("ip", "-n", f"{lab.name}-client", "neigh", "replace", ADDRESS, "lladdr", lab.mac("nodo2"), "dev", "eth0", "nud", "reachable")
+    lab.sh("nodo2", "relevo", "cluster", "start")
+    wait_until("the client talks to the first server", lambda: talks_to(lab, "nodo1"), limit=10)
+    hear(lab, "a server comes back: the neighbours are told, the holder's scripts nothing", "", "STOP BACKUP")
+
+
+def stands_still(lab):
+    lab.lab("pause", "nodo1")
+    wait_until("the other server has them, and the leases are over", lambda: lab.owners(ADDRESS) == lab.owners(SECOND) == ["nodo2"])
+    with Ownership(lab, ADDRESS) as seen:
+        lab.lab("resume", "nodo1")
+        wait_until("both are together", lambda: all(lab.votes(node) == 2 for node in lab.nodes()))
+        lab.sh("nodo1", "crm_resource", "--wait")
+        expect(seen.longest_overlap() == 0, "the holder stood still: when it wakes up it is no second owner")
 
 
 def test():
@@ -31,21 +78,16 @@ def test():
         files.give(lab, {node: FILE.replace("<priority>", str(priority)) for node, priority in (("nodo1", 150), ("nodo2", 140))})
         done = files.bring(lab, "nodo1=/tmp/nodo1.conf", "nodo2=/tmp/nodo2.conf")
         expect(done.returncode == 0, f"an import {done.stderr}")
-        lab.wait_owner("nodo1", address=ADDRESS)
-        lab.sh("client", "ping", "-c", "1", "-W", "2", ADDRESS)
-        wait_until("its script was called", lambda: calls(lab, "nodo1"))
-        # Where the second server's checks answered first, it had the address for a moment.
-        first, second = calls(lab, "nodo1"), calls(lab, "nodo2")
-        lab.lab("partition", "1:2")
-        wait_until("both have the address", lambda: lab.owners(ADDRESS) == ["nodo1", "nodo2"])
-        wait_until("the client talks to the second server", lambda: lab.mac("nodo2") in neighbour(lab))
-        wait_until("whose script is called", lambda: calls(lab, "nodo2") == second + 1)
-        expect(calls(lab, "nodo1") == first, "the network breaks: both have it, each on its side")
-        lab.lab("heal")
-        lab.wait_owner("nodo1", address=ADDRESS)
-        wait_until("the client talks to the first server", lambda: lab.mac("nodo1") in neighbour(lab), limit=3)
-        wait_until("its script is called again", lambda: calls(lab, "nodo1") == first + 1)
-        expect(calls(lab, "nodo2") == second + 1, "it heals: the better server has it, tells the neighbours and calls its script again")
+        for address in (ADDRESS, SECOND):
+            lab.wait_owner("nodo1", address=address)
+            lab.sh("client", "ping", "-c", "1", "-W", "2", address)
+        # Where the second server's checks answered first, it had the addresses for a moment.
+        for node, last in (("nodo1", "MASTER"), ("nodo2", "BACKUP")):
+            wait_until("its script was called", lambda: lab.sh(node, "cat", "/tmp/log", check=False).split()[-1:] == [last])
+            lab.sh(node, "rm", "/tmp/log")
+        splits(lab)
+        comes_back(lab)
+        stands_still(lab)
 
 
 main(test)

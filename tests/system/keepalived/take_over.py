@@ -5,7 +5,7 @@ Then what an import makes of a check that fails everywhere, and of an interface 
 import shutil
 import sys
 
-from labkit import Lab, expect, main, wait_until
+from labkit import Lab, Ownership, expect, main, wait_until
 
 import files
 
@@ -26,8 +26,8 @@ vrrp_instance VI_1 {
 WELL = "/usr/bin/test ! -e /tmp/broken"
 
 
-def write(lab, script=WELL, interface="eth0"):
-    text = FILE.replace("<script>", script).replace("<interface>", interface)
+def write(lab, script=WELL, interface="eth0", more=""):
+    text = FILE.replace("<script>", script).replace("<interface>", f"{interface}\n    {more}")
     files.give(lab, {node: text.replace("<priority>", str(150 - 10 * n)) for n, node in enumerate(lab.nodes())})
 
 
@@ -73,6 +73,21 @@ def take_over(lab):
     expect(True, "the address moves by the same check as before")
 
 
+def keeps_holder(lab):
+    """With nopreempt the worse server may have it."""
+    write(lab, more="nopreempt")
+    for node in ("nodo2", "nodo1"):
+        lab.sh(node, "keepalived", "-f", "/etc/keepalived/keepalived.conf")
+        lab.wait_owner("nodo2", address=ADDRESS)
+    with Ownership(lab, ADDRESS) as seen:
+        done = bring(lab, "--take-over")
+        lab.sh("nodo1", "crm_resource", "--wait")
+        expect(done.returncode == 0 and lab.owners(ADDRESS) == ["nodo2"] and all(node == "nodo2" for _, node, _ in seen.events),
+               f"--take-over leaves the address on the server that had it {done.stderr}")
+    expect("Nothing to do" in bring(lab).stdout, "and nothing is left of that")
+    lab.sh("nodo1", "relevo", "vip", "remove", ADDRESS)
+
+
 def unfit_servers(lab):
     write(lab, interface="ens192")
     said = bring(lab).stderr
@@ -94,6 +109,7 @@ def unfit_servers(lab):
 def test():
     with Lab(nodes=2) as lab:
         if shutil.which("keepalived"):
+            keeps_holder(lab)
             take_over(lab)
         else:
             print("not tried: keepalived is not installed (make deps-peers)", file=sys.stderr)

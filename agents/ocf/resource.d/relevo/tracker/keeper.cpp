@@ -12,6 +12,7 @@
 #include "common/base/text.hpp"
 #include "common/base/worth.hpp"
 #include "common/io/file.hpp"
+#include "common/net/lease.hpp"
 
 namespace relevo::agents::tracker {
 namespace {
@@ -62,6 +63,13 @@ Judge::Worths worths_before(const Keeper::Surroundings& around) {
 /// What an instance without addresses has instead.
 std::string stand_in(const Keeper::Surroundings& around, const Instance& instance) {
   return fmt::format("{}/Dummy-{}.state", around.folder, instance.name);
+}
+
+/// When it was written last; nothing: it is not there.
+std::optional<Birthday> written_at(const std::string& file) {
+  struct stat status{};
+  if (::stat(file.c_str(), &status) != 0) return std::nullopt;
+  return static_cast<Birthday>(status.st_mtim.tv_sec) * 1'000'000'000 + static_cast<Birthday>(status.st_mtim.tv_nsec);
 }
 
 /// Whether anybody wants to hear of it.
@@ -119,8 +127,12 @@ void Keeper::begin() {
   // The cluster was stopped and started so quickly that nobody was told.
   if (const auto told = teller_.told().find(of_cluster); told != teller_.told().end() && told->second != around_.life)
     for (const auto& instance : all) tell(instance, teller_.stop(instance.name));
-  for (const auto& instance : all)
+  for (const auto& instance : all) {
     if (instance.addresses.empty()) (void)watcher_->hears_of_file(stand_in(around_, instance));
+    if (is_anybody_told())
+      for (const auto& address : instance.addresses)
+        (void)watcher_->hears_of_file(net::claim_path(around_.folder, address));
+  }
   step();
   repeat();
 }
@@ -163,11 +175,7 @@ void Keeper::run(const Check& check) {
 /// Asked of the kernel: whoever has brought the addresses here. One without addresses has a stand-in, with a file.
 std::optional<Birthday> Keeper::birthday(const Instance& instance,
                                          const std::map<std::string, Birthday>& addresses) const {
-  if (instance.addresses.empty()) {
-    struct stat status{};
-    if (::stat(stand_in(around_, instance).c_str(), &status) != 0) return std::nullopt;
-    return static_cast<Birthday>(status.st_mtim.tv_sec) * 1'000'000'000 + static_cast<Birthday>(status.st_mtim.tv_nsec);
-  }
+  if (instance.addresses.empty()) return written_at(stand_in(around_, instance));
   Birthday out = 0;
   for (const auto& address : instance.addresses) {
     const auto found = addresses.find(address);
@@ -253,6 +261,20 @@ void Keeper::send(const std::string& name) {
   });
 }
 
+/// Since the last look another server has given up the last of its addresses.
+bool Keeper::was_contested(const Instance& instance) {
+  std::vector<Birthday> claims;
+  claims.reserve(instance.addresses.size());
+  for (const auto& address : instance.addresses)
+    claims.push_back(written_at(net::claim_path(around_.folder, address)).value_or(0));
+  if (claims.empty()) return false;
+  const auto [oldest, newest] = std::minmax_element(claims.begin(), claims.end());
+  auto& seen = seen_claims_.try_emplace(instance.name, *newest).first->second;
+  if (*oldest <= seen) return false;
+  seen = *newest;
+  return true;
+}
+
 void Keeper::look() {
   if (!is_anybody_told()) return;
   const auto addresses = own_addresses();
@@ -261,8 +283,8 @@ void Keeper::look() {
     if (!standing || (pipes_.empty() && !is_told(instance))) continue;
     const auto here = birthday(instance, addresses);
     const auto [seen, is_first] = seen_here_.try_emplace(instance.name, here.value_or(0));
-    // It was away for a moment: another server had it, too, and may have taken along what scripts bring somewhere.
-    const bool is_new = here && !is_first && *here != seen->second;
+    // Another server had it, too, or meanwhile, and may have taken along what scripts bring somewhere.
+    const bool is_new = was_contested(instance) || (here && !is_first && *here != seen->second);
     if (here) seen->second = *here;
     const bool has_some = std::any_of(instance.addresses.begin(), instance.addresses.end(),
                                       [&](const std::string& one) { return addresses.contains(one); });

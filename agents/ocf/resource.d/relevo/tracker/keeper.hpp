@@ -58,6 +58,7 @@ class Keeper {
   [[nodiscard]] bool is_anybody_told() const;
   void look();
   void tell(const Instance& instance, const std::vector<std::string>& events);
+  [[nodiscard]] bool was_contested(const Instance& instance);
   void run_next(const std::string& name);
   [[nodiscard]] bool is_idle() const;
   void end_later(std::unique_ptr<io::Child>& child);
@@ -75,7 +76,7 @@ class Keeper {
   std::map<std::string, Sending> sending_;
 
   Teller teller_;
-  std::map<std::string, Birthday> seen_here_;  ///< by instance
+  std::map<std::string, Birthday> seen_here_, seen_claims_;  ///< by instance
   Pipes pipes_;
   std::unique_ptr<Watcher> watcher_;
   std::map<std::string, std::deque<io::ChildSpec>> scripts_;  ///< by instance; the first one runs

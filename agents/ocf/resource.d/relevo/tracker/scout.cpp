@@ -99,6 +99,12 @@ std::string interface_for(const std::vector<std::string>& addresses) {
   return {};
 }
 
+bool has_address(const Instance& instance) {
+  const auto here = own_addresses();
+  return std::any_of(instance.addresses.begin(), instance.addresses.end(),
+                     [&here](const std::string& address) { return here.contains(address); });
+}
+
 std::string report(const Call& call, const Rules& rules) {
   std::string out = call.parameter_or("scout", "");
   const auto add = [&out](const std::string& what, const std::string& name, const std::string& result) {
@@ -106,6 +112,8 @@ std::string report(const Call& call, const Rules& rules) {
   };
   if (!keepalived_processes(Duty::addresses).empty()) out += " running";
   if (starts_at_boot()) out += " at-boot";
+  for (const auto& instance : rules.instances)
+    if (has_address(instance)) out += " holds:" + instance.name;
   const auto begun = std::time(nullptr);
   for (const auto& [name, check] : rules.checks) {
     if (check.is_number || name.starts_with("interface-") ||
@@ -150,23 +158,17 @@ Answer look_around(const Call& call, const Rules& rules) {
 Answer end_keepalived(const Rules& rules) {
   constexpr auto moment = std::chrono::milliseconds(800), glance = std::chrono::milliseconds(20);
   constexpr int longest = 1000;
-  const auto has_address = [&rules] {
-    const auto here = own_addresses();
-    const auto is_here = [&here](const std::string& address) { return here.contains(address); };
-    return std::any_of(rules.instances.begin(), rules.instances.end(), [&](const Instance& one) {
-      return std::any_of(one.addresses.begin(), one.addresses.end(), is_here);
-    });
-  };
+  const auto has_any = [&rules] { return std::any_of(rules.instances.begin(), rules.instances.end(), has_address); };
   // Before the moment in which nobody has the addresses.
   (void)run_shell("systemctl disable keepalived", "root", longest_check);
-  const bool is_holder = has_address();
+  const bool is_holder = has_any();
   if (is_holder) sleep_for(moment);
   std::error_code error;
   if (fs::exists("/run/systemd/system", error))
     (void)run_shell("systemctl stop --no-block keepalived", "root", longest_check);
   for (const auto pid : keepalived_processes(Duty::addresses)) ::kill(pid, SIGTERM);
   // It gives the addresses away at once, and takes a second more to end.
-  const auto is_over = [&] { return is_holder ? !has_address() : keepalived_processes(Duty::addresses).empty(); };
+  const auto is_over = [&] { return is_holder ? !has_any() : keepalived_processes(Duty::addresses).empty(); };
   for (int i = 0; i < longest && !is_over(); ++i) sleep_for(glance);
   return is_over() ? Answer{} : Answer{Exit::error, "keepalived does not end"};
 }
