@@ -119,6 +119,7 @@ std::span<const Sentence> said_of_events() {
       {"unplannable", "the CIB cannot be planned for: {why+}"},
       {"plan_start", "Start {resource}: stopped -> {place}{more?}"},
       {"plan_stop", "Stop {resource}: {place} -> stopped{more?}"},
+      {"plan_stays", "{resource} runs on several nodes, and stays on {place}"},
       {"plan_move", "Move {resource}: {from} -> {place}{more?}"},
       {"plan_migrate", "Migrate {resource}: {from} -> {place}{more?}"},
       {"plan_restart", "Restart {resource}: {from} -> {place}{more?}"},
