@@ -8,6 +8,7 @@
 #include "cli/verbs/lookup.hpp"
 #include "cli/vip/checks.hpp"
 #include "cli/vip/elements.hpp"
+#include "common/base/address.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
 #include "common/xml/tree.hpp"
@@ -89,6 +90,14 @@ std::vector<Shared> addresses_in(access::Session& session) {
     out.push_back(std::move(one));
   }
   return out;
+}
+
+const Shared* find_address(const std::vector<Shared>& all, const std::string& typed) {
+  const auto ip = parse_ip(typed.substr(0, typed.find('/')));
+  const auto found = std::find_if(all.begin(), all.end(), [&](const Shared& one) {
+    return ip ? parse_ip(one.address) == ip : one.address == typed;
+  });
+  return found == all.end() ? nullptr : &*found;
 }
 
 std::vector<std::string> lines_of(const std::vector<Shared>& all, std::int64_t now) {

@@ -19,6 +19,8 @@ struct Shared {
   std::vector<Standing> standings{};
 };
 [[nodiscard]] std::vector<Shared> addresses_in(access::Session& session);
+/// The one that somebody has typed, with or without its length and in any spelling; null: it is not shared.
+[[nodiscard]] const Shared* find_address(const std::vector<Shared>& all, const std::string& typed);
 
 /// For people: who has it, then what there is to say about that. `now`: seconds since 1970.
 [[nodiscard]] std::vector<std::string> lines_of(const std::vector<Shared>& all, std::int64_t now);

@@ -194,8 +194,7 @@ int add(const Words& args) {
     if (const auto begun = begin(*address); !begun) return hosts::print_errors(begun.error());
   auto session = open_servers();
   if (!session) return print_error(session.error());
-  const auto all = addresses_in(*session);
-  if (std::any_of(all.begin(), all.end(), [&](const Shared& one) { return one.address == text; }))
+  if (find_address(addresses_in(*session), text) != nullptr)
     return print_error({fmt::format("{} is shared already: 'relevo vip' tells who has it", text), ErrorKind::exists});
   verbs::NewResource wanted;
   wanted.id = "address-" + text;
@@ -264,8 +263,8 @@ int for_each(const Words& words,
     const auto node = verbs::find_node(session->document(), word);
     if (node)
       server = xml::attribute_or(*node, "uname");
-    else if (std::any_of(all.begin(), all.end(), [&](const Shared& one) { return one.address == word; }))
-      address = word;
+    else if (const auto* found = find_address(all, word))
+      address = found->address;
     else
       return print_error({parse_ip(word) ? word + " is not shared"
                                          : fmt::format("'{}' is no shared address and no server{}", word,
@@ -316,8 +315,9 @@ int prefer(const Words& args) {
   options.flag("--stay", "who has it keeps it when a better one comes back", stays);
   Words words;
   if (const auto ended = options.words(2, 2).parse_or_end(args, words)) return *ended;
-  if (parse_ip(words[1])) std::swap(words[0], words[1]);
-  if (!parse_ip(words[0])) return print_error({fmt::format("'{}' is no IP address", words[0]), ErrorKind::invalid});
+  const auto is_ip = [](const std::string& word) { return parse_ip(word.substr(0, word.find('/'))).has_value(); };
+  if (is_ip(words[1])) std::swap(words[0], words[1]);
+  if (!is_ip(words[0])) return print_error({fmt::format("'{}' is no IP address", words[0]), ErrorKind::invalid});
   return for_each({words[0]}, [&](access::Session& session, const Shared& one, const std::string&) {
     verbs::Change refused;
     refused.refuse(
@@ -344,8 +344,8 @@ int check(const Words& args) {
   auto session = open_servers();
   if (!session) return print_error(session.error());
   const auto all = addresses_in(*session);
-  const auto found = std::find_if(all.begin(), all.end(), [&](const Shared& one) { return one.address == words[0]; });
-  if (found == all.end()) return print_error({words[0] + " is not shared", ErrorKind::not_found});
+  const auto* found = find_address(all, words[0]);
+  if (found == nullptr) return print_error({words[0] + " is not shared", ErrorKind::not_found});
   const auto id = moving_id(session->document(), found->id);
   if (is_imported(session->document(), id))
     return print_error({"the checks of " + words[0] + " come from a keepalived.conf", ErrorKind::invalid},
@@ -401,8 +401,8 @@ int remove(const Words& args) {
   auto session = open_servers();
   if (!session) return print_error(session.error());
   const auto all = addresses_in(*session);
-  const auto found = std::find_if(all.begin(), all.end(), [&](const Shared& one) { return one.address == words[0]; });
-  if (found == all.end()) return print_error({words[0] + " is not shared", ErrorKind::not_found});
+  const auto* found = find_address(all, words[0]);
+  if (found == nullptr) return print_error({words[0] + " is not shared", ErrorKind::not_found});
   const auto moves_with_it = [&](const Shared& one) { return one.together == found->together; };
   const int code = take_away(*session, *found, std::count_if(all.begin(), all.end(), moves_with_it) == 1);
   if (code == exit_ok) say("{}: nobody has it any more", found->address);

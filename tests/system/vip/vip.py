@@ -55,7 +55,7 @@ def check_service(lab):
     expect(lab.owners(ADDRESS) == ["nodo2"], "it ends there, too: the address stays and answers")
     start_service(lab, "nodo1")
     lab.wait_owner("nodo1", address=ADDRESS)
-    lab.type("nodo1", f"relevo vip check {ADDRESS} none")
+    lab.type("nodo1", f"relevo vip check {ADDRESS}/16 none")
     expect("checks" not in shown(lab) and "priorities" not in shown(lab) and lab.owners(ADDRESS) == ["nodo1"], "and nothing is checked any more")
 
 
