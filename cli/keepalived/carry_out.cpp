@@ -17,6 +17,7 @@
 #include "cli/support/process.hpp"
 #include "cli/verbs/lookup.hpp"
 #include "cli/verbs/properties.hpp"
+#include "cli/vip/checks.hpp"
 #include "cli/vip/shown.hpp"
 #include "cli/vip/standing.hpp"
 #include "cli/vip/vip.hpp"
@@ -113,6 +114,10 @@ bool have_all_answered(const cib::Document& document, const Plan& plan, const Re
 /// nopreempt. Errors: no server may have an address.
 Status let_servers_look(access::Session& session, const Plan& plan, const Reports& reports, Extent extent) {
   constexpr int tries = 150, tries_for_others = 50;
+  // What they said of an earlier instance of that name would pass for their answer.
+  for (const auto& service : plan.services)
+    if (const auto id = plain_name(service.name); !vip::is_imported(session.document(), id))
+      withdraw(session, worth::attribute_of(id));
   auto checks = take_over(session.document(), plan, extent);
   if (!checks.operations.empty())
     if (const auto sent = send(session, std::move(checks.operations)); !sent) return sent;

@@ -69,6 +69,9 @@ Status find_owners(std::vector<Server>& servers, const std::vector<Host>& hosts,
     if (owner.empty()) return fail(ErrorKind::invalid, "whose file is {}? {}", server.configuration.file, help);
     if (!taken.insert(owner).second) return fail(ErrorKind::invalid, "two files are for {}. {}", owner, help);
     server.name = server.node = owner;
+    for (const auto& host : hosts)
+      if (host.name == owner && !host.addresses.empty())
+        server.address = parse_ip(host.addresses.front()).value_or(Address{});
   }
   std::set<std::string> short_names;
   for (const auto& server : servers) short_names.insert(short_name(server.node));

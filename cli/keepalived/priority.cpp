@@ -60,6 +60,10 @@ std::optional<int> published(const Candidate& candidate, const Trouble& trouble,
   return static_cast<int>(worth::point) * now.priority + (health_counts && !now.is_hurt ? healthy : 0);
 }
 
+bool wins_draw(const Candidate& one, const Candidate& other) {
+  return one.source != other.source ? one.source > other.source : one.server < other.server;
+}
+
 std::optional<std::size_t> next_holder(const std::vector<Candidate>& candidates, const std::vector<Trouble>& troubles,
                                        std::optional<std::size_t> holder, bool checks_decide) {
   std::optional<std::size_t> best;
@@ -69,8 +73,7 @@ std::optional<std::size_t> next_holder(const std::vector<Candidate>& candidates,
     if (!number) continue;
     const int stays = holder != i ? 0 : static_cast<int>(worth::stickiness(candidates[i].nopreempt && !checks_decide));
     const int value = *number + stays;
-    const bool wins_draw = best && value == best_value && candidates[i].source > candidates[*best].source;
-    if (best && value <= best_value && !wins_draw) continue;
+    if (best && (value < best_value || (value == best_value && !wins_draw(candidates[i], candidates[*best])))) continue;
     best = i;
     best_value = value;
   }

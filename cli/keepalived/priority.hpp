@@ -47,6 +47,9 @@ struct Standing {
 /// `checks_decide`: a failed check outweighs every priority.
 [[nodiscard]] std::optional<int> published(const Candidate& candidate, const Trouble& trouble, bool checks_decide);
 
+/// Which of two equal servers gets an address that neither has: that with the greater address of its own.
+[[nodiscard]] bool wins_draw(const Candidate& one, const Candidate& other);
+
 /// Position of the server that holds the address, when `holder` had it before. `troubles` are as many as candidates.
 [[nodiscard]] std::optional<std::size_t> next_holder(const std::vector<Candidate>& candidates,
                                                      const std::vector<Trouble>& troubles,

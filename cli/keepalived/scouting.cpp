@@ -40,6 +40,11 @@ void remove_all(verbs::Draft& draft) {
 
 }  // namespace
 
+void withdraw(access::Session& session, const std::string& name) {
+  for (const auto& [node, value] : vip::published(session.document(), name))
+    (void)session.client().request({{"op", "attribute"}, {"node", node}, {"name", name}});
+}
+
 Report read_report(const std::string& text) {
   Report out;
   for (const auto& word : words(text)) {
@@ -73,8 +78,7 @@ Scouts::~Scouts() {
   access::Manner manner;
   manner.client = "import";
   (void)session_.commit(draft.operations(), manner);
-  for (const auto& [node, answer] : vip::published(session_.document(), answer_name))
-    (void)session_.client().request({{"op", "attribute"}, {"node", node}, {"name", answer_name}});
+  withdraw(session_, answer_name);
 }
 
 std::vector<std::string> Scouts::servers_there() const {

@@ -17,6 +17,9 @@ namespace relevo::cli::keepalived {
 /// Between two looks at what the servers do.
 constexpr std::chrono::milliseconds a_moment{100};
 
+/// Takes away what servers have published under a name.
+void withdraw(access::Session& session, const std::string& name);
+
 /// One server's answer.
 struct Report {
   bool runs_keepalived = false;

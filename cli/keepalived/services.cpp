@@ -82,9 +82,9 @@ class Parts {
 };
 
 void fill(Candidate& candidate, const SyncGroup* group, const std::vector<const Instance*>& instances,
-          const Configuration& configuration) {
+          const Server& server) {
   candidate.parts.clear();
-  Parts parts(candidate, configuration);
+  Parts parts(candidate, server.configuration);
   int sum = 0;
   for (const auto* instance : instances) {
     sum += instance->priority;
@@ -95,7 +95,7 @@ void fill(Candidate& candidate, const SyncGroup* group, const std::vector<const 
     for (const auto& use : group->uses) parts.add(use, nullptr, false);
   candidate.base = sum / static_cast<int>(instances.size());
   candidate.nopreempt = instances.front()->nopreempt;
-  candidate.source = parse_ip(instances.front()->source).value_or(Address{});
+  candidate.source = parse_ip(instances.front()->source).value_or(server.address);
 }
 
 class Gatherer {
@@ -133,7 +133,7 @@ class Gatherer {
     for (std::size_t i = 0; i < services_.size(); ++i) {
       auto& service = services_[i];
       for (std::size_t k = 0; k < service.candidates.size(); ++k)
-        fill(service.candidates[k], service.groups[k], service.instances[k], servers_[owners_[i][k]].configuration);
+        fill(service.candidates[k], service.groups[k], service.instances[k], servers_[owners_[i][k]]);
       // Only the best server's word matters: it is the one that would come back.
       const auto best = std::max_element(service.candidates.begin(), service.candidates.end(),
                                          [](const Candidate& a, const Candidate& b) { return a.base < b.base; });

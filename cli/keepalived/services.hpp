@@ -14,6 +14,7 @@ struct Server {
   std::string name;  ///< as people call it
   Configuration configuration;
   std::string node{};  ///< as the cluster calls it; empty: the same
+  Address address{};   ///< its own, where the cluster knows it
 };
 
 /// What moves together: the addresses of an instance, or of all members of a sync group.

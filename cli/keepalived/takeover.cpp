@@ -58,6 +58,7 @@ class Worker {
   [[nodiscard]] bool keeps(const Service& service) const;
   void set_stickiness(pugi::xml_node primitive, const Service& service, bool holds_on);
   void add_constraints(const std::string& instance, const std::string& moving);
+  void settle_draws(const Service& service, const std::string& moving);
   void keep_holder(const Service& service, const std::string& moving);
   void add_tracker();
   void remove(const std::string& id);
@@ -222,6 +223,7 @@ void Worker::add_service(const Service& service) {
   }
   out_.resources.push_back(id_of(moving));
   add_constraints(id, id_of(moving));
+  settle_draws(service, id_of(moving));
   keep_holder(service, id_of(moving));
 }
 
@@ -239,6 +241,26 @@ void Worker::add_constraints(const std::string& instance, const std::string& mov
   xml::set_attribute(order, "kind", "Optional");
   xml::set_attribute(order, "first", moving);
   xml::set_attribute(order, "then", vip::clone_of(tracker_id));
+}
+
+/// A point for each equal server that it comes before: far less than what keeps an address where it is.
+void Worker::settle_draws(const Service& service, const std::string& moving) {
+  const auto prefix = plain_name(service.name) + "-among-equals-";
+  auto constraints = draft_.section("constraints");
+  std::set<std::string> gone;
+  for (const auto& place : constraints.children("rsc_location"))
+    if (id_of(place).starts_with(prefix)) gone.insert(id_of(place));
+  for (const auto& one : service.candidates) {
+    const auto is_behind = [&](const Candidate& other) { return other.base == one.base && wins_draw(one, other); };
+    const auto points = std::count_if(service.candidates.begin(), service.candidates.end(), is_behind);
+    if (points == 0) continue;
+    const auto node = node_of(plan_, one.server);
+    auto place = element(constraints, "rsc_location", plain_name(prefix + node));
+    for (const auto& [name, value] : {std::pair{"rsc", moving}, {"node", node}, {"score", std::to_string(points)}})
+      xml::set_attribute(place, name, value);
+    gone.erase(id_of(place));
+  }
+  for (const auto& id : gone) remove_by_id(constraints, id);
 }
 
 /// The import takes that away when it is done; if it is ended before, it is over by itself.

@@ -1,4 +1,6 @@
 """Files change and are imported again: addresses come and go, and those that stay are not touched, nor do scripts hear of anything."""
+import re
+
 from labkit import Lab, Ownership, expect, main, wait_until
 
 FIRST, SECOND, THIRD = "172.31.0.20", "172.31.0.21", "172.31.0.22"
@@ -15,10 +17,10 @@ TEXT = """vrrp_instance VI_1 {
 """
 
 
-def bring(lab, *addresses):
+def bring(lab, *addresses, step=50):
     files = []
     for n, node in enumerate(lab.nodes()):
-        own = TEXT.replace("<priority>", str(150 - 50 * n)).replace("<addresses>", "\n".join(addresses))
+        own = TEXT.replace("<priority>", str(150 - step * n)).replace("<addresses>", "\n".join(addresses))
         lab.sh("nodo1", "sh", "-c", 'printf %s "$2" > "$1"', "sh", f"/tmp/{node}.conf", own)
         files.append(f"{node}=/tmp/{node}.conf")
     return lab.sh("nodo1", "relevo", "import", "keepalived", *files)
@@ -62,8 +64,13 @@ def test():
         wait_until("the scripts hear of the one that is left",
                    lambda: [heard(lab, node)[-2:] for node in lab.nodes()] == [["BACKUP", "MASTER"], ["MASTER", "STOP"]])
         lab.sh("nodo2", "relevo", "cluster", "start")
+        wait_until("it is back", lambda: heard(lab, "nodo2")[-1] == "BACKUP")
         lab.sh("nodo1", "relevo", "vip", "remove", THIRD)
         expect("VI_1" not in lab.sh("nodo1", "cibadmin", "-Q", "-o", "configuration"), "with the last address all goes that came from the files")
+        wait_until("the scripts hear of the end", lambda: all(heard(lab, node)[-1] == "STOP" for node in lab.nodes()))
+        said = bring(lab, FIRST, step=0)
+        expect(re.search(r"all is well +nodo2", said) and lab.owners(FIRST) == ["nodo2"],
+               "of equal servers that with the greater IP address gets it, as the plan says")
 
 
 main(test)

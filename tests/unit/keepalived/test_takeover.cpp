@@ -183,6 +183,27 @@ TEST_CASE("keepalived: an address that goes takes along what was said of its pla
     CHECK(changed(document, plan).text().find("172.31.0.21") == std::string::npos);
 }
 
+TEST_CASE("keepalived: of equal servers the greater address comes first, in whatever order the files are given",
+          "[keepalived]") {
+  const auto server = [](int number, int priority) {
+    return std::pair(fmt::format("nodo{}", number),
+                     fmt::format("vrrp_instance V {{\npriority {}\nunicast_src_ip 10.0.0.{}\nvirtual_ipaddress {{\n"
+                                 "10.0.0.99\n}}\n}}\n",
+                                 priority, 5 * number));
+  };
+  const auto points = [](const cib::Document& document) {
+    std::string out;
+    for (const auto& place : document.section("constraints").children("rsc_location"))
+      if (place.attribute("node"))
+        out += fmt::format("{}={} ", xml::attribute_or(place, "node"), xml::attribute_or(place, "score"));
+    return out;
+  };
+  const auto equal = changed(three_nodes(), imported({server(1, 100), server(2, 100), server(3, 100)}));
+  CHECK(points(equal) == "nodo2=1 nodo3=2 ");
+  CHECK(points(changed(equal, imported({server(3, 90), server(2, 100), server(1, 100)}))) == "nodo2=1 ");
+  CHECK(points(changed(equal, imported({server(1, 100), server(2, 95), server(3, 90)}))).empty());
+}
+
 TEST_CASE("keepalived: processes, files and mail in the words of the checks' process", "[keepalived]") {
   const auto plan = imported({{"nodo1", R"(global_defs {
   router_id gw1

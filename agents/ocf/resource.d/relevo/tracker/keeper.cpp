@@ -2,6 +2,7 @@
 #include "agents/ocf/resource.d/relevo/tracker/keeper.hpp"
 
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <memory>
@@ -345,6 +346,7 @@ void Keeper::pause() {
 }
 
 void Keeper::end(bool is_stopped, std::function<void()> done) {
+  if (is_stopped) ::unlink(worths_file(around_).c_str());  // whoever comes later has nothing to go on from
   if (is_stopped)
     for (const auto& instance : judge_.instances())
       if (!pipes_.empty() || is_told(instance)) tell(instance, teller_.stop(instance.name));
