@@ -163,7 +163,9 @@ void Host::ask_host(const std::string& name, const std::string& what, const nloh
       talk.end(refuse(404, fmt::format("this host does not know '{}': try 'pcs host auth {}'", name, name)));
     });
   if (to.address.empty())
-    return loop_.post([talk, name] { talk.end(refuse(404, fmt::format("the address of {} is not known", name))); });
+    return loop_.post([talk, name] {
+      talk.end(refuse(404, fmt::format("the address of {0} is not known: try 'pcs host auth {0}'", name)));
+    });
   peers_.ask(to, what, words, limit, std::move(talk));
 }
 
@@ -178,8 +180,16 @@ void Host::serve_host(const Peers::Other& from, const std::string& what, const n
         refuse(401, fmt::format("{} does not know the host that asks: try 'pcs host auth' there", own_name())));
   if (what != "node" && what != "book" && what != "seen" && key != identity_.key())
     log::write(Level::notice, fmt::format("{} asks: {:.60}", name_of(key), what));
+  if (what == "commit") {
+    auto told = talk;
+    told.end = [this, talk](Reply reply) {
+      introduce();  // to the nodes of its new cluster
+      talk.end(std::move(reply));
+    };
+    return hands_.ask(what, words, told);
+  }
   for (const auto* verb :
-       {"node", "start", "stop", "enable", "disable", "destroy", "renew", "leave", "empty", "commit", "abort", "seen"})
+       {"node", "start", "stop", "enable", "disable", "destroy", "renew", "leave", "empty", "abort", "seen"})
     if (what == verb) return hands_.ask(what, words, talk);
   // Never to another host: a new one gets it with its configuration.
   if (what == "key" && key == identity_.key()) return hands_.ask(what, words, talk);
@@ -237,8 +247,11 @@ void Host::trust(const Peers::Other& from, const nlohmann::json& words, const Ta
       if (!name.empty() && !is_host_name(name)) return talk.end(refuse(400, no_host_name(name)));
     if (!me.empty())
       write("host/" + me, {{"key", identity_.key()}, {"address", text_of(words, "address")}, {"port", own_port()}});
+    // With its address: this entry may be taken in the place of the one that all others have of it.
     if (!them.empty() && name_of(from.key).empty())
-      write("host/" + them, {{"key", from.key}, {"address", ""}, {"port", destination_of(them, words).port}});
+      write(
+          "host/" + them,
+          {{"key", from.key}, {"address", text_of(words, "own_address")}, {"port", destination_of(them, words).port}});
     talk.end({200, {{"text", book_.text()}}});
   });
 }

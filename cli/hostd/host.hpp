@@ -72,6 +72,7 @@ class Host : public People {
   void trust(const Peers::Other& from, const nlohmann::json& words, const Talk& talk);
   /// Nodes of one cluster need no password for each other: who has the cluster's key may vouch for a host.
   void introduce();
+  void tell_own_address(const std::string& address);
   void introduce_to(const std::string& name, const std::string& address, const std::string& word);
   void meet(const Peers::Other& from, const nlohmann::json& words, const Talk& talk);
   /// What happened to the cluster without being seen here: the others know.

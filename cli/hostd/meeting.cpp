@@ -23,7 +23,10 @@ void Host::introduce() {
                 const auto nodes = state.answer.value("nodes", nlohmann::json::array());
                 bool is_member = false, all_known = true;
                 for (const auto& node : nodes) {
-                  is_member = is_member || resmgr::text_of(node, "name") == settings_.name;
+                  if (resmgr::text_of(node, "name") == settings_.name) {
+                    is_member = true;
+                    tell_own_address(resmgr::text_of(node, "address"));
+                  }
                   all_known = all_known && book_.has_heard_of("host/" + resmgr::text_of(node, "name"));
                 }
                 if (!is_member || all_known) return;
@@ -42,6 +45,15 @@ void Host::introduce() {
                        }
                      }});
               }});
+}
+
+/// Who has typed 'pcs host auth' only for the others is known to them by its key alone.
+void Host::tell_own_address(const std::string& address) {
+  auto own = book_.get("host/" + settings_.name);
+  if (resmgr::text_of(own, "key") != identity_.key() || !resmgr::text_of(own, "address").empty() || address.empty())
+    return;
+  own["address"] = address;
+  write("host/" + settings_.name, std::move(own));
 }
 
 void Host::introduce_to(const std::string& name, const std::string& address, const std::string& word) {

@@ -7,7 +7,7 @@
 namespace relevo::cli::hostd {
 namespace {
 
-constexpr Duration spread_delay = std::chrono::milliseconds(200), compare_interval = 60s, catch_up_limit = 2s,
+constexpr Duration spread_delay = std::chrono::milliseconds(20), compare_interval = 60s, catch_up_limit = 2s,
                    compare_limit = 5s;
 
 /// Each host begins with ones of its own, and takes those of the hosts that it joins: their users stay logged in, and

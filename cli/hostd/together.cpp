@@ -79,6 +79,7 @@ void Host::greet(const nlohmann::json& words, const Talk& talk) {
     names.push_back(name);
     if (text_of(entry, "key") == identity_.key()) me = name;
   }
+  const auto own_address = text_of(book_.get("host/" + (me.empty() ? own_name() : me)), "address");
   ask_all(
       names,
       [&](const std::string& name, std::function<void(Reply)> end) {
@@ -88,6 +89,7 @@ void Host::greet(const nlohmann::json& words, const Talk& talk) {
                                         {"you", name},
                                         {"address", to.address},
                                         {"name", me.empty() ? own_name() : me},
+                                        {"own_address", own_address},
                                         {"port", own_port()}};
         if (name == me) return trust({identity_.key(), ""}, request, {{}, std::move(end)});
         peers_.ask(to, "trust", request, greet_limit, {{}, std::move(end)});

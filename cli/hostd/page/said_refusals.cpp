@@ -167,7 +167,7 @@ std::span<const Sentence> said_of_refusals() {
       {"host_unproven", "{host} cannot prove who it is"},
       {"host_stranger", "{host} does not know the host that asks: try 'pcs host auth' there"},
       {"host_not_known", "this host does not know '{host*}': try 'pcs host auth {name*}'"},
-      {"address_unknown", "the address of {host} is not known"},
+      {"address_unknown", "the address of {host} is not known: try 'pcs host auth {name}'"},
       {"hosts_unknown", "Following hosts were not found: {names*}"},
       {"host_stopping", "this host is stopping together with others: try again in a moment"},
       {"half_gone", "relevo-hostd's other half is gone: {reason+}"},

@@ -132,3 +132,30 @@ TEST_CASE("together: a host that stands under another one's name is forgotten li
   run_until(loop, [&] { return is_over; });
   CHECK(host.host->book().names("host/") == std::vector<std::string>{"nodo1", "nodo1.example.com"});
 }
+
+TEST_CASE("together: a host that lets a new one in stays known by its address", "[hostd]") {
+  io::Loop loop;
+  Neighbour old(loop, "nodo1"), fresh(loop, "nodo3", "127.0.0.3");
+  old.book.put("host/nodo1", old.entry(1), "nodo0");
+  // The new one's entry of it gets the same count, and the later name wins.
+  fresh.book.put("host/nodo1", nullptr, "nodo3");
+  old.start();
+  fresh.start();
+  std::optional<hostd::Reply> end;
+  old.host->carry_out("join",
+                      {{"hosts", {{"nodo3", fresh.entry(fresh.port())}}}, {"user", "hacluster"}, {"password", "x"}},
+                      {{}, [&](hostd::Reply reply) { end = std::move(reply); }});
+  run_until(loop, [&] { return end.has_value(); });
+  REQUIRE(end->answer["nodo3"]["status"] == 200);
+  CHECK(old.host->book().get("host/nodo1") == old.entry(old.port()));
+  CHECK(fresh.host->book().get("host/nodo1") == old.entry(old.port()));
+}
+
+TEST_CASE("together: a node that the others know by its key alone tells them its address", "[hostd]") {
+  io::Loop loop;
+  Neighbour host(loop, "nodo1");
+  host.book.put("host/nodo1", {{"key", host.key}, {"address", ""}}, "nodo2");
+  host.answers["node"] = {{"nodes", json::array({{{"name", "nodo1"}, {"address", "127.0.0.1"}}})}};
+  host.start();
+  run_until(loop, [&] { return host.host->book().get("host/nodo1")["address"] == "127.0.0.1"; });
+}
