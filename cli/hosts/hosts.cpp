@@ -15,6 +15,7 @@
 #include "cli/hosts/names.hpp"
 #include "cli/hosts/new_cluster.hpp"
 #include "cli/hosts/nodes.hpp"
+#include "cli/hosts/quorum_loss.hpp"
 #include "cli/hosts/renew.hpp"
 #include "cli/hosts/wire.hpp"
 #include "cli/support/commands.hpp"
@@ -379,7 +380,7 @@ int cluster_main(const Words& args) {
   std::string prefix;
   Options options(fmt::format("pcs cluster {} [--all | <node>...]", args[0]), "The same on several hosts at once.");
   options.flag("--all", "on every node of the cluster", all);
-  options.flag("--force", "accepted", force);
+  options.flag("--force", "stop nodes also when the others lose their quorum by it", force);
   options.flag("--wait", "it is waited for; with =N so many seconds for a start", wait, seconds, 1, 3600);
   options.value("--root", "DIR", "everything below this folder instead of /", prefix);
   Words names;
@@ -394,6 +395,10 @@ int cluster_main(const Words& args) {
     if (const auto done = complete(root, names, &known); !done) return print_errors(done.error());
   if (const auto all_known = check_known(names, known); !all_known) return print_errors(all_known.error());
   if (args[0] == "status") return show_clusters(names);
+  if (args[0] == "stop" && !all && !force && stop_costs_quorum(prefix, names))
+    return print_error(
+        {"Stopping the node(s) will cause a loss of the quorum, use --force to override"},
+        "the others would stop what they run. 'pcs node standby NODE' empties a node and keeps its vote");
   return on_all(root, args[0], names, seconds);
 }
 

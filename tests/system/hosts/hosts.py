@@ -201,6 +201,12 @@ def let_a_third_in(lab):
     shown = wait_until("one certificate", lambda: len(all_shown := {lab.sh(node, "relevo", "host", "certificate") for node in lab.nodes()}) == 1 and all_shown.pop())
     names = subprocess.run(["openssl", "x509", "-noout", "-ext", "subjectAltName"], input=shown, text=True, capture_output=True, check=True).stdout
     expect(all(f"nodo{n}.example.com" in names and f"172.31.0.1{n}" in names for n in (1, 2, 3)), "a third host comes in by an invitation, and all show browsers one certificate with the names and addresses of all three")
+    lab.sh("nodo1", "crm_resource", "--wait")
+    refused = typed(lab, "nodo1", "", "pcs", "cluster", "stop", "nodo2", "nodo3", check=False)
+    expect(refused.returncode == 1 and "loss of the quorum" in refused.stderr and lab.votes("nodo1") == 3, "two of three are not stopped: the last one would stop what it runs")
+    lab.sh("nodo1", "pcs", "cluster", "stop", "nodo3")
+    lab.sh("nodo1", "pcs", "cluster", "stop", "nodo2", "--force")
+    wait_until("one is stopped without a question, the second one by force", lambda: lab.votes("nodo1") == 1)
 
 
 def know_each_other():

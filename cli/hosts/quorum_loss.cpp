@@ -1,0 +1,33 @@
+// See quorum_loss.hpp.
+#include "cli/hosts/quorum_loss.hpp"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "cli/access/session.hpp"
+#include "cli/ask/ask.hpp"
+#include "resmgr/cib/properties.hpp"
+
+namespace relevo::cli::hosts {
+
+bool stop_costs_quorum(const std::string& prefix, const std::vector<std::string>& nodes) {
+  const auto daemon = RingDaemon::connect(prefix);
+  const auto report = daemon ? (*daemon)->report("status") : pass(daemon.error());
+  if (!report) return false;
+  const auto quorum = report->value("quorum", nlohmann::json::object());
+  auto votes = quorum.value("total_votes", std::int64_t{0});
+  bool does_one_stay = false;
+  for (const auto& member : report->value("members", nlohmann::json::array()))
+    if (std::find(nodes.begin(), nodes.end(), member.value("name", "")) == nodes.end())
+      does_one_stay = true;
+    else
+      votes -= member.value("votes", std::int64_t{0});
+  if (!does_one_stay || !quorum.value("quorate", false) || votes >= quorum.value("quorum", std::int64_t{0}))
+    return false;
+  access::Place place;
+  place.root = prefix;
+  const auto session = access::Session::open(place);
+  return !session || cib::property(session->document(), "no-quorum-policy") != "ignore";
+}
+
+}  // namespace relevo::cli::hosts
