@@ -112,6 +112,9 @@ class Reader {
 void Reader::read_file(const SourceFile& file, int depth) {
   if (file.text.size() > largest_file) return error({file.path, 0}, "longer than 1 MiB: this is no keepalived.conf");
   if (file.text.find('\0') != std::string::npos) return error({file.path, 0}, "this is no text");
+  // It would be one line, and one comment if it begins with that.
+  if (file.text.find('\n') == std::string::npos && trim(file.text).find('\r') != std::string_view::npos)
+    return error({file.path, 0}, "its lines end with a carriage return alone: tr '\\r' '\\n' mends that");
   include_depth_ = depth;
   const auto slash = file.path.rfind('/');
   names_.set("_PWD", slash == std::string::npos ? "." : file.path.substr(0, slash));
