@@ -60,6 +60,11 @@ void Host::accept(const nlohmann::json& words, const Talk& talk) {
   const auto& from = *invitation;
   if (from.key == identity_.key())
     return talk.end(refuse(400, "that invitation is this host's own: use it on another"));
+  // Copies of one image. It would take the other one's place in the book.
+  if (from.name == own_name())
+    return talk.end(refuse(400, fmt::format("both hosts are called {}: give this one another name ('hostnamectl "
+                                            "set-hostname NAME'), restart relevo-hostd, and type the line again",
+                                            from.name)));
   peers_.ask({from.name, from.address, from.port, from.key}, "invited",
              {{"secret", from.secret}, {"name", own_name()}, {"port", own_port()}}, join_limit,
              {{}, [this, from, talk](const Reply& reply) {

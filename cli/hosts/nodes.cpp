@@ -1,6 +1,9 @@
 // A new node first gets the files, then the ring learns of it; who leaves is emptied first.
 #include "cli/hosts/nodes.hpp"
 
+#include <algorithm>
+
+#include "cli/cluster/preflight.hpp"
 #include "cli/cluster/ring.hpp"
 #include "cli/hosts/ask.hpp"
 #include "cli/hosts/names.hpp"
@@ -40,6 +43,17 @@ Status leave(const io::Root& root, const std::string& own, Words others) {
               "the cluster runs on no other node, and one that stays has to do that: start it there first");
 }
 
+/// A node of the cluster that is away: its machine was installed anew, or another one stands in its place.
+bool takes_old_place(const io::Root& root, const std::string& name, const Words& addresses) {
+  const auto config = cluster::check_config(root);
+  const auto ring = cluster::ask_ring(root, 5s);
+  if (!config || !ring) return false;
+  const auto missing = cluster::summarize(*ring).missing;
+  return std::find(missing.begin(), missing.end(), name) != missing.end() &&
+         std::any_of(config->nodes.begin(), config->nodes.end(),
+                     [&](const auto& node) { return node.name == name && node.addresses == addresses; });
+}
+
 int add(const Words& args) {
   std::string prefix;
   bool start = false, enable = false, force = false, wait = false, ignored = false;
@@ -74,12 +88,18 @@ int add(const Words& args) {
   }
   const auto file = quorum::read_config_file(root);
   if (!file) return print_errors(file.error());
-  const auto text = add_node(file->text, name, addresses);
+  const bool is_back = takes_old_place(root, name, addresses);
+  const auto text = is_back ? Result<std::string>(file->text) : add_node(file->text, name, addresses);
+  if (!text && text.error().kind == ErrorKind::exists)
+    return print_errors({fmt::format("{0} is in the cluster already. Where it has another address now, 'pcs cluster "
+                                     "node remove {0}' comes first",
+                                     name),
+                         ErrorKind::exists});
   if (!text) return print_errors(text.error());
   const auto joined =
       ask_hostd(root, "setup", {{"hosts", {name}}, {"config", *text}, {"force", force}, {"join", true}});
   if (!joined) return print_errors(joined.error());
-  if (const auto done = quorum::change_everywhere(prefix, *file, *text); !done) {
+  if (const auto done = is_back ? Result<std::string>() : quorum::change_everywhere(prefix, *file, *text); !done) {
     const int code = print_errors(done.error());
     print_warning("the cluster stays as it was, and " + name + " is emptied again");
     (void)on_all(root, "destroy", {name});

@@ -5,14 +5,13 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/access/session.hpp"
-#include "cli/ask/ask.hpp"
+#include "cli/cluster/ring.hpp"
 #include "resmgr/cib/properties.hpp"
 
 namespace relevo::cli::hosts {
 
 bool stop_costs_quorum(const std::string& prefix, const std::vector<std::string>& nodes) {
-  const auto daemon = RingDaemon::connect(prefix);
-  const auto report = daemon ? (*daemon)->report("status") : pass(daemon.error());
+  const auto report = cluster::ask_ring(io::find_root(prefix), 5s);
   if (!report) return false;
   const auto quorum = report->value("quorum", nlohmann::json::object());
   auto votes = quorum.value("total_votes", std::int64_t{0});

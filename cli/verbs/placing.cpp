@@ -67,6 +67,10 @@ bool has_ended(const pugi::xml_node& location, WallTime now) {
 
 }  // namespace
 
+bool is_banned(const cib::Document& document, const Placing& placing) {
+  return id_exists(document, ban_id(placing.resource, placing.node));
+}
+
 std::string end_of(WallTime now, std::chrono::milliseconds lifetime) {
   const auto at = rules::calendar(WallTime{now.seconds + lifetime.count() / 1000});
   return fmt::format("{:04}-{:02}-{:02} {:02}:{:02}:{:02}Z", at.year, at.month, at.monthday, at.hour, at.minute,

@@ -24,6 +24,8 @@ struct Placing {
 [[nodiscard]] Change prefer(const Asked& asked, const Placing& placing);
 /// Away from the node. Says in `warnings` what that means.
 [[nodiscard]] Change ban(const Asked& asked, const Placing& placing);
+/// Whether ban() has kept it from that node.
+[[nodiscard]] bool is_banned(const cib::Document& document, const Placing& placing);
 
 struct Release {
   std::string resource;

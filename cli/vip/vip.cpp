@@ -74,6 +74,9 @@ int send(access::Session& session, verbs::Change change) {
   access::Manner manner;
   manner.client = "vip";
   auto done = session.commit(std::move(change.operations), manner);
+  if (!done && done.error().kind == ErrorKind::no_quorum)
+    return print_error(
+        {"too few servers are there for a change: start another one, then type this again", ErrorKind::no_quorum});
   if (done) done = session.client().wait_idle(std::chrono::seconds(30));
   return done ? exit_ok : print_error(done.error());
 }
@@ -241,6 +244,8 @@ int join_others(const Words& args) {
   if (std::count(words[0].begin(), words[0].end(), ',') != 4 || words[0].size() - words[0].rfind(',') - 1 != secret)
     return print_error({"that is not the line: paste all of what 'relevo vip add' has printed on the other server",
                         ErrorKind::invalid});
+  if (has_begun() && words[0].starts_with(host_name() + ","))
+    return print_error({"that line is this server's own: type it on the other one", ErrorKind::invalid});
   if (has_begun())
     return print_error(
         {"this server shares addresses already: 'relevo cluster destroy' ends that, then type this line again",
@@ -288,8 +293,12 @@ int release(const Words& args) {
   if (const auto ended = options.words(0, 2).parse_or_end(args, words)) return *ended;
   return for_each(words, [](access::Session& session, const Shared& one, const std::string& server) {
     verbs::Change refused;
-    refused.refuse("no other server is there to take " + one.address);
-    if (servers_there(session).size() < 2) return refused;
+    refused.refuse("no other server is there to take " + one.address + "; 'relevo vip return' ends earlier releases");
+    const auto there = servers_there(session);
+    const auto takes_it = [&](const std::string& other) {
+      return other != server && !verbs::is_banned(session.document(), {one.id, other});
+    };
+    if (std::none_of(there.begin(), there.end(), takes_it)) return refused;
     return verbs::ban({session.document(), false, true}, {one.id, server});
   });
 }

@@ -59,6 +59,19 @@ def check_service(lab):
     expect("checks" not in shown(lab) and "priorities" not in shown(lab) and lab.owners(ADDRESS) == ["nodo1"], "and nothing is checked any more")
 
 
+def install_anew(lab):
+    """The second server has lost its disk; the address is on nodo1."""
+    lab.sh("nodo2", "relevo", "cluster", "destroy")
+    lab.sh("nodo2", "sh", "-c", "rm -rf /var/lib/relevo/* /var/lib/relevo-hostd/*")
+    lab.lab("power-off", "nodo2")
+    lab.lab("power-on", "nodo2")
+    line = lab.type("nodo1", "relevo vip invite").stdout.splitlines()[-1]
+    wait_until("its relevo-hostd", lambda: lab.sh("nodo2", "pcs", "pcsd", "status", "nodo2.example.com", check=False).endswith("Online\n"))
+    lab.type("nodo2", line)
+    lab.type("nodo2", "relevo vip take; relevo vip return")
+    expect(lab.owners(ADDRESS) == ["nodo2"], "a server that was installed anew comes back with one line")
+
+
 def test():
     with Servers(nodes=2, bare=True) as lab:
         own = lab.type("nodo1", "relevo vip add 172.31.0.11", check=False)
@@ -76,6 +89,8 @@ def test():
         line = re.search(r"^relevo vip join \S+$", added, re.M)[0]
         part = lab.type("nodo2", line[:-1], check=False)
         expect(part.returncode != 0 and "paste all" in part.stderr, "the line without its end is told from one that is too old")
+        own = lab.type("nodo1", line, check=False)
+        expect(own.returncode != 0 and "on the other one" in own.stderr, "typed on the server that has printed it, it is sent to the other one")
         lab.type("nodo2", line)
         expect(f"{ADDRESS}" in lab.type("nodo2", "relevo vip").stdout, "one line on the second: it tells who has the address")
         lab.sh("nodo2", "touch", "/tmp/ready")
@@ -88,6 +103,8 @@ def test():
         lab.wait_owner("nodo1", address=ADDRESS)
         lab.type("nodo1", "relevo vip release")
         lab.wait_owner("nodo2", address=ADDRESS)
+        last = lab.type("nodo2", "relevo vip release", check=False)
+        expect(last.returncode != 0 and lab.owners(ADDRESS) == ["nodo2"], "the last one that may have it does not give it away, too")
         lab.type("nodo1", "relevo vip return; relevo vip take; relevo vip return")
         lab.wait_owner("nodo1", address=ADDRESS)
         lab.type("nodo1", "relevo vip take nodo2")
@@ -116,6 +133,7 @@ def test():
         lab.type("nodo1", f"relevo vip prefer {ADDRESS} nodo2,nodo1 --stay")
         expect(lab.owners(ADDRESS) == ["nodo1"], "the preferred server takes it; with --stay who has it keeps it")
         check_service(lab)
+        install_anew(lab)
         lab.type("nodo1", f"relevo vip remove {ADDRESS}")
         wait_until("nobody has it", lambda: lab.owners(ADDRESS) == [])
         found = INSIDES.findall(lab.said)

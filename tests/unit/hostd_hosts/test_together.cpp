@@ -159,3 +159,20 @@ TEST_CASE("together: a node that the others know by its key alone tells them its
   host.start();
   run_until(loop, [&] { return host.host->book().get("host/nodo1")["address"] == "127.0.0.1"; });
 }
+
+TEST_CASE("together: a host does not accept the invitation of another one with its name", "[hostd]") {
+  io::Loop loop;
+  Neighbour first(loop, "debian"), copy(loop, "debian", "127.0.0.2");
+  first.start();
+  copy.start();
+  const auto ask = [&loop](Neighbour& host, const char* what, const json& words) {
+    std::optional<hostd::Reply> end;
+    host.host->carry_out(what, words, {{}, [&](hostd::Reply reply) { end = std::move(reply); }});
+    run_until(loop, [&] { return end.has_value(); });
+    return *end;
+  };
+  const auto invited = ask(first, "invite", {{"address", "127.0.0.1"}});
+  REQUIRE(invited.is_good());
+  CHECK(ask(copy, "accept", {{"line", invited.answer["line"]}}).message().starts_with("both hosts are called debian"));
+  CHECK(first.host->book().get("host/debian").dump().find(copy.key) == std::string::npos);
+}
