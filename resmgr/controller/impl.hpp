@@ -128,8 +128,8 @@ struct Controller::Impl {
   // ---- small things
   void send(const Message& message, Turn&, groups::Guarantee guarantee = groups::Guarantee::agreed);
   void execute(executor::Operation operation, Turn&);
-  /// Of one resource, which another node has stopped; without a name of all. Only what runs here and stays is meant.
-  void claim(const std::string& contested, Turn&) const;
+  /// Where it runs here; see Claim.
+  void claim(const std::string& resource, bool was_contested, Turn&) const;
   /// To whom it may concern.
   void alert(const alerts::Event& event, Turn&);
   /// By this node itself, in the order in which a DC would do it; what is still there later, once more.

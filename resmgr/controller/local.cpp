@@ -118,6 +118,12 @@ bool LocalHistory::is_outdated(const executor::OperationResult& result) const {
   return result.operation.task == "stop" && is_starting(result.operation.resource);
 }
 
+const executor::Operation* LocalHistory::running(const std::string& resource) const {
+  const auto found = actives_.find(resource);
+  const bool stays = found != actives_.end() && !is_starting(resource) && !is_in_flight(resource, "stop");
+  return stays ? &found->second.operation : nullptr;
+}
+
 bool LocalHistory::is_in_flight(const std::string& resource, std::string_view task) const {
   return in_flight_.contains({resource, operation_name(task, std::chrono::milliseconds(0))});
 }

@@ -38,7 +38,8 @@ class LocalHistory {
   [[nodiscard]] bool is_quiet() const { return in_flight_.empty(); }
   /// That one-shot operation was handed to the executor and has not ended.
   [[nodiscard]] bool is_in_flight(const std::string& resource, std::string_view task) const;
-  [[nodiscard]] bool is_active(const std::string& resource) const { return actives_.contains(resource); }
+  /// The operation that made it active; null where it is not, and while it starts or stops.
+  [[nodiscard]] const executor::Operation* running(const std::string& resource) const;
   [[nodiscard]] bool has_actives() const { return !actives_.empty(); }
   [[nodiscard]] bool has_actives_besides(const std::set<std::string>& others) const;
   /// actives() changed since the last call.

@@ -45,14 +45,8 @@ void Controller::Impl::execute(executor::Operation operation, Turn& turn) {
   turn.out.commands.emplace_back(Execute{std::move(operation)});
 }
 
-void Controller::Impl::claim(const std::string& contested, Turn& turn) const {
-  if (!contested.empty() && !local.is_active(contested)) return;
-  for (auto& operation : local.actives()) {
-    const auto& resource = operation.resource;
-    if ((contested.empty() || resource == contested) && !local.is_in_flight(resource, "start") &&
-        !local.is_in_flight(resource, "stop"))
-      turn.out.claims.push_back({std::move(operation), !contested.empty()});
-  }
+void Controller::Impl::claim(const std::string& resource, bool was_contested, Turn& turn) const {
+  if (const auto* started = local.running(resource)) turn.out.claims.push_back({*started, was_contested});
 }
 
 void Controller::Impl::on(executor::OperationResult&& result, Turn& turn) {

@@ -134,7 +134,8 @@ void Controller::Impl::heard(const groups::Member& from, OpResult&& m, Turn& tur
     if (const auto choice = result.operation.meta.find(model::choice_attribute); choice != result.operation.meta.end())
       turn.ended.choice = choice->second;
   }
-  if (result.operation.task == "stop" && m.node != name && !is_failure(result)) claim(result.operation.resource, turn);
+  if (result.operation.task == "stop" && m.node != name && !is_failure(result))
+    claim(result.operation.resource, true, turn);
   leader.on_result(m, unexpected, turn.now);
 }
 
@@ -159,7 +160,8 @@ void Controller::Impl::heard(const groups::Member& from, Idle&& m, Turn& turn) {
   replica.apply(m);
   comparable = true;
   // Only now: before, it may be about to go.
-  if (replica.is_idle() && replica.may_act() && !std::exchange(has_claimed, true)) claim({}, turn);
+  if (replica.is_idle() && replica.may_act() && !std::exchange(has_claimed, true))
+    for (const auto& operation : local.actives()) claim(operation.resource, false, turn);
   // The configuration is compared when it is on the disks, the status when there is time for it.
   if (leads() && replica.is_idle()) send(Checksum{replica.position(), replica.digest()}, turn);
 }
