@@ -25,6 +25,7 @@ void ClusterLink::connect() {
     retry_.after(retry_after, [this] { connect(); });
     return;
   }
+  retry_.cancel();
   connection_ = std::move(*connection);
   connection_->start([this](const io::Frame& frame) { take(frame); }, [this](const std::string&) { lose(); });
   request({{"op", "subscribe"}, {"before_stops", true}}, 60s, [](const auto&) {});
@@ -67,6 +68,7 @@ void ClusterLink::end(std::uint64_t id, Result<json> answer) {
 
 void ClusterLink::request(json request, Duration limit, Done done) {
   if (auto readable = resmgr::check_readable(request); !readable) return done(pass(readable.error()));
+  look_for_it();
   if (!connection_) return done(fail(ErrorKind::not_connected, "the cluster does not run on this host"));
   const auto id = ++last_id_;
   request["id"] = id;

@@ -26,6 +26,10 @@ class ClusterLink {
 
   /// The last event as it came, resmgr::Snapshot in JSON. Null while the cluster does not run on this host.
   [[nodiscard]] std::shared_ptr<const std::string> latest() const { return latest_; }
+  /// Does not wait for its next try: who comes right after a start is not told that nothing runs.
+  void look_for_it() {
+    if (!connection_) connect();
+  }
   /// It is there, and has not told anything yet.
   [[nodiscard]] bool is_greeting() const { return connection_ && !latest_; }
   /// This host stops something as soon as `on_change` has returned: who looks over its address must have heard it by

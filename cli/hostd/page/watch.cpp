@@ -167,6 +167,7 @@ json Watch::state_without_past() const {
 }
 
 void Watch::ask(Done done) {
+  link_.look_for_it();
   if (!has_changed_ && !is_busy_ && link_.latest()) return done(state_without_past());
   has_changed_ = true;
   asking_.push_back(std::move(done));
@@ -191,6 +192,7 @@ void Watch::stream(const Asker& asker, const Browser& browser) {
   const auto is_theirs = [&](const Stream& one) { return one.asker.session.user == asker.session.user; };
   if (std::count_if(streams_.begin(), streams_.end(), is_theirs) >= static_cast<std::ptrdiff_t>(most_streams))
     return browser.answer(error_answer(429, "too_many_pages", "This user has 8 pages open on this host"));
+  link_.look_for_it();
   browser.begin({200, common_headers("text/event-stream"), ""});
   if (streams_.empty()) {
     beat_timer_.after(beat_every, [this] { beat(); });

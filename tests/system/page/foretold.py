@@ -34,7 +34,7 @@ def is_told(lab, client, login, move):
             def said():
                 told.seek(0)
                 return told.read()
-            wait_until("the state", lambda: '"resources"' in said())
+            wait_until("the state of a cluster that runs", lambda: '"id":"VIP"' in said())
             back = move(lab, holder)
             successor = next(node for node in lab.nodes() if node != holder)
             lab.wait_owner(successor)
