@@ -209,7 +209,8 @@ TEST_CASE("lease: an address that goes while it is renewed does not come back", 
   keeper.set_resources({"vip"});
   keeper.allow(true);
   const auto vip = on_va("10.9.0.100", 24, 30), due = on_va("10.9.0.100", 24, 10);
-  REQUIRE(net::write_lease(state.path(), "vip", {vip.ip, 24, "va", std::chrono::seconds(30)}));
+  const net::LeaseRecord record{vip.ip, 24, "va", std::chrono::seconds(30)};
+  REQUIRE(net::write_lease(state.path(), "vip", record));
   const auto comes_back = [&] {
     for (int i = 0; i < 500; ++i) {
       ::usleep(i == 0 ? 1000 : 10'000);
@@ -223,6 +224,9 @@ TEST_CASE("lease: an address that goes while it is renewed does not come back", 
   std::atomic<int> returns = 0;
   std::thread hand([&] {
     for (unsigned i = 0; i < 400 && returns == 0; ++i) {
+      // This waits for a renewal of the last turn. A late one would take this turn's address away, and the one that
+      // comes instead would be too young: the kernel tells birthdays apart by hundredths of a second.
+      (void)net::write_lease(state.path(), "vip", record);
       (void)net::add_address(vip, "va");
       ::usleep(20'000);
       (void)net::extend_address(due, "va");

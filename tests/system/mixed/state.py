@@ -7,7 +7,7 @@ import re
 import xml.etree.ElementTree as ET
 
 from audit import settle
-from labkit import VIP, expect, main
+from labkit import RELEVO, VIP, expect, main, run
 from releases import Hosts, former_release, today
 from truth import Truth
 
@@ -32,7 +32,8 @@ def open_state(kind):
         epoch = number = 0
         for node in hosts.nodes():
             hosts.install(node, today())
-            hosts.sh(node, "tar", "xf", f"{former_release()}/{kind}-{node}.tar", "-C", "/", "--no-same-owner")
+            with open(f"{former_release()}/{kind}-{node}.tar", "rb") as state:  # a host has a /tmp of its own, where it may lie
+                run(RELEVO, "lab", "exec", "--name", hosts.name, node, "--", "tar", "xf", "-", "-C", "/", "--no-same-owner", stdin=state)
             epoch = max(epoch, int(re.search(r' epoch="(\d+)"', hosts.sh(node, "cat", "/var/lib/relevo/cib/cib.xml")).group(1)))
             number = max(number, reserved(hosts, node))
         for node in hosts.nodes():
