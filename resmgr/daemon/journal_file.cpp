@@ -23,7 +23,7 @@ void JournalFile::changed_to(std::string cib, WallTime at) {
   if (!old_document || !new_document) return;
   auto entry = journal::change_entry(*old_document, *new_document);
   entry.at = at;
-  if (entry.from != entry.to && !journal::tells_of(path_, entry)) add(entry);
+  if (entry.from != entry.to) add(entry);
 }
 
 void JournalFile::add(const journal::Entry& entry) {

@@ -108,6 +108,25 @@ bool write_all(const io::Fd& file, std::string_view text) {
   return ::write(file.get(), text.data(), text.size()) == static_cast<ssize_t>(text.size());
 }
 
+/// Whether the newest lines of a file tell of that change: a host that comes back may hear of it from another one
+/// first.
+bool is_told_in(const std::string& path, const Entry& change) {
+  if (change.version.empty()) return false;
+  const auto newest = read_part(path, first_look);
+  const auto past = newest ? decode(newest->text) : std::vector<Entry>();
+  return std::any_of(past.begin(), past.end(),
+                     [&](const Entry& one) { return one.version == change.version && one.to == change.to; });
+}
+
+/// The lines that are news to that file.
+std::string news_for(const std::string& path, std::string_view lines) {
+  std::string out;
+  for (const auto& line : split(lines, '\n'))
+    if (const auto read = decode(line); !line.empty() && (read.empty() || !is_told_in(path, read.front())))
+      out += line + "\n";
+  return out;
+}
+
 }  // namespace
 
 Result<Part> read_part(const std::string& path, std::size_t most, std::int64_t from, std::int64_t until) {
@@ -133,18 +152,12 @@ Result<std::string> read_back(const std::string& path, std::int64_t until,
   }
 }
 
-bool tells_of(const std::string& path, const Entry& change) {
-  const auto newest = read_part(path, first_look);
-  const auto past = newest ? decode(newest->text) : std::vector<Entry>();
-  return std::any_of(past.begin(), past.end(),
-                     [&](const Entry& one) { return one.version == change.version && one.to == change.to; });
-}
-
 std::size_t add_line(const std::string& path, const Entry& entry) {
   const auto line = encode(entry) + "\n";
   const auto file = lock(path, O_WRONLY | O_APPEND | O_CREAT);
   if (!file.valid()) return 0;
   const auto before = size_of(file);
+  if (is_told_in(path, entry)) return before;
   if (write_all(file, line)) return before + line.size();
   // The disk is full, and the configuration's own writer says so. Half a line would spoil the next one.
   (void)!::ftruncate(file.get(), static_cast<off_t>(before));
@@ -167,7 +180,8 @@ Status rewrite(const std::string& path, std::int64_t from,
   turn = lock(path, O_RDONLY);
   const io::Fd out(::open(made.c_str(), O_WRONLY | O_APPEND | O_CLOEXEC));
   std::error_code error;
-  if (turn.valid() && has_name(seen.file(), path) && write_all(out, Opened(path).read(seen.size(), size_of(turn)))) {
+  if (turn.valid() && has_name(seen.file(), path) &&
+      write_all(out, news_for(made, Opened(path).read(seen.size(), size_of(turn))))) {
     std::filesystem::rename(made, path, error);
     if (!error) return {};
   }

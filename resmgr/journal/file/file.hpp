@@ -24,10 +24,8 @@ Result<Part> read_part(const std::string& path, std::size_t most, std::int64_t f
 Result<std::string> read_back(const std::string& path, std::int64_t until,
                               const std::function<bool(std::string_view text)>& is_enough);
 
-/// Whether its newest lines tell of that change: a host that comes back may hear of it from another one first.
-bool tells_of(const std::string& path, const Entry& change);
-
-/// Gives how long the file is then; 0: it cannot be written, which costs that line.
+/// A change that another host has told of first is left out, here and below. Gives how long the file is then; 0: it
+/// cannot be written, which costs that line.
 std::size_t add_line(const std::string& path, const Entry& entry);
 /// `change` gets the lines from that second on. What others add meanwhile stays behind them. Errors: try_again,
 /// somebody else has rewritten it.

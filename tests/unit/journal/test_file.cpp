@@ -53,17 +53,25 @@ TEST_CASE("journal file: a page of it is read without the rest", "[journal]") {
   CHECK(read_part(place.file(), 1U << 20, 5000)->text.empty());
 }
 
-TEST_CASE("journal file: a change that another host has told of is known", "[journal]") {
+TEST_CASE("journal file: a change that another host has told of is not written again", "[journal]") {
   const Place place;
   Entry change = event(1000);
   change.version = "0.7";
   change.to = "one";
-  CHECK_FALSE(tells_of(place.file(), change));
+  const auto written = [&place] { return times(io::read_file(place.file()).value()); };
   (void)add_line(place.file(), change);
   (void)add_line(place.file(), event(1001));
-  CHECK(tells_of(place.file(), change));
-  change.to = "another";  // made while the hosts were apart
-  CHECK_FALSE(tells_of(place.file(), change));
+  (void)add_line(place.file(), change);
+  CHECK(written() == std::vector<std::int64_t>{1000, 1001});
+  // Made while the hosts were apart; both hear of it at the same time.
+  change.to = "another";
+  change.at = {1002};
+  REQUIRE(rewrite(place.file(), 0, [&](const std::string& text) {
+    (void)add_line(place.file(), change);
+    (void)add_line(place.file(), event(1003));
+    return text + encode(change) + "\n";
+  }));
+  CHECK(written() == std::vector<std::int64_t>{1000, 1001, 1002, 1003});
 }
 
 TEST_CASE("journal file: a line that is longer than a page comes whole, and is passed over in the search",
