@@ -122,7 +122,8 @@ def administration_comes_back():
     sh(ONE, "systemctl restart relevo-hostd")
     expect(not set(before) & set(halves()), "each half of relevo-hostd comes back when it is killed, and a restart is one of both")
     state = "systemctl is-active relevo-hostd relevo-hostd-helper"
-    expect(sh(ONE, f"systemctl stop relevo-hostd; {state}; true").split() == ["inactive"] * 2, "so is a stop")
+    sh(ONE, "systemctl stop relevo-hostd")  # it waits for the unit that it names, not for those that go with it
+    wait_until("so is a stop", lambda: sh(ONE, state, check=False).split() == ["inactive"] * 2)
     expect(sh(ONE, f"systemctl start relevo-hostd; {state}").split() == ["active"] * 2, "and a start")
 
 
