@@ -13,7 +13,7 @@ option(RELEVO_TESTS "build the tests, which need Catch2" ON)
 option(RELEVO_FUZZ "build the fuzz targets with libFuzzer (clang)" OFF)
 set(RELEVO_SANITIZE "" CACHE STRING "sanitizers to build with, as -fsanitize takes them")
 
-list(APPEND CMAKE_MODULE_PATH ${CMAKE_SOURCE_DIR}/tests/support/cmake)
+list(APPEND CMAKE_MODULE_PATH ${CMAKE_SOURCE_DIR}/packaging/cmake)
 include(RelevoToolchain)
 include(RelevoDependencies)
 include(RelevoLibrary)
