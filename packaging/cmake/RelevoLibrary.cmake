@@ -24,11 +24,6 @@ function(relevo_library name kind)
   add_library(${lib} STATIC ${ARG_SOURCES})
   target_link_libraries(${lib} PUBLIC ${ARG_DEPS})
   set_target_properties(${lib} PROPERTIES LINKER_LANGUAGE CXX)
-  if(name MATCHES "^cli_" AND NOT name STREQUAL "cli_pacemaker")
-    # A command runs once and mostly waits for the cluster: optimizing them all took a tenth of a build, and nobody felt it.
-    # In cli/pacemaker are the plans of crm_simulate, which may be long.
-    target_compile_options(${lib} PRIVATE $<$<CONFIG:Release>:-Og>)
-  endif()
 
   add_executable(${lib}_linktest EXCLUDE_FROM_ALL ${RELEVO_SUPPORT}/empty_main.cpp)
   target_link_libraries(${lib}_linktest PRIVATE -Wl,--whole-archive $<TARGET_FILE:${lib}> -Wl,--no-whole-archive ${ARG_DEPS})

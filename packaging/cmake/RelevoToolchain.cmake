@@ -23,6 +23,16 @@ if(RELEVO_SANITIZE)
   add_link_options(-fsanitize=${RELEVO_SANITIZE})
 endif()
 
+# Every build is hardened, so that no sequence of commands can install or package one that is not.
+include(CheckPIESupported)
+check_pie_supported(LANGUAGES CXX)
+add_compile_options(-fstack-protector-strong -fstack-clash-protection)
+add_link_options(LINKER:-z,relro LINKER:-z,now LINKER:-z,noexecstack)
+if(NOT RELEVO_SANITIZE)
+  # _FORTIFY_SOURCE needs the optimizer, and hides memory errors from AddressSanitizer.
+  add_compile_options("$<$<NOT:$<CONFIG:Debug>>:-U_FORTIFY_SOURCE;-D_FORTIFY_SOURCE=2>")
+endif()
+
 find_program(CCACHE_PROGRAM ccache)
 if(CCACHE_PROGRAM AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
   set(CMAKE_CXX_COMPILER_LAUNCHER ${CCACHE_PROGRAM})
