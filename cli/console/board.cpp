@@ -1,7 +1,7 @@
 // See board.hpp.
 #include "cli/console/board.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // See picture.hpp.
 #include "cli/console/picture.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <array>

@@ -1,5 +1,5 @@
 // Which word begins which statement.
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <map>
 

@@ -1,5 +1,5 @@
 // Statements that make nodes, resources and tags; see builder.hpp.
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 // What the statements share, and those for options and for plain XML; see builder.hpp.
 #include "cli/crm/builder.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

@@ -1,5 +1,5 @@
 // From XML to crmsh's words.
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

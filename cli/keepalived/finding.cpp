@@ -1,7 +1,7 @@
 // Keeps findings, and puts them in order.
 #include "cli/keepalived/finding.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <tuple>

@@ -1,7 +1,7 @@
 // The beginning that the low-level programs share; see command_line.hpp.
 #include "cli/lowlevel/command_line.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <cstdio>
 

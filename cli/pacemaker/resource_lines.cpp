@@ -7,6 +7,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "cli/pacemaker/status_text.hpp"
 #include "common/xml/tree.hpp"

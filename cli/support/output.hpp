@@ -1,7 +1,7 @@
 // What every command says to people: lines on standard output, errors with a hint on standard error.
 #pragma once
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <nlohmann/json_fwd.hpp>
 #include <string>

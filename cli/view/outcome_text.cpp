@@ -2,7 +2,7 @@
 #include "cli/view/outcome_text.hpp"
 
 #include <fmt/chrono.h>
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <cstdlib>
 #include <utility>

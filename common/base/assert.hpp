@@ -1,7 +1,7 @@
 // The always-on assert for broken invariants. Not for anything that network, disk or a person can cause.
 #pragma once
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <string>
 

@@ -1,7 +1,7 @@
 // Strong identifiers: no bare integers in interfaces.
 #pragma once
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <compare>

@@ -1,7 +1,7 @@
 // What a core has to say to people: values, which the shell logs and the tests compare.
 #pragma once
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <string>
 #include <utility>

@@ -1,7 +1,7 @@
 // Result and Error: how expected failures travel. Not for broken invariants (assert.hpp).
 #pragma once
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <string>
 #include <tl/expected.hpp>

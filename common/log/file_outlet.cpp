@@ -2,7 +2,7 @@
 #include "common/log/file_outlet.hpp"
 
 #include <fcntl.h>
-#include <fmt/core.h>
+#include <fmt/format.h>
 #include <unistd.h>
 
 #include <algorithm>

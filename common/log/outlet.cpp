@@ -1,7 +1,7 @@
 // Writing without waiting; see outlet.hpp.
 #include "common/log/outlet.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 #include <poll.h>
 #include <sys/socket.h>
 #include <sys/stat.h>

@@ -1,7 +1,7 @@
 // See plain_line.hpp. UTF-8 is read as far as these characters need it.
 #include "common/log/plain_line.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <cstdint>
 

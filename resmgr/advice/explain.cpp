@@ -5,6 +5,7 @@
 #include <iterator>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "common/base/text.hpp"
 #include "resmgr/advice/words.hpp"

@@ -7,6 +7,7 @@
 #include <map>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "resmgr/advice/words.hpp"
 #include "resmgr/scheduler/scheduler.hpp"

@@ -1,7 +1,7 @@
 // See calls.hpp.
 #include "resmgr/alerts/calls.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <string_view>

@@ -1,7 +1,7 @@
 // See event.hpp.
 #include "resmgr/alerts/event.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "resmgr/model/agent_result.hpp"
 

@@ -1,7 +1,7 @@
 // Transient attributes: `node_state/transient_attributes/instance_attributes/nvpair`, with the ids Pacemaker gives them.
 #include "resmgr/attributes/transient.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // See notices.hpp.
 #include "resmgr/cib/notices.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "common/xml/tree.hpp"
 

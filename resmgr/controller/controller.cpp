@@ -1,7 +1,7 @@
 // The one entry: hands each input to its handler and settles what follows from it.
 #include "resmgr/controller/controller.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "resmgr/controller/impl.hpp"
 

@@ -1,7 +1,7 @@
 // A short fingerprint of a text: tells torn files and diverged replicas, keeps no secret.
 #pragma once
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <cstdint>
 #include <string>

@@ -1,5 +1,5 @@
 // Fail counts and failure times, kept as transient attributes of the node.
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "resmgr/attributes/transient.hpp"
 #include "resmgr/cib/properties.hpp"

@@ -1,7 +1,7 @@
 // lrm_rsc_op entries: when which is written, replaced and removed.
 #include "resmgr/controller/history.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "common/base/link_words.hpp"
 #include "common/base/text.hpp"

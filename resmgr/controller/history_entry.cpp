@@ -1,7 +1,7 @@
 // One lrm_rsc_op as Pacemaker writes it: its tools and our own unpacking read it.
 #include "resmgr/controller/history_entry.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "common/xml/tree.hpp"
 #include "resmgr/model/digest.hpp"

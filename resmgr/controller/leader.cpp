@@ -1,7 +1,7 @@
 // What the DC does in each step: guard times, plans, actions. What it fires becomes true only when it is ordered.
 #include "resmgr/controller/leader.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

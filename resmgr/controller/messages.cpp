@@ -2,7 +2,7 @@
 // message says.
 #include "resmgr/controller/messages.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <array>

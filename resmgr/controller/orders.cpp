@@ -1,7 +1,7 @@
 // See orders.hpp.
 #include "resmgr/controller/orders.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "common/base/text.hpp"
 #include "resmgr/controller/history.hpp"

@@ -2,7 +2,7 @@
 // replica_load.cpp.
 #include "resmgr/controller/replica.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

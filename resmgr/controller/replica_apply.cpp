@@ -1,6 +1,6 @@
 // The group's messages, applied to the replicated state. The same message at the same place gives the same state
 // everywhere: no time and no local knowledge enters here.
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

@@ -1,5 +1,5 @@
 // Fences in the replicated state: who may be fenced, who does it, and what is true of a node afterwards.
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

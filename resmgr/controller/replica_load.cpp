@@ -1,6 +1,6 @@
 // The end of a sync: everyone puts the chosen member's state in place of its own, and each node's history in place of
 // what that state said about it.
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

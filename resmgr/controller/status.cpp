@@ -1,7 +1,7 @@
 // Node entries and node_state, spelled as Pacemaker 2.1 spells them.
 #include "resmgr/controller/status.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"

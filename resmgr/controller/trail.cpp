@@ -1,7 +1,7 @@
 // See trail.hpp.
 #include "resmgr/controller/trail.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <charconv>

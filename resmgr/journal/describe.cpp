@@ -1,5 +1,5 @@
 // Two configurations told apart in words. Nothing here knows verbs or tools: a change by cibadmin reads as one by pcs.
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <array>

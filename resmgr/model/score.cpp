@@ -1,7 +1,7 @@
 // Scores as text; see score.hpp.
 #include "resmgr/model/score.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "common/base/text.hpp"
 

@@ -1,7 +1,7 @@
 // See carry_out.hpp.
 #include "tests/scheduler/carry_out.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <catch2/catch.hpp>
 

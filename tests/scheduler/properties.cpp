@@ -1,5 +1,5 @@
 // Properties of the scheduler over random clusters. See random_cib.hpp for what they look like.
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <catch2/catch.hpp>

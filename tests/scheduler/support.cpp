@@ -1,7 +1,7 @@
 // See support.hpp.
 #include "tests/scheduler/support.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <fstream>
 #include <sstream>

@@ -1,5 +1,5 @@
 // The promises, checked while the cluster runs and when all is quiet again.
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

@@ -1,5 +1,5 @@
 // What goes wrong, and what clients ask for meanwhile.
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 // usage: relevo_sim_cluster FIRST LAST | --fencing FIRST LAST | --trace-fencing SEED | --hours HOURS FIRST | --trace
 // SEED | --trace-slow SEED | --twice SEED |
 // --planted FIRST LAST
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <string>
 #include <vector>

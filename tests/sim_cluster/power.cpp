@@ -1,6 +1,6 @@
 // The fence device of the simulation: a power switch that reaches every host. It may be slow or out of order, and never
 // says that a host is off while it runs.
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "tests/sim_cluster/world.hpp"
 

@@ -1,4 +1,6 @@
 // Virtual time of the stack simulator: packets and deadlines in the order of their moments.
+#include <fmt/ranges.h>
+
 #include <algorithm>
 
 #include "membership/seal/frame.hpp"

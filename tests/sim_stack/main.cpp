@@ -1,6 +1,6 @@
 // relevo-sim-stack: seeded runs of simulated membership stacks. Exit codes: 0 all good, 1 usage, 3 crash, 4 no progress,
 // 5 broken promise, 6 a kind of fault or transition that never came, or a planted bug that was not found.
-#include <fmt/core.h>
+#include <fmt/format.h>
 #include <unistd.h>
 
 #include <array>

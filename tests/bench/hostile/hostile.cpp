@@ -1,7 +1,7 @@
 // Packets that nobody may take, thrown at one real stack that is in a ring: recordings of earlier starts and of another
 // cluster, other links and key ids, cut, changed, repeated and forged ones. Prints how many were accepted (must be
 // none) and what rejecting one costs. usage: hostile [COUNT]; exit 1 when one was accepted.
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <array>
 #include <ctime>

@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <catch2/catch.hpp>
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "resmgr/planner/planner.hpp"
 

@@ -1,7 +1,7 @@
 // The transition engine: what may be fired when, and what a new plan does to work in flight.
 #include "resmgr/transition/engine.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <catch2/catch.hpp>
 
