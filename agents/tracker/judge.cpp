@@ -13,7 +13,7 @@ constexpr auto owner = worth::highest_priority;  // such a priority is never cha
 /// Servers that start together have as much time to find out which is the best one. Until then who has got the address
 /// first does not keep it.
 constexpr Duration young = std::chrono::seconds(3);
-constexpr Duration until_told = std::chrono::milliseconds(250);  // from a server's look to the others' knowing
+constexpr Duration until_told = std::chrono::milliseconds(250);     // from a server's look to the others' knowing
 constexpr Duration until_settled = std::chrono::milliseconds(600);  // all servers get new rules at about the same time
 
 /// Source: keepalived.conf(5), "Track files".

@@ -59,7 +59,7 @@ class Judge {
     std::int64_t number = 0;
     bool was_good = false;  ///< when `reasons` looked last
     std::int64_t since = 0;
-    Instant begun{}, turned{};  ///< `turned`: the begin of the run that changed its mind
+    Instant begun{}, turned{};               ///< `turned`: the begin of the run that changed its mind
     std::optional<Instant> due = Instant{};  ///< none: when there is news
   };
   /// Whether each server sees at a time of its own what changes for all of them.

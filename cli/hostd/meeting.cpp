@@ -30,20 +30,20 @@ void Host::introduce() {
                   all_known = all_known && book_.has_heard_of("host/" + resmgr::text_of(node, "name"));
                 }
                 if (!is_member || all_known) return;
-                hands_.ask(
-                    "vouch", {{"key", identity_.key()}},
-                    {{}, [this, nodes](const Reply& reply) {
-                       if (!reply.is_good()) return;
-                       for (const auto& node : nodes) {
-                         const auto name = resmgr::text_of(node, "name"), address = resmgr::text_of(node, "address");
-                         if (book_.has_heard_of("host/" + name)) continue;
-                         if (name == settings_.name)
-                           write("host/" + name,
-                                 {{"key", identity_.key()}, {"address", address}, {"port", own_port()}});
-                         else
-                           introduce_to(name, address, resmgr::text_of(reply.answer, "word"));
-                       }
-                     }});
+                hands_.ask("vouch", {{"key", identity_.key()}},
+                           {{}, [this, nodes](const Reply& reply) {
+                              if (!reply.is_good()) return;
+                              for (const auto& node : nodes) {
+                                const auto name = resmgr::text_of(node, "name"),
+                                           address = resmgr::text_of(node, "address");
+                                if (book_.has_heard_of("host/" + name)) continue;
+                                if (name == settings_.name)
+                                  write("host/" + name,
+                                        {{"key", identity_.key()}, {"address", address}, {"port", own_port()}});
+                                else
+                                  introduce_to(name, address, resmgr::text_of(reply.answer, "word"));
+                              }
+                            }});
               }});
 }
 

@@ -65,27 +65,26 @@ void Host::look_after_certificate() {
 }
 
 void Host::make_certificate(std::function<void(Status)> done) {
-  hands_.ask("names", json::object(), {{}, [this, done = std::move(done)](const Reply& reply) {
-                                         const auto names = texts_of(reply.answer.value("names", json()));
-                                         done(reply.is_good() ? certify(names_of_today(names))
-                                                              : fail("{}", reply.message()));
-                                       }});
+  hands_.ask("names", json::object(),
+             {{}, [this, done = std::move(done)](const Reply& reply) {
+                const auto names = texts_of(reply.answer.value("names", json()));
+                done(reply.is_good() ? certify(names_of_today(names)) : fail("{}", reply.message()));
+              }});
 }
 
 /// When hosts come together all but one of their certificates give way, and browsers ask again. So that is when one
 /// gets the names of all; a site's own has those that the site wants.
 void Host::certify_together(const std::vector<std::string>& nodes, std::function<void()> done) {
-  hands_.ask("names", json::object(), {{}, [this, nodes, done = std::move(done)](const Reply& reply) {
-                                         auto names = texts_of(reply.answer.value("names", json()));
-                                         names.insert(names.end(), nodes.begin(), nodes.end());
-                                         names = names_of_today(std::move(names));
-                                         const auto there = certified_names();
-                                         if (!shows_site_certificate() &&
-                                             !std::includes(there.begin(), there.end(), names.begin(), names.end()))
-                                           if (const auto made = certify(names); !made)
-                                             log::write(Level::warning, made.error().message);
-                                         done();
-                                       }});
+  hands_.ask("names", json::object(),
+             {{}, [this, nodes, done = std::move(done)](const Reply& reply) {
+                auto names = texts_of(reply.answer.value("names", json()));
+                names.insert(names.end(), nodes.begin(), nodes.end());
+                names = names_of_today(std::move(names));
+                const auto there = certified_names();
+                if (!shows_site_certificate() && !std::includes(there.begin(), there.end(), names.begin(), names.end()))
+                  if (const auto made = certify(names); !made) log::write(Level::warning, made.error().message);
+                done();
+              }});
 }
 
 /// All names and addresses by which browsers may call a host, or the cluster. Sorted.

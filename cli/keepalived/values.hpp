@@ -72,7 +72,7 @@ struct VirtualAddress {
   std::string label;
   std::string broadcast, preferred_lft;
   bool has_no_route = false;  ///< noprefixroute
-  bool is_tracked = true;  ///< its interface must be up
+  bool is_tracked = true;     ///< its interface must be up
   Place at;
 };
 
@@ -101,7 +101,7 @@ struct Instance {
   Seconds preempt_delay{0};
   Seconds advert = std::chrono::seconds(1);
   bool follows_advert = false;  ///< VRRP 3: a backup takes the advert_int of the server with the address
-  std::string source;  ///< the server's own address, where it is said
+  std::string source;           ///< the server's own address, where it is said
   bool is_unicast = false;
   std::string password;
   int announcements = 5;  ///< that tell the neighbours, after the address has come

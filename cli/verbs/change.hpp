@@ -21,10 +21,10 @@ struct Asked {
 /// What a verb gives.
 struct Change {
   std::vector<cib::Operation> operations;
-  std::vector<std::string> info;      ///< said as they stand
-  std::vector<std::string> warnings;  ///< said after "Warning: "
-  std::vector<std::string> refusals;  ///< said after "Error: "; with one of them nothing is changed
-  bool is_gone = false;               ///< refused because what shall go is not there: scripts ask for that
+  std::vector<std::string> info;             ///< said as they stand
+  std::vector<std::string> warnings;         ///< said after "Warning: "
+  std::vector<std::string> refusals;         ///< said after "Error: "; with one of them nothing is changed
+  bool is_gone = false;                      ///< refused because what shall go is not there: scripts ask for that
   std::map<std::string, std::string> about;  ///< of a refusal the option whose value is wrong: a form says it there
 
   /// Something is wrong that --force overrides. All of it is collected, so that one try shows every mistake.

@@ -17,7 +17,8 @@ namespace relevo::cli::verbs {
 [[nodiscard]] std::string guess(std::string_view word, const std::vector<std::string>& known);
 /// In their order, without those that were there before: who names a thing twice means it once.
 [[nodiscard]] std::vector<std::string> each_once(const std::vector<std::string>& names);
-/// primitive, group, clone, bundle (master too) of that id. Errors: not_found `Resource 'x' does not exist`, with the near id.
+/// primitive, group, clone, bundle (master too) of that id. Errors: not_found `Resource 'x' does not exist`, with the
+/// near id.
 Result<pugi::xml_node> find_resource(const cib::Document& document, const std::string& id);
 /// The group, clone or bundle that this resource stands in directly; or nothing.
 [[nodiscard]] pugi::xml_node collection_of(const pugi::xml_node& resource);

@@ -15,27 +15,38 @@ std::string quoted(const std::vector<std::string>& words) { return "'" + join(wo
 
 std::string allowed(const ClusterOption& option) {
   switch (option.type) {
-    case boolean: return "a pacemaker boolean value: '0', '1', 'false', 'n', 'no', 'off', 'on', 'true', 'y', 'yes'";
-    case integer: return "an integer";
-    case score: return "an integer or INFINITY or -INFINITY";
-    case duration: return "time interval (e.g. 1, 2s, 3m, 4h, PT1H)";
-    case choice: return quoted(split(option.choices, '|'));
-    case text: break;
+    case boolean:
+      return "a pacemaker boolean value: '0', '1', 'false', 'n', 'no', 'off', 'on', 'true', 'y', 'yes'";
+    case integer:
+      return "an integer";
+    case score:
+      return "an integer or INFINITY or -INFINITY";
+    case duration:
+      return "time interval (e.g. 1, 2s, 3m, 4h, PT1H)";
+    case choice:
+      return quoted(split(option.choices, '|'));
+    case text:
+      break;
   }
   return "any text";
 }
 
 bool fits(const ClusterOption& option, const std::string& value) {
   switch (option.type) {
-    case boolean: return parse_bool(value).has_value();
-    case integer: return parse_int(value).has_value();
-    case score: return model::parse_score(value).has_value();
-    case duration: return parse_duration(value).has_value() || parse_int(value).has_value();
+    case boolean:
+      return parse_bool(value).has_value();
+    case integer:
+      return parse_int(value).has_value();
+    case score:
+      return model::parse_score(value).has_value();
+    case duration:
+      return parse_duration(value).has_value() || parse_int(value).has_value();
     case choice: {
       const auto words = split(option.choices, '|');
       return std::find(words.begin(), words.end(), value) != words.end();
     }
-    case text: break;
+    case text:
+      break;
   }
   return true;
 }

@@ -17,9 +17,9 @@ enum class OptionType { boolean, integer, score, duration, text, choice };
 struct ClusterOption {
   std::string_view name;
   OptionType type;
-  std::string_view fallback;  ///< the default
-  std::string_view choices;   ///< separated by '|'
-  std::string_view about;     ///< one sentence without its full stop
+  std::string_view fallback;      ///< the default
+  std::string_view choices;       ///< separated by '|'
+  std::string_view about;         ///< one sentence without its full stop
   std::string_view same_as = {};  ///< this is only another name of that option, which has the sentence
 };
 

@@ -57,9 +57,9 @@ struct Path {
 /// What others wait for when a clone tells its copies: the notices before and after one kind of step.
 struct Gate {
   ActionId opens = no_entry;  ///< nobody has been told yet
-  ActionId told = no_entry;  ///< everybody knows that it will happen
-  ActionId done = no_entry;  ///< it has happened
-  ActionId over = no_entry;  ///< everybody knows that it has
+  ActionId told = no_entry;   ///< everybody knows that it will happen
+  ActionId done = no_entry;   ///< it has happened
+  ActionId over = no_entry;   ///< everybody knows that it has
 };
 enum class ToldStep : std::uint8_t { demote, stop, start, promote };
 using Gates = std::array<Gate, 4>;
