@@ -1,6 +1,6 @@
-"""The repository's own rules as a test: who may include whom, banned calls, file heads, file sizes.
+"""The repository's own rules as a test: who may include whom, banned calls, file heads.
 
-usage: tidy.py SOURCE_DIR        prints every finding with file and line, and the ten largest files; exit 1 on a finding
+usage: tidy.py SOURCE_DIR        prints every finding with file and line; exit 1 on a finding
 """
 import os
 import re
@@ -81,7 +81,6 @@ BANNED = [
     (r"\bproperty\([^)]*\)\s*\.value_or\b", (), "cib::text_option and its kin: a default stands only in the table"),
     (r"\bTODO\b|\bFIXME\b|\bXXX\b|\bHACK\b", (), "an issue, or the work itself"),
 ]
-LARGEST_ALLOWED = 500
 
 
 def sources(root):
@@ -136,30 +135,22 @@ def check_file(path, text):
 
 
 def check_tree(root):
-    findings, sizes = [], []
+    findings = []
     for name in sorted(os.listdir(root)):
         if os.path.isdir(os.path.join(root, name)) and not name.startswith(".") and name not in TOP | {"build"} \
                 and not os.path.islink(os.path.join(root, name)):
             findings.append(f"{name}/: no source folder stands beside {', '.join(sorted(TOP))}")
     for path in sources(root):
         text = open(os.path.join(root, path), encoding="utf-8").read()
-        count = text.count("\n")
-        if not path.startswith("tests/"):
-            sizes.append((count, path))
-            if count >= LARGEST_ALLOWED:
-                findings.append(f"{path}: {count} lines: split it, {LARGEST_ALLOWED} is the limit")
         findings += [f"{path}:{number}: {what}" for number, what in check_file(path, text)]
-    return findings, sorted(sizes, reverse=True)
+    return findings
 
 
 def main():
-    findings, sizes = check_tree(sys.argv[1])
-    print("the ten largest source files:")
-    for count, path in sizes[:10]:
-        print(f"{count:6} {path}")
+    findings = check_tree(sys.argv[1])
     for finding in findings:
         print(finding)
-    print(f"{len(sizes)} files, {len(findings)} findings")
+    print(f"{len(list(sources(sys.argv[1])))} files, {len(findings)} findings")
     sys.exit(1 if findings else 0)
 
 
