@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "common/base/address.hpp"
+#include "common/base/failure_grace.hpp"
 #include "common/base/ids.hpp"
 #include "common/base/note.hpp"
 #include "common/base/result.hpp"
@@ -64,6 +65,7 @@ struct TotemConfig {
   Duration heartbeat{};       ///< ours: interval of the link heartbeats (`heartbeat_interval`)
   Duration link_timeout{};    ///< ours: floor of the adaptive link failure detector (`link_timeout`)
   bool ask_hosts = true;      ///< a host that answers no ICMP echo either is dead before `link_timeout`
+  FailureGrace failure_grace;
   std::uint16_t port = 5405;  ///< mcastport; link n uses port + n
   std::string keyfile;        ///< empty = default place
   Profile profile = Profile::standard;

@@ -25,11 +25,30 @@ ProfileTimers timers_of(Profile profile) {
 
 Duration to_duration(std::int64_t ms) { return std::chrono::milliseconds(ms); }
 
+/// The file sets a timer that Corosync does not have.
+bool has_own_timers(const ClusterConfig& config) {
+  return has_value(config, "totem.profile") || has_value(config, "totem.link_timeout");
+}
+
 /// Whether `token` alone says how long a silent node may still be alive, as it does in a corosync.conf: clouds and
 /// hypervisors stop whole virtual machines for seconds, and their guides ask for a long token because of that.
 bool waits_as_long_as_token(const ClusterConfig& config, const ProfileTimers& base) {
-  const bool ours = has_value(config, "totem.profile") || has_value(config, "totem.link_timeout");
-  return !ours && number_of(config, "totem.token", base.token) > base.token;
+  return !has_own_timers(config) && number_of(config, "totem.token", base.token) > base.token;
+}
+
+/// Expects the other timers to be final.
+FailureGrace failure_grace_of(const ClusterConfig& config) {
+  const auto& totem = config.totem;
+  const bool has_token = has_value(config, "totem.token");
+  FailureGrace grace;
+  if (has_token)
+    grace.total = totem.token;
+  else if (has_value(config, "totem.link_timeout") || totem.profile != Profile::standard)
+    grace.total = totem.link_timeout;
+  // A host that does not answer ICMP is reported long before link_timeout, so none of the grace is known to be over.
+  grace.after_detection = totem.ask_hosts ? grace.total : std::max(Duration::zero(), grace.total - totem.link_timeout);
+  grace.without_fencing = has_token && !has_own_timers(config);
+  return grace;
 }
 
 /// Who gives one of the two moves the other along, so that one option alone is never a contradiction. A `token` that is
@@ -96,6 +115,8 @@ Status fill_timers(ClusterConfig& config, std::string_view file) {
   auto& t = config.totem;
   const auto base = timers_of(t.profile);
   t.ask_hosts = t.profile != Profile::wan;  // firewalls between sites rarely let echoes pass
+  // An explicit link_timeout is the least time before a node is lost. Only `fast` asks for an earlier verdict.
+  if (has_value(config, "totem.link_timeout") && t.profile != Profile::fast) t.ask_hosts = false;
   const auto nodes = static_cast<std::int64_t>(config.nodes.size());
   const auto coefficient = number_of(config, "totem.token_coefficient", base.coefficient);
   const auto token = number_of(config, "totem.token", base.token) + (nodes > 2 ? (nodes - 2) * coefficient : 0);
@@ -124,6 +145,7 @@ Status fill_timers(ClusterConfig& config, std::string_view file) {
   t.join = to_duration(join);
   t.consensus = to_duration(consensus);
   t.merge = to_duration(number_of(config, "totem.merge", base.merge));
+  t.failure_grace = failure_grace_of(config);
   return {};
 }
 

@@ -162,7 +162,7 @@ TEST_CASE("field: a long token says how long a silent node may still be alive", 
   CHECK_THAT(parse("token: 30000\n", 2)->notes.front().text, Catch::Contains("counts as dead after 27000 ms"));
   const auto own = totem_of("token: 30000\nlink_timeout: 400\n", 2);
   CHECK(own.link_timeout == 400ms);
-  CHECK(own.ask_hosts);
+  CHECK(own.failure_grace.total == 30s);
   CHECK(totem_of("token: 3000\n", 5).link_timeout == 400ms);
   CHECK(totem_of("profile: fast\ntoken: 1000\n", 2).link_timeout == 20ms);
 }

@@ -136,3 +136,21 @@ TEST_CASE("timers: a short token of an old corosync.conf makes the links' times 
   CHECK(totem_of("token: 2000\nprofile: wan\n", 2).heartbeat == 300ms);
   CHECK_THAT(error_of("token: 140\nheartbeat_interval: 60\n", 2), Catch::Contains("shorter than two heartbeats"));
 }
+
+TEST_CASE("the failure grace is 3 s unless the file sets a timer") {
+  CHECK(totem_of("", 3).failure_grace == FailureGrace{3s, 3s, false});
+  CHECK(totem_of("profile: default\n", 3).failure_grace == FailureGrace{3s, 3s, false});
+  CHECK(totem_of("profile: fast\n", 3).failure_grace == FailureGrace{20ms, 20ms, false});
+  CHECK(totem_of("profile: wan\n", 3).failure_grace == FailureGrace{3s, 0s, false});
+}
+
+TEST_CASE("a token sets the failure grace, also without fencing") {
+  CHECK(totem_of("token: 3000\n", 3).failure_grace == FailureGrace{3650ms, 3650ms, true});
+  CHECK(totem_of("token: 30000\n", 2).failure_grace == FailureGrace{30s, 3s, true});
+}
+
+TEST_CASE("an explicit link_timeout is the least time before a node is lost") {
+  const auto totem = totem_of("link_timeout: 3000\n", 3);
+  CHECK_FALSE(totem.ask_hosts);
+  CHECK(totem.failure_grace == FailureGrace{3s, 0s, false});
+}
