@@ -129,7 +129,7 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
     spec.input = std::move(spawn.input);
     spec.timeout = spawn.timeout;
     const auto token = spawn.token;
-    children[token] = io::Child::run(loop, std::move(spec),
+    children[token] = options.run_child(loop, std::move(spec),
                                      [=, this, program = agent.path, resource = spawn.resource, task = spawn.task,
                                       recurring = spawn.recurring, secrets = spawn.secrets](io::ChildResult result) {
                                        // The child is still inside its own call: it goes on a later turn.

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "common/base/note.hpp"
+#include "common/io/child.hpp"
 #include "common/io/loop.hpp"
 #include "common/io/root.hpp"
 #include "resmgr/daemon/agent_files.hpp"
@@ -29,6 +30,8 @@ struct AgentRunnerOptions {
   std::map<std::string, std::string> environment;
   /// Kernel lifetime that our IPaddr2 gives its address (the LeaseKeeper renews it); 0 = addresses without an end.
   std::chrono::seconds lease{2};
+  /// Starts each agent process. The daemon replaces it to record the process for its successor.
+  std::function<decltype(io::Child::run)> run_child = io::Child::run;
 };
 
 /// The local executor. All callbacks run on the loop, never from inside a call into this object.
