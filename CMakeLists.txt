@@ -8,8 +8,19 @@ set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_POSITION_INDEPENDENT_CODE ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 
-option(RELEVO_WERROR "treat warnings as errors" ON)
-option(RELEVO_TESTS "build the tests, which need Catch2" ON)
+# CI compiles every commit with GCC 12 only. A new warning from a later GCC must not stop a user's build, so it is
+# no error by default. `make check-platforms` fails on any warning.
+set(werror_default ON)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
+  set(werror_default OFF)
+endif()
+option(RELEVO_WERROR "treat warnings as errors" ${werror_default})
+include(CMakeDependentOption)
+set(tests_exist OFF)
+if(EXISTS ${CMAKE_SOURCE_DIR}/tests/CMakeLists.txt)
+  set(tests_exist ON)
+endif()
+cmake_dependent_option(RELEVO_TESTS "build the tests, which need Catch2" ON tests_exist OFF)
 option(RELEVO_FUZZ "build the fuzz targets with libFuzzer (clang)" OFF)
 set(RELEVO_SANITIZE "" CACHE STRING "sanitizers to build with, as -fsanitize takes them")
 

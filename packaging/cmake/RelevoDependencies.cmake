@@ -1,22 +1,54 @@
-# Debian 12's packages; `make deps` installs them. Nothing is downloaded.
+# Finds the libraries. `make deps` installs them from the distribution; the build downloads nothing.
+
+# Stops the configuration if a dependency is missing (`found` is empty) or older than `minimum`.
+function(relevo_require_version name found minimum)
+  if(NOT found)
+    message(FATAL_ERROR "Relevo needs ${name} ${minimum} or later, but it is not installed. "
+      "Run 'make deps' as root, or 'make deps-tests' to build the tests too.")
+  elseif(found VERSION_LESS minimum)
+    message(FATAL_ERROR "Relevo needs ${name} ${minimum} or later, but found version ${found}. "
+      "Install a newer version, or build on Debian 12, Ubuntu 24.04 or a later distribution.")
+  endif()
+endfunction()
+
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+  relevo_require_version(GCC "${CMAKE_CXX_COMPILER_VERSION}" 12)
+elseif(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+  relevo_require_version(Clang "${CMAKE_CXX_COMPILER_VERSION}" 16)
+endif()
+
+find_package(fmt QUIET)
+relevo_require_version(fmt "${fmt_VERSION}" 9)
+
+# Only Boost's headers are used. Some distributions ship its CMake files with the libraries, so read the header.
+find_path(RELEVO_BOOST_INCLUDE_DIR boost/version.hpp)
+if(RELEVO_BOOST_INCLUDE_DIR)
+  file(STRINGS ${RELEVO_BOOST_INCLUDE_DIR}/boost/version.hpp boost_version REGEX "^#define BOOST_LIB_VERSION ")
+  string(REGEX REPLACE ".*\"([0-9]+)_([0-9]+).*" "\\1.\\2" boost_version "${boost_version}")
+endif()
+relevo_require_version(Boost "${boost_version}" 1.81)
+
+if(RELEVO_TESTS)
+  find_package(Catch2 QUIET)
+  relevo_require_version(Catch2 "${Catch2_VERSION}" 2.13)
+  if(Catch2_VERSION VERSION_GREATER_EQUAL 3)
+    target_include_directories(Catch2::Catch2WithMain INTERFACE ${CMAKE_SOURCE_DIR}/tests/support/catch2_v3)
+  endif()
+endif()
+
 find_package(PkgConfig REQUIRED)
 find_package(Threads REQUIRED)
 find_package(OpenSSL 3 REQUIRED)
-find_package(fmt 9 REQUIRED)
 find_package(pugixml REQUIRED)
 find_package(nlohmann_json 3.11 REQUIRED)
 find_package(CLI11 REQUIRED)
-find_package(BZip2 REQUIRED)  # pe-input files are packed with it
+find_package(BZip2 REQUIRED)  # pe-input files are compressed with it
 pkg_check_modules(SODIUM REQUIRED IMPORTED_TARGET libsodium)
 pkg_check_modules(MNL REQUIRED IMPORTED_TARGET libmnl)
 pkg_check_modules(NCURSESW REQUIRED IMPORTED_TARGET ncursesw)
 pkg_check_modules(PAM REQUIRED IMPORTED_TARGET pam)
-if(RELEVO_TESTS)
-  find_package(Catch2 2.13 REQUIRED)
-  include(Catch)
-endif()
 
-# Boost's headers only: Asio needs no library of its own.
 add_library(relevo_asio INTERFACE)
+target_include_directories(relevo_asio SYSTEM INTERFACE ${RELEVO_BOOST_INCLUDE_DIR})
 target_compile_definitions(relevo_asio INTERFACE BOOST_ASIO_NO_DEPRECATED)
 target_link_libraries(relevo_asio INTERFACE Threads::Threads)

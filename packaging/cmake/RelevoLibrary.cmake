@@ -7,6 +7,7 @@
 # themselves which others of the room use too: they are compiled by themselves (`ALONE *.cpp`: all of them).
 set(RELEVO_SUPPORT ${CMAKE_SOURCE_DIR}/tests/support)
 add_custom_target(relevo_house)  # what the link tests need built
+add_custom_target(relevo_unit_tests)  # the programs of the tests with the label "unit"
 
 function(relevo_library name kind)
   cmake_parse_arguments(ARG "" "" "SOURCES;DEPS;ALONE" ${ARGN})
@@ -24,6 +25,10 @@ function(relevo_library name kind)
   add_library(${lib} STATIC ${ARG_SOURCES})
   target_link_libraries(${lib} PUBLIC ${ARG_DEPS})
   set_target_properties(${lib} PROPERTIES LINKER_LANGUAGE CXX)
+  set_property(GLOBAL APPEND PROPERTY RELEVO_ROOMS ${name})
+  if(NOT RELEVO_TESTS)
+    return()
+  endif()
 
   add_executable(${lib}_linktest EXCLUDE_FROM_ALL ${RELEVO_SUPPORT}/empty_main.cpp)
   target_link_libraries(${lib}_linktest PRIVATE -Wl,--whole-archive $<TARGET_FILE:${lib}> -Wl,--no-whole-archive ${ARG_DEPS})
@@ -35,7 +40,6 @@ function(relevo_library name kind)
   if(kind STREQUAL PURE)
     add_test(NAME purity.${name} COMMAND ${RELEVO_SUPPORT}/check_purity.sh $<TARGET_FILE:${lib}>)
   endif()
-  set_property(GLOBAL APPEND PROPERTY RELEVO_ROOMS ${name})
 endfunction()
 
 # relevo_test(name [ALONE] [PATHS] SOURCES ... DEPS ...): a Catch2 program. ALONE: its sources use the same names for different
@@ -56,6 +60,12 @@ function(relevo_test name)
       RELEVO_SOURCE_DIR="${CMAKE_SOURCE_DIR}" RELEVO_BUILD_DIR="${CMAKE_BINARY_DIR}")
   endif()
   add_test(NAME ${name} COMMAND test_${name})
+  set_tests_properties(${name} PROPERTIES SKIP_RETURN_CODE 77)  # see tests/support/skip.hpp
+  cmake_path(RELATIVE_PATH CMAKE_CURRENT_SOURCE_DIR BASE_DIRECTORY ${CMAKE_SOURCE_DIR} OUTPUT_VARIABLE directory)
+  if(directory MATCHES "^tests/unit/")
+    set_tests_properties(${name} PROPERTIES LABELS unit)
+    add_dependencies(relevo_unit_tests test_${name})
+  endif()
 endfunction()
 
 # relevo_fuzz(name SOURCES fuzz_x.cpp DEPS ...): a libFuzzer program under RELEVO_FUZZ (clang), and always

@@ -14,12 +14,17 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # GCC 12 reports these inside its own library's inlined code.
   add_compile_options(-Wno-error=maybe-uninitialized -Wno-error=restrict -Wno-error=array-bounds
     -Wno-error=stringop-overflow -Wno-error=dangling-pointer -Wno-error=free-nonheap-object)
+  if(CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
+    # This warning guesses from a function's signature, and reports lookups that take a temporary key.
+    add_compile_options(-Wno-dangling-reference)
+  endif()
 else()
   # A view of a temporary string is an error in every preset with Clang: GCC does not see it.
   add_compile_options(-Werror=dangling-gsl)
 endif()
 if(RELEVO_SANITIZE)
-  add_compile_options(-fsanitize=${RELEVO_SANITIZE} -fno-omit-frame-pointer -fno-sanitize-recover=all)
+  # Line numbers are enough for a report, and full debug information slows the build down.
+  add_compile_options(-g1 -fsanitize=${RELEVO_SANITIZE} -fno-omit-frame-pointer -fno-sanitize-recover=all)
   add_link_options(-fsanitize=${RELEVO_SANITIZE})
 endif()
 
@@ -28,8 +33,8 @@ include(CheckPIESupported)
 check_pie_supported(LANGUAGES CXX)
 add_compile_options(-fstack-protector-strong -fstack-clash-protection)
 add_link_options(LINKER:-z,relro LINKER:-z,now LINKER:-z,noexecstack)
-if(NOT RELEVO_SANITIZE)
-  # _FORTIFY_SOURCE needs the optimizer, and hides memory errors from AddressSanitizer.
+if(NOT RELEVO_SANITIZE AND NOT CMAKE_CXX_FLAGS MATCHES "-D_FORTIFY_SOURCE=3")
+  # _FORTIFY_SOURCE needs the optimizer, and hides memory errors from AddressSanitizer. A packager's higher level stays.
   add_compile_options("$<$<NOT:$<CONFIG:Debug>>:-U_FORTIFY_SOURCE;-D_FORTIFY_SOURCE=2>")
 endif()
 
