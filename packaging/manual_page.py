@@ -13,7 +13,7 @@ MORE = {
               "are in lib/relevo/compat. 'relevo COMMAND --help' tells the rest.",
     "relevo-membershipd": "Configuration: /etc/relevo/cluster.conf, else /etc/corosync/corosync.conf. SIGHUP takes a changed file over on all nodes.",
     "relevo-resmgrd": "State: /var/lib/relevo. SIGTERM hands the resources over first.",
-    "relevo-hostd": "Browsers find the cluster's page at https://HOST:2224/manage. /etc/relevo/hostd.conf may name another port and address; hosts.md of the guide has all of it.",
+    "relevo-hostd": "The web UI is at https://HOST:2224/manage. /etc/relevo/hostd.conf can set another port and address; see hostd-conf.md in the manual.",
     "relevo-arbiter": "It runs on a host that is no node; docs/guide/arbiter.md tells how nodes use it.",
 }
 
@@ -34,8 +34,11 @@ def plain(text):
 def page_of_guide(section, guide, name, about):
     out = [f'.TH {name.upper()} {section} "" Relevo', ".SH NAME", f"{escaped(name)} \\- {escaped(about)}", ".SH DESCRIPTION"]
     is_example = False
+    headings = None  # of the table that is being read
     with open(guide, encoding="utf-8") as file:
         for line in file.read().splitlines()[1:]:
+            if not line.startswith("|"):
+                headings = None
             if line.startswith("```"):
                 out.append(".fi" if is_example else ".PP\n.nf")
                 is_example = not is_example
@@ -43,11 +46,15 @@ def page_of_guide(section, guide, name, about):
                 out.append(escaped(line) or ".sp")
             elif line.startswith("#"):
                 out.append(".SH " + plain(line.lstrip("# ")).upper())
-            elif line.startswith("| ---") or line.startswith("| option |"):
+            elif re.match(r"\| ?:?---", line):
                 pass
             elif line.startswith("|"):
                 cells = [plain(cell) for cell in re.split(r"(?<!\\)\|", line.strip("|"))]
-                out += [".TP", ".B " + (cells[0] or "\\&"), "; ".join(filter(None, cells[1:])) or "\\&"]
+                if headings is None:
+                    headings = [cell[:1].upper() + cell[1:] for cell in cells]
+                    continue
+                labelled = [f"{heading}: {cell}" if heading and len(cells) > 2 else cell for heading, cell in zip(headings[1:], cells[1:]) if cell]
+                out += [".TP", ".B " + (cells[0] or "\\&"), "\n.br\n".join(labelled) or "\\&"]
             else:
                 out.append(plain(line) or ".PP")
     return out
@@ -73,7 +80,7 @@ def page_of_program(section, program):
             item = True
         elif line.strip():
             out += [escaped(line.strip())] if item else [".PP", escaped(line.strip())]
-    out += [".SH NOTES", escaped(MORE.get(name, FIELD_NAME)), ".SH SEE ALSO", "The guide in share/doc/relevo/guide, first of all real\\-machines.md."]
+    out += [".SH NOTES", escaped(MORE.get(name, FIELD_NAME)), ".SH SEE ALSO", "The manual in share/doc/relevo/guide. Start with README.md."]
     return [line for line in out if line]
 
 

@@ -8,9 +8,9 @@ Version:        %(sed -nE 's/^project.relevo VERSION ([0-9.]+).*/\1/p' CMakeList
 Release:        1%{?dist}
 Summary:        High-availability cluster: membership, resource manager, commands
 License:        Apache-2.0
-BuildRequires:  boost-devel >= 1.81, bzip2-devel, cli11-devel, cmake >= 3.25, esbuild, expected-devel, fmt-devel >= 9, gcc-c++
+BuildRequires:  boost-devel >= 1.81, bzip2-devel, cli11-devel, cmake >= 3.25, golang-github-evanw-esbuild, expected-devel, fmt-devel >= 9, gcc-c++ >= 12
 BuildRequires:  json-devel >= 3.11, libmnl-devel, libsodium-devel, ncurses-devel, ninja-build, openssl-devel >= 3, pam-devel
-BuildRequires:  pugixml-devel, python3, spdlog-devel, systemd-rpm-macros
+BuildRequires:  audit-libs-devel, pugixml-devel, python3, spdlog-devel, systemd-rpm-macros
 Requires:       logrotate, systemd
 Recommends:     relevo-hostd
 Suggests:       resource-agents, fence-agents
@@ -61,6 +61,7 @@ ninja -C build/release %{?_smp_mflags} relevo_programs
 DESTDIR=%{buildroot} cmake --install build/release --prefix %{_prefix}
 install -D -m 644 packaging/haclient.uidgid %{buildroot}%{_sysconfdir}/relevo/uidgid.d/haclient
 install -D -m 644 packaging/debian/relevo.logrotate %{buildroot}%{_sysconfdir}/logrotate.d/relevo
+install -D -m 644 packaging/pam/fedora %{buildroot}%{_sysconfdir}/pam.d/relevo
 install -d %{buildroot}%{_localstatedir}/log/relevo
 sed -i 's:/etc/default/:/etc/sysconfig/:' %{buildroot}%{_unitdir}/relevo-arbiter.service
 find %{buildroot} -name 'librelevo-client.a' -o -name 'relevo-client.pc' | sed 's:^%{buildroot}::' > build/release/library.files
@@ -120,6 +121,7 @@ systemd-sysusers relevo-arbiter.conf || :
 
 %files hostd
 %license LICENSE
+%config(noreplace) %{_sysconfdir}/pam.d/relevo
 %{_sbindir}/relevo-hostd
 %{_unitdir}/relevo-hostd.service
 %{_unitdir}/relevo-hostd-helper.service
