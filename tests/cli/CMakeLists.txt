@@ -7,10 +7,13 @@ endforeach()
 
 # Exit codes, resulting CIBs and lists as pcs has them; its answers are recorded.
 set(families resource constraint node property config tag acl alert defaults)
-if(EXISTS /usr/sbin/fence_watchdog)  # the fence agent that the commands speak of
-  list(APPEND families stonith work mistakes)
-endif()
 foreach(family IN LISTS families)
   add_test(NAME cli.against_pcs.${family} COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/against_pcs/against_pcs.py
     ${CMAKE_BINARY_DIR}/bin ${family}.txt)
+endforeach()
+# These commands name the fence agent fence_watchdog.
+foreach(family stonith work mistakes)
+  add_test(NAME cli.against_pcs.${family} COMMAND ${RELEVO_SUPPORT}/if_installed.sh /usr/sbin/fence_watchdog pacemaker
+    python3 ${CMAKE_CURRENT_SOURCE_DIR}/against_pcs/against_pcs.py ${CMAKE_BINARY_DIR}/bin ${family}.txt)
+  set_tests_properties(cli.against_pcs.${family} PROPERTIES SKIP_RETURN_CODE 77)
 endforeach()

@@ -15,6 +15,8 @@ import sys
 import threading
 import time
 
+from skips import exit_if_part_skipped
+
 BIN = os.environ.get("RELEVO_BIN") or sys.exit("RELEVO_BIN must name the folder of the built programs")
 RELEVO = os.path.join(BIN, "relevo")
 VIP = "172.31.0.100"
@@ -260,4 +262,5 @@ def main(test):
     except AssertionError as error:
         print(f"FAILED: {error}")
         sys.exit(1)
+    exit_if_part_skipped()
     print(f"passed in {time.monotonic() - started:.1f} s")

@@ -11,6 +11,8 @@
 #include <cstdlib>
 #include <filesystem>
 
+#include "tests/support/skip.hpp"
+
 namespace relevo::test {
 namespace {
 
@@ -47,7 +49,7 @@ pid_t hold_namespace() {
 
 bool can_make_hosts() {
   if (::geteuid() == 0) return true;
-  WARN("skipped: network namespaces need root");
+  report_skip("network namespaces need root");
   return false;
 }
 

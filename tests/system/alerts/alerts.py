@@ -6,6 +6,7 @@ import os
 import signal
 
 from labkit import VIP, Lab, expect, main, wait_until
+from skips import skip_part
 
 TOLD, SAMPLED = "/var/tmp/told", "/var/tmp/sampled"
 SAMPLE = "/usr/share/pacemaker/alerts/alert_file.sh.sample"
@@ -38,6 +39,8 @@ def prepare(lab):
     if os.path.exists(SAMPLE):
         lab.sh("nodo1", "pcs", "alert", "create", f"path={SAMPLE}", "id=sample")
         lab.sh("nodo1", "pcs", "alert", "recipient", "add", "sample", f"value={SAMPLED}")
+    else:
+        skip_part(f"{SAMPLE} is missing (package pacemaker)")
 
 
 def is_tried(lab):

@@ -7,6 +7,7 @@ import os
 import sys
 
 from labkit import BIN, Lab, expect, main, wait_until
+from skips import skip_part
 
 PCS, CRM = "/usr/sbin/pcs", "/usr/sbin/crm"
 HOST = "nodo1"
@@ -98,6 +99,9 @@ def check():
     if not checks:
         print("skipped: neither pcs nor crmsh is installed")
         sys.exit(77)
+    for program, package in ((PCS, "pcs"), (CRM, "crmsh")):
+        if not os.access(program, os.X_OK):
+            skip_part(f"{program} is missing (package {package})")
     with Lab(nodes=2) as lab:
         lab.sh(HOST, "sh", "-c", LAY_OVER)
         for one in [*checks, page_follows]:

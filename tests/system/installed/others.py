@@ -21,10 +21,12 @@ WantedBy=multi-user.target
 DEB = os.path.join(os.path.dirname(BIN), "deb")
 
 
-def lines_of(page, heading):
-    """The first block of commands below a heading of a page."""
+def code_block(page, start):
+    """Returns the first code block of a Markdown page that begins with `start`."""
     with open(f"{SOURCE}/{page}", encoding="utf-8") as file:
-        return re.search(r"```\n(.*?)```", file.read().split(f"{heading}\n")[1], re.S)[1]
+        found = re.search(rf"^```\w*\n({re.escape(start)}.*?)^```", file.read(), re.S | re.M)
+    assert found, f"{page} has no code block that begins with '{start}'"
+    return found[1]
 
 
 def take_former_package(servers, node, lines):
@@ -51,7 +53,7 @@ def take_former_package(servers, node, lines):
 
 def ask_third_host(servers, third):
     """The arbiter's package, its service, its removal."""
-    install, add, start = lines_of("docs/guide/arbiter.md", "# An arbiter for an even number of nodes").splitlines()
+    install, add, start = code_block("docs/guide/arbiter.md", "apt install ./relevo-arbiter_").splitlines()
     cluster = re.search(r"cluster_name: (\S+)", servers.sh("nodo1", "cat", "/etc/corosync/corosync.conf"))[1]
     servers.type(third, install, folder=DEB)
     state = "systemctl is-active relevo-arbiter; systemctl is-enabled relevo-arbiter"
@@ -81,7 +83,7 @@ def ask_third_host(servers, third):
 
 def compile_client(servers):
     """The guide's program, made and run where nobody sees a checkout."""
-    install, rest = lines_of("docs/guide/client-library.md", "## Compiling against it").split("\n", 1)
+    install, rest = code_block("docs/guide/client-library.md", "apt install ./librelevo-dev_").split("\n", 1)
     servers.type("nodo1", install, folder=DEB)
     said = servers.sh("nodo1", "unshare", "--mount", "bash", "-ec", f"mount -t tmpfs none {SOURCE}; ! ls {SOURCE}/* 2>/dev/null; cd /root\n{rest}")
     expect(said.count("says line ") == 3 and "line 3 of 3" in said, "a program compiled against the installed library talks to the cluster")

@@ -5,19 +5,21 @@ The RPM packages have the same in them. Where systemd's macros for them are miss
 import glob
 import os
 import shutil
-import subprocess
 import sys
 import tempfile
 
 from labkit import BIN, expect, main, run
+from skips import has_program, skip_part
 from testhosts import SOURCE, todays_package
 
 BUILD = os.path.dirname(BIN)
 
 
 def makes_rpm():
-    if not shutil.which("rpmbuild") or BUILD != f"{SOURCE}/build/release":
-        print("not tried: packaging/rpm (package rpm, and a build in build/release)")
+    if not has_program("rpmbuild", "rpm"):
+        return
+    if BUILD != f"{SOURCE}/build/release":
+        skip_part("the RPM spec file needs a build in build/release")
         return
     with tempfile.TemporaryDirectory() as folder:
         settings = {"_topdir": folder, "debug_package": "%{nil}", "_binary_payload": "w1.gzdio",
@@ -32,6 +34,7 @@ def makes_rpm():
         for file in made:
             run("sh", "-c", f"rpm2cpio {file} | cpio -idm --quiet", cwd=folder)
         expect(run(f"{folder}/usr/bin/relevo", "--version").stdout == run(f"{BIN}/relevo", "--version").stdout, "what is in them runs")
+        expect("/etc/pam.d/relevo" in run("rpm", "-qp", "--configfiles", made[-1]).stdout, "the RPM relevo-hostd has a PAM file")
 
 
 def test():
@@ -45,9 +48,8 @@ def test():
     modes = [line.split()[0] for one in made for line in run("dpkg-deb", "-c", one).stdout.splitlines()]
     expect(len(modes) > 100 and not any("s" in mode.lower() for mode in modes), "no program takes rights that its caller lacks (setuid, setgid)")
     expect(run("dpkg-deb", "-f", made[-1], "Version").stdout.strip() in run(f"{BIN}/relevo", "--version").stdout, "the package has the version of its programs")
-    plan = subprocess.run(["apt-get", "--simulate", "install", made[-1], made[-2]], text=True, capture_output=True, timeout=120)
-    if plan.returncode == 0:
-        expect("0 to remove" in plan.stdout, "installing relevo removes no package")
+    expect("0 to remove" in run("apt-get", "--simulate", "install", made[-1], made[-2]).stdout, "installing relevo removes no package")
+    expect("/etc/pam.d/relevo" in run("dpkg-deb", "--info", made[-2], "conffiles").stdout, "relevo-hostd installs its PAM file as a configuration file")
     makes_rpm()
 
 

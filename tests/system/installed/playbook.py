@@ -12,6 +12,7 @@ import sys
 import tempfile
 
 from labkit import BIN, expect, main, run, wait_until
+from skips import has_program
 from testhosts import CLEAN, HERE, HOST, SOURCE, need_systemd, sh, todays_package
 
 ON_A_CLUSTER = ("--start-at-task", "Wait for quorum")  # what comes before is there
@@ -158,8 +159,7 @@ def removes(folder, variables):
 
 def describes_machines(folder):
     """Vagrant has no machines here, but it reads what it would make."""
-    if not shutil.which("vagrant"):
-        print("not looked at: packaging/vagrant (package vagrant)")
+    if not has_program("vagrant", "vagrant"):
         return
     places = {"VAGRANT_HOME": f"{folder}/vagrant", "VAGRANT_DOTFILE_PATH": f"{folder}/dotfiles"}
     run("vagrant", "validate", "--ignore-provider", cwd=os.path.join(SOURCE, "packaging/vagrant"), env={**os.environ, **places})

@@ -11,7 +11,7 @@ import shutil
 import sys
 
 from labkit import expect, main, wait_until
-from others import DEB, ask_third_host, compile_client, take_former_package
+from others import DEB, ask_third_host, code_block, compile_client, take_former_package
 from testhosts import SOURCE, Bed, need_systemd, todays_package
 
 WITH_CHECKOUT = sys.argv[1:] == ["checkout"]
@@ -21,9 +21,7 @@ UNITS = "relevo-hostd relevo-resmgrd relevo-membershipd"
 
 def commands():
     """For the package, for the checkout, and the first address."""
-    with open(f"{SOURCE}/README.md", encoding="utf-8") as file:
-        section = file.read().split("\n## Two servers, one address\n")[1].split("\n## ")[0]
-    package, checkout, first = re.findall(r"```\n(.*?)```", section, re.S)
+    package, checkout, first = (code_block("README.md", start) for start in ("apt install ./relevo_", "git clone URL", "relevo vip add"))
     return package, checkout.replace("URL", "file://" + SOURCE), first
 
 

@@ -9,10 +9,12 @@ import shutil
 import sys
 
 from labkit import Lab, expect, main, wait_until
+from skips import skip_part
 
 import files
 
 ADDRESS = "172.31.0.20"
+REAL_SERVER = "AC1F0001:0050"  # 172.31.0.1:80, as /proc/net/ip_vs prints it
 FILE = """global_defs {
     router_id BOTH
     script_user root
@@ -71,9 +73,13 @@ def is_real():
     return os.path.exists("/proc/net/ip_vs")
 
 
-def table(lab, node):
-    """The real servers that the kernel balances between; the one of the file while there is no such kernel."""
-    return re.findall(r"-> ([0-9A-F]{8}:\w+)", lab.sh(node, "cat", "/proc/net/ip_vs")) if is_real() else ["AC1F0001:0050"]
+def wait_for_ipvs_table(lab, node, expected):
+    """Waits until the kernel balances between the expected real servers."""
+    if not is_real():
+        skip_part("the kernel has no IPVS (module ip_vs), so its table was not checked")
+        return
+    wait_until(f"the IPVS table of {node} is {expected}",
+               lambda: re.findall(r"-> ([0-9A-F]{8}:\w+)", lab.sh(node, "cat", "/proc/net/ip_vs")) == expected)
 
 
 def stand_in(lab):
@@ -102,7 +108,7 @@ def test():
         lab.wait_owner("nodo1", address=ADDRESS)
         for node in lab.nodes():
             wait_until(f"keepalived balances load alone on {node}: {duties(lab, node)}", lambda n=node: balances_alone(lab, n))
-            wait_until(f"so does the kernel {table(lab, node)}", lambda n=node: table(lab, n) == ["AC1F0001:0050"])
+            wait_for_ipvs_table(lab, node, [REAL_SERVER])
         part = "/run/resource-agents/keepalived-balancing.conf"
         real = "/usr/sbin/keepalived" if is_real() else "/tmp/real"
         lab.sh("nodo1", real, "--config-test", "-f", part)
@@ -114,11 +120,14 @@ def test():
         write(lab, FILE + BALANCING.replace("delay_loop 2", "delay_loop 3"))
         bring(lab)
         wait_until("it has the new text", lambda: "delay_loop 3" in lab.sh("nodo1", "cat", part))
-        expect(balances_alone(lab, "nodo1") and process(lab, "nodo1") == first and table(lab, "nodo1"), "changed blocks are read by the keepalived that runs")
+        expect(balances_alone(lab, "nodo1") and process(lab, "nodo1") == first, "changed blocks are read by the keepalived that runs")
+        wait_for_ipvs_table(lab, "nodo1", [REAL_SERVER])
         lab.sh("nodo1", "relevo", "cluster", "stop")
-        wait_until("it ends with the cluster", lambda: not duties(lab, "nodo1") and not (is_real() and table(lab, "nodo1")))
+        wait_until("it ends with the cluster", lambda: not duties(lab, "nodo1"))
+        wait_for_ipvs_table(lab, "nodo1", [])
         lab.sh("nodo1", "relevo", "cluster", "start")
-        wait_until("and begins with it", lambda: balances_alone(lab, "nodo1") and table(lab, "nodo1"))
+        wait_until("and begins with it", lambda: balances_alone(lab, "nodo1"))
+        wait_for_ipvs_table(lab, "nodo1", [REAL_SERVER])
         lab.wait_owner("nodo1", address=ADDRESS)
         lab.sh("nodo1", "relevo", "vip", "remove", ADDRESS)
         for node in lab.nodes():

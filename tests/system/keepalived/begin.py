@@ -4,10 +4,9 @@ Once where keepalived was stopped before, and once where it runs on until --take
 """
 import json
 import re
-import shutil
-import sys
 
 from labkit import RELEVO, Lab, expect, main, run, wait_until
+from skips import has_program
 
 import files
 
@@ -82,10 +81,8 @@ def running_on():
 
 def test():
     stopped_before()
-    if shutil.which("keepalived"):
+    if has_program("keepalived", "keepalived"):
         running_on()
-    else:
-        print("not tried: keepalived is not installed (make deps-peers)", file=sys.stderr)
 
 
 main(test)

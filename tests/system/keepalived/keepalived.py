@@ -3,11 +3,11 @@
 Notify scripts hear of it in order, a second import does nothing, and checks that never worked are told.
 """
 import json
-import os
 import re
 import time
 
 from labkit import RELEVO, Lab, Ownership, expect, main, run, wait_until
+from skips import find_shared
 
 ADDRESS = "172.31.0.20"
 CHAIN = """vrrp_instance MY-FAILOVER {
@@ -209,15 +209,12 @@ def end_haproxy(lab, node):
 
 def real_file(name):
     """A file of a real server with the lab's interface, address and process; nothing where these files are not."""
-    for up in ("..", "../.."):
-        path = os.path.join(os.path.dirname(__file__), "../../..", up, "shared/data/keepalived", name)
-        if os.path.exists(path):
-            with open(path, encoding="utf-8") as file:
-                text = file.read()
-            text = re.sub(r"(?m)^(\s*interface\s+).*$", r"\g<1>eth0", text)
-            text = re.sub(r"(virtual_ipaddress\s*\{)[^}]*", rf"\g<1>\n{ADDRESS}/16\n", text)
-            return re.sub(r"(?m)^(\s*script\s+).*$", r'\g<1>"killall -0 haproxy"', text)
-    return ""
+    path = find_shared(f"data/keepalived/{name}")
+    if not path:
+        return ""
+    text = re.sub(r"(?m)^(\s*interface\s+).*$", r"\g<1>eth0", path.read_text(encoding="utf-8"))
+    text = re.sub(r"(virtual_ipaddress\s*\{)[^}]*", rf"\g<1>\n{ADDRESS}/16\n", text)
+    return re.sub(r"(?m)^(\s*script\s+).*$", r'\g<1>"killall -0 haproxy"', text)
 
 
 def check_4(lab):

@@ -2,10 +2,8 @@
 
 Then what an import makes of a check that fails everywhere, and of an interface that a server does not have.
 """
-import shutil
-import sys
-
 from labkit import Lab, Ownership, expect, main, wait_until
+from skips import has_program
 
 import files
 
@@ -108,11 +106,9 @@ def unfit_servers(lab):
 
 def test():
     with Lab(nodes=2) as lab:
-        if shutil.which("keepalived"):
+        if has_program("keepalived", "keepalived"):
             keeps_holder(lab)
             take_over(lab)
-        else:
-            print("not tried: keepalived is not installed (make deps-peers)", file=sys.stderr)
         unfit_servers(lab)
 
 

@@ -7,6 +7,7 @@ import time
 
 import labkit
 from labkit import RELEVO, expect, wait_until
+from skips import skip_part
 
 
 def traces(pid, kind="demo"):
@@ -37,7 +38,7 @@ def as_nobody():
     def typed(line):
         return subprocess.run(["su", "nobody", "-s", "/bin/sh", "-c", line], text=True, capture_output=True, timeout=60)
     if typed(f"test -x {RELEVO} && unshare -Urmn true").returncode != 0:
-        print("not tried as another user: the programs or namespaces are not for everybody here")
+        skip_part("the user nobody cannot read the build directory or cannot create user namespaces")
         return
     done = typed(f"{RELEVO} demo")
     expect(done.returncode == 0 and "Gap after power-off" in done.stdout, f"it runs without root's rights\n{done.stderr}")

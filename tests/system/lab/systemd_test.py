@@ -6,6 +6,7 @@ import sys
 import tempfile
 
 from labkit import Lab, expect, main, run, wait_until
+from skips import has_program
 
 UNIT = "[Service]\\nExecStart=/bin/sleep infinity\\n"
 
@@ -32,7 +33,7 @@ def test():
         for node in lab.nodes():
             expect(active(lab, node, "relevo-resmgrd") and active(lab, node, "relevo-hostd"), f"{node}: the cluster's units run, and its administration")
             lab.sh(node, "sh", "-c", f"printf '{UNIT}' > /etc/systemd/system/shop.service; systemctl daemon-reload")
-        if shutil.which("ansible"):
+        if has_program("ansible", "ansible-core"):
             reach_by_ansible(lab)
         lab.sh("nodo1", "pcs", "resource", "create", "shop", "systemd:shop")
         holder = wait_until("the service on one host", lambda: next((n for n in lab.nodes() if active(lab, n, "shop")), None))

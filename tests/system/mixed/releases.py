@@ -1,18 +1,21 @@
-"""Another release of the programs, and hosts on which programs are installed and replaced: as copied files, or as packages.
+"""Earlier releases of Relevo, and hosts on which programs are installed and replaced, as copied files or as packages.
 
-The release lies beside the source tree, as ../shared/release/NAME/programs.tar.xz (or where RELEVO_RELEASES points),
-with the state of three of its hosts; where there is none, the tests say so and are skipped.
+RELEVO_RELEASE names the release under test; the default is the newest. Its programs and the state of three of its nodes are in
+../shared/release/NAME, or below the directory that RELEVO_RELEASES names.
 """
 import glob
 import os
+import re
 import shutil
-import sys
 import tempfile
 
 from labkit import BIN, Lab, run, wait_until
+from skips import need_shared, skip
 from testhosts import Bed
 
 HERE = os.path.dirname(os.path.abspath(__file__))
+LEVELS = {"6fc7e33": 0, "00b17e40": 1}  # the membership protocol level of each release, oldest first
+RELEASE = os.environ.get("RELEVO_RELEASE", list(LEVELS)[-1])
 PLACE = "/var/opt/relevo"  # the one tree of a lab's host that is its own and survives a power cycle
 PROGRAMS = ("relevo", "relevo-membershipd", "relevo-resmgrd", "relevo-arbiter")
 CONF = """totem {{
@@ -36,14 +39,16 @@ NODE = "    node {{\n        ring0_addr: 172.31.0.{host}\n        name: nodo{n}.
 
 
 def former_release():
-    """The folder with the archives of the former release."""
-    source = os.path.abspath(f"{HERE}/../../..")
-    places = [os.environ.get("RELEVO_RELEASES", ""), f"{source}/../shared/release", f"{source}/../../shared/release"]
-    for place in filter(None, places):
-        if found := sorted(glob.glob(f"{place}/*/programs.tar.xz")):
-            return os.path.dirname(os.path.abspath(found[-1]))
-    print("skipped: no former release beside the source tree (../shared/release/NAME/programs.tar.xz)")
-    sys.exit(77)
+    """Returns the directory with the archives of the release under test."""
+    if place := os.environ.get("RELEVO_RELEASES"):
+        return os.path.abspath(f"{place}/{RELEASE}")
+    return str(need_shared(f"release/{RELEASE}"))
+
+
+def has_lower_level():
+    """Returns whether the release under test speaks a lower membership protocol level than this build."""
+    with open(f"{HERE}/../../../membership/stack/level.hpp", encoding="utf-8") as file:
+        return LEVELS[RELEASE] < int(re.search(r"own_level\D*(\d+)", file.read())[1])
 
 
 def today():
@@ -59,6 +64,10 @@ class Programs:
         self.name = os.path.basename(folder)
         self.top = tempfile.mkdtemp(prefix="former-", dir=f"{today()}/tests")
         run("tar", "xJf", f"{folder}/programs.tar.xz", "-C", self.top)
+        libraries = run("ldd", *(f"{self.top}/bin/{program}" for program in PROGRAMS), check=False).stdout
+        if missing := sorted(set(re.findall(r"(\S+) => not found", libraries))):
+            self.__exit__()
+            skip(f"release {self.name} was built on Debian 12 and needs {', '.join(missing)}")
         return self
 
     def __exit__(self, *_):

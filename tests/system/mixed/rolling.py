@@ -13,7 +13,7 @@ from administration import Administration
 from audit import settle
 from labkit import expect, main
 from load import Watcher
-from releases import Hosts, Programs, today
+from releases import Hosts, Programs, has_lower_level, today
 from truth import Truth
 
 ORDERS = sys.argv[1:] or ["".join(order) for order in itertools.permutations("123")]
@@ -71,7 +71,7 @@ def test():
                     for n in order:
                         cluster.bring(f"nodo{n}", release)
         told = hosts.sh(f"nodo{ORDERS[0][0]}", "cat", "/var/log/relevo/membershipd.log")
-        expect("runs an older release" in told, "today's build has said which hosts were older")
+        expect(("runs an older release" in told) == has_lower_level(), "the log names older nodes only if their protocol level is lower")
 
 
 main(test)

@@ -4,6 +4,7 @@ import os
 
 from kit import ADDRESS, PASSWORD
 from labkit import expect
+from skips import skip_part
 
 VIEWS = ("now", "map", "timeline", "resource/VIP", "new")
 MARKUP = "<img src=x onerror=document.title=1>"
@@ -55,6 +56,8 @@ def look(browser, name):
         browser.run(open(axe, encoding="utf-8").read() + ";0")
         found += browser.run("axe.run({runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa']})"
                              ".then((r) => r.violations.map((v) => v.id + ': ' + v.nodes[0].html))")
+    else:
+        skip_part("axe-core is missing: run 'make web-packages' and set RELEVO_AXE")
     assert not found, f"13: {name}: {found}"
 
 

@@ -4,6 +4,7 @@
 #include "cli/hostd/helper.hpp"
 #include "common/io/fd.hpp"
 #include "common/io/unix_path.hpp"
+#include "tests/support/skip.hpp"
 #include "tests/unit/hostd_hosts/neighbour.hpp"
 
 using namespace relevo;
@@ -84,7 +85,7 @@ TEST_CASE("helper: a refusal takes a second, however it came about", "[hostd]") 
 
 TEST_CASE("helper: it listens to root and to the one user that it serves, whatever the socket's mode", "[hostd]") {
   if (::getuid() != 0) {
-    WARN("needs root, to be somebody else");
+    relevo::test::report_skip("changing to another user needs root");
     return;
   }
   constexpr uid_t served = 4711, other = 4712;

@@ -3,6 +3,7 @@
 #include <thread>
 
 #include "common/io/echo.hpp"
+#include "tests/support/skip.hpp"
 #include "tests/unit/io/scratch.hpp"
 
 using namespace relevo;
@@ -13,7 +14,7 @@ TEST_CASE("echo: this host's kernel answers, in both versions of IP", "[io]") {
     const auto local = *parse_ip(address);
     auto socket = io::EchoSocket::open(local);
     if (!socket) {
-      WARN(socket.error().message);  // not permitted, or no such address here
+      test::report_skip(std::string("no ICMP socket for ") + address + ": " + socket.error().message);
       continue;
     }
     CHECK(socket->answers().empty());

@@ -1,4 +1,4 @@
-// Files of real servers: none is misread, and who holds the address after which event. Passes without them.
+// Files of real servers: none is misread, and who holds the address after which event. Skipped without them.
 #include <catch2/catch.hpp>
 #include <filesystem>
 
@@ -6,6 +6,7 @@
 #include "cli/keepalived/plan.hpp"
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
+#include "tests/support/skip.hpp"
 
 using namespace relevo;
 using namespace relevo::cli::keepalived;
@@ -17,7 +18,7 @@ std::string data_folder() {
   for (const auto* up : {"/../shared/data/keepalived", "/../../shared/data/keepalived"})
     if (std::filesystem::exists(std::string(RELEVO_SOURCE_DIR) + up + "/expected.tsv"))
       return std::string(RELEVO_SOURCE_DIR) + up;
-  WARN("no files of real servers here: nothing was compared");
+  test::report_skip("the test data ../shared/data/keepalived is missing");
   return "";
 }
 
