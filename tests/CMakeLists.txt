@@ -4,3 +4,13 @@ foreach(file IN LISTS test_rooms)
   cmake_path(GET file PARENT_PATH folder)
   add_subdirectory(${folder})
 endforeach()
+
+# What `make test-sanitizers` runs. An unoptimised build with sanitizers is slow, so each simulator gets only a few seeds.
+if(RELEVO_SANITIZE)
+  add_custom_target(relevo_sanitizer_tests)
+  add_dependencies(relevo_sanitizer_tests relevo_unit_tests relevo-sim-stack relevo_sim_cluster)
+  add_test(NAME short_simulation.membership COMMAND relevo-sim-stack --seeds 1..10)
+  add_test(NAME short_simulation.cluster COMMAND relevo_sim_cluster 1 2)
+  add_test(NAME short_simulation.fencing COMMAND relevo_sim_cluster --fencing 1 2)
+  set_tests_properties(short_simulation.membership short_simulation.cluster short_simulation.fencing PROPERTIES LABELS short_simulation)
+endif()

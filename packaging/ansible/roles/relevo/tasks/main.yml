@@ -22,7 +22,7 @@
       when: relevo_package | length > 0
 
     - name: Build and install it from the checkout
-      ansible.builtin.command: "make deps-build install PREFIX={{ relevo_prefix }}"
+      ansible.builtin.command: "make deps install PREFIX={{ relevo_prefix }}"
       args:
         chdir: "{{ relevo_checkout }}"
       when: relevo_package | length == 0
