@@ -1,15 +1,13 @@
-add_executable(relevo_sim_cluster main.cpp world.cpp hosts.cpp faults.cpp disasters.cpp power.cpp checks.cpp bus.cpp votes.cpp agents.cpp)
-target_link_libraries(relevo_sim_cluster PRIVATE relevo_resmgr_controller)
+add_executable(relevo_sim_cluster main.cpp scenario.cpp world.cpp hosts.cpp daemon.cpp network.cpp bus.cpp votes.cpp agents.cpp
+  fence_devices.cpp faults.cpp episodes.cpp checks.cpp fence_checks.cpp)
+target_link_libraries(relevo_sim_cluster PRIVATE relevo_resmgr_controller Threads::Threads)
 set_target_properties(relevo_sim_cluster PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   target_compile_options(relevo_sim_cluster PRIVATE -Wno-maybe-uninitialized)
 endif()
 
-# Four parts, so that they share the cores.
-add_test(NAME "sim_cluster: no promise is broken in seeds 1 to 50" COMMAND relevo_sim_cluster 1 50)
-add_test(NAME "sim_cluster: no promise is broken in seeds 51 to 100" COMMAND relevo_sim_cluster 51 100)
-add_test(NAME "sim_cluster: no promise is broken in seeds 101 to 150" COMMAND relevo_sim_cluster 101 150)
-add_test(NAME "sim_cluster: no promise is broken in seeds 151 to 200" COMMAND relevo_sim_cluster 151 200)
-add_test(NAME "sim_cluster: with fencing nothing runs twice, without any guard time, in seeds 1 to 40" COMMAND relevo_sim_cluster --fencing 1 40)
-add_test(NAME "sim_cluster: a seed replays to the same trace" COMMAND relevo_sim_cluster --twice 7)
-add_test(NAME "sim_cluster: a cluster without guard time is caught" COMMAND relevo_sim_cluster --planted 1 60)
+# Two parts, so that they share the cores.
+add_test(NAME "sim_cluster: without fencing, seeds 1 to 100 pass all checks" COMMAND relevo_sim_cluster 1 100)
+add_test(NAME "sim_cluster: without fencing, seeds 101 to 200 pass all checks" COMMAND relevo_sim_cluster 101 200)
+add_test(NAME "sim_cluster: a seed always gives the same trace" COMMAND relevo_sim_cluster --twice --fencing 7)
+add_test(NAME "sim_cluster: the checks detect the planted bug no-guard-time" COMMAND relevo_sim_cluster --plant no-guard-time 1 60)

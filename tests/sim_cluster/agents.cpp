@@ -1,151 +1,179 @@
-// Queues, results and leases of the simulated agents.
-#include "tests/sim_cluster/agents.hpp"
-
-#include <algorithm>
+// Agent processes, and the resource agents: what each operation does to the true state of a service.
+#include "resmgr/executor/outcome.hpp"
+#include "tests/sim_cluster/world.hpp"
 
 namespace relevo::sim {
 namespace {
 
-using executor::OperationResult;
-using executor::OpStatus;
+using executor::ocf_error;
+using executor::ocf_not_running;
+using executor::ocf_ok;
+using executor::ocf_promoted;
 
-OperationResult result_of(const executor::Operation& operation, int call_id, int rc, WallTime wall) {
-  OperationResult result;
-  result.operation = operation;
-  result.call_id = call_id;
-  result.rc = rc;
-  result.status = rc == operation.expected_rc ? OpStatus::done : OpStatus::error;
-  if (operation.task == "monitor" && (rc == 0 || rc == 7)) result.status = OpStatus::done;
-  result.last_run = result.last_rc_change = wall;
-  return result;
-}
+/// An agent that hangs gives up after this time, if nobody has killed it.
+constexpr Duration hang_time = 10min;
 
 }  // namespace
 
-void Agents::execute(const executor::Operation& operation, bool urgent, Instant now) {
-  if (operation.interval.count() > 0) {
-    watches_[{operation.resource, operation.interval.count()}] = {operation, ++last_call_,
-                                                                  now + std::chrono::milliseconds(2), std::nullopt};
-    return;
+void World::spawn_agent(Host& host, const executor::Spawn& spawn) {
+  const auto id = ++last_id_;
+  auto& run = host.agents[id];
+  run.token = spawn.token;
+  run.generation = host.generation;
+  run.resource = spawn.resource.substr(0, spawn.resource.find(':'));
+  run.action = spawn.task;
+  run.is_fence_agent = spawn.klass == "stonith";
+  run.recurring = spawn.recurring;
+  run.started = now_;
+  // The daemon enforces the timeout, so an agent that outlives the daemon has none.
+  on_process(host, spawn.timeout, [this, &host, id] { kill_agent(host, id, true); });
+  if (run.is_fence_agent)
+    begin_fence_agent(host, id, spawn);
+  else
+    begin_operation(host, id);
+}
+
+void World::on_agent(Host& host, RunId id, Duration delay, Event event) {
+  on_host(host, delay, [&host, id, event = std::move(event)] {
+    if (host.agents.contains(id)) event();
+  });
+}
+
+void World::exit_agent(Host& host, RunId id, executor::ChildDone done) {
+  const auto run = std::move(host.agents.extract(id).mapped());
+  if (run.generation != host.generation) return;
+  done.token = run.token;
+  done.run_time = now_ - run.started;
+  on_process(host, 0s, [this, &host, done = std::move(done)] { feed_executor(host, done); });
+}
+
+void World::exit_agent(Host& host, RunId id, int exit_code, std::string output) {
+  executor::ChildDone done;
+  done.exit_code = exit_code;
+  done.out = std::move(output);
+  exit_agent(host, id, std::move(done));
+}
+
+void World::kill_agent(Host& host, RunId id, bool timed_out) {
+  const auto found = host.agents.find(id);
+  if (found == host.agents.end()) return;
+  const auto& run = found->second;
+  log("  {}: {} {} is killed{}", host.name, run.action, run.resource, timed_out ? " after its timeout" : "");
+  if (!run.target) failure_injected_ = true;
+  if (!run.is_fence_agent) apply_operation(host, run, rng_.chance(1, 2));
+  if (timed_out && run.action == "stop") host.evidence.stop_failed = true;
+  executor::ChildDone done;
+  done.timed_out = timed_out;
+  done.signal = 9;
+  exit_agent(host, id, std::move(done));
+}
+
+void World::begin_operation(Host& host, RunId id) {
+  const auto& run = host.agents.at(id);
+  if (!run.recurring) log("  {}: {} {} begins", host.name, run.action, run.resource);
+  const auto& behavior = scenario_.agents;
+  const bool activates = run.action == "start" || run.action == "promote";
+  const bool deactivates = run.action == "stop" || run.action == "demote";
+  if (activates || deactivates) check_operation(host, run);
+  // A virtual IP counts from the moment that it is on the interface. Any other service counts from now.
+  if (activates && scenario_.has_fencing()) {
+    auto& service = host.services[run.resource];
+    (run.action == "start" ? service.active : service.primary) = true;
+    check_limits(run.resource);
   }
-  const bool ends_watches = urgent || operation.task == "stop";
-  if (ends_watches) std::erase_if(watches_, [&](auto& w) { return w.first.first == operation.resource; });
-  auto& queue = queues_[operation.resource];
-  if (urgent && make_way(queue, operation.task, now)) return;
-  queue.push_back({operation, ++last_call_, std::nullopt, false});
-  if (queue.size() == 1) begin(queue.front(), now);
+  const bool succeeds = !(activates && fails(behavior.start_fails)) && !(deactivates && fails(behavior.stop_fails));
+  auto time = host.agent_time ? *host.agent_time + between(0ms, 3ms)
+                              : draw_duration(behavior.slow, scenario_.has_fencing() ? 100s : 3s);
+  if (!succeeds && scenario_.has_fencing() && rng_.chance(1, 4)) time = hang_time;
+  on_agent(host, id, time, [this, &host, id, succeeds] { end_operation(host, id, succeeds); });
 }
 
-void Agents::cancel(const std::string& resource, const std::string&, std::chrono::milliseconds interval) {
-  watches_.erase({resource, interval.count()});
-}
-
-void Agents::begin(Job& job, Instant now) {
-  auto takes = std::chrono::milliseconds(rng_.between(1, 20));
-  if (rng_.chance(temper_.slow, 100)) takes = std::chrono::milliseconds(rng_.between(200, 3000));
-  job.ends = now + std::max<Duration>(takes, pace_);
-}
-
-bool Agents::is_busy() const {
-  return std::any_of(queues_.begin(), queues_.end(), [](const auto& queue) { return !queue.second.empty(); });
-}
-
-/// As the real executor: what waits is dropped with an answer, what runs is killed. True when the same task is there
-/// already.
-bool Agents::make_way(std::deque<Job>& queue, const std::string& task, Instant now) {
-  while (queue.size() > 1) {
-    auto result = result_of(queue.back().operation, queue.back().call_id, 1, {});
-    result.status = OpStatus::cancelled;
-    dropped_.push_back(std::move(result));
-    queue.pop_back();
+void World::end_operation(Host& host, RunId id, bool succeeds) {
+  const auto& run = host.agents.at(id);
+  const bool is_database = run.resource == database;
+  if (run.action == "monitor") {
+    const int result = monitor_result(host, run.resource);
+    if (is_database && executor::means_running(result) && host.services.at(run.resource).score_missing)
+      return set_promotion_score(host, id, false, result);
+    return exit_agent(host, id, result);
   }
-  if (queue.empty()) return false;
-  auto& job = queue.front();
-  if (job.operation.task == task) return true;
-  if (job.operation.task != "stop") {
-    job.killed = true;
-    job.ends = now;
+  const bool activates = run.action == "start" || run.action == "promote";
+  const bool possible = (!activates || has_storage_access(host)) &&
+                        (run.action == "start" || run.action == "stop" || host.services[run.resource].running);
+  succeeds = succeeds && possible;
+  // A start or promote that fails may have done its work all the same.
+  apply_operation(host, run, succeeds || (activates && possible && rng_.chance(1, 2)));
+  // No cluster can cope with a stop that falsely reports success, so only a start reports that.
+  const bool misreports = (succeeds || run.action == "start") && fails(scenario_.agents.wrong_result);
+  if (!succeeds || misreports) failure_injected_ = true;
+  if (succeeds == misreports) {
+    count("failed operations");
+    if (run.action == "stop") host.evidence.stop_failed = true;
+    return exit_agent(host, id, ocf_error);
   }
-  return false;
+  if (is_database && (run.action == "start" || run.action == "stop"))
+    return set_promotion_score(host, id, run.action == "stop", ocf_ok);
+  exit_agent(host, id, ocf_ok);
 }
 
-OperationResult Agents::finish(const Job& job, Instant now, WallTime wall) {
-  const auto& op = job.operation;
-  int rc = 0;
-  if (op.task == "start") {
-    const bool works = job.killed ? rng_.chance(1, 2) : !rng_.chance(temper_.start_fails, 100);
-    if (works) running_[op.resource] = {now + lease, op};
-    rc = works && !job.killed ? 0 : 1;
-    if (rng_.chance(temper_.lies, 100)) rc = 1 - rc;
-  } else if (op.task == "stop") {
-    const bool works = !rng_.chance(temper_.stop_fails, 100);
-    if (works) running_.erase(op.resource);
-    // The other lie, that it is down, would be believed by any cluster.
-    rc = works && !rng_.chance(temper_.lies, 100) ? 0 : 1;
-  } else if (op.task == "monitor") {
-    rc = job.killed ? 1 : watch_rc(op.resource);
-  }
-  auto result = result_of(op, job.call_id, rc, wall);
-  if (job.killed) result.status = OpStatus::cancelled;
-  return result;
-}
-
-std::vector<OperationResult> Agents::advance(Instant now, WallTime wall) {
-  expire(now);
-  auto results = std::exchange(dropped_, {});
-  for (auto& [resource, queue] : queues_) {
-    while (!queue.empty() && queue.front().ends && *queue.front().ends <= now) {
-      const auto job = queue.front();
-      queue.pop_front();
-      results.push_back(finish(job, now, wall));
-      if (!queue.empty()) begin(queue.front(), now);
+void World::apply_operation(Host& host, const AgentRun& run, bool takes_effect) {
+  auto& service = host.services[run.resource];
+  if (run.action == "start") {
+    if (takes_effect) {
+      count("starts");
+      service.running = true;
+      service.score_missing = run.resource == database;
+      service.lease_ends = now_ + address_lease;
     }
+    service.active = service.running;
+    check_limits(run.resource);
+  } else if (run.action == "promote") {
+    if (takes_effect && service.running) {
+      count("promotions");
+      service.promoted = true;
+    }
+    service.primary = service.promoted;
+    check_limits(run.resource);
+  } else if (run.action == "demote" && takes_effect) {
+    service.primary = service.promoted = false;
+  } else if (run.action == "stop" && takes_effect) {
+    service = {};
   }
-  for (auto& [key, watch] : watches_) {
-    if (watch.due > now) continue;
-    watch.due = now + watch.operation.interval;
-    const int rc = watch_rc(key.first);
-    if (watch.last_rc == rc) continue;
-    watch.last_rc = rc;
-    results.push_back(result_of(watch.operation, watch.call_id, rc, wall));
-  }
-  return results;
 }
 
-std::optional<Instant> Agents::next() const {
-  std::optional<Instant> next;
-  const auto earlier = [&next](Instant t) { next = next ? std::min(*next, t) : t; };
-  if (!dropped_.empty()) earlier(Instant{});
-  for (const auto& [resource, queue] : queues_)
-    if (!queue.empty() && queue.front().ends) earlier(*queue.front().ends);
-  for (const auto& [key, watch] : watches_) earlier(watch.due);
-  return next;
+/// The agent calls crm_attribute and waits for the answer, as real agents do in their start and stop actions.
+void World::set_promotion_score(Host& host, RunId id, bool remove, int exit_code) {
+  controller::AttributeRequest attribute;
+  attribute.name = fmt::format("master-{}", database);
+  if (!remove) attribute.value = std::to_string(scenario_.ranked_scores ? 10 * host.id.value : 5);
+  const auto finish = [this, &host, id, exit_code](Duration delay) {
+    on_agent(host, id, delay, [this, &host, id, exit_code] { exit_agent(host, id, exit_code); });
+  };
+  // The command fails at once without a daemon. It has its own timeout in case the daemon dies or does not answer.
+  finish(host.process ? 10s : 0s);
+  request(host, std::move(attribute), [this, &host, id, finish](const controller::Answer& answer) {
+    if (!host.agents.contains(id)) return;
+    if (!std::holds_alternative<Error>(answer)) host.services[database].score_missing = false;
+    finish(between(0ms, 2ms));
+  });
 }
 
-void Agents::process_died(Instant now) {
-  for (auto& [resource, queue] : queues_) {
-    if (queue.empty()) continue;
-    queue.front().killed = true;
-    (void)finish(queue.front(), now, {});
-  }
-  queues_.clear();
-  watches_.clear();
-  dropped_.clear();
+int World::monitor_result(Host& host, const std::string& resource) {
+  expire_leases(host);
+  const auto found = host.services.find(resource);
+  if (found == host.services.end() || !found->second.running) return ocf_not_running;
+  if (planted(PlantedBug::monitor_misreports) && rng_.chance(1, 50)) return ocf_error;
+  if (has_storage_access(host)) return found->second.promoted ? ocf_promoted : ocf_ok;
+  failure_injected_ = true;
+  return ocf_error;
 }
 
-void Agents::host_died() {
-  queues_.clear();
-  watches_.clear();
-  running_.clear();
-}
+bool World::has_storage_access(const Host& host) const { return !scenario_.has_storage() || host.has_storage_key; }
 
-void Agents::renew(Instant now) {
-  expire(now);
-  for (auto& [resource, running] : running_) running.lease_ends = now + lease;
-}
-
-void Agents::expire(Instant now) {
-  std::erase_if(running_, [&](const auto& r) { return r.second.lease_ends <= now; });
+void World::expire_leases(Host& host) {
+  if (scenario_.has_fencing()) return;
+  for (auto& [resource, service] : host.services)
+    if (service.lease_ends <= now_) service = {};
 }
 
 }  // namespace relevo::sim

@@ -6,15 +6,12 @@
 
 namespace relevo::sim {
 
-Bus::Bus(std::size_t nodes, QuorumRules rules, Rng rng) : rules_(rules), rng_(rng) {
+Bus::Bus(std::size_t nodes, bool arbiter, Rng rng) : arbiter_(arbiter), rng_(rng) {
   for (std::uint32_t i = 1; i <= nodes; ++i) daemons_[NodeId(i)].id = NodeId(i);
 }
 
 void Bus::start(NodeId id) {
-  auto& daemon = at(id);
-  daemon = {};
-  daemon.id = id;
-  daemon.up = true;
+  at(id).up = true;
   reform({id});
 }
 
@@ -22,8 +19,59 @@ void Bus::kill(NodeId id) {
   auto& daemon = at(id);
   if (daemon.ring) daemon.ring->frozen = true;
   ++holds_;
+  ++changes_;
+  const bool client_paused = daemon.client_paused;
   daemon = {};
   daemon.id = id;
+  daemon.client_paused = client_paused;
+}
+
+void Bus::pause(NodeId id) {
+  at(id).paused = true;
+  freeze(id);
+  ++holds_;
+}
+
+void Bus::resume(NodeId id, bool vote_expired) {
+  auto& daemon = at(id);
+  daemon.paused = false;
+  if (!arbiter_ || !vote_expired || !daemon.up) return;
+  daemon.quorum = count(daemon, {id});
+  hand(daemon, daemon.quorum);
+}
+
+void Bus::set_client_paused(NodeId id, bool paused) {
+  at(id).client_paused = paused;
+  ++changes_;
+}
+
+void Bus::add_node(NodeId id) {
+  daemons_[id].id = id;
+  reload_node_list();
+}
+
+void Bus::remove_node(NodeId id) {
+  daemons_.erase(id);
+  reload_node_list();
+}
+
+/// The change has one place in the total order, so all daemons first deliver what has been sent.
+void Bus::reload_node_list() {
+  for (auto& [id, daemon] : daemons_) {
+    if (!daemon.up) continue;
+    daemon.ring->received[id] = daemon.ring->log.size();
+    while (daemon.delivered < daemon.ring->log.size()) deliver(daemon);
+    if (daemon.client) tell_node_list(daemon);
+    set_quorum(daemon, daemon.ring->members, false);
+  }
+}
+
+void Bus::tell_node_list(BusDaemon& daemon) {
+  controller::Connected welcome;
+  welcome.local = daemon.id;
+  welcome.client = daemon.client->client;
+  for (const auto& [node, other] : daemons_) welcome.nodes.push_back({node, "n" + std::to_string(node.value)});
+  hand(daemon, std::move(welcome));
 }
 
 void Bus::freeze(NodeId id) {
@@ -34,9 +82,7 @@ Member Bus::connect(NodeId id) {
   auto& daemon = at(id);
   daemon.client = Member{id, ++last_client_};
   daemon.inbox.clear();
-  controller::Connected welcome{id, daemon.client->client, {}};
-  for (const auto& [node, d] : daemons_) welcome.nodes.push_back({node, "n" + std::to_string(node.value)});
-  hand(daemon, std::move(welcome));
+  tell_node_list(daemon);
   hand(daemon, Configuration{Configuration::Kind::regular, daemon.ring->id, daemon.ring->members});
   hand(daemon, daemon.quorum);
   return *daemon.client;
@@ -45,6 +91,7 @@ Member Bus::connect(NodeId id) {
 void Bus::disconnect(NodeId id) {
   auto& daemon = at(id);
   if (!daemon.client) return;
+  ++changes_;
   daemon.outbox.push_back(Leave{{*daemon.client, groups::Reason::process_down}});
   daemon.client.reset();
   daemon.inbox.clear();
@@ -55,6 +102,7 @@ void Bus::hand(BusDaemon& daemon, controller::Input input) {
 }
 
 void Bus::tell_view(BusDaemon& daemon, std::vector<Member> joined, std::vector<groups::Departure> left) {
+  ++changes_;
   if (!daemon.client || !daemon.group.contains(*daemon.client)) return;
   groups::GroupView view;
   view.group = controller::group_name;
@@ -72,6 +120,7 @@ void Bus::deliver_entry(BusDaemon& daemon, const Entry& entry, std::size_t place
     if (daemon.group.erase(leave->departure.member) > 0) tell_view(daemon, {}, {leave->departure});
   } else if (const auto* vote = std::get_if<Vote>(&entry)) {
     if (daemon.parting != 0) return;  // it was for a ring that is no more
+    ++changes_;
     take_vote(daemon, vote->yes);
     hand(daemon, daemon.quorum);
   } else if (daemon.client && daemon.group.contains(*daemon.client)) {
@@ -110,21 +159,18 @@ void Bus::turn(Ring& ring) {
 }
 
 void Bus::turn() {
-  std::set<std::shared_ptr<Ring>> rings;
-  std::vector<std::shared_ptr<Ring>> order;
   for (auto& [id, daemon] : daemons_)
-    if (daemon.up && rings.insert(daemon.ring).second) order.push_back(daemon.ring);
-  for (auto& ring : order) turn(*ring);
-  if (rules_.arbiter) arbitrate();
+    if (daemon.up && daemon.ring->members.front() == id) turn(*daemon.ring);
+  if (arbiter_) arbitrate();
 }
 
 bool Bus::is_quiet() const {
   for (const auto& [id, daemon] : daemons_) {
-    if (!daemon.inbox.empty()) return false;
+    if (!daemon.inbox.empty() && !daemon.paused && !daemon.client_paused) return false;
     if (!daemon.up || daemon.ring->frozen) continue;
     if (!daemon.outbox.empty() || daemon.delivered < daemon.ring->log.size()) return false;
   }
-  return !rules_.arbiter || undecided().empty();
+  return !arbiter_ || undecided().empty();
 }
 
 void Bus::leave_ring(const std::vector<NodeId>& together, const Ring& old) {

@@ -1,5 +1,5 @@
 // The membership layer of the simulation: rings, their total order, what each daemon delivers, and group views.
-// It keeps the promises of extended virtual synchrony exactly and nothing more; faults come from world.cpp.
+// It keeps the promises of extended virtual synchrony exactly and nothing more; faults come from network.cpp.
 #pragma once
 
 #include <deque>
@@ -49,16 +49,12 @@ struct Handed {
   std::uint64_t parting = 0;  ///< after the transitional configuration: which members went on together
 };
 
-/// Who counts as the cluster.
-struct QuorumRules {
-  bool two_node = false;  ///< one of two is enough, once both were seen
-  bool arbiter = false;   ///< a third host gives its vote to one of two halves
-};
-
 /// The membership daemon of one host.
 struct BusDaemon {
   NodeId id;
   bool up = false;
+  bool paused = false;         ///< with its whole host
+  bool client_paused = false;  ///< the local process reads nothing
   std::shared_ptr<Ring> ring;
   std::size_t delivered = 0;
   std::set<Member> group;
@@ -72,7 +68,8 @@ struct BusDaemon {
 
 class Bus {
  public:
-  Bus(std::size_t nodes, QuorumRules rules, Rng rng);
+  /// Two nodes without an arbiter use `two_node`: one of them has quorum, once it has seen the other.
+  Bus(std::size_t nodes, bool arbiter, Rng rng);
 
   BusDaemon& at(NodeId id) { return daemons_.at(id); }
   [[nodiscard]] const std::map<NodeId, BusDaemon>& daemons() const { return daemons_; }
@@ -80,6 +77,17 @@ class Bus {
   /// A daemon starts alone on a ring of its own, or dies at once.
   void start(NodeId id);
   void kill(NodeId id);
+  /// Pauses the daemon with its host. As after kill(), the caller must call end_hold() later.
+  void pause(NodeId id);
+  /// `vote_expired`: the pause was longer than the lease of the arbiter's vote.
+  void resume(NodeId id, bool vote_expired);
+  void set_client_paused(NodeId id, bool paused);
+  /// Changes the node list on all running daemons.
+  void add_node(NodeId id);
+  void remove_node(NodeId id);
+  /// Counts the changes of rings, groups, quorum and connectivity.
+  [[nodiscard]] std::uint64_t changes() const { return changes_; }
+  void note_change() { ++changes_; }
   /// The arbiter gives a vote that a silent daemon may still count on to nobody else before this is called.
   void end_hold() { --holds_; }
   /// A local process connects (its member name is given back) or vanishes.
@@ -97,6 +105,8 @@ class Bus {
 
  private:
   void hand(BusDaemon& daemon, controller::Input input);
+  void tell_node_list(BusDaemon& daemon);
+  void reload_node_list();
   void deliver(BusDaemon& daemon);
   void deliver_entry(BusDaemon& daemon, const Entry& entry, std::size_t place);
   void turn(Ring& ring);
@@ -111,9 +121,9 @@ class Bus {
   void tell_view(BusDaemon& daemon, std::vector<Member> joined, std::vector<groups::Departure> left);
 
   std::map<NodeId, BusDaemon> daemons_;
-  QuorumRules rules_;
+  bool arbiter_;
   Rng rng_;
-  std::uint64_t last_seq_ = 0, last_parting_ = 0;
+  std::uint64_t last_seq_ = 0, last_parting_ = 0, changes_ = 0;
   std::uint32_t last_client_ = 0;
   int holds_ = 0;
 };

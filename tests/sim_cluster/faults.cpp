@@ -1,186 +1,237 @@
-// What goes wrong, and what clients ask for meanwhile.
-#include <fmt/format.h>
-
+// The faults. Each one schedules its own end; the repair at the end of an episode ends those that last longer.
 #include <algorithm>
 
 #include "tests/sim_cluster/world.hpp"
 
 namespace relevo::sim {
-namespace {
 
-cib::Operation modify(const std::string& target, const std::string& xml) {
-  cib::Operation op;
-  op.verb = cib::Verb::modify;
-  op.target = target;
-  op.xml = xml;
-  op.allow_create = true;
-  return op;
+void World::record_fault(std::string_view name, const Host* host) {
+  log("FAULT {}{}", name, host != nullptr ? ": " + host->name : "");
+  count("faults");
+  ++faults_;
+  for (auto* node : nodes_) node->evidence.fences_since_fault = 0;
 }
 
-std::string property_xml(const std::string& name, const std::string& value) {
-  return fmt::format(
-      R"(<crm_config><cluster_property_set id="cib-bootstrap-options"><nvpair id="cib-bootstrap-options-{0}" name="{0}" value="{1}"/></cluster_property_set></crm_config>)",
-      name, value);
+/// Many outages end near the grace time or while a fence device is working, where the races are.
+Duration World::outage_time() {
+  if (scenario_.duration == 0s) return between(300ms, 5s);
+  const auto range = rng_.below(4);
+  return range == 0 ? between(100ms, 3s) : range == 1 ? between(2500ms, 5s) : between(3s, range == 2 ? 20s : 200s);
 }
 
-}  // namespace
-
-std::vector<NodeId> World::live() const {
-  std::vector<NodeId> ids;
-  for (const auto& [id, daemon] : bus_.daemons())
-    if (daemon.up) ids.push_back(id);
-  return ids;
-}
-
-/// Everyone who can reach each other becomes one ring, after each side has noticed in its own time.
-void World::repartition() {
-  std::map<int, std::vector<NodeId>> sides;
-  for (const auto id : live()) sides[part_[id]].push_back(id);
-  // A process that died just before its host was cut off stops nothing: its leases have to end.
-  for (auto& [id, host] : hosts_)
-    if (host.up && !host.process && now_ < host.process_died + at_once)
-      host.exempt_until = std::max(host.exempt_until, host.process_died + lease);
-  for (const auto& [side, members] : sides) {
-    std::set<RingId> rings;
-    for (const auto id : members) rings.insert(bus_.at(id).ring->id);
-    const bool same = rings.size() == 1 && bus_.at(members.front()).ring->members == members;
-    if (same && !bus_.at(members.front()).ring->frozen) continue;
-    for (const auto id : members) {
-      const auto& ring = *bus_.at(id).ring;
-      const auto reachable = [&](NodeId other) {
-        return std::find(members.begin(), members.end(), other) != members.end();
-      };
-      if (!std::all_of(ring.members.begin(), ring.members.end(), reachable)) bus_.freeze(id);
+void World::inject_fault() {
+  auto& host = random_host();
+  struct Fault {
+    std::string_view name;
+    std::uint64_t weight;
+    Event inject;
+  };
+  const std::uint64_t with_fencing = scenario_.has_fencing() ? 1 : 0;
+  const std::vector<Fault> faults{
+      {"power loss", 10, [&] { lose_power(host); }},
+      {"kernel crash", 8, [&] { crash_kernel(host); }},
+      {"power loss of all nodes", 3, [&] { std::ranges::for_each(nodes_, [this](Host* one) { lose_power(*one); }); }},
+      {"network partition", 16, [&] { partition_network(); }},
+      {"switch outage", 5, [&] { switch_outage(outage_time()); }},
+      {"host pause", 8 * with_fencing, [&] { pause_host(host, std::min<Duration>(outage_time(), 40s)); }},
+      {"relevo-resmgrd pause", 4, [&] { pause_process(host, between(300ms, 4s)); }},
+      {"relevo-resmgrd kill", 12,
+       [&] { restart_process(host, rng_.chance(1, 4) ? between(2500ms, 6s) : between(20ms, 500ms)); }},
+      {"relevo-resmgrd kill during an operation", 8, [&] { kill_during_operation(host); }},
+      {"isolation", 8 * with_fencing, [&] { fault_during_fence(host); }},
+      {"relevo-membershipd kill", 9,
+       [&] {
+         kill_membership(host);
+         in_episode(between(50ms, 1s), [this, &host] { start_membership(host); });
+       }},
+      {"service crash", 10, [&] { break_service(host); }},
+      {"cluster stop", 4, [&] { request(host, controller::StopRequest{}); }},
+      {"resource cleanup", 3, [&] { request(host, controller::CleanupRequest{"", "", rng_.chance(1, 2)}); }},
+      {"standby", 5, [&] { configure({set_standby(host.id.value, true)}); }},
+      {"full disk", 3, [&] { fill_disk(host); }},
+      {"new disk", 3, [&] { replace_disk(host); }},
+      {"manual fence", 4 * with_fencing, [&] { request_fence(host); }},
+  };
+  std::uint64_t total = 0;
+  for (const auto& fault : faults) total += fault.weight;
+  auto choice = rng_.below(total);
+  for (const auto& fault : faults) {
+    if (choice < fault.weight) {
+      record_fault(fault.name, &host);
+      return fault.inject();
     }
-    reform_later(members, between(30, 150));
+    choice -= fault.weight;
   }
 }
 
-void World::reform_later(std::vector<NodeId> members, Duration delay) {
-  after(delay, [this, members = std::move(members), topology = topology_] {
-    if (topology != topology_) return;  // something else changed meanwhile: that change brings its own rings
-    say(fmt::format("ring of {}", members.size()));
-    bus_.reform(members);
+void World::inject_short_disturbance() {
+  auto& host = random_host();
+  const Duration time = rng_.chance(1, 3) ? 2s : between(50ms, 2s);
+  const auto begin = [&](std::string_view name) {
+    harmless_fault_ = fmt::format("{} of {} ms", name, to_ms(time));
+    record_fault(harmless_fault_, &host);
+    count("short disturbances");
+  };
+  switch (rng_.below(6)) {
+    case 0:
+      begin("a host pause");
+      return pause_host(host, time);
+    case 1:
+      begin("a switch outage");
+      return switch_outage(time);
+    case 2:
+      begin("an outage of one link");
+      host.side = 1;
+      network_changed();
+      return in_episode(time, [this] { heal_network(); });
+    case 3:
+      begin("a pause of relevo-resmgrd");
+      return pause_process(host, time);
+    case 4:
+      begin("a restart of relevo-resmgrd");
+      return restart_process(host, time);
+    default:
+      begin("a restart of every relevo-resmgrd");
+      for (auto* node : nodes_) restart_process(*node, between(time / 2, time));
+  }
+}
+
+void World::lose_power(Host& host) {
+  set_switch(host, host.switched_on, false);
+  host.board_dead = scenario_.has_fencing() && rng_.chance(1, 4);
+  in_episode(outage_time(), [this, &host] {
+    host.board_dead = false;
+    set_switch(host, host.switched_on, true);
   });
 }
 
-void World::heal() {
-  say("healed");
-  for (auto& [id, side] : part_) side = 0;
-  ++topology_;
-  repartition();
-}
-
-void World::one_fault() {
-  auto& host = hosts_.at(NodeId(static_cast<std::uint32_t>(rng_.below(plan_.nodes) + 1)));
-  const auto dice = rng_.below(100);
-  if (dice < 20) {
-    if (live().size() * 2 > plan_.nodes + 1) crash_host(host);  // somebody is left to tell the tale
-    after(between(500, 4000), [this, &host] { start_host(host); });
-  } else if (dice < 40) {
-    for (auto& [id, side] : part_) side = static_cast<int>(rng_.below(2));
-    say("partition");
-    ++topology_;
-    repartition();
-    after(between(300, 4000), [this] { heal(); });
-  } else if (dice < 60) {
-    crash_process(host);
-    const auto back = rng_.chance(1, 4) ? between(2500, 6000) : between(20, 500);
-    after(back, [this, &host] { start_process(host); });
-  } else if (dice < 75) {
-    crash_daemon(host);
-  } else if (dice < 90) {
-    host.agents->break_resource(fmt::format("r{}", rng_.below(resource_count)));
-  } else if (dice < 95) {
-    say("node " + std::to_string(host.id.value) + " is asked to leave");
-    feed(host, controller::ShutdownRequested{});
-  } else {
-    for (auto& [id, one] : hosts_)
-      if (one.process) {
-        feed(one, controller::ClientRequest{controller::ConnectionId(2), ++last_request_ + 1000,
-                                            controller::CleanupRequest{"", "", rng_.chance(1, 2)}});
-        break;
-      }
-  }
-}
-
-/// It was asked to leave and goes: whatever it does not name is down.
-void World::end_process(Host& host, const std::vector<std::string>& left_running) {
-  host.agents->expire(now_);
-  for (const auto& [resource, running] : host.agents->running())
-    if (std::find(left_running.begin(), left_running.end(), resource) == left_running.end())
-      violated(fmt::format("node {} leaves with {} running and does not say so", host.id, resource));
-  after(std::chrono::milliseconds(100), [this, &host, generation = host.generation] {
-    if (host.process && host.generation == generation) crash_process(host);
-  });
-  after(between(500, 4000), [this, &host] { start_process(host); });
-}
-
-/// Failures are forgiven, so that everything may run again.
-void World::cleanup() {
-  feed(hosts_.begin()->second, controller::ClientRequest{controller::ConnectionId(3), ++last_request_ + 1000,
-                                                         controller::CleanupRequest{"", "", true}});
-}
-
-/// A host dies in the middle of a start or a stop, and stays dead. What it was doing ends with it: nobody waits for
-/// the time-outs, and nobody holds against it what it could not finish.
-void World::die_at_work() {
-  std::vector<Host*> workers;
-  for (auto& [id, host] : hosts_) {
-    host.agents->set_pace(Duration(0));
-    const auto& running = host.agents->running();
-    if (!running.empty() && running.begin()->first.starts_with('r')) workers.push_back(&host);
-  }
-  auto& host = *workers[rng_.below(workers.size())];
-  host.agents->set_pace(std::chrono::minutes(5));
-  host.agents->break_resource(host.agents->running().begin()->first);
-  advance_to(now_ + between(1200, 4000));
-  if (!host.agents->is_busy()) return violated("a broken resource was left as it is");
-  host.stays_off = true;
+/// The host keeps its power, so the fence device reports it as on.
+void World::crash_kernel(Host& host) {
   crash_host(host);
-  advance_to(now_ + std::chrono::seconds(10));
-  if (!violation_) check_placed();
-  advance_to(now_ + std::chrono::seconds(100));  // beyond every time-out and the cluster-delay
-  for (auto& [id, other] : hosts_)
-    if (other.process && other.process->core.snapshot().cib.find("fail-count-") != std::string::npos)
-      return violated(fmt::format("node {} counts a failure of what a dead host was doing", id));
-  host.agents->set_pace(Duration(0));
-  start_host(host);
-  advance_to(now_ + plan_.quiet);
-  if (!violation_) check_end();
+  in_episode(rng_.chance(1, 2) ? 0s : outage_time(), [this, &host] { begin_boot(host); });
 }
 
-void World::ask_change(Host& host) {
-  if (!host.process || host.waiting) return;
-  host.waiting = true;
-  ++host.value;
-  cib::Change change;
-  change.operations.push_back(
-      modify("crm_config", property_xml(fmt::format("sim-{}", host.id), std::to_string(host.value))));
-  feed(host, controller::ClientRequest{controller::ConnectionId(1), ++last_request_ + 1000,
-                                       controller::ApplyRequest{std::move(change)}});
+void World::partition_network() {
+  for (auto* host : nodes_) host->side = static_cast<int>(rng_.below(2));
+  network_changed();
+  in_episode(outage_time(), [this] { heal_network(); });
 }
 
-void World::configure() {
-  if (configured_) return;
-  cib::Change change;
-  change.operations.push_back(modify("crm_config", property_xml("stonith-enabled", plan_.fencing ? "true" : "false")));
-  if (plan_.plant_bug || plan_.fencing)
-    change.operations.push_back(modify("crm_config", property_xml("relevo-guard-time", "0")));
-  std::string resources;
-  for (int i = 0; i < resource_count; ++i) {
-    resources += fmt::format(
-        R"(<primitive id="r{0}" class="ocf" provider="heartbeat" type="Dummy"><meta_attributes id="r{0}-meta"><nvpair id="r{0}-sticky" name="resource-stickiness" value="10"/></meta_attributes><operations><op id="r{0}-monitor" name="monitor" interval="1s" timeout="5s"/></operations></primitive>)",
-        i);
+void World::switch_outage(Duration time) {
+  for (auto* host : nodes_) host->side = static_cast<int>(host->id.value);
+  network_changed();
+  in_episode(time, [this] { heal_network(); });
+}
+
+void World::restart_process(Host& host, Duration after_time) {
+  kill_process(host);
+  in_episode(after_time, [this, &host] { start_process(host); });
+}
+
+/// Moves resources with slow agents, and kills a daemon in the middle of one of the operations. The placement often
+/// changes again at that moment, so that the cluster wants the resource elsewhere while the old agent still works.
+void World::kill_during_operation(Host& source) {
+  const auto time = between(500ms, scenario_.has_fencing() ? 15s : 3s);
+  for (auto* host : nodes_) host->agent_time = time;
+  configure({set_standby(source.id.value, true)});
+  constexpr std::array actions{"start", "start", "stop", "promote", "demote"};
+  const auto is_wanted = [action = actions.at(rng_.below(actions.size()))](const AgentRun& run) {
+    return run.action == action;
+  };
+  when_agent_runs(is_wanted, [this, &source](Host& host) {
+    for (auto* node : nodes_) node->agent_time.reset();
+    if (rng_.chance(2, 3)) configure({set_standby(source.id.value, false), set_standby(host.id.value, true)});
+    in_episode(between(0ms, 50ms), [this, &host] {
+      record_fault("relevo-resmgrd kill", &host);
+      restart_process(host, between(20ms, 500ms));
+    });
+  });
+}
+
+/// Cuts a node off, and disturbs the node that fences it while the fence agent runs.
+void World::fault_during_fence(Host& target) {
+  target.side = 2;
+  network_changed();
+  const auto is_fence = [](const AgentRun& run) { return run.action == "off" || run.action == "reboot"; };
+  when_agent_runs(is_fence, [this](Host& caller) {
+    record_fault("a second fault during the fence call", &caller);
+    switch (rng_.below(5)) {
+      case 0:
+        return configure({set_standby(caller.id.value, true)});
+      case 1:
+        return restart_process(caller, between(20ms, 500ms));
+      case 2:
+        return lose_power(caller);
+      case 3:
+        return switch_outage(outage_time());
+      default:
+        return heal_network();
+    }
+  });
+}
+
+void World::when_agent_runs(const std::function<bool(const AgentRun&)>& matches,
+                            const std::function<void(Host&)>& action) {
+  in_episode(between(50ms, 500ms), [this, matches, action] {
+    for (auto* host : nodes_)
+      for (const auto& [id, run] : host->agents)
+        if (run.generation == host->generation && matches(run)) return action(*host);
+    when_agent_runs(matches, action);
+  });
+}
+
+void World::break_service(Host& host) {
+  if (host.services.empty()) return;
+  auto& [resource, service] = *std::next(host.services.begin(), static_cast<long>(rng_.below(host.services.size())));
+  for (const auto& [id, run] : host.agents)
+    if (run.resource == resource && !run.recurring) return;
+  log("{} crashes on {}", resource, host.name);
+  failure_injected_ = true;
+  service = {};
+}
+
+void World::fill_disk(Host& host) {
+  host.disk.full = true;
+  in_episode(between(500ms, 6s), [this, &host] {
+    log("the disk of {} has space again", host.name);
+    host.disk.full = false;
+  });
+}
+
+void World::replace_disk(Host& host) {
+  // No system survives the loss of the only copy of a change.
+  if (!others_hold_all_changes(host)) return;
+  crash_kernel(host);
+  log("{} gets an empty disk", host.name);
+  host.disk = {};
+}
+
+/// Whether a majority of the nodes, or the other node of two, has every acknowledged change on disk.
+bool World::others_hold_all_changes(const Host& host) const {
+  if (!host.disk.saved_aside.empty()) return false;
+  std::size_t complete = 0;
+  for (const auto* other : nodes_) {
+    const auto& cib = other->disk.stored.cib;
+    const auto has_changes = [&](const auto& client) {
+      return value_in(cib, client.first) >= client.second.acknowledged_value;
+    };
+    if (other != &host && !cib.empty() && std::ranges::all_of(hosts_, has_changes)) ++complete;
   }
-  if (plan_.fencing)
-    resources +=
-        R"(<primitive id="switch" class="stonith" type="fence_sim"><instance_attributes id="switch-with"><nvpair id="switch-check" name="pcmk_host_check" value="none"/></instance_attributes></primitive>)";
-  change.operations.push_back(modify("resources", "<resources>" + resources + "</resources>"));
-  auto& host = hosts_.begin()->second;
-  host.waiting = true;
-  feed(host, controller::ClientRequest{controller::ConnectionId(1), 1, controller::ApplyRequest{std::move(change)}});
-  after(std::chrono::seconds(2), [this] { configure(); });
+  return complete >= (nodes_.size() == 2 ? 1 : nodes_.size() / 2 + 1);
+}
+
+/// An administrator fences a node, or confirms that a node is down.
+void World::request_fence(Host& host) {
+  if (!host.process) return;
+  auto& target = random_host();
+  controller::FenceRequest fence;
+  fence.order.node = target.name;
+  fence.order.confirm = !target.up;
+  fence.order.client = "sim";
+  log("an administrator on {} {} {}", host.name, target.up ? "fences" : "confirms the fencing of", target.name);
+  if (target.up) target.evidence.requested = true;
+  ++host.process->fence_requests;
+  request(host, std::move(fence), [&host](const controller::Answer&) { --host.process->fence_requests; });
 }
 
 }  // namespace relevo::sim

@@ -1,10 +1,10 @@
-// The simulation of clusters as a program: a range of seeds, or one seed with its trace.
-// usage: relevo_sim_cluster FIRST LAST | --fencing FIRST LAST | --trace-fencing SEED | --hours HOURS FIRST | --trace
-// SEED | --trace-slow SEED | --twice SEED |
-// --planted FIRST LAST
+// The command line of the cluster simulator.
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <mutex>
 #include <string>
+#include <thread>
 #include <vector>
 
 #include "common/base/text.hpp"
@@ -12,131 +12,217 @@
 
 namespace {
 
-using relevo::Duration;
-using relevo::sim::Plan;
-using relevo::sim::World;
+using namespace relevo;
+using namespace relevo::sim;
 
-Plan plan_of(std::uint64_t seed) {
-  Plan plan;
-  plan.seed = seed;
-  // Two nodes are half of all clusters, and the half with more ways to go wrong.
-  plan.nodes = 2 + seed % 4;
-  plan.quorum.arbiter = plan.nodes == 2 ? seed % 8 < 4 : plan.nodes == 4 && seed % 8 < 4;
-  plan.quorum.two_node = plan.nodes == 2 && !plan.quorum.arbiter;
-  plan.staggered = seed % 3 == 0;
-  return plan;
-}
+constexpr int exit_usage = 2, exit_violation = 3, exit_nothing_proven = 4;
 
-/// A cluster that lives for an hour.
-void slow_down(Plan& plan) {
-  plan.tempo = 40;
-  plan.chaos = std::chrono::minutes(50);
-}
+constexpr const char* usage = R"(Usage: relevo_sim_cluster [OPTION]... FIRST_SEED [LAST_SEED]
+Simulate one cluster for each seed, inject faults, and check the cluster's safety.
 
-int run_range(std::uint64_t first, std::uint64_t last) {
-  std::size_t acknowledged = 0;
-  std::size_t starts = 0;
-  for (auto seed = first; seed <= last; ++seed) {
-    World world(plan_of(seed));
-    if (const auto broken = world.run()) {
-      fmt::print("seed {}: {}\nreplay with: relevo_sim_cluster --trace {}\n", seed, *broken, seed);
-      return 3;
-    }
-    acknowledged += world.acknowledged();
-    starts += world.starts_seen();
+  --fencing         Simulate clusters with fencing, services and a promotable clone.
+                    The default is virtual IPs without fencing.
+  --long            Run each cluster for one hour.
+  --hours N         Run long clusters from FIRST_SEED on, until N hours are simulated.
+  --promotions N    Start a promotable clone N times on three nodes, without faults.
+  --jobs N          Run N clusters at a time.
+  --trace           Print every event.
+  --ignore CHECKS   Count the violations of these checks and continue. Give names with commas, or "all".
+  --twice           Run each seed twice and compare the traces.
+  --plant BUG       Plant a bug, and succeed only if the matching check detects it.
+)";
+
+struct Plant {
+  std::string_view name;
+  PlantedBug bug;
+  Check detected_by;
+};
+
+constexpr std::array plants{
+    Plant{"no-guard-time", PlantedBug::no_guard_time, Check::active_twice},
+    Plant{"no-grace", PlantedBug::no_grace, Check::needless_stop},
+    Plant{"device-does-nothing", PlantedBug::device_does_nothing, Check::active_twice},
+    Plant{"status-always-off", PlantedBug::status_always_off, Check::active_twice},
+    Plant{"wrong-port", PlantedBug::wrong_port, Check::healthy_node_fenced},
+    Plant{"repeated-call", PlantedBug::repeated_call, Check::double_fence},
+    Plant{"endless-calls", PlantedBug::repeated_call, Check::fence_loop},
+    Plant{"late-call", PlantedBug::late_call, Check::fence_without_quorum},
+    Plant{"unfencing-does-nothing", PlantedBug::unfencing_does_nothing, Check::start_before_unfencing},
+    Plant{"promoted-max-two", PlantedBug::promoted_max_two, Check::two_primaries},
+    Plant{"disk-drops-writes", PlantedBug::disk_drops_writes, Check::lost_change},
+    Plant{"monitor-misreports", PlantedBug::monitor_misreports, Check::false_failure},
+    Plant{"results-dropped", PlantedBug::results_dropped, Check::not_settled},
+};
+
+struct Options {
+  std::uint64_t first = 1, last = 1, hours = 0, promotions = 0, jobs = 1;
+  bool fencing = false, long_run = false, trace = false, twice = false;
+  std::set<Check> ignored;
+  const Plant* plant = nullptr;
+};
+
+bool parse_checks(const std::string& names, std::set<Check>& checks) {
+  for (const auto& name : split(names, ',')) {
+    if (name != "all" && std::ranges::find(check_names, name) == check_names.end()) return false;
+    for (std::size_t i = 0; i < check_names.size(); ++i)
+      if (name == "all" || name == check_names.at(i)) checks.insert(static_cast<Check>(i));
   }
-  fmt::print("seeds {} to {}: no violation, {} changes acknowledged\n", first, last, acknowledged);
-  // A simulation in which nothing happens proves nothing.
-  return acknowledged > (last - first + 1) * 10 && starts > 0 ? 0 : 4;
+  return true;
 }
 
-/// Clusters that live for an hour each, with hosts that are away for minutes.
-int run_hours(std::uint64_t hours, std::uint64_t first) {
-  Duration lived{0};
-  std::size_t acknowledged = 0;
-  for (auto seed = first; lived < std::chrono::hours(hours); ++seed) {
-    auto plan = plan_of(seed);
-    slow_down(plan);
-    World world(plan);
-    if (const auto broken = world.run()) {
-      fmt::print("seed {} of the slow ones: {}\nreplay with: relevo_sim_cluster --trace-slow {}\n", seed, *broken,
-                 seed);
-      return 3;
+std::optional<Options> parse_options(const std::vector<std::string>& args) {
+  Options options;
+  const std::map<std::string, bool*> flags{{"--fencing", &options.fencing},
+                                           {"--long", &options.long_run},
+                                           {"--trace", &options.trace},
+                                           {"--twice", &options.twice}};
+  const std::map<std::string, std::uint64_t*> numbers{
+      {"--hours", &options.hours}, {"--promotions", &options.promotions}, {"--jobs", &options.jobs}};
+  std::vector<std::uint64_t> seeds;
+  for (std::size_t i = 0; i < args.size(); ++i) {
+    const auto& arg = args[i];
+    if (flags.contains(arg)) {
+      *flags.at(arg) = true;
+    } else if (const auto seed = parse_uint(arg)) {
+      seeds.push_back(*seed);
+    } else if (++i == args.size()) {
+      return std::nullopt;
+    } else if (const auto number = parse_uint(args[i]); number && *number > 0 && numbers.contains(arg)) {
+      *numbers.at(arg) = *number;
+    } else if (arg == "--plant") {
+      options.plant = std::ranges::find(plants, args[i], &Plant::name);
+      if (options.plant == plants.end()) return std::nullopt;
+    } else if (arg != "--ignore" || !parse_checks(args[i], options.ignored)) {
+      return std::nullopt;
     }
-    lived += world.lived();
-    acknowledged += world.acknowledged();
   }
-  fmt::print("{} hours from seed {} on: no violation, {} changes acknowledged\n", hours, first, acknowledged);
+  if (seeds.empty() || seeds.size() > 2 || seeds.front() > seeds.back()) return std::nullopt;
+  options.first = seeds.front();
+  options.last = seeds.back();
+  if (options.hours > 0) options.long_run = true;
+  return options;
+}
+
+Scenario scenario_of(const Options& options, std::uint64_t seed) {
+  auto scenario = options.promotions > 0 ? promotion_scenario(seed, options.promotions)
+                                         : draw_scenario(seed, options.fencing, options.long_run);
+  scenario.trace = options.trace ? Trace::print : options.twice ? Trace::digest : Trace::off;
+  scenario.ignored = options.ignored;
+  return scenario;
+}
+
+std::string replay_command(const Options& options, std::uint64_t seed) {
+  std::string command = "relevo_sim_cluster --trace";
+  if (options.fencing) command += " --fencing";
+  if (options.long_run) command += " --long";
+  if (options.promotions > 0) command += fmt::format(" --promotions {}", options.promotions);
+  for (const auto check : options.ignored) command += fmt::format(" --ignore {}", name_of(check));
+  return fmt::format("{} {}", command, seed);
+}
+
+struct Totals {
+  std::uint64_t clusters = 0;
+  Duration simulated{0};
+  Counters counters;
+  std::map<Check, std::uint64_t> violations;
+  std::optional<std::uint64_t> first_failed_seed;
+
+  void add(const Scenario& scenario, const Report& report) {
+    ++clusters;
+    simulated += report.simulated;
+    for (const auto& [event, count] : report.counters) counters[event] += count;
+    for (const auto& [check, count] : report.ignored) violations[check] += count;
+    if (!report.violation) return;
+    const auto& [check, at, message] = *report.violation;
+    ++violations[check];
+    first_failed_seed = std::min(first_failed_seed.value_or(scenario.seed), scenario.seed);
+    fmt::print("seed {} at {} s: {}: {} ({})\n", scenario.seed, to_ms(at.time_since_epoch()) / 1000, name_of(check),
+               message, describe(scenario));
+    std::fflush(stdout);
+  }
+};
+
+Totals run_clusters(const Options& options) {
+  Totals totals;
+  std::mutex mutex;
+  auto next_seed = options.first;
+  const auto work = [&] {
+    std::unique_lock lock(mutex);
+    while (options.hours > 0 ? totals.simulated < std::chrono::hours(options.hours) : next_seed <= options.last) {
+      const auto scenario = scenario_of(options, next_seed++);
+      lock.unlock();
+      const auto report = World(scenario).run();
+      lock.lock();
+      totals.add(scenario, report);
+    }
+  };
+  std::vector<std::thread> threads;
+  for (std::uint64_t i = 1; i < options.jobs; ++i) threads.emplace_back(work);
+  work();
+  for (auto& thread : threads) thread.join();
+  return totals;
+}
+
+int run_seeds(const Options& options) {
+  auto totals = run_clusters(options);
+  fmt::print("{} clusters, {:.1f} simulated hours\n", totals.clusters,
+             std::chrono::duration<double, std::ratio<3600>>(totals.simulated).count());
+  for (const auto& [event, count] : totals.counters) fmt::print("{:10} {}\n", count, event);
+  for (const auto& [check, count] : totals.violations) fmt::print("{:10} VIOLATIONS of {}\n", count, name_of(check));
+  if (totals.first_failed_seed) {
+    fmt::print("To replay the first failed seed, run: {}\n", replay_command(options, *totals.first_failed_seed));
+    return exit_violation;
+  }
+  if (totals.violations.empty()) fmt::print("No violations.\n");
+  // A range of seeds in which nothing happens proves nothing.
+  const auto* essential = options.promotions > 0 ? "promotions"
+                          : options.fencing      ? "successful fences"
+                                                 : "acknowledged changes";
+  if (totals.clusters < 10 || totals.counters[essential] >= totals.clusters / 2) return 0;
+  fmt::print("The run had too few {} to be meaningful.\n", essential);
+  return exit_nothing_proven;
+}
+
+int run_planted(const Options& options) {
+  const auto& plant = *options.plant;
+  for (auto seed = options.first; seed <= options.last; ++seed) {
+    auto scenario = scenario_of(options, seed);
+    scenario.bug = plant.bug;
+    parse_checks("all", scenario.ignored);
+    scenario.ignored.erase(plant.detected_by);
+    const auto violation = World(scenario).run().violation;
+    if (!violation || violation->check != plant.detected_by) continue;
+    fmt::print("seed {}: the check {} detected the planted bug: {}\n", seed, name_of(violation->check),
+               violation->message);
+    return 0;
+  }
+  fmt::print("The check {} did not detect the planted bug in seeds {} to {}.\n", name_of(plant.detected_by),
+             options.first, options.last);
+  return exit_nothing_proven;
+}
+
+int run_twice(const Options& options) {
+  for (auto seed = options.first; seed <= options.last; ++seed) {
+    const auto scenario = scenario_of(options, seed);
+    if (World(scenario).run().trace_digest == World(scenario).run().trace_digest) continue;
+    fmt::print("Seed {} gives two different traces.\n", seed);
+    return exit_nothing_proven;
+  }
   return 0;
-}
-
-int run_fencing(std::uint64_t first, std::uint64_t last) {
-  std::size_t fences = 0;
-  for (auto seed = first; seed <= last; ++seed) {
-    auto plan = plan_of(seed);
-    plan.fencing = true;
-    World world(plan);
-    if (const auto broken = world.run()) {
-      fmt::print("seed {} with fencing: {}\nreplay with: relevo_sim_cluster --trace-fencing {}\n", seed, *broken, seed);
-      return 3;
-    }
-    fences += world.fences_seen();
-  }
-  fmt::print("seeds {} to {} with fencing: no violation, {} times a host was switched\n", first, last, fences);
-  return fences > last - first ? 0 : 4;
-}
-
-int run_planted(std::uint64_t first, std::uint64_t last) {
-  for (auto seed = first; seed <= last; ++seed) {
-    auto plan = plan_of(seed);
-    plan.plant_bug = true;
-    World world(plan);
-    if (const auto broken = world.run()) {
-      fmt::print("seed {}: the planted bug shows: {}\n", seed, *broken);
-      return 0;
-    }
-  }
-  fmt::print("the planted bug was not found in seeds {} to {}\n", first, last);
-  return 4;
-}
-
-int run_traced(std::uint64_t seed, bool slow, bool fencing = false) {
-  auto plan = plan_of(seed);
-  plan.trace = true;
-  plan.fencing = fencing;
-  if (slow) slow_down(plan);
-  World world(plan);
-  const auto broken = world.run();
-  if (broken) fmt::print("seed {}: {}\n", seed, *broken);
-  return broken ? 3 : 0;
-}
-
-int run_twice(std::uint64_t seed) {
-  World first(plan_of(seed));
-  World second(plan_of(seed));
-  (void)first.run();
-  (void)second.run();
-  if (first.trace_digest() == second.trace_digest()) return 0;
-  fmt::print("seed {} gives two different traces\n", seed);
-  return 4;
 }
 
 }  // namespace
 
 int main(int argc, char** argv) {
-  const std::vector<std::string> args(argv + 1, argv + argc);
-  const auto number = [&](std::size_t i) { return i < args.size() ? relevo::parse_uint(args[i]).value_or(1) : 1; };
-  if (args.size() == 2 && args[0] == "--trace") return run_traced(number(1), false);
-  if (args.size() == 2 && args[0] == "--trace-slow") return run_traced(number(1), true);
-  if (args.size() == 2 && args[0] == "--trace-fencing") return run_traced(number(1), false, true);
-  if (args.size() == 3 && args[0] == "--fencing") return run_fencing(number(1), number(2));
-  if (args.size() == 3 && args[0] == "--hours") return run_hours(number(1), number(2));
-  if (args.size() == 2 && args[0] == "--twice") return run_twice(number(1));
-  if (args.size() == 3 && args[0] == "--planted") return run_planted(number(1), number(2));
-  if (args.size() == 2) return run_range(number(0), number(1));
-  fmt::print(
-      "usage: relevo_sim_cluster FIRST LAST | --fencing FIRST LAST | --trace-fencing SEED | --hours HOURS FIRST | "
-      "--trace SEED | --trace-slow SEED | --twice SEED | "
-      "--planted FIRST LAST\n");
-  return 2;
+  const auto options = parse_options({argv + 1, argv + argc});
+  if (!options) {
+    fmt::print(stderr, "{}\nChecks:", usage);
+    for (const auto name : check_names) fmt::print(stderr, " {}", name);
+    fmt::print(stderr, "\nBugs:");
+    for (const auto& plant : plants) fmt::print(stderr, " {}", plant.name);
+    fmt::print(stderr, "\n");
+    return exit_usage;
+  }
+  if (options->plant != nullptr) return run_planted(*options);
+  return options->twice ? run_twice(*options) : run_seeds(*options);
 }

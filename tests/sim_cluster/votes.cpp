@@ -8,17 +8,18 @@
 namespace relevo::sim {
 
 QuorumView Bus::count(const BusDaemon& daemon, const std::vector<NodeId>& members) const {
-  const auto device = rules_.arbiter ? 1U : 0U;
+  const auto device = arbiter_ ? 1U : 0U;
+  const bool two_node = daemons_.size() == 2 && !arbiter_;
   QuorumView view;
   view.expected_votes = static_cast<std::uint32_t>(daemons_.size()) + device;
-  view.quorum = rules_.two_node ? 1U : view.expected_votes / 2 + 1;
+  view.quorum = two_node ? 1U : view.expected_votes / 2 + 1;
   view.total_votes = static_cast<std::uint32_t>(members.size());
-  view.two_node = rules_.two_node;
-  view.device_configured = rules_.arbiter;
+  view.two_node = two_node;
+  view.device_configured = arbiter_;
   view.device_votes = device;
   view.members = members;
   view.votes.assign(members.size(), 1);
-  view.quorate = view.total_votes >= view.quorum && (!rules_.two_node || daemon.saw_all);
+  view.quorate = view.total_votes >= view.quorum && (!two_node || daemon.saw_all);
   view.ring = daemon.ring->id;
   view.reason = view.quorate ? "enough votes" : "too few votes";
   return view;
@@ -31,8 +32,9 @@ void Bus::set_quorum(BusDaemon& daemon, const std::vector<NodeId>& members, bool
   if (only_withdraw && (view.quorate || !before.quorate)) return;
   // Until the arbiter has chosen, what a half has had goes on.
   const bool is_half = 2 * members.size() == daemons_.size();
-  view.in_doubt = rules_.arbiter && is_half && !view.quorate && (before.quorate || before.in_doubt);
+  view.in_doubt = arbiter_ && is_half && !view.quorate && (before.quorate || before.in_doubt);
   daemon.quorum = view;
+  ++changes_;
   hand(daemon, view);
 }
 
@@ -40,7 +42,7 @@ std::vector<NodeId> Bus::undecided() const {
   std::vector<NodeId> waiting;
   if (holds_ > 0) return waiting;
   for (const auto& [id, daemon] : daemons_) {
-    if (!daemon.up) continue;
+    if (!daemon.up || daemon.paused) continue;
     // Somebody has not noticed the end of its ring, or not heard the last word: that is waited for.
     if (daemon.ring->frozen || daemon.delivered < daemon.ring->voted) return {};
     const bool is_half = 2 * daemon.ring->members.size() == daemons_.size();

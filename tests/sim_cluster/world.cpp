@@ -1,75 +1,104 @@
-// Virtual time and the course of one run: start, configure, chaos, heal, quiet, check.
+// Virtual time, the event queue and the trace.
 #include "tests/sim_cluster/world.hpp"
+
+#include "resmgr/controller/digest.hpp"
 
 namespace relevo::sim {
 
-World::World(Plan plan) : plan_(plan), rng_(plan.seed), bus_(plan.nodes, plan.quorum, Rng(plan.seed).fork(1)) {
-  const Temper temper{rng_.below(8), rng_.chance(1, 3) ? 2U : 0U, rng_.below(10), rng_.below(4)};
-  for (std::uint32_t i = 1; i <= plan.nodes; ++i) {
+World::World(Scenario scenario)
+    : scenario_(std::move(scenario)),
+      rng_(scenario_.seed),
+      bus_(scenario_.nodes, scenario_.arbiter, Rng(scenario_.seed).fork(1)) {
+  for (std::uint32_t i = 1; i <= scenario_.nodes + 1; ++i) {
     auto& host = hosts_[NodeId(i)];
     host.id = NodeId(i);
-    host.agents = std::make_unique<Agents>(rng_.fork(i), temper);
-    part_[NodeId(i)] = 0;
+    host.name = fmt::format("n{}", i);
+    host.in_node_list = i <= scenario_.nodes;
+    if (host.in_node_list) nodes_.push_back(&host);
   }
 }
 
-Duration World::between(std::int64_t low_ms, std::int64_t high_ms) {
-  return std::chrono::microseconds(rng_.between(low_ms * 1000, high_ms * 1000));
+Report World::run() {
+  log("seed {}: {}", scenario_.seed, describe(scenario_));
+  settle();
+  if (scenario_.workload == Workload::promotions) {
+    for (std::uint64_t i = 0; i < scenario_.promotions && !failed(); ++i) clone_restart_episode();
+  } else if (scenario_.duration == 0s) {
+    fault_episode(16);
+    if (!failed()) failover_episode();
+  } else {
+    const auto end = now_ + scenario_.duration;
+    while (now_ < end && !failed()) run_episode();
+  }
+  report_.simulated = now_.time_since_epoch();
+  return report_;
 }
 
-void World::at(Instant when, std::function<void()> what) { events_.emplace(when, std::move(what)); }
+void World::after(Duration delay, Event event) { events_.emplace(now_ + delay, std::move(event)); }
 
-void World::advance_to(Instant end) {
-  while (!violation_ && !events_.empty() && events_.begin()->first <= end) {
+void World::on_host(Host& host, Duration delay, Event event) {
+  after(delay, [this, &host, boot = host.boot, event = std::move(event)]() mutable {
+    if (host.boot != boot) return;
+    if (!host.paused) return event();
+    host.backlog.emplace_back([this, &host, event = std::move(event)] { on_host(host, 0s, event); });
+  });
+}
+
+void World::on_process(Host& host, Duration delay, Event event) {
+  after(delay, [this, &host, generation = host.generation, event = std::move(event)]() mutable {
+    if (host.generation != generation || !host.process) return;
+    if (!host.paused && !host.process->paused) return event();
+    auto& backlog = host.paused ? host.backlog : host.process->backlog;
+    backlog.emplace_back([this, &host, generation, event = std::move(event)] {
+      if (host.generation == generation) on_process(host, 0s, event);
+    });
+  });
+}
+
+void World::in_episode(Duration delay, Event event) {
+  after(delay, [this, episode = episode_, event = std::move(event)] {
+    if (episode == episode_) event();
+  });
+}
+
+void World::advance(Duration time) {
+  const auto end = now_ + time;
+  while (!failed()) {
+    if (observed_ != bus_.changes()) observe_membership();
+    if (bus_sleeps_ && !bus_.is_quiet()) wake_bus();
+    if (events_.empty() || events_.begin()->first > end) {
+      now_ = end;
+      return;
+    }
     auto event = events_.extract(events_.begin());
     now_ = event.key();
     event.mapped()();
-    if (bus_sleeps_ && !bus_.is_quiet()) wake_bus();
   }
-  now_ = end;
 }
 
-std::optional<std::string> World::run() {
-  const auto last_start = plan_.staggered ? 6000 : 300;
-  for (auto& [id, host] : hosts_) after(between(0, last_start), [this, &host = host] { start_host(host); });
-  bus_turn();
-  advance_to(now_ + std::chrono::milliseconds(last_start + 700));
-  configure();
-  advance_to(now_ + std::chrono::seconds(plan_.staggered ? 8 : 3));
-  if (!configured_ && !violation_) violated("the first configuration was not taken");
-  const auto chaos_ends = now_ + plan_.chaos;
-  std::function<void()> fault = [&] {
-    if (now_ >= chaos_ends) return;
-    if (plan_.fencing && rng_.chance(1, 10))
-      ask_fence();
-    else if (rng_.chance(1, 6))
-      disaster();
-    else
-      one_fault();
-    after(slowly(100, 2500), fault);
-  };
-  std::function<void()> client = [&] {
-    if (now_ >= chaos_ends) return;
-    ask_change(hosts_.at(NodeId(static_cast<std::uint32_t>(rng_.below(plan_.nodes) + 1))));
-    after(slowly(30, 300), client);
-  };
-  after(between(0, 500), fault);
-  client();
-  advance_to(chaos_ends + plan_.tempo * std::chrono::seconds(10));  // what was planned comes back by itself
-  heal();
-  for (auto& [id, host] : hosts_) {
-    host.disk.full = false;
-    if (!host.up) start_host(host);
-    if (!host.process) start_process(host);
-  }
-  advance_to(now_ + std::chrono::seconds(5));
-  calm_ = true;
-  for (auto& [id, host] : hosts_) host.agents->set_pace(Duration(0));
-  cleanup();
-  advance_to(now_ + plan_.quiet);
-  if (!violation_) check_end();
-  if (!violation_) die_at_work();
-  return violation_;
+Duration World::between(Duration low, Duration high) {
+  return std::chrono::microseconds(rng_.between(low.count() / 1000, high.count() / 1000));
+}
+
+Duration World::draw_duration(std::uint64_t slow_percent, Duration longest) {
+  if (!rng_.chance(slow_percent, 100)) return between(0ms, 20ms);
+  const auto range = rng_.below(10);
+  return between(20ms, std::min<Duration>(longest, range < 6 ? 3s : range < 9 ? 20s : 100s));
+}
+
+void World::write_trace(const std::string& text) {
+  const auto line = fmt::format("{:9.3f} {}\n", std::chrono::duration<double>(now_.time_since_epoch()).count(), text);
+  report_.trace_digest = controller::fingerprint(line, report_.trace_digest);
+  if (scenario_.trace == Trace::print) fmt::print("{}", line);
+}
+
+void World::violation(Check check, const std::string& message) {
+  if (failed()) return;
+  log("VIOLATION {}: {}", name_of(check), message);
+  if (scenario_.ignored.contains(check))
+    ++report_.ignored[check];
+  else
+    report_.violation = {check, now_, message};
 }
 
 }  // namespace relevo::sim

@@ -1,173 +1,196 @@
-// A whole cluster in one thread under virtual time: controllers, a perfect bus, agents, disks, and faults from one seed.
+// A whole cluster in one thread under virtual time. The controllers and executors are the real cores. The membership
+// layer, agents, fence devices, disks, faults and the administrator are simulated from one seed.
 #pragma once
 
-#include <functional>
+#include <fmt/format.h>
+
 #include <map>
-#include <memory>
 #include <optional>
-#include <set>
 #include <string>
 #include <tuple>
 #include <vector>
 
-#include "resmgr/controller/controller.hpp"
-#include "tests/sim_cluster/agents.hpp"
 #include "tests/sim_cluster/bus.hpp"
+#include "tests/sim_cluster/host.hpp"
+#include "tests/sim_cluster/report.hpp"
+#include "tests/sim_cluster/scenario.hpp"
 
 namespace relevo::sim {
 
-struct Plan {
-  std::uint64_t seed = 1;
-  std::size_t nodes = 3;
-  Duration chaos = std::chrono::seconds(20);
-  Duration quiet = std::chrono::seconds(25);
-  bool trace = false;
-  bool fencing = false;    ///< a device switches hosts off, and nobody waits for a lost node otherwise
-  bool plant_bug = false;  ///< nobody waits for a lost node: the checks must find it
-  QuorumRules quorum;
-  bool staggered = false;  ///< hosts are switched on seconds apart
-  int tempo = 1;           ///< how many times longer outages last, and the time between two
-};
-
-/// One relevo-resmgrd.
-struct Process {
-  controller::Controller core;
-  std::uint64_t generation = 0;
-  bool may_renew = false;
-  std::optional<Instant> tick;
-  bool was_synced = false;
-};
-
-struct Disk {
-  controller::Persist held;
-  std::vector<std::string> apart;  ///< configurations that were not taken over
-  bool full = false;
-};
-
-struct Host {
-  NodeId id;
-  bool up = false;
-  bool stays_off = false;  ///< it does not boot, whatever the power switch does
-  std::unique_ptr<Process> process;
-  std::uint64_t generation = 0;
-  Disk disk;
-  std::vector<executor::Operation> remembered;
-  std::unique_ptr<Agents> agents;
-  std::optional<Instant> agent_tick;
-  int hurries = 0;                         ///< steps in a row that wanted the next one at once
-  std::optional<Instant> paused_until;     ///< the process is not scheduled
-  std::vector<controller::Input> backlog;  ///< what waits for it meanwhile
-  Instant process_died, exempt_until;  ///< both daemons died at once: its leases may outlive them
-  // The client of this host: one change at a time, each with a greater value of its own property.
-  std::uint64_t value = 0, acked = 0;
-  bool waiting = false;
-};
-
 class World {
  public:
-  explicit World(Plan plan);
-  /// The first broken promise, or nothing.
-  std::optional<std::string> run();
-  [[nodiscard]] std::uint64_t trace_digest() const { return trace_digest_; }
-  [[nodiscard]] std::size_t acknowledged() const { return acknowledged_; }
-  [[nodiscard]] std::size_t starts_seen() const { return starts_seen_; }
-  [[nodiscard]] std::size_t fences_seen() const { return fences_seen_; }
-  /// How long the cluster has lived.
-  [[nodiscard]] Duration lived() const { return now_ - Instant{}; }
+  explicit World(Scenario scenario);
+  /// Runs the scenario to its end or to the first violation.
+  [[nodiscard]] Report run();
 
  private:
-  // ---- time
-  void at(Instant when, std::function<void()> what);
-  void after(Duration delay, std::function<void()> what) { at(now_ + delay, std::move(what)); }
-  void advance_to(Instant end);
-  [[nodiscard]] WallTime wall() const { return {1'800'000'000 + to_ms(now_.time_since_epoch()) / 1000}; }
-  [[nodiscard]] Duration between(std::int64_t low_ms, std::int64_t high_ms);
-  /// The same for what people and power plants do.
-  [[nodiscard]] Duration slowly(std::int64_t low_ms, std::int64_t high_ms) {
-    return plan_.tempo * between(low_ms, high_ms);
-  }
+  using OnAnswer = std::function<void(const controller::Answer&)>;
+  using RunId = std::uint64_t;
 
-  // ---- hosts (hosts.cpp)
-  void start_host(Host& host);
+  // ---- virtual time and the trace (world.cpp)
+  void after(Duration delay, Event event);
+  /// Schedules work of the host. A pause delays it, and a crash or power-off drops it.
+  void on_host(Host& host, Duration delay, Event event);
+  /// Schedules work of the host's resource manager. A pause delays it, and the end of the process drops it.
+  void on_process(Host& host, Duration delay, Event event);
+  /// Schedules the end of a fault. The repair at the end of the episode drops it.
+  void in_episode(Duration delay, Event event);
+  void advance(Duration time);
+  [[nodiscard]] WallTime wall() const { return {1'800'000'000 + to_ms(now_.time_since_epoch()) / 1000}; }
+  [[nodiscard]] Duration between(Duration low, Duration high);
+  /// Milliseconds as a rule, and up to `longest` in `slow_percent` of the calls.
+  [[nodiscard]] Duration draw_duration(std::uint64_t slow_percent, Duration longest);
+  [[nodiscard]] Host& random_host() { return *nodes_[rng_.below(nodes_.size())]; }
+  [[nodiscard]] bool planted(PlantedBug bug) const { return scenario_.bug == bug; }
+  [[nodiscard]] bool failed() const { return report_.violation.has_value(); }
+  void count(std::string_view event) { ++report_.counters[event]; }
+  template <class... Args>
+  void log(fmt::format_string<Args...> format, Args&&... args) {
+    if (scenario_.trace != Trace::off) write_trace(fmt::format(format, std::forward<Args>(args)...));
+  }
+  void write_trace(const std::string& text);
+  void violation(Check check, const std::string& message);
+
+  // ---- hosts and their daemons (hosts.cpp)
+  void begin_boot(Host& host);
   void crash_host(Host& host);
+  void pause_host(Host& host, Duration time);
+  void start_membership(Host& host);
+  void kill_membership(Host& host);
   void start_process(Host& host);
-  void crash_process(Host& host);
-  void start_daemon(Host& host);
-  void crash_daemon(Host& host);
-  void kill_daemon(Host& host);
-  void feed(Host& host, controller::Input input);
-  void perform(Host& host, controller::Output& output);
-  void on_reply(Host& host, const controller::Reply& reply);
-  void drain_inbox(Host& host);
-  void arm(Host& host);
-  void arm_agents(Host& host);
-  void bus_turn();
-  void wake_bus();
+  void kill_process(Host& host);
   void pause_process(Host& host, Duration time);
 
+  // ---- what relevo-resmgrd does around its cores (daemon.cpp)
+  void feed(Host& host, controller::Input input);
+  void set_controller_timer(Host& host);
+  void perform(Host& host, controller::Output& output);
+  void store(Host& host, controller::Persist persist);
+  void send_to_membership(Host& host, controller::Output& output);
+  void exit_process(Host& host, const std::vector<std::string>& left_running);
+  void feed_executor(Host& host, const executor::Input& input);
+  /// Sends a request over the local socket. There is no answer if the process dies first.
+  void request(Host& host, controller::Request request, OnAnswer on_answer = {});
+
+  // ---- the network (network.cpp)
+  /// Forms new rings after a change of who reaches whom.
+  void network_changed();
+  void form_ring(const std::vector<NodeId>& members, Duration delay);
+  void heal_network();
+  void run_bus();
+  void wake_bus();
+  void deliver_inbox(Host& host);
+
+  // ---- agent processes and resource agents (agents.cpp)
+  void spawn_agent(Host& host, const executor::Spawn& spawn);
+  /// Schedules the next step of an agent, unless the agent is killed first.
+  void on_agent(Host& host, RunId id, Duration delay, Event event);
+  void exit_agent(Host& host, RunId id, executor::ChildDone done);
+  void exit_agent(Host& host, RunId id, int exit_code, std::string output = {});
+  void kill_agent(Host& host, RunId id, bool timed_out);
+  void begin_operation(Host& host, RunId id);
+  void end_operation(Host& host, RunId id, bool succeeds);
+  void apply_operation(Host& host, const AgentRun& run, bool takes_effect);
+  void set_promotion_score(Host& host, RunId id, bool remove, int exit_code);
+  [[nodiscard]] int monitor_result(Host& host, const std::string& resource);
+  [[nodiscard]] bool fails(std::uint64_t percent) { return agents_may_fail_ && rng_.chance(percent, 100); }
+  [[nodiscard]] bool has_storage_access(const Host& host) const;
+  void expire_leases(Host& host);
+
+  // ---- fence agents and devices (fence_devices.cpp)
+  void begin_fence_agent(Host& host, RunId id, const executor::Spawn& spawn);
+  void call_device(Host& host, RunId id);
+  /// Carries out the agent's action and returns its exit code.
+  [[nodiscard]] int operate_device(Host& caller, const AgentRun& run);
+  void set_switch(Host& host, bool& power_switch, bool on);
+
   // ---- faults (faults.cpp)
-  void one_fault();
-  void repartition();
-  void heal();
-  void reform_later(std::vector<NodeId> members, Duration delay);
-  void ask_change(Host& host);
-  void end_process(Host& host, const std::vector<std::string>& left_running);
-  void cleanup();
-  void die_at_work();
-  void configure();
-
-  // ---- the power switch (power.cpp)
-  [[nodiscard]] static bool is_fence_call(const executor::Operation& operation);
-  void run_fence_agent(Host& host, const executor::Operation& operation);
-  void switch_power(const std::string& name, const std::string& task);
-  void ask_fence();
-  /// Whoever has asked for a fence and is still there has heard what came of it.
-  void check_fences_answered();
-
-  // ---- what strikes disks and whole clusters (disasters.cpp)
-  void disaster();
-  void power_cut();
+  void inject_fault();
+  void inject_short_disturbance();
+  void record_fault(std::string_view name, const Host* host = nullptr);
+  [[nodiscard]] Duration outage_time();
+  void lose_power(Host& host);
+  void crash_kernel(Host& host);
+  void partition_network();
+  void switch_outage(Duration time);
+  void restart_process(Host& host, Duration after_time);
+  void kill_during_operation(Host& source);
+  void fault_during_fence(Host& target);
+  /// Calls `action` once, when a matching agent is running on some host. Gives up at the end of the episode.
+  void when_agent_runs(const std::function<bool(const AgentRun&)>& matches, const std::function<void(Host&)>& action);
+  void break_service(Host& host);
   void fill_disk(Host& host);
-  void empty_disk(Host& host);
-  [[nodiscard]] bool is_spare(const Host& host) const;
+  void replace_disk(Host& host);
+  [[nodiscard]] bool others_hold_all_changes(const Host& host) const;
+  void request_fence(Host& host);
 
-  // ---- checks (checks.cpp)
-  void check_single(Host& host);
-  void check_digest(Host& host, const Handed& handed);
-  void check_acked(Host& host);
-  void check_end();
-  void check_placed();
-  void check_kept(const std::string& cib);
-  void violated(const std::string& what);
-  void say(const std::string& what);
-  [[nodiscard]] std::vector<NodeId> live() const;
+  // ---- the course of a run, and the administrator (episodes.cpp)
+  void run_episode();
+  void fault_episode(std::uint64_t faults);
+  void short_disturbance_episode();
+  void failover_episode();
+  void node_list_episode();
+  void add_node(Host& host);
+  void remove_node(Host& host);
+  void clone_restart_episode();
+  void send_changes(int changes, Duration within);
+  /// Sends a change through the first node with quorum. The change may be refused or lost.
+  void configure(std::vector<cib::Operation> operations);
+  void repair_hosts();
+  void repair_configuration();
+  /// Ends all faults and waits until the cluster is healthy and idle.
+  void settle();
+  /// Advances time until `obstacle` returns an empty string. Reports the last obstacle if that takes too long.
+  void wait_for(const std::function<std::string()>& obstacle);
 
-  Plan plan_;
+  // ---- checks of resources and the CIB (checks.cpp)
+  void check_limits(const std::string& resource);
+  void check_operation(Host& host, const AgentRun& run);
+  void check_note(const Host& host, const Note& note);
+  void check_digest(const Host& host, const Handed& message);
+  void check_changes_after_sync(const Host& host);
+  void check_changes_kept(const std::string& cib);
+  void check_no_false_failure();
+  /// Why the cluster is not settled; empty if it is.
+  [[nodiscard]] std::string unsettled_reason();
+  [[nodiscard]] std::string cluster_obstacle();
+  [[nodiscard]] std::string placement_obstacle();
+
+  // ---- checks of fencing (fence_checks.cpp)
+  void observe_membership();
+  [[nodiscard]] bool hears(const Host& observer, const Host& target);
+  void check_fence_call(const Host& caller, const AgentRun& run);
+  /// Why the target must not be fenced now; empty if fencing it is justified.
+  [[nodiscard]] std::string why_healthy(const Host& caller, const Host& target);
+  void record_fence(const AgentRun& run, std::uint64_t faults_at_call);
+  void check_no_fence_in_progress(const Host& host, const AgentRun& run);
+
+  Scenario scenario_;
+  Report report_;
   Rng rng_;
   Bus bus_;
   Instant now_{};
-  std::multimap<Instant, std::function<void()>> events_;
-  std::map<NodeId, Host> hosts_;
-  std::map<NodeId, int> part_;  ///< which side of the network a host is on
-  std::uint64_t topology_ = 0;  ///< counts changes of who reaches whom
+  std::multimap<Instant, Event> events_;
+  std::map<NodeId, Host> hosts_;  ///< includes one host that is not in the node list at first
+  std::vector<Host*> nodes_;      ///< the hosts in the node list
+  std::uint64_t topology_ = 0;    ///< counts the changes of who reaches whom
+  std::uint64_t observed_ = 0;    ///< the value of Bus::changes() at the last observe_membership()
+  std::uint64_t episode_ = 0;
+  std::uint64_t faults_ = 0;
+  std::uint64_t last_id_ = 0;  ///< of requests and agent runs
   std::map<std::tuple<RingId, std::size_t, std::uint64_t>, std::string> digests_;
-  std::optional<std::string> violation_;
-  std::uint64_t trace_digest_ = 0xcbf29ce484222325ULL;
-  std::size_t acknowledged_ = 0, starts_seen_ = 0, fences_seen_ = 0;
-  std::uint64_t last_request_ = 0;
-  /// Fences that people asked for: by the host and the number of the request, the process that has to answer.
-  std::map<std::pair<NodeId, std::uint64_t>, std::uint64_t> fences_asked_;
-  bool configured_ = false;
-  bool calm_ = false;  ///< nothing fails by chance any more
-  bool bus_sleeps_ = false;
+  bool bus_sleeps_ = true;
+  bool agents_may_fail_ = false;
+  bool failure_injected_ = false;  ///< an operation really failed or was interrupted since the last cleanup
+  std::string harmless_fault_;     ///< the short disturbance that must cause no stop; empty outside such an episode
 };
 
-/// The value that node `id`'s client has set last in this CIB; 0 = none.
-[[nodiscard]] std::uint64_t value_in(const std::string& cib, NodeId id);
+/// The lifetime of a virtual IP that nobody renews.
+inline constexpr Duration address_lease = 2s;
+/// The other nodes cannot tell the death of a process from the loss of its host if both happen within this time.
+inline constexpr Duration simultaneous_within = 700ms;
 
-inline constexpr int resource_count = 3;
-inline constexpr controller::ConnectionId fence_client{4};
-/// A process and its host's link that end within this time end together, as far as the others can tell.
-inline constexpr auto at_once = std::chrono::milliseconds(700);
+/// The last value that the test client of a node has set in this CIB; 0 if there is none.
+[[nodiscard]] std::uint64_t value_in(const std::string& cib, NodeId id);
 
 }  // namespace relevo::sim

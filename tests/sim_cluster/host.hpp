@@ -1,0 +1,121 @@
+// The state of one simulated host: its power, disk, resource manager, agent processes and services.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "resmgr/controller/controller.hpp"
+#include "resmgr/executor/core.hpp"
+
+namespace relevo::sim {
+
+using Event = std::function<void()>;
+
+/// One run of relevo-resmgrd, with the same cores as the real daemon.
+struct Process {
+  explicit Process(executor::CoreOptions options) : executor(std::move(options)) {}
+
+  controller::Controller controller;
+  executor::Core executor;
+  std::optional<Instant> controller_timer, executor_timer;
+  int immediate_deadlines = 0;  ///< consecutive steps that asked for the next step at once
+  bool may_renew_leases = false;
+  bool was_synced = false;
+  bool paused = false;
+  Instant resumed_at;
+  std::vector<Event> backlog;                                                       ///< waits for the end of a pause
+  std::map<std::uint64_t, std::function<void(const controller::Answer&)>> clients;  ///< by request id
+  bool change_pending = false;                                                      ///< of this host's test client
+  int fence_requests = 0;                                                           ///< not answered yet
+};
+
+struct Disk {
+  controller::Persist stored;
+  std::vector<std::string> saved_aside;  ///< the cib.xml.apart-* files
+  bool full = false;
+};
+
+/// The true state of one resource on one host.
+struct Service {
+  bool active = false;         ///< from the beginning of a start to the end of the stop
+  bool primary = false;        ///< from the beginning of a promote to the end of the demote or stop
+  bool running = false;        ///< what a monitor finds: the start has taken effect
+  bool promoted = false;       ///< what a monitor finds: the promote has taken effect
+  bool score_missing = false;  ///< crm_attribute failed, so the next monitor calls it again
+  Instant lease_ends;          ///< of a virtual IP
+};
+
+/// One process of a resource agent or fence agent. It survives the daemon that started it.
+struct AgentRun {
+  executor::RunToken token;
+  std::uint64_t generation = 0;  ///< of the daemon that started it
+  std::string resource, action;
+  bool is_fence_agent = false;
+  bool recurring = false;
+  Instant started;
+  std::optional<NodeId> target;  ///< of a fence agent
+  bool device_acted = false;
+};
+
+/// Whether one host hears the resource manager of another.
+struct Contact {
+  bool established = false;
+  Instant since;         ///< when it was last established
+  Instant silent_since;  ///< the beginning of the last silence
+};
+
+/// What the checks remember about a host to decide whether fencing it is justified.
+struct FenceEvidence {
+  bool stop_failed = false;  ///< since the host booted
+  bool requested = false;    ///< by an administrator, since the cluster last settled
+  bool just_added = false;   ///< the host is in the node list and has never started the cluster
+  /// The value of the fault counter at the last successful fence call. Reset when the host rejoins.
+  std::optional<std::uint64_t> fenced_at_fault;
+  int fences_since_fault = 0;
+  std::optional<Instant> quorate_since;
+  Instant quorum_lost_at;
+  std::map<NodeId, Contact> contacts;
+};
+
+struct Host {
+  NodeId id;
+  std::string name;
+  bool in_node_list = false;
+
+  // The host has power when its main switch and at least one of its two PDU outlets are on.
+  bool switched_on = false;
+  bool outlet_a = true, outlet_b = true;
+  bool board_dead = false;  ///< the management board lost power with the host
+  bool broken = false;      ///< the host does not boot until it is repaired
+  bool has_storage_key = false;
+  bool key_removed_since_boot = false;
+  [[nodiscard]] bool has_power() const { return switched_on && (outlet_a || outlet_b); }
+
+  bool booting = false;
+  bool up = false;
+  std::uint64_t boot = 0;  ///< changes whenever the host goes down or begins to boot
+  bool paused = false;     ///< the whole virtual machine
+  std::vector<Event> backlog;
+  int side = 0;  ///< hosts on the same side of the network reach each other
+
+  std::unique_ptr<Process> process;
+  std::uint64_t generation = 0;  ///< changes whenever the process starts or ends
+  Instant process_died_at;
+  Disk disk;
+  std::vector<executor::Operation> remembered;  ///< the executor-state file, which a boot removes
+  std::map<std::uint64_t, AgentRun> agents;
+  std::map<std::string, Service> services;
+  std::optional<Duration> agent_time;  ///< overrides the random duration of resource agents
+  /// Without fencing, nothing can stop this host from holding a second copy until this time.
+  Instant unprotected_until;
+
+  // The test client of this host sends one change at a time. Each sets the host's own property to a greater value.
+  std::uint64_t last_value = 0, acknowledged_value = 0;
+  FenceEvidence evidence;
+};
+
+}  // namespace relevo::sim

@@ -1,0 +1,58 @@
+// The result of a simulation: the violations that the checks found, and counters that show what was exercised.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "common/base/time.hpp"
+
+namespace relevo::sim {
+
+/// The properties that the simulator checks. docs/TESTING.md defines each one.
+enum class Check {
+  active_twice,
+  two_primaries,
+  healthy_node_fenced,
+  double_fence,
+  fence_loop,
+  fence_without_quorum,
+  start_during_fence,
+  start_before_unfencing,
+  needless_stop,
+  false_failure,
+  lost_change,
+  not_settled,
+  states_differ,
+  controller_bug,
+};
+
+/// The names on the command line and in the output, in the order of `Check`.
+inline constexpr std::array<std::string_view, 14> check_names{
+    "active-twice",         "two-primaries",      "healthy-node-fenced",    "double-fence",  "fence-loop",
+    "fence-without-quorum", "start-during-fence", "start-before-unfencing", "needless-stop", "false-failure",
+    "lost-change",          "not-settled",        "states-differ",          "controller-bug"};
+
+[[nodiscard]] inline std::string_view name_of(Check check) { return check_names.at(static_cast<std::size_t>(check)); }
+
+struct Violation {
+  Check check;
+  Instant at;
+  std::string message;
+};
+
+/// How often each event occurred, by its description. The keys are string literals.
+using Counters = std::map<std::string_view, std::uint64_t>;
+
+struct Report {
+  std::optional<Violation> violation;  ///< the first one that was not ignored; it ends the run
+  std::map<Check, std::uint64_t> ignored;
+  Counters counters;
+  Duration simulated{0};
+  std::uint64_t trace_digest = 0xcbf29ce484222325ULL;
+};
+
+}  // namespace relevo::sim
