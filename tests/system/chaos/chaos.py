@@ -1,11 +1,12 @@
-"""Random faults on real daemons, and after each round the audits of cluster.py. The seed repeats what happens.
+"""Injects random faults into real clusters and checks each cluster after every round. A seed repeats a run.
 
-usage: chaos.py [--rounds N] [--clusters 3,2a,5,2] [--seed N] [--first ROUND] [--only FAULT,FAULT] [--keep FOLDER]
-       2a is two nodes with an arbiter. The rounds are shared out among the clusters.
+A cluster is named by its number of nodes and these letters: a for an arbiter, f for power fencing, s for storage
+fencing. The rounds are divided among the clusters.
 """
 import argparse
 import contextlib
 import glob
+import multiprocessing
 import os
 import random
 import shutil
@@ -13,14 +14,18 @@ import sys
 import tempfile
 import threading
 import time
+from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 
+import fencing_faults
 from cluster import SERVICES, THINGS, Cluster
 from faults import CAN_MEET, FAULTS, SUPERVISOR
+from fenced_cluster import FencedCluster
 from labkit import main
 
 GRACE = 5  # seconds after a fault within which a host that could not act has let go of what it had
+WITHOUT_FENCING, WITH_FENCING = "3,2a,5,2", "3f,2f,5f,2af,3s"
 
 
 class Round:
@@ -179,48 +184,124 @@ def strike(cluster, number, options):
     return "+".join(fault.__name__ for fault in faults), story, wrong, settled
 
 
-def run_cluster(kind, numbers, options):
-    """Rounds on one kind of cluster; a cluster that failed is replaced. Gives the failed rounds."""
-    failed, numbers = [], list(numbers)
-    while numbers:
-        with Cluster(int(kind.rstrip("a")), arbiter=kind.endswith("a")) as cluster:
-            while numbers:
-                number = numbers.pop(0)
-                name, story, wrong, settled = strike(cluster, number, options)
-                print(f"{'FAIL' if wrong else 'ok  '} {kind:>2} nodes, round {number}: {name}, settled after {settled:.1f} s", flush=True)
-                if wrong:
-                    folder = f"{options.keep}/{kind}-{number}"
-                    cluster.save(folder)
-                    with open(f"{folder}/story.txt", "w") as f:
-                        f.write("\n".join([name, *story, "", *wrong, ""]))
-                    print("     " + "\n     ".join(wrong[:10]), flush=True)
-                    print(f"     again: chaos.py --seed {options.seed} --clusters {kind} --first {number} --rounds 1; logs: {folder}", flush=True)
-                    failed.append(f"{kind}/{number}")
+def has_fencing(kind: str) -> bool:
+    return kind.endswith(("f", "s"))
+
+
+def make_cluster(kind: str, options: argparse.Namespace) -> Cluster | FencedCluster:
+    nodes, arbiter = int(kind.rstrip("afs")), "a" in kind
+    if has_fencing(kind):
+        return FencedCluster(nodes, arbiter, storage=kind.endswith("s"), timeout=options.slowest + 20)
+    return Cluster(nodes, arbiter)
+
+
+def run_round(cluster: Cluster | FencedCluster, kind: str, number: int, options: argparse.Namespace) -> Counter[str]:
+    """Runs and reports one round. Returns what it adds to the totals."""
+    totals = Counter({"rounds": 1})
+    changes_before = cluster.changes.count
+    if isinstance(cluster, FencedCluster):
+        calls_before = len(cluster.device.calls)
+        name, story, problems, settled = fencing_faults.run_round(
+            cluster, random.Random(f"{options.seed}/{number}"), options.only.split(",") if options.only else [],
+            fencing_faults.Slowness(options.slow, options.slowest))
+        calls = cluster.device.calls[calls_before:]
+        totals.update({"fence calls": len(calls), "needless fences": sum(bool(call.problem) for call in calls),
+                       "second copies": sum(problem.startswith("ACTIVE TWICE") for problem in problems)})
+    else:
+        name, story, problems, settled = strike(cluster, number, options)
+    totals.update({"acknowledged changes": cluster.changes.count - changes_before, "failed rounds": int(bool(problems)),
+                   "lost changes": sum(problem.startswith("LOST") for problem in problems)})
+    lines = [f"{'FAIL' if problems else 'ok  '} cluster {kind:3} round {number}: {name}, settled after {settled:.1f} s"]
+    if problems:
+        folder = f"{options.keep}/{kind}-{number}"
+        cluster.save(folder)
+        with open(f"{folder}/story.txt", "w") as file:
+            file.write("\n".join([name, *story, "", *problems, ""]))
+        only = f" --only {options.only}" if options.only else ""
+        lines += [*problems[:10], f"logs: {folder}",
+                  f"to repeat: chaos.py --seed {options.seed} --clusters {kind} --first {number} --rounds 1{only}"]
+    print("\n     ".join(lines), flush=True)
+    return totals
+
+
+def run_cluster(kind: str, numbers: range, options: argparse.Namespace) -> Counter[str]:
+    """Runs rounds on one kind of cluster. A new cluster replaces one that has failed a round."""
+    totals: Counter[str] = Counter()
+    remaining = list(numbers)
+    while remaining:
+        with make_cluster(kind, options) as cluster:
+            while remaining:
+                result = run_round(cluster, kind, remaining.pop(0), options)
+                totals.update(result)
+                if result["failed rounds"]:
                     break
-    return failed
+    return totals
 
 
-def test():
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--rounds", type=int, default=300)
-    parser.add_argument("--clusters", default="3,2a,5,2")
-    parser.add_argument("--seed", type=int, default=random.randrange(1 << 31))
-    parser.add_argument("--first", type=int, default=1)
-    parser.add_argument("--only", default="")
-    parser.add_argument("--keep", default="")
+def run_in_parallel(shares: list[tuple[str, range]], options: argparse.Namespace) -> Counter[str]:
+    """Runs each share of the rounds in a process with its own lab, `options.jobs` at a time."""
+    results = multiprocessing.SimpleQueue()  # type: ignore[var-annotated]
+    slots = multiprocessing.Semaphore(options.jobs)
+
+    def work(kind: str, numbers: range) -> None:
+        with slots:
+            results.put(run_cluster(kind, numbers, options))
+
+    workers = [multiprocessing.get_context("fork").Process(target=work, args=share) for share in shares]
+    try:
+        for worker in workers:
+            worker.start()
+        for worker in workers:
+            worker.join()
+    finally:
+        for worker in filter(multiprocessing.process.BaseProcess.is_alive, workers):
+            worker.terminate()  # it takes its lab down
+            worker.join()
+    totals: Counter[str] = Counter()
+    while not results.empty():
+        totals.update(results.get())
+    return totals
+
+
+def parse_options() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--rounds", type=int, default=300, help="run this many rounds in total")
+    parser.add_argument("--clusters", default=f"{WITHOUT_FENCING},{WITH_FENCING}", help="use these clusters (default: %(default)s)")
+    parser.add_argument("--fencing", dest="clusters", action="store_const", const=WITH_FENCING, help="use only the clusters with fencing")
+    parser.add_argument("--jobs", type=int, default=1, help="run this many labs at a time")
+    parser.add_argument("--slow", type=float, default=2, metavar="PERCENT",
+                        help="make an agent, the fence device or a boot very slow in this share of the rounds (default: %(default)s)")
+    parser.add_argument("--slowest", type=float, default=100, metavar="SECONDS", help="limit those slow times (default: %(default)s)")
+    parser.add_argument("--seed", type=int, default=random.randrange(1 << 31), help="repeat the run that printed this seed")
+    parser.add_argument("--first", type=int, default=1, metavar="ROUND", help="begin with this round")
+    parser.add_argument("--only", default="", metavar="FAULT,FAULT", help="inject only these faults")
+    parser.add_argument("--keep", default="", metavar="FOLDER", help="save the logs of failed rounds here")
     options = parser.parse_args()
+    options.kinds = options.clusters.split(",")
+    if options.only:
+        def knows_faults(kind: str) -> bool:
+            faults = fencing_faults.FAULTS if has_fencing(kind) else FAULTS
+            return set(options.only.split(",")) <= {fault.__name__ for fault in faults}
+        options.kinds = list(filter(knows_faults, options.kinds))
+        if not options.kinds:
+            parser.error(f"none of the clusters has the faults '{options.only}': see faults.py and fencing_faults.py")
+    return options
+
+
+def test() -> None:
+    options = parse_options()
     options.keep = options.keep or tempfile.mkdtemp(prefix="relevo-chaos-")
     print(f"seed {options.seed}", flush=True)
-    kinds = options.clusters.split(",")
-    failed = []
-    for i, kind in enumerate(kinds):
-        last = options.first + options.rounds
-        failed += run_cluster(kind, range(options.first + i, last, len(kinds)), options)
-    if not failed and os.path.isdir(options.keep):
-        with contextlib.suppress(OSError):  # it had something before
-            os.rmdir(options.keep)
-    print(f"{options.rounds - len(failed)} rounds passed, {len(failed)} failed: {' '.join(failed)}", flush=True)
-    if failed:
+    labs = max(len(options.kinds), options.jobs)
+    shares = [(options.kinds[i % len(options.kinds)], range(options.first + i, options.first + options.rounds, labs))
+              for i in range(labs)]
+    totals = run_in_parallel(shares, options)
+    with contextlib.suppress(OSError):  # it is not empty if a round failed
+        os.rmdir(options.keep)
+    print(", ".join(f"{count} {name}" for name, count in totals.items()), flush=True)
+    passed = totals["rounds"] - totals["failed rounds"]
+    print(f"{passed} rounds passed, {options.rounds - passed} failed", flush=True)
+    if passed != options.rounds:
         sys.exit(1)
 
 

@@ -1,0 +1,316 @@
+"""The rounds of `make chaos` on clusters with fencing. Each fault is one function.
+
+A fault must record every node that it silences (Hosts.silent), because the fence device counts any other fence as a
+fence of a healthy node.
+"""
+import math
+import random
+import signal
+import threading
+import time
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
+
+from disturbances import DISTURBANCES, pause_host, switch_outage
+from fence_device import Behavior
+from fenced_cluster import DATABASE, FencedCluster
+from lab_hosts import full_name, now
+
+MEMBERSHIP, MANAGER = "relevo-membershipd", "relevo-resmgrd"
+
+
+@dataclass
+class Slowness:
+    """In `percent` of the rounds, an agent, the device or a boot takes between 5 s and `longest` seconds."""
+    percent: float
+    longest: float
+
+
+class Round:
+    """The cluster and the random numbers of one fault."""
+
+    def __init__(self, cluster: FencedCluster, rng: random.Random) -> None:
+        self.cluster, self.hosts, self.nodes, self.rng = cluster, cluster.hosts, cluster.nodes, rng
+
+    def record(self, text: str) -> None:
+        self.cluster.device.last_fault_at = now()
+        self.cluster.device.history.append((now(), f"FAULT {text}"))
+
+    def outage_time(self) -> float:
+        """Returns a time well below the grace time, near it, or long enough for a fence to begin."""
+        return self.rng.uniform(*self.rng.choice([(0.2, 2), (2.5, 4), (4, 7)]))
+
+    def wait(self, least: float, most: float) -> None:
+        time.sleep(self.rng.uniform(least, most))
+
+    def node(self) -> str:
+        return self.rng.choice(self.nodes)
+
+    def run(self, node: str, *words: str, check: bool = True) -> None:
+        self.record(f"{node}: {' '.join(words)}")
+        done = self.cluster.attempt(node, *words)
+        if check and done.returncode != 0:
+            raise AssertionError(f"{node}: {' '.join(words)}: exit {done.returncode}: {done.stdout}{done.stderr}")
+
+    def power_off(self, node: str) -> None:
+        self.record(f"power loss of {node}")
+        self.hosts.power_off(node)
+
+    def kill(self, node: str, *programs: str) -> None:
+        """Kills daemons and waits until the supervisor has restarted them."""
+        with self.hosts.silent([node]):
+            self.record(f"kill {' and '.join(programs)} on {node}")
+            for program in programs:
+                self.hosts.send_signal(node, program, signal.SIGKILL)
+            time.sleep(0.1)
+            self.wait_for(lambda: not self.hosts.is_up(node) or self.hosts.snapshot(node).get("synced"), 15)
+
+    @staticmethod
+    def wait_for(condition: Callable[[], object], limit: float) -> None:
+        end = now() + limit
+        while not condition() and now() < end:
+            time.sleep(0.05)
+
+    def wait_for_fence_call(self, node: str) -> None:
+        self.wait_for(lambda: node in self.cluster.device.active, 8)
+
+
+Fault = Callable[[Round], None]
+
+
+def power_loss(r: Round) -> None:
+    for node in r.rng.sample(r.nodes, r.rng.choice([1, 1, 2])):
+        r.power_off(node)
+        r.wait(0, 0.5)
+    time.sleep(r.outage_time())
+
+
+def power_loss_of_all_nodes(r: Round) -> None:
+    for node in r.nodes:
+        r.power_off(node)
+    for node in r.rng.sample(r.nodes, len(r.nodes)):
+        r.hosts.power_on(node)
+        r.wait(0, 1)
+
+
+def kernel_crash(r: Round) -> None:
+    """The host reboots by itself, so the device never reports it as off."""
+    with r.hosts.power_lock:
+        node = r.node()
+        r.power_off(node)
+        r.hosts.power_on(node)
+
+
+def partition(r: Round) -> None:
+    numbers = [node.removeprefix("nodo") for node in r.rng.sample(r.nodes, len(r.nodes))]
+    cut = r.rng.randrange(1, len(numbers))
+    verb, sides = "partition", f"{','.join(numbers[:cut])}:{','.join(numbers[cut:])}"
+    if r.rng.random() < 0.2:
+        verb, sides = "one-way", f"{numbers[0]}:{numbers[1]}"
+    with r.hosts.silent(r.nodes):
+        r.record(f"{verb} {sides}")
+        r.cluster.lab.lab(verb, sides)
+        time.sleep(r.outage_time())
+        r.record("the network is repaired")
+        r.cluster.lab.lab("heal")
+
+
+def switch_failure(r: Round) -> None:
+    seconds = r.outage_time()
+    r.record(f"switch outage of {seconds:.1f} s")
+    switch_outage(r.cluster, "", seconds)
+    r.record("the network is repaired")
+
+
+def host_pause(r: Round) -> None:
+    node, seconds = r.node(), r.outage_time()
+    r.record(f"pause of {node} for {seconds:.1f} s")
+    pause_host(r.cluster, node, seconds)
+    r.record(f"{node} resumes")
+
+
+def daemon_hang(r: Round) -> None:
+    node, program = r.node(), r.rng.choice([MEMBERSHIP, MANAGER])
+    with r.hosts.silent([node]):
+        r.record(f"{program} on {node} hangs")
+        r.hosts.send_signal(node, program, signal.SIGSTOP)
+        time.sleep(r.outage_time())
+        r.record(f"{program} on {node} resumes")
+        r.hosts.send_signal(node, program, signal.SIGCONT)
+
+
+def daemon_kill(r: Round) -> None:
+    r.kill(r.node(), *r.rng.choice([[MANAGER], [MEMBERSHIP], [MANAGER, MEMBERSHIP]]))
+
+
+def daemon_kill_during_fence(r: Round) -> None:
+    """The node that runs the fence agent loses its resource manager or its power."""
+    target = r.node()
+    r.power_off(target)
+    r.wait_for_fence_call(target)
+    calls = r.cluster.device.calls
+    caller = calls[-1].caller if calls and calls[-1].target == target else r.node()
+    if r.rng.random() < 0.7:
+        r.kill(caller, MANAGER)
+    else:
+        r.power_off(caller)
+
+
+def daemon_kill_during_operation(r: Round) -> None:
+    """The agent outlives its daemon, while the cluster wants the resource on another node."""
+    admin, began = r.nodes[0], now()
+    r.cluster.set_timing(*(r.rng.uniform(1, 3) for _ in range(3)))
+    event, resource = r.rng.choice([("start", "s1"), ("stop", "s1"), ("promote", DATABASE), ("demote", DATABASE)])
+    source = r.cluster.nodes_with("promoted" if resource == DATABASE else "started", resource)[0]
+    r.run(admin, "pcs", "node", "standby", full_name(source))
+
+    def nodes_at_work() -> list[str]:
+        return [entry.node for entry in r.cluster.trace(began, event) if entry.resource == resource]
+
+    r.wait_for(nodes_at_work, 15)
+    r.run(admin, "pcs", "node", "unstandby", full_name(source))
+    r.cluster.set_timing()
+    for node in nodes_at_work()[:1]:
+        r.kill(node, MANAGER)
+    time.sleep(3)  # the old agent ends within this time
+
+
+def stop_failure(r: Round) -> None:
+    node = r.cluster.nodes_with(*r.rng.choice([("started", "s1"), ("promoted", DATABASE)]))[0]
+    r.cluster.set_stop_fails(node, True)
+    r.run(next(other for other in r.nodes if other != node), "pcs", "node", "standby", full_name(node))
+    r.wait_for_fence_call(node)
+
+
+def manual_fence(r: Round) -> None:
+    target = r.node()
+    r.cluster.device.requested.add(target)
+    origin = r.node()
+    threading.Thread(target=r.run, args=(origin, "pcs", "stonith", "fence", full_name(target)), kwargs={"check": False},
+                     daemon=True).start()
+    r.wait_for_fence_call(target)
+
+
+def standby(r: Round) -> None:
+    r.run(r.node(), "pcs", "node", "standby", full_name(r.node()), check=False)
+    r.wait(0, 2)
+
+
+def cluster_restart(r: Round) -> None:
+    """Nodes that stop and start cleanly are never silent, so none of them may be fenced."""
+    nodes = r.rng.sample(r.nodes, r.rng.randint(1, len(r.nodes)))
+    for verb in ("stop", "start"):
+        with ThreadPoolExecutor(len(nodes)) as pool:
+            for done in [pool.submit(r.run, node, "relevo", "cluster", verb) for node in nodes]:
+                done.result()
+        r.wait(0, 1)
+
+
+def clone_restart(r: Round) -> None:
+    r.run(r.node(), "pcs", "resource", "disable", f"{DATABASE}-clone", "--wait=500")
+    r.run(r.node(), "pcs", "resource", "enable", f"{DATABASE}-clone")
+
+
+def node_removed_and_added(r: Round) -> None:
+    """The new node has run nothing, so it must not be fenced before it starts the cluster."""
+    if len(r.nodes) < 3:
+        return cluster_restart(r)
+    admin, node, password = r.nodes[0], r.nodes[-1], "only-for-this-lab"
+    for host in r.nodes:
+        r.run(host, "sh", "-c", f"echo hacluster:{password} | chpasswd")
+    authenticate = ("pcs", "host", "auth", *map(full_name, r.nodes), "-u", "hacluster", "-p", password)
+    r.run(admin, *authenticate)
+    r.run(admin, "pcs", "cluster", "node", "remove", full_name(node))
+    r.wait(0, 1)
+    r.run(admin, *authenticate)
+    r.run(admin, "pcs", "cluster", "node", "add", full_name(node))
+    time.sleep(r.outage_time())
+    r.run(node, "relevo", "cluster", "start")
+
+
+def short_disturbance(r: Round) -> None:
+    disturbance, node = r.rng.choice(DISTURBANCES), r.node()
+    r.record(f"{disturbance.name} on {node}")
+    if problems := disturbance.run(r.cluster, node):
+        raise AssertionError("; ".join(problems))
+
+
+# Only one fault at a time may use the network, because `relevo lab heal` ends all network faults.
+NETWORK_FAULTS: list[Fault] = [partition, switch_failure, host_pause]
+HOST_FAULTS: list[Fault] = [power_loss, power_loss_of_all_nodes, kernel_crash, daemon_hang, daemon_kill,
+                            daemon_kill_during_fence, manual_fence, standby]
+# These need a cluster in which nothing else goes wrong.
+EXCLUSIVE_FAULTS: list[Fault] = [daemon_kill_during_operation, stop_failure, cluster_restart, clone_restart,
+                                 node_removed_and_added, short_disturbance]
+FAULTS = NETWORK_FAULTS + HOST_FAULTS + EXCLUSIVE_FAULTS
+
+
+def choose_faults(rng: random.Random, only: list[str]) -> list[Fault]:
+    if only:
+        return [rng.choice([fault for fault in FAULTS if fault.__name__ in only])]
+    if rng.random() < 0.25:
+        return [rng.choice(NETWORK_FAULTS + HOST_FAULTS), rng.choice(HOST_FAULTS)]
+    return [rng.choice(FAULTS + NETWORK_FAULTS)]
+
+
+def draw_timing(cluster: FencedCluster, rng: random.Random, slowness: Slowness) -> float:
+    """Sets how long agents, the device and boots take in this round. Returns the longest of these times."""
+    slow_part = rng.choice(["agent", "device", "boot"]) if rng.uniform(0, 100) < slowness.percent else ""
+    slow_time = math.exp(rng.uniform(math.log(5), math.log(slowness.longest)))
+    agent_times = [rng.choice([0, 0, rng.uniform(0, 1)]) for _ in range(3)]
+    if slow_part == "agent":
+        agent_times[rng.randrange(3)] = slow_time
+    cluster.set_timing(*agent_times)
+    cluster.hosts.boot_time = slow_time if slow_part == "boot" else rng.uniform(2, 4)
+    device_rng = random.Random(rng.random())
+
+    def next_behavior() -> Behavior:
+        total = slow_time if slow_part == "device" else device_rng.choice([0, 0.3, device_rng.uniform(0, 4)])
+        until_action = round(device_rng.uniform(0, total), 2)
+        failure = device_rng.choice(["before", "after", "hang"]) if device_rng.random() < 0.15 else ""
+        return Behavior(until_action, round(total - until_action, 2), failure)
+
+    cluster.device.next_behavior = next_behavior
+    return slow_time if slow_part else 0
+
+
+def run_round(cluster: FencedCluster, rng: random.Random, only: list[str], slowness: Slowness) -> tuple[str, list[str], list[str], float]:
+    """Runs one round. Returns the names of its faults, its timeline, its problems, and the time that it took to settle."""
+    faults, began, problems = choose_faults(rng, only), now(), []
+    slow_time = draw_timing(cluster, rng, slowness)
+    delay = rng.choice(["0s", "0s", "0s", "2s"])
+    cluster.hosts.modify(cluster.nodes[0], "resources", '<primitive id="fence"><instance_attributes id="fence-delay">'
+                         f'<nvpair id="fence-delay-base" name="pcmk_delay_base" value="{delay}"/></instance_attributes></primitive>')
+    problems += cluster.settle(60 + 5 * slow_time)
+    with cluster.changes.going_on(cluster.nodes), ThreadPoolExecutor(len(faults)) as pool:
+        running = []
+        for fault in faults:
+            time.sleep(rng.uniform(0, 0.5))
+            running.append(pool.submit(fault, Round(cluster, random.Random(rng.random()))))
+        for done in running:
+            try:
+                done.result()
+            except AssertionError as error:
+                problems.append(str(error))
+    ended = now()
+    cluster.device.history.append((ended, "all faults end"))
+    cluster.device.next_behavior = Behavior
+    cluster.set_timing()
+    for node in cluster.nodes:
+        cluster.set_stop_fails(node, False)
+    if standby in faults or stop_failure in faults:
+        end_standby(cluster, 60 + 5 * slow_time)
+    problems += cluster.settle(60 + 5 * slow_time) + cluster.safety_problems(began)
+    cluster.device.requested.clear()
+    return "+".join(fault.__name__ for fault in faults), cluster.timeline(began), problems, now() - ended
+
+
+def end_standby(cluster: FencedCluster, limit: float) -> None:
+    """Tries until a node accepts the change. If none does, settle() reports the instance that is missing."""
+    end = now() + limit
+    while now() < end:
+        cluster.repair_hosts()
+        if not cluster.cluster_problem() and cluster.attempt(cluster.nodes[0], "pcs", "node", "unstandby", "--all").returncode == 0:
+            return
+        time.sleep(0.3)
