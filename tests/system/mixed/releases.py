@@ -119,7 +119,8 @@ class Hosts(Configured, Lab):
               cp {tree}/bin/$program {PLACE}/bin/$program.new && mv {PLACE}/bin/$program.new {PLACE}/bin/$program
             done
             cp -a --remove-destination {tree}/bin/compat/. {PLACE}/bin/compat/
-            for agent in heartbeat/IPaddr2 heartbeat/Dummy pacemaker/Dummy; do
+            for agent in heartbeat/IPaddr2 heartbeat/Dummy pacemaker/Dummy relevo/tracker; do
+              [ $agent != relevo/tracker ] || [ -e {tree}/ocf/resource.d/$agent ] || continue  # release 6fc7e33 has none
               mkdir -p {PLACE}/ocf/resource.d/$(dirname $agent)
               cp {tree}/ocf/resource.d/$agent {PLACE}/ocf/new && mv {PLACE}/ocf/new {PLACE}/ocf/resource.d/$agent
             done""")

@@ -11,15 +11,10 @@ from labkit import RELEVO, VIP, expect, main, run
 from releases import Hosts, former_release, today
 from truth import Truth
 
-KEPT = {
-    "a cluster option": ".//crm_config//nvpair[@name='stonith-enabled'][@value='false']",
-    "an attribute of a node": ".//node[@uname='nodo2.example.com']//nvpair[@name='rack'][@value='A']",
-    "a node's maintenance": ".//node[@uname='nodo3.example.com']//nvpair[@name='maintenance'][@value='on']",
-    "a resource with its parameters": ".//primitive[@id='VIP']//nvpair[@name='ip'][@value='172.31.0.100']",
-    "an operation's time-out": ".//primitive[@id='d1']//op[@name='start'][@timeout='20s']",
-    "a constraint": ".//rsc_location[@rsc='d1'][@score='100']",
-    "a default": ".//rsc_defaults//nvpair[@name='resource-stickiness'][@value='50']",
-}
+
+def configuration(cib):
+    """Returns each element of a CIB's configuration section, with its attributes and its parent."""
+    return {(parent.tag, parent.get("id"), child.tag, *sorted(child.items())) for parent in ET.fromstring(cib).find("configuration").iter() for child in parent}
 
 
 def reserved(hosts, node):
@@ -36,16 +31,19 @@ def open_state(kind):
                 run(RELEVO, "lab", "exec", "--name", hosts.name, node, "--", "tar", "xf", "-", "-C", "/", "--no-same-owner", stdin=state)
             epoch = max(epoch, int(re.search(r' epoch="(\d+)"', hosts.sh(node, "cat", "/var/lib/relevo/cib/cib.xml")).group(1)))
             number = max(number, reserved(hosts, node))
+        saved = hosts.sh("nodo1", "cat", "/var/lib/relevo/cib/cib.xml")
+        addresses = [pair.get("value") for pair in ET.fromstring(saved).iterfind("configuration//nvpair[@name='ip']")]
+        expect(VIP in addresses, f"{kind}: the saved configuration has the virtual IPs {addresses}")
         for node in hosts.nodes():
             hosts.start(node, wait=False)
-        with Truth(hosts, [VIP, "d1"]) as truth:
+        with Truth(hosts, [*addresses, "d1"]) as truth:
             one_owner = lambda: [f"{thing} is on {nodes}" for thing, nodes in truth.everywhere().items() if len(nodes) != 1]  # noqa: E731
             settle(hosts, hosts.nodes(), one_owner)
             expect(truth.longest_overlap() == 0, f"{kind}: one ring, one CIB, one owner of everything")
-        cib = ET.fromstring(hosts.sh("nodo1", "cibadmin", "-Q"))
-        for what, path in KEPT.items():
-            expect(cib.find(path) is not None, f"{kind}: {what} is there")
-        expect(int(cib.get("epoch")) >= epoch, f"{kind}: the configuration's version goes on from {epoch}")
+        cib = hosts.sh("nodo1", "cibadmin", "-Q")
+        lost = configuration(saved) - configuration(cib)
+        expect(not lost, f"{kind}: all {len(configuration(saved))} elements of the saved configuration are unchanged {lost or ''}")
+        expect(int(ET.fromstring(cib).get("epoch")) >= epoch, f"{kind}: the configuration's version goes on from {epoch}")
         ring = json.loads(hosts.sh("nodo1", "relevo", "cluster", "status", "--json"))["ring"]
         expect(int(ring.partition(".")[2], 16) > number, f"{kind}: ring numbers go on, from {number:x} to {ring}")
         expect(" active " in hosts.sh("nodo1", "relevo", "cluster", "key", "list"), f"{kind}: the keys are taken")
