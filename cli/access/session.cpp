@@ -9,6 +9,7 @@
 
 #include "cli/view/plan_text.hpp"
 #include "common/io/file.hpp"
+#include "resmgr/cib/limits.hpp"
 #include "resmgr/cib/patch.hpp"
 
 namespace relevo::cli::access {
@@ -63,7 +64,7 @@ Status Session::commit(std::vector<cib::Operation> operations, const Manner& man
     return client_->wait_idle(*manner.wait);
   }
   if (manner.wait) return fail(ErrorKind::invalid, "Cannot use '-f' together with '--wait'");
-  auto applied = cib::apply(document_, change);
+  auto applied = cib::apply_within_limits(document_, change);
   if (!applied) return pass(applied.error());
   document_ = std::move(applied->document);
   std::error_code error;
@@ -80,7 +81,7 @@ bool Session::has_changed(const cib::Version& since) const {
 }
 
 Status Session::show_plan(const cib::Change& change) {
-  auto applied = cib::apply(document_, change);
+  auto applied = cib::apply_within_limits(document_, change);
   if (!applied) return pass(applied.error());
   auto text = view::plan_difference(document_, applied->document, wall_now());
   if (!text) return pass(text.error());

@@ -14,6 +14,7 @@
 #include "cli/pacemaker/input.hpp"
 #include "common/io/file.hpp"
 #include "common/io/root.hpp"
+#include "resmgr/cib/limits.hpp"
 
 namespace relevo::cli::lowlevel {
 namespace {
@@ -75,7 +76,7 @@ Status Source::apply(std::vector<cib::Operation> operations, const std::string& 
     if (!version) return pass(version.error());
     return {};
   }
-  auto applied = cib::apply(document_, change);
+  auto applied = cib::apply_within_limits(document_, change);
   if (!applied) return pass(applied.error());
   document_ = std::move(applied->document);
   // In its place: who has the file open reads the change.

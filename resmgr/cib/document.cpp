@@ -17,6 +17,10 @@
 namespace relevo::cib {
 namespace {
 
+/// Earlier releases let a series of changes build a document beyond the limits of a single input. It must still open,
+/// so that it can be corrected. limits.hpp keeps new changes within the usual limits.
+constexpr xml::Limits stored_limits{.max_depth = 512, .max_attributes = 1024};
+
 std::uint64_t number(const pugi::xml_node& node, std::string_view name) {
   return parse_uint(xml::attribute_or(node, name)).value_or(0);
 }
@@ -30,7 +34,7 @@ std::string to_string(const Version& version) {
 Document::Document() : xml_(std::make_unique<pugi::xml_document>()) { complete(xml_->append_child("cib")); }
 
 Result<Document> Document::parse(std::string_view text) {
-  auto tree = xml::parse(text);
+  auto tree = xml::parse(text, stored_limits);
   if (!tree) return pass(tree.error());
   return checked(std::move(*tree), [&](const pugi::xml_node& node) { return xml::line_of(text, node); });
 }
@@ -40,7 +44,7 @@ Result<Document> Document::take(std::string text) {
   for (auto end = text.find('\n'); end != std::string::npos; end = text.find('\n', end + 1))
     ends.push_back(static_cast<std::ptrdiff_t>(end));
   auto kept = std::make_unique<std::string>(std::move(text));
-  auto tree = xml::parse_in_place(*kept);
+  auto tree = xml::parse_in_place(*kept, stored_limits);
   if (!tree) return pass(tree.error());
   auto document = checked(std::move(*tree), [&](const pugi::xml_node& node) {
     return static_cast<std::size_t>(std::lower_bound(ends.begin(), ends.end(), node.offset_debug()) - ends.begin()) + 1;

@@ -18,6 +18,11 @@ std::vector<std::string> notices(const Document& cib) {
         all.push_back(
             fmt::format("{} cannot save the configuration on its disk, the others go on without it: {}", node, value));
       if (name == alert_notice) all.push_back(fmt::format("{} cannot tell what happens there: {}", node, value));
+      if (name == safe_mode_notice)
+        all.push_back(
+            fmt::format("the resource manager on {} is in safe mode: {}. It keeps resources running, but it does not "
+                        "plan, fence or send alerts. Run 'relevo undo' or correct the configuration",
+                        node, value));
       if (name == apart_notice)
         all.push_back(fmt::format(
             "changes that {0} took while it was apart from the others were not kept: they are in {1} beside its "

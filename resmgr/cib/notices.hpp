@@ -19,6 +19,9 @@ inline constexpr std::string_view apart_notice = "relevo-apart";
 /// Its value: which programs of alerts the node cannot run, and why.
 inline constexpr std::string_view alert_notice = "relevo-alerts";
 
+/// Set while the node's resource manager is in safe mode after repeated crashes. Its value is the cause.
+inline constexpr std::string_view safe_mode_notice = "relevo-safe-mode";
+
 /// A sentence for each, in the order of the nodes.
 [[nodiscard]] std::vector<std::string> notices(const Document& cib);
 

@@ -6,6 +6,7 @@
 
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/limits.hpp"
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/model/cluster_options.hpp"
 #include "resmgr/rules/unreadable.hpp"
@@ -98,6 +99,7 @@ Notes verify(const Document& document) {
   check_options(document, notes);
   check_operations(document, notes);
   check_rules(document, notes);
+  for (auto& message : limit_violations(document)) notes.push_back(Note{Level::error, std::move(message)});
   check_nodes(document, notes);
   std::stable_partition(notes.begin(), notes.end(), [](const Note& item) { return item.level == Level::error; });
   return notes;

@@ -1,9 +1,14 @@
 // What local clients ask for.
+#include "resmgr/cib/limits.hpp"
 #include "resmgr/controller/impl.hpp"
 #include "resmgr/model/text_rule.hpp"
 
 namespace relevo::controller {
 namespace {
+
+Error membership_is_changing() {
+  return {"cannot check the change while this node is synchronizing with the cluster; try again", ErrorKind::try_again};
+}
 
 /// Changes of the CIB are judged as XML where they are applied.
 Status check_text(const Request& request) {
@@ -41,6 +46,11 @@ void Controller::Impl::on(ClientRequest&& input, Turn& turn) {
   } else if (auto* apply = std::get_if<ApplyRequest>(&input.request)) {
     if (apply->change.origin.empty()) apply->change.origin = name;
     if (apply->change.at.seconds == 0) apply->change.at = turn.wall;
+    // Only this node checks the limits. A refusal after ordering would make replicas of different releases diverge.
+    if (auto ok = cib::check_limits(replica.cib(), apply->change); !ok) {
+      const bool may_be_stale = !synced && ok.error().kind != ErrorKind::invalid;
+      return reply(connection, id, may_be_stale ? membership_is_changing() : ok.error(), turn);
+    }
     command(std::move(apply->change));
   } else if (auto* cleanup = std::get_if<CleanupRequest>(&input.request)) {
     command(std::move(*cleanup));

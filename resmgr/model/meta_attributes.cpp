@@ -31,6 +31,8 @@ const std::vector<ClusterOption>& meta_attributes() {
       {"promotable", boolean, "false", "", "Some instances are promoted"},
       {"promoted-max", integer, "1", "", "How many instances are promoted"},
       {"promoted-node-max", integer, "1", "", "How many promoted instances one node may have"},
+      {"relevo-start-alone", boolean, "false", "",
+       "Start without quorum while the cluster has at most two nodes and fencing is disabled"},
       {"remote-addr", text, "", "", "The address of the remote node that it makes"},
       {"remote-allow-migrate", boolean, "false", "", "The remote node that it makes may move while it runs"},
       {"remote-connect-timeout", duration, "60s", "", "How long a connection to the remote node may take"},

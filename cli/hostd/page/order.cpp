@@ -25,6 +25,7 @@
 #include "cli/verbs/update.hpp"
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/limits.hpp"
 #include "resmgr/advice/settle.hpp"
 #include "resmgr/advice/suppose.hpp"
 #include "resmgr/advice/supposition.hpp"
@@ -403,7 +404,7 @@ tl::expected<Intention, Refusal> intend(const Order& wanted, const cib::Document
     if (auto good = check_move(order, document, *change, means.now); !good) return pass(good.error());
     change->warnings.clear();
   }
-  auto applied = cib::apply(document, {change->operations, "", "", "", means.now.at});
+  auto applied = cib::apply_within_limits(document, {change->operations, "", "", "", means.now.at});
   if (!applied) return pass(applied.error());
   intention.after = std::move(applied->document);
   intention.operations = std::move(change->operations);
