@@ -13,9 +13,7 @@ std::optional<std::string_view> in_set(const pugi::xml_node& set, std::string_vi
   return std::nullopt;
 }
 
-}  // namespace
-
-std::optional<std::string_view> property(const Document& document, std::string_view name) {
+std::optional<std::string_view> by_exact_name(const Document& document, std::string_view name) {
   const auto config = document.section("crm_config");
   if (const auto value = in_set(xml::child(config, "cluster_property_set", "cib-bootstrap-options"), name))
     return value;
@@ -24,12 +22,22 @@ std::optional<std::string_view> property(const Document& document, std::string_v
   return std::nullopt;
 }
 
+}  // namespace
+
+std::optional<std::string_view> property(const Document& document, std::string_view name) {
+  return model::configured_value(name, [&](std::string_view exact) { return by_exact_name(document, exact); });
+}
+
 std::string_view text_option(const Document& document, std::string_view name) {
   return model::text_of(name, property(document, name));
 }
 
 bool bool_option(const Document& document, std::string_view name) {
   return model::bool_of(name, property(document, name));
+}
+
+int number_option(const Document& document, std::string_view name) {
+  return model::score_of(name, property(document, name)).value;
 }
 
 Duration duration_option(const Document& document, std::string_view name) {

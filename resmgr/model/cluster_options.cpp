@@ -89,6 +89,8 @@ const std::vector<ClusterOption>& cluster_options() {
        "A remote node may be fenced by a part of the cluster that has no quorum"},
       {"fencing-action", choice, "reboot", "reboot|off|poweroff", "", "stonith-action"},
       {"fencing-enabled", boolean, "true", "", "", "stonith-enabled"},
+      {"fencing-max-attempts", score, "10", "", "", "stonith-max-attempts"},
+      {"fencing-reaction", choice, "stop", "stop|panic", "", "fence-reaction"},
       {"fencing-timeout", duration, "60s", "", "", "stonith-timeout"},
       {"fencing-watchdog-timeout", duration, "0", "", "", "stonith-watchdog-timeout"},
       {"have-watchdog", boolean, "false", "", "A watchdog device is in use; the cluster finds that out by itself"},
@@ -132,7 +134,7 @@ const std::vector<ClusterOption>& cluster_options() {
       {"startup-fencing", boolean, "true", "", "Nodes that nobody has seen since the cluster began are fenced first"},
       {"stonith-action", choice, "reboot", "reboot|off|poweroff", "How a node is fenced"},
       {"stonith-enabled", boolean, "true", "", "Nodes that fail are fenced before their resources start elsewhere"},
-      {"stonith-max-attempts", integer, "10", "",
+      {"stonith-max-attempts", score, "10", "",
        "So many failed attempts, then fencing of a node is not tried again at once"},
       {"stonith-timeout", duration, "60s", "", "How long the fencing of a node may take"},
       {"stonith-watchdog-timeout", duration, "0", "",
@@ -146,6 +148,20 @@ const std::vector<ClusterOption>& cluster_options() {
       {"transition-delay", duration, "0s", "", "Wait so long for further events before a new plan begins"},
   };
   return table;
+}
+
+std::string_view canonical_name(std::string_view name) {
+  const auto* option = find_option(cluster_options(), name);
+  return option != nullptr && !option->same_as.empty() ? option->same_as : name;
+}
+
+std::vector<std::string_view> accepted_names(std::string_view name) {
+  const auto canonical = canonical_name(name);
+  std::vector<std::string_view> names;
+  for (const auto& option : cluster_options())
+    if (!option.same_as.empty() && option.same_as == canonical) names.push_back(option.name);
+  names.push_back(canonical);
+  return names;
 }
 
 std::string_view text_of(std::string_view name, std::optional<std::string_view> written) {

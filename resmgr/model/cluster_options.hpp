@@ -26,6 +26,19 @@ struct ClusterOption {
 /// Sorted by name. Names and defaults as in Pacemaker Explained, "Cluster options"; `relevo-*` are ours.
 [[nodiscard]] const std::vector<ClusterOption>& cluster_options();
 
+/// Returns the Pacemaker 2 name of an option: `stonith-enabled` for `fencing-enabled`. Other names are unchanged.
+[[nodiscard]] std::string_view canonical_name(std::string_view name);
+/// Returns every name of an option in order of precedence: the Pacemaker 3 name, if there is one, then the old name.
+[[nodiscard]] std::vector<std::string_view> accepted_names(std::string_view name);
+
+/// Returns the configured value of an option under any of its names. `lookup` returns the value for one exact name.
+template <class Lookup>
+[[nodiscard]] std::optional<std::string_view> configured_value(std::string_view name, const Lookup& lookup) {
+  for (const std::string_view accepted : accepted_names(name))
+    if (const std::optional<std::string_view> value = lookup(accepted)) return value;
+  return std::nullopt;
+}
+
 // What holds of a cluster option, given what is written (or nothing): its default where that cannot be read. The name
 // must be in the table.
 [[nodiscard]] std::string_view text_of(std::string_view name, std::optional<std::string_view> written);

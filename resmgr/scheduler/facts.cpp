@@ -24,13 +24,14 @@ Value meaning_of(std::string_view word, const std::pair<std::string_view, Value>
 
 }  // namespace
 
-std::string_view ClusterOptions::text(std::string_view name) const {
-  return model::text_of(name, value_of(written, name));
+std::optional<std::string_view> ClusterOptions::configured(std::string_view name) const {
+  return model::configured_value(name, [&](std::string_view exact) { return value_of(written, exact); });
 }
-bool ClusterOptions::is_on(std::string_view name) const { return model::bool_of(name, value_of(written, name)); }
-Score ClusterOptions::score(std::string_view name) const { return model::score_of(name, value_of(written, name)); }
+std::string_view ClusterOptions::text(std::string_view name) const { return model::text_of(name, configured(name)); }
+bool ClusterOptions::is_on(std::string_view name) const { return model::bool_of(name, configured(name)); }
+Score ClusterOptions::score(std::string_view name) const { return model::score_of(name, configured(name)); }
 Milliseconds ClusterOptions::duration(std::string_view name) const {
-  return model::duration_of(name, value_of(written, name));
+  return model::duration_of(name, configured(name));
 }
 
 void read_options(Reading& in) {

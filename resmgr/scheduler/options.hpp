@@ -28,6 +28,8 @@ struct Attribute {
 struct ClusterOptions {
   std::vector<Attribute> written;
 
+  /// Returns the value that is set under the option's old name or its Pacemaker 3 name.
+  [[nodiscard]] std::optional<std::string_view> configured(std::string_view name) const;
   [[nodiscard]] std::string_view text(std::string_view name) const;
   [[nodiscard]] bool is_on(std::string_view name) const;
   [[nodiscard]] Score score(std::string_view name) const;
