@@ -61,13 +61,16 @@ WallTime next_boundary(const pugi::xml_node& spec, const Calendar& c, WallTime n
   return WallTime{now.seconds + 86400 - (c.hour * 3600 + into_hour)};
 }
 
-/// 0 is the new moon, 4 the full moon: eighths of a month. The golden number says where in the cycle of 19 years the year stands,
-/// the epact how old the moon is as it begins. Source: the rule for Easter; Pacemaker Explained, "Date Specifications", `moon`.
-std::int64_t moon_phase(const Calendar& c) {
-  const auto golden = c.year % 19 + 1;
-  auto epact = (11 * golden + 18) % 30;
-  if ((epact == 25 && golden > 11) || epact == 24) ++epact;
-  return ((c.yearday + epact) * 6 + 11) % 177 / 22 % 8;
+/// Returns the phase of the moon in eighths of a synodic month: 0 is the new moon and 4 is the full moon.
+///
+/// The phase is taken at local noon, so that it changes only at midnight, like the other fields that count days.
+std::int64_t moon_phase(const Calendar& local, WallTime now) {
+  constexpr std::int64_t synodic_month = 2'551'443;     // 29.530589 days, in seconds
+  constexpr std::int64_t known_new_moon = 947'182'440;  // 2000-01-06 18:14 UTC
+  constexpr std::int64_t phases = 8;
+  const std::int64_t noon = now.seconds + (12 - local.hour) * 3600 - local.minute * 60 - local.second;
+  const std::int64_t age = ((noon - known_new_moon) % synodic_month + synodic_month) % synodic_month;
+  return (age * phases + synodic_month / 2) / synodic_month % phases;
 }
 
 Result<Answer> matches_spec(const pugi::xml_node& spec, std::chrono::seconds utc_offset, WallTime now) {
@@ -75,7 +78,7 @@ Result<Answer> matches_spec(const pugi::xml_node& spec, std::chrono::seconds utc
   const std::array<std::pair<const char*, std::int64_t>, 11> fields{
       {{"seconds", c.second}, {"minutes", c.minute}, {"hours", c.hour}, {"monthdays", c.monthday}, {"weekdays", c.weekday},
        {"yeardays", c.yearday}, {"months", c.month}, {"weeks", c.week}, {"weekyears", c.weekyear}, {"years", c.year},
-       {"moon", moon_phase(c)}}};
+       {"moon", moon_phase(c, now)}}};
   bool holds = true;
   for (const auto& [name, value] : fields) {
     const auto text = xml::attribute(spec, name);
