@@ -1,4 +1,4 @@
-// Says a number of lines to a group and shows what every member says. usage: client_example SOCKET GROUP LINES
+// Sends numbered lines to a group and prints the lines of all members. usage: client_example SOCKET GROUP LINES
 #include <cstdio>
 
 #include "common/base/text.hpp"
@@ -31,14 +31,14 @@ class Example {
   }
 
  private:
-  // The first view that we are in: from here on the group hears us, and we hear it.
+  // The first view confirms the join. From then on, this client can send and receive.
   void on_view(const groups::GroupView& view) {
     for (std::size_t i = 0; i < view.members.size(); ++i)
       fmt::print("member {}:{} (pid {})\n", view.members[i].node, view.members[i].client, view.pids[i]);
     if (said_ == 0) speak();
   }
 
-  // As much as goes. try_again is no failure: on_ready calls this again.
+  // Sends until flow control returns try_again. on_ready then calls this function again.
   void speak() {
     while (said_ < lines_) {
       const auto line = fmt::format("line {} of {}", said_ + 1, lines_);
@@ -49,7 +49,7 @@ class Example {
     }
   }
 
-  // Everybody gets the same lines in the same order, we our own, too: when the last is here, all are.
+  // Every member, including the sender, receives the same lines in the same order.
   void on_message(const groups::GroupMessage& m) {
     fmt::print("{}:{} says {}\n", m.from.node, m.from.client, as_text(m.payload));
     if (m.from == me_ && ++heard_ == lines_) end("");
