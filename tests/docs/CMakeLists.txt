@@ -10,16 +10,18 @@ add_test(NAME docs.reference COMMAND ${generate})
 
 foreach(check links wording spelling checker)
   add_test(NAME docs.${check} COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/check_docs.py ${check})
-  set_tests_properties(docs.${check} PROPERTIES SKIP_RETURN_CODE 77)
+  set_tests_properties(docs.${check} PROPERTIES SKIP_RETURN_CODE 77
+    ENVIRONMENT "PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")
 endforeach()
 
-# add_tutorial_test(name page required...): runs the commands of a tutorial in a lab.
+# add_tutorial_test(name page program:package...): runs the commands of a tutorial in a lab.
 function(add_tutorial_test name)
   add_test(NAME docs.tutorial.${name} COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/run_tutorial.py ${ARGN})
   set_tests_properties(docs.tutorial.${name} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 480 LABELS system RUN_SERIAL TRUE
     ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")
 endfunction()
 add_tutorial_test(lab lab.md)
-add_tutorial_test(vip tutorial.md ping)
-add_tutorial_test(nginx tutorial-nginx.md /usr/sbin/nginx curl /lib/systemd/systemd)
-add_tutorial_test(postgresql tutorial-postgresql.md pg_createcluster psql /usr/lib/ocf/resource.d/heartbeat/pgsql)
+add_tutorial_test(vip tutorial.md ping:iputils-ping)
+add_tutorial_test(nginx tutorial-nginx.md nginx:nginx-light curl:curl /lib/systemd/systemd:systemd)
+add_tutorial_test(postgresql tutorial-postgresql.md /usr/lib/ocf/resource.d/heartbeat/pgsql:resource-agents
+  pg_createcluster:postgresql)

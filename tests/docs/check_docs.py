@@ -10,7 +10,6 @@ usage: check_docs.py links|wording|spelling|checker
 """
 
 import re
-import shutil
 import subprocess
 import sys
 import tempfile
@@ -18,6 +17,7 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 
 from markdown import GUIDE, SOURCE, all_pages, anchors, links, prose_lines, without_code_spans
+from skips import need_program
 
 HERE = Path(__file__).resolve().parent
 SOURCE_DIRECTORIES = ("agents", "cli", "common", "membership", "packaging", "resmgr", "tests")
@@ -90,9 +90,7 @@ def check_wording() -> Iterator[str]:
 
 
 def check_spelling() -> Iterator[str]:
-    if not shutil.which("codespell"):
-        print("skipped: codespell is not installed (package codespell)")
-        sys.exit(77)
+    need_program("codespell", "codespell")
     done = subprocess.run(["codespell", *map(str, all_pages())], text=True, capture_output=True, check=False)
     if done.returncode != 0:
         yield done.stdout + done.stderr

@@ -1,6 +1,6 @@
 """Runs the commands of a tutorial in a lab, and compares their output with the output that the tutorial shows.
 
-usage: run_tutorial.py PAGE [REQUIRED...]    REQUIRED: programs or absolute paths without which the test is skipped
+usage: run_tutorial.py PAGE [PROGRAM:PACKAGE...]    the test is skipped if one of the programs is missing
 
 The opening fence of each code block says what to do with it:
 
@@ -13,9 +13,7 @@ The opening fence of each code block says what to do with it:
 In expected output, "..." matches any text, and the amount of white space does not matter.
 """
 
-import os
 import re
-import shutil
 import subprocess
 import sys
 import time
@@ -24,6 +22,7 @@ from pathlib import Path
 
 from labkit import RELEVO, Lab, exit_on_signals, expect, main, run
 from markdown import GUIDE, code_blocks
+from skips import need_program
 
 RETRY_SECONDS = 120
 PASSWORD = "lab-only-1"
@@ -100,10 +99,8 @@ class Reader:
 
 def test() -> None:
     page, *required = sys.argv[1:]
-    for name in required:
-        if not (os.path.exists(name) if name.startswith("/") else shutil.which(name)):
-            print(f"skipped: {name} is not installed")
-            sys.exit(77)
+    for requirement in required:
+        need_program(*requirement.split(":"))
     steps = read_steps(GUIDE / page)
     expect(len(steps) > 3, f"{page} has commands to run")
     exit_on_signals()
