@@ -110,9 +110,9 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
 
   void perform(executor::Spawn& spawn) {
     const bool is_fence_agent = spawn.klass == "stonith";
-    const auto agent = is_fence_agent           ? find_fence_agent(options.fence_folders, spawn.type)
-                       : !spawn.program.empty() ? program_at(spawn.program)
-                                                : find_agent(options.ocf_folders, spawn.provider, spawn.type);
+    const auto agent = !spawn.program.empty() ? program_at(spawn.program)
+                       : is_fence_agent       ? find_fence_agent(options.fence_folders, spawn.type)
+                                              : find_agent(options.ocf_folders, spawn.provider, spawn.type);
     if (!agent.executable) {
       ChildDone done;
       done.token = spawn.token;
@@ -128,19 +128,21 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
     spec.environment = std::move(spawn.environment);
     spec.input = std::move(spawn.input);
     spec.timeout = spawn.timeout;
+    if (spawn.output_limit > 0) spec.output_limit = spawn.output_limit;
     const auto token = spawn.token;
     children[token] = options.run_child(loop, std::move(spec),
-                                     [=, this, program = agent.path, resource = spawn.resource, task = spawn.task,
-                                      recurring = spawn.recurring, secrets = spawn.secrets](io::ChildResult result) {
-                                       // The child is still inside its own call: it goes on a later turn.
-                                       auto child = std::shared_ptr<io::Child>(std::exchange(children[token], nullptr));
-                                       children.erase(token);
-                                       loop.post([child] {});
-                                       result.err = executor::without(std::move(result.err), secrets);
-                                       for (auto& note : words.take(resource, task, recurring, result.err))
-                                         say(std::move(note));
-                                       step(done_of(token, program, std::move(result)));
-                                     });
+                                        [=, this, program = agent.path, resource = spawn.resource, task = spawn.task,
+                                         recurring = spawn.recurring, secrets = spawn.secrets](io::ChildResult result) {
+                                          // The child is still inside its own call: it goes on a later turn.
+                                          auto child =
+                                              std::shared_ptr<io::Child>(std::exchange(children[token], nullptr));
+                                          children.erase(token);
+                                          loop.post([child] {});
+                                          result.err = executor::without(std::move(result.err), secrets);
+                                          for (auto& note : words.take(resource, task, recurring, result.err))
+                                            say(std::move(note));
+                                          step(done_of(token, program, std::move(result)));
+                                        });
   }
 
   void perform(executor::Kill& kill) {
@@ -176,6 +178,10 @@ int AgentRunner::execute(executor::Operation operation, bool urgent) {
 
 void AgentRunner::cancel(const std::string& resource, const std::string& task, std::chrono::milliseconds interval) {
   impl_->step(executor::Cancel{resource, task, interval});
+}
+
+void AgentRunner::cancel_fence_calls(const std::string& transition_key) {
+  impl_->step(executor::CancelFenceCalls{transition_key});
 }
 
 void AgentRunner::observe(const std::string& resource, int rc, const std::string& reason) {

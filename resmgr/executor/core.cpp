@@ -39,9 +39,14 @@ std::optional<Instant> earlier(std::optional<Instant> a, std::optional<Instant> 
 
 }  // namespace
 
+bool ends_recurring(std::string_view task) {
+  return task == "stop" || task == "demote" || task == "promote" || task == "migrate_to";
+}
+
 Output Core::step(const Input& input, Instant now, WallTime wall) {
   Output out;
   Turn turn{now, wall, out};
+  last_step_ = now;
   std::visit([&](const auto& in) { on(in, turn); }, input);
   pump(turn);
   return out;
@@ -54,6 +59,10 @@ std::optional<Instant> Core::next_deadline() const {
     if (resource.run) continue;  // the queue moves when the run ends
     for (const auto& job : resource.queue) next = earlier(next, job.ready_at);
   }
+  // A fence call that was ready at the last step waits for a running call to end.
+  for (const auto& [device, calls] : fence_calls_)
+    for (const auto& job : calls.queue)
+      if (job.ready_at > last_step_) next = earlier(next, job.ready_at);
   return next;
 }
 
@@ -78,6 +87,7 @@ std::vector<Operation> Core::recurring() const {
 std::size_t Core::busy() const {
   std::size_t n = 0;
   for (const auto& [name, resource] : resources_) n += resource.queue.size() + (resource.run ? 1 : 0);
+  for (const auto& [device, calls] : fence_calls_) n += calls.queue.size() + calls.runs.size();
   return n;
 }
 
@@ -89,6 +99,7 @@ bool Core::has(const Resource& resource, std::string_view task) {
 
 void Core::on(const Execute& in, Turn& turn) {
   Job job{in.operation, ++call_id_, {}, turn.now + in.operation.start_delay};
+  if (is_about_target(in.operation)) return fence_calls_[in.operation.resource].queue.push_back(std::move(job));
   auto& resource = resources_[in.operation.resource];
   if (in.operation.task == "cancel") return execute_cancel(resource, std::move(job), turn);
   if (!is_supported(in.operation)) return refuse(job, turn);
@@ -97,8 +108,8 @@ void Core::on(const Execute& in, Turn& turn) {
     make_way(resource, in.operation.task, turn);
     if (has(resource, in.operation.task)) return;
   }
-  // A monitor that ran beside or after the stop would report the stopped resource as failed.
-  if (in.operation.task == "stop") cancel_all_recurring(resource, turn);
+  // A monitor that ran after the change would report the new state as a failure.
+  if (ends_recurring(in.operation.task)) cancel_all_recurring(resource, turn);
   resource.queue.push_back(std::move(job));
 }
 
@@ -174,6 +185,9 @@ void Core::cancel_all_recurring(Resource& resource, Turn& turn) {
 }
 
 void Core::pump(Turn& turn) {
+  for (auto& [device, calls] : fence_calls_) pump(calls, turn);
+  std::erase_if(fence_calls_,
+                [](const auto& entry) { return entry.second.queue.empty() && entry.second.runs.empty(); });
   for (auto it = resources_.begin(); it != resources_.end();) {
     auto& resource = it->second;
     pump(resource, turn);
@@ -185,6 +199,11 @@ void Core::pump(Turn& turn) {
 void Core::pump(Resource& resource, Turn& turn) {
   for (auto& [key, entry] : resource.recurring) {
     if (!entry.due || *entry.due > turn.now) continue;
+    // Many fence devices accept one session. A repeat of the monitor, which nobody waits for, yields to fence calls.
+    if (!entry.report && fence_calls_.contains(entry.operation.resource)) {
+      entry.due = turn.now + key.interval;
+      continue;
+    }
     resource.queue.push_back(Job{entry.operation, entry.call_id, key, *entry.due});
     entry.due.reset();
   }

@@ -35,6 +35,10 @@ struct Cancel {
   std::string resource, task;
   milliseconds interval{0};
 };
+/// Drops the fence calls that have not reached their device. Each one ends with the status `cancelled`.
+struct CancelFenceCalls {
+  std::string transition_key;  ///< selects the calls of one fence job; empty: all calls
+};
 /// How a run ended, as the shell saw it.
 struct ChildDone {
   RunToken token;
@@ -59,7 +63,7 @@ struct Restore {
 };
 /// Only the time has moved.
 struct Tick {};
-using Input = std::variant<Tick, Execute, Cancel, ChildDone, Observe, Restore>;
+using Input = std::variant<Tick, Execute, Cancel, CancelFenceCalls, ChildDone, Observe, Restore>;
 
 // ---- what goes out, performed in order
 
@@ -75,6 +79,7 @@ struct Spawn {
   std::vector<std::string> arguments{};  ///< for `program`, and for a fence agent
   std::string input{};                   ///< for its standard input
   std::vector<std::string> secrets{};    ///< to be taken out of all that it says
+  std::size_t output_limit = 0;          ///< bytes to keep of each output stream; 0: the default
 };
 struct Kill {
   RunToken token;
@@ -96,7 +101,21 @@ struct CoreOptions {
 struct FenceAgent {
   std::set<std::string> actions{};
   std::string port = "port";  ///< the parameter that takes the node; empty: none does
+  std::map<std::string, std::string> parameters{};  ///< name and default value
+  bool on_target = false;                           ///< `on` must run on the node that is unfenced
+  bool automatic = false;                           ///< every node must be unfenced when it joins
+
+  /// Returns whether the agent cuts off storage or a fabric. The fenced node keeps running, so it must stay cut off.
+  [[nodiscard]] bool is_storage() const {
+    return on_target || automatic || (!actions.empty() && !actions.contains("reboot"));
+  }
 };
+
+struct Outcome;
+
+/// Returns whether the executor ends a resource's recurring operations, without a result, before it runs this task.
+/// These tasks take the resource out of the state that its monitors expect.
+[[nodiscard]] bool ends_recurring(std::string_view task);
 
 class Core {
  public:
@@ -154,6 +173,17 @@ class Core {
     std::map<Key, Recurring> recurring;
     std::optional<Operation> active;
   };
+  /// The fence calls of one device. Up to `pcmk_action_limit` of them run at the same time.
+  struct FenceCalls {
+    std::deque<Job> queue;
+    std::vector<Run> runs;
+  };
+  /// Why a fence agent is not run.
+  struct Refusal {
+    int rc = 0;
+    OpStatus status = OpStatus::done;
+    std::string reason;
+  };
   struct Turn {  // one step: its time and its output
     Instant now;
     WallTime wall;
@@ -163,6 +193,7 @@ class Core {
   void on(const Tick&, Turn&) {}
   void on(const Execute&, Turn&);
   void on(const Cancel&, Turn&);
+  void on(const CancelFenceCalls&, Turn&);
   void on(const ChildDone&, Turn&);
   void on(const Observe&, Turn&);
   void on(const Restore&, Turn&);
@@ -182,6 +213,17 @@ class Core {
   /// The next run of the same operation has begun.
   bool continue_device(Resource& resource, Run& run, const ChildDone& done, Turn& turn);
   void end_device(Resource& resource, int rc, OpStatus status, std::string reason, Turn& turn);
+  void note_automatic_unfencing(OperationResult& result) const;
+  [[nodiscard]] std::optional<FenceAgent> known_agent(const std::string& type) const;
+  /// Caches the metadata that `done` printed, and returns what is known about the agent afterwards.
+  FenceAgent remember_agent(const std::string& type, const ChildDone& done);
+  /// Spawns the next run of `run`: the metadata query while the agent is unknown, and then the action.
+  [[nodiscard]] std::optional<Refusal> spawn_fence_agent(Run& run, Turn& turn);
+  void pump(FenceCalls& calls, Turn& turn);
+  void run_fence_call(FenceCalls& calls, Run run, Turn& turn);
+  /// Returns false if `done` does not belong to a fence call.
+  bool end_fence_call(const ChildDone& done, Turn& turn);
+  static OperationResult result_of(const Run& run, const ChildDone& done, Outcome outcome);
   void finish(Resource& resource, const Run& run, OperationResult result, Turn& turn);
   void finish_recurring(Resource& resource, const Key& key, OperationResult result, Turn& turn);
   void learn(Resource& resource, const OperationResult& result, Turn& turn);
@@ -193,6 +235,8 @@ class Core {
   std::map<std::string, Resource> resources_;
   std::map<RunToken, std::string> runs_;  ///< whose run it is
   std::map<std::string, FenceAgent> fence_agents_;  ///< what they said of themselves, by type
+  std::map<std::string, FenceCalls> fence_calls_;   ///< by device
+  Instant last_step_;
   std::uint64_t next_token_ = 1;
   int call_id_ = 0;
 };

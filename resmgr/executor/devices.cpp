@@ -1,63 +1,85 @@
-// Operations of fence devices. A device is "started" when its monitor has answered here, which only this process knows;
-// one operation may take several runs: the first asks the agent what it can do.
+// Operations on a fence device as a resource: probe, start, monitor and stop. Calls that fence a node are in
+// fence_calls.cpp.
+//
+// A device is "started" when its monitor has succeeded on this node, which only this process knows. One operation may
+// take several runs of the agent: the first one reads the metadata.
 #include "resmgr/executor/core.hpp"
 #include "resmgr/executor/environment.hpp"
 #include "resmgr/executor/fence_agent.hpp"
 #include "resmgr/executor/outcome.hpp"
+#include "resmgr/model/fence_agent_traits.hpp"
 
 namespace relevo::executor {
 namespace {
 
 constexpr std::chrono::seconds shortest_attempt{1};
+/// A probe's result does not depend on the metadata, so an agent that hangs must not delay it for long.
+constexpr std::chrono::seconds probe_metadata_timeout{5};
+
+bool is_probe(const Operation& op) { return op.task == "monitor" && op.interval.count() == 0; }
 
 }  // namespace
 
-void Core::start_device(Resource& resource, Job job, Turn& turn) {
-  const auto& op = job.operation;
-  const bool is_probe = op.task == "monitor" && op.interval.count() == 0;
-  // A new start may be that of another release of the agent.
-  if (op.task == "start") fence_agents_.erase(op.type);
-  const auto known = fence_agents_.find(op.type);
-  resource.run = Run{RunToken{}, std::move(job), turn.now, turn.wall};
-  if (resource.run->job.operation.task == "stop") return end_device(resource, ocf_ok, OpStatus::done, {}, turn);
-  if (is_probe) return end_device(resource, resource.active ? ocf_ok : ocf_not_running, OpStatus::done, {}, turn);
-  if (known != fence_agents_.end()) resource.run->agent = known->second;
-  run_device(resource, turn);
+std::optional<FenceAgent> Core::known_agent(const std::string& type) const {
+  if (model::is_glue_plugin(type)) return glue_plugin_agent();
+  const auto known = fence_agents_.find(type);
+  return known == fence_agents_.end() ? std::nullopt : std::optional(known->second);
 }
 
-void Core::run_device(Resource& resource, Turn& turn) {
-  auto& run = *resource.run;
+FenceAgent Core::remember_agent(const std::string& type, const ChildDone& done) {
+  if (auto agent = read_fence_agent(done.out)) fence_agents_[type] = std::move(*agent);
+  return known_agent(type).value_or(FenceAgent{});
+}
+
+std::optional<Core::Refusal> Core::spawn_fence_agent(Run& run, Turn& turn) {
   const auto& op = run.job.operation;
   Spawn spawn{RunToken{next_token_++}, op.klass, op.provider, op.type, op.task, fence_environment(options_)};
   if (run.agent) {
-    const auto action = action_of(op);
-    if (!run.agent->actions.empty() && !run.agent->actions.contains(action))
-      return end_device(resource, ocf_unimplemented, OpStatus::not_supported,
-                        fmt::format("{} knows no action '{}'", op.type, action), turn);
-    auto input = input_of(op, *run.agent);
-    if (!input) return end_device(resource, ocf_not_configured, OpStatus::done, input.error().message, turn);
-    spawn.input = std::move(*input);
+    if (auto usable = check_action(op, *run.agent, options_.node_name); !usable)
+      return Refusal{ocf_unimplemented, OpStatus::not_supported, usable.error().message};
+    if (auto prepared = prepare_call(op, *run.agent, spawn); !prepared)
+      return Refusal{ocf_not_configured, OpStatus::done, prepared.error().message};
     ++run.attempt;
   } else {
     spawn.arguments = {"-o", "metadata"};
   }
   spawn.timeout =
       std::max<milliseconds>(std::chrono::ceil<milliseconds>(run.started + time_of(op) - turn.now), shortest_attempt);
+  if (is_probe(op)) spawn.timeout = std::min<milliseconds>(spawn.timeout, probe_metadata_timeout);
+  spawn.output_limit = fence_output_limit;
   spawn.resource = op.resource;
   spawn.recurring = op.interval.count() > 0;
   spawn.secrets = secrets_of(op);
   run.token = spawn.token;
-  runs_[run.token] = op.resource;
   turn.out.effects.emplace_back(std::move(spawn));
+  return std::nullopt;
+}
+
+void Core::start_device(Resource& resource, Job job, Turn& turn) {
+  auto& run = resource.run.emplace(Run{RunToken{}, std::move(job), turn.now, turn.wall});
+  const auto& op = run.job.operation;
+  if (op.task == "stop") return end_device(resource, ocf_ok, OpStatus::done, {}, turn);
+  // A start reads the metadata again, because the agent may have been upgraded. Fence calls use the old copy meanwhile.
+  if (op.task != "start" || model::is_glue_plugin(op.type)) run.agent = known_agent(op.type);
+  run_device(resource, turn);
+}
+
+void Core::run_device(Resource& resource, Turn& turn) {
+  auto& run = *resource.run;
+  // Every node probes every device. The probe only caches the metadata, so that a fence call need not wait for it.
+  if (is_probe(run.job.operation) && run.agent)
+    return end_device(resource, resource.active ? ocf_ok : ocf_not_running, OpStatus::done, {}, turn);
+  if (auto refusal = spawn_fence_agent(run, turn))
+    return end_device(resource, refusal->rc, refusal->status, std::move(refusal->reason), turn);
+  runs_[run.token] = run.job.operation.resource;
 }
 
 bool Core::continue_device(Resource& resource, Run& run, const ChildDone& done, Turn& turn) {
   const auto& op = run.job.operation;
-  if (run.killed || !done.found || !done.started || done.timed_out) return false;
+  const bool has_run = done.found && done.started && !done.timed_out;
+  if (run.killed || (!has_run && !is_probe(op))) return false;
   if (!run.agent) {
-    auto said = read_fence_agent(done.out);
-    if (said) fence_agents_[op.type] = *said;
-    run.agent = said ? std::move(*said) : FenceAgent{};
+    run.agent = remember_agent(op.type, done);
   } else if (done.exit_code == 0 || run.attempt >= attempts_of(op) ||
              turn.now + shortest_attempt > run.started + time_of(op)) {
     return false;
@@ -78,6 +100,14 @@ void Core::end_device(Resource& resource, int rc, OpStatus status, std::string r
   result.exit_reason = std::move(reason);
   result.last_run = result.last_rc_change = run.wall;
   finish(resource, run, std::move(result), turn);
+}
+
+void Core::note_automatic_unfencing(OperationResult& result) const {
+  const auto& op = result.operation;
+  const bool succeeded = result.status == OpStatus::done && (result.rc == ocf_ok || result.rc == ocf_not_running);
+  if (!is_fence_device(op) || !succeeded || op.interval.count() > 0) return;
+  if (const auto agent = known_agent(op.type); agent && agent->automatic)
+    result.exit_reason = model::automatic_unfencing_reason;
 }
 
 }  // namespace relevo::executor

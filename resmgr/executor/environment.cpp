@@ -67,7 +67,11 @@ std::map<std::string, std::string> agent_environment(const Operation& op, const 
 
 std::map<std::string, std::string> fence_environment(const CoreOptions& options) {
   const auto path = options.environment.find("PATH");
-  return {{"PATH", path == options.environment.end() ? usual_path : path->second}, {"LC_ALL", "C"}};
+  // With PCMK_service, the library of fence-agents turns its own timeouts off and leaves the limit to the cluster. The
+  // variable also reaches an agent that is called through a wrapper with other metadata.
+  return {{"PATH", path == options.environment.end() ? usual_path : path->second},
+          {"LC_ALL", "C"},
+          {"PCMK_service", "pacemaker-fenced"}};
 }
 
 }  // namespace relevo::executor

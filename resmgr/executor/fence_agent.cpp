@@ -9,16 +9,16 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/executor/agent_words.hpp"
 #include "resmgr/executor/outcome.hpp"
+#include "resmgr/executor/power_status.hpp"
 #include "resmgr/model/cluster_options.hpp"
+#include "resmgr/model/fence_agent_traits.hpp"
+#include "resmgr/model/fence_parameters.hpp"
 #include "resmgr/model/secret.hpp"
 
 namespace relevo::executor {
 namespace {
 
-std::string_view value_of(const std::map<std::string, std::string>& all, const std::string& name) {
-  const auto it = all.find(name);
-  return it == all.end() ? std::string_view() : it->second;
-}
+using model::value_in;
 
 /// What the cluster is told about the device, and its agent is not.
 bool is_for_cluster(const std::string& name) {
@@ -39,18 +39,56 @@ std::string_view reason_in(std::string_view err) {
   return last;
 }
 
-/// Each line of a list begins with what the device calls the node, and may go on with its other name and its state.
-bool lists(std::string_view out, const Operation& op) {
-  const auto target = value_of(op.meta, "target"), port = value_of(op.meta, "port");
-  for (const auto& line : split(out, '\n'))
-    for (const auto& field : split(line, ','))
-      if (const auto name = trim(field);
-          !name.empty() && (equals_ignoring_case(name, target) || equals_ignoring_case(name, port)))
-        return true;
+/// Returns whether the output of `list` contains the name. Agents separate names by commas, semicolons or blanks. The
+/// name of a virtual machine can itself contain blanks, so only the characters around a match are examined.
+bool contains_name(const std::string& lower_case_list, std::string_view name) {
+  constexpr std::string_view separators = " \t\r\n,;";
+  const auto wanted = to_lower(name);
+  const auto is_boundary = [&](std::size_t at) {
+    return at >= lower_case_list.size() || separators.find(lower_case_list[at]) != std::string_view::npos;
+  };
+  if (wanted.empty()) return false;
+  for (auto at = lower_case_list.find(wanted); at != std::string::npos; at = lower_case_list.find(wanted, at + 1))
+    if ((at == 0 || is_boundary(at - 1)) && is_boundary(at + wanted.size())) return true;
   return false;
 }
 
+/// Returns whether the list contains the target's name or all of its plugs.
+bool lists(std::string_view out, const Operation& op) {
+  const auto list = to_lower(out);
+  const auto port = value_in(op.meta, "port");
+  // A power check is about the plugs. The name beside another plug would make a mistake in the host map look valid.
+  if (!has_purpose(op, model::call_purpose::check_power) && contains_name(list, value_in(op.meta, "target")))
+    return true;
+  const auto plugs = split(port.empty() ? value_in(op.meta, "target") : port, ',');
+  return std::all_of(plugs.begin(), plugs.end(), [&](const auto& plug) { return contains_name(list, plug); });
+}
+
+/// The program `stonith` takes the action as an option, and the plugin's parameters from the environment.
+void prepare_glue_call(const Operation& op, Spawn& spawn) {
+  spawn.program = model::glue_program;
+  spawn.arguments = {"-t", op.type, "-E"};
+  const auto action = action_of(op);
+  if (action == "monitor" || action == "list") {
+    spawn.arguments.emplace_back(action == "list" ? "-l" : "-S");
+  } else {
+    const auto port = value_in(op.meta, "port");
+    spawn.arguments.insert(spawn.arguments.end(), {"-T", action == "reboot" ? "reset" : action, "--",
+                                                   std::string(port.empty() ? value_in(op.meta, "target") : port)});
+  }
+  for (const auto& [name, value] : op.parameters)
+    if (!is_for_cluster(name) && !name.empty() && name.find('=') == std::string::npos)
+      spawn.environment.emplace(name, value);
+}
+
 }  // namespace
+
+std::optional<std::string_view> parameter_of(const Operation& op, std::string name) {
+  auto found = op.parameters.find(name);
+  std::replace(name.begin(), name.end(), '_', '-');
+  if (found == op.parameters.end()) found = op.parameters.find(name);
+  return found == op.parameters.end() ? std::nullopt : std::optional<std::string_view>(found->second);
+}
 
 bool is_fence_device(const Operation& op) { return op.klass == "stonith"; }
 
@@ -66,33 +104,80 @@ Result<FenceAgent> read_fence_agent(std::string_view metadata) {
   if (!tree) return pass(tree.error());
   const auto top = (*tree)->document_element();
   FenceAgent agent;
-  for (const auto& action : top.child("actions").children("action"))
-    agent.actions.emplace(xml::attribute_or(action, "name"));
+  for (const auto& action : top.child("actions").children("action")) {
+    const auto name = xml::attribute_or(action, "name");
+    agent.actions.emplace(name);
+    if (name != "on") continue;
+    const auto is_set = [&](const char* flag) { return parse_bool(xml::attribute_or(action, flag)).value_or(false); };
+    agent.on_target = is_set("on_target");
+    agent.automatic = is_set("automatic") || is_set("required");  // `required` is the older name
+  }
   if (agent.actions.empty()) return fail(ErrorKind::invalid, "it names no actions");
-  const auto takes = [&](std::string_view name) {
-    const auto all = top.child("parameters").children("parameter");
-    return std::any_of(all.begin(), all.end(), [&](const auto& p) { return xml::attribute_or(p, "name") == name; });
-  };
-  agent.port = takes("port") ? "port" : takes("plug") ? "plug" : "";
+  for (const auto& parameter : top.child("parameters").children("parameter"))
+    agent.parameters.emplace(xml::attribute_or(parameter, "name"),
+                             xml::attribute_or(parameter.child("content"), "default"));
+  agent.port = agent.parameters.contains("port") ? "port" : agent.parameters.contains("plug") ? "plug" : "";
   return agent;
 }
 
+FenceAgent glue_plugin_agent() { return {{"list", "monitor", "off", "on", "reboot"}}; }
+
 std::string action_of(const Operation& op) {
-  const auto task = is_about_target(op) ? op.task : "monitor";
-  const auto given = value_of(op.parameters, "pcmk_" + task + "_action");
-  return given.empty() ? task : std::string(given);
+  return model::agent_action(op.parameters, is_about_target(op) ? op.task : "monitor");
+}
+
+std::string port_argument_of(const Operation& op, const FenceAgent& agent) {
+  const auto argument = value_in(op.parameters, "pcmk_host_argument");
+  return argument.empty() ? agent.port : equals_ignoring_case(argument, "none") ? "" : std::string(argument);
+}
+
+Status check_action(const Operation& op, const FenceAgent& agent, const std::string& local_node) {
+  const auto action = action_of(op);
+  // An action that the administrator has named is tried even if the metadata omits it, as it does `enable`.
+  const bool is_standard = action == (is_about_target(op) ? op.task : "monitor") || model::is_glue_plugin(op.type);
+  if (is_standard && !agent.actions.empty() && !agent.actions.contains(action))
+    return fail("{} knows no action '{}'", op.type, action);
+  if (has_purpose(op, model::call_purpose::check_power) || has_purpose(op, model::call_purpose::restore_power))
+    return check_reports_power(op, agent);
+  // The `on` half of a reboot would give a hung node its storage back.
+  const bool completes_reboot = has_purpose(op, model::call_purpose::complete_reboot);
+  if ((completes_reboot || action == "reboot") && agent.is_storage()) return fail("{} does not control power", op.type);
+  // On another node, fence_scsi would replace that node's key with the target's.
+  const bool on_target = agent.on_target || model::unfences_on_target(op.type);
+  if (op.task == "on" && on_target && !equals_ignoring_case(value_in(op.meta, "target"), local_node))
+    return fail("{} can unfence a node only when it runs on that node", op.type);
+  return {};
+}
+
+Status prepare_call(const Operation& op, const FenceAgent& agent, Spawn& spawn) {
+  if (model::is_glue_plugin(op.type)) {
+    prepare_glue_call(op, spawn);
+    return {};
+  }
+  auto input = input_of(op, agent);
+  if (!input) return pass(input.error());
+  spawn.input = std::move(*input);
+  return {};
 }
 
 Result<std::string> input_of(const Operation& op, const FenceAgent& agent) {
   auto parameters = op.parameters;
-  std::erase_if(parameters, [](const auto& p) { return is_for_cluster(p.first); });
+  const auto argument = port_argument_of(op, agent);
+  const auto is_plug = [](const std::string& name) { return name == "port" || name == "plug"; };
+  std::erase_if(parameters, [&](const auto& p) {
+    return is_for_cluster(p.first) || ((is_plug(p.first) || p.first == argument) && p.second == "dynamic");
+  });
   if (is_about_target(op)) {
-    parameters["nodename"] = value_of(op.meta, "target");
-    const auto argument = value_of(op.parameters, "pcmk_host_argument");
-    const auto name = argument.empty() ? agent.port : argument == "none" ? "" : std::string(argument);
-    const auto port = value_of(op.meta, "port");
-    if (!name.empty() && !port.empty()) parameters[name] = port;
+    parameters["nodename"] = value_in(op.meta, "target");
+    if (const auto port = value_in(op.meta, "port"); !argument.empty() && !port.empty()) {
+      // `port` and `plug` are two names of one option, and the agent would use whichever comes last.
+      if (is_plug(argument)) std::erase_if(parameters, [&](const auto& p) { return is_plug(p.first); });
+      parameters[argument] = port;
+    }
   }
+  // The agent's own timeouts of 3 to 20 s would end a slow fence long before pcmk_ACTION_timeout.
+  if (agent.parameters.contains("disable_timeout") && !parameter_of(op, "disable_timeout"))
+    parameters["disable_timeout"] = "true";
   parameters["action"] = action_of(op);
   std::string lines;
   for (const auto& [name, value] : parameters) {
@@ -123,24 +208,28 @@ std::string without(std::string text, const std::vector<std::string>& secrets) {
 
 milliseconds time_of(const Operation& op) {
   if (is_about_target(op)) return op.timeout;
-  return parse_duration(value_of(op.parameters, "pcmk_monitor_timeout")).value_or(op.timeout);
+  return parse_duration(value_in(op.parameters, "pcmk_monitor_timeout")).value_or(op.timeout);
 }
 
 int attempts_of(const Operation& op) {
   if (is_about_target(op)) return 1;  // whoever asks for it tries again, perhaps from another node
-  const auto given = value_of(op.parameters, "pcmk_monitor_retries");
+  const auto given = value_in(op.parameters, "pcmk_monitor_retries");
   const auto* option = model::find_option(model::fence_device_options(), "pcmk_monitor_retries");
   return static_cast<int>(parse_int(given.empty() ? option->fallback : given).value_or(1));
 }
 
 ChildDone as_resource_agent(ChildDone done, const Operation& op) {
-  constexpr int is_off = 2;  // of a status
   if (!done.found || !done.started || done.timed_out || done.signal != 0) return done;
   if (done.exit_code == 0) {
-    if (op.task == "list" && !lists(done.out, op)) done.exit_code = ocf_not_running;
+    if (op.task != "list" || lists(done.out, op)) return done;
+    done.exit_code = ocf_not_running;
+    if (done.out.size() >= fence_output_limit) {
+      done.exit_code = ocf_error;
+      done.err = fmt::format("{}the list is longer than {} MiB", exit_reason_prefix, fence_output_limit >> 20);
+    }
     return done;
   }
-  done.exit_code = op.task == "status" && done.exit_code == is_off ? ocf_not_running : ocf_error;
+  done.exit_code = op.task == "status" && done.exit_code == fence_status_off ? ocf_not_running : ocf_error;
   done.err = fmt::format("{}{}", exit_reason_prefix, reason_in(done.err));
   return done;
 }

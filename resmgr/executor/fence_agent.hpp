@@ -3,6 +3,7 @@
 // Source: the agents' own descriptions (`-o metadata`) and manuals; pacemaker-fenced(7).
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -12,6 +13,14 @@
 
 namespace relevo::executor {
 
+/// The exit code with which a fence agent's `status` reports "off".
+constexpr int fence_status_off = 2;
+/// The output that is kept of a fence agent. The `list` of a large virtualisation cluster has several megabytes.
+constexpr std::size_t fence_output_limit = std::size_t{16} << 20;
+
+/// Returns a configured agent parameter. Agents accept `-` in place of `_` in its name.
+[[nodiscard]] std::optional<std::string_view> parameter_of(const Operation& op, std::string name);
+
 [[nodiscard]] bool is_fence_device(const Operation& op);
 /// Not the device itself is meant (start, monitor, stop) but a node that it reaches: list, status, off, on, reboot. The
 /// meta attribute `target` is that node, `port` what the device calls it. Nothing of it belongs into the device's
@@ -19,6 +28,16 @@ namespace relevo::executor {
 [[nodiscard]] bool is_about_target(const Operation& op);
 
 Result<FenceAgent> read_fence_agent(std::string_view metadata);
+
+/// Returns the capabilities that all plugins of cluster-glue share.
+[[nodiscard]] FenceAgent glue_plugin_agent();
+
+/// Returns the name of the parameter that tells the agent its target. Empty: the agent gets none.
+[[nodiscard]] std::string port_argument_of(const Operation& op, const FenceAgent& agent);
+/// Checks that the agent supports the operation and may run it on `local_node`. Errors: why not.
+Status check_action(const Operation& op, const FenceAgent& agent, const std::string& local_node);
+/// Fills in how the agent gets its action and parameters. Errors: a value that cannot be passed.
+Status prepare_call(const Operation& op, const FenceAgent& agent, Spawn& spawn);
 
 /// What the agent is asked for; start and monitor of a device are both its `monitor`.
 [[nodiscard]] std::string action_of(const Operation& op);

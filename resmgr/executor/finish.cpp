@@ -13,7 +13,21 @@ milliseconds between(Instant from, Instant to) {
 
 }  // namespace
 
+OperationResult Core::result_of(const Run& run, const ChildDone& done, Outcome outcome) {
+  OperationResult result;
+  result.operation = run.job.operation;
+  result.call_id = run.job.call_id;
+  result.rc = outcome.rc;
+  result.status = outcome.status;
+  result.exit_reason = std::move(outcome.reason);
+  result.exec_time = std::chrono::duration_cast<milliseconds>(done.run_time);
+  result.queue_time = between(run.job.ready_at, run.started);
+  result.last_run = result.last_rc_change = run.wall;
+  return result;
+}
+
 void Core::on(const ChildDone& in, Turn& turn) {
+  if (end_fence_call(in, turn)) return;
   const auto owner = runs_.find(in.token);
   if (owner == runs_.end()) {
     turn.out.notes.push_back(note(Level::warning, "an agent run that nobody waits for has ended"));
@@ -25,26 +39,18 @@ void Core::on(const ChildDone& in, Turn& turn) {
   resource.run.reset();
   if (is_fence_device(run.job.operation) && continue_device(resource, run, in, turn)) return;
 
-  OperationResult result;
-  result.operation = run.job.operation;
-  result.call_id = run.job.call_id;
   const auto& op = run.job.operation;
   auto outcome = outcome_of(is_service(op)        ? as_agent(in, op)
                             : is_fence_device(op) ? as_resource_agent(in, op)
                                                   : in,
                             op);
   if (run.killed) outcome = {ocf_unknown, OpStatus::cancelled, "ended to make room for an urgent stop"};
-  result.rc = outcome.rc;
-  result.status = outcome.status;
-  result.exit_reason = std::move(outcome.reason);
-  result.exec_time = std::chrono::duration_cast<milliseconds>(in.run_time);
-  result.queue_time = between(run.job.ready_at, run.started);
-  result.last_run = result.last_rc_change = run.wall;
-  finish(resource, run, std::move(result), turn);
+  finish(resource, run, result_of(run, in, std::move(outcome)), turn);
 }
 
 void Core::finish(Resource& resource, const Run& run, OperationResult result, Turn& turn) {
   learn(resource, result, turn);
+  note_automatic_unfencing(result);
   if (run.job.recurring) return finish_recurring(resource, *run.job.recurring, std::move(result), turn);
   turn.out.effects.emplace_back(std::move(result));
 }
@@ -75,7 +81,6 @@ void Core::finish_recurring(Resource& resource, const Key& key, OperationResult 
 
 void Core::learn(Resource& resource, const OperationResult& result, Turn& turn) {
   const auto& op = result.operation;
-  if (is_about_target(op)) return;
   const bool had = resource.active.has_value();
   const bool nothing_there = result.status == OpStatus::not_installed || result.rc == ocf_not_installed;
   if (op.task == "stop" || op.task == "migrate_to") {

@@ -5,7 +5,10 @@
 
 #include "common/base/text.hpp"
 #include "resmgr/model/cluster_options.hpp"
+#include "resmgr/model/fence_agent_traits.hpp"
+#include "resmgr/model/fence_parameters.hpp"
 #include "resmgr/scheduler/facts.hpp"
+#include "resmgr/scheduler/unfencing.hpp"
 
 namespace relevo::fencer {
 namespace {
@@ -21,7 +24,7 @@ Parameters parameters_at(const Facts& facts, ResourceIndex device, NodeIndex nod
   return all;
 }
 
-/// Constraints with a score of -INFINITY take a device away from a node. In a cluster where nothing runs but where it
+/// Constraints with a negative score take a device away from a node. In a cluster where nothing runs but where it
 /// is allowed to, one that allows it is needed.
 bool may_run(const Facts& facts, ResourceIndex device, NodeIndex node) {
   std::optional<model::Score> score;
@@ -33,7 +36,7 @@ bool may_run(const Facts& facts, ResourceIndex device, NodeIndex node) {
     for (const auto& [where, value] : location.scores)
       if (where == node) score = score ? *score + value : value;
   }
-  return score ? !score->is_minus_infinity() : facts.options.symmetric;
+  return score ? score->value >= 0 : facts.options.symmetric;
 }
 
 bool is_active_on(const Facts& facts, ResourceIndex device, NodeIndex node) {
@@ -43,7 +46,7 @@ bool is_active_on(const Facts& facts, ResourceIndex device, NodeIndex node) {
   return false;
 }
 
-std::vector<Runner> runners_of(const Facts& facts, ResourceIndex device, const Goal& goal, bool on_target) {
+std::vector<Runner> runners_of(const Facts& facts, ResourceIndex device, const Goal& goal, bool unfences) {
   std::vector<Runner> active, others, itself;
   for (const auto& name : goal.online) {
     const auto node = scheduler::find_node(facts, name);
@@ -53,7 +56,9 @@ std::vector<Runner> runners_of(const Facts& facts, ResourceIndex device, const G
                                                          : others;
     list.push_back({name, parameters_at(facts, device, *node)});
   }
-  if (on_target) return itself;
+  // A node unfences itself if it may run the device. The executor refuses other nodes if the metadata says on_target.
+  if (goal.on && unfences && (!itself.empty() || model::unfences_on_target(facts.resources[device].type)))
+    return itself;
   active.insert(active.end(), others.begin(), others.end());
   return active.empty() && !goal.on ? itself : active;
 }
@@ -61,26 +66,26 @@ std::vector<Runner> runners_of(const Facts& facts, ResourceIndex device, const G
 /// What the device calls the target.
 std::string port_of(const Parameters& parameters, const std::string& target) {
   if (auto port = entry_for(option(parameters, "pcmk_host_map"), target)) return *port;
-  // A device that is told by hand which plug it is about has only that one.
-  for (const auto name : {option(parameters, "pcmk_host_argument"), std::string_view("port"), std::string_view("plug")})
-    if (parameters.contains(std::string(name))) return "";
-  return target;
-}
-
-bool names(const Parameters& parameters, const std::string& target) {
-  const auto list = entries_of(option(parameters, "pcmk_host_list"), ",;");
-  return entry_for(option(parameters, "pcmk_host_map"), target) ||
-         std::any_of(list.begin(), list.end(), [&](const auto& node) { return equals_ignoring_case(node, target); });
+  // A device with a fixed plug has only that one. The value `dynamic` asks for the node's name.
+  const auto is_fixed = [&](const std::string& name) {
+    const auto value = option(parameters, name);
+    return !value.empty() && value != "dynamic";
+  };
+  const std::string argument(option(parameters, "pcmk_host_argument"));
+  const bool is_plug = argument == "port" || argument == "plug";
+  return (is_plug ? is_fixed("port") || is_fixed("plug") : is_fixed(argument)) ? "" : target;
 }
 
 std::optional<Device::Reach> reach_of(const Parameters& parameters, const std::string& target) {
-  const bool has_names = parameters.contains("pcmk_host_list") || parameters.contains("pcmk_host_map");
-  const auto check =
-      has_names && !parameters.contains("pcmk_host_check") ? "static-list" : option(parameters, "pcmk_host_check");
+  const auto named = named_hosts(parameters);
+  const bool has_names = !option(parameters, "pcmk_host_list").empty() || !option(parameters, "pcmk_host_map").empty();
+  const auto written = parameters.find("pcmk_host_check");
+  auto check = written == parameters.end() ? "" : to_lower(trim(written->second));
+  if (check.empty() && has_names) check = "static-list";
   if (check == "none") return Device::Reach::known;
   if (check == "status") return Device::Reach::by_its_status;
   if (check != "static-list") return Device::Reach::in_its_list;
-  return names(parameters, target) ? std::optional(Device::Reach::known) : std::nullopt;
+  return named.contains(to_lower(target)) ? std::optional(Device::Reach::known) : std::nullopt;
 }
 
 }  // namespace
@@ -88,23 +93,31 @@ std::optional<Device::Reach> reach_of(const Parameters& parameters, const std::s
 Result<Device> device_for(const Facts& facts, ResourceIndex resource, const Goal& goal) {
   const auto& row = facts.resources[resource];
   if (row.options.target_role == scheduler::Role::stopped) return fail("{} is disabled", row.id);
-  const bool on_target = goal.on && lets_nodes_in(facts, resource);
   Device device{std::string(row.id), std::string(row.type), row.options.priority};
-  if (!row.instances.empty()) device.runners = runners_of(facts, resource, goal, on_target);
+  device.unfences = scheduler::provides_unfencing(facts, resource);
+  if (!row.instances.empty()) device.runners = runners_of(facts, resource, goal, device.unfences);
   if (device.runners.empty()) return fail("{} may run on no node that is online", row.id);
   const auto& parameters = device.runners.front().parameters;
   const auto reach = reach_of(parameters, goal.target);
   if (!reach) return fail("{} names other nodes", row.id);
   device.reach = *reach;
   device.port = port_of(parameters, goal.target);
+  // Older configurations give the priority as a parameter.
+  if (device.priority == 0)
+    device.priority = static_cast<int>(
+        std::clamp<std::int64_t>(parse_int(option(parameters, "priority")).value_or(0), -1'000'000, 1'000'000));
+  const auto named = named_hosts(parameters);
+  device.shared = named != std::set{to_lower(goal.target)};
+  const auto targets = reach_of(parameters, "") ? facts.nodes.size() : named.size();
+  device.other_targets = std::max<std::size_t>(targets, 1) - 1;
   return device;
 }
 
-bool lets_nodes_in(const Facts& facts, ResourceIndex resource) {
-  const auto meta = scheduler::meta_attributes(facts, resource);
-  return std::any_of(meta.begin(), meta.end(), [](const scheduler::Attribute& a) {
-    return a.name == "provides" && a.value.find("unfencing") != std::string_view::npos;
-  });
+bool may_reach(const Facts& facts, ResourceIndex resource, const std::string& node) {
+  const auto& row = facts.resources[resource];
+  const auto at = scheduler::find_node(facts, node);
+  return at && !row.instances.empty() && row.options.target_role != scheduler::Role::stopped &&
+         reach_of(parameters_at(facts, resource, *at), node);
 }
 
 std::vector<std::string> entries_of(std::string_view text, std::string_view separators) {
@@ -114,11 +127,17 @@ std::vector<std::string> entries_of(std::string_view text, std::string_view sepa
   return words(plain);
 }
 
+std::set<std::string> named_hosts(const Parameters& parameters) {
+  std::set<std::string> named;
+  for (const auto& node : entries_of(option(parameters, "pcmk_host_list"), ",;")) named.insert(to_lower(node));
+  for (const auto& entry : model::parse_host_map(option(parameters, "pcmk_host_map")))
+    if (!entry.value.empty()) named.insert(to_lower(entry.node));
+  return named;
+}
+
 std::optional<std::string> entry_for(std::string_view map, std::string_view node) {
-  for (const auto& entry : entries_of(map, ";"))
-    if (const auto colon = entry.find(':');
-        colon != std::string::npos && equals_ignoring_case(entry.substr(0, colon), node))
-      return entry.substr(colon + 1);
+  for (const auto& entry : model::parse_host_map(map))
+    if (!entry.value.empty() && equals_ignoring_case(entry.node, node)) return entry.value;
   return std::nullopt;
 }
 

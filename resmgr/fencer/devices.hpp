@@ -4,6 +4,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -32,6 +33,10 @@ struct Device {
   Reach reach = Reach::known;
   std::string port{};             ///< what it calls the target; empty: its parameters say that already
   std::vector<Runner> runners{};  ///< where it is active first. The target itself only where nobody else may
+  /// The device cuts off storage or a fabric and provides unfencing. The agent's metadata can reveal more such devices.
+  bool unfences = false;
+  bool shared = false;            ///< the configuration does not tie the device to one node
+  std::size_t other_targets = 0;  ///< how many other nodes the device may be fencing at the same time
 };
 
 /// Devices that do it together: all have to succeed.
@@ -56,8 +61,8 @@ struct Ways {
 
 /// Errors: why it cannot be used for that.
 Result<Device> device_for(const scheduler::Facts& facts, scheduler::ResourceIndex resource, const Goal& goal);
-/// `provides=unfencing`: a node takes part only after this device has let it in.
-[[nodiscard]] bool lets_nodes_in(const scheduler::Facts& facts, scheduler::ResourceIndex resource);
+/// Returns whether the device is enabled and its `pcmk_host_*` parameters do not exclude the node.
+[[nodiscard]] bool may_reach(const scheduler::Facts& facts, scheduler::ResourceIndex resource, const std::string& node);
 
 // ---- what a device is told
 
@@ -65,6 +70,8 @@ Result<Device> device_for(const scheduler::Facts& facts, scheduler::ResourceInde
 [[nodiscard]] std::string_view option(const Parameters& parameters, const std::string& name);
 /// The entries of a list that people separate as they like: by spaces, and by these.
 [[nodiscard]] std::vector<std::string> entries_of(std::string_view text, std::string_view separators);
+/// Returns the nodes that `pcmk_host_list` and `pcmk_host_map` name, in lower case and without duplicates.
+[[nodiscard]] std::set<std::string> named_hosts(const Parameters& parameters);
 /// What `node1:1;node2:2,3` says of a node.
 [[nodiscard]] std::optional<std::string> entry_for(std::string_view map, std::string_view node);
 

@@ -7,6 +7,7 @@
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/properties.hpp"
+#include "resmgr/model/fence_parameters.hpp"
 
 namespace relevo::fencer {
 namespace {
@@ -15,13 +16,30 @@ using executor::OperationResult;
 using executor::OpStatus;
 using std::chrono::milliseconds;
 
-/// A device does one thing at a time: what it is at (a monitor) ends before the call that is waited for begins.
-constexpr std::chrono::seconds queue_time{30};
+/// The time that a call and its result may spend between the nodes.
+constexpr std::chrono::seconds transit_time{30};
+/// A device that accepts one session needs a moment to close the previous one.
+constexpr std::chrono::seconds retry_pause{1};
+/// A slower power check is of no use, because the node is being fenced by then.
+constexpr std::chrono::seconds power_check_timeout{10};
 /// Less is no attempt.
 constexpr std::chrono::seconds shortest_attempt{1};
 constexpr int not_running = 7;  ///< a list without the target; a status that says it is off
 
 bool is_question(const std::string& task) { return task == "list" || task == "status"; }
+bool cuts_off(const std::string& task) { return task == "off" || task == "reboot"; }
+
+/// Returns whether the administrator wants a fenced node to stay off.
+bool stays_off(const Device& device) {
+  return !device.runners.empty() && model::agent_action(device.runners.front().parameters, "reboot") == "off";
+}
+
+/// Returns the executor's name for the purpose of a call. It decides which devices the executor refuses.
+std::string_view purpose_of(const Order& order, const std::string& task) {
+  if (order.purpose == Purpose::check_power) return model::call_purpose::check_power;
+  if (order.purpose == Purpose::restore_power) return model::call_purpose::restore_power;
+  return task == "on" && order.action != "on" ? model::call_purpose::complete_reboot : std::string_view();
+}
 
 milliseconds time_option(const Parameters& parameters, const std::string& name, milliseconds otherwise) {
   const auto it = parameters.find(name);
@@ -46,36 +64,83 @@ void forget(Device& device, const std::string& node) {
 Job::Job(const cib::Document& document, Order order, const std::vector<std::string>& online, std::string key,
          std::uint64_t seed)
     : order_(std::move(order)), key_(std::move(key)), rng_(seed) {
-  auto ways = ways_to(document, {order_.target, order_.action == "on", online}, order_.at);
+  const bool is_fence = order_.purpose == Purpose::fence;
+  Goal goal{order_.target, is_fence && order_.action == "on", online};
+  if (!is_fence)
+    std::erase_if(goal.online, [&](const std::string& node) { return equals_ignoring_case(node, order_.target); });
+  auto ways = ways_to(document, goal, order_.at);
   levels_ = std::move(ways.levels);
   reasons_ = std::move(ways.reasons);
   if (order_.timeout.count() <= 0)
     order_.timeout = std::chrono::duration_cast<milliseconds>(cib::duration_option(document, "stonith-timeout"));
 }
 
-std::vector<Call> Job::start(Instant now) { return enter_level(now); }
+std::vector<Call> Job::start(Instant now) {
+  started_ = now;
+  return enter_level(now);
+}
+
+void Job::plan_fence(const Level& level) {
+  const bool reboots = order_.action == "reboot";
+  // With redundant power supplies, all must be off before the first is on again.
+  const bool off_then_on = reboots && level.size() > 1;
+  for (std::size_t d = 0; d < level.size(); ++d) {
+    if (level[d].reach != Device::Reach::known)
+      steps_.push_back({d, level[d].reach == Device::Reach::in_its_list ? "list" : "status"});
+    // A node that is cut off from its storage keeps running. It is unfenced only when it has joined again.
+    const bool has_own_action =
+        !level[d].runners.empty() && model::agent_action(level[d].runners.front().parameters, "reboot") != "reboot";
+    const bool only_off = reboots && level[d].unfences && !has_own_action;
+    steps_.push_back({d, off_then_on || only_off ? "off" : order_.action});
+  }
+  for (std::size_t d = 0; off_then_on && d < level.size(); ++d)
+    if (!level[d].unfences && !stays_off(level[d])) steps_.push_back({d, "on", true});
+}
+
+void Job::plan_power_steps(const Level& level) {
+  for (std::size_t d = 0; d < level.size(); ++d) {
+    // Some agents report an unknown plug as off, so a device that names no nodes must first list the target.
+    if (level[d].reach == Device::Reach::in_its_list) steps_.push_back({d, "list"});
+    if (order_.purpose == Purpose::check_power)
+      steps_.push_back({d, "status"});
+    else if (!stays_off(level[d]))
+      steps_.push_back({d, "on", true});
+  }
+}
 
 std::vector<Call> Job::enter_level(Instant now) {
   steps_.clear();
   done_by_.clear();
+  list_failed_ = level_failed_ = false;
+  while (order_.purpose != Purpose::fence && !levels_.empty()) {
+    // The levels that cannot prove a power loss are the levels that do not restore power.
+    const auto& level = levels_.front();
+    const auto storage = std::find_if(level.begin(), level.end(), [](const Device& d) { return d.unfences; });
+    if (storage == level.end()) break;
+    reasons_.push_back(fmt::format("{} does not control power", storage->id));
+    levels_.erase(levels_.begin());
+  }
   if (levels_.empty()) {
     if (reasons_.empty()) reasons_.emplace_back("there is no fence device");
     finish(false);
     return {};
   }
-  const auto& level = levels_.front();
-  const bool one_by_one = order_.action == "reboot" && level.size() > 1;  // all must be off before the first is on
-  for (std::size_t d = 0; d < level.size(); ++d) {
-    if (level[d].reach != Device::Reach::known)
-      steps_.push_back({d, level[d].reach == Device::Reach::in_its_list ? "list" : "status"});
-    steps_.push_back({d, one_by_one ? "off" : order_.action});
-  }
-  for (std::size_t d = 0; one_by_one && d < level.size(); ++d) steps_.push_back({d, "on", true});
+  if (order_.purpose == Purpose::fence)
+    plan_fence(levels_.front());
+  else
+    plan_power_steps(levels_.front());
   return enter_step(now);
 }
 
+std::vector<Call> Job::leave_level(Instant now) {
+  levels_.erase(levels_.begin());
+  return enter_level(now);
+}
+
 std::vector<Call> Job::enter_step(Instant now) {
+  call_at_.reset();
   if (steps_.empty()) {
+    if (order_.purpose == Purpose::restore_power && level_failed_) return leave_level(now);
     finish(true);
     return {};
   }
@@ -83,48 +148,71 @@ std::vector<Call> Job::enter_step(Instant now) {
   const auto& device = levels_.front()[step.device];
   failures_ = 0;
   if (device.runners.empty()) return fail_step("no node is left that may run it", now);
-  const auto& parameters = device.runners.front().parameters;
-  // Whoever has "off" for a reboot wants the node to stay off.
-  if (step.may_fail && option(parameters, "pcmk_reboot_action") == "off") {
-    steps_.erase(steps_.begin());
-    return enter_step(now);
-  }
-  if (!not_before_ && (step.task == "off" || step.task == "reboot")) wait_first(parameters, now);
-  step_ends_ = std::max(now, not_before_.value_or(now)) +
-               time_option(parameters, "pcmk_" + step.task + "_timeout", order_.timeout);
-  return call(now);
+  const auto begins = cuts_off(step.task) ? std::max(now, end_of_delay(device, now)) : now;
+  step_ends_ = begins + timeout_of(device.runners.front().parameters, step.task);
+  if (begins == now) return call(now);
+  call_at_ = begins;
+  return {};
 }
 
-/// Two nodes that would shoot each other: one of them is slower.
-void Job::wait_first(const Parameters& parameters, Instant now) {
-  not_before_ = now;
-  if (order_.delay.count() < 0) return;
+std::vector<Call> Job::next_step(Instant now) {
+  steps_.erase(steps_.begin());
+  return enter_step(now);
+}
+
+/// The delays decide which of two nodes survives when each tries to fence the other.
+Instant Job::end_of_delay(const Device& device, Instant now) {
+  if (order_.delay.count() < 0) return now;
+  if (const auto known = delays_.find(device.id); known != delays_.end()) return known->second;
+  const auto& parameters = device.runners.front().parameters;
   const auto written = option(parameters, "pcmk_delay_base");
-  const bool is_map = written.find(':') != std::string_view::npos;
-  auto base = parse_duration(is_map ? entry_for(written, order_.target).value_or("0") : std::string(written))
-                  .value_or(milliseconds(0));
+  auto base =
+      parse_duration(entry_for(written, order_.target).value_or(std::string(written))).value_or(milliseconds(0));
   if (const auto most = time_option(parameters, "pcmk_delay_max", milliseconds(0)); most.count() > 0)
     base = milliseconds(rng_.between(std::min(base, most).count(), most.count()));
-  *not_before_ += order_.delay + base;
+  // The order's delay applies once. The first delay includes the time that `list` and `status` have taken.
+  const auto ends = (delays_.empty() ? started_ + order_.delay : now) + base;
+  return delays_[device.id] = ends;
+}
+
+milliseconds Job::timeout_of(const Parameters& parameters, const std::string& task) const {
+  auto timeout = order_.timeout;
+  if (order_.purpose == Purpose::check_power) timeout = std::min<milliseconds>(timeout, power_check_timeout);
+  // An `off` in place of a reboot gets the reboot's time unless it has its own.
+  if (task == "off" && order_.action == "reboot") timeout = time_option(parameters, "pcmk_reboot_timeout", timeout);
+  return time_option(parameters, "pcmk_" + task + "_timeout", timeout);
+}
+
+Duration Job::longest_queue_time(const Device& device, const Parameters& parameters) const {
+  if (order_.purpose == Purpose::check_power) return {};
+  // The queue is first in, first out, and each other target has at most one call in it.
+  auto longest = order_.timeout;
+  for (const auto* task : {"reboot", "off", "on", "list", "status"})
+    longest = std::max(longest, timeout_of(parameters, task));
+  return longest * static_cast<std::int64_t>(device.other_targets / model::action_limit(parameters));
 }
 
 std::vector<Call> Job::call(Instant now) {
+  call_at_.reset();
   const auto& step = steps_.front();
   const auto& device = levels_.front()[step.device];
+  if (device.runners.empty()) return fail_step("no node is left that may run it", now);
   // The next attempt comes from another node: what one cannot reach, another may.
   const auto& runner = device.runners[static_cast<std::size_t>(failures_) % device.runners.size()];
-  const auto begins = is_question(step.task) ? now : std::max(now, not_before_.value_or(now));
   executor::Operation operation;
   operation.resource = device.id;
   operation.klass = "stonith";
   operation.type = device.type;
   operation.task = step.task;
   operation.parameters = runner.parameters;
-  operation.start_delay = std::chrono::ceil<milliseconds>(begins - now);
-  operation.timeout = std::chrono::ceil<milliseconds>(std::max<Duration>(step_ends_ - begins, shortest_attempt));
+  operation.timeout = std::chrono::ceil<milliseconds>(std::max<Duration>(step_ends_ - now, shortest_attempt));
   operation.transition_key = key_;
-  run_ = Run{runner.node, std::to_string(++calls_), begins + operation.timeout + queue_time};
+  run_ = Run{runner.node, std::to_string(++calls_),
+             now + longest_queue_time(device, runner.parameters) + operation.timeout + transit_time};
   operation.meta = {{"target", order_.target}, {"port", device.port}, {"call", run_->number}};
+  if (const auto purpose = purpose_of(order_, step.task); !purpose.empty()) operation.meta["purpose"] = purpose;
+  if (order_.purpose != Purpose::fence && device.shared) operation.meta["shared"] = "true";
+  has_sent_fence_call_ = has_sent_fence_call_ || cuts_off(step.task);
   return {{runner.node, std::move(operation)}};
 }
 
@@ -135,41 +223,68 @@ std::vector<Call> Job::on_result(const std::string& node, const OperationResult&
       number->second != run_->number)
     return {};
   run_.reset();
+  step_ends_ += result.queue_time;  // waiting behind pcmk_action_limit does not use up the timeout
   const auto step = steps_.front();
   auto& device = levels_.front()[step.device];
-  const bool ended = result.status == OpStatus::done;
-  if (ended && (result.rc == 0 || (step.task == "status" && result.rc == not_running))) {
-    if (!is_question(step.task)) {
-      last_node_ = node;
-      if (!step.may_fail) done_by_.push_back(device.id);
-    }
-    steps_.erase(steps_.begin());
-    return enter_step(now);
-  }
-  if (ended && step.task == "list" && result.rc == not_running) return fail_step("it does not list the node", now);
-  if (result.status == OpStatus::not_supported) return on_unsupported(result.exit_reason, now);
   const auto reason = fmt::format("'{}' on {}: {}", step.task, node, words_of(result));
   if (result.status == OpStatus::not_installed) {
     forget(device, node);
     if (device.runners.empty()) return fail_step(reason, now);
     return call(now);
   }
-  ++failures_;
+  if (result.status == OpStatus::not_supported) return on_unsupported(result.exit_reason, now);
+  const bool ended = result.status == OpStatus::done;
+  if (ended && order_.purpose == Purpose::check_power && step.task == "status")
+    return on_power_status(node, result, now);
+  if (ended && (result.rc == 0 || (step.task == "status" && result.rc == not_running))) {
+    if (!is_question(step.task)) {
+      last_node_ = node;
+      if (!step.may_fail || order_.purpose == Purpose::restore_power) done_by_.push_back(device.id);
+    }
+    return next_step(now);
+  }
+  if (ended && step.task == "list" && result.rc == not_running) return fail_step("it does not list the node", now);
+  return on_failure(reason, now);
+}
+
+std::vector<Call> Job::on_power_status(const std::string& node, const OperationResult& result, Instant now) {
+  if (result.rc == 0) return fail_step("the node is powered on", now);
+  if (result.rc != not_running || !result.operation.meta.contains(model::power_off_mark))
+    return fail_step(fmt::format("'status' on {}: {}", node, words_of(result)), now);
+  last_node_ = node;
+  done_by_.push_back(levels_.front()[steps_.front().device].id);
+  return next_step(now);
+}
+
+std::vector<Call> Job::on_failure(const std::string& reason, Instant now) {
+  if (order_.purpose == Purpose::check_power) return fail_step(reason, now);
+  auto& step = steps_.front();
+  const auto& device = levels_.front()[step.device];
   const auto& parameters = device.runners.front().parameters;
-  if (failures_ < attempts_of(parameters, step.task) && now + shortest_attempt <= step_ends_) return call(now);
+  if (++failures_ < attempts_of(parameters, step.task) && now + retry_pause + shortest_attempt <= step_ends_) {
+    call_at_ = now + retry_pause;
+    return {};
+  }
+  // An account may have the right to switch a machine but not to list all machines.
+  if (step.task == "list" && order_.purpose == Purpose::fence && !parameters.contains("pcmk_host_check")) {
+    reasons_.push_back(fmt::format("{}: {}", device.id, reason));
+    list_failed_ = true;
+    step.task = "status";
+    return enter_step(now);
+  }
   return fail_step(reason, now);
 }
 
 /// What an agent cannot do is done in another way, where there is one.
 std::vector<Call> Job::on_unsupported(const std::string& reason, Instant now) {
   auto& step = steps_.front();
+  if (order_.purpose != Purpose::fence) return fail_step(reason, now);
+  // A storage device stays off. An agent that cannot say which nodes it reaches is taken to reach all of them.
+  if (step.may_fail || (step.task == "status" && !list_failed_)) return next_step(now);
   if (step.task == "list") {
     step.task = "status";
-  } else if (step.task == "status") {
-    steps_.erase(steps_.begin());  // it cannot say whom it reaches: whoever has no names for it means everybody
   } else if (step.task == "reboot") {
-    step.task = "off";
-    steps_.push_back({step.device, "on", true});
+    step.task = "off";  // no `on` follows: an agent without `reboot` cuts off the storage of a node that keeps running
   } else {
     return fail_step(reason, now);
   }
@@ -177,14 +292,12 @@ std::vector<Call> Job::on_unsupported(const std::string& reason, Instant now) {
 }
 
 std::vector<Call> Job::fail_step(const std::string& reason, Instant now) {
+  call_at_.reset();
   const auto& step = steps_.front();
   reasons_.push_back(fmt::format("{}: {}", levels_.front()[step.device].id, reason));
-  if (step.may_fail) {
-    steps_.erase(steps_.begin());
-    return enter_step(now);
-  }
-  levels_.erase(levels_.begin());
-  return enter_level(now);
+  if (!step.may_fail) return leave_level(now);
+  level_failed_ = true;
+  return next_step(now);
 }
 
 std::vector<Call> Job::on_node_lost(const std::string& node, Instant now) {
@@ -198,12 +311,16 @@ std::vector<Call> Job::on_node_lost(const std::string& node, Instant now) {
 }
 
 std::vector<Call> Job::on_time(Instant now) {
+  if (call_at_ && now >= *call_at_) {
+    step_ends_ += now - *call_at_;  // a late timer does not shorten the call's timeout
+    return call(now);
+  }
   if (!run_ || now < run_->gives_up_at) return {};
   const auto node = std::exchange(run_, std::nullopt)->node;
   return fail_step(node + " did not answer", now);
 }
 
-std::optional<Instant> Job::next_deadline() const { return run_ ? std::optional(run_->gives_up_at) : std::nullopt; }
+std::optional<Instant> Job::next_deadline() const { return run_ ? std::optional(run_->gives_up_at) : call_at_; }
 
 void Job::finish(bool success) { outcome_ = Outcome{success, join(done_by_, ","), last_node_, join(reasons_, "; ")}; }
 

@@ -4,6 +4,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -16,12 +17,23 @@
 
 namespace relevo::fencer {
 
+/// What a job is for.
+enum class Purpose {
+  /// Runs the order's action.
+  fence,
+  /// Succeeds only if every device of one level controls the target's power and reports it off. Changes nothing.
+  check_power,
+  /// Switches the target on again after a successful power check.
+  restore_power,
+};
+
 struct Order {
   std::string target;                    ///< a node's name
   std::string action;                    ///< reboot, off, on
   std::chrono::milliseconds delay{0};    ///< priority-fencing-delay; negative: no delay of any kind
   std::chrono::milliseconds timeout{0};  ///< for each device; 0: stonith-timeout of the configuration
   WallTime at{};                         ///< by which rules with dates are read
+  Purpose purpose = Purpose::fence;      ///< `action` and `delay` apply to Purpose::fence only
 };
 
 /// One run of a fence agent.
@@ -51,6 +63,8 @@ class Job {
   [[nodiscard]] std::vector<Call> on_node_lost(const std::string& node, Instant now);
   [[nodiscard]] std::vector<Call> on_time(Instant now);
   [[nodiscard]] std::optional<Instant> next_deadline() const;
+  /// Returns whether the job has emitted an `off` or `reboot` call. Until then, dropping the job cancels the fence.
+  [[nodiscard]] bool has_sent_fence_call() const { return has_sent_fence_call_; }
   /// Nothing until it is over.
   [[nodiscard]] const std::optional<Outcome>& outcome() const { return outcome_; }
 
@@ -67,13 +81,23 @@ class Job {
     Instant gives_up_at;
   };
 
+  void plan_fence(const Level& level);
+  void plan_power_steps(const Level& level);
   std::vector<Call> enter_level(Instant now);
+  std::vector<Call> leave_level(Instant now);
   std::vector<Call> enter_step(Instant now);
+  std::vector<Call> next_step(Instant now);
   std::vector<Call> call(Instant now);
+  std::vector<Call> on_power_status(const std::string& node, const executor::OperationResult& result, Instant now);
   std::vector<Call> on_unsupported(const std::string& reason, Instant now);
+  std::vector<Call> on_failure(const std::string& reason, Instant now);
   std::vector<Call> fail_step(const std::string& reason, Instant now);
   void finish(bool success);
-  void wait_first(const Parameters& parameters, Instant now);
+  /// Returns when the first attempt of an `off` or `reboot` with this device may begin.
+  Instant end_of_delay(const Device& device, Instant now);
+  [[nodiscard]] std::chrono::milliseconds timeout_of(const Parameters& parameters, const std::string& task) const;
+  /// Returns how long a call may wait on its node behind calls for other targets.
+  [[nodiscard]] Duration longest_queue_time(const Device& device, const Parameters& parameters) const;
 
   Order order_;
   std::string key_;
@@ -81,10 +105,15 @@ class Job {
   std::vector<Level> levels_;  ///< the first one is at work
   std::vector<Step> steps_;    ///< of that level; the first one is at work
   std::optional<Run> run_;
-  int calls_ = 0;                      ///< so far, by all steps
-  int failures_ = 0;                   ///< of the step at work
-  Instant step_ends_;                  ///< no new attempt after that
-  std::optional<Instant> not_before_;  ///< the end of the delay before the first blow
+  std::optional<Instant> call_at_;  ///< when the next call is due, during a delay or the pause before a retry
+  int calls_ = 0;                   ///< so far, by all steps
+  int failures_ = 0;                ///< of the step at work
+  bool list_failed_ = false;        ///< the current `status` replaces a `list` that failed
+  bool level_failed_ = false;       ///< a step of the current level that may fail has failed
+  bool has_sent_fence_call_ = false;
+  Instant started_;
+  Instant step_ends_;                      ///< no new attempt after that
+  std::map<std::string, Instant> delays_;  ///< when the delay of each device ends
   std::vector<std::string> done_by_, reasons_;
   std::string last_node_;
   std::optional<Outcome> outcome_;

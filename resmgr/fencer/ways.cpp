@@ -7,6 +7,7 @@
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/fencer/devices.hpp"
+#include "resmgr/scheduler/unfencing.hpp"
 
 namespace relevo::fencer {
 namespace {
@@ -48,6 +49,17 @@ std::map<std::uint64_t, std::vector<std::string>> topology_of(const Facts& facts
   return !by_name.empty() ? by_name : !by_pattern.empty() ? by_pattern : by_attribute;
 }
 
+/// Returns whether a fencing level uses the device for anything but this one node.
+bool serves_other_targets(const Facts& facts, const std::string& device, const std::string& target) {
+  for (const auto& level : facts.configuration.child("fencing-topology").children("fencing-level")) {
+    const auto devices = entries_of(xml::attribute_or(level, "devices"), ",");
+    if (std::find(devices.begin(), devices.end(), device) != devices.end() &&
+        !equals_ignoring_case(xml::attribute_or(level, "target"), target))
+      return true;
+  }
+  return false;
+}
+
 /// All devices of a level, or why it cannot succeed.
 Result<Level> level_of(const Facts& facts, const std::vector<std::string>& names, const Goal& goal) {
   Level level;
@@ -57,6 +69,23 @@ Result<Level> level_of(const Facts& facts, const std::vector<std::string>& names
     auto device = device_for(facts, *resource, goal);
     if (!device) return pass(device.error());
     device->reach = Device::Reach::known;  // people have said so
+    if (named_hosts(device->runners.front().parameters).empty())
+      device->shared = serves_other_targets(facts, name, goal.target);
+    level.push_back(std::move(*device));
+  }
+  return level;
+}
+
+/// Returns the devices that must unfence a node that has joined: all of them, whatever the fencing levels say.
+///
+/// Errors: one of them cannot run. No other device can take its place, because the node would lack that storage.
+Result<Level> unfencing_level(const Facts& facts, const Goal& goal) {
+  Level level;
+  for (const auto resource : facts.resources.indexes()) {
+    if (!scheduler::provides_unfencing(facts, resource) || !may_reach(facts, resource, goal.target)) continue;
+    auto device = device_for(facts, resource, goal);
+    if (!device) return pass(device.error());
+    device->reach = Device::Reach::known;
     level.push_back(std::move(*device));
   }
   return level;
@@ -67,6 +96,12 @@ Result<Level> level_of(const Facts& facts, const std::vector<std::string>& names
 Ways ways_to(const cib::Document& document, const Goal& goal, WallTime now) {
   const auto facts = scheduler::read_facts(document, now);
   Ways ways;
+  const auto is_target = [&](const std::string& node) { return equals_ignoring_case(node, goal.target); };
+  if (goal.on && std::any_of(goal.online.begin(), goal.online.end(), is_target)) {
+    auto level = unfencing_level(facts, goal);
+    if (!level) return {{}, {level.error().message}};
+    if (!level->empty()) return {{std::move(*level)}, {}};
+  }
   const auto topology = topology_of(facts, goal.target);
   for (const auto& [index, names] : topology) {
     auto level = level_of(facts, names, goal);
@@ -77,20 +112,15 @@ Ways ways_to(const cib::Document& document, const Goal& goal, WallTime now) {
   }
   if (!topology.empty()) return ways;
 
-  Level together;  // each device that lets nodes in has to let this one in
   for (const auto resource : facts.resources.indexes()) {
     if (!facts.resources[resource].is_fence_device() || facts.resources[resource].orphan) continue;
     auto device = device_for(facts, resource, goal);
     if (!device) {
       ways.reasons.push_back(device.error().message);
-    } else if (goal.on && lets_nodes_in(facts, resource)) {
-      device->reach = Device::Reach::known;
-      together.push_back(std::move(*device));
     } else {
       ways.levels.push_back({std::move(*device)});
     }
   }
-  if (!together.empty()) ways.levels = {std::move(together)};
   // Whoever need not be asked first is quicker.
   std::stable_sort(ways.levels.begin(), ways.levels.end(), [](const Level& a, const Level& b) {
     const auto& first = a.front();

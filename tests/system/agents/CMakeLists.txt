@@ -5,3 +5,8 @@ relevo_test(system_agents ALONE PATHS SOURCES test_ipaddr2.cpp test_announce.cpp
   DEPS relevo_resmgr_executor relevo_common_io relevo_common_net relevo_common_base)
 add_dependencies(test_system_agents agent_heartbeat_IPaddr2 agent_heartbeat_Dummy agent_pacemaker_Dummy)
 set_tests_properties(system_agents PROPERTIES TIMEOUT 120)
+
+relevo_test(system_fence_agents ALONE PATHS SOURCES test_fence_agents.cpp hosts.cpp
+  ${CMAKE_SOURCE_DIR}/resmgr/daemon/agent_files.cpp ${CMAKE_SOURCE_DIR}/resmgr/daemon/agent_runner.cpp
+  DEPS relevo_resmgr_executor relevo_common_io relevo_common_net relevo_common_base)
+set_tests_properties(system_fence_agents PROPERTIES TIMEOUT 120 SKIP_RETURN_CODE 77)

@@ -1,8 +1,10 @@
 // Fence devices: the runs of their agents, what these are told, and what their ends mean.
 #include <catch2/catch.hpp>
 
+#include "common/base/text.hpp"
 #include "resmgr/executor/fence_agent.hpp"
 #include "resmgr/executor/outcome.hpp"
+#include "resmgr/model/fence_parameters.hpp"
 #include "tests/unit/executor/script.hpp"
 
 using namespace relevo;
@@ -57,9 +59,14 @@ TEST_CASE("executor: a fence device starts when its agent's monitor answers", "[
   CHECK(s.core.actives().size() == 1);
 }
 
-TEST_CASE("executor: a probe of a fence device asks nobody: only here is known whether it was started", "[executor]") {
-  Script s;
-  CHECK(s.execute(of_device("monitor")) == "power monitor rc=7 status=0");
+TEST_CASE("executor: a probe of a fence device only caches the agent's metadata", "[executor]") {
+  Script missing;
+  CHECK(missing.execute(of_device("monitor")) == "run power monitor");
+  CHECK(missing.spawned.back().arguments == std::vector<std::string>{"-o", "metadata"});
+  ChildDone not_found;
+  not_found.token = missing.spawned.back().token;
+  not_found.found = not_found.started = false;
+  CHECK(missing.feed(not_found) == "power monitor rc=7 status=0");
   Asked asked;
   CHECK(asked.execute(of_device("monitor")) == "power monitor rc=0 status=0");
   CHECK(asked.execute(of_device("stop")) == "power stop rc=0 status=0");
@@ -84,7 +91,7 @@ TEST_CASE("executor: an agent is told the node as it calls it, on its standard i
   const auto& spawn = s.spawned.back();
   CHECK(spawn.input == "action=off\nip=pdu1\nnodename=n2\npasswd=hunter2\nplug=7\n");
   CHECK(spawn.arguments.empty());
-  CHECK(spawn.environment.size() == 2);
+  CHECK(spawn.environment.size() == 3);
   CHECK(s.done(0) == "power off rc=0 status=0");
   CHECK(s.core.actives().size() == 1);
 
@@ -152,4 +159,108 @@ TEST_CASE("executor: a missing fence agent is not installed", "[executor]") {
   d.token = s.spawned.back().token;
   d.found = d.started = false;
   CHECK(s.feed(d) == "power off rc=5 status=7");
+}
+
+TEST_CASE("executor: a fence call and the device's own operations do not wait for each other", "[executor]") {
+  Asked s;
+  CHECK(s.execute(of_device("off")) == "run power off");
+  const auto fence = s.spawned.back().token.value;
+  CHECK(s.execute(of_device("stop")) == "power stop rc=0 status=0");
+  CHECK(s.execute(of_device("start")) == "run power start");
+  CHECK(s.done(0, fence) == "power off rc=0 status=0");
+  // The start is still reading the metadata again. The call uses the cached copy.
+  CHECK(s.execute(of_device("off")) == "run power off");
+  CHECK(s.spawned.back().input.starts_with("action=off\n"));
+  CHECK(s.feed(Execute{of_device("stop"), true}).starts_with("kill"));
+  CHECK(s.done(0) == "power off rc=0 status=0");
+}
+
+TEST_CASE("executor: a repeated monitor of a device is skipped while a fence call runs", "[executor]") {
+  Asked s;
+  s.execute(of_device("monitor", 60s));
+  s.done(0);
+  s.execute(of_device("off"));
+  CHECK(s.after(60s).empty());
+  CHECK(s.done(0) == "power off rc=0 status=0");
+  CHECK(s.after(60s) == "run power monitor");
+}
+
+TEST_CASE("executor: a queued fence call gets its whole timeout and sets no timer", "[executor]") {
+  Asked s;
+  s.execute(of_device("off"));
+  CHECK(s.execute(of_device("on")).empty());
+  CHECK_FALSE(s.core.next_deadline());
+  CHECK(s.core.busy() == 2);
+  s.after(100s);
+  CHECK(s.done(0) == "power off rc=0 status=0 | run power on");
+  CHECK(s.spawned.back().timeout == 20s);
+  s.done(0);
+  CHECK(s.results.back().queue_time == 100s);
+}
+
+TEST_CASE("executor: cancelling drops the fence calls that have not reached the device", "[executor]") {
+  const auto call = [](const char* key) {
+    auto op = of_device("off");
+    op.transition_key = key;
+    return op;
+  };
+  Asked s;
+  CHECK(s.execute(call("a")) == "run power off");
+  for (const auto* key : {"a", "b", "c"}) CHECK(s.execute(call(key)).empty());
+  CHECK(s.feed(CancelFenceCalls{"b"}) == "power off rc=193 status=1");
+  CHECK(s.results.back().operation.transition_key == "b");
+  CHECK(s.feed(CancelFenceCalls{}) == "power off rc=193 status=1 | power off rc=193 status=1");
+  CHECK(s.done(0) == "power off rc=0 status=0");
+
+  Script reading_metadata;
+  reading_metadata.execute(call("a"));
+  CHECK(reading_metadata.feed(CancelFenceCalls{"a"}) == "kill 1");
+  CHECK(reading_metadata.done(0) == "power off rc=193 status=1");
+}
+
+TEST_CASE("executor: a fence call from an earlier release still waits for its start delay", "[executor]") {
+  Asked s;
+  auto op = of_device("off");
+  op.start_delay = 5s;
+  CHECK(s.execute(op).empty());
+  CHECK(s.core.next_deadline() == s.now + 5s);
+  CHECK(s.after(5s) == "run power off");
+}
+
+TEST_CASE("executor: a fence call interrupts a power check that occupies the device", "[executor]") {
+  Asked s(R"(<resource-agent><actions><action name="off"/><action name="reboot"/><action name="status"/>
+             <action name="monitor"/></actions></resource-agent>)");
+  auto check = of_device("status");
+  check.meta["purpose"] = model::call_purpose::check_power;
+  CHECK(s.execute(check) == "run power status");
+  CHECK(s.execute(check).empty());
+  CHECK(s.execute(of_device("off")).starts_with("kill"));
+  CHECK(s.done(2) == "power status rc=193 status=1 | run power off");
+  CHECK_FALSE(s.results.back().operation.meta.contains(model::power_off_mark));
+}
+
+TEST_CASE("executor: the agent's own timeouts are turned off unless disable_timeout is configured", "[executor]") {
+  FenceAgent agent;
+  auto op = of_device("off");
+  CHECK_THAT(*input_of(op, agent), !Catch::Contains("disable_timeout"));
+  agent.parameters["disable_timeout"] = "";
+  CHECK_THAT(*input_of(op, agent), Catch::Contains("\ndisable_timeout=true\n"));
+  op.parameters["disable-timeout"] = "0";
+  CHECK_THAT(*input_of(op, agent), !Catch::Contains("disable_timeout"));
+}
+
+TEST_CASE("executor: a plugin of cluster-glue runs through the program stonith", "[executor]") {
+  const auto command = [](const char* task) {
+    Script s;
+    auto op = of_device(task);
+    op.type = "external/ipmi";
+    s.execute(op);
+    const auto& spawn = s.spawned.at(0);
+    CHECK(spawn.environment.at("passwd") == "hunter2");
+    CHECK_FALSE(spawn.environment.contains("pcmk_host_list"));
+    return spawn.program + " " + join(spawn.arguments, " ");
+  };
+  CHECK(command("start") == "/usr/sbin/stonith -t external/ipmi -E -S");
+  CHECK(command("list") == "/usr/sbin/stonith -t external/ipmi -E -l");
+  CHECK(command("reboot") == "/usr/sbin/stonith -t external/ipmi -E -T reset -- 7");
 }

@@ -119,3 +119,14 @@ TEST_CASE("executor: the time of the last change stays while results stay the sa
   CHECK(s.results[0].last_rc_change.seconds == 100);
   CHECK(s.results[1].last_rc_change.seconds == 120);
 }
+
+TEST_CASE("executor: recurring operations end before the resource changes its state", "[executor]") {
+  const std::string task = GENERATE("demote", "promote", "migrate_to");
+  Script s;
+  s.execute(operation("a", "monitor", milliseconds(1000)));
+  s.done(8);
+  CHECK(s.execute(operation("a", task)) == "run a " + task);
+  CHECK(s.after(milliseconds(5000)).empty());
+  CHECK(s.done(0) == "a " + task + " rc=0 status=0");
+  CHECK(s.core.recurring().empty());
+}

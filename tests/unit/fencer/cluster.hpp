@@ -5,6 +5,7 @@
 
 #include <functional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "common/base/text.hpp"
@@ -75,14 +76,23 @@ class Carrier {
   /// All calls as `power reboot on n1`, until there is an outcome.
   std::string run(const Answer& answer) {
     auto calls = job.start(now);
-    while (!calls.empty()) {
+    while (!job.outcome()) {
+      if (calls.empty()) calls = wait();
       REQUIRE(calls.size() == 1);
       calls = give(calls.front(), answer(calls.front()));
     }
     return said;
   }
+  /// Advances the time to the job's next deadline.
+  std::vector<Call> wait() {
+    REQUIRE(job.next_deadline());
+    waited_ += *job.next_deadline() - now;
+    now = *job.next_deadline();
+    return job.on_time(now);
+  }
   std::vector<Call> give(const Call& call, const End& end) {
     made.push_back(call);
+    waits.push_back(std::chrono::duration_cast<std::chrono::milliseconds>(std::exchange(waited_, {})).count());
     said +=
         fmt::format("{}{} {} on {}", said.empty() ? "" : ", ", call.operation.resource, call.operation.task, call.node);
     executor::OperationResult result;
@@ -90,7 +100,7 @@ class Carrier {
     result.rc = end.rc;
     result.status = end.status;
     result.exit_reason = end.reason;
-    now += call.operation.start_delay + std::chrono::milliseconds(300);
+    now += std::chrono::milliseconds(300);
     return job.on_result(call.node, result, now);
   }
 
@@ -98,6 +108,10 @@ class Carrier {
   Instant now{std::chrono::seconds(100)};
   std::string said;
   std::vector<Call> made;
+  std::vector<std::int64_t> waits;  ///< milliseconds that the job waited before each call
+
+ private:
+  Duration waited_{};
 };
 
 inline Order reboot(const std::string& target = "n2") { return {target, "reboot"}; }

@@ -66,6 +66,10 @@ Course follow(const Draw& d, std::uint64_t seed) {
   Course course;
   auto calls = job.start(now);
   while (!job.outcome()) {
+    if (calls.empty()) {
+      now = *job.next_deadline();
+      calls = job.on_time(now);
+    }
     REQUIRE(calls.size() == 1);
     REQUIRE(course.calls.size() < 100);
     const auto call = calls.front();
