@@ -18,6 +18,7 @@ Output Controller::step(Input input, Instant now, WallTime wall) {
   impl_->tell({}, false, turn);
   const auto mark = impl_->ordered_mark(input);
   std::visit([&](auto&& value) { impl_->on(std::move(value), turn); }, std::move(input));
+  impl_->report_cancelled_fences(turn);
   impl_->tell(mark, mark.has_value(), turn);
   if (impl_->started) impl_->settle(turn);
   impl_->tell({}, false, turn);

@@ -5,6 +5,8 @@
 
 #include <algorithm>
 
+#include "common/base/text.hpp"
+
 namespace relevo::controller {
 namespace {
 
@@ -16,8 +18,17 @@ bool is_at_work(const FenceEntry& entry) { return entry.record.state == model::F
 
 }  // namespace
 
+std::string fence_key(std::uint64_t number, std::uint64_t instance) {
+  return fmt::format("fence:{}:{:x}", number, instance);
+}
+
+std::optional<std::uint64_t> fence_number(std::string_view key) {
+  const auto parts = split(key, ':');
+  return parts.size() == 3 && parts[0] == "fence" ? parse_uint(parts[1]) : std::nullopt;
+}
+
 FenceEntry& Fences::add(FenceEntry entry, std::uint64_t ring) {
-  const auto last = entries_.empty() ? 0 : entries_.back().number;
+  const auto last = std::max(last_cancelled_, entries_.empty() ? 0 : entries_.back().number);
   entry.number = std::max(last + 1, ring * numbers_in_a_ring);
   if (entries_.size() >= most_kept) {
     const auto oldest = std::find_if_not(entries_.begin(), entries_.end(), is_at_work);
@@ -55,11 +66,28 @@ const FenceEntry* Fences::newest(const std::string& target) const {
   return found == entries_.rend() ? nullptr : &*found;
 }
 
+void Fences::cancel(std::uint64_t number) {
+  std::erase_if(entries_, [&](const FenceEntry& entry) { return entry.number == number; });
+  last_cancelled_ = std::max(last_cancelled_, number);
+}
+
+bool Fences::has_fenced(const std::string& target, const Incarnation& incarnation, bool has_resources) const {
+  return std::any_of(entries_.begin(), entries_.end(), [&](const FenceEntry& entry) {
+    if (entry.record.target != target || entry.record.state != model::FenceState::success) return false;
+    const auto& victim = entry.victim;
+    return (victim.instance != 0 && victim.instance == incarnation.instance) ||
+           (has_resources && !victim.boot.empty() && victim.boot == incarnation.boot);
+  });
+}
+
 void Fences::joined(const std::string& target) {
   for (auto& entry : entries_) {
     if (entry.record.target != target) continue;
     entry.unnoticed = false;
-    if (is_at_work(entry)) entry.returned = true;
+    if (is_at_work(entry))
+      entry.returned = true;
+    else
+      entry.victim = {};  // the node has been admitted again
   }
 }
 
@@ -87,8 +115,8 @@ std::vector<model::Fence> Fences::records() const {
 std::string Fences::mark() const {
   std::string text;
   for (const auto& entry : entries_)
-    text += fmt::format(" {}:{}:{}{}{}", entry.number, entry.record.target, static_cast<int>(entry.record.state),
-                        entry.returned ? "r" : "", entry.unnoticed ? "u" : "");
+    text += fmt::format(" {}:{}:{}{}{}{}", entry.number, entry.record.target, static_cast<int>(entry.record.state),
+                        entry.returned ? "r" : "", entry.unnoticed ? "u" : "", entry.dispatched ? "d" : "");
   return text;
 }
 

@@ -3,12 +3,21 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "resmgr/model/fence.hpp"
 
 namespace relevo::controller {
+
+/// One run of a node's resource manager.
+struct Incarnation {
+  std::string boot;            ///< identifies the boot of its host; empty if unknown
+  std::uint64_t instance = 0;  ///< the random number of the process; 0 if unknown
+  bool operator==(const Incarnation&) const = default;
+};
 
 struct FenceEntry {
   std::uint64_t number = 0;  ///< the later one has the greater; none comes twice
@@ -19,13 +28,31 @@ struct FenceEntry {
   bool returned = false;
   /// It has worked, and the membership has yet to notice that the target is gone.
   bool unnoticed = false;
+  // ---- from safe_fencing_level on
+  /// The DC's plan asked for it, not an administrator. It is cancelled when its target returns in time.
+  bool planned = false;
+  /// A device has been told to fence the target. From then on the fence may take effect at any moment.
+  bool dispatched = false;
+  /// What ran on the target when the fence was dispatched. That incarnation is not admitted again.
+  Incarnation victim{};
+
+  /// Pending, and meant to take the target down rather than to unfence it.
+  [[nodiscard]] bool threatens_target() const {
+    return record.state == model::FenceState::pending && record.action != "on";
+  }
   bool operator==(const FenceEntry&) const = default;
 };
+
+/// The transition key of the agent calls that one process makes for one entry.
+[[nodiscard]] std::string fence_key(std::uint64_t number, std::uint64_t instance);
+/// The entry's number in such a key. Nothing for the key of a power check.
+[[nodiscard]] std::optional<std::uint64_t> fence_number(std::string_view key);
 
 class Fences {
  public:
   Fences() = default;
-  explicit Fences(std::vector<FenceEntry> entries) : entries_(std::move(entries)) {}
+  explicit Fences(std::vector<FenceEntry> entries, std::uint64_t last_cancelled = 0)
+      : entries_(std::move(entries)), last_cancelled_(last_cancelled) {}
 
   /// Gives it a number. `ring` is the sequence number of the ring, which only grows.
   FenceEntry& add(FenceEntry entry, std::uint64_t ring);
@@ -37,6 +64,13 @@ class Fences {
   [[nodiscard]] bool has_pending() const;
   /// The last one of the node, at work or not.
   [[nodiscard]] const FenceEntry* newest(const std::string& target) const;
+  /// Removes an entry without a trace in the history.
+  void cancel(std::uint64_t number);
+  /// The greatest number that was cancelled. It is never given again, because messages about it may be under way.
+  [[nodiscard]] std::uint64_t last_cancelled() const { return last_cancelled_; }
+  /// Whether a device has fenced this incarnation. After a mere restart of the process, the node counts as fenced
+  /// while it still has resources from before.
+  [[nodiscard]] bool has_fenced(const std::string& target, const Incarnation& incarnation, bool has_resources) const;
   void joined(const std::string& target);
   /// The membership has lost a node: true when a fence had done it.
   bool take_unnoticed(const std::string& target);
@@ -51,6 +85,7 @@ class Fences {
 
  private:
   std::vector<FenceEntry> entries_;
+  std::uint64_t last_cancelled_ = 0;
 };
 
 }  // namespace relevo::controller

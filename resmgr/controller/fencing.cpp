@@ -1,91 +1,101 @@
-// See fencing.hpp.
+// Starts a job for each pending fence that is this node's to carry out, and reports its outcome.
 #include "resmgr/controller/fencing.hpp"
 
-#include <fmt/format.h>
+#include <utility>
 
 namespace relevo::controller {
+namespace {
 
-std::string Fencing::key_of(std::uint64_t number) const { return fmt::format("fence:{}:{:x}", number, instance_); }
+constexpr const char* target_has_returned = "it has come back in the meantime";
+
+}  // namespace
 
 bool Fencing::is_mine(const Replica& replica, const FenceEntry& entry) const {
   return entry.record.state == model::FenceState::pending && replica.fencer_of(entry.record.target) == self_;
 }
 
-void Fencing::take(Task& task, std::vector<fencer::Call> calls) {
-  for (auto& call : calls) task.calls.push_back({std::move(call)});
-}
-
 Fencing::Task& Fencing::begin(const Replica& replica, const FenceEntry& entry, Instant now, WallTime wall) {
-  std::vector<std::string> online;
-  for (const auto& member : replica.seniority()) online.push_back(replica.name_of(member.node));
   fencer::Order order{entry.record.target, entry.record.action, entry.delay, entry.timeout, wall};
-  auto& task = tasks_
-                   .emplace(entry.number, Task{fencer::Job(replica.cib(), std::move(order), online,
-                                                           key_of(entry.number), instance_ ^ entry.number),
-                                               {},
-                                               false})
-                   .first->second;
-  take(task, task.job.start(now));
-  return task;
+  FenceJob job(replica, std::move(order), fence_key(entry.number, instance_), instance_ ^ entry.number, now);
+  return tasks_.emplace(entry.number, Task{std::move(job)}).first->second;
 }
 
 std::vector<Message> Fencing::perform(const Replica& replica, Instant now, WallTime wall) {
-  std::vector<Message> messages;
   std::erase_if(tasks_, [&](const auto& task) {
     const auto* entry = replica.fences().find(task.first);
-    return !replica.may_fence() || entry == nullptr || !is_mine(replica, *entry);
+    return entry == nullptr || !is_mine(replica, *entry);
   });
-  if (!replica.may_fence()) return messages;
+  if (!replica.may_fence()) {
+    // The jobs stay, because a device that was called may still answer. With an arbiter, quorum goes for a moment when
+    // the fence takes effect: beginning anew would power the target off twice.
+    for (auto& [number, task] : tasks_) task.suspended = true;
+    return {};
+  }
+  std::vector<Message> messages;
   for (const auto& entry : replica.fences().entries()) {
     if (!is_mine(replica, entry)) continue;
     const auto known = tasks_.find(entry.number);
     if (known == tasks_.end() && entry.returned) {
-      // Whoever was at it is gone, and nobody knows how far that came.
-      messages.emplace_back(Fenced{entry.number, false, "", "", "it has come back in the meantime", wall});
+      // The node that was carrying it out is gone, and nobody knows how far it came.
+      messages.emplace_back(Fenced{entry.number, false, "", "", target_has_returned, wall});
       continue;
     }
-    auto& task = known == tasks_.end() ? begin(replica, entry, now, wall) : known->second;
-    take(task, task.job.on_time(now));
-    for (auto& [call, sent] : task.calls)
-      if (!std::exchange(sent, true)) messages.emplace_back(OpRequest{call.node, wall, call.operation});
-    if (const auto& outcome = task.job.outcome(); outcome && !std::exchange(task.told, true))
-      messages.emplace_back(
-          Fenced{entry.number, outcome->success, outcome->node, outcome->devices, outcome->reason, wall});
+    advance(known == tasks_.end() ? begin(replica, entry, now, wall) : known->second, entry, now, wall, messages);
   }
   return messages;
 }
 
+void Fencing::advance(Task& task, const FenceEntry& entry, Instant now, WallTime wall,
+                      std::vector<Message>& messages) const {
+  auto& job = task.job;
+  if (std::exchange(task.suspended, false)) {
+    task.resume_at = now + grace_;
+    task.reported = false;
+    job.send_again();
+  }
+  if (task.reported) return;
+  job.on_time(now);
+  const auto& outcome = job.outcome();
+  // A node that is back is not powered off by a retry or by the next level. A level that has begun to take effect is
+  // completed, or the node would be left with one of its power supplies off.
+  const bool is_needless = entry.planned && entry.returned && !job.has_fenced();
+  if (is_needless && (outcome || job.is_about_to_fence())) {
+    const auto reason = outcome ? outcome->reason : std::string(target_has_returned);
+    messages.emplace_back(Fenced{entry.number, false, "", "", reason, wall, !job.has_failed_call()});
+    task.reported = true;
+  } else if (outcome) {
+    messages.emplace_back(
+        Fenced{entry.number, outcome->success, outcome->node, outcome->devices, outcome->reason, wall});
+    task.reported = true;
+  } else if (now >= task.resume_at || !job.is_about_to_fence()) {
+    job.send(messages, wall);
+  }
+}
+
 void Fencing::on_request(const OpRequest& request) {
-  for (auto& [number, task] : tasks_)
-    std::erase_if(task.calls, [&](const Sending& sending) {
-      const auto& ours = sending.call.operation;
-      return sending.call.node == request.node && ours.transition_key == request.operation.transition_key &&
-             ours.meta == request.operation.meta;
-    });
+  for (auto& [number, task] : tasks_) task.job.on_request(request);
 }
 
 void Fencing::on_result(const OpResult& result, Instant now) {
-  for (auto& [number, task] : tasks_) take(task, task.job.on_result(result.node, result.result, now));
+  for (auto& [number, task] : tasks_) task.job.on_result(result, now);
 }
 
 void Fencing::on_departure(const std::string& node, Instant now) {
-  for (auto& [number, task] : tasks_) {
-    std::erase_if(task.calls, [&](const Sending& sending) { return sending.call.node == node; });
-    take(task, task.job.on_node_lost(node, now));
-  }
+  for (auto& [number, task] : tasks_) task.job.on_departure(node, now);
 }
 
 void Fencing::send_again() {
   for (auto& [number, task] : tasks_) {
-    task.told = false;
-    for (auto& sending : task.calls) sending.sent = false;
+    task.reported = false;
+    task.job.send_again();
   }
 }
 
-std::optional<Instant> Fencing::next_deadline() const {
+std::optional<Instant> Fencing::next_deadline(Instant last_step) const {
   std::optional<Instant> next;
   for (const auto& [number, task] : tasks_)
-    if (const auto due = task.job.next_deadline(); due && !task.job.outcome() && (!next || *due < *next)) next = due;
+    for (const auto due : {task.job.next_deadline(), std::optional(task.resume_at)})
+      if (due && *due > last_step && (!next || *due < *next)) next = due;
   return next;
 }
 

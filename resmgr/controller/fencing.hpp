@@ -1,5 +1,5 @@
-// Carries out the fences that are at work. The oldest member that is not the target itself does it, leader or not: the
-// leader may be the one that is fenced.
+// Carries out the pending fences. The oldest member that is not the target does it, whether or not it is the DC,
+// because the DC may be the target.
 #pragma once
 
 #include <map>
@@ -7,44 +7,44 @@
 #include <string>
 #include <vector>
 
-#include "resmgr/controller/replica.hpp"
-#include "resmgr/fencer/fencer.hpp"
+#include "common/base/failure_grace.hpp"
+#include "resmgr/controller/fence_job.hpp"
 
 namespace relevo::controller {
 
 class Fencing {
  public:
-  /// This process and its random number, by which results are told apart from those for another one.
+  /// This process and its random number, by which results are told apart from those for another process.
   void set_self(const groups::Member& self, std::uint64_t instance) { self_ = self, instance_ = instance; }
+  /// How long a partition that has regained quorum waits before it continues an interrupted fence.
+  void set_grace(Duration grace) { grace_ = grace; }
 
-  /// What becomes due in each step: requests for agents, and outcomes.
+  /// Returns what is due in this step: calls of fence agents, and outcomes.
   [[nodiscard]] std::vector<Message> perform(const Replica& replica, Instant now, WallTime wall);
-  /// A call was ordered: its node runs it.
+  /// A call was ordered, so its node runs it.
   void on_request(const OpRequest& request);
   void on_result(const OpResult& result, Instant now);
   void on_departure(const std::string& node, Instant now);
-  /// After a sync: what was sent and not ordered before it is lost.
+  /// After a sync: what was sent but not ordered before it is lost.
   void send_again();
   void clear() { tasks_.clear(); }
-  [[nodiscard]] std::optional<Instant> next_deadline() const;
+  /// The first deadline after `last_step`.
+  [[nodiscard]] std::optional<Instant> next_deadline(Instant last_step) const;
 
  private:
-  struct Sending {
-    fencer::Call call;
-    bool sent = false;
-  };
   struct Task {
-    fencer::Job job;
-    std::vector<Sending> calls;  ///< not ordered yet
-    bool told = false;           ///< its outcome was sent
+    FenceJob job;
+    bool reported = false;   ///< its outcome was sent
+    bool suspended = false;  ///< the partition has no quorum
+    Instant resume_at{};     ///< no fencing call before this
   };
-  [[nodiscard]] std::string key_of(std::uint64_t number) const;
   [[nodiscard]] bool is_mine(const Replica& replica, const FenceEntry& entry) const;
   Task& begin(const Replica& replica, const FenceEntry& entry, Instant now, WallTime wall);
-  static void take(Task& task, std::vector<fencer::Call> calls);
+  void advance(Task& task, const FenceEntry& entry, Instant now, WallTime wall, std::vector<Message>& messages) const;
 
   groups::Member self_;
   std::uint64_t instance_ = 0;
+  Duration grace_ = default_failure_grace;
   std::map<std::uint64_t, Task> tasks_;  ///< by the entry's number
 };
 

@@ -160,6 +160,10 @@ void forget_recurring(cib::Document& cib, std::string_view uuid, std::string_vie
   if (auto entry = xml::child(entries, "lrm_rsc_op", id)) entries.remove_child(entry);
 }
 
+void forget_all_recurring(cib::Document& cib, std::string_view uuid, std::string_view resource) {
+  remove_recurring(xml::child(find_resources(cib, uuid), "lrm_resource", resource));
+}
+
 bool forget_last_failure(cib::Document& cib, std::string_view uuid, std::string_view resource) {
   auto entries = xml::child(find_resources(cib, uuid), "lrm_resource", resource);
   const auto entry = xml::child(entries, "lrm_rsc_op", fmt::format("{}_last_failure_0", resource));

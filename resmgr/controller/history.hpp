@@ -45,6 +45,8 @@ void replace_history(cib::Document& cib, std::string_view uuid, std::string_view
 /// Removes the entry of a recurring operation.
 void forget_recurring(cib::Document& cib, std::string_view uuid, std::string_view resource, std::string_view task,
                       std::chrono::milliseconds interval);
+/// Removes the entries of all recurring operations of a resource.
+void forget_all_recurring(cib::Document& cib, std::string_view uuid, std::string_view resource);
 /// Removes the entry of its last failure; true when there was one.
 bool forget_last_failure(cib::Document& cib, std::string_view uuid, std::string_view resource);
 /// Removes all entries of a resource; true when there were any.

@@ -13,11 +13,13 @@
 #include "resmgr/controller/controller.hpp"
 #include "resmgr/controller/disks.hpp"
 #include "resmgr/controller/fencing.hpp"
+#include "resmgr/controller/grace_period.hpp"
 #include "resmgr/controller/leader.hpp"
 #include "resmgr/controller/local.hpp"
 #include "resmgr/controller/local_plan.hpp"
 #include "resmgr/controller/local_stop.hpp"
 #include "resmgr/controller/packets.hpp"
+#include "resmgr/controller/power_checks.hpp"
 #include "resmgr/controller/replica.hpp"
 #include "resmgr/controller/requests.hpp"
 #include "resmgr/controller/sync.hpp"
@@ -60,6 +62,7 @@ struct Controller::Impl {
   void on(ShutdownRequested&&, Turn&);
   void on(LinksUp&&, Turn&);
   void on(AlertTrouble&&, Turn&);
+  void on(FailureGrace&&, Turn&);
 
   // ---- messages, in the agreed order
   void heard(const groups::Member& from, Hello&& m, Turn&);
@@ -78,10 +81,18 @@ struct Controller::Impl {
   void heard(const groups::Member& from, Checksum&& m, Turn&);
   void heard(const groups::Member& from, FencePlanned&& m, Turn&);
   void heard(const groups::Member& from, Fenced&& m, Turn&);
+  void heard(const groups::Member& from, PoweredOff&& m, Turn&);
 
   // ---- fences (on_fence.cpp)
   /// What becomes due: agents to be asked, outcomes to be told, clients to be answered.
   void fence(Turn&);
+  /// An ordered call of a fence agent.
+  void on_fence_call(OpRequest&& m, Turn&);
+  /// Takes back the calls that wait in this node's executor and are no longer justified.
+  void cancel_stale_fence_calls(Turn&);
+  void report_cancelled_fences(Turn&);
+  /// This node has learned that it was fenced: `fence-reaction`.
+  void react_to_own_fence(Turn&);
   void tell_fence(std::uint64_t number, Turn&);
   /// Nothing while it is at work.
   [[nodiscard]] std::optional<Answer> what_came_of(std::uint64_t number) const;
@@ -167,6 +178,9 @@ struct Controller::Impl {
   Cables cables;
   Leader leader;
   Fencing fencing;
+  PowerChecks power_checks;
+  std::set<std::string> local_fence_keys;  ///< of the fencing calls that this node's executor has and may still cancel
+  GracePeriod grace;
   Alerting alerting;
   std::map<std::string, std::string> alert_programs;  ///< as the shell knows them
   std::string alert_trouble;                          ///< of this host
@@ -177,6 +191,8 @@ struct Controller::Impl {
   bool started = false;
   Instant started_at, last_step;
   std::uint64_t instance = 0;
+  std::string boot_id;
+  bool was_fenced = false;      ///< it knows that, takes no part any more, and ends when its resources are down
   bool paused = false;          ///< it was not scheduled, and the membership daemon has not answered since
   std::optional<Instant> without_quorum_since;
   bool has_acted = false;       ///< it was in a synced partition that may act, at least once
@@ -225,6 +241,7 @@ struct Controller::Impl {
     std::uint64_t request = 0, number = 0;
   };
   std::vector<FenceWaiter> fence_waiters;
+  std::set<std::uint64_t> attribute_writes;  ///< ids of changes that were applied without quorum and wait for the disks
   std::set<ConnectionId> subscribers;
   std::string pushed_mark;
   Instant next_push;

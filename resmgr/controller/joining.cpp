@@ -24,6 +24,12 @@ Details Controller::Impl::details() const {
   mine.has_copy = damage.empty();
   mine.proven = was_proven || replica.is_proven(self);
   mine.trail = replica.trail();
+  mine.boot = boot_id;
+  mine.has_resources = has_to_stop();
+  const auto& fences = replica.fences().entries();
+  mine.has_called_device = std::any_of(fences.begin(), fences.end(), [](const FenceEntry& entry) {
+    return entry.threatens_target() && entry.dispatched;
+  });
   const auto uuid = replica.uuid_of(self);
   // A process that has just started does not know what the cluster remembers of its node.
   if (has_standing(replica.cib(), uuid)) mine.attributes = own_attributes(replica.cib(), uuid);
@@ -115,6 +121,7 @@ void Controller::Impl::heard(const groups::Member& from, Image&& m, Turn& turn) 
     return leave_out(
         fmt::format("it cannot read the state that {} sent: {}", replica.name_of(from.node), loaded.error().message),
         turn);
+  if (!replica.is_member(self)) return react_to_own_fence(turn);
   damage.clear();
   if (!replica.trail().holds(own_trail)) disks.set_apart({apart_file(before), std::move(own_text)});
   tell_apart(turn);
@@ -148,6 +155,7 @@ void Controller::Impl::end_round(bool newcomer, Turn& turn) {
   configuration_changed();
   commands.resend_all();
   fencing.send_again();
+  power_checks.send_again();
   for (auto& [from, message] : round.take_kept())
     std::visit([&, &sender = from](auto&& m) { heard(sender, std::forward<decltype(m)>(m), turn); }, std::move(message));
   turn.say(Level::notice, "in sync with {} of {} members, CIB {}, the DC is {}", replica.seniority().size(),

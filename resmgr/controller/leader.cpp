@@ -5,9 +5,11 @@
 
 #include <algorithm>
 
+#include "resmgr/controller/grace_period.hpp"
 #include "resmgr/controller/history.hpp"
 #include "resmgr/controller/leader_hold.hpp"
 #include "resmgr/controller/orders.hpp"
+#include "resmgr/executor/core.hpp"
 
 namespace relevo::controller {
 namespace {
@@ -29,6 +31,8 @@ constexpr auto both_died_within = std::chrono::milliseconds(500);
 /// After a pause of this host the ring has found the others again within that time.
 constexpr Duration found_again_within = std::chrono::seconds(1);
 
+constexpr Duration retry_refused_after = std::chrono::seconds(5);
+
 bool is_active_work(const planner::Placement& placement) {
   return placement.verdict != "Leave" && !placement.verdict.empty();
 }
@@ -48,6 +52,7 @@ std::string text_of(const planner::Placement& p) {
 
 void Leader::reset(const Replica& replica, bool newcomer, Instant now) {
   engine_.clear();
+  unordered_.clear();
   dirty_ = true;
   idle_told_.reset();
   // Who joins knows nothing of when the others were lost: it waits anew.
@@ -64,7 +69,7 @@ void Leader::reset(const Replica& replica, bool newcomer, Instant now) {
     if (member || (stands == Standing::left && !unknown))
       absent_.erase(node);
     else if (known == absent_.end() || (stands == Standing::process_gone && known->second.standing != stands))
-      absent_[node] = {now, stands, false, leases};
+      absent_[node] = {now, stands, false, leases, false, grace_applies(grace_, replica.cib()), newcomer};
     else
       known->second.told = false;
   }
@@ -86,12 +91,16 @@ void Leader::on_departure(const Replica& replica, NodeId node, Standing standing
   else
     absent = {now, standing, false, false};
   absent.standing = standing;
+  absent.has_grace = absent.has_grace || grace_applies(grace_, replica.cib());
   absent.unseen = standing == Standing::lost && woke_ && now < *woke_ + found_again_within;
 }
 
-void Leader::on_quorum(Instant now) {
-  for (auto& [node, absent] : absent_)
-    if (absent.standing == Standing::lost && !absent.lease) absent.since = now;
+void Leader::on_quorum(bool regained, Instant now) {
+  for (auto& [node, absent] : absent_) {
+    if (absent.standing != Standing::lost || (absent.lease && !absent.has_grace)) continue;
+    absent.since = now;
+    absent.full_grace = absent.full_grace || regained;
+  }
 }
 
 void Leader::on_declared_lost(NodeId node) {
@@ -101,12 +110,18 @@ void Leader::on_declared_lost(NodeId node) {
 
 void Leader::on_request(const OpRequest& request, bool accepted, Instant) {
   const auto& op = request.operation;
+  unordered_.erase(op.transition_key);
   if (!accepted) {
     engine_.on_result(op.resource, request.node, op.task, op.interval, 1, false);
     dirty_ = true;
   } else if (op.task == "cancel" || is_record_only(op.task)) {
     engine_.on_result(op.resource, request.node, op.task, op.interval, 0, true);
   }
+}
+
+void Leader::on_limit_violation(const OpRequest& request, Instant now) {
+  on_request(request, false, now);
+  refused_[request.operation.resource] = now + retry_refused_after;
 }
 
 void Leader::on_result(const OpResult& message, bool unexpected, Instant) {
@@ -116,10 +131,11 @@ void Leader::on_result(const OpResult& message, bool unexpected, Instant) {
   const auto verdict =
       engine_.on_result(op.resource, message.node, op.task, op.interval, result.rc, executed, op.transition_key);
   if (unexpected || verdict != transition::Verdict::expected) dirty_ = true;
-  if (op.task == "stop") drop_recurring(op.resource, message.node);
+  if (executor::ends_recurring(op.task)) drop_recurring(op.resource, message.node);
 }
 
-/// A stop ends recurring operations without a word: one that was still on its way gives no result any more.
+/// A stop or a change of role ends recurring operations without a word: one that was still on its way gives no result
+/// any more.
 void Leader::drop_recurring(const std::string& resource, const std::string& node) {
   for (const auto& firing : engine_.in_flight()) {
     const auto& action = firing.action;
@@ -142,12 +158,25 @@ std::set<std::string> Leader::guarded(const Replica& replica, Instant now) const
   return nodes;
 }
 
-Duration Leader::patience(const Replica& replica, const Absent& absent) {
+bool Leader::has_grace(const Replica& replica, const Absent& absent) const {
+  return absent.has_grace || grace_applies(grace_, replica.cib());
+}
+
+Duration Leader::patience(const Replica& replica, const Absent& absent) const {
   const auto least = absent.unseen ? found_again_within : Duration::zero();
-  // Who is fenced need not be waited for.
-  if (absent.standing == Standing::lost && cib::bool_option(replica.cib(), "stonith-enabled")) return least;
   const bool process = absent.standing == Standing::process_gone || absent.lease;
-  return std::max(least, process ? replica.option("relevo-process-grace") : replica.guard_time());
+  // The absent node keeps its resources and leases for the grace period, and needs the usual time after that.
+  auto wait = process ? replica.option("relevo-process-grace") : replica.guard_time();
+  if (has_grace(replica, absent)) wait += absent.full_grace ? grace_.total : grace_.after_detection;
+  return std::max(least, wait);
+}
+
+std::map<NodeId, Instant> Leader::suspects(const Replica& replica, Instant now) const {
+  std::map<NodeId, Instant> all;
+  for (const auto& [node, absent] : absent_)
+    if (const auto ends = absent.since + patience(replica, absent); now < ends && has_grace(replica, absent))
+      all.emplace(node, ends);
+  return all;
 }
 
 void Leader::set_timers(const Replica& replica, Instant now) {
@@ -159,8 +188,8 @@ void Leader::set_timers(const Replica& replica, Instant now) {
 }
 
 void Leader::declare_lost(const Replica& replica, Instant now, Duties& duties) {
-  const auto grace = replica.option("relevo-process-grace");
   for (auto& [node, absent] : absent_) {
+    const auto grace = patience(replica, absent);
     if (absent.standing != Standing::process_gone || absent.told || now < absent.since + grace) continue;
     absent.told = true;
     duties.messages.emplace_back(NodeLost{node});
@@ -186,8 +215,11 @@ Leader::Duties Leader::perform(const Replica& replica, Instant now, WallTime wal
   }
   expire(now, wall, duties);
   const bool finished = fired_ && engine_.state() != transition::State::running;
-  if (acting && (dirty_ || finished)) plan(replica, now, wall, duties);
-  if (acting) fire(replica, now, wall, duties);
+  // A plan for a lost node stops whatever depends on its resources, so none is made while that node may still return.
+  // Nor is one made from a CIB that lacks requests under way: it could promote a second instance.
+  const bool is_waiting = !suspects(replica, now).empty();
+  if (acting && !is_waiting && unordered_.empty() && (dirty_ || finished)) plan(replica, now, wall, duties);
+  if (acting && !is_waiting && !dirty_) fire(replica, now, wall, duties);
   if (!acting) engine_.clear();
   tell_idle(replica, acting, duties);
   return duties;
@@ -221,6 +253,7 @@ void Leader::plan(const Replica& replica, Instant now, WallTime wall, Duties& du
   for (const auto& [node, absent] : absent_)
     if (const auto name = replica.name_of(node); absent.unseen && guarded_before_.contains(name))
       hold_starts(fmt::format("this node stood still, and {} may have taken over", name), *plan);
+  hold_unsafe_starts(replica, now, *plan);
   await_fences(*plan, delayed, now);
   engine_.set_plan(*plan, limits_of(plan->pace), nothing_happened);
   tell_plan(*plan, duties);
@@ -231,6 +264,20 @@ void Leader::plan(const Replica& replica, Instant now, WallTime wall, Duties& du
   }
   constexpr std::chrono::milliseconds longest = std::chrono::days(365);  // an Instant ends after 292
   recheck_ = next_look.count() > 0 ? std::optional(now + std::min(next_look, longest)) : std::nullopt;
+}
+
+void Leader::hold_unsafe_starts(const Replica& replica, Instant now, planner::Plan& plan) {
+  std::erase_if(refused_, [now](const auto& entry) { return entry.second <= now; });
+  for (const auto& [resource, until] : refused_) on_change(now, until - now);
+  if (refused_.empty() && !replica.fences().has_pending()) return;
+  for (auto& action : plan.actions) {
+    const bool starts = action.task == "start" || action.task == "promote" || action.task == "migrate_from";
+    if (!starts || action.kind != planner::ActionKind::resource || !action.runnable) continue;
+    if (replica.is_being_fenced(action.node))
+      hold(action, fmt::format("{} is being fenced", action.node), plan);
+    else if (refused_.contains(action.resource))
+      hold(action, "it may still be active on another node", plan);
+  }
 }
 
 void Leader::fire(const Replica& replica, Instant now, WallTime wall, Duties& duties) {
@@ -252,7 +299,9 @@ void Leader::fire(const Replica& replica, Instant now, WallTime wall, Duties& du
           duties.messages.emplace_back(FencePlanned{fence_of(action, replica.name_of(by), wall)});
         continue;
       }
-      duties.messages.emplace_back(OpRequest{action.node, wall, operation_of(firing, by, replica.lineage())});
+      auto operation = operation_of(firing, by, replica.lineage());
+      unordered_.insert(operation.transition_key);
+      duties.messages.emplace_back(OpRequest{action.node, wall, std::move(operation)});
     }
   }
 }
@@ -261,6 +310,7 @@ void Leader::expire(Instant now, WallTime wall, Duties& duties) {
   for (const auto& firing : engine_.expire(now)) {
     const auto& action = firing.action;
     dirty_ = true;
+    std::erase_if(unordered_, [&](const std::string& key) { return key.starts_with(transition::key_of(firing)); });
     if (action.kind != planner::ActionKind::resource) continue;
     OpResult late{action.node, {}};
     late.result.operation.resource = action.resource;

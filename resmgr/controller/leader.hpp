@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "common/base/failure_grace.hpp"
 #include "common/base/time.hpp"
 #include "resmgr/controller/messages.hpp"
 #include "resmgr/controller/replica.hpp"
@@ -24,9 +25,11 @@ class Leader {
   /// for itself, with the right to act, how the others went.
   void reset(const Replica& replica, bool newcomer, Instant now);
   void on_departure(const Replica& replica, NodeId node, Standing standing, Instant now);
-  /// This partition may act from now on. The arbiter decides some time after the split, and those who lose only then stop what
-  /// they have: the guard time begins anew.
-  void on_quorum(Instant now);
+  /// This partition may act from now on. The arbiter decides some time after the split, and those who lose only then
+  /// stop what they have: the guard time begins anew. `regained`: it had lost quorum for certain, so the other nodes
+  /// may be about to return, too.
+  void on_quorum(bool regained, Instant now);
+  void set_grace(const FailureGrace& grace) { grace_ = grace; }
   /// This process did not run for a while. The others have given its node up, and for a moment it takes them for lost.
   void on_pause(Instant now) { woke_ = now; }
   /// The grace of a vanished process is over.
@@ -42,8 +45,10 @@ class Leader {
   [[nodiscard]] std::chrono::seconds utc_offset() const { return utc_offset_; }
   /// A fence has ended, whoever had asked for it.
   void on_fenced(const Replica& replica, const FenceEntry& entry, FenceEffect effect, Instant now);
-  /// The fence that it had planned was not taken.
-  void on_fence_refused(const FenceRequest& request);
+  /// The fence of that node was refused or cancelled.
+  void on_fence_dropped(const std::string& target);
+  /// The last guard has refused a request. The same plan would only repeat it, so its resource waits a moment.
+  void on_limit_violation(const OpRequest& request, Instant now);
   /// A request was ordered; `accepted` false means that nobody runs it.
   void on_request(const OpRequest& request, bool accepted, Instant now);
   void on_result(const OpResult& message, bool unexpected, Instant now);
@@ -57,6 +62,8 @@ class Leader {
   /// Plans when due and fires what may be fired.
   [[nodiscard]] Duties perform(const Replica& replica, Instant now, WallTime wall);
   [[nodiscard]] std::optional<Instant> next_deadline() const;
+  /// The absent nodes that are given a grace period, each with its end. Nothing is planned while there are any.
+  [[nodiscard]] std::map<NodeId, Instant> suspects(const Replica& replica, Instant now) const;
 
  private:
   struct Absent {
@@ -65,8 +72,11 @@ class Leader {
     bool told = false;   ///< NodeLost was sent
     bool lease = false;  ///< lost long after its process: its addresses may outlive it
     bool unseen = false;  ///< lost while this process did not run: it may live, and have taken everything over
+    bool has_grace = false;   ///< a grace period applied when it went: it counts on that, whatever is changed since
+    bool full_grace = false;  ///< the time that the membership took to notice its loss does not count
   };
-  [[nodiscard]] static Duration patience(const Replica& replica, const Absent& absent);
+  [[nodiscard]] bool has_grace(const Replica& replica, const Absent& absent) const;
+  [[nodiscard]] Duration patience(const Replica& replica, const Absent& absent) const;
   /// Attempts to fence a node that failed one after the other.
   struct Failing {
     std::int64_t times = 0;
@@ -91,12 +101,17 @@ class Leader {
   void declare_lost(const Replica& replica, Instant now, Duties& duties);
   void expire(Instant now, WallTime wall, Duties& duties);
   void plan(const Replica& replica, Instant now, WallTime wall, Duties& duties);
+  void hold_unsafe_starts(const Replica& replica, Instant now, planner::Plan& plan);
   void drop_recurring(const std::string& resource, const std::string& node);
   void fire(const Replica& replica, Instant now, WallTime wall, Duties& duties);
   void tell_idle(const Replica& replica, bool acting, Duties& duties);
   void tell_plan(const planner::Plan& plan, Duties& duties);
 
   transition::Engine engine_;
+  FailureGrace grace_;
+  /// Transition keys of the requests that were sent and have not been ordered. The CIB does not show them yet.
+  std::set<std::string> unordered_;
+  std::map<std::string, Instant> refused_;  ///< resources that the last guard has refused, and until when they wait
   bool dirty_ = true;
   std::chrono::seconds utc_offset_{0};
   bool fired_ = false;  ///< something was sent since the last plan: its end calls for one more look

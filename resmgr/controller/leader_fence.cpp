@@ -65,12 +65,13 @@ void Leader::on_fenced(const Replica& replica, const FenceEntry& entry, FenceEff
   const auto verdict = engine_.on_fenced(target, effect == FenceEffect::let_in, success);
   if (effect == FenceEffect::down)
     if (const auto node = replica.node_of(target)) absent_.erase(*node);
-  if (success) failing_.erase(target);
+  if (success || effect == FenceEffect::outdated) failing_.erase(target);
   if (effect != FenceEffect::failed) {
     if (verdict != transition::Verdict::expected) dirty_ = true;
     return;
   }
-  if (verdict == transition::Verdict::foreign) return;  // nobody waits for it: a person's, or an older plan's
+  // Nobody waits for it: a person's, or an older plan's. Starts on its target may have been held back for it.
+  if (verdict == transition::Verdict::foreign) return on_change();
   auto& failing = failing_[target];
   ++failing.times;
   failing.again = now + pause_between_attempts;
@@ -79,8 +80,8 @@ void Leader::on_fenced(const Replica& replica, const FenceEntry& entry, FenceEff
   if (failing.goes_on) on_change(now, pause_between_attempts);
 }
 
-void Leader::on_fence_refused(const FenceRequest& request) {
-  engine_.on_fenced(request.order.node, request.order.action == "on", false);
+void Leader::on_fence_dropped(const std::string& target) {
+  engine_.on_fenced(target, false, false);
   dirty_ = true;
 }
 

@@ -78,14 +78,14 @@ bool must_wait(const planner::Action& action, const Left& left) {
   return !is_instance && (action.task == "start" || action.task == "migrate_from");
 }
 
+}  // namespace
+
 void hold(planner::Action& action, const std::string& why, planner::Plan& plan) {
   action.runnable = false;
   action.reason = why;
   for (auto& placement : plan.placements)
     if (placement.resource == action.instance) placement.blocked = true, placement.reason = why;
 }
-
-}  // namespace
 
 void hold_starts(const std::string& why, planner::Plan& plan) {
   const Left anywhere{"", true};

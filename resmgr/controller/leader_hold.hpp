@@ -9,6 +9,8 @@
 
 namespace relevo::controller {
 
+/// Marks one action as not runnable, and its resource as blocked for that reason.
+void hold(planner::Action& action, const std::string& why, planner::Plan& plan);
 /// Takes out of the plan what would start (or promote) elsewhere what such a node's record shows running there: until
 /// the node is back, or somebody has its record cleaned and so vouches that it is down. Says so in the plan's warnings.
 void hold_left_running(const cib::Document& cib, planner::Plan& plan);

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "resmgr/controller/history.hpp"
+#include "resmgr/executor/core.hpp"
 
 namespace relevo::controller {
 namespace {
@@ -84,7 +85,7 @@ void LocalHistory::write(const executor::OperationResult& result) {
   const auto& op = result.operation;
   if (!is_recorded(op.task)) return;
   auto& entries = entries_[op.resource];
-  if (op.task == "stop") {
+  if (op.task == "stop" || (result.status == executor::OpStatus::pending && executor::ends_recurring(op.task))) {
     std::erase_if(entries, [](const auto& entry) {
       return is_recurring(entry.second.operation) && !entry.first.ends_with("_last_failure_0");
     });

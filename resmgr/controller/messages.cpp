@@ -119,6 +119,47 @@ Fences get_fences(Reader& in) {
   return Fences(std::move(entries));
 }
 
+void put(Writer& out, const Incarnation& m) {
+  out.text(m.boot);
+  out.u64(m.instance);
+}
+Incarnation get_incarnation(Reader& in) {
+  Incarnation m;
+  m.boot = in.text(max_name);
+  m.instance = in.u64();
+  return m;
+}
+
+/// The part of an image that safe_fencing_level adds.
+void put_fence_progress(Writer& out, const Image& m) {
+  out.u64(m.fences.last_cancelled());
+  for (const auto& entry : m.fences.entries()) {
+    out.boolean(entry.planned);
+    out.boolean(entry.dispatched);
+    put(out, entry.victim);
+  }
+  out.u32(static_cast<std::uint32_t>(m.incarnations.size()));
+  for (const auto& [node, incarnation] : m.incarnations) {
+    out.u32(node.value);
+    put(out, incarnation);
+  }
+}
+void get_fence_progress(Reader& in, Image& m) {
+  const auto last_cancelled = in.u64();
+  auto entries = m.fences.entries();
+  for (auto& entry : entries) {
+    entry.planned = in.boolean();
+    entry.dispatched = in.boolean();
+    entry.victim = get_incarnation(in);
+  }
+  m.fences = Fences(std::move(entries), last_cancelled);
+  const auto count = in.count(in.u32(), 16);
+  for (std::size_t i = 0; i < count && in.ok(); ++i) {
+    const NodeId node(in.u32());
+    m.incarnations[node] = get_incarnation(in);
+  }
+}
+
 void put(Writer& out, const Image& m) {
   out.text(m.cib);
   out.u64(m.lineage);
@@ -143,6 +184,7 @@ void put(Writer& out, const Image& m) {
     for (const auto id : last.refused) out.u64(id);
   }
   if (m.level >= fencing_level) put(out, m.fences);
+  if (m.level >= safe_fencing_level) put_fence_progress(out, m);
 }
 Result<Message> get_image(Reader& in) {
   Image m;
@@ -173,6 +215,9 @@ Result<Message> get_image(Reader& in) {
   if (in.left() == 0) return m;
   m.level = fencing_level;
   m.fences = get_fences(in);
+  if (in.left() == 0) return m;
+  m.level = safe_fencing_level;
+  get_fence_progress(in, m);
   return m;
 }
 
@@ -337,6 +382,10 @@ void put(Writer& out, const Details& m) {
     out.text(attribute.name);
     out.text(attribute.value);
   }
+  if (m.level < safe_fencing_level) return;
+  out.text(m.boot);
+  out.boolean(m.has_resources);
+  out.boolean(m.has_called_device);
 }
 Result<Message> get_details(Reader& in) {
   Details m;
@@ -354,6 +403,10 @@ Result<Message> get_details(Reader& in) {
     attribute.value = in.text(max_text);
   }
   if (known) m.attributes = std::move(attributes);
+  if (m.level < safe_fencing_level) return m;
+  m.boot = in.text(max_name);
+  m.has_resources = in.boolean();
+  m.has_called_device = in.boolean();
   return m;
 }
 
@@ -385,6 +438,7 @@ void put(Writer& out, const Fenced& m) {
   out.text(m.devices);
   out.text(m.reason);
   out.i64(m.at.seconds);
+  if (m.cancelled) out.boolean(true);
 }
 Result<Message> get_fenced(Reader& in) {
   Fenced m;
@@ -393,6 +447,28 @@ Result<Message> get_fenced(Reader& in) {
   m.delegate = in.text(max_name);
   m.devices = in.text(max_text);
   m.reason = in.text(max_text);
+  m.at.seconds = in.i64();
+  if (in.left() > 0) m.cancelled = in.u8() == 1;
+  return m;
+}
+
+void put(Writer& out, const PoweredOff& m) {
+  out.u32(m.node.value);
+  out.u32(m.ring.rep.value);
+  out.u64(m.ring.seq);
+  out.text(m.origin);
+  out.text(m.delegate);
+  out.text(m.devices);
+  out.i64(m.at.seconds);
+}
+Result<Message> get_powered_off(Reader& in) {
+  PoweredOff m;
+  m.node = NodeId(in.u32());
+  m.ring.rep = NodeId(in.u32());
+  m.ring.seq = in.u64();
+  m.origin = in.text(max_name);
+  m.delegate = in.text(max_name);
+  m.devices = in.text(max_text);
   m.at.seconds = in.i64();
   return m;
 }
@@ -404,7 +480,7 @@ struct Type {
   Result<Message> (*get)(Reader&);
 };
 // In the order of the variant.
-constexpr std::array<Type, 16> types{{{0, false, get_hello},
+constexpr std::array<Type, 17> types{{{0, false, get_hello},
                                       {1, false, get_image},
                                       {2, false, get_give_up},
                                       {3, false, get_command},
@@ -419,7 +495,8 @@ constexpr std::array<Type, 16> types{{{0, false, get_hello},
                                       {12, true, get_proceed},
                                       {13, true, get_checksum},
                                       {14, true, get_fence_planned},
-                                      {15, true, get_fenced}}};
+                                      {15, true, get_fenced},
+                                      {16, true, get_powered_off}}};
 static_assert(types.size() == std::variant_size_v<Message>);
 
 constexpr std::uint64_t upper_half = 0xffff'ffff'0000'0000ULL;

@@ -15,9 +15,12 @@ namespace relevo::controller {
 
 /// What a release's resource managers can say to each other and how they compute; a cluster goes by its lowest. 0 is
 /// the first release, which knows no levels. docs/internals/controller.md, "Two releases", tells what each level added.
-inline constexpr std::uint8_t own_level = 2;
+inline constexpr std::uint8_t own_level = 3;
 /// From this one on they fence. Nobody does while a member of an older one is in sync.
 inline constexpr std::uint8_t fencing_level = 2;
+/// From this one on, a pending fence can be cancelled, a fenced process stays out, a device's status counts as proof,
+/// and a node without quorum has a grace period.
+inline constexpr std::uint8_t safe_fencing_level = 3;
 
 /// A transient node attribute.
 struct AttributeValue {
@@ -35,6 +38,10 @@ struct Details {
   Trail trail;  ///< of its configuration
   /// Of its own node; nothing when the process has just started and does not know them.
   std::optional<std::vector<AttributeValue>> attributes;
+  // ---- from safe_fencing_level on
+  std::string boot{};              ///< see Incarnation
+  bool has_resources = false;      ///< managed resources are or may be active on the sender
+  bool has_called_device = false;  ///< the sender's state has a dispatched fence, which must not be forgotten
 };
 
 /// "I am here, and this is what I have": sent by every member after a view with joiners.
@@ -74,6 +81,7 @@ struct Image {
   std::map<NodeId, LastCommand> commands;
   std::vector<NodeId> orphaned;  ///< hosts that left the ring after their resource manager had vanished
   Fences fences{};               ///< from fencing_level on
+  std::map<NodeId, Incarnation> incarnations{};  ///< from safe_fencing_level on
 };
 
 /// "These members keep the others waiting": they are left out of this round.
@@ -141,10 +149,19 @@ struct Fenced {
   std::string delegate, devices;  ///< the node that ran the last device, and the devices
   std::string reason;             ///< why not
   WallTime at;
+  bool cancelled = false;  ///< the target returned before any device had run; from safe_fencing_level on
+};
+/// The devices of one fencing level report that a lost node is off.
+struct PoweredOff {
+  NodeId node;
+  RingId ring;                    ///< the devices were asked in this ring
+  std::string origin;             ///< the node that asked
+  std::string delegate, devices;  ///< as in Fenced
+  WallTime at;
 };
 
 using Message = std::variant<Hello, Image, GiveUp, Command, OnDisk, OpRequest, OpResult, NodeShutdown, Idle, NodeLost,
-                             Resync, Details, Proceed, Checksum, FencePlanned, Fenced>;
+                             Resync, Details, Proceed, Checksum, FencePlanned, Fenced, PoweredOff>;
 
 [[nodiscard]] Bytes encode(const Message& message);
 /// Total: any bytes give a message or an error. What a newer release has put behind the fields known here is ignored.

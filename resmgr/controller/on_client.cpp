@@ -1,5 +1,6 @@
 // What local clients ask for.
 #include "resmgr/cib/limits.hpp"
+#include "resmgr/controller/attribute_changes.hpp"
 #include "resmgr/controller/impl.hpp"
 #include "resmgr/model/text_rule.hpp"
 
@@ -31,6 +32,10 @@ Status check_text(const Request& request) {
   return model::check_value("the attribute's value", attribute->value.value_or(""));
 }
 
+Error no_quorum_error(const Replica& replica) {
+  return {fmt::format("this partition has no quorum: {}", replica.quorum().reason), ErrorKind::no_quorum};
+}
+
 }  // namespace
 
 void Controller::Impl::on(ClientRequest&& input, Turn& turn) {
@@ -51,6 +56,8 @@ void Controller::Impl::on(ClientRequest&& input, Turn& turn) {
       const bool may_be_stale = !synced && ok.error().kind != ErrorKind::invalid;
       return reply(connection, id, may_be_stale ? membership_is_changing() : ok.error(), turn);
     }
+    if (synced && replica.takes_attributes_without_quorum() && !changes_only_attributes(replica.cib(), apply->change))
+      return reply(connection, id, no_quorum_error(replica), turn);
     command(std::move(apply->change));
   } else if (auto* cleanup = std::get_if<CleanupRequest>(&input.request)) {
     command(std::move(*cleanup));
@@ -85,13 +92,23 @@ void Controller::Impl::on(ClientGone&& input, Turn&) {
 }
 
 void Controller::Impl::send_commands(Turn& turn) {
-  for (auto& late : commands.expire(turn.now)) turn.out.replies.push_back(std::move(late));
+  for (auto& late : commands.expire(turn.now)) {
+    auto* error = std::get_if<Error>(&late.answer);
+    if (const auto peer = replica.unfenced_peer(); peer && error != nullptr && error->kind == ErrorKind::try_again)
+      error->message = fmt::format(
+          "cannot change the configuration: {0} is lost and has not been fenced. If it is certainly off, run 'pcs "
+          "stonith confirm {0}' and try again",
+          replica.name_of(*peer));
+    turn.out.replies.push_back(std::move(late));
+  }
   if (!synced) return;
+  const bool takes_attributes = replica.takes_attributes_without_quorum();
   if (!replica.quorum().quorate) {
-    // Nothing else would come of sending it: every member refuses it where it is ordered.
-    const auto why = fmt::format("this partition has no quorum: {}", replica.quorum().reason);
-    for (auto& refused : commands.refuse_changes({why, ErrorKind::no_quorum}))
-      turn.out.replies.push_back(std::move(refused));
+    // Nothing else would come of sending it: every member refuses it where it is ordered. During the grace period it
+    // waits instead, because an agent whose write fails would report a failure.
+    if (!takes_attributes && !grace.is_running(turn.now))
+      for (auto& refused : commands.refuse_changes(no_quorum_error(replica)))
+        turn.out.replies.push_back(std::move(refused));
   } else if (replica.may_act() && replica.misses_memory()) {
     for (auto& refused : commands.refuse_changes({std::string(missing_memory), ErrorKind::no_quorum}))
       turn.out.replies.push_back(std::move(refused));
@@ -99,7 +116,7 @@ void Controller::Impl::send_commands(Turn& turn) {
   tell_trouble(turn);
   // With quorum but too few resource managers, changes wait for the others. The status belongs to every partition: what
   // its agents say of their resources, and what a person cleans up, counts there at once.
-  for (auto& command : commands.take_unsent(replica.may_change())) {
+  for (auto& command : commands.take_unsent(replica.may_change() || takes_attributes)) {
     const bool is_change = std::holds_alternative<cib::Change>(command.what);
     const bool is_fence =
         std::holds_alternative<FenceRequest>(command.what) || std::holds_alternative<FenceCleanupRequest>(command.what);

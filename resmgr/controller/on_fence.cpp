@@ -26,10 +26,10 @@ void Controller::Impl::tell_fence(std::uint64_t number, Turn& turn) {
 void Controller::Impl::heard(const groups::Member& from, FencePlanned&& m, Turn& turn) {
   if (!synced || !replica.follows(from) || replica.level() < fencing_level) return;
   const bool known = replica.fences().is_pending(m.request.order.node);
-  const auto number = replica.begin_fence(m.request);
+  const auto number = replica.begin_fence(m.request, true);
   if (!number) {
     turn.say(Level::warning, "{} is not fenced: {}", m.request.order.node, number.error().message);
-    return leader.on_fence_refused(m.request);
+    return leader.on_fence_dropped(m.request.order.node);
   }
   if (!known) tell_fence(*number, turn);
 }
@@ -37,7 +37,7 @@ void Controller::Impl::heard(const groups::Member& from, FencePlanned&& m, Turn&
 void Controller::Impl::heard(const groups::Member&, Fenced&& m, Turn& turn) {
   if (!synced) return;  // it is said again after the sync
   const auto effect = replica.apply(m);
-  if (effect == FenceEffect::none) return;
+  if (effect == FenceEffect::none || effect == FenceEffect::cancelled) return;
   const auto entry = *replica.fences().find(m.number);
   const auto& record = entry.record;
   if (effect == FenceEffect::failed)
@@ -47,16 +47,94 @@ void Controller::Impl::heard(const groups::Member&, Fenced&& m, Turn& turn) {
              m.devices.empty() ? "" : " with ", m.devices);
   alert(alerts::fencing_event(record), turn);
   leader.on_fenced(replica, entry, effect, turn.now);
-  if (effect != FenceEffect::down || record.target != name) return;
+  if (effect == FenceEffect::down && record.target == name) return react_to_own_fence(turn);
+  confirm_stored(turn);
+}
+
+void Controller::Impl::heard(const groups::Member& from, PoweredOff&& m, Turn& turn) {
+  if (!synced) return;  // the devices are asked again after the sync
+  const auto number = replica.apply(m);
+  if (!number) return;
+  const auto entry = *replica.fences().find(*number);
+  const auto& record = entry.record;
+  turn.say(Level::notice, "{} was fenced ({}){}{}{}", record.target, record.action, by_whom(record), " with ",
+           m.devices);
+  turn.say(Level::info, "{} had already lost power, so its resources are recovered without a grace period",
+           record.target);
+  alert(alerts::fencing_event(record), turn);
+  leader.on_fenced(replica, entry, FenceEffect::down, turn.now);
+  if (from == me() && record.action == "reboot") power_checks.restore_power(replica, m.node, turn.now, turn.wall);
+  confirm_stored(turn);
+}
+
+void Controller::Impl::on_fence_call(OpRequest&& m, Turn& turn) {
+  if (!synced || !replica.begin_fence_call(m.operation)) return;
+  fencing.on_request(m);
+  power_checks.on_request(m);
+  if (m.node != name) return;
+  if (is_fencing_call(m.operation)) local_fence_keys.insert(m.operation.transition_key);
+  execute(std::move(m.operation), turn);
+}
+
+void Controller::Impl::cancel_stale_fence_calls(Turn& turn) {
+  std::erase_if(local_fence_keys, [&](const std::string& key) {
+    const auto* entry = replica.fences().find(fence_number(key).value_or(0));
+    const bool is_wanted = entry != nullptr && entry->threatens_target() && !(entry->planned && entry->returned);
+    if (is_wanted && connected && left_out.empty() && replica.may_fence()) return false;
+    turn.out.commands.emplace_back(CancelFenceCalls{key});
+    return true;
+  });
+}
+
+void Controller::Impl::report_cancelled_fences(Turn& turn) {
+  for (const auto& [target, cause] : replica.take_cancelled_fences()) {
+    switch (cause) {
+      case CancelledFence::Cause::target_returned:
+        turn.say(Level::notice, "fencing of {} is cancelled: the node has returned", target);
+        break;
+      case CancelledFence::Cause::quorum_lost:
+        turn.say(Level::notice, "fencing of {} is cancelled: this partition has lost quorum", target);
+        break;
+      case CancelledFence::Cause::fencing_disabled:
+        turn.say(Level::notice, "fencing of {} is cancelled: stonith-enabled is false", target);
+        break;
+    }
+    leader.on_fence_dropped(target);
+  }
+}
+
+void Controller::Impl::react_to_own_fence(Turn& turn) {
   // The others start what runs here at this moment.
   turn.out.drop_addresses = true;
-  leave_out("it was fenced, as the others believe, and it lives: look at the fence device", turn);
+  turn.out.panic = cib::text_option(replica.cib(), "fence-reaction") == "panic";
+  turn.say(Level::error,
+           "this node was fenced and is still running: it stops its resources and leaves the cluster. Reboot it, or "
+           "run 'pcs cluster start' once you have checked it. If the fence device is a power switch, check that too");
+  was_fenced = true;
+  synced = false;
+  replica.begin_sync();
+  round.end();
+  why_cut_off = left_out = "this node was fenced";
+  turn.out.leave = joined;
+  joined = spoken = false;
+  join_again = Instant::max();
+  if (!shutdown_since) shutdown_since = turn.now;
 }
 
 void Controller::Impl::fence(Turn& turn) {
   if (!connected || !left_out.empty()) fencing.clear();
-  if (synced && !waits_for_others(turn.now))
-    for (const auto& message : fencing.perform(replica, turn.now, turn.wall)) send(message, turn);
+  if (!connected || !left_out.empty()) power_checks.clear();
+  cancel_stale_fence_calls(turn);
+  if (synced && !waits_for_others(turn.now)) {
+    for (const auto& message : fencing.perform(replica, turn.now, turn.wall)) {
+      // Safe delivery shows whether a target that has returned is still alive: see Replica::complete_fence().
+      const auto* outcome = std::get_if<Fenced>(&message);
+      const bool is_proof = outcome != nullptr && replica.fences().find(outcome->number)->returned;
+      send(message, turn, is_proof ? groups::Guarantee::safe : groups::Guarantee::agreed);
+    }
+    const auto suspects = leads() ? leader.suspects(replica, turn.now) : std::map<NodeId, Instant>{};
+    for (const auto& message : power_checks.perform(replica, suspects, turn.now, turn.wall)) send(message, turn);
+  }
   std::erase_if(fence_waiters, [&](const FenceWaiter& waiter) {
     auto answer = what_came_of(waiter.number);
     if (answer) reply(waiter.connection, waiter.request, std::move(*answer), turn);

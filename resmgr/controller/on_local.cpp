@@ -22,6 +22,7 @@ void Controller::Impl::on(Started&& input, Turn& turn) {
   started = true;
   started_at = turn.now;
   instance = mark_instance(input.instance);
+  boot_id = std::move(input.boot_id);
   leader.set_utc_offset(input.utc_offset);
   alerting.start(input.goes_on, input.remembered);
   was_proven = input.proven && input.damage.empty();
@@ -79,6 +80,7 @@ Instant Controller::Impl::patience_ends() const {
 
 bool Controller::Impl::is_cut_off(Instant now) const {
   if (!left_out.empty()) return true;
+  if (grace.is_running(now)) return false;
   // A fresh process is given time to find the cluster: what it found running is the cluster's, until proven otherwise.
   if (!has_acted && now < patience_ends()) return false;
   if (!connected) return true;

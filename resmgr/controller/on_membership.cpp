@@ -20,8 +20,15 @@ void Controller::Impl::on(Connected&& input, Turn& turn) {
   replica.add_names(configured);
   name = replica.name_of(self);
   fencing.set_self(me(), instance);
+  power_checks.set_self(self, instance);
   judged.reset();  // what may be stopped here was asked for a node without a name
   turn.say(Level::info, "connected to the membership daemon as node {} ({})", self, name);
+}
+
+void Controller::Impl::on(FailureGrace&& timers, Turn&) {
+  grace.configure(timers);
+  leader.set_grace(timers);
+  fencing.set_grace(timers.total);
 }
 
 void Controller::Impl::on(MembershipLost&& input, Turn& turn) {
@@ -55,13 +62,14 @@ void Controller::Impl::on(Configuration&& input, Turn& turn) {
 void Controller::Impl::on(QuorumView&& input, Turn& turn) {
   comparable = false;
   const bool before = replica.quorum().quorate;
+  const bool was_in_doubt = replica.quorum().in_doubt;
   if (input.quorate)
     without_quorum_since.reset();
   else if (!without_quorum_since)
     without_quorum_since = turn.now;
   const auto version = replica.cib().version();
   if (replica.set_quorum(input)) leader.on_change();
-  if (!before && input.quorate) leader.on_quorum(turn.now);
+  if (!before && input.quorate) leader.on_quorum(!was_in_doubt, turn.now);
   if (before != input.quorate)
     turn.say(input.quorate ? Level::notice : Level::warning, "quorum {}: {}", input.quorate ? "gained" : "lost",
              input.reason);
@@ -71,7 +79,7 @@ void Controller::Impl::on(QuorumView&& input, Turn& turn) {
 
 void Controller::Impl::on(groups::GroupView&& view, Turn& turn) {
   comparable = false;
-  if (view.group != group_name) return;
+  if (view.group != group_name || was_fenced) return;
   members = view.members;
   const bool in = std::find(members.begin(), members.end(), me()) != members.end();
   for (const auto& departure : view.left)
@@ -95,6 +103,7 @@ void Controller::Impl::depart(const groups::Departure& departure, Turn& turn) {
   disks.depart(member);
   round.depart(member);
   fencing.on_departure(who, turn.now);
+  power_checks.on_departure(who, turn.now);
   if (synced) {
     const auto standing = replica.depart(departure);
     leader.on_departure(replica, member.node, standing, turn.now);

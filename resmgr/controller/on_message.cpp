@@ -1,6 +1,7 @@
 // The group's messages as they are ordered, when this node is in sync. Joining has its own file.
 #include "resmgr/controller/history.hpp"
 #include "resmgr/controller/impl.hpp"
+#include "resmgr/controller/limits.hpp"
 #include "resmgr/executor/fence_agent.hpp"
 #include "resmgr/model/choice.hpp"
 
@@ -19,7 +20,7 @@ std::string_view done_text(std::string_view task) {
 }  // namespace
 
 void Controller::Impl::on(groups::GroupMessage&& input, Turn& turn) {
-  if (input.group != group_name) return;
+  if (input.group != group_name || was_fenced) return;
   const auto whole = assembler.take(input.from, input.payload);
   if (!whole) return;
   auto message = decode(*whole);
@@ -51,7 +52,15 @@ void Controller::Impl::heard(const groups::Member& from, Command&& m, Turn& turn
   if (const auto* cleaned = std::get_if<Cleaned>(&outcome.answer))
     for (const auto& item : cleaned->items)
       if (item.node == name) local.forget(item.resource);
-  if (outcome.fence != 0 && !outcome.repeated) tell_fence(outcome.fence, turn);
+  if (outcome.fence != 0 && !outcome.repeated) {
+    tell_fence(outcome.fence, turn);
+    // An administrator may have confirmed that the node is off, which ends every wait for it.
+    if (const auto* entry = replica.fences().find(outcome.fence); entry->record.state == model::FenceState::success)
+      if (const auto node = replica.node_of(entry->record.target);
+          node && standing(replica.cib(), replica.uuid_of(*node)) == Standing::left)
+        leader.on_fenced(replica, *entry, FenceEffect::down, turn.now);
+    confirm_stored(turn);
+  }
   if (from != me() || m.instance != instance) return;
   auto* pending = commands.find(m.id);
   if (pending == nullptr) return;
@@ -64,6 +73,7 @@ void Controller::Impl::heard(const groups::Member& from, Command&& m, Turn& turn
                         (outcome.configuration_changed || outcome.repeated);
   if (for_disk) {
     pending->applied = on_disk(replica.cib().version());
+    if (replica.takes_attributes_without_quorum() && !outcome.repeated) attribute_writes.insert(m.id);
     confirm_stored(turn);
     return;
   }
@@ -89,14 +99,19 @@ void Controller::Impl::heard(const groups::Member& from, OnDisk&& m, Turn& turn)
 }
 
 void Controller::Impl::heard(const groups::Member& from, OpRequest&& m, Turn& turn) {
-  if (executor::is_about_target(m.operation)) {
-    // A part of the ring that has lost the right meanwhile does not fence the others.
-    if (!synced || !replica.may_fence()) return;
-    fencing.on_request(m);
-    if (m.node == name) execute(std::move(m.operation), turn);
-    return;
-  }
+  if (executor::is_about_target(m.operation)) return on_fence_call(std::move(m), turn);
   if (!synced || !replica.follows(from)) return;  // the leader plans anew after the sync
+  if (const auto violation =
+          replica.level() >= safe_fencing_level ? find_limit_violation(replica.cib(), m) : std::nullopt) {
+    const auto& op = m.operation;
+    if (violation->found_by_probe)
+      turn.say(Level::warning, "refused to {} {} on {}: a probe has found it on {}", op.task, op.resource, m.node,
+               violation->nodes);
+    else
+      turn.say(Level::error, "refused to {} {} on {}: it may still be active on {}. This is a bug; please report it",
+               op.task, op.resource, m.node, violation->nodes);
+    return leader.on_limit_violation(m, turn.now);
+  }
   const bool accepted = replica.apply(m);
   leader.on_request(m, accepted, turn.now);
   if (!accepted || m.node != name) return;
@@ -114,11 +129,15 @@ void Controller::Impl::heard(const groups::Member& from, OpRequest&& m, Turn& tu
 }
 
 void Controller::Impl::heard(const groups::Member& from, OpResult&& m, Turn& turn) {
+  // A fence agent's answer changes no shared state, so it need not wait for a sync, in which it could be lost.
+  if (executor::is_about_target(m.result.operation)) {
+    fencing.on_result(m, turn.now);
+    return power_checks.on_result(m, turn.now);
+  }
   if (!synced) {
     if (round.is_active()) round.keep(from, std::move(m));
     return;
   }
-  if (executor::is_about_target(m.result.operation)) return fencing.on_result(m, turn.now);
   // The leader speaks for a node that gave no result in time.
   if (replica.name_of(from.node) != m.node && !replica.follows(from)) return;
   const bool unexpected = replica.apply(m);

@@ -51,7 +51,9 @@ std::vector<NodeId> Replica::set_ring(const Configuration& ring) {
 
 bool Replica::set_quorum(const QuorumView& quorum) {
   quorum_ = quorum;
-  return refresh_rights();
+  const bool changed = refresh_rights();
+  if (!quorum_.quorate) review_fences();
+  return changed;
 }
 
 Standing Replica::depart(const groups::Departure& departure) {
@@ -160,7 +162,7 @@ bool Replica::refresh_rights() {
     }
   }
   if (!seniority_.empty()) {
-    if (established_ && ensure_nodes()) {
+    if (established_ && ensure_nodes(before && level() >= safe_fencing_level)) {
       count_configuration(cib_);
       touch();
     }
@@ -184,9 +186,14 @@ void Replica::refresh_attributes() {
   if (changed) touch();
 }
 
-bool Replica::ensure_nodes() {
+bool Replica::ensure_nodes(bool are_new) {
   bool added = false;
-  for (const auto& [node, name] : names_) added = ensure_node(cib_, node, name) || added;
+  for (const auto& [node, name] : names_) {
+    if (!ensure_node(cib_, node, name)) continue;
+    added = true;
+    // Without a node_state it would count as never seen, and startup fencing would power it off.
+    if (are_new && !has_standing(cib_, uuid_of(node))) mark(node, Standing::left);
+  }
   return added;
 }
 
@@ -217,6 +224,14 @@ bool Replica::has_pending() const {
   return fences_.has_pending() || std::any_of(seniority_.begin(), seniority_.end(), [this](const groups::Member& m) {
            return controller::has_pending(cib_, uuid_of(m.node));
          });
+}
+
+bool Replica::is_member(NodeId node) const {
+  return std::any_of(seniority_.begin(), seniority_.end(), [node](const groups::Member& m) { return m.node == node; });
+}
+
+bool Replica::takes_attributes_without_quorum() const {
+  return level() >= safe_fencing_level && !quorum_.quorate && ignores_quorum();
 }
 
 bool Replica::is_in_ring(NodeId node) const {

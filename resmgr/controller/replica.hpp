@@ -7,6 +7,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "resmgr/cib/properties.hpp"
@@ -37,9 +38,17 @@ struct CommandOutcome {
 enum class FenceEffect {
   none,  ///< nobody waited for it any more
   failed,
-  down,      ///< nothing runs there
-  let_in,    ///< switched on, or allowed to take part
-  outdated,  ///< it has worked, but the node has joined since it was asked for: what runs there now is not known by it
+  down,       ///< nothing runs there
+  let_in,     ///< switched on, or allowed to take part
+  outdated,   ///< it has worked, but the node has joined since it was asked for: what runs there now is not known by it
+  cancelled,  ///< the node returned before any device had run
+};
+
+/// A fence that ended before any device was called.
+struct CancelledFence {
+  enum class Cause { target_returned, quorum_lost, fencing_disabled };
+  std::string target;
+  Cause cause;
 };
 
 class Replica {
@@ -71,8 +80,15 @@ class Replica {
   /// True when the partition may act by it.
   bool apply(const Proceed& proceed);
   /// Gives the number of the entry: of a new one, or of one that is or was about the same.
-  Result<std::uint64_t> begin_fence(const FenceRequest& request);
+  /// `planned`: the DC's plan asks for it.
+  Result<std::uint64_t> begin_fence(const FenceRequest& request, bool planned = false);
+  /// A call of a fence agent. False: it must not run, because its fence has ended or the partition may not fence.
+  bool begin_fence_call(const executor::Operation& call);
   FenceEffect apply(const Fenced& fenced);
+  /// Gives the number of the entry that records it, or nothing if the proof is no longer valid.
+  std::optional<std::uint64_t> apply(const PoweredOff& proof);
+  /// The fences that ordered events have cancelled since the last call.
+  [[nodiscard]] std::vector<CancelledFence> take_cancelled_fences() { return std::exchange(cancelled_fences_, {}); }
 
   // ---- questions
 
@@ -106,7 +122,12 @@ class Replica {
   [[nodiscard]] std::string uuid_of(NodeId node) const;
   [[nodiscard]] const std::map<NodeId, std::string>& names() const { return names_; }
   /// Enough of the votes are resource managers in sync, and their state is the cluster's: a change may be accepted.
-  [[nodiscard]] bool may_change() const { return may_act() && has_votes() && !misses_memory(); }
+  [[nodiscard]] bool may_change() const { return may_act() && has_votes() && !misses_memory() && !unfenced_peer(); }
+  /// In a two-node cluster, the lost node that has yet to be fenced. Both halves have quorum until then, and a change
+  /// that either acknowledged would be lost if that half lost the fence race.
+  [[nodiscard]] std::optional<NodeId> unfenced_peer() const;
+  /// Under `no-quorum-policy=ignore` this partition runs agents without quorum, so it stores their attributes, too.
+  [[nodiscard]] bool takes_attributes_without_quorum() const;
   /// The votes are there only because of nodes that came with an empty disk: somebody who is away may know changes that
   /// nobody here does, and what is changed now would be lost when he is back.
   [[nodiscard]] bool misses_memory() const;
@@ -132,7 +153,14 @@ class Replica {
   [[nodiscard]] std::string disk_text() const { return cib_.disk_text(); }
 
   [[nodiscard]] const Fences& fences() const { return fences_; }
+  [[nodiscard]] bool is_fencing_enabled() const { return cib::bool_option(cib_, "stonith-enabled"); }
   [[nodiscard]] bool may_fence() const;
+  /// The node has a synced resource manager.
+  [[nodiscard]] bool is_member(NodeId node) const;
+  /// The node was lost, has not been fenced, and is not in the ring.
+  [[nodiscard]] bool is_unclean_and_silent(NodeId node) const;
+  /// A pending fence may take the node down at any moment, so nothing is started on it.
+  [[nodiscard]] bool is_being_fenced(const std::string& node) const;
   /// A member of an older release: nobody is fenced while it is in sync.
   [[nodiscard]] std::optional<std::string> knows_no_fencing() const;
   /// Who has that node fenced.
@@ -153,7 +181,8 @@ class Replica {
   [[nodiscard]] bool is_majority() const;
   bool refresh_rights();
   void refresh_attributes();
-  bool ensure_nodes();
+  /// `are_new`: they were added to a running cluster, so they have never run a resource.
+  bool ensure_nodes(bool are_new);
   void take_in(const groups::Member& member, const Hello& hello, bool joined);
   void refresh_absent();
   void mark(NodeId node, Standing standing);
@@ -165,6 +194,11 @@ class Replica {
   Result<std::uint64_t> confirm_fence(const FenceRequest& request, NodeId node, FenceEntry* pending);
   /// Nothing runs on the node, and it is not expected back.
   void take_down(NodeId node);
+  /// What a successful fence means for its target.
+  FenceEffect complete_fence(FenceEntry& entry, NodeId node);
+  [[nodiscard]] bool has_rebooted(const FenceEntry& entry, NodeId node) const;
+  /// Cancels pending fences that are no longer justified, and marks members that a dispatched fence may still hit.
+  void review_fences();
   /// What an accepted request leaves in the CIB.
   void write_down(const OpRequest& request, const std::string& uuid);
   void clean(NodeId node, const NamedResource& named, bool refresh, Cleaned& cleaned);
@@ -185,6 +219,8 @@ class Replica {
   std::map<NodeId, LastCommand> commands_;
   std::set<NodeId> orphaned_;
   Fences fences_;
+  std::map<NodeId, Incarnation> incarnations_;  ///< the last one that joined
+  std::vector<CancelledFence> cancelled_fences_;
   std::uint64_t position_ = 0;
   bool idle_ = false;
   Configuration ring_;

@@ -6,8 +6,10 @@
 
 #include "common/xml/tree.hpp"
 #include "resmgr/attributes/transient.hpp"
+#include "resmgr/controller/attribute_changes.hpp"
 #include "resmgr/controller/history.hpp"
 #include "resmgr/controller/replica.hpp"
+#include "resmgr/executor/core.hpp"
 #include "resmgr/model/text_rule.hpp"
 
 namespace relevo::controller {
@@ -83,8 +85,9 @@ CommandOutcome Replica::apply(const Command& command, NodeId from) {
 }
 
 Answer Replica::run(const cib::Change& change, bool& configuration_changed) {
-  if (!may_change()) {
+  if (!may_change() && !(takes_attributes_without_quorum() && changes_only_attributes(cib_, change))) {
     return Error{misses_memory()   ? std::string(missing_memory)
+                 : unfenced_peer() ? fmt::format("{} is lost and has not been fenced yet", name_of(*unfenced_peer()))
                  : quorum_.quorate ? "not enough resource managers are in the cluster to keep a change safe"
                                    : fmt::format("this partition has no quorum: {}", quorum_.reason),
                  ErrorKind::no_quorum};
@@ -99,6 +102,7 @@ Answer Replica::run(const cib::Change& change, bool& configuration_changed) {
     ++position_;
     idle_ = false;
   }
+  if (configuration_changed && fences_.has_pending()) review_fences();
   return cib_.version();
 }
 
@@ -149,8 +153,8 @@ bool Replica::apply(const OpRequest& request) {
   const bool starts = op.task == "start" || op.task == "promote" || op.task == "migrate_from";
   // It was ordered after something that its sender did not know yet.
   if (starts && (is_shutting_down(*node) || (!may_act() && stops_without_quorum()))) return false;
-  const auto is_node = [&](const groups::Member& m) { return m.node == *node; };
-  if (std::none_of(seniority_.begin(), seniority_.end(), is_node)) return false;
+  if (starts && level() >= safe_fencing_level && is_being_fenced(request.node)) return false;
+  if (!is_member(*node)) return false;
   const auto uuid = uuid_of(*node);
   write_down(request, uuid);
   touch();
@@ -167,6 +171,9 @@ void Replica::write_down(const OpRequest& request, const std::string& uuid) {
   } else if (op.task == forget_task) {
     forget_resource(cib_, uuid, op.resource);
   } else {
+    // The executor ends them without a result. The next plan must see that they have to be started again.
+    if (level() >= safe_fencing_level && executor::ends_recurring(op.task))
+      forget_all_recurring(cib_, uuid, op.resource);
     record(cib_, uuid, request.node, pending(op, request.at), feature_set());
   }
 }
@@ -175,6 +182,8 @@ bool Replica::apply(const OpResult& message) {
   const auto node = node_of(message.node);
   if (!node) return false;
   const auto uuid = uuid_of(*node);
+  // A fenced node may still be reporting. Its history must stay empty, or its resources would not be recovered.
+  if (level() >= safe_fencing_level && !is_member(*node) && standing(cib_, uuid) == Standing::left) return false;
   record(cib_, uuid, message.node, message.result, feature_set());
   const bool counted = count_failure(cib_, uuid, message.result);
   touch();
@@ -200,6 +209,8 @@ void Replica::apply(const Idle& idle) {
 bool Replica::apply(const Proceed& proceed) {
   if (proceed.ring != ring_.ring || unheard().empty()) return false;
   established_ = true;
+  // The nodes of a cluster that is only now coming up are not new: they may have run resources before.
+  if (level() >= safe_fencing_level && ensure_nodes(false)) count_configuration(cib_);
   touch();
   refresh_rights();
   return true;

@@ -3,7 +3,9 @@
 
 #include <algorithm>
 
+#include "common/xml/tree.hpp"
 #include "resmgr/attributes/transient.hpp"
+#include "resmgr/controller/fence_job.hpp"
 #include "resmgr/controller/replica.hpp"
 
 namespace relevo::controller {
@@ -15,7 +17,36 @@ bool counts_as_done(const FenceEntry& entry, const FenceRequest& request) {
          request.order.tolerance.count() > 0 && age <= request.order.tolerance;
 }
 
+bool has_fence_device(const cib::Document& cib) {
+  const auto is_device = [](const pugi::xml_node& node) { return xml::attribute_or(node, "class") == "stonith"; };
+  return !cib.section("resources").find_node(is_device).empty();
+}
+
 }  // namespace
+
+std::optional<NodeId> Replica::unfenced_peer() const {
+  if (!quorum_.two_node || quorum_.members.size() != 1 || level() < safe_fencing_level || !is_fencing_enabled())
+    return std::nullopt;
+  // With wait_for_all, a node that this one has never seen cannot have quorum on its own.
+  const bool unseen_may_act = !quorum_.wait_for_all && cib::bool_option(cib_, "startup-fencing");
+  for (const auto& [node, name] : names_) {
+    if (node == quorum_.members.front() || is_member(node)) continue;
+    const auto uuid = uuid_of(node);
+    const bool may_be_active = has_standing(cib_, uuid) ? standing(cib_, uuid) != Standing::left : unseen_may_act;
+    // Without a device the wait would never end, and nobody could add one.
+    if (may_be_active && has_fence_device(cib_)) return node;
+  }
+  return std::nullopt;
+}
+
+bool Replica::is_unclean_and_silent(NodeId node) const {
+  return !is_in_ring(node) && is_fencing_enabled() && standing(cib_, uuid_of(node)) == Standing::lost;
+}
+
+bool Replica::is_being_fenced(const std::string& node) const {
+  const auto* entry = fences_.newest(node);
+  return entry != nullptr && entry->threatens_target();
+}
 
 bool Replica::may_fence() const {
   return level() >= fencing_level && (may_act() || (ignores_quorum() && !quorum_.quorate));
@@ -43,7 +74,7 @@ void Replica::run(const FenceRequest& request, CommandOutcome& outcome) {
     outcome.answer = number.error();
 }
 
-Result<std::uint64_t> Replica::begin_fence(const FenceRequest& request) {
+Result<std::uint64_t> Replica::begin_fence(const FenceRequest& request, bool planned) {
   const auto& order = request.order;
   const auto node = node_of(order.node);
   if (!node) return fail(ErrorKind::not_found, "node '{}' is not known", order.node);
@@ -52,7 +83,11 @@ Result<std::uint64_t> Replica::begin_fence(const FenceRequest& request) {
                 quorum_.reason);
   auto* pending = fences_.pending(order.node);
   if (order.confirm) return confirm_fence(request, *node, pending);
-  if (pending != nullptr && pending->record.action == order.action) return pending->number;
+  if (pending != nullptr && pending->record.action == order.action) {
+    // An administrator who asks for the same fence wants it even if the node returns.
+    if (!planned) pending->planned = false;
+    return pending->number;
+  }
   if (pending != nullptr)
     return fail(ErrorKind::try_again,
                 "'{}' of {} is at work already, asked for by {} on {}: try again when it has ended",
@@ -64,6 +99,7 @@ Result<std::uint64_t> Replica::begin_fence(const FenceRequest& request) {
                   request.at, request.reason};
   entry.timeout = order.timeout;
   entry.delay = order.delay;
+  entry.planned = planned && level() >= safe_fencing_level;
   touch();
   return fences_.add(std::move(entry), ring_.ring.seq).number;
 }
@@ -82,36 +118,147 @@ Result<std::uint64_t> Replica::confirm_fence(const FenceRequest& request, NodeId
                             "a person has confirmed that it is off"};
   auto& entry = pending != nullptr ? *pending : fences_.add({}, ring_.ring.seq);
   entry.record = record;
+  entry.victim = {};
   take_down(node);
   touch();
   return entry.number;
 }
 
+bool Replica::begin_fence_call(const executor::Operation& call) {
+  // A part of the ring that has lost the right meanwhile does not fence the others.
+  if (!may_fence()) return false;
+  const auto number = fence_number(call.transition_key);
+  if (!number) return !is_fencing_call(call);
+  auto* entry = fences_.find(*number);
+  if (entry == nullptr || entry->record.state != model::FenceState::pending) return false;
+  if (level() < safe_fencing_level || !is_fencing_call(call) || std::exchange(entry->dispatched, true)) return true;
+  entry->returned = false;
+  if (const auto node = node_of(entry->record.target); node && incarnations_.contains(*node))
+    entry->victim = incarnations_.at(*node);
+  return true;
+}
+
+std::optional<std::uint64_t> Replica::apply(const PoweredOff& proof) {
+  if (level() < safe_fencing_level || !may_fence() || proof.ring != ring_.ring || !is_unclean_and_silent(proof.node))
+    return std::nullopt;
+  const auto target = name_of(proof.node);
+  auto* pending = fences_.pending(target);
+  // A device that is rebooting the node reports it off for a moment. That fence brings its own outcome.
+  if (pending != nullptr && (pending->dispatched || !pending->planned || !pending->threatens_target()))
+    return std::nullopt;
+  auto& entry = pending != nullptr ? *pending : fences_.add({}, ring_.ring.seq);
+  entry.record = {target,
+                  cib::text_option(cib_, "stonith-action") == "reboot" ? "reboot" : "off",
+                  model::FenceState::success,
+                  "relevo-resmgrd",
+                  proof.origin,
+                  proof.delegate,
+                  proof.at,
+                  "the fence device reported that it was already off"};
+  take_down(proof.node);
+  touch();
+  return entry.number;
+}
+
+bool Replica::has_rebooted(const FenceEntry& entry, NodeId node) const {
+  const auto known = incarnations_.find(node);
+  return known != incarnations_.end() && !known->second.boot.empty() && !entry.victim.boot.empty() &&
+         known->second.boot != entry.victim.boot;
+}
+
+void Replica::review_fences() {
+  if (level() < safe_fencing_level) return;
+  using Cause = CancelledFence::Cause;
+  const bool has_lost_quorum = !quorum_.quorate && !ignores_quorum();
+  bool changed = false;
+  for (const auto& [node, name] : names_) {
+    auto* entry = fences_.pending(name);
+    if (entry == nullptr || entry->dispatched || !entry->threatens_target()) continue;
+    if (!entry->planned) {
+      // An administrator's fence goes on when its target returns. Whoever waits for it needs an outcome.
+      entry->returned = false;
+      if (!has_lost_quorum) continue;
+      entry->record.state = model::FenceState::failed;
+      entry->record.reason = "the partition lost quorum before a device was called";
+    } else {
+      if (!has_lost_quorum && !entry->returned && is_fencing_enabled()) continue;
+      const auto cause = entry->returned   ? Cause::target_returned
+                         : has_lost_quorum ? Cause::quorum_lost
+                                           : Cause::fencing_disabled;
+      cancelled_fences_.push_back({name, cause});
+      fences_.cancel(entry->number);
+    }
+    changed = true;
+  }
+  // A node that returns after its device was called is about to lose power, and gets no resources. If it has rebooted
+  // it holds nothing, so its resources are recovered at once. Otherwise they wait for the fence, as before.
+  for (const auto& member : seniority_) {
+    const auto name = name_of(member.node);
+    const auto* entry = fences_.pending(name);
+    auto stands = Standing::member;
+    if (entry != nullptr && entry->dispatched && entry->returned && is_fencing_enabled())
+      stands = has_rebooted(*entry, member.node) ? Standing::left : Standing::unclean;
+    changed = set_standing(cib_, uuid_of(member.node), name, stands) || changed;
+  }
+  if (changed) touch();
+}
+
 FenceEffect Replica::apply(const Fenced& fenced) {
   auto* entry = fences_.find(fenced.number);
   if (entry == nullptr || entry->record.state != model::FenceState::pending) return FenceEffect::none;
+  touch();
+  if (fenced.cancelled && level() >= safe_fencing_level) {
+    cancelled_fences_.push_back({entry->record.target, CancelledFence::Cause::target_returned});
+    fences_.cancel(fenced.number);
+    review_fences();
+    return FenceEffect::cancelled;
+  }
   auto& record = entry->record;
   record.state = fenced.success ? model::FenceState::success : model::FenceState::failed;
   record.delegate = fenced.delegate;
   record.at = fenced.at;
   if (!fenced.success) record.reason = fenced.reason;
-  touch();
   const auto node = node_of(record.target);
-  if (!fenced.success || !node) return FenceEffect::failed;
-  const auto is_it = [&](const groups::Member& member) { return member.node == *node; };
-  const bool is_member = std::any_of(seniority_.begin(), seniority_.end(), is_it);
-  if (record.action == "on") {
-    if (is_member)
-      attributes::set_transient(cib_, uuid_of(*node), "#node-unfenced", fmt::format("{}", fenced.at.seconds));
+  const auto effect = fenced.success && node ? complete_fence(*entry, *node) : FenceEffect::failed;
+  review_fences();
+  return effect;
+}
+
+FenceEffect Replica::complete_fence(FenceEntry& entry, NodeId node) {
+  const bool was_member = is_member(node);
+  if (entry.record.action == "on") {
+    if (was_member)
+      attributes::set_transient(cib_, uuid_of(node), "#node-unfenced", fmt::format("{}", entry.record.at.seconds));
     return FenceEffect::let_in;
   }
-  if (entry->returned) return FenceEffect::outdated;
-  take_down(*node);
-  entry->unnoticed = is_member;
+  if (entry.returned && !entry.dispatched) return FenceEffect::outdated;
+  if (entry.returned && was_member) {
+    // The node joined at some time between the call and the answer. If it is still in the boot that the call was aimed
+    // at, the device acted afterwards. Otherwise the delivery tells: the outcome travels as a safe message, so outside
+    // a breaking ring the node has acknowledged it, and is alive after the device has acted.
+    const bool is_same_boot = !entry.victim.boot.empty() && !has_rebooted(entry, node);
+    const bool is_alive = together_.empty() || std::find(together_.begin(), together_.end(), node) != together_.end();
+    if (!is_same_boot && is_alive) {
+      entry.victim = {};
+      return FenceEffect::outdated;
+    }
+    entry.victim = incarnations_[node];
+  }
+  take_down(node);
+  entry.unnoticed = was_member;
+  if (was_member && level() >= safe_fencing_level) {
+    // It may be the DC, and after a storage fence it may take minutes to go.
+    std::erase_if(seniority_, [node](const groups::Member& member) { return member.node == node; });
+    refresh_rights();
+  }
   return FenceEffect::down;
 }
 
 void Replica::take_down(NodeId node) {
+  // Two halves share nobody, so neither raises the lineage. But a peer that was in sync with this node has acknowledged
+  // nothing since (unfenced_peer()), and its fence decides the race: this configuration outranks its own.
+  const bool wins_race = quorum_.two_node && level() >= safe_fencing_level && has_standing(cib_, uuid_of(node));
+  if (wins_race && in_sync_ && !is_in_ring(node)) lineage_ = std::max(lineage_, ring_.ring.seq);
   mark(node, Standing::left);
   attributes::node_state(cib_, uuid_of(node)).remove_child("lrm");
   orphaned_.erase(node);

@@ -24,6 +24,7 @@ Image Replica::image(std::uint8_t level) const {
   image.commands = commands_;
   image.orphaned.assign(orphaned_.begin(), orphaned_.end());
   image.fences = fences_;
+  image.incarnations = incarnations_;
   return image;
 }
 
@@ -31,16 +32,24 @@ std::string apart_file(const cib::Version& version) {
   return fmt::format("cib.xml.apart-{}.{}", version.admin_epoch, version.epoch);
 }
 
-Status Replica::load(const Image& image, const groups::Member& chosen, const std::map<groups::Member, Hello>& hellos) {
+Status Replica::load(const Image& image, const groups::Member& chosen, const std::map<groups::Member, Hello>& all) {
   auto cib = cib::Document::parse(model::readable(image.cib));
   if (!cib) return in_context(cib.error(), "the CIB sent by another member");
   cib_ = std::move(*cib);
   lineage_ = image.lineage;
-  trail_ = hellos.at(chosen).details.trail;
+  trail_ = all.at(chosen).details.trail;
   established_ = image.established;
   commands_ = image.commands;
   orphaned_ = {image.orphaned.begin(), image.orphaned.end()};
   fences_ = image.fences;
+  incarnations_ = image.incarnations;
+  // A node that was fenced and lives on, as after a storage fence, must not bring its resources back in.
+  auto hellos = all;
+  std::erase_if(hellos, [&](const auto& entry) {
+    const Hello& hello = entry.second;
+    return entry.first != chosen &&
+           fences_.has_fenced(hello.name, {hello.details.boot, hello.instance}, hello.details.has_resources);
+  });
   names_.clear();
   add_names(image.names);
   seniority_.clear();
@@ -61,6 +70,7 @@ Status Replica::load(const Image& image, const groups::Member& chosen, const std
     take_in(member, hello, joined);
   }
   refresh_absent();
+  review_fences();
   refresh_attributes();
   touch();
   return {};
@@ -69,6 +79,7 @@ Status Replica::load(const Image& image, const groups::Member& chosen, const std
 void Replica::take_in(const groups::Member& member, const Hello& hello, bool joined) {
   const auto uuid = uuid_of(member.node);
   orphaned_.erase(member.node);
+  incarnations_[member.node] = {hello.details.boot, hello.instance};
   set_standing(cib_, uuid, hello.name, Standing::member);
   replace_history(cib_, uuid, hello.name, hello.history, feature_set());
   // Of its own node each knows best: the others may have taken it for lost and forgotten what it had.

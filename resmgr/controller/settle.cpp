@@ -13,6 +13,7 @@ void Controller::Impl::notice_pause(Turn& turn) {
   if (started && connected && turn.now - last_step > longest_rest() + settings.pause_limit) {
     paused = true;
     leader.on_pause(turn.now);
+    grace.on_pause(last_step + longest_rest(), turn.now);
     turn.out.ping = true;
     turn.say(Level::warning, "this process did not run for {} ms: no lease is renewed until the membership answers",
              to_ms(turn.now - last_step));
@@ -21,6 +22,8 @@ void Controller::Impl::notice_pause(Turn& turn) {
 }
 
 void Controller::Impl::settle(Turn& turn) {
+  grace.observe(replica, connected, synced, turn.now);
+  turn.out.lease_extension = grace.lease_extension();
   watch_local(turn);
   join_when_ready(turn);
   watch_round(turn);
@@ -77,7 +80,9 @@ std::optional<Instant> Controller::Impl::next_deadline() const {
     if (other) next = std::min(next, *other);
   };
   earlier(commands.next_deadline());
-  earlier(fencing.next_deadline());
+  earlier(fencing.next_deadline(last_step));
+  earlier(power_checks.next_deadline(last_step));
+  if (grace.is_running(last_step)) earlier(grace.end());
   if (!has_acted && patience_ends() > last_step) earlier(patience_ends());
   const auto waits = waits_for_others(last_step);
   if (leads()) earlier(waits ? waits : leader.next_deadline());

@@ -62,7 +62,7 @@ void Controller::Impl::stop_everything(const std::string& why, Turn& turn) {
     if (!local.is_in_flight(order.operation.resource, order.operation.task)) local.began(order.operation, turn.wall);
     turn.out.commands.emplace_back(std::move(order));
   }
-  turn.out.drop_addresses = own_stop.take_addresses_due();
+  if (own_stop.take_addresses_due()) turn.out.drop_addresses = true;
 }
 
 void Controller::Impl::advance_shutdown(Turn& turn) {

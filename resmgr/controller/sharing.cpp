@@ -22,6 +22,14 @@ void Controller::Impl::configuration_changed() {
 }
 
 void Controller::Impl::confirm_stored(Turn& turn) {
+  std::erase_if(attribute_writes, [&](std::uint64_t id) {
+    const auto* pending = commands.find(id);
+    if (pending == nullptr || replica.quorum().quorate) return true;
+    const auto stored = synced ? disks.lowest(replica.seniority()) : std::nullopt;
+    if (!stored || !pending->applied || *stored < *pending->applied) return false;
+    if (auto done = commands.finish(id, *pending->applied)) turn.out.replies.push_back(std::move(*done));
+    return true;
+  });
   // Without the right to change, the partition that has it may go on from another state: then nothing is certain.
   if (!synced || !replica.may_change()) return;
   // Who cannot write is not waited for, as long as the others' disks have the votes that a change needs.

@@ -19,6 +19,8 @@ constexpr Spelling spelling(Standing standing) {
     case Standing::member: return {"true", "online", "member", "member"};
     case Standing::process_gone: return {"true", "offline", "down", "member"};
     case Standing::left: return {"false", "offline", "down", "down"};
+    case Standing::unclean:
+      return {"true", "online", "banned", "member"};
     case Standing::lost: break;
   }
   return {"false", "offline", "down", "member"};

@@ -28,6 +28,7 @@ enum class Standing {
   process_gone,  ///< the host is in the ring, its resource manager is not: it may still run resources
   left,          ///< handed over and gone
   lost,          ///< gone without a word
+  unclean,       ///< takes part, but a fence of it is under way; standing() reads it as a member
 };
 /// Writes it into the node_state, which is made when missing. True when something changed.
 bool set_standing(cib::Document& cib, std::string_view uuid, std::string_view name, Standing standing);

@@ -65,10 +65,12 @@ std::uint8_t SyncRound::level() const {
 std::optional<groups::Member> SyncRound::chosen() const {
   // The first release looks at lineage and version only: where one of its members speaks all must do the same.
   const bool all_newer = level() >= 1;
+  const bool all_know_fences = level() >= safe_fencing_level;
   const auto rank = [&](const auto& entry) {
     const Hello& h = entry.second;
     const cib::Version configuration{h.version.admin_epoch, h.version.epoch, 0};
-    return std::tuple(h.lineage, configuration, all_newer && h.details.established, h.version.num_updates);
+    const bool is_fencing = all_know_fences && h.details.has_called_device;
+    return std::tuple(h.lineage, configuration, is_fencing, all_newer && h.details.established, h.version.num_updates);
   };
   std::optional<groups::Member> best;
   for (auto h = hellos_.begin(), top = hellos_.end(); h != hellos_.end(); ++h) {

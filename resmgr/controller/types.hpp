@@ -9,6 +9,7 @@
 #include <variant>
 #include <vector>
 
+#include "common/base/failure_grace.hpp"
 #include "common/base/note.hpp"
 #include "common/base/view.hpp"
 #include "membership/groups/types.hpp"
@@ -48,6 +49,7 @@ struct Started {
   std::chrono::seconds utc_offset{0};  ///< see Tick
   /// The process ended without a word, and its node has been in the cluster until now: what it knew has been told.
   bool goes_on = false;
+  std::string boot_id{};  ///< changes when the host boots; empty if unknown
 };
 /// The membership daemon answered (again).
 struct Connected {
@@ -128,7 +130,7 @@ struct ClientRequest {
 
 using Input = std::variant<Tick, Started, Connected, MembershipLost, Configuration, QuorumView, groups::GroupView,
                            groups::GroupMessage, PingAnswered, executor::OperationResult, Stored, ClientRequest,
-                           ClientGone, ShutdownRequested, LinksUp, AlertTrouble>;
+                           ClientGone, ShutdownRequested, LinksUp, AlertTrouble, FailureGrace>;
 
 // ---- what goes out, performed top to bottom
 
@@ -158,7 +160,11 @@ struct CancelRecurring {
   std::string resource, task;
   std::chrono::milliseconds interval{0};
 };
-using ExecutorCommand = std::variant<Execute, CancelRecurring>;
+/// Drops the fence agent calls with this transition key that are still queued.
+struct CancelFenceCalls {
+  std::string transition_key;
+};
+using ExecutorCommand = std::variant<Execute, CancelRecurring, CancelFenceCalls>;
 
 /// What a tool sees besides the CIB. The same fields as resmgr::Snapshot.
 struct Snapshot {
@@ -215,6 +221,8 @@ struct Output {
   std::optional<std::map<std::string, std::string>> alert_programs;
   std::vector<ConnectionId> pushes;  ///< subscribers that get a fresh snapshot
   bool may_renew_leases = false;     ///< the state after this step, not an event
+  Duration lease_extension{};        ///< a state, too: leases last so much longer than their agents ask for
+  bool panic = false;                ///< reboot the host now, without stopping anything
   bool drop_addresses = false;       ///< now, whatever the agents do: from here on others may have them
   bool exit = false;                 ///< all is handed over, or as good as can be: end the process
   std::vector<std::string> left_running;  ///< with `exit`: what should have been stopped and is not known to be down

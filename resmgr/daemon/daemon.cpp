@@ -2,10 +2,12 @@
 #include "resmgr/daemon/daemon.hpp"
 
 #include <sodium.h>
+#include <sys/reboot.h>
 #include <unistd.h>
 
 #include <array>
 
+#include "common/io/boot_id.hpp"
 #include "common/io/file.hpp"
 #include "common/io/installation.hpp"
 #include "common/io/local_time.hpp"
@@ -64,7 +66,7 @@ Status Daemon::start() {
   if (!actives->operations.empty()) make_executor(actives->node.empty() ? host_name() : actives->node, "");
   feed(controller::Started{std::move(stored.cib), stored.lineage, std::move(stored.trail), stored.proven,
                            std::move(stored.damage), random_number(), std::move(actives->operations),
-                           io::utc_offset(loop_.wall()), alerts_.goes_on()});
+                           io::utc_offset(loop_.wall()), alerts_.goes_on(), io::boot_id()});
   alerts_.on_trouble([this](const std::string& text) { feed(controller::AlertTrouble{text}); });
   auto links = LinkWatch::start(loop_, [this](const auto& up) { on_links(up); });
   if (links)
@@ -119,6 +121,10 @@ void Daemon::tick() { feed(controller::Tick{io::utc_offset(loop_.wall())}); }
 
 void Daemon::perform(controller::Output& output) {
   log::write(output.notes);
+  // fence-reaction=panic. Nothing is synced, because a fenced node must not write to shared storage any more.
+  if (output.panic && ::reboot(RB_AUTOBOOT) != 0)
+    log::write(Level::error, "cannot reboot for fence-reaction=panic: {}. Stopping the resources instead",
+               io::errno_text(errno));
   write_down(output.told);
   if (output.persist) persist(std::move(*output.persist));
   if (output.remember) remember(*output.remember);
@@ -135,6 +141,7 @@ void Daemon::perform(controller::Output& output) {
   for (const auto& reply : output.replies) clients_.answer(reply);
   clients_.push(output.pushes);
   if (output.unmanaged && leases_) leases_->set_unmanaged(std::move(*output.unmanaged));
+  if (leases_) leases_->set_extension(output.lease_extension);
   if (leases_) leases_->allow(output.may_renew_leases);
   if (output.leave && membership_) membership_->leave(controller::group_name);
   if (!output.left_running.empty()) exit_code_ = left_something;
@@ -163,6 +170,8 @@ void Daemon::carry_out(const controller::ExecutorCommand& command) {
     runner_->execute(execute->operation, execute->urgent);
   } else if (const auto* cancel = std::get_if<controller::CancelRecurring>(&command)) {
     runner_->cancel(cancel->resource, cancel->task, cancel->interval);
+  } else if (const auto* calls = std::get_if<controller::CancelFenceCalls>(&command)) {
+    runner_->cancel_fence_calls(calls->transition_key);
   }
 }
 

@@ -1,4 +1,6 @@
 // The shell's side towards relevo-membershipd: connecting again and again, events in, multicasts out.
+#include <nlohmann/json.hpp>
+
 #include "common/base/quorum_line.hpp"
 #include "common/log/log.hpp"
 #include "resmgr/daemon/daemon.hpp"
@@ -7,6 +9,23 @@ namespace relevo::resmgr {
 namespace {
 constexpr auto connect_again_after = std::chrono::milliseconds(50);
 constexpr auto send_again_after = std::chrono::milliseconds(2);
+
+/// Reads the membership daemon's status report. A daemon of an older release reports no grace, which gives the default.
+FailureGrace failure_grace_in(const std::string& report) {
+  const auto json = nlohmann::json::parse(report, nullptr, false);
+  FailureGrace grace;
+  if (!json.is_object() || !json.contains("options")) return grace;
+  const auto& options = json["options"];
+  const auto read = [&](const char* name, Duration& value) {
+    if (options.contains(name) && options[name].is_number())
+      value = std::chrono::milliseconds(options[name].get<std::int64_t>());
+  };
+  read("failure_grace_ms", grace.total);
+  read("grace_after_detection_ms", grace.after_detection);
+  grace.without_fencing = options.contains("grace_without_fencing") && options["grace_without_fencing"] == true;
+  return grace;
+}
+
 }  // namespace
 
 void Daemon::connect() {
@@ -55,6 +74,10 @@ void Daemon::on_welcome(const membership::Welcome& welcome) {
     if (node.id == welcome.local) local_name = node.name;
   }
   membership_->keep_watch();
+  // The welcome is repeated after every reload of cluster.conf.
+  membership_->report("status", [this](const Result<std::string>& report) {
+    if (report) feed(failure_grace_in(*report));
+  });
   if (!runner_) make_executor(local_name, fmt::format("{}", welcome.local));
   feed(std::move(connected));
 }

@@ -58,6 +58,7 @@ struct LeaseKeeper::Impl : std::enable_shared_from_this<LeaseKeeper::Impl> {
   bool allowed = false;
   std::vector<std::string> resources;
   std::optional<std::set<std::string>> unmanaged;
+  std::chrono::seconds extension{0};
   std::set<std::string> lost;                    // reported and not seen since
   std::map<std::string, Instant> renewed;        // when last
   std::map<std::string, net::LeaseRecord> seen;  // a stop removes the record before the address
@@ -197,7 +198,7 @@ struct LeaseKeeper::Impl : std::enable_shared_from_this<LeaseKeeper::Impl> {
                                                              const net::InterfaceAddress& address) const {
     const bool endless = address.valid_lft == net::forever;
     if (unmanaged && unmanaged->contains(resource)) return endless ? std::nullopt : std::optional(net::forever);
-    const auto lease = static_cast<std::uint32_t>(record.lease.count());
+    const auto lease = static_cast<std::uint32_t>((record.lease + extension).count());
     if (endless) return unmanaged ? std::optional(lease) : std::nullopt;
     // Each renewal wakes all who listen to the kernel's changes: not each round, but before half of the lease is over.
     const auto last = renewed.find(resource);
@@ -224,6 +225,10 @@ LeaseKeeper::LeaseKeeper(io::Loop& loop, LeaseKeeperOptions options)
 LeaseKeeper::~LeaseKeeper() { impl_->timer.clear(); }
 
 void LeaseKeeper::allow(bool allowed) { impl_->allow(allowed); }
+
+void LeaseKeeper::set_extension(Duration extension) {
+  impl_->extension = std::chrono::ceil<std::chrono::seconds>(extension);
+}
 
 void LeaseKeeper::set_resources(std::vector<std::string> resources) {
   const auto gone = [&](const std::string& name) {

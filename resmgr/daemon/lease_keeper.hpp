@@ -29,6 +29,8 @@ class LeaseKeeper {
 
   /// While false nothing is renewed or reported and the kernel drops the addresses by itself. Starts as false.
   void allow(bool allowed);
+  /// Every renewal lasts so much longer than the agent asked for, rounded up to whole seconds.
+  void set_extension(Duration extension);
   /// The active resources (all of them will do).
   void set_resources(std::vector<std::string> resources);
   /// Which of them are not managed now: their addresses have no end, those of all others a lease. Until this is called,

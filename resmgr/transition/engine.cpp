@@ -134,7 +134,9 @@ bool Engine::is_held(const Action& action) const {
     const Flight& flight = entry.second;
     const Action& other = flight.firing.action;
     if (flight.step || flight.tail != 0 || other.resource != action.resource) return false;
-    if (is_instance(action) && other.node != action.node) return false;
+    // Instances on different nodes are independent, except that they share promoted-max.
+    const bool competes = action.task == "promote" && (other.task == "promote" || other.task == "demote");
+    if (is_instance(action) && other.node != action.node && !competes) return false;
     const bool same_result =
         other.node == action.node && other.task == action.task && other.interval == action.interval;
     return changes_resource(other) || same_result;

@@ -1,4 +1,5 @@
 relevo_test(controller ALONE SOURCES messages_test.cpp history_test.cpp sync_test.cpp replica_test.cpp disks_test.cpp trail_test.cpp controller_test.cpp leaving_test.cpp cables_test.cpp delay_test.cpp fence_test.cpp fences_test.cpp telling_test.cpp
+  safe_fencing_test.cpp limits_test.cpp
   DEPS relevo_resmgr_controller)
 relevo_test(start_backoff SOURCES start_backoff_test.cpp DEPS relevo_resmgr_controller)
 relevo_test(resmgr_files SOURCES files_test.cpp DEPS relevo_resmgr_daemon)

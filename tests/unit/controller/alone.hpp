@@ -52,6 +52,7 @@ struct Alone {
     started.instance = 42;
     started.remembered = std::move(remembered);
     feed(std::move(started));
+    feed(FailureGrace{{}, {}, false});  // safe_fencing_test.cpp has the cases with a grace period
     feed(Connected{NodeId(1), 1, {{NodeId(1), "n1"}}});
     feed(Configuration{Configuration::Kind::regular, {NodeId(1), 4}, {NodeId(1)}});
   }

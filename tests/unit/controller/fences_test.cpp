@@ -108,16 +108,30 @@ TEST_CASE("fences: a member that was fenced is not fenced again when the members
   CHECK(standing_of(replica, "3") == Standing::lost);
 }
 
-TEST_CASE("fences: a success says nothing of a node that has joined since it was asked for", "[controller]") {
+TEST_CASE("fences: the delivery of a success shows whether a node that joined after the call is alive",
+          "[controller]") {
   auto replica = three_nodes();
   lose(replica, two);
   const auto number = replica.begin_fence(request("n2"));
+  executor::Operation call;
+  call.task = "reboot";
+  call.transition_key = fence_key(*number, 1);
+  REQUIRE(replica.begin_fence_call(call));
   const auto image = replica.image(own_level);
   REQUIRE(replica.load(image, {one, 1},
                        {{{one, 1}, hello_of(one)}, {{two, 2}, hello_of(two)}, {{three, 1}, hello_of(three)}}));
-  CHECK(replica.apply(success(*number)) == FenceEffect::outdated);
-  CHECK(standing_of(replica, "2") == Standing::member);
-  CHECK_FALSE(recorded_resources(replica.cib(), "2").empty());
+  SECTION("it has acknowledged the message") {
+    CHECK(replica.apply(success(*number)) == FenceEffect::outdated);
+    CHECK(standing_of(replica, "2") == Standing::member);
+    CHECK_FALSE(recorded_resources(replica.cib(), "2").empty());
+  }
+  SECTION("the ring broke up without it") {
+    replica.ring_breaks({one, three});
+    CHECK(replica.apply(success(*number)) == FenceEffect::down);
+    lose(replica, two);
+    CHECK(standing_of(replica, "2") == Standing::left);
+  }
+  CHECK_FALSE(replica.begin_fence_call(call));
 }
 
 TEST_CASE("fences: the oldest member that is not the target carries it out", "[controller]") {

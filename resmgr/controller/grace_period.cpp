@@ -1,0 +1,32 @@
+// Starts and ends the grace period of a node that has lost contact with the cluster.
+#include "resmgr/controller/grace_period.hpp"
+
+namespace relevo::controller {
+namespace {
+
+/// A loss of contact this soon after a pause is a consequence of the pause.
+constexpr auto pause_noticed_within = std::chrono::seconds(1);
+
+}  // namespace
+
+bool grace_applies(const FailureGrace& timers, const cib::Document& cib) {
+  return timers.without_fencing || cib::bool_option(cib, "stonith-enabled");
+}
+
+void GracePeriod::observe(const Replica& replica, bool connected, bool synced, Instant now) {
+  // Only a completed sync ends the period. Quorum alone may come and go while the DC keeps counting.
+  if (connected && synced && replica.may_act()) {
+    end_.reset();
+    // A DC of an older release does not wait, so nothing may be kept here either.
+    const bool applies = replica.level() >= safe_fencing_level && grace_applies(timers_, replica.cib());
+    length_ = applies ? timers_.after_detection : Duration::zero();
+    // Without fencing, the end of the lease is what keeps an address from being on two nodes.
+    lease_extension_ = applies && replica.is_fencing_enabled() ? timers_.total : length_;
+    return;
+  }
+  if (end_ || (connected && replica.quorum().quorate)) return;
+  const bool follows_pause = pause_ && now < pause_->ended + pause_noticed_within;
+  end_ = (follows_pause ? pause_->began : now) + length_;
+}
+
+}  // namespace relevo::controller

@@ -1,0 +1,51 @@
+// Asks the fence devices whether a silent node has lost power, while the DC waits for that node to return.
+//
+// A node that is off holds nothing, so its resources are recovered at once instead of after the grace period.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "resmgr/controller/fence_job.hpp"
+
+namespace relevo::controller {
+
+class PowerChecks {
+ public:
+  /// This process and its random number, by which results are told apart from those for another process.
+  void set_self(NodeId self, std::uint64_t instance) { self_ = self, instance_ = instance; }
+
+  /// Returns what is due in this step. `suspects` are the lost nodes that are still waited for, each with the end of
+  /// that wait.
+  [[nodiscard]] std::vector<Message> perform(const Replica& replica, const std::map<NodeId, Instant>& suspects,
+                                             Instant now, WallTime wall);
+  /// Powers on a node that was found off, as a reboot would have done.
+  void restore_power(const Replica& replica, NodeId node, Instant now, WallTime wall);
+  void on_request(const OpRequest& request);
+  void on_result(const OpResult& result, Instant now);
+  void on_departure(const std::string& node, Instant now);
+  /// After a sync: what was sent but not ordered before it is lost.
+  void send_again();
+  void clear();
+  /// The first deadline after `last_step`.
+  [[nodiscard]] std::optional<Instant> next_deadline(Instant last_step) const;
+
+ private:
+  struct Check {
+    FenceJob job;
+    RingId ring;  ///< the answer is valid only while this ring lasts
+    Instant began;
+    bool reported = false;
+  };
+  [[nodiscard]] FenceJob make_job(const Replica& replica, fencer::Order order, Instant now);
+  [[nodiscard]] PoweredOff proof_of(const Replica& replica, NodeId node, const Check& check, WallTime wall) const;
+
+  NodeId self_;
+  std::uint64_t instance_ = 0, jobs_made_ = 0;
+  std::map<NodeId, Check> checks_;
+  std::map<NodeId, FenceJob> restores_;
+};
+
+}  // namespace relevo::controller
