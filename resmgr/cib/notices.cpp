@@ -7,6 +7,13 @@
 
 namespace relevo::cib {
 
+bool has_notice(const Document& cib, std::string_view notice) {
+  for (auto state : cib.section("status").children("node_state"))
+    for (auto pair : state.child("transient_attributes").child("instance_attributes").children("nvpair"))
+      if (xml::attribute_or(pair, "name") == notice) return true;
+  return false;
+}
+
 std::vector<std::string> notices(const Document& cib) {
   std::vector<std::string> all;
   for (auto state : cib.section("status").children("node_state")) {

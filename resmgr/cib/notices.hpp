@@ -22,6 +22,9 @@ inline constexpr std::string_view alert_notice = "relevo-alerts";
 /// Set while the node's resource manager is in safe mode after repeated crashes. Its value is the cause.
 inline constexpr std::string_view safe_mode_notice = "relevo-safe-mode";
 
+/// Returns whether any node has set that notice.
+[[nodiscard]] bool has_notice(const Document& cib, std::string_view notice);
+
 /// A sentence for each, in the order of the nodes.
 [[nodiscard]] std::vector<std::string> notices(const Document& cib);
 
