@@ -2,7 +2,6 @@
 // waits for something new.
 #include <fmt/format.h>
 
-#include "common/base/text.hpp"
 #include "resmgr/controller/leader.hpp"
 #include "resmgr/controller/status.hpp"
 
@@ -14,7 +13,7 @@ constexpr auto pause_between_attempts = std::chrono::seconds(2);
 
 /// `stonith-max-attempts`: so many in a row.
 std::int64_t most_attempts(const cib::Document& cib) {
-  return parse_int(cib::text_option(cib, "stonith-max-attempts")).value_or(10);
+  return cib::number_option(cib, "stonith-max-attempts");
 }
 
 }  // namespace

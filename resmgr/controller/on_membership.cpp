@@ -9,7 +9,7 @@ void Controller::Impl::on(Connected&& input, Turn& turn) {
   // The same connection again: the node list has changed while it was up.
   if (connected && client == input.client && self == input.local) {
     configured = std::move(input.nodes);
-    replica.add_names(configured);
+    replica.set_node_list(configured);
     return turn.say(Level::info, "the node list has changed: {} nodes", configured.size());
   }
   connected = true;
@@ -17,7 +17,7 @@ void Controller::Impl::on(Connected&& input, Turn& turn) {
   self = input.local;
   client = input.client;
   configured = std::move(input.nodes);
-  replica.add_names(configured);
+  replica.set_node_list(configured);
   name = replica.name_of(self);
   fencing.set_self(me(), instance);
   power_checks.set_self(self, instance);

@@ -25,6 +25,21 @@ void Replica::add_names(const std::vector<NodeName>& names) {
   for (const auto& name : names) names_[name.id] = name.name;
 }
 
+void Replica::set_node_list(const std::vector<NodeName>& nodes) {
+  add_names(nodes);
+  node_list_.clear();
+  for (const auto& node : nodes) node_list_.insert(node.id);
+  forget_removed_nodes();
+}
+
+void Replica::forget_removed_nodes() {
+  if (node_list_.empty() || level() < safe_fencing_level) return;
+  std::erase_if(names_, [this](const auto& entry) {
+    const auto node = entry.first;
+    return !node_list_.contains(node) && !is_member(node) && !xml::child(cib_.section("nodes"), "node", uuid_of(node));
+  });
+}
+
 void Replica::set_members_unsynced() {
   seniority_.clear();
   established_ = in_sync_ = false;

@@ -166,8 +166,8 @@ class Replica {
   /// Who has that node fenced.
   [[nodiscard]] std::optional<groups::Member> fencer_of(const std::string& target) const;
 
-  /// Names of the configuration file, before anyone said hello.
-  void add_names(const std::vector<NodeName>& names);
+  /// The nodes of cluster.conf. A reload changes them on all members at the same place in the order.
+  void set_node_list(const std::vector<NodeName>& nodes);
   void set_members_unsynced();
   /// A new sync has begun: until load() the members that are known here are those of an older state.
   void begin_sync() { in_sync_ = false; }
@@ -183,6 +183,9 @@ class Replica {
   void refresh_attributes();
   /// `are_new`: they were added to a running cluster, so they have never run a resource.
   bool ensure_nodes(bool are_new);
+  void add_names(const std::vector<NodeName>& names);
+  /// Forgets the nodes that are neither in cluster.conf nor in the CIB, so that they are not added again and fenced.
+  void forget_removed_nodes();
   void take_in(const groups::Member& member, const Hello& hello, bool joined);
   void refresh_absent();
   void mark(NodeId node, Standing standing);
@@ -216,6 +219,7 @@ class Replica {
   std::map<NodeId, Peer> peers_;
   std::vector<groups::Member> seniority_;
   std::map<NodeId, std::string> names_;
+  std::set<NodeId> node_list_;
   std::map<NodeId, LastCommand> commands_;
   std::set<NodeId> orphaned_;
   Fences fences_;

@@ -102,6 +102,7 @@ Answer Replica::run(const cib::Change& change, bool& configuration_changed) {
     ++position_;
     idle_ = false;
   }
+  if (configuration_changed) forget_removed_nodes();
   if (configuration_changed && fences_.has_pending()) review_fences();
   return cib_.version();
 }

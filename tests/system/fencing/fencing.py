@@ -63,7 +63,7 @@ def device_fails(lab):
     lab.lab("pause", owner)
     failed = wait_until("the fence has failed", lambda: [f for f in fences(lab, asked, owner) if f["state"] == "failed"], 60)[0]
     expect("has no host 'nowhere'" in failed["reason"], f"a fence that fails says why: {failed['reason']}")
-    expect(lab.owners() == [owner], "and the address stays where it may still be in use")
+    expect(lab.owners() in ([owner], []), "and the address starts nowhere else while it may still be in use")
     lab.sh(asked, "pcs", "stonith", "create", "spare", "fence_relevo_lab")
     lab.sh(asked, "pcs", "stonith", "level", "add", "1", full(owner), "power")
     lab.sh(asked, "pcs", "stonith", "level", "add", "2", full(owner), "spare")

@@ -214,11 +214,26 @@ TEST_CASE("a fenced node that lives on stays out until it is restarted") {
 TEST_CASE("a node that was just added is not fenced") {
   TestCluster cluster(3);
   cluster.pass(30s);
-  cluster.add_node();
+  cluster.resize(4);
   cluster.pass(60s);
   CHECK(has_text(cluster.nodes[1], "uname=\"n4\""));
   CHECK(cluster.count("reboot") == 0);
   CHECK(cluster.nodes[1].core.snapshot().idle);
+}
+
+TEST_CASE("a node that was removed is not added again and fenced") {
+  TestCluster cluster(3);
+  cluster.resize(4);
+  cluster.resize(3);
+  cib::Change removal;
+  removal.operations.push_back({cib::Verb::remove, "nodes", R"(<node id="4"/>)"});
+  removal.operations.push_back({cib::Verb::remove, "status", R"(<node_state id="4"/>)"});
+  cluster.ask(1, ApplyRequest{removal});
+  cluster.connect({{1}, {2}, {3}});
+  cluster.connect({{1, 2, 3}});
+  cluster.pass(60s);
+  CHECK_FALSE(has_text(cluster.nodes[1], "uname=\"n4\""));
+  CHECK(cluster.count("reboot") == 0);
 }
 
 TEST_CASE("neither half of two nodes acknowledges a change until it has fenced the other") {

@@ -93,9 +93,9 @@ class TestCluster {
     feed(id, std::move(started));
     welcome(id);
   }
-  /// Adds a node to cluster.conf without starting it.
-  void add_node() {
-    ++size_;
+  /// Changes cluster.conf to list the nodes n1 to nN. A new node is not started.
+  void resize(std::uint32_t size) {
+    size_ = size;
     for (const auto& [id, node] : nodes) welcome(id);
     connect(std::vector<Partition>(partitions_));
   }
