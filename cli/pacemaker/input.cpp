@@ -1,6 +1,10 @@
 // Files, archives, standard input and the running cluster; see input.hpp.
 #include "cli/pacemaker/input.hpp"
 
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
 #include <bzlib.h>
 
 #include <algorithm>
@@ -72,8 +76,21 @@ Result<std::string> running_cib(const std::string& root) {
   return std::move(snapshot->cib);
 }
 
+namespace {
+
+/// A CIB can contain passwords, so a new file is readable by its owner only.
+std::FILE* open_private(const std::string& path) {
+  const int descriptor = ::open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, S_IRUSR | S_IWUSR);
+  if (descriptor < 0) return nullptr;
+  std::FILE* file = ::fdopen(descriptor, "w");
+  if (file == nullptr) ::close(descriptor);
+  return file;
+}
+
+}  // namespace
+
 Status write_output(const std::string& path, std::string_view text) {
-  auto* file = path == "-" ? stdout : std::fopen(path.c_str(), "we");
+  auto* file = path == "-" ? stdout : open_private(path);
   if (file == nullptr) return fail("{}: cannot write: {}", path, std::strerror(errno));
   bool is_written = std::fwrite(text.data(), 1, text.size(), file) == text.size();
   is_written = (file == stdout ? std::fflush(file) : std::fclose(file)) == 0 && is_written;

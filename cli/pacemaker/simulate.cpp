@@ -229,6 +229,7 @@ class Simulation {
 
   std::optional<int> plan() {
     scheduler::PlanOptions how;
+    how.cancel_before_every_demote = false;
     how.is_saved = !options_.live && !options_.file.empty();
     how.utc_offset = io::utc_offset(now_);
     const auto plan = scheduler::plan(facts(), how);

@@ -49,7 +49,7 @@ std::string_view word(AgentTask pending) {
   }
 }
 
-bool is_promotable(const Facts& facts, ResourceIndex resource) { return facts.resources[resource].copies.promotable; }
+bool is_promotable(const Facts& facts, ResourceIndex resource) { return facts.resources[resource].has_roles(); }
 
 /// Nobody can ask it any more, or its cluster process.
 bool is_lost(const Node& node) {

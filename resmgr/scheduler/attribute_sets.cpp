@@ -5,14 +5,13 @@
 
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/model/rule_limits.hpp"
 #include "resmgr/rules/compare.hpp"
 #include "resmgr/rules/date.hpp"
 #include "resmgr/rules/date_expression.hpp"
 
 namespace relevo::scheduler {
 namespace {
-
-constexpr int deepest_rule = 32;  // an id-ref may lead back
 
 /// What an expression compares with: its value, or what the resource has under that name.
 std::optional<std::string_view> reference_value(const pugi::xml_node& part, const Subject& subject) {
@@ -128,7 +127,18 @@ bool AttributeSets::holds_date(const pugi::xml_node& part) {
   return answer->holds;
 }
 
-bool AttributeSets::holds(const pugi::xml_node& part, const Subject& subject, int depth) {
+bool AttributeSets::holds(const pugi::xml_node& rule, const Subject& subject) {
+  std::size_t visited = 0;
+  const bool result = evaluate(rule, subject, 0, visited);
+  if (visited <= model::max_rule_elements) return result;
+  auto text = note(Level::warning, "{}: the rule is too large or includes itself, so it is false",
+                   xml::attribute_or(resolve(rule), "id"));
+  if (notes_ && std::find(notes_->begin(), notes_->end(), text) == notes_->end()) notes_->push_back(std::move(text));
+  return false;
+}
+
+bool AttributeSets::evaluate(const pugi::xml_node& part, const Subject& subject, std::size_t depth,
+                             std::size_t& visited) {
   const std::string_view kind = part.name();
   if (kind == "expression") return holds_expression(part, subject);
   if (kind == "date_expression") return holds_date(part);
@@ -136,14 +146,16 @@ bool AttributeSets::holds(const pugi::xml_node& part, const Subject& subject, in
   if (kind == "rsc_expression")
     return matches(part, "class", subject.agent_class) && matches(part, "provider", subject.provider) &&
            matches(part, "type", subject.type);
-  if (kind != "rule" || depth > deepest_rule) return false;
+  if (kind != "rule") return false;
+  if (depth > model::max_rule_depth) visited = model::max_rule_elements + 1;
   const auto rule = resolve(part);
   const bool any = equals_ignoring_case(xml::attribute_or(rule, "boolean-op", "and"), "or");
   bool result = !any;
   bool empty = true;
   // All parts are asked: each may know a time at which the answer changes.
   for (auto inner = xml::first_element(rule); inner; inner = xml::next_element(inner)) {
-    const bool one = holds(inner, subject, depth + 1);
+    if (++visited > model::max_rule_elements) return false;
+    const bool one = evaluate(inner, subject, depth + 1, visited);
     result = any ? result || one : result && one;
     empty = false;
   }
@@ -160,7 +172,7 @@ void AttributeSets::collect(std::initializer_list<pugi::xml_node> owners, const 
   if (sets.size() > 1)
     std::stable_sort(sets.begin(), sets.end(), [](const auto& a, const auto& b) { return a.first > b.first; });
   for (const auto& [rank, set] : sets) {
-    if (const auto rule = set.child("rule"); rule && !holds(rule, subject, 0)) continue;
+    if (const auto rule = set.child("rule"); rule && !holds(rule, subject)) continue;
     for (auto child = set.child("nvpair"); child; child = child.next_sibling("nvpair")) {
       const auto pair = resolve(child);
       const auto name = xml::attribute(child, "name") ? xml::attribute(child, "name") : xml::attribute(pair, "name");

@@ -43,7 +43,7 @@ class AttributeSets {
   explicit AttributeSets(const Facts& facts)
       : AttributeSets(facts.configuration, facts.now, facts.utc_offset, nullptr) {}
 
-  [[nodiscard]] bool holds(const pugi::xml_node& rule, const Subject& subject) { return holds(rule, subject, 0); }
+  [[nodiscard]] bool holds(const pugi::xml_node& rule, const Subject& subject);
   /// Adds the pairs of the owners' sets of that name. A pair wins over those of the same name that come later: the
   /// higher score is first, then the earlier owner, then the later set; what `into` has already wins over all.
   void collect(std::initializer_list<pugi::xml_node> owners, const char* set_name, const Subject& subject,
@@ -57,7 +57,8 @@ class AttributeSets {
   void may_change_at(WallTime at);
 
  private:
-  bool holds(const pugi::xml_node& part, const Subject& subject, int depth);
+  /// Evaluates one element of a rule. `visited` counts elements, and passes its limit when the rule is too large.
+  bool evaluate(const pugi::xml_node& part, const Subject& subject, std::size_t depth, std::size_t& visited);
   bool holds_date(const pugi::xml_node& part);
 
   pugi::xml_node configuration_;

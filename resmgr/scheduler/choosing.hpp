@@ -33,6 +33,20 @@ class Choosing {
     bool copies_stay;  ///< copies that run are not sent away for the sake of load
     bool by_room;      ///< most free capacity first, whatever the strategy
   };
+  /// Counts one level of recursion along colocations for as long as it lives. The preferences of resources that are
+  /// further away are ignored, so that no configuration can exhaust the stack. Their constraints still hold.
+  class Descent {
+   public:
+    explicit Descent(int& depth) : depth_(++depth) {}
+    ~Descent() { --depth_; }
+    Descent(const Descent&) = delete;
+    Descent& operator=(const Descent&) = delete;
+    [[nodiscard]] bool is_too_deep() const { return depth_ > deepest; }
+
+   private:
+    static constexpr int deepest = 100;
+    int& depth_;
+  };
   struct Choice {
     NodeIndex node;
     Decision decided_by = Decision::only_node;
@@ -44,7 +58,8 @@ class Choosing {
   /// clone run already is no claim. `claims` keeps what was asked before.
   const Line& claim(ResourceIndex resource, std::vector<Line>& claims) const;
   void place(ResourceIndex top);
-  void place_leaders(ResourceIndex resource, ResourceIndex top);
+  void collect_leaders(ResourceIndex resource, std::vector<ResourceIndex>& leaders) const;
+  void place_by_kind(ResourceIndex top);
   /// Why nothing may be done with it where it runs, if so.
   [[nodiscard]] std::optional<Outcome> held(InstanceIndex instance) const;
   [[nodiscard]] bool is_frozen(ResourceIndex resource) const;
@@ -107,6 +122,8 @@ class Choosing {
   [[nodiscard]] bool fits(NodeIndex node, const Amounts& needed) const;
   [[nodiscard]] Amounts needs_of(ResourceIndex resource, Counted& counted) const;
   void occupy(ResourceIndex primitive, NodeIndex node);
+  /// Takes the primitive's utilization from the node's free capacity, without counting it as load.
+  void reserve(ResourceIndex primitive, NodeIndex node);
   [[nodiscard]] std::vector<bool> present(InstanceIndex instance) const;
 
   // places_kinds.cpp: primitives, groups, clones, bundles
@@ -168,6 +185,7 @@ class Choosing {
   std::vector<Amounts> free_;  ///< capacity left by node
   Journal journal_;
   bool by_capacity_;
+  mutable int depth_ = 0;                                  ///< see Descent
   int served_priority_ = std::numeric_limits<int>::min();  ///< of what is being placed
   mutable bool is_only_liked_ = false;                     ///< what is asked for its wishes follows by a finite score
 };

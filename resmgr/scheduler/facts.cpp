@@ -22,6 +22,14 @@ Value meaning_of(std::string_view word, const std::pair<std::string_view, Value>
   return found->second;
 }
 
+bool has_pacemaker_3_schema(const pugi::xml_node& root) {
+  constexpr std::string_view prefix = "pacemaker-";
+  const std::string_view schema = xml::attribute_or(root, "validate-with");
+  if (!schema.starts_with(prefix)) return false;
+  const std::string_view version = schema.substr(prefix.size());
+  return parse_uint(version.substr(0, version.find('.'))).value_or(0) >= 4;
+}
+
 }  // namespace
 
 std::optional<std::string_view> ClusterOptions::configured(std::string_view name) const {
@@ -41,6 +49,12 @@ void read_options(Reading& in) {
     if (const auto* option = model::find_option(model::cluster_options(), name))
       if (const auto ok = model::check_written(*option, value); !ok) in.warn("{}", ok.error().message);
   options.fencing = options.is_on("stonith-enabled");
+  options.pacemaker_3 = has_pacemaker_3_schema(in.root);
+  const auto is_on_by_schema = [&](std::string_view name, bool default_in_pacemaker_3) {
+    return options.pacemaker_3 && !options.configured(name) ? default_in_pacemaker_3 : options.is_on(name);
+  };
+  options.concurrent_fencing = is_on_by_schema("concurrent-fencing", true);
+  options.fence_remote_without_quorum = is_on_by_schema("fence-remote-without-quorum", false);
   options.symmetric = options.is_on("symmetric-cluster");
   options.maintenance = options.is_on("maintenance-mode");
   options.stop_all = options.is_on("stop-all-resources");

@@ -121,6 +121,8 @@ struct Resource {
   [[nodiscard]] bool is_fence_device() const { return agent_class == "stonith"; }
   /// To a remote or guest node, or into a bundle's container: what makes it a node.
   [[nodiscard]] bool is_connection() const { return type == "remote" && provider == "pacemaker"; }
+  /// Its instances are promoted or unpromoted. In a bundle that is true only of the resource inside the container.
+  [[nodiscard]] bool has_roles() const { return copies.promotable && (part == Part::none || part == Part::content); }
 };
 
 /// A live migration that its history shows half-way.
@@ -166,6 +168,9 @@ enum class AgentTask : std::uint8_t {
 
 /// What a failure calls for.
 enum class OnFail : std::uint8_t { restart, ignore, block, stop, demote, standby, fence, restart_container };
+
+/// The most instances that a unique clone or a bundle gets, whatever clone-max or replicas says.
+constexpr std::uint32_t most_instances = 1'000;
 
 /// Of an operation that names none.
 constexpr std::chrono::seconds usual_timeout{20};
@@ -227,9 +232,13 @@ struct Record {
   bool cannot_run_here = false;      ///< agent missing, not installed, not configured for this node
   bool cannot_run = false;           ///< its configuration is wrong on every node
   bool other_agent = false;  ///< its class, provider or type is not the configured one: the history means another thing
-  WallTime locked_at{};      ///< shutdown lock, 0 = none (see Instance::lock for whether it counts)
+  /// A demote has failed and no stop has succeeded since. It is recovered like an unpromoted instance, by a stop.
+  bool demote_failed = false;
+  WallTime locked_at{};  ///< shutdown lock, 0 = none (see Instance::lock for whether it counts)
 
   [[nodiscard]] bool failed() const { return failure.has_value() && response != OnFail::ignore; }
+  /// It counts against promoted-max and promoted-node-max.
+  [[nodiscard]] bool may_be_promoted() const { return role == Role::promoted || (demote_failed && is_active(role)); }
 };
 
 /// Fail counts of one operation on one node, from the node's transient attributes.

@@ -44,12 +44,13 @@ void add_run_options(Reading& in, const pugi::xml_node& bundle, const pugi::xml_
     run += fmt::format(" -v /etc/pacemaker/authkey:/etc/pacemaker/authkey -v {0}{1}:/var/log", logs, replica.name);
     mount(std::string(logs) + replica.name);
   }
-  if (!replica.address.empty()) {
+  if (xml::attribute_or(container, "network") != "host" || !replica.address.empty()) {
+    const std::string address = replica.address.empty() ? "" : replica.address + ":";
     for (auto p = network.child("port-mapping"); p; p = p.next_sibling("port-mapping")) {
       const auto outside = xml::attribute(p, "port").value_or(xml::attribute_or(p, "range"));
-      run += fmt::format(" -p {}:{}:{}", replica.address, outside, xml::attribute_or(p, "internal-port", outside));
+      run += fmt::format(" -p {}{}:{}", address, outside, xml::attribute_or(p, "internal-port", outside));
     }
-    if (has_content) run += fmt::format(" -p {0}:{1}:{1}", replica.address, port_of(network));
+    if (has_content) run += fmt::format(" -p {0}{1}:{1}", address, port_of(network));
   }
   if (const auto options = xml::attribute(container, "options")) run += fmt::format(" {}", *options);
   run += " ";

@@ -94,7 +94,7 @@ std::optional<std::pair<std::string_view, std::uint32_t>> split_copy(std::string
   const auto colon = name.rfind(':');
   if (colon == std::string_view::npos) return std::nullopt;
   const auto copy = parse_uint(name.substr(colon + 1));
-  if (!copy || *copy > 1'000'000) return std::nullopt;
+  if (!copy || *copy >= most_instances) return std::nullopt;
   return std::pair(name.substr(0, colon), static_cast<std::uint32_t>(*copy));
 }
 
@@ -355,8 +355,7 @@ void Histories::make_copies(ResourceIndex top) {
       count = std::max(count, copy + 1);
     }
   const auto nodes = static_cast<std::uint32_t>(facts_.nodes.size());
-  const auto wanted =
-      by_number ? std::min(copies.max, std::max(1'000U, nodes * copies.node_max)) : std::min(copies.max, nodes);
+  const auto wanted = std::min(copies.max, by_number ? most_instances : nodes);
   for (const auto p : primitives) add_instances(p, std::max(count, wanted), wanted);
   for (const auto& [r, copy] : owners) {
     auto& record = facts_.records[r];

@@ -1,11 +1,9 @@
 // Constraints and tickets as tables: sets, patterns, tags and templates are taken apart.
-#include <regex.h>
-
 #include <algorithm>
-#include <array>
 
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/model/pattern.hpp"
 #include "resmgr/scheduler/reading.hpp"
 
 namespace relevo::scheduler {
@@ -15,34 +13,6 @@ AgentTask order_task(std::string_view text, AgentTask otherwise) {
   const auto task = task_of(text);
   return task == AgentTask::other ? otherwise : task;
 }
-
-/// An extended regular expression; matches anywhere in a text.
-class Pattern {
- public:
-  explicit Pattern(std::string_view text) { good_ = regcomp(&compiled_, std::string(text).c_str(), REG_EXTENDED) == 0; }
-  ~Pattern() {
-    if (good_) regfree(&compiled_);
-  }
-  Pattern(const Pattern&) = delete;
-  Pattern& operator=(const Pattern&) = delete;
-  [[nodiscard]] bool is_good() const { return good_; }
-  /// The whole match and its groups, or nothing.
-  [[nodiscard]] std::optional<Groups> match(std::string_view text) const {
-    const std::string name(text);
-    std::array<regmatch_t, 10> at{};
-    if (regexec(&compiled_, name.c_str(), at.size(), at.data(), 0) != 0) return std::nullopt;
-    Groups groups;
-    for (const auto& g : at)
-      groups.push_back(
-          g.rm_so < 0 ? ""
-                      : name.substr(static_cast<std::size_t>(g.rm_so), static_cast<std::size_t>(g.rm_eo - g.rm_so)));
-    return groups;
-  }
-
- private:
-  regex_t compiled_{};
-  bool good_ = false;
-};
 
 /// One set of a constraint, or the one resource that it names.
 struct Members {
@@ -239,15 +209,16 @@ void Relations::read_location(const pugi::xml_node& constraint) {
   if (pattern.empty()) return;
   const bool inverted = pattern.starts_with('!');
   if (inverted) pattern.remove_prefix(1);
-  const Pattern expression(pattern);
-  if (!expression.is_good()) {
-    in_.warn("{}: rsc-pattern=\"{}\" is no regular expression, it is left out", id, pattern);
+  const auto expression = model::Pattern::compile(pattern);
+  if (!expression) {
+    constexpr std::size_t shown_bytes = 60;
+    in_.warn("{}: rsc-pattern=\"{}\" is no regular expression, it is left out", id, pattern.substr(0, shown_bytes));
     return;
   }
   for (const auto r : facts_.resources.indexes()) {
     const auto& resource = facts_.resources[r];
     if (resource.parent || resource.orphan || resource.part != Part::none) continue;
-    const auto groups = expression.match(resource.id);
+    const auto groups = expression->match(resource.id);
     if (groups.has_value() != inverted) add_location(constraint, r, constraint, groups ? &*groups : nullptr);
   }
 }

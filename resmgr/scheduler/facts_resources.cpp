@@ -1,10 +1,12 @@
 // The resources section as tables: the tree, what bundles and virtual machines imply, options, operations.
 #include <algorithm>
+#include <utility>
 
 #include "common/base/address.hpp"
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/model/meta_attributes.hpp"
+#include "resmgr/model/start_alone.hpp"
 #include "resmgr/scheduler/reading.hpp"
 
 namespace relevo::scheduler {
@@ -25,10 +27,21 @@ std::vector<Attribute> effective(Reading& in, const Resource& resource, const In
   return all;
 }
 
+std::size_t count_members(const Reading& in) {
+  std::size_t count = 0;
+  for (const auto node : in.configuration.child("nodes").children("node")) {
+    const auto type = xml::attribute_or(node, "type");
+    if (type != "remote" && type != "ping") ++count;
+  }
+  return count;
+}
+
 Requires read_requires(Reading& in, const Resource& resource, const std::vector<Attribute>& meta) {
   const bool fencing = in.facts.options.fencing;
   const auto text = value_of(meta, "requires").value_or("");
   if (text == "nothing") return Requires::nothing;
+  const bool starts_alone = parse_bool(value_of(meta, model::start_alone_attribute).value_or("")).value_or(false);
+  if (text.empty() && starts_alone && model::start_alone_applies(count_members(in), fencing)) return Requires::nothing;
   if (text == "quorum" || !fencing || resource.is_fence_device()) return Requires::quorum;
   if (text == "unfencing") return Requires::unfencing;
   if (!text.empty() && text != "fencing")
@@ -84,9 +97,15 @@ constexpr std::uint32_t by_nodes = ~0U;  // clone-max is not given: complete_cop
 CopyOptions read_copies(Reading& in, const Resource& clone, const std::vector<Attribute>& meta) {
   const auto id = clone.id;
   CopyOptions copies = in.usual_copies;
+  read_value(in, meta, "clone-node-max", copies.node_max, id);
+  copies.unique = in.facts.options.pacemaker_3 && copies.node_max > 1;
   read_value(in, meta, "globally-unique", copies.unique, id);
+  if (!copies.unique) copies.node_max = 1;
   read_value(in, meta, "clone-max", copies.max, id);
-  if (copies.unique) read_value(in, meta, "clone-node-max", copies.node_max, id);
+  if (copies.unique && copies.max != by_nodes && copies.max > most_instances) {
+    in.warn("{}: clone-max is above the limit of {} instances, so the limit applies", id, most_instances);
+    copies.max = most_instances;
+  }
   read_value(in, meta, "promotable", copies.promotable, id);
   copies.promotable |= std::string_view(clone.element.name()) == "master";
   for (const auto* name : {"master-max", "promoted-max"}) read_value(in, meta, name, copies.promoted_max, id);
@@ -325,8 +344,6 @@ void add_part(Reading& in, ResourceIndex bundle, Part part, std::string_view typ
   }
 }
 
-constexpr std::uint32_t most_replicas = 1'000;
-
 CopyOptions read_replicas(Reading& in, const Resource& bundle) {
   const auto container = container_of(bundle.element);
   std::vector<Attribute> all;
@@ -336,7 +353,7 @@ CopyOptions read_replicas(Reading& in, const Resource& bundle) {
   copies.promotable = copies.promoted_max > 0;
   copies.max = std::max(1U, copies.promoted_max);
   read_value(in, all, "replicas", copies.max, bundle.id);
-  copies.max = std::min(most_replicas, copies.max);
+  copies.max = std::min(most_instances, copies.max);
   read_value(in, all, "replicas-per-host", copies.node_max, bundle.id);
   copies.node_max = std::max(1U, copies.node_max);
   copies.unique = copies.node_max > 1;
@@ -349,16 +366,25 @@ void read_bundle(Reading& in, ResourceIndex at, const std::vector<Attribute>& me
   auto& table = in.facts.resources;
   table[at].copies = read_replicas(in, table[at]);
   read_value(in, meta, "notify", table[at].copies.notify, table[at].id);
+  // The meta attribute promotable=true stands for promoted-max=1 on the container element.
+  if (CopyOptions& copies = table[at].copies; !copies.promotable) {
+    read_value(in, meta, "promotable", copies.promotable, table[at].id);
+    copies.promoted_max = copies.promotable ? 1 : 0;
+  }
   read_children(in, at, written);
   const auto content = table[at].children;
   for (const auto child : content) table[child].part = Part::content;
   const auto element = table[at].element;
   if (xml::attribute(element.child("network"), "ip-range-start")) add_part(in, at, Part::address, "");
   const auto container = container_of(element);
-  if (container)
+  if (container) {
+    const ResourceIndex added = table.next();
     add_part(in, at, Part::container, container.name());
-  else
+    // The resource inside uses the capacity of the container's host. A bundle node has none of its own.
+    if (!content.empty()) table[added].utilization = std::exchange(table[content[0]].utilization, {});
+  } else {
     in.warn("{}: a bundle without docker or podman cannot run", table[at].id);
+  }
   if (!content.empty()) add_part(in, at, Part::connection, "");
   table[at].children.count = table.next().value - table[at].children.first;
 }

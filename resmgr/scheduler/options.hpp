@@ -42,6 +42,9 @@ struct ClusterOptions {
   bool stop_all{};        ///< stop-all-resources
   bool stop_orphans{};    ///< stop-orphan-resources
   bool startup_probes{};  ///< enable-startup-probes
+  bool pacemaker_3{};     ///< the CIB has schema 4.0 or later, which changes some defaults
+  bool concurrent_fencing{};
+  bool fence_remote_without_quorum{};
   QuorumPolicy no_quorum{};
   Strategy strategy{};
   Health health{};

@@ -80,10 +80,7 @@ class Past {
       : facts_(facts),
         record_(record),
         resource_(facts.resources[record.resource]),
-        running_(resource_.copies.promotable && resource_.part != Part::container && resource_.part != Part::address &&
-                         resource_.part != Part::connection
-                     ? Role::unpromoted
-                     : Role::started) {}
+        running_(resource_.has_roles() ? Role::unpromoted : Role::started) {}
 
   void read() {
     for (const auto at : record_.events) take(at);
@@ -103,7 +100,13 @@ class Past {
   void take(EventIndex at);
   void succeed(EventIndex at, int code);
   void fail(EventIndex at, int code);
-  void be(Role role) { record_.role = role; }
+  void take_pending(const Event& event);
+  void expire(Event& event);
+  [[nodiscard]] bool has_fail_count(std::string_view operation) const;
+  void be(Role role) {
+    record_.role = role;
+    record_.demote_failed = false;
+  }
   /// It works again. What a failure has brought upon others stays until somebody cleans up.
   void heal() {
     std::erase_if(failures_, [](const auto& f) {
@@ -145,31 +148,39 @@ bool Past::is_expired(const Event& event) const {
 
 void Past::take(EventIndex at) {
   auto& event = facts_.events[at];
-  if (event.task == AgentTask::notify || event.task == AgentTask::other) return;
+  if (event.task == AgentTask::notify) return;
   const auto meaning = meaning_of(event);
+  if (event.task == AgentTask::other) {
+    // A failure that is reported from outside (`crm_resource --fail`) can have any operation name. Custom recurring
+    // operations never fail the resource.
+    if (meaning.kind == Kind::result && !meaning.good && event.interval == Milliseconds(0)) fail(at, meaning.code);
+    return;
+  }
   if (meaning.kind == Kind::nothing) {
     if (event.task == AgentTask::start || is_probe(event)) be(Role::unknown);
     return;
   }
-  if (meaning.kind == Kind::pending) {
-    if (record_.pending == AgentTask::start && event.interval > Milliseconds(0)) return;  // it has not ended yet
-    // Who orders more while a start is in progress does not undo it: it may run by now. Nor does anybody promote or
-    // take over what does not run
-    const bool may_run = record_.pending == AgentTask::start || event.task == AgentTask::promote ||
-                         event.task == AgentTask::migrate_from;
-    if ((may_run && !is_active(record_.role)) || (event.task == AgentTask::start && record_.role == Role::promoted))
-      be(running_);
-    // It may have worked: elsewhere nobody is promoted before this one has been demoted
-    if (event.task == AgentTask::promote && record_.pending != AgentTask::start) be(Role::promoted);
-    record_.pending = event.task;
-    if (event.task == AgentTask::start && record_.role == Role::unknown) be(Role::stopped);
-    return;
-  }
+  if (meaning.kind == Kind::pending) return take_pending(event);
   if (event.interval == Milliseconds(0)) record_.pending = AgentTask::none;
   if (meaning.good)
     succeed(at, meaning.code);
   else
     fail(at, meaning.code);
+}
+
+/// An operation without a result may have taken effect, or may not. The role becomes the higher of the two.
+void Past::take_pending(const Event& event) {
+  const AgentTask task = event.task, earlier = record_.pending;
+  // A recurring monitor that was requested in the meantime does not end the pending operation.
+  if (event.interval > Milliseconds(0) && earlier != AgentTask::none) return;
+  // Only a start or a monitor is ever requested for a resource that is known to be stopped.
+  const bool may_run = earlier == AgentTask::start || (task != AgentTask::start && task != AgentTask::monitor);
+  if ((may_run && !is_active(record_.role)) || (task == AgentTask::start && record_.role == Role::promoted))
+    be(running_);
+  // No other instance may be promoted until this one has been demoted.
+  if ((task == AgentTask::promote && earlier != AgentTask::start) || task == AgentTask::demote) be(Role::promoted);
+  record_.pending = task;
+  if (task == AgentTask::start && record_.role == Role::unknown) be(Role::stopped);
 }
 
 void Past::succeed(EventIndex at, int code) {
@@ -212,7 +223,7 @@ void Past::succeed(EventIndex at, int code) {
       });
       if (code == Code::not_running) {
         if (is_probe(event)) std::erase_if(failures_, [](const auto& f) { return f.second != OnFail::stop; });
-        if (is_probe(event) || !is_active(record_.role)) be(Role::stopped);
+        be(Role::stopped);
       } else if (code == Code::promoted) {
         be(Role::promoted);
       } else if (!is_active(record_.role)) {
@@ -238,11 +249,7 @@ void Past::fail(EventIndex at, int code) {
   const bool not_even_tried = event.status >= 5 && event.status != 8 && event.status != 9;
   if (response == OnFail::ignore && not_even_tried)
     response = OnFail::restart;  // nobody can ignore that it is not there
-  if (is_expired(event)) {
-    event.expired = true;
-    if (event.task == AgentTask::start || probe) be(Role::unknown);
-    return;
-  }
+  if (is_expired(event)) return expire(event);
   if (response != OnFail::ignore) {
     const bool stop = event.task == AgentTask::stop && response != OnFail::restart_container;
     record_.cannot_run_here |= stop || code == Code::bad_arguments || code == Code::no_permission ||
@@ -259,7 +266,32 @@ void Past::fail(EventIndex at, int code) {
     be(Role::promoted);
   else if (event.task == AgentTask::demote || !is_active(record_.role))
     be(running_);
+  if (response != OnFail::ignore) {
+    // The entry of a failed stop replaces that of the failed demote before it. The fail count still shows the demote.
+    const bool stop_after_demote = event.task == AgentTask::stop && resource_.has_roles() && has_fail_count("demote");
+    record_.demote_failed |= event.task == AgentTask::demote || stop_after_demote;
+    // No stop follows a blocked demote, so the instance is shown and treated as promoted.
+    if (event.task == AgentTask::demote && response == OnFail::block) be(Role::promoted);
+  }
   failures_.emplace_back(at, response);
+}
+
+/// An expired failure no longer needs recovery. It does not prove that the operation had no effect.
+void Past::expire(Event& event) {
+  event.expired = true;
+  if (event.task == AgentTask::start || is_probe(event))
+    be(Role::unknown);
+  else if (event.task == AgentTask::promote || event.task == AgentTask::demote)
+    be(Role::promoted);
+  else if (event.interval == Milliseconds(0) && !is_active(record_.role))
+    be(running_);
+}
+
+bool Past::has_fail_count(std::string_view operation) const {
+  return std::any_of(facts_.fail_counts.begin(), facts_.fail_counts.end(), [&](const FailCount& count) {
+    return count.resource == record_.resource && count.node == record_.node && count.operation == operation &&
+           count.count > Score(0);
+  });
 }
 
 /// Without fencing nobody can know better than that a node out of reach runs nothing.
@@ -305,6 +337,7 @@ void conclude(Facts& facts, RecordIndex at) {
   Past(facts, record).read();
   const auto& node = facts.nodes[record.node];
   if (node.kind != NodeKind::member || node.online || node.pending) return;
+  if (record.may_be_promoted()) record.role = Role::promoted;  // the fence has to stand for the demote too
   // What failed on a lost node is not what is wrong with it
   record.failure.reset();
   record.response = OnFail::ignore;
@@ -395,6 +428,14 @@ std::optional<WallTime> reconnects_at(const Facts& facts, InstanceIndex connecti
   return WallTime{lost->seconds + interval->count() / 1000};
 }
 
+bool never_connected(const Facts& facts, RecordIndex connection) {
+  const Record& record = facts.records[connection];
+  if (!record.failed() || record.fence) return false;
+  const Event& failure = facts.events[*record.failure];
+  const bool is_probe = failure.operation == "monitor" && failure.interval == Milliseconds(0);
+  return failure.task == AgentTask::start || is_probe;
+}
+
 void judge_nodes(Facts& facts) {
   const bool fencing = facts.options.fencing;
   // Quorum was there and is lost: who does not belong to the majority ends itself
@@ -416,7 +457,8 @@ void judge_nodes(Facts& facts) {
       });
       // Who waits before it connects again fences first, also when the connection is down by now
       const bool failed =
-          std::any_of(active.begin(), active.end(), [&](RecordIndex r) { return facts.records[r].failed(); }) ||
+          std::any_of(active.begin(), active.end(),
+                      [&](RecordIndex r) { return facts.records[r].failed() && !never_connected(facts, r); }) ||
           (active.empty() && node.fenced == false && reconnects_at(facts, *node.connection));
       if (node.kind == NodeKind::remote && failed && fencing && !node.fenced.value_or(false))
         accuse(node, FenceCause::connection_lost, node.connection);
@@ -425,16 +467,22 @@ void judge_nodes(Facts& facts) {
     auto& node = facts.nodes[record.node];
     const auto& options = facts.resources[record.resource].options;
     const auto& instances = facts.resources[record.resource].instances;
-    if (options.managed && !node.maintenance && node.kind == NodeKind::member) {
+    const bool is_host = node.kind == NodeKind::member || node.kind == NodeKind::remote;
+    if (options.managed && !node.maintenance && (node.kind == NodeKind::member || node.online)) {
       if (record.standby && !node.standby) node.standby = node.standby_by_failure = true;
-      if (record.fence && fencing && !node.unclean)
+      // A guest is fenced by restarting its container: see find_lost_guests().
+      if (record.fence && fencing && is_host && !node.unclean)
         accuse(node, FenceCause::failed_there,
                record.instance || instances.empty() ? record.instance : std::optional(instances[0]));
     }
     if (!may_run(record) || !record.instance || !options.managed || node.maintenance) continue;
-    const bool is_host = node.kind == NodeKind::member || node.kind == NodeKind::remote;
     if (is_host && !node.online && !node.pending && !node.unclean && fencing) {
-      node.unclean = !node.connection;  // a remote node can be asked, if its connection comes back
+      // A remote node can be asked when its connection comes back, unless an attempt to connect has failed already.
+      const auto has_failed = [&](InstanceIndex connection) {
+        const auto& active = facts.instances[connection].active;
+        return std::any_of(active.begin(), active.end(), [&](RecordIndex r) { return facts.records[r].failed(); });
+      };
+      node.unclean = !node.connection || (has_failed(*node.connection) && !node.fenced.value_or(false));
       node.fence_cause = FenceCause::thought_active;
       node.fence_subject = record.instance;
     }

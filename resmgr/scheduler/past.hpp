@@ -16,6 +16,9 @@ void complete_migrations(Facts& facts);
 void find_migrations(Facts& facts);
 /// With `reconnect_interval`: when a remote connection may be tried again after its monitor has failed.
 [[nodiscard]] std::optional<WallTime> reconnects_at(const Facts& facts, InstanceIndex connection);
+/// Returns true if this record of a remote connection failed in its start or probe. The connection was never up there,
+/// so the failure says nothing about the remote node and is no reason to fence it.
+[[nodiscard]] bool never_connected(const Facts& facts, RecordIndex connection);
 /// Nodes that histories make unclean or standby, and which remote, guest and inner nodes answer.
 void judge_nodes(Facts& facts);
 

@@ -64,6 +64,8 @@ Places Choosing::choose_all() {
       place.outcome = *outcome;
       place.wanted = place.now;
       place.role_wanted = place.role_now;
+      // It keeps its capacity on every node where it may be active, whatever its priority.
+      for (const auto r : instance.active) reserve(instance.resource, facts_.records[r].node);
       journal_.push_back({instance.resource, *place.now, Question::place, ScoreCause::stays, Score(Score::infinity),
                           instance.copy, std::nullopt, 0});
       if (is_disabled(instance.resource))
@@ -112,8 +114,8 @@ std::vector<ResourceIndex> Choosing::in_order_of_service() const {
     if (by_capacity_ && !nodes.empty()) {
       const auto& line = claim(r, claims);
       for (const auto n : nodes) guest.totals.push_back(line[n.value].score());
-      const auto first = primitives_of(facts_, r).front();
-      for (const auto i : facts_.resources[first].instances)
+      const auto primitives = primitives_of(facts_, r);
+      for (const auto i : facts_.resources[primitives.empty() ? r : primitives.front()].instances)
         for (const auto record : facts_.instances[i].active) {
           const auto node = facts_.records[record].node;
           guest.here =
@@ -142,6 +144,8 @@ const Line& Choosing::claim(ResourceIndex resource, std::vector<Line>& claims) c
   const auto& row = facts_.resources[resource];
   const bool has_copies = row.kind == ResourceKind::clone || copied_by(facts_, resource);
   line = has_copies ? wishes_.lines[resource] : without_followers(resource);
+  const Descent descent(depth_);
+  if (descent.is_too_deep()) return line;
   const auto confine = [&](const Colocation& colocation) {
     if (!colocation.score.is_plus_infinity() || !colocation.node_attribute.empty()) return;
     const auto& of_leader = claim(colocation.leader, claims);
@@ -161,19 +165,43 @@ const Line& Choosing::claim(ResourceIndex resource, std::vector<Line>& claims) c
   return line;
 }
 
-void Choosing::place_leaders(ResourceIndex resource, ResourceIndex top) {
+/// Appends the top-level resources that `resource` or its members are colocated with.
+void Choosing::collect_leaders(ResourceIndex resource, std::vector<ResourceIndex>& leaders) const {
   for (const bool runs : {true, false})  // who runs already says where the others go
     for (const auto c : leaders_[resource.value]) {
       const auto leader = top_of(facts_, facts_.colocations[c].leader);
-      if (leader != top && is_running(leader) == runs) place(leader);
+      if (stages_[leader] == Stage::waiting && is_running(leader) == runs) leaders.push_back(leader);
     }
-  for (const auto child : facts_.resources[resource].children) place_leaders(child, top);
+  for (const auto child : facts_.resources[resource].children) collect_leaders(child, leaders);
 }
 
+/// Places a resource after everything that it is colocated with. The search keeps its own stack, because a chain of
+/// colocations can have any length.
 void Choosing::place(ResourceIndex top) {
-  if (stages_[top] != Stage::waiting) return;
-  stages_[top] = Stage::being_placed;
-  place_leaders(top, top);
+  struct Visit {
+    ResourceIndex resource;
+    std::vector<ResourceIndex> leaders{};
+    std::size_t next = 0;
+  };
+  std::vector<Visit> stack;
+  const auto enter = [&](ResourceIndex resource) {
+    if (stages_[resource] != Stage::waiting) return;
+    stages_[resource] = Stage::being_placed;
+    stack.push_back({resource});
+    collect_leaders(resource, stack.back().leaders);
+  };
+  enter(top);
+  while (!stack.empty()) {
+    if (Visit& visit = stack.back(); visit.next < visit.leaders.size()) {
+      enter(visit.leaders[visit.next++]);
+    } else {
+      place_by_kind(visit.resource);
+      stack.pop_back();
+    }
+  }
+}
+
+void Choosing::place_by_kind(ResourceIndex top) {
   served_priority_ = facts_.resources[top].options.priority;
   switch (facts_.resources[top].kind) {
     case ResourceKind::primitive:
@@ -253,8 +281,10 @@ bool Choosing::is_out_of_reach(NodeIndex node) const {
 
 bool Choosing::can_be_fenced(NodeIndex node) const {
   if (facts_.options.maintenance || !facts_.can_fence) return false;
-  return facts_.quorum || facts_.options.no_quorum == QuorumPolicy::ignore ||
-         facts_.nodes[node].online;  // one of our own partition may always be fenced
+  if (facts_.quorum || facts_.options.no_quorum == QuorumPolicy::ignore) return true;
+  // Without quorum, only a node of this partition may be fenced.
+  const auto& row = facts_.nodes[node];
+  return row.online && (row.kind != NodeKind::remote || facts_.options.fence_remote_without_quorum);
 }
 
 bool Choosing::lacks_quorum(const ResourceOptions& options) const {
@@ -264,10 +294,9 @@ bool Choosing::lacks_quorum(const ResourceOptions& options) const {
 void Choosing::put(InstanceIndex instance, Choice choice, ResourceIndex chosen_by) {
   auto& place = places_[instance];
   const auto& resource = facts_.resources[facts_.instances[instance].resource];
-  const bool has_roles = resource.copies.promotable && (resource.part == Part::none || resource.part == Part::content);
   place.wanted = choice.node;
   place.decided_by = choice.decided_by;
-  place.role_wanted = has_roles ? Role::unpromoted : Role::started;
+  place.role_wanted = resource.has_roles() ? Role::unpromoted : Role::started;
   place.outcome = Outcome::best;
   place.chosen_by = chosen_by;
   place.hold = hold_of(instance);
@@ -315,7 +344,7 @@ bool Choosing::settle(InstanceIndex instance) {
   const auto& resource = facts_.resources[row.resource];
   const bool active = !row.active.empty();
   if (places_[instance].is_held() && places_[instance].wanted) {
-    occupy(row.resource, *places_[instance].wanted);
+    ++load_[places_[instance].wanted->value];  // choose_all() has reserved its capacity
     return true;
   }
   const auto policy = facts_.options.no_quorum;
@@ -368,7 +397,9 @@ void Choosing::judge_fates(Places& result) const {
     const bool wanted =
         !connection.surplus && !is_disabled(connection.resource) && is_managed(facts_, *node.connection);
     const bool comes = place.wanted && (place.hold == Hold::none || !connection.active.empty());
-    const bool may_run_something = runs_something[n.value] || (!is_known[n.value] && !connection.active.empty());
+    const bool was_connected = std::any_of(connection.active.begin(), connection.active.end(),
+                                           [&](RecordIndex r) { return !never_connected(facts_, r); });
+    const bool may_run_something = runs_something[n.value] || (!is_known[n.value] && was_connected);
     // Who disables a connection that runs gets everything off the node first; when it is down, it is too late for that
     const bool is_cut_off = fate.cause == FenceCause::thought_active;
     if (fate.fence || comes || !(wanted || is_cut_off) || !may_run_something) continue;

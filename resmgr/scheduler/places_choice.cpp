@@ -15,7 +15,8 @@ void add(Amounts& to, const Amounts& more, int times = 1) {
   for (const auto& [name, amount] : more) {
     const auto at = std::find_if(to.begin(), to.end(), [&](const auto& a) { return a.first == name; });
     if (at != to.end())
-      at->second += times * amount;
+      at->second = static_cast<int>(std::clamp<std::int64_t>(
+          at->second + std::int64_t{times} * amount, std::numeric_limits<int>::min(), std::numeric_limits<int>::max()));
     else if (times > 0)
       to.emplace_back(name, amount);
   }
@@ -105,6 +106,8 @@ Amounts Choosing::needs_of(ResourceIndex resource, Counted& counted) const {
   if (is_disabled(resource)) return all;
   if (row.kind == ResourceKind::primitive) all = row.utilization;
   for (const auto child : row.children) add(all, needs_of(child, counted));
+  const Descent descent(depth_);
+  if (descent.is_too_deep()) return all;
   for (const auto c : followers_[resource.value]) {
     const auto& colocation = facts_.colocations[c];
     const auto follower = top_of(facts_, colocation.follower);
@@ -116,6 +119,10 @@ Amounts Choosing::needs_of(ResourceIndex resource, Counted& counted) const {
 
 void Choosing::occupy(ResourceIndex primitive, NodeIndex node) {
   ++load_[node.value];
+  reserve(primitive, node);
+}
+
+void Choosing::reserve(ResourceIndex primitive, NodeIndex node) {
   add(free_[node.value], facts_.resources[primitive].utilization, -1);
 }
 

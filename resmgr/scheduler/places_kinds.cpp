@@ -106,7 +106,7 @@ void Choosing::add_agent_scores(ResourceIndex clone, Line& line) {
 }
 
 void Choosing::place_clone(ResourceIndex clone) {
-  if (facts_.resources[clone].children.empty()) return;
+  if (primitives_of(facts_, clone).empty()) return;
   Counted counted(facts_.resources.size());
   auto line = total(clone, counted, &journal_);
   if (facts_.resources[clone].copies.promotable && !facts_.resources[clone].copies.unique)
@@ -243,13 +243,19 @@ std::vector<Choosing::Choice> Choosing::choose_slots(ResourceIndex clone, const 
   }
   Counted alone(facts_.resources.size(), true);
   const auto needed = needs_of(clone, alone);
+  // Between equal scores, a node keeps the instances of a unique clone only up to an even share. With
+  // resource-stickiness=0 the others spread out again when a node returns.
+  std::uint32_t usable = 0;
+  for (const auto n : facts_.nodes.indexes()) usable += takes(n) && own[n.value].score() >= Score(0) ? 1U : 0U;
+  const std::uint32_t even_share =
+      row.kind == ResourceKind::clone && usable > 0 ? (row.copies.max + usable - 1) / usable : row.copies.max;
   std::vector<Choice> slots;
   for (; left > 0; --left) {
     std::vector<bool> here(line.size());
     const auto now = [&](Line sum) {
       for (std::size_t n = 0; n < sum.size(); ++n) {
-        here[n] = running[n] > 0;
-        if (here[n]) sum[n].add(sticky.score());
+        here[n] = running[n] > 0 && (taken[n] < even_share || sticky.score() > Score(0));
+        if (running[n] > 0) sum[n].add(sticky.score());
         if (taken[n] >= row.copies.node_max) sum[n].add(Score(-Score::infinity));
       }
       return sum;
@@ -300,18 +306,33 @@ void Choosing::place_unique(ResourceIndex clone, const Line& line, const Line& o
   std::stable_partition(order.begin(), order.end(), [&](std::uint32_t copy) {
     return !facts_.instances[facts_.resources[primitives.front()].instances[copy]].active.empty();
   });
-  for (const auto copy : order)
+  for (const auto copy : order) {
+    const auto runs_on = present(facts_.resources[primitives.front()].instances[copy]);
     for (std::size_t s = 0; s < slots.size() && is_open(copy); ++s)
-      if (present(facts_.resources[primitives.front()].instances[copy])[slots[s].node.value] &&
-          wish(copy, slots[s].node) >= Score(0))
-        take(copy, s);
-  while (!slots.empty()) {
-    std::optional<std::pair<std::uint32_t, std::size_t>> pair;
-    for (const auto copy : order)
-      for (std::size_t s = 0; s < slots.size() && is_open(copy); ++s)
-        if (!pair || wish(copy, slots[s].node) > wish(pair->first, slots[pair->second].node)) pair = {copy, s};
-    if (!pair) break;
-    take(pair->first, pair->second);
+      if (runs_on[slots[s].node.value] && wish(copy, slots[s].node) >= Score(0)) take(copy, s);
+  }
+  // The remaining slots go to the instances with the highest scores for them.
+  struct Pairing {
+    std::uint32_t copy;
+    NodeIndex node;
+    Score score;
+  };
+  std::vector<NodeIndex> open_nodes;
+  for (const Choice& slot : slots)
+    if (std::find(open_nodes.begin(), open_nodes.end(), slot.node) == open_nodes.end()) open_nodes.push_back(slot.node);
+  std::vector<Pairing> pairings;
+  for (const auto copy : order)
+    for (const auto node : open_nodes)
+      if (is_open(copy)) pairings.push_back({copy, node, wish(copy, node)});
+  std::stable_sort(pairings.begin(), pairings.end(),
+                   [](const Pairing& a, const Pairing& b) { return a.score > b.score; });
+  for (auto first = pairings.begin(); first != pairings.end();) {
+    // Between nodes that an instance scores equally, it takes the earliest slot.
+    const auto end = std::find_if(first, pairings.end(),
+                                  [&](const Pairing& p) { return p.copy != first->copy || p.score != first->score; });
+    for (std::size_t s = 0; s < slots.size() && is_open(first->copy); ++s)
+      if (std::any_of(first, end, [&](const Pairing& p) { return p.node == slots[s].node; })) take(first->copy, s);
+    first = end;
   }
   for (std::uint32_t copy = 0; copy < count; ++copy) {
     std::optional<ResourceIndex> stopped;

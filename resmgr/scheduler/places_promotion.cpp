@@ -1,5 +1,6 @@
 // Who is promoted: a second choice among the nodes that got a copy, with scores of its own. See choosing.hpp.
 #include <algorithm>
+#include <set>
 
 #include "resmgr/scheduler/choosing.hpp"
 
@@ -138,14 +139,20 @@ void Choosing::promote(ResourceIndex clone) {
   const auto& row = facts_.resources[clone];
   const auto role = row.options.target_role;
   std::uint32_t left = role == Role::unpromoted || role == Role::stopped ? 0 : row.copies.promoted_max;
-  // Who is promoted and must not be touched stays so, and nobody is promoted beside it
-  for (const auto i : facts_.resources[primitives.front()].instances)
-    if (left > 0 && std::any_of(primitives.begin(), primitives.end(), [&](ResourceIndex p) {
-          const auto& place = places_[facts_.resources[p].instances[facts_.instances[i].copy]];
-          return place.is_held() && place.role_wanted == Role::promoted;
-        }))
-      --left;
+  // An instance that may be promoted and cannot be touched counts against both limits.
   std::vector<std::uint32_t> at_node(facts_.nodes.size());
+  for (const auto i : facts_.resources[primitives.front()].instances) {
+    std::set<NodeIndex> nodes;
+    for (const auto p : primitives) {
+      const auto member = facts_.resources[p].instances[facts_.instances[i].copy];
+      for (const auto r : facts_.instances[member].active)
+        if (places_[member].is_held() && facts_.records[r].may_be_promoted()) nodes.insert(facts_.records[r].node);
+    }
+    for (const auto node : nodes) {
+      ++at_node[node.value];
+      if (left > 0) --left;
+    }
+  }
   const bool no_new_ones = lacks_quorum(row.options) || lacks_ticket(clone);
   for (const auto& c : candidates) {
     if (left == 0) break;

@@ -96,6 +96,14 @@ std::vector<bool> Choosing::nodes_of(ResourceIndex resource, Role role, bool com
 std::vector<bool> Choosing::whereabouts(const Colocation& colocation) const {
   const bool mandatory = colocation.score.is_plus_infinity();
   auto there = nodes_of(colocation.leader, colocation.leader_role, mandatory);
+  // An instance that cannot be touched keeps anti-colocated resources off every node where it may have the role.
+  if (colocation.score.is_minus_infinity() && colocation.leader_role != Role::unpromoted)
+    for (const auto p : primitives_of(facts_, colocation.leader))
+      for (const auto i : facts_.resources[p].instances)
+        for (const auto r : facts_.instances[i].active)
+          if (const auto& record = facts_.records[r];
+              places_[i].is_held() && (colocation.leader_role == Role::started || record.may_be_promoted()))
+            there[record.node.value] = true;
   if (colocation.node_attribute.empty()) return there;
   const auto nodes = there;
   for (std::uint32_t n = 0; n < there.size(); ++n)
@@ -149,6 +157,8 @@ void Choosing::add_follower(Line& line, const Colocation& colocation, Colocation
                             Journal* journal) const {
   const auto follower = top_of(facts_, colocation.follower);
   if (lacks_quorum(facts_.resources[follower].options) && !is_running(follower)) return;  // it does not start
+  const Descent descent(depth_);
+  if (descent.is_too_deep()) return;
   const bool optional = !colocation.score.is_plus_infinity() && !colocation.score.is_minus_infinity();
   const bool before = std::exchange(is_only_liked_, is_only_liked_ || optional);
   auto wish = total(follower, counted, nullptr);
@@ -249,7 +259,7 @@ Line Choosing::total(ResourceIndex resource, Counted& counted, Journal* journal)
       if (places_[i].is_held() && places_[i].wanted)
         for (const auto r : facts_.instances[i].active) line[facts_.records[r].node.value].add(Score(Score::infinity));
   } else if (row.kind == ResourceKind::group) {
-    add(chain(resource, counted, nullptr).front(), row.children[0]);
+    if (!row.children.empty()) add(chain(resource, counted, nullptr).front(), row.children[0]);
   } else if (row.kind == ResourceKind::clone) {
     if (!row.children.empty()) add(total(row.children[0], counted, nullptr), row.children[0]);
   } else {

@@ -26,8 +26,9 @@ class Sorting {
 
  private:
   void take(ActionId id);
-  void open_loop();
-  [[nodiscard]] bool is_in_loop(std::uint32_t wait) const;
+  void open_loops();
+  void drop(std::uint32_t weakest);
+  [[nodiscard]] std::vector<std::uint32_t> components() const;
   [[nodiscard]] std::string name_of(ActionId id) const;
 
   const Steps& steps_;
@@ -44,31 +45,60 @@ void Sorting::take(ActionId id) {
     if (!dropped_[w] && --open_[waits[w].then] == 0) sorted_.push_back(waits[w].then);
 }
 
-/// Whether the first action of a wait has to wait for the other one.
-bool Sorting::is_in_loop(std::uint32_t wait) const {
-  std::vector<bool> seen(taken_.size(), false);
-  std::vector<ActionId> todo{waits[wait].then};
-  while (!todo.empty()) {
-    const ActionId at = todo.back();
-    todo.pop_back();
-    if (at == waits[wait].first) return true;
-    if (seen[at]) continue;
-    seen[at] = true;
-    for (std::uint32_t w = starts_[at]; w < starts_[at + 1]; ++w)
-      if (!dropped_[w]) todo.push_back(waits[w].then);
+/// Numbers the strongly connected components of the actions that are not sorted yet (Kosaraju's algorithm, without
+/// recursion). A wait is part of a loop exactly if both of its actions have the same number.
+std::vector<std::uint32_t> Sorting::components() const {
+  const std::size_t count = taken_.size();
+  std::vector<ActionId> finished, stack;
+  std::vector<std::uint32_t> next_wait(starts_.begin(), starts_.end() - 1);
+  std::vector<bool> seen = taken_;
+  for (ActionId root = 0; root < count; ++root) {
+    if (seen[root]) continue;
+    seen[root] = true;
+    stack.push_back(root);
+    while (!stack.empty()) {
+      const ActionId at = stack.back();
+      if (next_wait[at] == starts_[at + 1]) {
+        finished.push_back(at);
+        stack.pop_back();
+      } else if (const std::uint32_t w = next_wait[at]++; !dropped_[w] && !seen[waits[w].then]) {
+        seen[waits[w].then] = true;
+        stack.push_back(waits[w].then);
+      }
+    }
   }
-  return false;
+  std::vector<std::vector<ActionId>> prerequisites(count);
+  for (std::size_t w = 0; w < waits.size(); ++w)
+    if (!dropped_[w] && !taken_[waits[w].first]) prerequisites[waits[w].then].push_back(waits[w].first);
+  std::vector<std::uint32_t> component(count, no_entry);
+  for (auto root = finished.rbegin(); root != finished.rend(); ++root)
+    for (stack.push_back(*root); !stack.empty();) {
+      const ActionId at = stack.back();
+      stack.pop_back();
+      if (component[at] != no_entry) continue;
+      component[at] = *root;
+      stack.insert(stack.end(), prerequisites[at].begin(), prerequisites[at].end());
+    }
+  return component;
 }
 
-void Sorting::open_loop() {
-  std::vector<std::uint32_t> left;
-  for (std::uint32_t w = 0; w < waits.size(); ++w)
-    if (!dropped_[w] && !taken_[waits[w].first]) left.push_back(w);
+/// Drops the weakest wait of every loop.
+void Sorting::open_loops() {
+  const std::vector<std::uint32_t> component = components();
   // Of equal ones, what is configured last does not wait.
-  std::sort(left.begin(), left.end(), [&](std::uint32_t a, std::uint32_t b) {
+  const auto is_weaker = [&](std::uint32_t a, std::uint32_t b) {
     return std::tuple(waits[a].strength, waits[b].then, a) < std::tuple(waits[b].strength, waits[a].then, b);
-  });
-  const std::uint32_t weakest = *std::find_if(left.begin(), left.end(), [&](std::uint32_t w) { return is_in_loop(w); });
+  };
+  std::map<std::uint32_t, std::uint32_t> weakest;  // by component
+  for (std::uint32_t w = 0; w < waits.size(); ++w) {
+    if (dropped_[w] || taken_[waits[w].first] || component[waits[w].first] != component[waits[w].then]) continue;
+    std::uint32_t& known = weakest.try_emplace(component[waits[w].first], w).first->second;
+    if (is_weaker(w, known)) known = w;
+  }
+  for (const auto& [loop, wait] : weakest) drop(wait);
+}
+
+void Sorting::drop(std::uint32_t weakest) {
   dropped_[weakest] = true;
   if (--open_[waits[weakest].then] == 0) sorted_.push_back(waits[weakest].then);
   // A guest ends with its container: no order says so.
@@ -106,7 +136,7 @@ std::vector<ActionId> Sorting::run() {
   for (ActionId id = 0; id < count; ++id)
     if (open_[id] == 0) sorted_.push_back(id);
   for (std::size_t next = 0; next < count; ++next) {
-    while (next == sorted_.size()) open_loop();
+    while (next == sorted_.size()) open_loops();
     take(sorted_[next]);
   }
   std::size_t kept = 0;
@@ -143,9 +173,7 @@ class Parameters {
 };
 
 bool has_rules(const pugi::xml_node& element) {
-  for (const pugi::xml_node child : element.children())
-    if (std::string_view(child.name()) == "rule" || has_rules(child)) return true;
-  return false;
+  return !element.find_node([](const pugi::xml_node& e) { return std::string_view(e.name()) == "rule"; }).empty();
 }
 
 bool Parameters::varies(ResourceIndex resource) {
@@ -319,6 +347,8 @@ Verdict verdict_of(const Decided& d, InstanceIndex i) {
     return run.stuck && d.rules.states[running_state(i)].later ? Verdict::restart : Verdict::stop;
   if (lead.begins) return lead.ends ? Verdict::repromote : Verdict::promote;
   if (lead.ends) return Verdict::demote;
+  // An action that a limit has blocked is reported with its reason.
+  if (lead.lacking && lead.because.why == Why::cannot_stop) return Verdict::promote;
   return need.reload && run.holds ? Verdict::reload : Verdict::leave;
 }
 
@@ -337,6 +367,10 @@ void add_placements(const Decided& d, Plan& plan) {
     placement.was_promoted = place.role_now == Role::promoted;
     placement.promoted = place.role_wanted == Role::promoted;
     placement.verdict = verdict_of(d, i);
+    // Of a resource that is active on several nodes and keeps running on one, the stop concerns another node.
+    if (placement.verdict == Verdict::stop && d.needs[i].extra && !run.ends)
+      for (const RecordIndex r : d.facts.instances[i].active)
+        if (d.facts.records[r].node != place.wanted) placement.from = d.facts.records[r].node.value;
     const Because& held = held_back[i.value];
     // What stops for good is not blocked by a start that it could not have anyway.
     const bool only_stops = placement.verdict == Verdict::stop && run.ends;

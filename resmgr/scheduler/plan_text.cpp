@@ -122,6 +122,7 @@ std::string details(const Plan& plan, const Placement& placement) {
   };
   const std::string_view was = role(!from.empty(), placement.was_promoted), is = role(!to.empty(), placement.promoted);
   const bool moves = !from.empty() && !to.empty() && from != to;
+  if (moves && placement.verdict == Verdict::stop) return placement.promotable ? fmt::format("{} {}", was, from) : from;
   if (!placement.promotable) return moves ? fmt::format("{} -> {}", from, to) : to.empty() ? from : to;
   if (moves && was == is) return fmt::format("{} {} -> {}", was, from, to);
   if (moves) return fmt::format("{} {} -> {} {}", was, from, is, to);

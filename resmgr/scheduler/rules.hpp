@@ -21,13 +21,14 @@ enum class Renewal : std::uint8_t {
 };
 
 struct State {
-  bool now = false;     ///< holds
-  bool later = false;   ///< shall hold
-  bool fixed = false;   ///< cannot end
-  bool barred = false;  ///< cannot begin
-  bool again = false;   ///< begins once more without an end: nobody knows whether the last attempt has worked
-  bool live = false;    ///< can go to its new place without an end
-  bool broken = false;  ///< holds in name only: nothing that needs it may begin, or go on
+  bool now = false;        ///< holds
+  bool later = false;      ///< shall hold
+  bool fixed = false;      ///< cannot end
+  bool barred = false;     ///< cannot begin
+  bool again = false;      ///< begins once more without an end: nobody knows whether the last attempt has worked
+  bool live = false;       ///< can go to its new place without an end
+  bool broken = false;     ///< holds in name only: nothing that needs it may begin, or go on
+  bool disturbed = false;  ///< holds throughout, but what needs it restarts as if it had ended and begun again
   Renewal renewal = Renewal::none;
   Because because;                   ///< of its renewal, or of the missing wish
   std::uint32_t subject = no_entry;  ///< who is named when others follow from it: a place in Plan::resources
@@ -67,11 +68,12 @@ struct Rules {
 /// What becomes of a state.
 struct Course {
   bool ends = false, begins = false;
-  bool holds = false;    ///< in the end
-  bool moves = false;    ///< goes to its new place alive
-  bool stuck = false;    ///< should end, and cannot
-  bool lacking = false;  ///< should begin, and cannot
-  Because because;       ///< of the end, or of what it lacks
+  bool holds = false;      ///< in the end
+  bool moves = false;      ///< goes to its new place alive
+  bool stuck = false;      ///< should end, and cannot
+  bool lacking = false;    ///< should begin, and cannot
+  bool disturbed = false;  ///< see State::disturbed
+  Because because;         ///< of the end, or of what it lacks
 };
 
 [[nodiscard]] Table<StateIndex, Course> settle(const Rules& rules);

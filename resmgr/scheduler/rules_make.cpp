@@ -111,6 +111,9 @@ void Maker::add_states() {
     run.renewal = need.running;
     run.again = need.again;
     run.live = need.live;
+    // With multiple-active=stop_unexpected the expected instance keeps running. Its dependents may have used the other
+    // one, so they restart.
+    run.disturbed = need.extra && !facts_.instances[i].migration;
     run.because = need.because.why != Why::none ? need.because : because_of(facts_, place);
     run.subject = i.value;
     State& lead = rules_.states[promoted_state(i)];
@@ -269,7 +272,7 @@ void Maker::tie_nodes() {
         lean(running_state(facts_.resources[*around].instances[0]), running_state(i));
     for (const RecordIndex r : facts_.instances[i].active) {
       const Node& node = facts_.nodes[facts_.records[r].node];
-      if (node.container && needs_[*node.connection].lost) continue;  // has ended with it
+      if (node.container && node.connection && needs_[*node.connection].lost) continue;  // has ended with it
       // What ends with its container, or by a fence, does not hold back a connection that is lost for good.
       const bool ends_there = node.online && !places_.fates[facts_.records[r].node].fence;
       if (node.connection && (ends_there || (!node.container && places_.places[*node.connection].wanted)))

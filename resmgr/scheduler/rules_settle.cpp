@@ -150,6 +150,7 @@ Course Settling::course_of(StateIndex index) const {
   course.begins = wants_to_begin && can_begin && !course.stuck;
   course.lacking = wants_to_begin && !course.begins;
   course.holds = (state.now && !course.ends) || course.begins;
+  course.disturbed = state.disturbed && !mark.fixed;
   const bool own = !state.later || renewal != Renewal::none;
   course.because =
       mark.because.why == Why::none || (own && !course.stuck && !course.lacking) ? state.because : mark.because;
@@ -158,14 +159,17 @@ Course Settling::course_of(StateIndex index) const {
 
 Course Settling::course_of_many(const State& state) const {
   Course course;
-  std::uint32_t stay = 0, hold = 0;
+  std::uint32_t stay = 0, hold = 0, undisturbed = 0;
   for (const StateIndex member : state.members) {
     const Course& each = courses_[member];
     course.ends |= each.ends;
     course.begins |= comes_up(member);
     stay += rules_.states[member].now && !each.ends ? 1U : 0U;
     hold += each.holds ? 1U : 0U;
+    course.disturbed |= each.disturbed;
+    undisturbed += each.holds && !each.disturbed ? 1U : 0U;
   }
+  course.disturbed = course.disturbed && undisturbed < state.enough;
   course.ends = course.ends && stay < state.enough;
   course.holds = hold >= state.enough;
   return course;
@@ -195,7 +199,8 @@ void Settling::tell(StateIndex index) {
     if (rule.kind != RuleKind::entails) return;
     if (rule.first.turn == Turn::ends && is_missing) mark(then, &Mark::pulled, because_of(index, Why::needs_missing));
     if (looking_ahead_) return;
-    if (rule.first.turn == Turn::ends && course.ends) mark(then, &Mark::pulled, because_of(index, Why::needs_restart));
+    if (rule.first.turn == Turn::ends && (course.ends || course.disturbed))
+      mark(then, &Mark::pulled, because_of(index, Why::needs_restart));
     if (rule.first.turn == Turn::begins && comes_up(index))
       mark(then, &Mark::renewed, because_of(index, Why::needs_restart));
   });
@@ -206,7 +211,7 @@ void Settling::consider(StateIndex index) {
   const Course course = state.enough > 0 ? course_of_many(state) : course_of(index);
   Course& before = courses_[index];
   const bool changed = course.ends != before.ends || course.begins != before.begins || course.holds != before.holds ||
-                       course.stuck != before.stuck;
+                       course.stuck != before.stuck || course.disturbed != before.disturbed;
   before = course;
   if (!changed) return;
   tell(index);

@@ -25,6 +25,9 @@ struct PlanOptions {
   bool is_saved = false;
   /// How far local time, in which rules have their hours, is ahead of UTC.
   std::chrono::seconds utc_offset{};
+  /// Cancels the monitors of the promoted role before every demote. Pacemaker omits the cancel action if the instance
+  /// is stopped or promoted again afterwards, so `crm_simulate` turns this off to print the graph that Pacemaker prints.
+  bool cancel_before_every_demote = true;
 };
 
 /// What shall be done now. Errors: invalid (a document that says nothing about nodes or resources in a readable way).

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <array>
+#include <set>
 #include <vector>
 
 #include "resmgr/scheduler/places.hpp"
@@ -26,8 +27,8 @@ struct Need {
 };
 
 using Needs = Table<InstanceIndex, Need>;
-/// The fence device that has to let a node in before anything runs there.
-[[nodiscard]] std::optional<InstanceIndex> unfencing_device(const Facts& facts);
+/// Returns the fence devices that must unfence a node before anything runs there.
+[[nodiscard]] std::vector<ResourceIndex> unfencing_devices(const Facts& facts);
 [[nodiscard]] Needs find_needs(const Facts& facts, const Places& places, bool is_saved);
 
 /// The states of an instance in Rules::states. States of several stand behind them.
@@ -71,6 +72,8 @@ struct Steps {
   Table<InstanceIndex, Path> paths;
   Table<ResourceIndex, Gates> gates;
   Table<NodeIndex, ActionId> fences, unfences, shutdowns;  ///< or no_entry
+  /// Unfencing devices to probe again after the unfencing, so that the node's history records their new parameters.
+  std::set<std::pair<ResourceIndex, NodeIndex>> outdated_devices;
 
   ActionId add(Action action) {
     actions.push_back(std::move(action));

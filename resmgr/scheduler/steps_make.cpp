@@ -22,7 +22,8 @@ class PathMaker {
   /// What ends it there: a stop, the fence of the node, or of the host of the guest node.
   ActionId end(Task task, InstanceIndex i, NodeIndex n, const Because& because);
   void migrate(InstanceIndex i, Path& path);
-  void stop_arriving(InstanceIndex i, const Record& record, Path& path);
+  void stop_arriving(InstanceIndex i, const Record& record, ActionId source_stop, Path& path);
+  void take_down(InstanceIndex i, Path& path);
 
   const Decided& d_;
   Steps& steps_;
@@ -48,19 +49,52 @@ void PathMaker::migrate(InstanceIndex i, Path& path) {
   steps_.actions[path.migrate_from].peer = source.value;
   const ActionId stop = end(Task::stop, i, source, because);
   if (stop != no_entry) path.stops.push_back(stop);
+  steps_.wait(steps_.unfences[target], path.migrate_to != no_entry ? path.migrate_to : path.migrate_from);
   steps_.wait(path.migrate_to, path.migrate_from);
   steps_.wait(path.migrate_from, stop);
 }
 
-/// Its node was lost in the middle of a live migration: it may have arrived at the other end.
-void PathMaker::stop_arriving(InstanceIndex i, const Record& record, Path& path) {
-  if (record.pending != AgentTask::migrate_to || !d_.places.fates[record.node].fence) return;
-  for (const EventIndex e : record.events) {
-    const Event& event = d_.facts.events[e];
-    if (event.task != AgentTask::migrate_to || event.status != -1) continue;
-    const std::optional<NodeIndex> target = find_node(d_.facts, event.text("migrate_target"));
-    if (!target || !d_.facts.nodes[*target].online || d_.places.fates[*target].fence) continue;
-    path.stops.push_back(steps_.add(action(Task::stop, i, *target, d_.courses[running_state(i)].because)));
+/// A live migration that has no result yet may have reached its target, so the resource is stopped there too.
+void PathMaker::stop_arriving(InstanceIndex i, const Record& record, ActionId source_stop, Path& path) {
+  const std::optional<NodeIndex> target = pending_migration_target(d_.facts, record);
+  if (!target || (!d_.facts.nodes[*target].online && steps_.fences[*target] == no_entry)) return;
+  const auto& active = d_.facts.instances[i].active;
+  if (std::any_of(active.begin(), active.end(), [&](RecordIndex r) { return d_.facts.records[r].node == *target; }))
+    return;
+  const ActionId stop = end(Task::stop, i, *target, d_.courses[running_state(i)].because);
+  if (stop == no_entry) return;
+  path.stops.push_back(stop);
+  // The migration can still arrive until the source has stopped.
+  if (steps_.actions[stop].task == Task::stop && steps_.actions[source_stop].task == Task::stop)
+    steps_.wait(source_stop, stop);
+}
+
+/// Adds the demotes and stops. All demotes come before the first stop.
+void PathMaker::take_down(InstanceIndex i, Path& path) {
+  const Need& need = d_.needs[i];
+  const Course &run = d_.courses[running_state(i)], &lead = d_.courses[promoted_state(i)];
+  const std::vector<RecordIndex>& active = d_.facts.instances[i].active;
+  const auto leaves = [&](const Record& record) {
+    return may_run(record) && (run.ends || (need.extra && record.node != d_.places.places[i].wanted));
+  };
+  // If a resource is active on several nodes and promoted on one, its role on the others is in doubt.
+  const bool any_promoted = std::any_of(active.begin(), active.end(),
+                                        [&](RecordIndex r) { return d_.facts.records[r].role == Role::promoted; });
+  for (const RecordIndex r : active) {
+    const Record& record = d_.facts.records[r];
+    if (!(any_promoted && leaves(record)) && !(record.role == Role::promoted && lead.ends)) continue;
+    const ActionId demote = end(Task::demote, i, record.node, lead.because);
+    if (demote != no_entry) path.demotes.push_back(demote);
+  }
+  for (const RecordIndex r : active) {
+    const Record& record = d_.facts.records[r];
+    const ActionId stop = leaves(record) ? end(Task::stop, i, record.node, run.because) : no_entry;
+    if (stop == no_entry) continue;
+    if (steps_.actions[stop].task != Task::fence)
+      for (const ActionId demote : path.demotes) steps_.wait(demote, stop);
+    path.stops.push_back(stop);
+    if (need.because.why == Why::device_changed) steps_.wait(stop, steps_.unfences[record.node]);
+    stop_arriving(i, record, stop, path);
   }
 }
 
@@ -71,21 +105,7 @@ void PathMaker::make(InstanceIndex i) {
   const Course &run = d_.courses[running_state(i)], &lead = d_.courses[promoted_state(i)];
   Path& path = steps_.paths[i];
   if (run.moves) return migrate(i, path);
-  for (const RecordIndex r : instance.active) {
-    const Record& record = d_.facts.records[r];
-    const bool leaves = may_run(record) && (run.ends || (need.extra && record.node != place.wanted));
-    if (record.role == Role::promoted && (lead.ends || leaves)) {
-      const ActionId demote = end(Task::demote, i, record.node, lead.because);
-      if (demote != no_entry) path.demotes.push_back(demote);
-    }
-    if (!leaves) continue;
-    const ActionId stop = end(Task::stop, i, record.node, run.because);
-    if (stop == no_entry) continue;
-    for (const ActionId demote : path.demotes) steps_.wait(demote, stop);
-    path.stops.push_back(stop);
-    if (need.because.why == Why::device_changed) steps_.wait(stop, steps_.unfences[record.node]);
-    stop_arriving(i, record, path);
-  }
+  take_down(i, path);
   if (run.begins) {
     path.start = steps_.add(action(Task::start, i, *place.wanted, run.because));
     // Another host can connect to a remote node, and to a fence device, while the lost one is still to be fenced.
@@ -104,6 +124,7 @@ void PathMaker::make(InstanceIndex i) {
   if (lead.begins) {
     path.promote = steps_.add(action(Task::promote, i, *place.wanted, lead.because));
     steps_.wait(path.start, path.promote);
+    steps_.wait(steps_.unfences[*place.wanted], path.promote);
     for (const ActionId demote : path.demotes) steps_.wait(demote, path.promote);
   }
 }
@@ -166,6 +187,12 @@ bool can_be_found(const Decided& d, const Resource& resource, InstanceIndex i) {
   return d.facts.nodes[*node].container && d.courses[running_state(*d.facts.nodes[*node].container)].holds;
 }
 
+/// A start whose failure has expired may have left the resource active. It is probed even where probes are turned off.
+bool has_expired_failure(const Facts& facts, const Record* record) {
+  return record != nullptr && std::any_of(record->events.begin(), record->events.end(),
+                                          [&](EventIndex e) { return facts.events[e].expired; });
+}
+
 bool belongs_there(const Decided& d, const Resource& resource, InstanceIndex i, const Node& node) {
   if (node.kind == NodeKind::member) return resource.part != Part::content;
   if (resource.is_fence_device() || resource.is_connection()) return false;
@@ -185,7 +212,6 @@ bool belongs_there(const Decided& d, const Resource& resource, InstanceIndex i, 
 }  // namespace
 
 void add_probes(const Decided& d, Steps& steps) {
-  if (!d.facts.options.startup_probes) return;
   const Discoveries discoveries(d.facts);
   std::vector<NodeIndex> nodes;
   for (const NodeIndex n : d.facts.nodes.indexes())
@@ -202,9 +228,12 @@ void add_probes(const Decided& d, Steps& steps) {
         if (!belongs_there(d, resource, copy, node)) continue;
         // A connection can be on any node, wherever its bundle may be.
         const bool anywhere = node.kind == NodeKind::inside || resource.part == Part::connection;
-        if (!anywhere && !discoveries.allow(r, n)) continue;
         const Record* record = record_at(d.facts, copy, n);
-        if (record != nullptr && record->role != Role::unknown) continue;
+        const bool is_unknown = record == nullptr || record->role == Role::unknown;
+        const bool may_discover = d.facts.options.startup_probes && (anywhere || discoveries.allow(r, n));
+        const bool is_required =
+            (is_unknown && has_expired_failure(d.facts, record)) || steps.outdated_devices.contains({r, n});
+        if (!(is_unknown && may_discover) && !is_required) continue;
         // An anonymous copy is asked for under the name of the one that shall be there.
         InstanceIndex asked = copy;
         if (one_for_all)
@@ -227,6 +256,21 @@ void add_probes(const Decided& d, Steps& steps) {
 // ---- the record
 
 namespace {
+
+/// Returns true if the parameters of an active resource, or of one of its monitors, have changed. The earlier failures
+/// on that node were then failures of another definition.
+bool runs_with_old_definition(const Decided& d, InstanceIndex i, const Record& record) {
+  if (!is_active(record.role) || record.failed() || d.facts.resources[record.resource].part != Part::none) return false;
+  if (change_since_start(d.facts, i, record, d.options.is_saved) != Change::none) return true;
+  const Event* started = last_definition(d.facts, record);
+  return std::any_of(record.events.begin(), record.events.end(), [&](EventIndex e) {
+    const Event& event = d.facts.events[e];
+    if (event.interval.count() == 0 || event.result != event.expected || event.text("op-digest").empty()) return false;
+    if (started != nullptr && event.call_id < started->call_id) return false;  // it ended with an earlier stop
+    const auto operation = find_operation(d.facts, record.resource, event.operation, event.interval);
+    return operation && change_of(d.facts, event, i, record.node, operation, d.options.is_saved) != Change::none;
+  });
+}
 
 /// What a connection with `reconnect_interval` has failed is forgotten after that time, so that it is tried again.
 bool may_reconnect(const Decided& d, InstanceIndex i, const FailCount& count) {
@@ -283,8 +327,10 @@ void add_clean_up(const Decided& d, Steps& steps) {
       for (const InstanceIndex each : resource.instances)
         if (d.places.places[each].now == count.node) i = each;
     const Path& path = steps.paths[i];
-    const bool changed = path.start != no_entry && d.courses[running_state(i)].because.why == Why::definition_changed;
     const Record* record = record_at(d.facts, i, count.node);
+    const bool changed =
+        (path.start != no_entry && d.courses[running_state(i)].because.why == Why::definition_changed) ||
+        (record != nullptr && runs_with_old_definition(d, i, *record));
     const bool is_dated =
         record != nullptr && std::any_of(record->events.begin(), record->events.end(),
                                          [&](EventIndex e) { return d.facts.events[e].changed_at.seconds != 0; });
@@ -312,11 +358,13 @@ void add_clean_up(const Decided& d, Steps& steps) {
 
 namespace {
 
-/// Something there could not be stopped: leaving would hide it.
+/// Something there could not be stopped: leaving would hide it. Resources in maintenance never delay a shutdown.
 bool is_held_back(const Decided& d, NodeIndex n) {
+  if (d.facts.nodes[n].maintenance) return false;
   for (const InstanceIndex i : d.facts.instances.indexes())
     for (const RecordIndex r : d.facts.instances[i].active)
-      if (const Record& record = d.facts.records[r]; record.node == n)
+      if (const Record& record = d.facts.records[r];
+          record.node == n && !d.facts.resources[record.resource].options.maintenance)
         if (const Outcome why = d.places.places[i].outcome;
             d.courses[running_state(i)].stuck || why == Outcome::stays_blocked ||
             (why == Outcome::stays_unmanaged && (is_managed(d.facts, i) || record.response == OnFail::block)))

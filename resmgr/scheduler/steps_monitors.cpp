@@ -1,6 +1,7 @@
 // Recurring monitors: which run, which end, and what they expect.
 #include <algorithm>
 #include <limits>
+#include <set>
 
 #include "resmgr/scheduler/step_parts.hpp"
 #include "resmgr/scheduler/steps.hpp"
@@ -41,12 +42,17 @@ class Watching {
   void begin(InstanceIndex i, NodeIndex n, OperationIndex o, int expected, const std::vector<ActionId>& after);
   void cancel_old(InstanceIndex i, const Record& record, bool restarts, bool leads);
   void cancel_role(InstanceIndex i, const Record& record);
+  void cancel_before_demote(InstanceIndex i, const Record& record);
+  [[nodiscard]] bool is_cancelled(NodeIndex n, Milliseconds interval) const {
+    return cancelled_.contains({n, interval});
+  }
   [[nodiscard]] bool goes_on(InstanceIndex i) const;
   void watch_absence(InstanceIndex i);
 
   const Decided& d_;
   Steps& steps_;
   const bool ends_unknown_ones_;
+  std::set<std::pair<NodeIndex, Milliseconds>> cancelled_;  ///< by cancel_before_demote(), for the current instance
 };
 
 /// The entry of a failure outlives the monitor that failed.
@@ -99,7 +105,7 @@ void Watching::cancel_old(InstanceIndex i, const Record& record, bool restarts, 
   std::vector<Milliseconds> seen;
   for (const EventIndex e : record.events) {
     const Event& event = d_.facts.events[e];
-    if (is_of_failure(event)) continue;
+    if (is_of_failure(event) || is_cancelled(record.node, event.interval)) continue;
     const std::int64_t since = last_turn(record, event.changed_at);
     const bool is_old = since == latest_call || call_of(event) < since;
     if (event.interval.count() == 0 || is_old || std::find(seen.begin(), seen.end(), event.interval) != seen.end())
@@ -131,10 +137,28 @@ void Watching::cancel_old(InstanceIndex i, const Record& record, bool restarts, 
   }
 }
 
+/// A monitor that expects the promoted role fails if it runs after the demote, even if a stop follows at once. That
+/// failure would count against the node, or with on-fail=fence have it fenced.
+void Watching::cancel_before_demote(InstanceIndex i, const Record& record) {
+  constexpr int expects_promoted = 8;
+  for (const ActionId demote : steps_.paths[i].demotes) {
+    if (steps_.actions[demote].task != Task::demote || steps_.actions[demote].node != record.node.value) continue;
+    for (const EventIndex e : record.events) {
+      const Event& event = d_.facts.events[e];
+      if (event.interval.count() == 0 || event.expected != expects_promoted || is_of_failure(event)) continue;
+      if (event.task != AgentTask::monitor || !cancelled_.emplace(record.node, event.interval).second) continue;
+      Action cancel = action(Task::cancel, i, record.node);
+      cancel.interval = event.interval;
+      steps_.wait(steps_.add(std::move(cancel)), demote);
+    }
+  }
+}
+
 void Watching::cancel_role(InstanceIndex i, const Record& record) {
   for (const OperationIndex o : d_.facts.resources[record.resource].operations) {
     const Operation& operation = d_.facts.operations[o];
     if (operation.role != Role::promoted || last_run(&record, operation.interval) == nullptr) continue;
+    if (is_cancelled(record.node, operation.interval)) continue;
     Action cancel = action(Task::cancel, i, record.node);
     cancel.interval = operation.interval;
     const ActionId id = steps_.add(std::move(cancel));
@@ -198,8 +222,10 @@ void Watching::watch(InstanceIndex i) {
   const bool leads = d_.courses[promoted_state(i)].holds;
   const bool pause = resource.options.maintenance;
   const bool moved = run.begins || run.moves || run.ends;
+  cancelled_.clear();
   for (const RecordIndex r : instance.active) {
     const Record& record = d_.facts.records[r];
+    if (d_.options.cancel_before_every_demote) cancel_before_demote(i, record);
     if (goes_on(i) && (run.holds || run.ends) && steps_.fences[record.node] == no_entry)
       cancel_old(i, record, run.ends || record.node != d_.places.places[i].wanted, leads);
     // Where no copy belongs, the monitors of the promoted role end with it.
@@ -227,7 +253,7 @@ void Watching::watch(InstanceIndex i) {
     const Operation& operation = d_.facts.operations[o];
     // What a failure has blocked is left alone until somebody cleans up
     if (!applies(resource, operation, leads) || (record != nullptr && record->response == OnFail::block)) continue;
-    const bool anew = moved || alone_again || connected != no_entry;
+    const bool anew = moved || alone_again || connected != no_entry || is_cancelled(*node, operation.interval);
     const Event* event = anew ? nullptr : last_run(record, operation.interval);
     const bool runs = event != nullptr && event->call_id >= last_turn(*record) && event->status != 1 &&
                       !event->expired && event->status != -1 && path.reload == no_entry &&

@@ -61,6 +61,10 @@ Change change_of(const Facts& facts, const Event& event, InstanceIndex instance,
   }
   const std::string_view listed = event.text("op-force-restart"), of_listed = event.text("op-restart-digest");
   if (digest.empty() || of_listed.empty()) return Change::restart;
+  // A reload passes only the resource's parameters to the agent, so it cannot apply those of the start operation.
+  if (operation && event.interval == Milliseconds{0} &&
+      digest_of(now, event.interval, timeout) != digest_of(parameters(facts, instance, node), event.interval, timeout))
+    return Change::restart;
   const bool same = of_listed == digest_of(now, event.interval, timeout, listed, true);
   return same ? Change::reload : Change::restart;
 }
@@ -104,6 +108,21 @@ const Event* last_definition(const Facts& facts, const Record& record) {
   return last;
 }
 
+Change change_since_start(const Facts& facts, InstanceIndex instance, const Record& record, bool is_saved) {
+  const Event* event = last_definition(facts, record);
+  if (event == nullptr) return Change::none;
+  const auto start = find_operation(facts, record.resource, "start", Milliseconds{0});
+  return change_of(facts, *event, instance, record.node, start, is_saved);
+}
+
+std::optional<NodeIndex> pending_migration_target(const Facts& facts, const Record& record) {
+  if (record.pending != AgentTask::migrate_to) return std::nullopt;
+  for (const EventIndex e : record.events)
+    if (const Event& event = facts.events[e]; event.task == AgentTask::migrate_to && event.status == -1)
+      return find_node(facts, event.text("migrate_target"));
+  return std::nullopt;
+}
+
 namespace {
 
 class Comparing {
@@ -124,6 +143,9 @@ class Comparing {
 bool Comparing::may_move_alive(InstanceIndex i, const Record& record) const {
   const Resource& resource = facts_.resources[facts_.instances[i].resource];
   const Node& node = facts_.nodes[record.node];
+  // A pending migration can be repeated, but not redirected. A pending stop leaves nothing to migrate.
+  const auto target = pending_migration_target(facts_, record);
+  if ((target && target != places_.places[i].wanted) || record.pending == AgentTask::stop) return false;
   // It may have arrived there by a migration that nobody has finished.
   return resource.options.allow_migrate && !record.failed() && node.online && !places_.fates[record.node].fence &&
          record.pending != AgentTask::start && is_active(record.role) && !is_known_stopped(facts_, &record);
@@ -156,10 +178,9 @@ void Comparing::compare_here(InstanceIndex i, const Record& record, Need& need) 
     return;
   }
   need.again = record.pending == AgentTask::start;
-  const Event* event = last_definition(facts_, record);
-  if (event == nullptr) return;
-  const auto start = find_operation(facts_, facts_.instances[i].resource, "start", Milliseconds{0});
-  const Change change = change_of(facts_, *event, i, record.node, start, is_saved_);
+  // A pending demote cannot be called off. It is repeated, and the role is restored afterwards.
+  if (record.pending == AgentTask::demote) need.promoted = Renewal::needed;
+  const Change change = change_since_start(facts_, i, record, is_saved_);
   if (change == Change::none) return;
   // With policy freeze it could not start again before there is quorum.
   const bool frozen = !facts_.quorum && facts_.options.no_quorum == QuorumPolicy::freeze;
@@ -206,6 +227,7 @@ Need Comparing::need(InstanceIndex i) const {
                                     }));
     if (keeps && here != nullptr && !here->failed()) {
       need.extra = is_extra;
+      if (is_extra) need.because = {Why::active_twice, Task::start, i.value, no_entry};
       need.again = here->pending == AgentTask::start;
       return need;
     }
@@ -221,7 +243,7 @@ Need Comparing::need(InstanceIndex i) const {
   need.live = may_move_alive(i, there);
   const Node& node = facts_.nodes[there.node];
   const bool must = there.failed() || places_.fates[there.node].fence || !places_.fates[there.node].takes_resources ||
-                    !node.online || place.must_leave;
+                    !node.online || place.must_leave || there.pending == AgentTask::stop;
   need.running = must ? Renewal::needed : Renewal::wished;
   const Why why = !node.online    ? Why::node_lost
                   : node.standby  ? Why::node_standby
@@ -235,8 +257,13 @@ Need Comparing::need(InstanceIndex i) const {
 /// anew.
 void find_lost_guests(const Facts& facts, const Places& places, Needs& needs) {
   std::vector<bool> inhabited(facts.nodes.size(), false);
-  for (const Instance& instance : facts.instances)
-    for (const RecordIndex r : instance.active) inhabited[facts.records[r].node.value] = true;
+  std::vector<bool> must_fence(facts.nodes.size(), false);  // after a failed stop inside, or with on-fail=fence
+  for (const InstanceIndex i : facts.instances.indexes())
+    for (const RecordIndex r : facts.instances[i].active) {
+      const Record& record = facts.records[r];
+      inhabited[record.node.value] = true;
+      if (record.fence && is_managed(facts, i)) must_fence[record.node.value] = true;
+    }
   const auto renew = [&](InstanceIndex i, InstanceIndex because_of) {
     if (facts.instances[i].active.empty() || !places.places[i].wanted || places.places[i].is_held()) return;
     needs[i].running = Renewal::needed;
@@ -250,6 +277,7 @@ void find_lost_guests(const Facts& facts, const Places& places, Needs& needs) {
     const bool host_lost = std::any_of(around.begin(), around.end(),
                                        [&](RecordIndex r) { return places.fates[facts.records[r].node].fence; });
     const bool gone = inhabited[n.value] && (!node.online || around.empty());
+    needs[*node.container].failed |= must_fence[n.value];
     needs[*node.connection].lost =
         host_lost || gone || places.fates[n].fence || needs[*node.container].failed || needs[*node.connection].failed;
     if (needs[*node.connection].lost) renew(*node.container, *node.connection);
@@ -261,31 +289,32 @@ void find_lost_guests(const Facts& facts, const Places& places, Needs& needs) {
     }
 }
 
-/// A device that lets nodes in has other parameters: what relies on it goes down around the new permission.
-void renew_permissions(const Facts& facts, const Places& places, Needs& needs) {
-  const std::optional<InstanceIndex> device = unfencing_device(facts);
-  if (!device || needs[*device].because.why != Why::definition_changed) return;
+/// When the parameters of an unfencing device change, its node is unfenced again. Resources there that require fencing
+/// are stopped before that and started afterwards.
+void restart_for_unfencing(const Facts& facts, const Places& places, InstanceIndex device, Needs& needs) {
+  if (needs[device].because.why != Why::definition_changed) return;
   for (const InstanceIndex i : needs.indexes()) {
     const Place& place = places.places[i];
     const bool relies = facts.resources[facts.instances[i].resource].options.requires_ >= Requires::fencing;
-    if (i == *device || !relies || !place.now || place.now != places.places[*device].now) continue;
+    if (!relies || !place.now || place.now != places.places[device].now) continue;
     if (place.wanted != place.now || place.is_held() || needs[i].running != Renewal::none) continue;
     needs[i].running = Renewal::needed;
-    needs[i].because = {Why::device_changed, Task::start, device->value, no_entry};
+    needs[i].because = {Why::device_changed, Task::start, device.value, no_entry};
   }
 }
 
 }  // namespace
 
-std::optional<InstanceIndex> unfencing_device(const Facts& facts) {
-  if (!facts.options.fencing) return std::nullopt;
+std::vector<ResourceIndex> unfencing_devices(const Facts& facts) {
+  std::vector<ResourceIndex> devices;
+  if (!facts.options.fencing) return devices;
   for (const ResourceIndex r : facts.resources.indexes()) {
     const Resource& resource = facts.resources[r];
     if (!resource.is_fence_device() || resource.instances.empty() || resource.orphan) continue;
     for (const Attribute& a : meta_attributes(facts, r))
-      if (a.name == "provides" && a.value.find("unfencing") != std::string_view::npos) return resource.instances[0];
+      if (a.name == "provides" && a.value.find("unfencing") != std::string_view::npos) devices.push_back(r);
   }
-  return std::nullopt;
+  return devices;
 }
 
 Needs find_needs(const Facts& facts, const Places& places, bool is_saved) {
@@ -293,7 +322,8 @@ Needs find_needs(const Facts& facts, const Places& places, bool is_saved) {
   const Comparing comparing(facts, places, is_saved);
   for (const InstanceIndex i : needs.indexes()) needs[i] = comparing.need(i);
   find_lost_guests(facts, places, needs);
-  renew_permissions(facts, places, needs);
+  for (const ResourceIndex device : unfencing_devices(facts))
+    for (const InstanceIndex i : facts.resources[device].instances) restart_for_unfencing(facts, places, i, needs);
   // A resource whose failure calls for it takes along what it lives in.
   for (const Record& record : facts.records) {
     if (!record.failed() || record.response != OnFail::restart_container || !record.instance) continue;

@@ -27,6 +27,11 @@ enum class Change : std::uint8_t { none, reload, restart };
 }
 /// The node's own history proves that it does not run there: a stop that worked, or a probe that found nothing.
 [[nodiscard]] bool is_known_stopped(const Facts& facts, const Record* record);
+/// Returns the target of a live migration that has left this record's node and has no result yet.
+[[nodiscard]] std::optional<NodeIndex> pending_migration_target(const Facts& facts, const Record& record);
+/// Returns how the configuration differs from the parameters that the active resource was started with.
+[[nodiscard]] Change change_since_start(const Facts& facts, InstanceIndex instance, const Record& record,
+                                        bool is_saved);
 /// Whether a list of words, separated by blanks, has that word.
 [[nodiscard]] bool has_word(std::string_view list, std::string_view word);
 

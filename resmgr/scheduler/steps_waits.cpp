@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "resmgr/scheduler/attribute_sets.hpp"
 #include "resmgr/scheduler/steps.hpp"
 
 namespace relevo::scheduler {
@@ -30,6 +31,7 @@ class Waiting {
   void hand_over();
   void go_one_by_one();
   [[nodiscard]] bool is_behind(const Rule& rule) const;
+  void serialize();
   void make_room();
   void keep_apart();
   void collect_role(InstanceIndex i, Role role, bool arrives, Ids& to) const;
@@ -95,7 +97,9 @@ void Waiting::collect(StateIndex state, Turn turn, Look look, Ids& to) const {
     return;
   }
   if (!moves(state)) {
-    if (turn == Turn::begins)
+    // A disturbed instance is usable again when its unexpected twin has stopped.
+    const bool recovers_by_stops = look.as_first && d_.courses[state].disturbed && path.start == no_entry;
+    if (turn == Turn::begins && !recovers_by_stops)
       add(path.start);
     else
       to.insert(to.end(), path.stops.begin(), path.stops.end());
@@ -167,11 +171,13 @@ void Waiting::all_wait(const Ids& first, const Ids& then, Strength strength) {
 }
 
 /// What stops on a remote node does not hold back a connection that only changes its host: it waits for it instead.
+/// A live migration off the node is the exception. It keeps using the old connection until it has finished.
 bool Waiting::is_behind(const Rule& rule) const {
   const std::size_t own = d_.facts.instances.size() * 2;
   if (rule.then.turn != Turn::ends || rule.then.state.value >= own || rule.first.state.value >= own) return false;
   const auto& makes = d_.facts.instances[InstanceIndex(rule.then.state.value / 2)].makes;
   if (!makes || d_.facts.nodes[*makes].kind != NodeKind::remote || !moves(rule.then.state)) return false;
+  if (moves(rule.first.state)) return false;
   const std::vector<RecordIndex>& active = d_.facts.instances[InstanceIndex(rule.first.state.value / 2)].active;
   return std::any_of(active.begin(), active.end(), [&](RecordIndex r) { return d_.facts.records[r].node == *makes; });
 }
@@ -323,7 +329,7 @@ void Waiting::hand_over() {
   // left of it elsewhere stops before one starts.
   for (const Resource& group : d_.facts.resources) {
     if (group.kind != ResourceKind::group) continue;
-    for (std::uint32_t k = 0; k < group.copies.max; ++k) {
+    for (std::uint32_t k = 0; k < std::min(group.copies.max, most_instances); ++k) {
       Ids demotes, stops, starts, promotes, probes;
       for (const ResourceIndex member : group.children) {
         const auto& instances = d_.facts.resources[member].instances;
@@ -372,6 +378,37 @@ void Waiting::go_one_by_one() {
   }
 }
 
+/// In a sequential set with kind=Serialize, each member waits for the nearest earlier member that has something to do.
+void Waiting::serialize() {
+  for (const Order& order : d_.facts.orders)
+    for (const OrderSet& set : order.sets) {
+      if (order.kind != OrderKind::serialize || !set.sequential) continue;
+      Ids previous;
+      for (const ResourceIndex member : set.members) {
+        Ids first, last;  // a live migration begins with one action and ends with another
+        for (const ResourceIndex primitive : primitives_of(d_.facts, member))
+          for (const InstanceIndex i : d_.facts.resources[primitive].instances) {
+            const Path& path = steps_.paths[i];
+            if (set.task == AgentTask::start) {
+              first.insert(first.end(),
+                           {path.start, path.migrate_to != no_entry ? path.migrate_to : path.migrate_from});
+              last.insert(last.end(), {path.start, path.migrate_from});
+            } else {
+              const Ids own = set.task == AgentTask::promote  ? Ids{path.promote}
+                              : set.task == AgentTask::demote ? path.demotes
+                                                              : path.stops;
+              first.insert(first.end(), own.begin(), own.end());
+              last = first;
+            }
+          }
+        std::erase(first, no_entry);
+        std::erase(last, no_entry);
+        all_wait(previous, first, Strength::wish);
+        if (!last.empty()) previous = std::move(last);
+      }
+    }
+}
+
 void Waiting::make_room() {
   if (d_.facts.options.strategy == Strategy::plain) return;
   Table<NodeIndex, Ids> leave(d_.facts.nodes.size()), arrive(d_.facts.nodes.size());
@@ -392,14 +429,24 @@ void Waiting::collect_role(InstanceIndex i, Role role, bool arrives, Ids& to) co
   const Path& path = steps_.paths[i];
   const auto add = [&](const Ids& ids) { to.insert(to.end(), ids.begin(), ids.end()); };
   const Ids start{path.start}, promote{path.promote};
-  if (role == Role::promoted) return add(arrives ? promote : path.demotes);
+  // After a failed demote, only the stop proves that the instance is no longer promoted.
+  const auto& active = d_.facts.instances[i].active;
+  const bool needs_stop =
+      std::any_of(active.begin(), active.end(), [&](RecordIndex r) { return d_.facts.records[r].demote_failed; });
+  if (role == Role::promoted) return add(arrives ? promote : needs_stop ? path.stops : path.demotes);
   add(arrives ? start : path.stops);
+  if (arrives) add({path.migrate_to});
   if (role == Role::unpromoted) add(arrives ? path.demotes : promote);
 }
 
 /// What must never meet: the one leaves before the other comes.
 void Waiting::keep_apart() {
-  const auto part = [&](ResourceIndex a, Role role_a, ResourceIndex b, Role role_b) {
+  const auto site_of = [&](ActionId id, std::string_view attribute) {
+    const Action& step = steps_.actions[id];
+    const Node& node = d_.facts.nodes[NodeIndex(step.task == Task::migrate_to ? step.peer : step.node)];
+    return attribute.empty() ? node.name : value_of(node.attributes, attribute).value_or("");
+  };
+  const auto part = [&](ResourceIndex a, Role role_a, ResourceIndex b, Role role_b, std::string_view attribute) {
     Ids leaves, comes;
     for (const ResourceIndex from : primitives_of(d_.facts, a))
       for (const InstanceIndex i : d_.facts.resources[from].instances) collect_role(i, role_a, false, leaves);
@@ -407,13 +454,13 @@ void Waiting::keep_apart() {
       for (const InstanceIndex j : d_.facts.resources[to].instances) collect_role(j, role_b, true, comes);
     for (const ActionId x : leaves)
       for (const ActionId y : comes)
-        if (x != no_entry && y != no_entry && !is_fence(y) && steps_.actions[x].node == steps_.actions[y].node)
+        if (x != no_entry && y != no_entry && !is_fence(y) && site_of(x, attribute) == site_of(y, attribute))
           steps_.wait(x, y, Strength::wish);
   };
   for (const Colocation& c : d_.facts.colocations) {
     if (!c.score.is_minus_infinity()) continue;
-    part(c.leader, c.leader_role, c.follower, c.follower_role);
-    part(c.follower, c.follower_role, c.leader, c.leader_role);
+    part(c.leader, c.leader_role, c.follower, c.follower_role, c.node_attribute);
+    part(c.follower, c.follower_role, c.leader, c.leader_role, c.node_attribute);
   }
 }
 
@@ -437,7 +484,7 @@ void Waiting::wait_for_connections() {
       const Path& link = steps_.paths[*connection];
       if (link.stops.empty()) steps_.wait(link.start, stop);
       const bool is_remote = d_.facts.nodes[NodeIndex(steps_.actions[stop].node)].kind == NodeKind::remote;
-      if (is_remote && moves(running_state(*connection)))
+      if (is_remote && moves(running_state(*connection)) && path.migrate_from == no_entry)
         for (const ActionId first : link.stops) steps_.wait(first, stop);
     }
   // Nobody is disconnected before the probes there have been answered; a connection that moves is asked over when it
@@ -471,6 +518,7 @@ void Waiting::run() {
   wait_for_fences();
   hand_over();
   go_one_by_one();
+  serialize();
   make_room();
   keep_apart();
   wait_for_connections();

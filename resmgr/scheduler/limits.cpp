@@ -1,0 +1,270 @@
+// See limits.hpp.
+#include "resmgr/scheduler/limits.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "resmgr/scheduler/attribute_sets.hpp"
+#include "resmgr/scheduler/steps_past.hpp"
+
+namespace relevo::scheduler {
+namespace {
+
+/// An instance on a node, in the started or the promoted role.
+struct Occupant {
+  InstanceIndex instance;
+  NodeIndex node;
+};
+using Occupants = std::vector<Occupant>;
+
+/// One pass over settled rules. It admits the planned starts and promotions one by one, and blocks the rest.
+class LimitCheck {
+ public:
+  LimitCheck(const Facts& facts, const Places& places, const Needs& needs, const Table<StateIndex, Course>& courses,
+             Rules& rules)
+      : facts_(facts),
+        places_(places),
+        needs_(needs),
+        courses_(courses),
+        rules_(rules),
+        active_(facts.resources.size()),
+        promoted_(facts.resources.size()),
+        on_node_(facts.nodes.size()),
+        colocations_(facts.resources.size()) {}
+
+  /// Returns true if it changed a state, so that the rules have to be settled again.
+  bool run() {
+    for (const Colocation& colocation : facts_.colocations) {
+      if (!colocation.score.is_minus_infinity() && !colocation.score.is_plus_infinity()) continue;
+      colocations_[colocation.follower].push_back(&colocation);
+      colocations_[colocation.leader].push_back(&colocation);
+    }
+    for (const InstanceIndex i : facts_.instances.indexes()) add_remaining(i);
+    std::vector<std::pair<Occupant, Role>> admitted;
+    for (const InstanceIndex i : facts_.instances.indexes())
+      for (const Role role : {Role::started, Role::promoted})
+        if (const auto arrival = arrival_of(i, role); arrival && admit(*arrival, role))
+          admitted.emplace_back(*arrival, role);
+    for (const auto& [arrival, role] : admitted)
+      if (const auto primary = missing_primary(arrival, role))
+        block(arrival.instance, role, Why::together_with,
+              static_cast<std::uint32_t>(facts_.instances.size()) + primary->value);
+    repeat_awaited_operations();
+    return changed_;
+  }
+
+ private:
+  [[nodiscard]] ResourceIndex primitive_of(InstanceIndex i) const { return facts_.instances[i].resource; }
+  [[nodiscard]] const Occupants& occupants(ResourceIndex primitive, Role role) const {
+    return role == Role::promoted ? promoted_[primitive] : active_[primitive];
+  }
+
+  void add(Occupant occupant, Role role) {
+    (role == Role::promoted ? promoted_ : active_)[primitive_of(occupant.instance)].push_back(occupant);
+    if (role != Role::promoted) on_node_[occupant.node].push_back(occupant.instance);
+  }
+
+  /// Adds the places where the instance may still be active when the plan is complete.
+  void add_remaining(InstanceIndex i) {
+    const Course& run = courses_[running_state(i)];
+    if (run.ends || run.moves) return;
+    for (const RecordIndex r : facts_.instances[i].active) {
+      const Record& record = facts_.records[r];
+      if (const auto target = pending_migration_target(facts_, record); target && !places_.fates[*target].fence)
+        add({i, *target}, Role::started);
+      const bool is_extra = needs_[i].extra && record.node != places_.places[i].wanted;
+      if (places_.fates[record.node].fence || is_extra) continue;
+      add({i, record.node}, Role::started);
+      const bool is_demoted = record.role == Role::promoted && courses_[promoted_state(i)].ends;
+      if (record.may_be_promoted() && !is_demoted) add({i, record.node}, Role::promoted);
+    }
+  }
+
+  /// Returns where the instance enters the role in this plan. Repeating a pending operation is no arrival.
+  [[nodiscard]] std::optional<Occupant> arrival_of(InstanceIndex i, Role role) const {
+    const Course& course = courses_[role == Role::promoted ? promoted_state(i) : running_state(i)];
+    if (!course.begins && !course.moves) return std::nullopt;
+    const NodeIndex node = *places_.places[i].wanted;
+    const Occupants& present = occupants(primitive_of(i), role);
+    const auto is_same = [&](const Occupant& other) { return other.instance == i && other.node == node; };
+    if (std::any_of(present.begin(), present.end(), is_same)) return std::nullopt;
+    return Occupant{i, node};
+  }
+
+  bool admit(Occupant arrival, Role role) {
+    std::optional<InstanceIndex> obstacle = fills_clone(arrival, role);
+    if (!obstacle && role == Role::started) obstacle = fills_node(arrival);
+    if (!obstacle) obstacle = is_anti_colocated(arrival, role);
+    if (obstacle)
+      block(arrival.instance, role, Why::cannot_stop, obstacle->value);
+    else
+      add(arrival, role);
+    return !obstacle;
+  }
+
+  void block(InstanceIndex i, Role role, Why why, std::uint32_t subject) {
+    State& state = rules_.states[role == Role::promoted ? promoted_state(i) : running_state(i)];
+    changed_ |= !state.barred;
+    state.barred = true;
+    state.because = {why, Task::start, subject, no_entry};
+  }
+
+  /// Returns true if the instance is in a place or role that placement did not choose for it.
+  [[nodiscard]] bool is_stranded(InstanceIndex i) const {
+    const Place& place = places_.places[i];
+    const Course& run = courses_[running_state(i)];
+    return place.is_held() || courses_[promoted_state(i)].stuck || run.stuck ||
+           (!run.begins && !run.moves && place.now != place.wanted);
+  }
+
+  /// Chooses the instance to name as the reason for a blocked action.
+  [[nodiscard]] InstanceIndex culprit(const std::vector<InstanceIndex>& instances, InstanceIndex otherwise) const {
+    const auto found =
+        std::find_if(instances.begin(), instances.end(), [&](InstanceIndex i) { return is_stranded(i); });
+    return found != instances.end() ? *found : instances.empty() ? otherwise : instances.front();
+  }
+
+  /// Checks clone-max and clone-node-max, or promoted-max and promoted-node-max.
+  [[nodiscard]] std::optional<InstanceIndex> fills_clone(Occupant arrival, Role role) const {
+    const ResourceIndex primitive = primitive_of(arrival.instance);
+    const Resource& resource = facts_.resources[primitive];
+    if (!copied_by(facts_, primitive) || resource.part == Part::connection) return std::nullopt;
+    std::vector<InstanceIndex> everywhere, here;
+    for (const Occupant& other : occupants(primitive, role)) {
+      everywhere.push_back(other.instance);
+      if (other.node == arrival.node) here.push_back(other.instance);
+    }
+    const bool promotes = role == Role::promoted;
+    if (here.size() >= (promotes ? resource.copies.promoted_node_max : resource.copies.node_max))
+      return culprit(here, arrival.instance);
+    if (everywhere.size() >= (promotes ? resource.copies.promoted_max : resource.copies.max))
+      return culprit(everywhere, arrival.instance);
+    return std::nullopt;
+  }
+
+  /// Checks each capacity that the arriving resource uses.
+  [[nodiscard]] std::optional<InstanceIndex> fills_node(Occupant arrival) const {
+    if (facts_.options.strategy == Strategy::plain) return std::nullopt;
+    const auto amount = [](const std::vector<std::pair<std::string_view, int>>& amounts, std::string_view name) {
+      const auto found = std::find_if(amounts.begin(), amounts.end(), [&](const auto& a) { return a.first == name; });
+      return std::int64_t{found == amounts.end() ? 0 : found->second};
+    };
+    for (const auto& [name, needed] : facts_.resources[primitive_of(arrival.instance)].utilization) {
+      if (needed <= 0) continue;
+      std::int64_t free = amount(facts_.nodes[arrival.node].capacity, name);
+      std::vector<InstanceIndex> users;
+      for (const InstanceIndex other : on_node_[arrival.node])
+        if (const auto used = amount(facts_.resources[primitive_of(other)].utilization, name); used != 0) {
+          free -= used;
+          users.push_back(other);
+        }
+      if (needed > free) return culprit(users, arrival.instance);
+    }
+    return std::nullopt;
+  }
+
+  /// Returns an instance of the resource that has the role on the node, as the colocation compares nodes.
+  [[nodiscard]] std::optional<InstanceIndex> find_at(ResourceIndex resource, Role role, NodeIndex node,
+                                                     const Colocation& colocation) const {
+    const auto site = [&](NodeIndex n) {
+      return value_of(facts_.nodes[n].attributes, colocation.node_attribute).value_or("");
+    };
+    for (const ResourceIndex primitive : primitives_of(facts_, resource)) {
+      // The connection of a bundle may run on any node. A colocation refers to the container.
+      if (primitive != resource && facts_.resources[primitive].part == Part::connection) continue;
+      for (const Occupant& other : occupants(primitive, role))
+        if (colocation.node_attribute.empty() ? other.node == node : site(other.node) == site(node))
+          return other.instance;
+    }
+    return std::nullopt;
+  }
+
+  /// Checks mandatory anti-colocations in both directions.
+  [[nodiscard]] std::optional<InstanceIndex> is_anti_colocated(Occupant arrival, Role role) const {
+    if (facts_.resources[primitive_of(arrival.instance)].part == Part::connection) return std::nullopt;
+    for (std::optional at = primitive_of(arrival.instance); at; at = facts_.resources[*at].parent)
+      for (const Colocation* c : colocations_[*at]) {
+        const bool follows = c->follower == *at;
+        const Role own_role = follows ? c->follower_role : c->leader_role;
+        const Role other_role = follows ? c->leader_role : c->follower_role;
+        if (!c->score.is_minus_infinity() || own_role != role || other_role == Role::unpromoted) continue;
+        const auto other = find_at(follows ? c->leader : c->follower, other_role, arrival.node, *c);
+        if (other && other != arrival.instance) return other;
+      }
+    return std::nullopt;
+  }
+
+  /// Returns a resource that the arriving one must be colocated with, and that will not be on the node.
+  [[nodiscard]] std::optional<ResourceIndex> missing_primary(Occupant arrival, Role role) const {
+    const auto is_bundled = [&](ResourceIndex r) {
+      return facts_.resources[top_of(facts_, r)].kind == ResourceKind::bundle;
+    };
+    const ResourceIndex primitive = primitive_of(arrival.instance);
+    if (is_bundled(primitive)) return std::nullopt;
+    if (const auto parent = facts_.resources[primitive].parent; parent && role == Role::started) {
+      const Resource& group = facts_.resources[*parent];
+      const ResourceIndex previous(primitive.value - 1);
+      if (group.kind == ResourceKind::group && group.collocated && group.children.contains(previous) &&
+          !find_at(previous, role, arrival.node, Colocation{}))
+        return previous;
+    }
+    for (std::optional at = primitive; at; at = facts_.resources[*at].parent)
+      for (const Colocation* c : colocations_[*at]) {
+        if (c->follower != *at || !c->score.is_plus_infinity() || c->follower_role != role || is_bundled(c->leader))
+          continue;
+        if (!find_at(c->leader, c->leader_role, arrival.node, *c)) return c->leader;
+      }
+    return std::nullopt;
+  }
+
+  /// No action may build on an instance whose promotion or stop is pending. The promotion is repeated, or the
+  /// instance is restarted, so that the action has something to wait for.
+  void repeat_awaited_operations() {
+    const auto is_pending = [](const Record& r) {
+      return r.pending == AgentTask::promote || r.pending == AgentTask::stop;
+    };
+    if (std::none_of(facts_.records.begin(), facts_.records.end(), is_pending)) return;
+    std::vector<StateIndex> awaited;
+    for (const Rule& rule : rules_.rules)
+      if (rule.kind == RuleKind::needs && rule.first.turn == Turn::begins && courses_[rule.then.state].begins)
+        awaited.push_back(rule.first.state);
+    while (!awaited.empty()) {
+      const StateIndex index = awaited.back();
+      awaited.pop_back();
+      State& state = rules_.states[index];
+      awaited.insert(awaited.end(), state.members.begin(), state.members.end());
+      if (!state.members.empty() || !state.now || courses_[index].ends) continue;
+      const InstanceIndex i(state.subject);
+      for (const RecordIndex r : facts_.instances[i].active) {
+        const AgentTask pending = facts_.records[r].pending;
+        if (pending == AgentTask::promote && index == promoted_state(i)) changed_ |= !std::exchange(state.again, true);
+        if (pending == AgentTask::stop)
+          changed_ |= std::exchange(rules_.states[running_state(i)].renewal, Renewal::needed) != Renewal::needed;
+      }
+    }
+  }
+
+  const Facts& facts_;
+  const Places& places_;
+  const Needs& needs_;
+  const Table<StateIndex, Course>& courses_;
+  Rules& rules_;
+  Table<ResourceIndex, Occupants> active_, promoted_;  ///< by primitive: what remains, and what was admitted so far
+  Table<NodeIndex, std::vector<InstanceIndex>> on_node_;
+  Table<ResourceIndex, std::vector<const Colocation*>> colocations_;  ///< the mandatory ones that name each resource
+  bool changed_ = false;
+};
+
+}  // namespace
+
+Table<StateIndex, Course> settle_within_limits(const Facts& facts, const Places& places, const Needs& needs,
+                                               Rules& rules) {
+  // A blocked move leaves its resource on the old node, which can block further actions. Each pass sets at least one
+  // more flag and none is ever cleared, so the loop ends. Nearly all plans need one pass.
+  for (;;) {
+    Table<StateIndex, Course> courses = settle(rules);
+    if (!LimitCheck(facts, places, needs, courses, rules).run()) return courses;
+  }
+}
+
+}  // namespace relevo::scheduler
