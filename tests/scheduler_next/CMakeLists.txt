@@ -5,6 +5,7 @@ foreach(name properties cases)
   add_test(NAME scheduler_next.${name}
     COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/${name}.py ${CMAKE_BINARY_DIR}/bin/compat/crm_simulate)
 endforeach()
+add_test(NAME scheduler_next.differences COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/differential.py --check-rules)
 relevo_fuzz(scheduler_next SOURCES fuzz_scheduler.cpp DEPS relevo_resmgr_advice)
 add_executable(check_reasons check_reasons.cpp)
 target_link_libraries(check_reasons PRIVATE relevo_resmgr_scheduler relevo_common_io)

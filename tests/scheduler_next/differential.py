@@ -2,7 +2,8 @@
 """Asks two crm_simulate the same question about random clusters, and makes every difference as small as it can be.
 
     differential.py [--binary OURS] [--peer THEIRS] [--seeds FIRST COUNT] [--kinds a,b] [--keep FOLDER] [--cache FOLDER] [--no-shrink] [-v]
-    differential.py FILE.xml ...          the same for CIBs at hand
+    differential.py FILE.xml ...          the same for CIBs at hand, such as those that `check_plans --save-all` writes
+    differential.py --check-rules         checks that each line of differences.txt names a documented rule
 
 Answers are compared as judge.py says: places, real actions, their order. Differences are listed by cause, as far as their smallest
 CIB tells it, with one example each; --keep saves those. The exit status is 0 when there is none that differences.txt does
@@ -34,6 +35,7 @@ FIXED = {"cib", "configuration", "crm_config", "cluster_property_set", "nodes", 
 HOLLOW = {"resource_set", "instance_attributes", "meta_attributes", "operations", "lrm_resources", "rule", "group", "clone"}
 # Without them a small CIB is about fencing and quorum, whatever it was about before. So it is about half a history without the entry of a start.
 KEPT = {"stonith-enabled", "no-quorum-policy"}
+HISTORY_TRAITS = ("failed-", "under-way", "did-", "on-fail=")
 
 
 class Programs:
@@ -340,11 +342,26 @@ def explained(folder):
     return [line.removeprefix("random:").split("|")[0].split() for line in lines if line.startswith("random:")]
 
 
+def check_rules() -> int:
+    """Reports the lines of differences.txt whose rule the documentation does not have."""
+    page = (HERE.parent.parent / "docs/internals/scheduling.md").read_text()
+    documented = set(re.findall(r"^\| `([a-z-]+)` \|", page.partition("## Differences from Pacemaker")[2].partition("\n## ")[0], re.M))
+    lines = [line for line in (HERE / "differences.txt").read_text().splitlines() if line and not line.startswith("#")]
+    wrong = [line for line in lines if line.rpartition("|")[2].strip() not in documented]
+    for line in wrong:
+        print(f"no such rule in docs/internals/scheduling.md: {line}")
+    print(f"{len(lines)} accepted differences, {len(wrong)} without a documented rule")
+    return 1 if wrong or not lines else 0
+
+
 def has_reason(text, found, reasons):
     """Whether a reason fits all that is known of the difference, and one of its rows. Nothing excuses a promise that ours breaks."""
     if any(row[0] == "+" for row in found.get("promises", [])):
         return False
     known = {*traits(text).split(), *signs(text, found)}
+    # A pattern about placement or ordering must not hide a wrong reading of a failed or pending operation.
+    if any(word.startswith(("failed-", "under-way")) for word in known):
+        reasons = [reason for reason in reasons if any(word.startswith(HISTORY_TRAITS) for word in reason)]
     for row in next(iter(found.values())) or [None]:
         check, words = kind_of(found, row)
         have = known | {check, *words.split()}
@@ -365,7 +382,10 @@ def main():
     parser.add_argument("--jobs", type=int, default=2)
     parser.add_argument("-v", "--verbose", action="store_true")
     parser.add_argument("files", nargs="*", type=Path)
+    parser.add_argument("--check-rules", action="store_true")
     opts = parser.parse_args()
+    if opts.check_rules:
+        return check_rules()
     if not shutil.which(opts.peer):
         print(f"skipped: {opts.peer} is not installed")
         return 77

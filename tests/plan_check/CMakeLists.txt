@@ -1,0 +1,22 @@
+# The plan checker. It does not link the scheduler, so it cannot share the scheduler's reading of a CIB.
+add_library(relevo_plan_check STATIC cluster.cpp graph.cpp history.cpp mutate.cpp occupancy.cpp plan_check.cpp)
+target_link_libraries(relevo_plan_check PUBLIC relevo_resmgr_cib relevo_common_xml relevo_common_base)
+
+add_executable(check_plans check_plans.cpp)
+target_link_libraries(check_plans PRIVATE relevo_plan_check relevo_resmgr_scheduler)
+set_target_properties(check_plans PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
+
+relevo_test(plan_check
+  SOURCES test_extreme_cibs.cpp test_planted_bugs.cpp test_scheduler_safety.cpp ../scheduler/random_cib.cpp
+  DEPS relevo_plan_check relevo_resmgr_planner relevo_resmgr_scheduler relevo_resmgr_model)
+
+# Pacemaker's regression data is not part of the project. These tests are skipped unless it is beside the tree.
+set(corpus ${CMAKE_SOURCE_DIR}/../shared/corpus)
+add_test(NAME plan_check.corpus COMMAND check_plans ${corpus}/scheduler/xml ${corpus}/scheduler-3.0/xml)
+add_test(NAME plan_check.mutations
+  COMMAND check_plans ${corpus}/scheduler/xml ${corpus}/scheduler-3.0/xml --mutations 1500)
+add_test(NAME plan_check.missed_cases
+  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/missed_cases.sh ${CMAKE_BINARY_DIR}/bin/compat/crm_simulate ${corpus}/..)
+add_test(NAME plan_check.random_clusters
+  COMMAND python3 -B ${CMAKE_SOURCE_DIR}/tests/scheduler_next/safety.py $<TARGET_FILE:check_plans>)
+set_tests_properties(plan_check.corpus plan_check.mutations plan_check.missed_cases PROPERTIES SKIP_RETURN_CODE 77)

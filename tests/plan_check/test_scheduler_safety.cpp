@@ -1,0 +1,267 @@
+// The scheduler's safety rules on small clusters. The plan checker also checks every plan that these tests make.
+#include "resmgr/cib/properties.hpp"
+#include "resmgr/planner/planner.hpp"
+#include "tests/plan_check/graph.hpp"
+#include "tests/plan_check/mutate.hpp"
+#include "tests/plan_check/plan_check.hpp"
+#include "tests/plan_check/test_cib.hpp"
+#include "tests/scheduler/random_cib.hpp"
+
+namespace relevo::plan_check::testing {
+namespace {
+
+class CheckedPlan {
+ public:
+  explicit CheckedPlan(TestCib& cib) : document_(cib.document()), plan_(plan_for(document_)) {
+    CHECK(to_string(check(document_, plan_)) == "");
+  }
+
+  bool has(const std::string& name) { return find_action(plan_, name) != nullptr; }
+
+  bool orders(const std::string& first, const std::string& then) {
+    const auto id = [&](const std::string& name) {
+      return static_cast<StepId>(find_action(plan_, name) - plan_.actions.data());
+    };
+    return has(first) && has(then) && Graph(plan_).precedes(id(first), id(then));
+  }
+
+  /// Returns a meta attribute of an action.
+  std::string meta(const std::string& name, const std::string& attribute) {
+    REQUIRE(has(name));
+    for (const auto& [key, value] : scheduler::attributes_of(plan_, *find_action(plan_, name)))
+      if (key == "CRM_meta_" + attribute) return value;
+    return "";
+  }
+
+ private:
+  cib::Document document_;
+  scheduler::Plan plan_;
+};
+
+/// A promotable clone that runs on all nodes and prefers to be promoted on n2.
+TestCib promotable(const std::vector<Operation>& on_n1, const std::string& op = "") {
+  TestCib cib;
+  cib.add_clone("db", {{"promotable", "true"}}, op.empty() ? "" : cib.operation(op));
+  cib.history["db"] = {{"n1", on_n1}, {"n2", {{"start"}}}, {"n3", {{"start"}}}};
+  cib.attributes = {{"n1", {{"master-db", "5"}}}, {"n2", {{"master-db", "10"}}}};
+  return cib;
+}
+
+/// Adds an unmanaged resource on n1 that prevents `resource` from stopping or being demoted.
+void pin(TestCib& cib, const std::string& resource, const std::string& action = "start") {
+  cib.add("pin", cib.pairs("meta_attributes", {{"is-managed", "false"}}));
+  cib.history["pin"]["n1"] = {{"start"}};
+  cib.constrain("rsc_order",
+                fmt::format("first='{}' first-action='{}' then='pin' then-action='start'", resource, action));
+}
+
+TEST_CASE("scheduler: an instance that may be promoted prevents another promotion") {
+  TestCib cib;
+  SECTION("blocked demote") { cib = promotable({failed("demote")}, "name='demote' interval='0' on-fail='block'"); }
+  SECTION("blocked promote") {
+    cib = promotable({timed_out("promote")}, "name='promote' interval='0' on-fail='block'");
+  }
+  SECTION("failed demote, then failed stop") { cib = promotable({failed("demote"), failed("stop")}); }
+  SECTION("failed stop, and only the fail count shows the failed demote") {
+    cib = promotable({failed("stop")});
+    cib.attributes["n1"]["fail-count-db#demote_0"] = "1";
+  }
+  SECTION("failed demote on a node in maintenance") {
+    cib = promotable({failed("demote")});
+    cib.attributes["n1"]["maintenance"] = "true";
+  }
+  SECTION("an unmanaged resource depends on the promoted role") {
+    cib = promotable({{"promote"}});
+    pin(cib, "db-clone", "promote");
+  }
+  CHECK_FALSE(CheckedPlan(cib).has("promote db n2"));
+}
+
+TEST_CASE("scheduler: a promotion waits until the other instance is proven to be unpromoted") {
+  TestCib after_failure = promotable({failed("demote")}), while_pending = promotable({pending("demote")});
+  CHECK(CheckedPlan(after_failure).orders("stop db n1", "promote db n2"));
+  CHECK(CheckedPlan(while_pending).orders("demote db n1", "promote db n2"));
+}
+
+TEST_CASE("scheduler: a dependent does not start on a pending promotion or stop") {
+  TestCib cib = promotable({pending("promote")});
+  cib.attributes["n1"]["master-db"] = "20";
+  cib.add("base");
+  cib.history["base"]["n1"] = {pending("stop")};
+  cib.add("app");
+  cib.prefer("base", "n1", "100");
+  cib.prefer("app", "n1", "100");
+  cib.constrain("rsc_order", "first='db-clone' first-action='promote' then='app' then-action='start'");
+  cib.constrain("rsc_order", "first='base' then='app'");
+  CheckedPlan plan(cib);
+  CHECK(plan.orders("promote db n1", "start app n1"));
+  CHECK(plan.orders("start base n1", "start app n1"));
+}
+
+TEST_CASE("scheduler: an instance that cannot stop counts against clone-max") {
+  TestCib cib;
+  cib.add_clone("a", {{"clone-max", "1"}});
+  cib.history["a"]["n1"] = {{"start"}};
+  cib.prefer("a-clone", "n1", "-INFINITY");
+  pin(cib, "a-clone");
+  CHECK_FALSE(CheckedPlan(cib).has("start a n2"));
+}
+
+TEST_CASE("scheduler: a resource that may be active keeps its capacity and its anti-colocations") {
+  const bool by_capacity = GENERATE(true, false);
+  TestCib cib;
+  const Settings one_unit{{"cpu", "1"}};
+  cib.add("b", cib.pairs("utilization", one_unit) + cib.pairs("meta_attributes", {{"priority", "10"}}));
+  cib.add("a", cib.pairs("utilization", one_unit));
+  cib.prefer("b", "n2", "-INFINITY");
+  cib.prefer("b", "n3", "-INFINITY");
+  cib.prefer("a", "n1", "-INFINITY");
+  if (by_capacity) {
+    cib.properties["placement-strategy"] = "utilization";
+    cib.capacities = {{"n1", one_unit}, {"n2", one_unit}};
+  } else {
+    cib.constrain("rsc_colocation", "rsc='a' with-rsc='b' score='-INFINITY'");
+  }
+  SECTION("failed stop") { cib.history["a"]["n1"] = {timed_out("stop")}; }
+  SECTION("an unmanaged resource depends on it") {
+    cib.history["a"]["n1"] = {{"start"}};
+    pin(cib, "a");
+  }
+  CHECK_FALSE(CheckedPlan(cib).has("start b n1"));
+}
+
+TEST_CASE("scheduler: a resource is stopped on the target of a pending migration before it starts elsewhere") {
+  TestCib cib;
+  cib.add("vm", cib.pairs("meta_attributes", {{"allow-migrate", "true"}}));
+  Operation migration = pending("migrate_to");
+  migration.extra = "migrate_source='n1' migrate_target='n2'";
+  cib.history["vm"]["n1"] = {{"start"}, migration};
+  cib.prefer("vm", "n3", "100");
+  CHECK(CheckedPlan(cib).orders("stop vm n2", "start vm n3"));
+}
+
+TEST_CASE("scheduler: the monitor of the promoted role is cancelled before every demote") {
+  const std::string monitor = "name='monitor' interval='1s' role='Promoted'";
+  TestCib cib = promotable({{"promote"}, {"monitor", 8, 8, 1000}}, monitor);
+  SECTION("the role moves") {}
+  SECTION("the node goes into standby") { cib.attributes["n1"]["standby"] = "on"; }
+  SECTION("the node shuts down") { cib.attributes["n1"]["shutdown"] = "1500"; }
+  SECTION("everything stops") { cib.properties["stop-all-resources"] = "true"; }
+  SECTION("removed operations are not cancelled") { cib.properties["cancel-removed-actions"] = "false"; }
+  SECTION("the instance is promoted again, and monitored again") {
+    cib = promotable({{"promote"}, {"monitor", 1, 8, 1000}}, monitor + " on-fail='demote'");
+    cib.attributes["n1"]["master-db"] = "20";
+    CHECK(CheckedPlan(cib).orders("promote db n1", "monitor db n1"));
+  }
+  CHECK(CheckedPlan(cib).orders("cancel db n1", "demote db n1"));
+}
+
+TEST_CASE("scheduler: a failed stop inside a guest restarts the guest before the resource starts elsewhere") {
+  TestCib cib;
+  cib.add_fence_device("power");
+  cib.add("vm", cib.pairs("meta_attributes", {{"remote-node", "guest"}, {"resource-stickiness", "1"}}));
+  cib.add("a");
+  cib.prefer("a", "n2", "100");
+  cib.history["vm"]["n1"] = {{"start"}};
+  cib.history["guest"]["n1"] = {{"start"}};
+  cib.history["a"]["guest"] = {failed("stop")};
+  cib.remote_nodes = {"guest"};
+  CHECK(CheckedPlan(cib).orders("stop vm n1", "start a n2"));
+}
+
+TEST_CASE("scheduler: a remote node is fenced for a failed stop, but not for a connection that never started") {
+  TestCib cib;
+  cib.add_fence_device("power");
+  cib.resources += cib.primitive("far", "", "class='ocf' provider='pacemaker' type='remote'");
+  cib.remote_nodes = {"far"};
+  cib.history["far"]["n1"] = {timed_out("start")};
+  CHECK_FALSE(CheckedPlan(cib).has("fence far"));
+  cib.history["far"]["n1"] = {{"start"}};
+  cib.add("a");
+  cib.prefer("a", "n2", "100");
+  cib.history["a"]["far"] = {failed("stop")};
+  CHECK(CheckedPlan(cib).orders("fence far", "start a n2"));
+}
+
+TEST_CASE("scheduler: a node is unfenced again for a new device and for new parameters") {
+  TestCib cib;
+  const auto unfences = [&] { return cib.pairs("meta_attributes", {{"provides", "unfencing"}}); };
+  cib.add_fence_device("power");
+  cib.add_fence_device("disk1", unfences());
+  for (const char* node : {"n1", "n2", "n3"}) cib.attributes[node]["#node-unfenced"] = "1000";
+  SECTION("nothing has changed") { CHECK_FALSE(CheckedPlan(cib).has("unfence n1")); }
+  SECTION("a second device is added") {
+    cib.add_fence_device("disk2", unfences());
+    cib.history.erase("disk2");
+    CHECK(CheckedPlan(cib).orders("unfence n1", "probe disk2 n1"));
+  }
+  SECTION("the parameters of the second device change") {
+    const Settings parameters{{"devices", "/dev/sdb"}};
+    cib.add_fence_device("disk2", unfences() + cib.pairs("instance_attributes", parameters));
+    CheckedPlan plan(cib);
+    CHECK(plan.orders("unfence n3", "start disk2 n3"));
+    CHECK(plan.orders("unfence n1", "probe disk2 n1"));
+    cib.history["disk2"]["n1"].front().parameters = parameters;
+    CHECK_FALSE(CheckedPlan(cib).has("unfence n1"));
+  }
+}
+
+TEST_CASE("scheduler: priority-fencing-delay protects the most important node of a split without a majority") {
+  TestCib cib;
+  cib.add_fence_device("power");
+  cib.properties["priority-fencing-delay"] = "15s";
+  cib.add("a", cib.pairs("meta_attributes", {{"priority", "5"}}));
+  cib.history["a"]["n1"] = {{"start"}};
+  cib.lost = {"n1"};
+  CHECK(CheckedPlan(cib).meta("fence n1", "priority_fencing_delay") == "0");
+  cib.lost = {"n1", "n2"};
+  CHECK(CheckedPlan(cib).meta("fence n1", "priority_fencing_delay") == "15");
+  CHECK(CheckedPlan(cib).meta("fence n2", "priority_fencing_delay") == "0");
+}
+
+TEST_CASE("scheduler: the Pacemaker 3 name of a cluster option takes effect and wins over the old name") {
+  TestCib cib;
+  cib.add_fence_device("power");
+  cib.lost = {"n1"};
+  cib.history["removed"]["n2"] = {{"start"}};
+  cib.properties = {{"stonith-enabled", "false"},        {"fencing-enabled", "true"}, {"fencing-action", "off"},
+                    {"stop-removed-resources", "false"}, {"fencing-timeout", "7s"},   {"fence-reaction", "panic"},
+                    {"fencing-max-attempts", "INFINITY"}};
+  CheckedPlan plan(cib);
+  CHECK(plan.meta("fence n1", "stonith_action") == "off");
+  CHECK_FALSE(plan.has("stop removed n2"));
+  const cib::Document document = cib.document();
+  CHECK(cib::bool_option(document, "stonith-enabled"));
+  CHECK(cib::duration_option(document, "stonith-timeout") == std::chrono::seconds(7));
+  CHECK(cib::text_option(document, "fencing-reaction") == "panic");
+  CHECK(cib::number_option(document, "stonith-max-attempts") == 1'000'000);
+}
+
+TEST_CASE("scheduler: schema 4.0 selects the defaults of Pacemaker 3") {
+  TestCib cib;
+  cib.add_fence_device("power");
+  cib.add_clone("a", {{"clone-max", "2"}, {"clone-node-max", "2"}});
+  cib.history.erase("a");
+  cib.lost = {"n1", "n2"};
+  CHECK(CheckedPlan(cib).orders("fence n1", "fence n2"));
+  CHECK(CheckedPlan(cib).has("start a n3"));
+  cib.schema = "pacemaker-4.0";
+  CHECK_FALSE(CheckedPlan(cib).orders("fence n1", "fence n2"));
+  CHECK(CheckedPlan(cib).has("start a:1 n3"));
+}
+
+TEST_CASE("scheduler: the controller's plans for random clusters and their mutations are safe") {
+  for (std::uint64_t seed = 1; seed <= 300; ++seed) {
+    auto document = cib::Document::parse(test::random_cib(seed));
+    REQUIRE(document);
+    for (int round = 0; round < 2; ++round) {
+      INFO("seed " << seed << ": " << (round == 0 ? std::string("unchanged") : mutate(*document, seed)));
+      const auto plan = planner::plan(*document, WallTime{1'700'000'000});
+      REQUIRE(plan);
+      CHECK(to_string(check(*document, *plan)) == "");
+    }
+  }
+}
+
+}  // namespace
+}  // namespace relevo::plan_check::testing
