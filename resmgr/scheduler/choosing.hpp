@@ -122,8 +122,10 @@ class Choosing {
   [[nodiscard]] bool fits(NodeIndex node, const Amounts& needed) const;
   [[nodiscard]] Amounts needs_of(ResourceIndex resource, Counted& counted) const;
   void occupy(ResourceIndex primitive, NodeIndex node);
-  /// Takes the primitive's utilization from the node's free capacity, without counting it as load.
-  void reserve(ResourceIndex primitive, NodeIndex node);
+  /// Adds the primitive's utilization to what is reserved on the node, or removes it if `times` is -1.
+  void reserve(ResourceIndex primitive, NodeIndex node, int times);
+  /// A resource that arrives on a node must leave the reserved capacity free. One that runs there already need not.
+  [[nodiscard]] bool fits_beside_reserved(NodeIndex node, const Amounts& needed) const;
   [[nodiscard]] std::vector<bool> present(InstanceIndex instance) const;
 
   // places_kinds.cpp: primitives, groups, clones, bundles
@@ -183,6 +185,8 @@ class Choosing {
   Table<ResourceIndex, Stage> stages_;
   std::vector<int> load_;      ///< placed primitives by node
   std::vector<Amounts> free_;  ///< capacity left by node
+  /// By node: the utilization of blocked and unmanaged resources that is not yet taken from `free_`.
+  std::vector<Amounts> reserved_;
   Journal journal_;
   bool by_capacity_;
   mutable int depth_ = 0;                                  ///< see Descent

@@ -35,6 +35,7 @@ Choosing::Choosing(const Facts& facts, const Wishes& wishes)
       stages_(facts.resources.size(), Stage::waiting),
       load_(facts.nodes.size()),
       free_(facts.nodes.size()),
+      reserved_(facts.nodes.size()),
       journal_(wishes.contributions),
       by_capacity_(facts.options.strategy != Strategy::plain) {
   std::vector<ColocationIndex> order;
@@ -65,7 +66,7 @@ Places Choosing::choose_all() {
       place.wanted = place.now;
       place.role_wanted = place.role_now;
       // It keeps its capacity on every node where it may be active, whatever its priority.
-      for (const auto r : instance.active) reserve(instance.resource, facts_.records[r].node);
+      for (const auto r : instance.active) reserve(instance.resource, facts_.records[r].node, 1);
       journal_.push_back({instance.resource, *place.now, Question::place, ScoreCause::stays, Score(Score::infinity),
                           instance.copy, std::nullopt, 0});
       if (is_disabled(instance.resource))
@@ -344,7 +345,8 @@ bool Choosing::settle(InstanceIndex instance) {
   const auto& resource = facts_.resources[row.resource];
   const bool active = !row.active.empty();
   if (places_[instance].is_held() && places_[instance].wanted) {
-    ++load_[places_[instance].wanted->value];  // choose_all() has reserved its capacity
+    reserve(row.resource, *places_[instance].wanted, -1);
+    occupy(row.resource, *places_[instance].wanted);
     return true;
   }
   const auto policy = facts_.options.no_quorum;

@@ -81,6 +81,7 @@ std::optional<Choosing::Choice> Choosing::best(const Line& line, const std::vect
   for (std::uint32_t n = 0; n < line.size(); ++n) {
     const Candidate next{NodeIndex(n), line[n].score()};
     if (next.score < Score(0) || !takes(next.node) || (by_capacity_ && !fits(next.node, needed))) continue;
+    if (by_capacity_ && !present[n] && !fits_beside_reserved(next.node, needed)) continue;
     const auto beats = [&](const std::optional<Candidate>& other) {
       return !other || is_better(next.node, next.score, other->node, other->score, present, equals);
     };
@@ -119,11 +120,17 @@ Amounts Choosing::needs_of(ResourceIndex resource, Counted& counted) const {
 
 void Choosing::occupy(ResourceIndex primitive, NodeIndex node) {
   ++load_[node.value];
-  reserve(primitive, node);
+  add(free_[node.value], facts_.resources[primitive].utilization, -1);
 }
 
-void Choosing::reserve(ResourceIndex primitive, NodeIndex node) {
-  add(free_[node.value], facts_.resources[primitive].utilization, -1);
+void Choosing::reserve(ResourceIndex primitive, NodeIndex node, int times) {
+  add(reserved_[node.value], facts_.resources[primitive].utilization, times);
+}
+
+bool Choosing::fits_beside_reserved(NodeIndex node, const Amounts& needed) const {
+  return std::all_of(needed.begin(), needed.end(), [&](const auto& n) {
+    return std::int64_t{n.second} + amount_of(reserved_[node.value], n.first) <= amount_of(free_[node.value], n.first);
+  });
 }
 
 }  // namespace relevo::scheduler

@@ -7,6 +7,7 @@
 #include "resmgr/model/digest.hpp"
 #include "resmgr/scheduler/steps.hpp"
 #include "resmgr/scheduler/steps_past.hpp"
+#include "resmgr/scheduler/unfencing.hpp"
 
 namespace relevo::scheduler {
 namespace {
@@ -311,8 +312,7 @@ std::vector<ResourceIndex> unfencing_devices(const Facts& facts) {
   for (const ResourceIndex r : facts.resources.indexes()) {
     const Resource& resource = facts.resources[r];
     if (!resource.is_fence_device() || resource.instances.empty() || resource.orphan) continue;
-    for (const Attribute& a : meta_attributes(facts, r))
-      if (a.name == "provides" && a.value.find("unfencing") != std::string_view::npos) devices.push_back(r);
+    if (provides_unfencing(facts, r)) devices.push_back(r);
   }
   return devices;
 }
