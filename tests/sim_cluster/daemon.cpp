@@ -63,10 +63,15 @@ void World::perform(Host& host, controller::Output& output) {
       feed_executor(host, executor::Execute{std::move(execute->operation), execute->urgent});
     else if (const auto* cancel = std::get_if<controller::CancelRecurring>(&command))
       feed_executor(host, executor::Cancel{cancel->resource, cancel->task, cancel->interval});
+    else if (const auto* calls = std::get_if<controller::CancelFenceCalls>(&command))
+      feed_executor(host, executor::CancelFenceCalls{calls->transition_key});
   }
   for (const auto& reply : output.replies)
     if (const auto client = process.clients.extract(reply.id)) client.mapped()(reply.answer);
-  if (output.exit) exit_process(host, output.left_running);
+  if (output.panic)
+    on_process(host, 0s, [this, &host] { crash_kernel(host); });
+  else if (output.exit)
+    exit_process(host, output.left_running);
 }
 
 void World::store(Host& host, controller::Persist persist) {

@@ -100,7 +100,9 @@ void World::start_process(Host& host) {
   }
   started.instance = rng_.next();
   started.remembered = host.remembered;
+  started.boot_id = std::to_string(host.boot);
   feed(host, std::move(started));
+  if (planted(PlantedBug::no_grace)) feed(host, FailureGrace{0s, 0s, false});
   if (bus_.at(host.id).up) bus_.connect(host.id);
 }
 

@@ -113,6 +113,7 @@ void draw_fencing(Scenario& scenario, Rng& rng) {
   scenario.agents.device_fails = rng.below(30);
   // A fence loop needs a node that boots faster than its fence device acts.
   scenario.longest_boot = rng.chance(1, 2) ? 8s : 120s;
+  if (scenario.has_storage() && rng.chance(1, 3)) scenario.fence_reaction = "panic";
 }
 
 }  // namespace
@@ -173,6 +174,7 @@ std::vector<cib::Operation> initial_configuration(const Scenario& scenario) {
   if (scenario.has_fencing()) {
     resources += promotable_clone(scenario) + fence_devices(scenario);
     operations.push_back(set_property("stonith-action", scenario.fence_action));
+    operations.push_back(set_property("fence-reaction", scenario.fence_reaction));
     // Agents and devices take up to 100 s, so only one that hangs exceeds these timeouts.
     operations.push_back(set_property("stonith-timeout", "120s"));
     operations.push_back(modify(

@@ -62,9 +62,10 @@ struct Scenario {
   Fencing fencing = Fencing::disabled;
   std::string fence_action = "reboot";
   std::string delay_base, delay_max;  ///< pcmk_delay_base and pcmk_delay_max; empty: not set
-  bool group = false;                 ///< r1 and r2 form a group
-  std::size_t clone_max = 0;          ///< of the promotable clone; 0: one instance on each node
-  bool ranked_scores = false;         ///< the promotion score depends on the node
+  std::string fence_reaction = "stop";
+  bool group = false;          ///< r1 and r2 form a group
+  std::size_t clone_max = 0;   ///< of the promotable clone; 0: one instance on each node
+  bool ranked_scores = false;  ///< the promotion score depends on the node
   AgentBehavior agents;
   Duration longest_boot = 120s;
   Duration duration = 10min;  ///< no new fault episode begins after this time
