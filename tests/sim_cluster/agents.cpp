@@ -59,7 +59,7 @@ void World::kill_agent(Host& host, RunId id, bool timed_out) {
   if (found == host.agents.end()) return;
   const auto& run = found->second;
   log("  {}: {} {} is killed{}", host.name, run.action, run.resource, timed_out ? " after its timeout" : "");
-  if (!run.target) failure_injected_ = true;
+  if (!run.target && (timed_out || !run.recurring)) failure_injected_ = true;
   if (!run.is_fence_agent) apply_operation(host, run, rng_.chance(1, 2));
   if (timed_out && run.action == "stop") host.evidence.stop_failed = true;
   executor::ChildDone done;

@@ -211,13 +211,14 @@ void Bus::reform(const std::vector<NodeId>& members) {
     daemon.delivered = 0;
     daemon.parting = 0;
     hand(daemon, Configuration{Configuration::Kind::regular, ring->id, members});
-    set_quorum(daemon, members, false);
     std::vector<groups::Departure> left;
     for (const auto& m : daemon.group)
       if (std::find(together.begin(), together.end(), m.node) == together.end())
         left.push_back({m, groups::Reason::node_down});
     for (const auto& gone : left) daemon.group.erase(gone.member);
     if (!left.empty()) tell_view(daemon, {}, left);
+    // As in the real daemon, the quorum of a new ring comes after the departures and before the arrivals.
+    set_quorum(daemon, members, false);
     std::vector<Member> joined;
     for (const auto& m : everyone)
       if (daemon.group.insert(m).second) joined.push_back(m);

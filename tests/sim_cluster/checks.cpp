@@ -1,6 +1,8 @@
 // Checks of resources and of the replicated CIB. The checks of fencing are in fence_checks.cpp.
 #include <algorithm>
 
+#include "resmgr/planner/planner.hpp"
+#include "tests/plan_check/plan_check.hpp"
 #include "tests/sim_cluster/world.hpp"
 
 namespace relevo::sim {
@@ -53,6 +55,24 @@ void World::check_operation(Host& host, const AgentRun& run) {
 void World::check_note(const Host& host, const Note& note) {
   if (note.text.starts_with("the status differs")) violation(Check::states_differ, host.name + ": " + note.text);
   if (note.text.find("bug") != std::string::npos) violation(Check::controller_bug, host.name + ": " + note.text);
+}
+
+/// Runs when the DC sends a message. The controller does not expose its plan, so the check plans the same CIB again.
+void World::check_plan(Host& host) {
+  auto& process = *host.process;
+  const auto version = process.controller.version();
+  if (std::exchange(process.checked_version, version) == version) return;
+  // Checking every plan would double the time of a long run.
+  if (scenario_.duration >= 1h && version.num_updates % 16 != 0) return;
+  const auto document = cib::Document::parse(process.controller.snapshot().cib);
+  if (!document) return violation(Check::controller_bug, "cannot read the CIB: " + document.error().message);
+  const auto plan = planner::plan(*document, wall());
+  if (!plan) return violation(Check::controller_bug, "cannot plan: " + plan.error().message);
+  count("checked plans");
+  const auto violations = plan_check::check(*document, *plan);
+  if (violations.empty()) return;
+  log("the CIB of the unsafe plan:\n{}", document->text());
+  violation(Check::unsafe_plan, violations.front().rule + ": " + violations.front().text);
 }
 
 /// Every node must have the same state after the same message.

@@ -21,6 +21,7 @@ void World::feed(Host& host, controller::Input input) {
   if (!host.process || failed()) return;
   auto& process = *host.process;
   auto output = process.controller.step(std::move(input), now_, wall());
+  if (!output.multicasts.empty() && process.controller.is_leader()) check_plan(host);
   perform(host, output);
   const bool synced = process.controller.is_synced();
   if (synced && !process.was_synced) check_changes_after_sync(host);

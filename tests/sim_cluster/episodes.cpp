@@ -118,16 +118,13 @@ void World::remove_node(Host& host) {
   record_fault("node removed", &host);
   count("nodes removed");
   host.evidence.just_added = false;
+  host.broken = true;  // nobody starts the cluster there again
   request(host, controller::StopRequest{});
-  wait_for([this, &host] {
-    ++episode_;  // nobody starts the cluster there again
-    return host.process ? host.name + " does not finish its shutdown" : "";
-  });
+  wait_for([&host] { return host.process ? host.name + " does not finish its shutdown" : ""; });
   if (failed()) return;
-  ++episode_;
   set_switch(host, host.switched_on, false);
   advance(2s);
-  host.in_node_list = host.has_storage_key = false;
+  host.in_node_list = host.has_storage_key = host.broken = false;
   host.disk = {};
   std::erase(nodes_, &host);
   bus_.remove_node(host.id);
@@ -232,14 +229,18 @@ void World::settle() {
   repair_hosts();
   repair_configuration();
   advance(1s);
-  wait_for([this]() -> std::string {
+  auto next_cleanup = now_;
+  wait_for([this, &next_cleanup]() -> std::string {
     repair_hosts();
     if (auto obstacle = cluster_obstacle(); !obstacle.empty()) return obstacle;
     repair_configuration();
     auto reason = unsettled_reason();
     if (!failure_injected_) return reason;
+    if (!reason.empty() && now_ < next_cleanup) return reason;
+    next_cleanup = now_ + 40s;
     log("the administrator cleans up all failures");
-    failure_injected_ = false;
+    // While a service is down, its monitor may have yet to report that, and another cleanup has to follow.
+    failure_injected_ = !reason.empty();
     request(*nodes_.front(), controller::CleanupRequest{"", "", true});
     return "the cleanup has not ended";
   });

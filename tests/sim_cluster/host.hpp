@@ -25,6 +25,7 @@ struct Process {
   int immediate_deadlines = 0;  ///< consecutive steps that asked for the next step at once
   bool may_renew_leases = false;
   bool was_synced = false;
+  cib::Version checked_version;  ///< of the CIB for which check_plan() ran last
   bool paused = false;
   Instant resumed_at;
   std::vector<Event> backlog;                                                       ///< waits for the end of a pause
@@ -90,7 +91,7 @@ struct Host {
   bool switched_on = false;
   bool outlet_a = true, outlet_b = true;
   bool board_dead = false;  ///< the management board lost power with the host
-  bool broken = false;      ///< the host does not boot until it is repaired
+  bool broken = false;      ///< the host neither boots nor starts its daemons until it is repaired
   bool has_storage_key = false;
   bool key_removed_since_boot = false;
   [[nodiscard]] bool has_power() const { return switched_on && (outlet_a || outlet_b); }

@@ -84,7 +84,7 @@ void World::kill_membership(Host& host) {
 }
 
 void World::start_process(Host& host) {
-  if (!host.up || host.paused || !host.in_node_list || host.process) return;
+  if (!host.up || host.paused || !host.in_node_list || host.broken || host.process) return;
   log("{}: relevo-resmgrd starts", host.name);
   host.process = std::make_unique<Process>(executor::CoreOptions{host.name, std::to_string(host.id.value), {}});
   ++host.generation;

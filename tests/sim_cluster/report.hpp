@@ -28,13 +28,14 @@ enum class Check {
   not_settled,
   states_differ,
   controller_bug,
+  unsafe_plan,
 };
 
 /// The names on the command line and in the output, in the order of `Check`.
-inline constexpr std::array<std::string_view, 14> check_names{
-    "active-twice",         "two-primaries",      "healthy-node-fenced",    "double-fence",  "fence-loop",
-    "fence-without-quorum", "start-during-fence", "start-before-unfencing", "needless-stop", "false-failure",
-    "lost-change",          "not-settled",        "states-differ",          "controller-bug"};
+inline constexpr std::array<std::string_view, 15> check_names{
+    "active-twice",         "two-primaries",      "healthy-node-fenced",    "double-fence",   "fence-loop",
+    "fence-without-quorum", "start-during-fence", "start-before-unfencing", "needless-stop",  "false-failure",
+    "lost-change",          "not-settled",        "states-differ",          "controller-bug", "unsafe-plan"};
 
 [[nodiscard]] inline std::string_view name_of(Check check) { return check_names.at(static_cast<std::size_t>(check)); }
 

@@ -147,6 +147,7 @@ class World {
   void check_limits(const std::string& resource);
   void check_operation(Host& host, const AgentRun& run);
   void check_note(const Host& host, const Note& note);
+  void check_plan(Host& host);
   void check_digest(const Host& host, const Handed& message);
   void check_changes_after_sync(const Host& host);
   void check_changes_kept(const std::string& cib);
