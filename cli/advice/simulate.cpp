@@ -30,6 +30,7 @@ struct Comparison {
 /// Resources of either side, in the order in which they are now.
 std::vector<Comparison> compare(const std::vector<Position>& before, const std::vector<Position>& after) {
   std::vector<Comparison> all;
+  all.reserve(before.size());
   for (const auto& one : before) all.push_back({one.resource, one.state, "Stopped"});
   for (const auto& one : after) {
     auto known = std::find_if(all.begin(), all.end(), [&](const auto& row) { return row.resource == one.resource; });

@@ -26,6 +26,7 @@ void expect_much_memory() {
   (void)unused;
   // Only a wish: whatever the answer is, the memory is there
   if (const auto end = end_of_heap(); end > begin)
+    // NOLINTNEXTLINE(performance-no-int-to-ptr): the address comes from the kernel.
     (void)::madvise(reinterpret_cast<void*>(begin), end - begin, MADV_HUGEPAGE);
 }
 

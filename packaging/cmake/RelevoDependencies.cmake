@@ -32,7 +32,7 @@ if(RELEVO_TESTS)
   find_package(Catch2 QUIET)
   relevo_require_version(Catch2 "${Catch2_VERSION}" 2.13)
   if(Catch2_VERSION VERSION_GREATER_EQUAL 3)
-    target_include_directories(Catch2::Catch2WithMain INTERFACE ${CMAKE_SOURCE_DIR}/tests/support/catch2_v3)
+    target_include_directories(Catch2::Catch2 INTERFACE ${CMAKE_SOURCE_DIR}/tests/support/catch2_v3)
   endif()
 endif()
 

@@ -9,6 +9,27 @@ set(RELEVO_SUPPORT ${CMAKE_SOURCE_DIR}/tests/support)
 add_custom_target(relevo_house)  # what the link tests need built
 add_custom_target(relevo_unit_tests)  # the programs of the tests with the label "unit"
 
+# The sanitizer build compiles nearly everything a second time in CI, so it precompiles the headers that most files include.
+# Other builds do not, because that would hide a missing #include. Libraries (-fPIC) and programs (-fPIE) each need their own.
+if(RELEVO_SANITIZE AND RELEVO_TESTS AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+  add_library(relevo_library_headers STATIC EXCLUDE_FROM_ALL ${RELEVO_SUPPORT}/empty_main.cpp)
+  add_executable(relevo_test_headers EXCLUDE_FROM_ALL ${RELEVO_SUPPORT}/empty_main.cpp)
+  foreach(target relevo_library_headers relevo_test_headers)
+    target_link_libraries(${target} PRIVATE fmt::fmt)
+    target_precompile_headers(${target} PRIVATE <algorithm> <array> <chrono> <filesystem> <functional> <map> <memory> <optional>
+      <set> <span> <string> <variant> <vector> <fmt/format.h> <tl/expected.hpp>)
+  endforeach()
+  target_link_libraries(relevo_test_headers PRIVATE Catch2::Catch2)
+  target_precompile_headers(relevo_test_headers PRIVATE <catch2/catch.hpp>)
+endif()
+
+function(relevo_reuse_headers target provider)
+  if(TARGET ${provider})
+    target_link_libraries(${target} PRIVATE fmt::fmt)
+    target_precompile_headers(${target} REUSE_FROM ${provider})
+  endif()
+endfunction()
+
 function(relevo_library name kind)
   cmake_parse_arguments(ARG "" "" "SOURCES;DEPS;ALONE" ${ARGN})
   if(NOT kind MATCHES "^(PURE|SHELL)$")
@@ -25,6 +46,7 @@ function(relevo_library name kind)
   add_library(${lib} STATIC ${ARG_SOURCES})
   target_link_libraries(${lib} PUBLIC ${ARG_DEPS})
   set_target_properties(${lib} PROPERTIES LINKER_LANGUAGE CXX)
+  relevo_reuse_headers(${lib} relevo_library_headers)
   set_property(GLOBAL APPEND PROPERTY RELEVO_ROOMS ${name})
   if(NOT RELEVO_TESTS)
     return()
@@ -49,6 +71,7 @@ function(relevo_test name)
   cmake_parse_arguments(ARG "ALONE;PATHS" "" "SOURCES;DEPS" ${ARGN})
   add_executable(test_${name} ${ARG_SOURCES})
   target_link_libraries(test_${name} PRIVATE ${ARG_DEPS} Catch2::Catch2WithMain)
+  relevo_reuse_headers(test_${name} relevo_test_headers)
   # A third of a full build was the optimizer, at work on code that runs once.
   target_compile_options(test_${name} PRIVATE $<$<CONFIG:Release>:-Og>)
   set_target_properties(test_${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)

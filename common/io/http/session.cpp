@@ -236,11 +236,13 @@ std::string_view HttpRequest::header(std::string_view name) const {
   return {};
 }
 
+// NOLINTNEXTLINE(performance-unnecessary-value-param): callers hand the response over.
 void HttpExchange::answer(HttpResponse response) const {
   const auto session = impl_->session.lock();
   if (!session || impl_->begun || std::exchange(impl_->ended, true)) return;
   session->answer(response);
 }
+// NOLINTNEXTLINE(performance-unnecessary-value-param): callers hand the response over.
 void HttpExchange::begin(HttpResponse head) const {
   const auto session = impl_->session.lock();
   if (!session || impl_->ended || std::exchange(impl_->begun, true)) return;
