@@ -7,6 +7,7 @@
 #include "common/base/rng.hpp"
 #include "membership/arbiter/client.hpp"
 #include "membership/arbiter/server.hpp"
+#include "tests/support/scaled.hpp"
 
 using namespace relevo;
 using namespace relevo::arbiter;
@@ -301,7 +302,7 @@ TEST_CASE("arbiter: without the arbiter the vote is over after its lease", "[arb
 }
 
 TEST_CASE("arbiter: whatever breaks, nodes of two rings never act on the vote at one time, and peace brings it back", "[arbiter]") {
-  for (std::uint64_t seed = 1; seed <= 1000; ++seed) {
+  for (std::uint64_t seed = 1; seed <= relevo::test::scaled(1000U); ++seed) {
     Rng rng(seed);
     const auto count = static_cast<std::uint32_t>(2 + rng.below(5));
     World w(count, seed, rng.chance(1, 3) ? Algorithm::lms : Algorithm::ffsplit);

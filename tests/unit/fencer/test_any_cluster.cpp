@@ -4,6 +4,7 @@
 #include <set>
 
 #include "cluster.hpp"
+#include "tests/support/scaled.hpp"
 
 using namespace relevo::fencer::testing;
 using relevo::Rng;
@@ -111,7 +112,7 @@ bool switched_off(const Course& course, const std::string& device) {
 
 TEST_CASE("any cluster: a job ends, and a success is one") {
   std::size_t successes = 0, failures = 0;
-  for (std::uint64_t seed = 1; seed <= 3000; ++seed) {
+  for (std::uint64_t seed = 1; seed <= relevo::test::scaled(3000U); ++seed) {
     INFO("seed " << seed);
     Rng rng(seed);
     const auto d = draw(rng);
@@ -136,6 +137,6 @@ TEST_CASE("any cluster: a job ends, and a success is one") {
     REQUIRE(is_whole_level);
     REQUIRE(follow(d, seed).text == course.text);
   }
-  CHECK(successes > 500);
-  CHECK(failures > 500);
+  CHECK(successes > relevo::test::scaled(500U));
+  CHECK(failures > relevo::test::scaled(500U));
 }

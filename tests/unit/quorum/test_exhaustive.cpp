@@ -8,6 +8,7 @@
 
 #include "common/base/rng.hpp"
 #include "membership/quorum/quorum.hpp"
+#include "tests/support/scaled.hpp"
 
 using namespace relevo;
 using quorum::Info;
@@ -251,7 +252,7 @@ TEST_CASE("quorum: every cut of six nodes, with and without a full start before,
 
 TEST_CASE("quorum: rings that break while what decides is changing, restarts and windows: never two quorate rings", "[quorum]") {
   std::uint64_t quorate_seen = 0;
-  for (std::uint64_t seed = 1; seed <= (deep() ? 200000U : 3000U); ++seed) {
+  for (std::uint64_t seed = 1; seed <= (deep() ? 200000U : relevo::test::scaled(3000U)); ++seed) {
     Rng rng(seed);
     const auto n = static_cast<std::uint32_t>(2 + rng.below(5));
     const auto options = combinations(n);
@@ -286,5 +287,5 @@ TEST_CASE("quorum: rings that break while what decides is changing, restarts and
       }
     }
   }
-  CHECK(quorate_seen > 10000);
+  CHECK(quorate_seen > relevo::test::scaled(10000U));
 }

@@ -10,6 +10,7 @@
 #include "common/base/rng.hpp"
 #include "common/base/text.hpp"
 #include "membership/reload/agreement.hpp"
+#include "tests/support/scaled.hpp"
 
 using namespace relevo;
 using namespace relevo::reload;
@@ -150,9 +151,13 @@ class Storm {
     if (ring == nullptr) return;
     auto& host = hosts_[node];
     switch (rng_.below(4)) {
-      case 0: return send(node);
-      case 1: return answer(node);
-      case 2: host.received = std::min(ring->order.size(), host.received + 1); return;
+      case 0:
+        return send(node);
+      case 1:
+        return answer(node);
+      case 2:
+        host.received = std::min(ring->order.size(), host.received + 1);
+        return;
       default:
         if (host.delivered < safe_until(*ring)) deliver_one(node, *ring);
     }
@@ -255,7 +260,7 @@ class Storm {
 
 TEST_CASE("storms: whatever breaks, all nodes run by one configuration in the end, and a no is a no", "[reload]") {
   std::size_t changed = 0, unchanged = 0, refused = 0, split_commits = 0;
-  for (std::uint64_t seed = 1; seed <= 20000; ++seed) {
+  for (std::uint64_t seed = 1; seed <= relevo::test::scaled(20000U); ++seed) {
     Storm storm(seed, static_cast<std::uint32_t>(2 + seed % 4));
     storm.run();
     INFO("seed " << seed);
@@ -276,8 +281,8 @@ TEST_CASE("storms: whatever breaks, all nodes run by one configuration in the en
     if (commits != 0 && commits < storm.hosts_.size()) ++split_commits;
   }
   // A test that never came to the interesting places would prove nothing.
-  CHECK(changed > 500);
-  CHECK(unchanged > 100);
-  CHECK(refused > 100);
-  CHECK(split_commits > 100);
+  CHECK(changed > relevo::test::scaled(500U));
+  CHECK(unchanged > relevo::test::scaled(100U));
+  CHECK(refused > relevo::test::scaled(100U));
+  CHECK(split_commits > relevo::test::scaled(100U));
 }
