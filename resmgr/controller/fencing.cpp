@@ -49,7 +49,6 @@ void Fencing::advance(Task& task, const FenceEntry& entry, Instant now, WallTime
                       std::vector<Message>& messages) const {
   auto& job = task.job;
   if (std::exchange(task.suspended, false)) {
-    task.resume_at = now + grace_;
     task.reported = false;
     job.send_again();
   }
@@ -67,7 +66,7 @@ void Fencing::advance(Task& task, const FenceEntry& entry, Instant now, WallTime
     messages.emplace_back(
         Fenced{entry.number, outcome->success, outcome->node, outcome->devices, outcome->reason, wall});
     task.reported = true;
-  } else if (now >= task.resume_at || !job.is_about_to_fence()) {
+  } else if (!entry.dispatched || now >= resume_at_ || !job.is_about_to_fence()) {
     job.send(messages, wall);
   }
 }
@@ -94,7 +93,7 @@ void Fencing::send_again() {
 std::optional<Instant> Fencing::next_deadline(Instant last_step) const {
   std::optional<Instant> next;
   for (const auto& [number, task] : tasks_)
-    for (const auto due : {task.job.next_deadline(), std::optional(task.resume_at)})
+    for (const auto due : {task.job.next_deadline(), std::optional(resume_at_)})
       if (due && *due > last_step && (!next || *due < *next)) next = due;
   return next;
 }

@@ -18,6 +18,7 @@ class Fencing {
   void set_self(const groups::Member& self, std::uint64_t instance) { self_ = self, instance_ = instance; }
   /// How long a partition that has regained quorum waits before it continues an interrupted fence.
   void set_grace(Duration grace) { grace_ = grace; }
+  void on_quorum(Instant now) { resume_at_ = now + grace_; }
 
   /// Returns what is due in this step: calls of fence agents, and outcomes.
   [[nodiscard]] std::vector<Message> perform(const Replica& replica, Instant now, WallTime wall);
@@ -36,7 +37,6 @@ class Fencing {
     FenceJob job;
     bool reported = false;   ///< its outcome was sent
     bool suspended = false;  ///< the partition has no quorum
-    Instant resume_at{};     ///< no fencing call before this
   };
   [[nodiscard]] bool is_mine(const Replica& replica, const FenceEntry& entry) const;
   Task& begin(const Replica& replica, const FenceEntry& entry, Instant now, WallTime wall);
@@ -45,6 +45,7 @@ class Fencing {
   groups::Member self_;
   std::uint64_t instance_ = 0;
   Duration grace_ = default_failure_grace;
+  Instant resume_at_;                    ///< an interrupted fence makes no fencing call before this
   std::map<std::uint64_t, Task> tasks_;  ///< by the entry's number
 };
 

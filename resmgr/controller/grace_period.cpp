@@ -9,8 +9,8 @@ constexpr auto pause_noticed_within = std::chrono::seconds(1);
 
 }  // namespace
 
-bool grace_applies(const FailureGrace& timers, const cib::Document& cib) {
-  return timers.without_fencing || cib::bool_option(cib, "stonith-enabled");
+bool grace_applies(const FailureGrace& timers, const Replica& replica) {
+  return timers.without_fencing || replica.is_fencing_enabled();
 }
 
 void GracePeriod::observe(const Replica& replica, bool connected, bool synced, Instant now) {
@@ -18,7 +18,7 @@ void GracePeriod::observe(const Replica& replica, bool connected, bool synced, I
   if (connected && synced && replica.may_act()) {
     end_.reset();
     // A DC of an older release does not wait, so nothing may be kept here either.
-    const bool applies = replica.level() >= safe_fencing_level && grace_applies(timers_, replica.cib());
+    const bool applies = replica.level() >= safe_fencing_level && grace_applies(timers_, replica);
     length_ = applies ? timers_.after_detection : Duration::zero();
     // Without fencing, the end of the lease is what keeps an address from being on two nodes.
     lease_extension_ = applies && replica.is_fencing_enabled() ? timers_.total : length_;

@@ -12,7 +12,7 @@
 namespace relevo::controller {
 
 /// Whether a mistake about a silent node is expensive: fencing is on, or the administrator has set `token`.
-[[nodiscard]] bool grace_applies(const FailureGrace& timers, const cib::Document& cib);
+[[nodiscard]] bool grace_applies(const FailureGrace& timers, const Replica& replica);
 
 class GracePeriod {
  public:

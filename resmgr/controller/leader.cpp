@@ -69,7 +69,7 @@ void Leader::reset(const Replica& replica, bool newcomer, Instant now) {
     if (member || (stands == Standing::left && !unknown))
       absent_.erase(node);
     else if (known == absent_.end() || (stands == Standing::process_gone && known->second.standing != stands))
-      absent_[node] = {now, stands, false, leases, false, grace_applies(grace_, replica.cib()), newcomer};
+      absent_[node] = {now, stands, false, leases, false, grace_applies(grace_, replica), newcomer};
     else
       known->second.told = false;
   }
@@ -91,7 +91,7 @@ void Leader::on_departure(const Replica& replica, NodeId node, Standing standing
   else
     absent = {now, standing, false, false};
   absent.standing = standing;
-  absent.has_grace = absent.has_grace || grace_applies(grace_, replica.cib());
+  absent.has_grace = absent.has_grace || grace_applies(grace_, replica);
   absent.unseen = standing == Standing::lost && woke_ && now < *woke_ + found_again_within;
 }
 
@@ -159,7 +159,7 @@ std::set<std::string> Leader::guarded(const Replica& replica, Instant now) const
 }
 
 bool Leader::has_grace(const Replica& replica, const Absent& absent) const {
-  return absent.has_grace || grace_applies(grace_, replica.cib());
+  return absent.has_grace || grace_applies(grace_, replica);
 }
 
 Duration Leader::patience(const Replica& replica, const Absent& absent) const {

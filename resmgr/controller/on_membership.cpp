@@ -69,7 +69,10 @@ void Controller::Impl::on(QuorumView&& input, Turn& turn) {
     without_quorum_since = turn.now;
   const auto version = replica.cib().version();
   if (replica.set_quorum(input)) leader.on_change();
-  if (!before && input.quorate) leader.on_quorum(!was_in_doubt, turn.now);
+  if (!before && input.quorate) {
+    leader.on_quorum(!was_in_doubt, turn.now);
+    if (!was_in_doubt) fencing.on_quorum(turn.now);
+  }
   if (before != input.quorate)
     turn.say(input.quorate ? Level::notice : Level::warning, "quorum {}: {}", input.quorate ? "gained" : "lost",
              input.reason);

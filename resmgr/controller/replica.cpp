@@ -16,9 +16,14 @@
 namespace relevo::controller {
 
 void Replica::start(cib::Document cib, std::uint64_t lineage, Trail trail) {
-  cib_ = std::move(cib);
+  set_cib(std::move(cib));
   lineage_ = lineage;
   trail_ = std::move(trail);
+}
+
+void Replica::set_cib(cib::Document cib) {
+  cib_ = std::move(cib);
+  fencing_enabled_ = cib::bool_option(cib_, "stonith-enabled");
 }
 
 void Replica::add_names(const std::vector<NodeName>& names) {

@@ -153,7 +153,7 @@ class Replica {
   [[nodiscard]] std::string disk_text() const { return cib_.disk_text(); }
 
   [[nodiscard]] const Fences& fences() const { return fences_; }
-  [[nodiscard]] bool is_fencing_enabled() const { return cib::bool_option(cib_, "stonith-enabled"); }
+  [[nodiscard]] bool is_fencing_enabled() const { return fencing_enabled_; }
   [[nodiscard]] bool may_fence() const;
   /// The node has a synced resource manager.
   [[nodiscard]] bool is_member(NodeId node) const;
@@ -174,6 +174,7 @@ class Replica {
 
  private:
   void touch();
+  void set_cib(cib::Document cib);
   [[nodiscard]] bool has_votes() const { return is_enough(seniority_); }
   [[nodiscard]] std::uint32_t votes_of(const std::vector<groups::Member>& members) const;
   [[nodiscard]] std::uint32_t votes_of_nodes() const;
@@ -207,6 +208,7 @@ class Replica {
   void clean(NodeId node, const NamedResource& named, bool refresh, Cleaned& cleaned);
 
   cib::Document cib_;
+  bool fencing_enabled_ = true;  ///< read from the CIB once, because every step asks for it
   std::uint64_t lineage_ = 0;
   Trail trail_;
   bool established_ = false;

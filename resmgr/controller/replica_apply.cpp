@@ -95,7 +95,7 @@ Answer Replica::run(const cib::Change& change, bool& configuration_changed) {
   auto applied = cib::apply(cib_, change, feature_set());
   if (!applied) return applied.error();
   const auto before = cib_.version();
-  cib_ = std::move(applied->document);
+  set_cib(std::move(applied->document));
   configuration_changed = applied->configuration_changed;
   if (configuration_changed) trail_.changed(place_of(ring_.ring, together_), before, cib_.version());
   if (applied->changed) {

@@ -35,7 +35,7 @@ std::string apart_file(const cib::Version& version) {
 Status Replica::load(const Image& image, const groups::Member& chosen, const std::map<groups::Member, Hello>& all) {
   auto cib = cib::Document::parse(model::readable(image.cib));
   if (!cib) return in_context(cib.error(), "the CIB sent by another member");
-  cib_ = std::move(*cib);
+  set_cib(std::move(*cib));
   lineage_ = image.lineage;
   trail_ = all.at(chosen).details.trail;
   established_ = image.established;

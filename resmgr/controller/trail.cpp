@@ -31,9 +31,8 @@ Result<TrailStep> parse_step(std::string_view word) {
   const auto colon = word.find(':');
   if (colon == std::string_view::npos) return no_step(word);
   TrailStep step;
-  const auto* end = word.data() + colon;
-  const auto read = std::from_chars(word.data(), end, step.place, 16);
-  if (read.ec != std::errc{} || read.ptr != end) return no_step(word);
+  const auto read = std::from_chars(word.begin(), word.begin() + colon, step.place, 16);
+  if (read.ec != std::errc{} || read.ptr != word.begin() + colon) return no_step(word);
   const auto version = parse_version(word.substr(colon + 1));
   if (!version) return pass(version.error());
   step.last = *version;

@@ -56,6 +56,19 @@ TEST_CASE("an outage shorter than the grace period fences no node and stops no r
   CHECK(cluster.nodes[1].core.snapshot().idle);
 }
 
+TEST_CASE("a pause counts towards the grace period from its beginning") {
+  TestCluster cluster(3);
+  cluster.status_works = false;
+  cluster.pause(3, 900ms);  // an idle process sleeps for that long
+  cluster.connect({{1, 2}});
+  cluster.pause(3, 2s);
+  cluster.connect({{1, 2}, {3}});
+  cluster.pass(800ms);
+  CHECK(cluster.holders("S3") == "n3");
+  cluster.pass(400ms);
+  CHECK(cluster.holders("S3").empty());
+}
+
 TEST_CASE("a node that stays silent stops its resources, and is then fenced once") {
   TestCluster cluster(3);
   dispatch_fence_of_n3(cluster);
@@ -87,6 +100,19 @@ TEST_CASE("a partition that regains quorum waits a whole grace period for the mi
   CHECK(cluster.count("reboot") == 0);
   cluster.pass(1s);
   CHECK(cluster.count("reboot n3") == 1);
+}
+
+TEST_CASE("a fence that another node takes over waits for the grace period after quorum is regained") {
+  TestCluster cluster(3);
+  dispatch_fence_of_n3(cluster);
+  cluster.power_off(1);
+  cluster.connect({{2}, {3}});
+  cluster.boot(1);
+  cluster.connect({{1, 2}, {3}});
+  cluster.pass(2900ms);
+  CHECK(cluster.count("reboot") == 1);
+  cluster.pass(1s);
+  CHECK(cluster.count("reboot") == 2);
 }
 
 TEST_CASE("without fencing, the grace period applies only if a token is set") {

@@ -106,6 +106,12 @@ class TestCluster {
       deliver();
     }
   }
+  /// The node's process does not run for that long, while the others do.
+  void pause(std::uint32_t id, Duration time) {
+    nodes[id].powered = false;
+    pass(time);
+    nodes[id].powered = true;
+  }
   void input(std::uint32_t id, Input value) {
     feed(id, std::move(value));
     deliver();
