@@ -1,12 +1,11 @@
 // Which devices are tried for a node, and in which order: the topology, or what there is.
-#include <regex.h>
-
 #include <algorithm>
 #include <map>
 
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/fencer/devices.hpp"
+#include "resmgr/model/pattern.hpp"
 #include "resmgr/scheduler/unfencing.hpp"
 
 namespace relevo::fencer {
@@ -15,11 +14,8 @@ namespace {
 using scheduler::Facts;
 
 bool matches(std::string_view pattern, const std::string& name) {
-  regex_t compiled;
-  if (regcomp(&compiled, std::string(pattern).c_str(), REG_EXTENDED | REG_NOSUB) != 0) return false;
-  const bool found = regexec(&compiled, name.c_str(), 0, nullptr, 0) == 0;
-  regfree(&compiled);
-  return found;
+  const auto compiled = model::Pattern::compile(pattern);
+  return compiled && compiled->matches(name);
 }
 
 bool has_attribute(const Facts& facts, const std::string& node, std::string_view name, std::string_view value) {
