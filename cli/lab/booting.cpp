@@ -99,6 +99,10 @@ Status write_units() {
     return done;
   for (const auto* name : {"getty.target", "systemd-logind.service"})
     fs::create_symlink("/dev/null", std::string(units) + name, error);
+  // The generator would turn the machine's SysV init scripts into units and start the enabled ones.
+  const fs::path generators = "/etc/systemd/system-generators";
+  fs::create_directories(generators, error);
+  fs::create_symlink("/dev/null", generators / "systemd-sysv-generator", error);
   const bool has_hostd = io::file_exists(io::installation().daemons + "/relevo-hostd");  // it has its own package
   for (const std::string unit : {"relevo-membershipd", "relevo-resmgrd", "relevo-hostd-helper", "relevo-hostd"}) {
     if (unit.starts_with("relevo-hostd") && !has_hostd) continue;

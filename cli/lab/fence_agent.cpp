@@ -76,7 +76,10 @@ int fence_agent_main(const std::vector<std::string>& args) {
     return refuse(fmt::format("'{}' is no action: on, off, reboot, status, list, monitor", action));
   if (needs_node && node.empty()) return refuse("which node? -n nodo2");
   const auto answer = ask(needs_node ? action + " " + node : "list");
-  if (!answer) return print_error(answer.error());
+  if (!answer) {
+    print_error(answer.error());
+    return exit_failed;  // the exit code of some errors is 2, which would mean "off"
+  }
   if (action == "list" || action == "status") fmt::print("{}", *answer);
   return action == "status" && trim(*answer).ends_with(",OFF") ? exit_off : exit_ok;
 }

@@ -37,6 +37,7 @@ def test():
         expect(agent(lab, "nodo1", "-o", "on", "-n", "nodo2").returncode == 0 and is_on(lab, "nodo2"), "it is switched on again")
 
         lab.lab("pause", "nodo2")
+        expect(agent(lab, "nodo1", "-o", "status", "-n", "nodo2").returncode == 0, "the status of a paused host is on")
         expect(agent(lab, "nodo1", "-o", "reboot", "-n", "nodo2").returncode == 0, "a paused host is switched off")
         wait_until("it is on again", lambda: is_on(lab, "nodo2") and not state(lab, "nodo2")["paused"])
 
@@ -54,6 +55,8 @@ def test():
 
         for words, reason in ((("-o", "off", "-n", "client"), "client is no node"),
                               (("-o", "off", "-n", "nodo9"), "has no host 'nodo9'"),
+                              (("-o", "status", "-n", "client"), "client is no node"),
+                              (("-o", "status", "-n", "nodo9"), "has no host 'nodo9'"),
                               (("-o", "status"), "which node"), (("-o", "explode", "-n", "nodo2"), "is no action")):
             done = agent(lab, on[0], *words)
             expect(done.returncode == 1 and reason in done.stderr, f"{' '.join(words)} is refused: {reason}")
