@@ -16,6 +16,7 @@
 #include "common/io/root.hpp"
 #include "common/xml/parse.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/model/fence_agent_traits.hpp"
 #include "resmgr/model/fence_agents.hpp"
 
 namespace relevo::cli::catalogue {
@@ -45,7 +46,8 @@ std::vector<std::string> listed(const Names& names) { return {names.begin(), nam
 
 Names ocf_types(const std::string& provider) {
   Names types;
-  for (const auto& folder : ocf_folders()) types.merge(names_in(folder + "/resource.d/" + provider, false));
+  for (const auto& folder : ocf_folders())
+    types.merge(names_in(fmt::format("{}/resource.d/{}", folder, provider), false));
   return types;
 }
 
@@ -104,8 +106,19 @@ std::optional<std::string> written_title(const std::string& script) {
   return std::string(title);
 }
 
+Result<std::string> glue_metadata(const std::string& plugin) {
+  if (::access(model::glue_program, X_OK) != 0)
+    return fail(ErrorKind::not_found, "{} is a plugin of cluster-glue: install that package on every node", plugin);
+  // The program prints metadata even for a plugin that does not exist.
+  const auto installed = words(answer_of({model::glue_program, {"-L"}, {}}, plugin).value_or(""));
+  if (std::find(installed.begin(), installed.end(), plugin) == installed.end())
+    return fail(ErrorKind::not_found, "cluster-glue has no plugin {}: 'stonith -L' lists the installed ones", plugin);
+  return answer_of({model::glue_program, {"-t", plugin, "-m"}, {}}, plugin);
+}
+
 /// The cluster says itself what is to be done and to whom: nobody has to configure that.
 Result<std::string> fence_metadata(const Agent& agent) {
+  if (model::is_glue_plugin(agent.type)) return glue_metadata(agent.type);
   std::string program;
   for (const std::string folder : model::fence_agent_folders)
     if (program.empty() && ::access((folder + "/" + agent.type).c_str(), X_OK) == 0)
@@ -128,7 +141,12 @@ Result<std::string> fence_metadata(const Agent& agent) {
 }  // namespace
 
 Result<Agent> parse_agent(std::string_view name) {
-  const auto parts = split(name, ':');
+  auto parts = split(name, ':');
+  if (parts.size() == 2 && parts[0] == "stonith" && model::is_glue_plugin(parts[1]))
+    return Agent{parts[0], "", parts[1]};
+  // The instance of a template unit may contain colons: systemd:worker@a:b.service.
+  if (parts.size() > 2 && (parts[0] == "systemd" || parts[0] == "service") && parts[1].find('@') != std::string::npos)
+    parts = {parts[0], std::string(name.substr(parts[0].size() + 1))};
   const bool is_ocf = parts[0] == "ocf";
   bool fits = parts.size() == (is_ocf ? 3U : 2U);
   for (const auto& part : parts) fits = fits && !part.empty() && part[0] != '.' && part.find('/') == std::string::npos;

@@ -5,7 +5,10 @@
 #include <array>
 #include <map>
 
+#include "cli/catalogue/catalogue.hpp"
 #include "cli/crm/builder.hpp"
+#include "cli/lowlevel/fence_agents.hpp"
+#include "cli/verbs/fence_devices.hpp"
 #include "cli/verbs/lookup.hpp"
 #include "cli/verbs/pairs.hpp"
 #include "cli/verbs/references.hpp"
@@ -13,6 +16,19 @@
 #include "common/xml/tree.hpp"
 
 namespace relevo::cli::crm {
+namespace {
+
+/// Adds `provides=unfencing` to a new fence device whose agent needs it.
+void add_unfencing(verbs::Draft& draft, pugi::xml_node device) {
+  for (const auto& set : device.children("meta_attributes"))
+    if (set.find_child_by_attribute("nvpair", "name", "provides")) return;
+  const auto facts = lowlevel::ask_fence_agent({"stonith", "", std::string(xml::attribute_or(device, "type"))});
+  if (!facts) return;
+  if (const auto meta = verbs::with_unfencing({}, *facts); !meta.empty())
+    verbs::update_block(draft, device, "meta_attributes", meta);
+}
+
+}  // namespace
 
 void Builder::node() {
   auto first = words_.take();
@@ -30,13 +46,17 @@ void Builder::primitive(const char* tag) {
   auto agent = words_.take();
   if (!id.empty() && agent.empty())
     return change_.refuse(fmt::format("{}: its agent is missing: CLASS:[PROVIDER:]TYPE", id));
+  const bool is_new = !verbs::find_resource(draft_.document(), id);
   auto element = begin("resources", tag, id);
   if (!element) return;
   if (agent.starts_with('@')) {
     xml::set_attribute(element, "template", agent.substr(1));
   } else {
     if (agent.find(':') == std::string::npos && find_agent_) agent = find_agent_(agent);
-    const auto parts = split(agent, ':');
+    auto parts = split(agent, ':');
+    // The name of a systemd unit may contain colons.
+    if (const auto parsed = catalogue::parse_agent(agent); parsed && parsed->provider.empty())
+      parts = {parsed->standard, parsed->type};
     if (parts.size() < 2 || parts.size() > 3)
       return change_.refuse(fmt::format("{}: '{}' is no agent: CLASS:[PROVIDER:]TYPE", id, agent));
     xml::set_attribute(element, "class", parts[0]);
@@ -44,6 +64,7 @@ void Builder::primitive(const char* tag) {
     xml::set_attribute(element, "type", parts.back());
   }
   blocks(element, "params");
+  if (is_new && xml::attribute_or(element, "class") == "stonith") add_unfencing(draft_, element);
 }
 
 void Builder::collection(const char* tag, bool promotable) {

@@ -11,7 +11,7 @@ class Builder {
   Builder(verbs::Draft& draft, Rest words, std::string name, Existing existing, const FindAgent& find_agent,
           verbs::Change& change)
       : draft_(draft),
-        words_(std::move(words)),
+        words_(words),
         name_(std::move(name)),
         existing_(existing),
         find_agent_(find_agent),

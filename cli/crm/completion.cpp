@@ -76,7 +76,7 @@ Words agents_for(const std::string& begun) {
   const auto standard = begun.substr(0, colon);
   for (const auto& provider : standard == "ocf" ? catalogue::providers() : Words{""})
     for (const auto& type : catalogue::types(standard, provider))
-      names.push_back(standard + ":" + (provider.empty() ? "" : provider + ":") + type);
+      names.push_back(catalogue::to_string({standard, provider, type}));
   return names;
 }
 

@@ -36,7 +36,7 @@ void point_at(const std::string& copy) {
 /// It compares with what is live, and copies that.
 int crm_shadow(Words words) {
   point_at(live);
-  const int code = tool("crm_shadow", std::move(words));
+  const int code = tool("crm_shadow", words);
   point_at(copy_in_use());
   return code;
 }

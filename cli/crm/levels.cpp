@@ -118,7 +118,7 @@ Verb tool_verb(std::string takes, std::string name, Words words) {
   return {std::move(takes), [name = std::move(name), words = std::move(words), takes_word](const Words& more) {
             auto call = words;
             if (takes_word) call.push_back(more[0]);
-            return tool(name, std::move(call));
+            return tool(name, call);
           }};
 }
 /// Failures are forgotten of everything, of a resource, or of that on one node.
@@ -192,7 +192,7 @@ Verbs node_verbs() {
 
 }  // namespace
 
-int tool(const std::string& name, Words words) {
+int tool(const std::string& name, const Words& words) {
   const auto program = lowlevel::find(name);
   return program == nullptr ? complain(name + " is missing") : program(words) == 0 ? 0 : 1;
 }

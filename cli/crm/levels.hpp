@@ -22,6 +22,6 @@ using Verbs = std::map<std::string, Verb>;
 int run_verb(const std::string& level, const std::string& verb, const Words& words);
 
 /// A program with Pacemaker's or Corosync's name. Exit code 0 or 1.
-int tool(const std::string& name, Words words);
+int tool(const std::string& name, const Words& words);
 
 }  // namespace relevo::cli::crm

@@ -146,13 +146,19 @@ void Line::erase(std::size_t from, std::size_t to) {
 
 std::size_t Line::left() const {
   auto at = at_;
-  while (at > 0 && goes_on(text_[--at])) continue;
+  while (at > 0) {
+    --at;
+    if (!goes_on(text_[at])) break;
+  }
   return at;
 }
 
 std::size_t Line::right() const {
   auto at = at_;
-  while (at < text_.size() && goes_on(text_[++at])) continue;
+  while (at < text_.size()) {
+    ++at;
+    if (!goes_on(text_[at])) break;
+  }
   return at;
 }
 

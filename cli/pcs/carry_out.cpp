@@ -14,7 +14,7 @@ namespace {
 
 Status tell_outcome(const Session& session, const std::string& id, bool should_run) {
   const auto nodes = nodes_of(session, id);
-  const auto where = running_text(nodes);
+  const auto where = location_text(session, id);
   if (nodes.empty() != should_run) {
     fmt::print(stderr, "resource '{}' is {}\n", id, where);
     return {};

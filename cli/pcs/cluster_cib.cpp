@@ -117,6 +117,7 @@ Status run_editor(const std::string& path) {
   auto parts = words(chosen);
   parts.push_back(path);
   std::vector<char*> argv;
+  argv.reserve(parts.size() + 1);
   for (auto& part : parts) argv.push_back(part.data());
   argv.push_back(nullptr);
   pid_t pid = 0;
@@ -248,6 +249,7 @@ Status as_node_command(const char* verb, Arguments arguments) {
 }
 
 const std::map<std::string, Status (*)(Arguments)>& commands_on_the_cib() {
+  // NOLINTBEGIN(performance-unnecessary-value-param): the table's function type takes the arguments by value
   static const std::map<std::string, Status (*)(Arguments)> table{
       {"cib", get},
       {"cib-push", push},
@@ -261,6 +263,7 @@ const std::map<std::string, Status (*)(Arguments)>& commands_on_the_cib() {
       {"unstandby", [](Arguments a) { return as_node_command("unstandby", std::move(a)); }},
       {"verify", [](Arguments a) { return verify(a); }},
       {"corosync", [](Arguments a) { return print_membership_config(a); }}};
+  // NOLINTEND(performance-unnecessary-value-param)
   return table;
 }
 

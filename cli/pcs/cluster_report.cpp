@@ -82,7 +82,7 @@ Result<std::string> ask_self(std::vector<std::string> words, const Arguments& ar
 std::string or_reason(const Result<std::string>& text) { return text ? *text : text.error().message + "\n"; }
 
 Result<std::string> configuration(const Arguments& arguments) {
-  const auto text = ask_self({"cluster", "cib"}, arguments);
+  auto text = ask_self({"cluster", "cib"}, arguments);
   if (!text) return text;
   const auto document = xml::parse(*text);
   if (!document) return pass(document.error());
@@ -91,7 +91,7 @@ Result<std::string> configuration(const Arguments& arguments) {
 }
 
 Result<std::string> history(const Arguments& arguments) {
-  const auto text = ask_self({"history"}, arguments);
+  auto text = ask_self({"history"}, arguments);
   if (!text) return text;
   std::string out;
   for (const auto& line : split(*text, '\n')) out += model::without_secrets(line) + "\n";
@@ -131,7 +131,7 @@ Status cluster_report(const Arguments& arguments) {
   if (io::file_exists(file) && !arguments.force)
     return fail(ErrorKind::invalid, "'{}' already exists, use --force to overwrite", file);
   const auto now = std::time(nullptr);
-  const auto from = moment_of(arguments.option("--from"), now - 24 * 3600),
+  const auto from = moment_of(arguments.option("--from"), now - 24L * 3600),
              to = moment_of(arguments.option("--to"), now);
   for (const auto* one : {&from, &to})
     if (!*one) return pass(one->error());

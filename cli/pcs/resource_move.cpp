@@ -103,7 +103,7 @@ Status finish_move(Session& session, const verbs::Placing& placing, bool away, c
   if (!arrived) return arrived;
   if (auto ok = wait_and_look(session, arguments); !ok) return ok;
   if (auto stayed = check_arrival(session, placing, away); !stayed) return stayed;
-  fmt::print(stderr, "resource '{}' is {}\n", placing.resource, running_text(nodes_of(session, placing.resource)));
+  fmt::print(stderr, "resource '{}' is {}\n", placing.resource, location_text(session, placing.resource));
   return {};
 }
 

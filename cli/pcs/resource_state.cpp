@@ -160,9 +160,9 @@ Status resource_restart(Arguments arguments) {
     return fail("{} is not running and so cannot be restarted: 'relevo explain {}' says why", id, id);
   const auto before =
       cib::edit::pair_value(cib::edit::resource_pairs(session->document(), id, "meta_attributes"), "target-role");
-  const auto stopped = set_role(*session, id, "Stopped", limit);
+  auto stopped = set_role(*session, id, "Stopped", limit);
   // Also after a stop that failed: nobody asked to leave it disabled.
-  const auto started = set_role(*session, id, before.value_or(""), limit);
+  auto started = set_role(*session, id, before.value_or(""), limit);
   if (!stopped) return stopped;
   if (!started) return started;
   if (!running_on(*session).contains(id))

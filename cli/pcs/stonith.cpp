@@ -23,6 +23,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/fencer/devices.hpp"
+#include "resmgr/model/fence_parameters.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
@@ -48,8 +49,10 @@ void doubt_hosts(const cib::Document& document, const verbs::Pairs& parameters, 
   const auto known = verbs::node_names(document);
   for (const auto& [option, value] : parameters) {
     if (option != "pcmk_host_list" && option != "pcmk_host_map") continue;
-    for (const auto& entry : fencer::entries_of(value, option == "pcmk_host_list" ? ",;" : ";")) {
-      const auto name = option == "pcmk_host_list" ? entry : entry.substr(0, entry.find(':'));
+    auto names = option == "pcmk_host_list" ? fencer::entries_of(value, ",;") : std::vector<std::string>();
+    if (option == "pcmk_host_map")
+      for (auto& entry : model::parse_host_map(value)) names.push_back(std::move(entry.node));
+    for (const auto& name : names) {
       const auto is_it = [&](const auto& node) { return equals_ignoring_case(node, name); };
       if (std::any_of(known.begin(), known.end(), is_it)) continue;
       const auto meant = verbs::find_node(document, name);

@@ -1,6 +1,7 @@
 // Places of resources; see where.hpp.
 #include "cli/pcs/where.hpp"
 
+#include <algorithm>
 #include <set>
 
 #include "common/base/text.hpp"
@@ -8,6 +9,13 @@
 #include "resmgr/scheduler/facts.hpp"
 
 namespace relevo::cli::pcs {
+namespace {
+
+std::string on_nodes(const std::vector<std::string>& nodes) {
+  return fmt::format("on node{} '{}'", nodes.size() > 1 ? "s" : "", join(nodes, "', '"));
+}
+
+}  // namespace
 
 std::map<std::string, std::string> running_on(const Session& session) {
   std::map<std::string, std::string> places;
@@ -42,7 +50,15 @@ std::vector<std::string> nodes_of(const Session& session, const std::string& res
 
 std::string running_text(const std::vector<std::string>& nodes) {
   if (nodes.empty()) return "not running on any node";
-  return fmt::format("running on node{} '{}'", nodes.size() > 1 ? "s" : "", join(nodes, "', '"));
+  return "running " + on_nodes(nodes);
+}
+
+std::string location_text(const Session& session, const std::string& resource) {
+  auto nodes = nodes_of(session, resource);
+  const auto promoted = nodes_of(session, resource, true);
+  if (promoted.empty()) return running_text(nodes);
+  std::erase_if(nodes, [&](const auto& node) { return std::binary_search(promoted.begin(), promoted.end(), node); });
+  return "promoted " + on_nodes(promoted) + (nodes.empty() ? "" : "; unpromoted " + on_nodes(nodes));
 }
 
 }  // namespace relevo::cli::pcs

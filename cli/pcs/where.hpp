@@ -18,5 +18,7 @@ namespace relevo::cli::pcs {
                                                 bool promoted = false);
 /// `running on node 'n1'`, `running on nodes 'n1', 'n2'`, `not running on any node`
 [[nodiscard]] std::string running_text(const std::vector<std::string>& nodes);
+/// Describes where a resource runs. For a promoted one: `promoted on node 'n1'; unpromoted on nodes 'n2', 'n3'`.
+[[nodiscard]] std::string location_text(const Session& session, const std::string& resource);
 
 }  // namespace relevo::cli::pcs

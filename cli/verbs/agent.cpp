@@ -65,7 +65,8 @@ Result<AgentFacts> read_facts(const std::string& metadata) {
   for (const auto& p : agent.child("parameters").children("parameter")) facts.parameters.push_back(read_parameter(p));
   for (const auto& a : agent.child("actions").children("action"))
     facts.actions.push_back({value_of(a, "name"), value_of(a, "timeout"), value_of(a, "interval"), role_of(a),
-                             value_of(a, "depth"), value_of(a, "start-delay")});
+                             value_of(a, "depth"), value_of(a, "start-delay"), is_true(a, "on_target"),
+                             is_true(a, "automatic")});
   return facts;
 }
 

@@ -26,6 +26,7 @@ struct AgentParameter {
 
 struct AgentAction {
   std::string name, timeout{}, interval{}, role{}, depth{}, start_delay{};
+  bool on_target = false, automatic = false;  ///< set by a fence agent that unfences with its action `on`
 };
 
 struct AgentFacts {

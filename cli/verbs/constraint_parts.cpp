@@ -19,6 +19,7 @@ std::optional<model::Score> typed_score(std::string_view text) {
 
 void check_options(Change& change, const Options& options, const std::vector<Allowed>& allowed) {
   std::vector<std::string> names;
+  names.reserve(allowed.size());
   for (const auto& option : allowed) names.emplace_back(option.name);
   for (const auto& [name, value] : options) {
     const auto found = std::find_if(allowed.begin(), allowed.end(), [&](const auto& a) { return a.name == name; });

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "cli/verbs/fence_devices.hpp"
 #include "cli/verbs/lookup.hpp"
 #include "cli/verbs/parameters.hpp"
 #include "common/xml/tree.hpp"
@@ -77,7 +78,7 @@ Change create(const Asked& asked, const NewResource& wanted, const AskAgent& ask
   Change change;
   check_place(asked, wanted, change);
   if (!change.refusals.empty()) return change;
-  const auto facts = ask(wanted.agent);
+  auto facts = ask(wanted.agent);
   if (!facts) change.object(asked, facts.error().message);
   auto operations = wanted.operations;
   check_operations(asked, facts ? &*facts : nullptr, operations, change);
@@ -90,7 +91,9 @@ Change create(const Asked& asked, const NewResource& wanted, const AskAgent& ask
   Draft draft(asked.document);
   const auto group = wanted.group.empty() ? pugi::xml_node() : open_group(draft, wanted.group, wanted.beside, change);
   if (!change.refusals.empty()) return change;
-  auto primitive = write_primitive(draft, wanted, operations);
+  auto completed = wanted;
+  if (facts && wanted.agent.standard == "stonith") completed.meta = with_unfencing(wanted.meta, *facts);
+  auto primitive = write_primitive(draft, completed, operations);
   if (group) place(group, {primitive}, wanted.beside);
   if (!wanted.bundle.empty()) find_resource(draft.document(), wanted.bundle)->append_move(primitive);
   if (wanted.clone) {

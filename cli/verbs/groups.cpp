@@ -101,6 +101,7 @@ Change add_to_group(const Asked& asked, const std::string& id, const std::vector
   auto group = open_group(draft, id, beside, change);
   if (!group) return change;
   std::vector<pugi::xml_node> members;
+  members.reserve(resources.size());
   for (const auto& resource : resources) members.push_back(*find_resource(draft.document(), resource));
   std::vector<pugi::xml_node> left;
   for (const auto& member : members)

@@ -285,7 +285,8 @@ Change remove_operation(const Asked& asked, const std::string& resource, const O
     if (xml::attribute_or(op, "name") == operation.action &&
         (operation.options.empty() || has_exactly(op, operation.options)))
       fitting.push_back(op);
-  if (!fitting.empty()) return removal_of(fitting.front());
+  for (const auto& op : fitting) change.operations.push_back(removal_of(op).operations.front());
+  if (!fitting.empty()) return change;
   auto typed = operation.action;
   for (const auto& [name, value] : operation.options) typed += fmt::format(" {}={}", name, value);
   change.refuse(fmt::format("Unable to find operation matching: {}", typed));

@@ -6,9 +6,11 @@
 #include <fmt/format.h>
 
 #include "cli/verbs/addresses.hpp"
+#include "cli/verbs/fence_devices.hpp"
 #include "cli/verbs/lookup.hpp"
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/model/cluster_options.hpp"
 
 namespace relevo::cli::verbs {
 namespace {
@@ -19,8 +21,8 @@ std::string quoted(const List& names) { return "'" + join(names, "', '") + "'"; 
 
 /// What the fencer itself takes with each device.
 bool is_for_the_fencer(const Agent& agent, std::string_view name) {
-  return agent.standard == "stonith" &&
-         (name.starts_with("pcmk_") || name == "priority" || name == "provides" || name == "stonith-timeout");
+  return agent.standard == "stonith" && (model::find_option(model::fence_device_options(), name) != nullptr ||
+                                         name == "priority" || name == "provides" || name == "stonith-timeout");
 }
 
 void check_known(const Asked& asked, const Agent& agent, const AgentFacts& facts, const Pairs& parameters,
@@ -80,6 +82,7 @@ void check_parameters(const Asked& asked, const std::string& resource, const Age
   for (const auto& [name, value] : parameters)
     if (is_new && value.empty()) change.refuse(fmt::format("{} cannot be empty", name), name);
   check_known(asked, agent, facts, parameters, change);
+  if (agent.standard == "stonith") check_fence_parameters(asked, parameters, change);
   if (is_new) check_required(asked, facts, parameters, change);
   for (const auto& parameter : facts.parameters) {
     const auto value = value_or(parameters, parameter.name);

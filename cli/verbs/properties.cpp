@@ -28,9 +28,21 @@ std::vector<cib::Operation> set_property(const cib::Document& document, const st
                        xml::escape(block), xml::escape(id), xml::escape(name), xml::escape(value))}};
 }
 
-void check_present(const Asked& asked, const std::map<std::string, std::string>& values, const std::string& name,
-                   Change& change) {
-  if (!values.contains(name))
+/// Returns the other names of the same option that are set, such as `fencing-enabled` for `stonith-enabled`.
+std::vector<std::string> aliases_in(const std::map<std::string, std::string>& values, const std::string& name) {
+  std::vector<std::string> aliases;
+  for (const auto alias : model::accepted_names(name))
+    if (alias != name && values.contains(std::string(alias))) aliases.emplace_back(alias);
+  return aliases;
+}
+
+/// Removes an option under all of its names, so that its default applies again.
+void unset_property(const Asked& asked, const std::map<std::string, std::string>& values, const std::string& name,
+                    Change& change) {
+  const auto aliases = aliases_in(values, name);
+  for (const auto& alias : aliases) change.add(cib::edit::unset_cluster_property(asked.document, alias));
+  change.add(cib::edit::unset_cluster_property(asked.document, name));
+  if (!values.contains(name) && aliases.empty())
     change.object(
         asked,
         fmt::format("Cannot remove property '{}', it is not present in property set 'cib-bootstrap-options'", name));
@@ -48,8 +60,7 @@ Change set_properties(const Asked& asked, const Pairs& pairs) {
   const auto values = properties(asked.document);
   for (const auto& [name, value] : pairs) {
     if (value.empty()) {
-      check_present(asked, values, name, change);
-      change.add(cib::edit::unset_cluster_property(asked.document, name));
+      unset_property(asked, values, name, change);
       continue;
     }
     if (const auto ok = model::check_option(name, value); !ok) change.object(asked, ok.error().message);
@@ -60,8 +71,11 @@ Change set_properties(const Asked& asked, const Pairs& pairs) {
     if (name == "enable-acl" && parse_bool(value).value_or(false) && asked.live)
       change.warnings.emplace_back(
           "this version keeps access lists and does not enforce them: who may talk to the cluster may do everything");
-    if (name == "stonith-watchdog-timeout" && parse_duration(value) != std::chrono::milliseconds(0))
+    if (model::canonical_name(name) == "stonith-watchdog-timeout" &&
+        parse_duration(value) != std::chrono::milliseconds(0))
       change.refuse("stonith-watchdog-timeout can only be unset or set to 0: no watchdog device is in use");
+    // An alias with another value could take precedence over the new one.
+    for (const auto& alias : aliases_in(values, name)) change.add(set_property(asked.document, alias, value));
     change.add(set_property(asked.document, name, value));
   }
   return change;
@@ -70,10 +84,7 @@ Change set_properties(const Asked& asked, const Pairs& pairs) {
 Change unset_properties(const Asked& asked, const std::vector<std::string>& names) {
   Change change;
   const auto values = properties(asked.document);
-  for (const auto& name : names) {
-    check_present(asked, values, name, change);
-    change.add(cib::edit::unset_cluster_property(asked.document, name));
-  }
+  for (const auto& name : names) unset_property(asked, values, name, change);
   return change;
 }
 

@@ -29,3 +29,19 @@ TEST_CASE("parameters: of a name and the older one that it obsoletes, either is 
   CHECK(refusals_for({}) ==
         std::vector<std::string>{"required resource option 'ip' is missing, use --force to override"});
 }
+
+TEST_CASE("parameters: a pcmk_* parameter must exist and have a usable value", "[verbs]") {
+  const auto is_accepted = [](const char* name, const char* value) {
+    return refusals_for({{"ip", "10.0.0.1"}, {name, value}}).empty();
+  };
+  CHECK(is_accepted("pcmk_host_map", R"(n1=1;n2:db\ 3)"));
+  CHECK(is_accepted("pcmk_delay_base", "n1:1s;n2:5"));
+  CHECK(is_accepted("pcmk_delay_base", "5s"));
+  CHECK(is_accepted("pcmk_action_limit", "-1"));
+  CHECK(is_accepted("pcmk_host_check", "none"));
+  CHECK_FALSE(is_accepted("pcmk_host_lsit", "n1"));
+  CHECK_FALSE(is_accepted("pcmk_host_map", "n1:db 3"));
+  CHECK_FALSE(is_accepted("pcmk_delay_base", "n1:soon"));
+  CHECK_FALSE(is_accepted("pcmk_reboot_timeout", "long"));
+  CHECK_FALSE(is_accepted("pcmk_host_check", "static"));
+}
