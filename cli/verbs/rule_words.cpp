@@ -7,6 +7,8 @@
 
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/model/rule_limits.hpp"
+#include "resmgr/model/text_rule.hpp"
 #include "resmgr/rules/date.hpp"
 
 namespace relevo::cli::verbs {
@@ -20,6 +22,7 @@ struct Condition {
   Options fields;
   std::vector<Condition> parts;  ///< of a rule
   std::string id_end = "-expr";  ///< behind the id of the rule that it stands in
+  std::size_t depth = 0;         ///< levels of rules, this one included
 };
 
 const std::vector<std::string>& comparisons() {
@@ -64,6 +67,10 @@ class RuleReader {
   [[nodiscard]] std::string next() { return at_ < words_.size() ? words_[at_++] : std::string{}; }
   [[nodiscard]] bool is_next(std::string_view word) const { return at_ < words_.size() && words_[at_] == word; }
 
+  static Result<Condition> too_deep() {
+    return fail(ErrorKind::invalid, "it has more than {} levels of nesting; simplify it", model::max_rule_depth);
+  }
+
   Result<Condition> read_chain() {
     auto left = read_one();
     bool is_closed = is_closed_;
@@ -72,7 +79,10 @@ class RuleReader {
       auto right = read_one();
       if (!right) return right;
       const bool goes_on = left->element == "rule" && left->attributes.front().second == word && !is_closed;
+      const auto depth = std::max(left->depth + (goes_on ? 0 : 1), right->depth + 1);
+      if (depth > model::max_rule_depth) return too_deep();
       if (!goes_on) left = Condition{"rule", {{"boolean-op", word}}, "", {}, {std::move(*left)}};
+      left->depth = depth;
       left->parts.push_back(std::move(*right));
       is_closed = false;
     }
@@ -84,11 +94,16 @@ class RuleReader {
     const auto word = next();
     if (word.empty()) return fail(ErrorKind::invalid, "a condition is missing at the end");
     if (word == "(") {
+      if (++open_parentheses_ > model::max_rule_depth) return too_deep();
       auto inner = read_chain();
+      --open_parentheses_;
       if (inner && next() != ")") return fail(ErrorKind::invalid, "a ')' is missing");
       is_closed_ = true;
       return inner;
     }
+    if (++conditions_ > model::max_rule_elements)
+      return fail(ErrorKind::invalid, "it has more than {} conditions; split it into several rules",
+                  model::max_rule_elements);
     if (word == "date") return read_date();
     if (word == "date-spec") return read_fields({"date_expression", {{"operation", "date_spec"}}, "date_spec", {}, {}});
     if (about_ != RuleAbout::nodes) return read_subject(word);
@@ -215,7 +230,7 @@ class RuleReader {
 
   std::vector<std::string> words_;
   RuleAbout about_;
-  std::size_t at_ = 0;
+  std::size_t at_ = 0, open_parentheses_ = 0, conditions_ = 0;
   bool is_closed_ = false;  ///< what was read last stood in parentheses: it stays a group of its own
 };
 
@@ -242,9 +257,12 @@ void append_rule(const Draft& draft, Change& change, pugi::xml_node parent, cons
   if (!role.empty() && role_named(role) != "Promoted" && role_named(role) != "Unpromoted")
     change.refuse(fmt::format("invalid role '{}', use 'Promoted' or 'Unpromoted'", role));
   auto condition = RuleReader(wish.expression, wish.about).read();
-  if (!condition)
-    return change.refuse(
-        fmt::format("'{}' is not a valid rule expression: {}", join(wish.expression, " "), condition.error().message));
+  if (!condition) {
+    constexpr std::size_t longest_quote = 200;
+    auto typed = join(wish.expression, " ");
+    if (typed.size() > longest_quote) typed = model::readable(typed.substr(0, longest_quote)) + "...";
+    return change.refuse(fmt::format("'{}' is not a valid rule expression: {}", typed, condition.error().message));
+  }
   if (!wish.id.empty()) check_new_id(draft, change, wish.id);
   const auto id = wish.id.empty() ? new_id(draft, fmt::format("{}-rule", xml::attribute_or(parent, "id"))) : wish.id;
   auto rule = parent.append_child("rule");
