@@ -54,7 +54,7 @@ void judge_dummies(const cib::Document& cib, Findings& out) {
 }
 
 void judge_fencing(const std::map<std::string, std::string>& options, Findings& out) {
-  const auto fencing = options.find("stonith-enabled");
+  const auto fencing = options.find(options.contains("fencing-enabled") ? "fencing-enabled" : "stonith-enabled");
   if (fencing == options.end() || parse_bool(fencing->second).value_or(true))
     out.push_back(
         {Grade::fail,

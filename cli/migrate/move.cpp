@@ -8,6 +8,7 @@
 #include "cli/cluster/preflight.hpp"
 #include "cli/migrate/patience.hpp"
 #include "cli/migrate/places.hpp"
+#include "cli/migrate/token.hpp"
 #include "cli/support/output.hpp"
 #include "cli/support/process.hpp"
 #include "cli/verbs/properties.hpp"
@@ -34,6 +35,23 @@ bool is_on(const std::map<std::string, std::string>& options, const char* name) 
 bool is_under_way(const cib::Document& document) {
   const auto options = verbs::properties(document);
   return is_on(options, marker) && is_on(options, maintenance);
+}
+
+/// Every node makes the same edit after its Corosync has stopped, so the files stay identical.
+Status write_token() {
+  const auto path = cluster::config_path(io::Root{});
+  const auto text = io::read_file(path);
+  if (!text) return pass(text.error());
+  const auto edited = with_explicit_token(*text, path);
+  if (!edited) return pass(edited.error());
+  if (*edited == *text) return {};
+  std::error_code error;
+  const auto file = std::filesystem::canonical(path, error);
+  const auto mode = std::filesystem::status(file, error).permissions() & std::filesystem::perms::all;
+  if (error) return fail("{}: {}", path, error.message());
+  auto written = io::write_file_durably(file, *edited, static_cast<mode_t>(mode));
+  if (written) say("Added 'token: 3000' to {}, so that failure detection takes as long as with Corosync", path);
+  return written;
 }
 
 class Mover {
@@ -238,6 +256,8 @@ Status Mover::run() {
     if (auto left = leave(); !left) return left;
     say("{} has ended on this node", route_.from.name);
   }
+  if (&route_.to == &relevo_stack() && !runs(route_.to))
+    if (auto written = write_token(); !written) return written;
   if (auto met = meet(); !met) return met;
   if (auto found = find_all(); !found) return found;
   if (auto ended = let_go(); !ended) return ended;
