@@ -143,13 +143,13 @@ std::optional<std::vector<cib::Operation>> change_of(const pugi::xml_node& now, 
     xml::set_attribute(ticket, "granted", "false");
   } else if (arguments.has("standby") || arguments.has("activate")) {
     xml::set_attribute(ticket, "standby", arguments.has("standby") ? "true" : "false");
-  } else if (arguments.has("set-attr")) {
-    xml::set_attribute(ticket, arguments.value("set-attr"), arguments.value("attr-value"));
-  } else if (arguments.has("delete-attr")) {
-    ticket.remove_attribute(arguments.value("delete-attr").c_str());
-  } else if (!arguments.has("cleanup")) {
+  } else if (!arguments.has("set-attr") && !arguments.has("delete-attr") && !arguments.has("cleanup")) {
     return std::nullopt;
   }
+  // booth grants a ticket and sets its attributes in one call: -g -S owner -v1 -S expires -v2.
+  const auto names = arguments.values("set-attr"), values = arguments.values("attr-value");
+  for (std::size_t i = 0; i < names.size(); ++i) xml::set_attribute(ticket, names[i], values[i]);
+  for (const auto& name : arguments.values("delete-attr")) ticket.remove_attribute(name.c_str());
   std::vector<cib::Operation> operations;
   if (now) operations.push_back({cib::Verb::remove, xml::path_of(now), ""});
   if (arguments.has("cleanup")) return operations;
@@ -158,10 +158,18 @@ std::optional<std::vector<cib::Operation>> change_of(const pugi::xml_node& now, 
   return operations;
 }
 
+/// Returns whether the command sets or deletes that attribute of the ticket.
+bool names_attribute(const Arguments& arguments, std::string_view attribute) {
+  for (const auto* option : {"set-attr", "delete-attr"})
+    for (const auto& name : arguments.values(option))
+      if (name == attribute) return true;
+  return false;
+}
+
 int change(Source& source, const Arguments& arguments, const std::string& id) {
   const auto now = xml::child(tickets_of(source), "ticket_state", id);
-  const bool takes = arguments.has("revoke") || (arguments.has("cleanup") && is_granted(now)) ||
-                     arguments.value("delete-attr") == "granted" || arguments.value("set-attr") == "granted";
+  const bool takes =
+      arguments.has("revoke") || (arguments.has("cleanup") && is_granted(now)) || names_attribute(arguments, "granted");
   if (!arguments.has("force") && (takes || arguments.has("grant"))) return refuse(id, arguments.has("grant"));
   auto operations = change_of(now, arguments, id);
   if (!operations) {
@@ -181,8 +189,8 @@ int crm_ticket(const std::vector<std::string>& args) {
   const CommandLine line{"crm_ticket", ticket_usage, ticket_options, exit_usage};
   if (const auto ended = line.begin(args, arguments)) return *ended;
   if (arguments.has("help-all")) return line.show_usage();
-  const bool names_id = arguments.value("set-attr") == "id" || arguments.value("delete-attr") == "id";
-  if (args.empty() || names_id || arguments.has("set-attr") != arguments.has("attr-value")) {
+  const bool names_id = names_attribute(arguments, "id");
+  if (args.empty() || names_id || arguments.count("set-attr") != arguments.count("attr-value")) {
     fmt::print(stderr, "crm_ticket: {}\n",
                args.empty() ? "Must supply a command"
                : names_id   ? "the name of a ticket cannot be changed"

@@ -127,3 +127,21 @@ TEST_CASE("lowlevel: the table knows its programs", "[cli]") {
   CHECK(find("cibadmin") == cibadmin);
   CHECK(find("crm_nonsense") == nullptr);
 }
+
+TEST_CASE("crm_ticket grants a ticket and stores all its attributes in one change", "[lowlevel]") {
+  const Fixture file;
+  REQUIRE(crm_ticket({"-t", "T", "-g", "--force", "-S", "owner", "-v1", "-S", "expires", "-v2", "-S", "term", "-v3"}) ==
+          0);
+  const auto document = file.document();
+  const auto ticket = xml::find(document.section("status"), "ticket_state", "T");
+  for (const auto& [name, value] : {std::pair{"granted", "true"}, {"owner", "1"}, {"expires", "2"}, {"term", "3"}})
+    CHECK(xml::attribute_or(ticket, name) == value);
+  CHECK(crm_ticket({"-t", "T", "-S", "owner", "-v1", "-S", "term"}) != 0);
+}
+
+TEST_CASE("cibadmin refuses an invalid pattern in a file", "[lowlevel]") {
+  const Fixture file;
+  CHECK(cibadmin({"-C", "-o", "constraints", "-X", "<rsc_location id='l' rsc-pattern='web[' node='n1' score='1'/>"}) !=
+        0);
+  CHECK_FALSE(file.document().section("constraints").first_child());
+}
