@@ -53,11 +53,13 @@ Status Session::commit(std::vector<cib::Operation> operations, const Manner& man
   if (client_) {
     const auto read = document_.version();
     const bool is_guarded = cib::guard(document_, change.operations);
+    change.client = steps_.client_name(manner.client);
     auto version = client_->apply(change);
     if (!version && is_guarded && version.error().kind == ErrorKind::not_found && refresh() && has_changed(read))
       return fail(ErrorKind::try_again,
                   "somebody else changed the configuration at the same moment: nothing was done, try again");
     if (!version) return pass(version.error());
+    steps_.record(read, *version);
     if (!manner.wait) return {};
     fmt::print(stderr, "Waiting for the cluster to apply configuration changes (timeout: {} seconds)...\n",
                to_ms(*manner.wait) / 1000);

@@ -7,6 +7,7 @@
 
 #include "common/io/root.hpp"
 #include "resmgr/cib/apply.hpp"
+#include "resmgr/cib/client_name.hpp"
 #include "resmgr/cib/document.hpp"
 #include "resmgr/client/client.hpp"
 
@@ -53,6 +54,7 @@ class Session {
   std::string file_;
   resmgr::Snapshot snapshot_;
   cib::Document document_;
+  cib::CommandSteps steps_;
 };
 
 /// Refuses -f for commands that need the running cluster.

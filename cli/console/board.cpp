@@ -149,7 +149,7 @@ Board make_board(const view::ClusterView& cluster, const cib::Document& document
   std::stable_sort(board.nodes.begin(), board.nodes.end(), trouble_first);
   const auto first = past.size() > most_events ? past.size() - most_events : 0;
   for (auto i = first; i < past.size(); ++i)
-    for (const auto& sentence : past[i].what) {
+    for (auto shown = journal::without_secrets(past[i]); const auto& sentence : shown.what) {
       const auto who = journal::is_one_view(past[i]) ? past[i].origin + ": "
                        : past[i].user.empty()        ? std::string()
                                                      : fmt::format("{} by {}: ", past[i].user, past[i].client);

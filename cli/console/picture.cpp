@@ -68,8 +68,8 @@ Window window(std::size_t rows, std::size_t room, std::optional<std::size_t> cur
 std::string age_text(std::int64_t seconds) {
   if (seconds < 0) return "now";
   if (seconds < 100) return fmt::format("{} s", seconds);
-  if (seconds < 100 * 60) return fmt::format("{} min", seconds / 60);
-  if (seconds < 48 * 3600) return fmt::format("{} h", seconds / 3600);
+  if (seconds < std::int64_t{100} * 60) return fmt::format("{} min", seconds / 60);
+  if (seconds < std::int64_t{48} * 3600) return fmt::format("{} h", seconds / 3600);
   return fmt::format("{} d", seconds / 86400);
 }
 

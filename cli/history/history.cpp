@@ -8,17 +8,21 @@
 #include <ctime>
 #include <nlohmann/json.hpp>
 
+#include "cli/access/secrets.hpp"
 #include "cli/access/session.hpp"
+#include "cli/pcs/agent_catalogue.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
+#include "cli/support/process.hpp"
 #include "cli/view/plan_text.hpp"
 #include "common/base/text.hpp"
 #include "common/io/root.hpp"
-#include "resmgr/cib/patch.hpp"
+#include "resmgr/cib/limits.hpp"
+#include "resmgr/cib/notices.hpp"
 #include "resmgr/journal/file/file.hpp"
 #include "resmgr/journal/journal.hpp"
-#include "resmgr/journal/way_back.hpp"
+#include "resmgr/journal/undo.hpp"
 
 namespace relevo::cli::history {
 namespace {
@@ -57,6 +61,13 @@ std::string author_of(const journal::Entry& entry) {
   return fmt::format("{}@{} by {}", entry.user, entry.origin, entry.client);
 }
 
+/// A line break in a value must not look like the start of another entry.
+std::string on_one_line(std::string_view sentence) {
+  std::string line;
+  for (const char c : sentence) line += c == '\n' ? "\\n" : c == '\r' ? "\\r" : std::string(1, c);
+  return line;
+}
+
 void print(const journal::Entry& entry) {
   const bool is_change = !entry.version.empty();
   if (is_change) say("{}  {}", local_text(entry.at), author_of(entry));
@@ -65,18 +76,35 @@ void print(const journal::Entry& entry) {
         is_change                     ? "  "
         : journal::is_one_view(entry) ? entry.origin + ": "
                                       : "",
-        sentence);
+        on_one_line(sentence));
 }
 
 nlohmann::json to_json(const journal::Entry& entry) { return nlohmann::json::parse(journal::encode(entry)); }
 
-/// What would lead back, as the operations of a change.
-Result<std::vector<cib::Operation>> operations_to_undo(const cib::Document& document, const journal::Entry& change) {
-  if (change.undo.empty())
-    return fail(ErrorKind::unsupported,
-                "the last change came together with others, while this node was away: run 'relevo undo' on {}",
-                change.origin);
-  return journal::way_back(document, change);
+/// A change is acknowledged before it is written to the history, so this waits briefly for the newest entry.
+Result<journal::Undo> plan_undo(access::Session& session, const io::Root& root, Entries& history) {
+  constexpr int attempts = 50;
+  for (int attempt = 1;; ++attempt) {
+    auto entries = read_journal(root, [](std::string_view text) { return text.size() >= looked_at_to_undo; });
+    if (!entries) return pass(entries.error());
+    history = std::move(*entries);
+    auto undo = journal::plan_undo(session.document(), history);
+    if (undo || undo.error().kind != ErrorKind::try_again || attempt == attempts) return undo;
+    pause_for(std::chrono::milliseconds(100));
+    if (auto read = session.refresh(); !read) return pass(read.error());
+  }
+}
+
+/// In safe mode the scheduler crashes on this configuration. It would crash this command too.
+Status print_consequences(const cib::Document& before, const cib::Document& after, WallTime now) {
+  if (cib::has_notice(before, cib::safe_mode_notice)) {
+    say("The effect on resources is not shown, because a resource manager is in safe mode.");
+    return {};
+  }
+  const auto difference = view::plan_difference(before, after, now);
+  if (!difference) return pass(difference.error());
+  fmt::print("{}", *difference);
+  return {};
 }
 
 }  // namespace
@@ -102,11 +130,14 @@ int show(const std::vector<std::string>& args) {
   if (only_changes) keep_changes(*entries);
   const auto first = entries->size() > most ? entries->size() - most : 0;
   auto list = nlohmann::json::array();
+  const auto stored = access::read_stored_cib(io::find_root(prefix));
+  const auto is_private = access::secrets_in(access::remembering(pcs::ask_agent), &stored, *entries);
   for (std::size_t i = first; i < entries->size(); ++i) {
+    const auto entry = journal::without_secrets((*entries)[i], is_private);
     if (as_json)
-      list.push_back(to_json((*entries)[i]));
+      list.push_back(to_json(entry));
     else
-      print((*entries)[i]);
+      print(entry);
   }
   if (as_json) print_json(list);
   return exit_ok;
@@ -124,33 +155,32 @@ int undo(const std::vector<std::string>& args) {
 
   auto session = access::Session::open(place);
   if (!session) return print_error(session.error(), start_hint(session.error()));
-  const auto entries =
-      read_journal(io::find_root(place.root), [](std::string_view text) { return text.size() >= looked_at_to_undo; });
-  if (!entries) return print_error(entries.error());
-  const auto current = journal::fingerprint(session->document());
-  const auto changes = journal::standing_changes(*entries, current);
-  if (changes.empty()) return print_error({"there is no change to undo", ErrorKind::not_found});
-  const auto& last = changes.back();
-  if (!journal::tells_of(*entries, current))
-    return print_error({"the newest change is still being written down: try again in a moment", ErrorKind::try_again});
-
-  auto operations = operations_to_undo(session->document(), last);
-  if (!operations) return print_error(operations.error());
+  Entries history;
+  const auto undo = plan_undo(*session, io::find_root(place.root), history);
+  if (!undo) return print_error(undo.error());
   const WallTime now{std::time(nullptr)};
-  const cib::Change change{std::move(*operations), session->snapshot().local_node, "undo", "root", now};
-  auto applied = cib::apply(session->document(), change);
+  const auto client = to_string(cib::ClientName{"undo", "", undo->change.version});
+  const cib::Change change{undo->operations, session->snapshot().local_node, client, "root", now};
+  const auto applied = cib::apply_within_limits(session->document(), change);
   if (!applied) return print_error(applied.error());
+  const auto is_private = access::secrets_in(access::remembering(pcs::ask_agent), &session->document(), history);
+  const auto last = journal::without_secrets(undo->change, is_private);
   say("Undoes what {} did at {}:", author_of(last), local_text(last.at));
-  for (const auto& sentence : last.what) say("  {}", sentence);
-  const auto difference = view::plan_difference(session->document(), applied->document, now);
-  if (!difference) return print_error(difference.error());
-  fmt::print("{}", *difference);
+  for (const auto& sentence : last.what) say("  {}", on_one_line(sentence));
+  for (const auto& object : undo->deletes) say("Warning: this deletes {}.", object);
+  if (undo->changes_nothing)
+    say("That command left the configuration as it was. The next undo reverts the change before it.");
+  if (const auto shown = print_consequences(session->document(), applied->document, now); !shown)
+    return print_error(shown.error());
   if (plan || (!force && ::isatty(STDIN_FILENO) == 1 && !says_yes("Do it? [y/N] "))) {
     say("Nothing was changed.");
     return exit_ok;
   }
-  if (const auto done = session->client().apply(change); !done) return print_error(done.error());
-  return exit_ok;
+  const auto done = session->client().apply(change);
+  if (!done && done.error().kind == ErrorKind::not_found)
+    return print_error(
+        {"nothing was undone: the configuration has changed meanwhile. Run 'relevo undo' again", ErrorKind::try_again});
+  return done ? exit_ok : print_error(done.error());
 }
 
 }  // namespace relevo::cli::history

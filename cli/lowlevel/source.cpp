@@ -70,10 +70,12 @@ Status Source::set_transient(const std::string& node, const std::string& name, c
 }
 
 Status Source::apply(std::vector<cib::Operation> operations, const std::string& program) {
-  const cib::Change change{std::move(operations), snapshot_.local_node, program, user_name(), WallTime{std::time(nullptr)}};
+  const cib::Change change{std::move(operations), snapshot_.local_node, steps_.client_name(program), user_name(),
+                           WallTime{std::time(nullptr)}};
   if (client_) {
     const auto version = client_->apply(change);
     if (!version) return pass(version.error());
+    steps_.record(document_.version(), *version);
     return {};
   }
   auto applied = cib::apply_within_limits(document_, change);

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "resmgr/cib/apply.hpp"
+#include "resmgr/cib/client_name.hpp"
 #include "resmgr/client/client.hpp"
 
 namespace relevo::cli::lowlevel {
@@ -38,6 +39,7 @@ class Source {
   std::optional<resmgr::Client> client_;
   resmgr::Snapshot snapshot_;
   cib::Document document_;
+  cib::CommandSteps steps_;
 };
 
 /// All of standard input. Errors: larger than a CIB may be.

@@ -7,15 +7,15 @@
 
 #include <fmt/format.h>
 
+#include "cli/access/secrets.hpp"
+#include "cli/pcs/agent_catalogue.hpp"
 #include "cli/pcs/cluster_cib.hpp"
 #include "cli/pcs/config.hpp"
 #include "cli/pcs/manual.hpp"
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
-#include "common/xml/parse.hpp"
-#include "common/xml/tree.hpp"
-#include "resmgr/cib/patch.hpp"
 #include "resmgr/journal/journal.hpp"
+#include "resmgr/journal/way_back.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
@@ -23,43 +23,39 @@ namespace {
 /// The epoch in `admin_epoch.epoch`.
 std::string number_of(const journal::Entry& change) { return change.version.substr(change.version.find('.') + 1); }
 
-Result<std::vector<journal::Entry>> read_changes(const Arguments& arguments) {
+Result<std::vector<journal::Entry>> read_history(const Arguments& arguments) {
   const auto path = fmt::format("{}/{}", io::find_root(arguments.root).state_dir(), journal::file_name);
   if (!io::file_exists(path)) return std::vector<journal::Entry>{};
   const auto text = io::read_file(path);
   if (!text) return pass(text.error());
-  return journal::standing_changes(journal::decode(*text));
+  return journal::decode(*text);
 }
 
 /// The document as the change of that number left it: what came later is taken back step by step.
-Result<cib::Document> configuration_at(const cib::Document& live, const std::vector<journal::Entry>& changes,
+Result<cib::Document> configuration_at(const cib::Document& live, const std::vector<journal::Entry>& history,
                                        const std::string& number) {
+  const auto changes = journal::standing_changes(history);
   auto document = live.clone();
   if (number == "live") return document;
   const auto is_it = [&](const auto& change) { return number_of(change) == number; };
   if (std::none_of(changes.begin(), changes.end(), is_it))
     return fail(ErrorKind::not_found, "there is no checkpoint '{}': 'config checkpoint' lists them", number);
-  if (changes.back().to != journal::fingerprint(live))
+  const auto current = journal::fingerprint(live);
+  if (std::none_of(history.begin(), history.end(), [&](const auto& entry) { return entry.to == current; }))
     return fail(ErrorKind::try_again, "the newest change is still being written down: try again in a moment");
   for (auto change = changes.rbegin(); !is_it(*change); ++change) {
     if (change->undo.empty())
       return fail(ErrorKind::unsupported,
                   "checkpoint {} came together with other changes while this node was away: ask on {}",
                   number_of(*change), change->origin);
-    for (const auto& text : change->undo) {
-      const auto patch = xml::parse(text);
-      if (!patch) return pass(patch.error());
-      const auto step = cib::patch_operations(document, xml::first_element(**patch));
-      if (!step) return pass(step.error());
-      auto applied = cib::apply(document, {*step, "", "", "", {}});
-      if (!applied) return pass(applied.error());
-      document = std::move(applied->document);
-    }
+    auto earlier = journal::reverted(document, *change);
+    if (!earlier) return pass(earlier.error());
+    document = std::move(*earlier);
   }
   return document;
 }
 
-void list_changes(const std::vector<journal::Entry>& changes) {
+void list_changes(const std::vector<journal::Entry>& changes, const model::IsSecret& is_private) {
   if (changes.empty()) fmt::print("No checkpoints yet: one comes with each change\n");
   for (const auto& change : changes) {
     const std::time_t seconds = change.at.seconds;
@@ -67,7 +63,8 @@ void list_changes(const std::vector<journal::Entry>& changes) {
     std::array<char, 32> at{};
     ::localtime_r(&seconds, &parts);
     std::strftime(at.data(), at.size(), "%Y-%m-%d %H:%M:%S", &parts);
-    fmt::print("{:>6}  {}  {}\n", number_of(change), at.data(), join(change.what, ", "));
+    fmt::print("{:>6}  {}  {}\n", number_of(change), at.data(),
+               join(journal::without_secrets(change, is_private).what, ", "));
   }
 }
 
@@ -75,10 +72,12 @@ void list_changes(const std::vector<journal::Entry>& changes) {
 
 Status checkpoint_command(Arguments arguments) {
   const auto verb = arguments.take();
-  const auto changes = read_changes(arguments);
-  if (!changes) return pass(changes.error());
+  const auto history = read_history(arguments);
+  if (!history) return pass(history.error());
+  const auto stored = access::read_stored_cib(io::find_root(arguments.root));
+  const auto is_private = access::secrets_in(access::remembering(ask_agent), &stored, *history);
   if (verb.empty()) {
-    list_changes(*changes);
+    list_changes(journal::standing_changes(*history), is_private);
     return {};
   }
   const std::size_t wanted = verb == "diff" ? 2 : 1;
@@ -86,17 +85,18 @@ Status checkpoint_command(Arguments arguments) {
     return wrong_words("config checkpoint");
   auto session = Session::open(arguments);
   if (!session) return pass(session.error());
-  const auto first = configuration_at(session->document(), *changes, arguments.words.front());
+  const auto first = configuration_at(session->document(), *history, arguments.words.front());
   if (!first) return pass(first.error());
   if (verb == "view") {
+    model::hide_secrets(first->root(), is_private);
     print_config(*first, arguments);
     return {};
   }
   if (verb == "diff") {
-    const auto second = configuration_at(session->document(), *changes, arguments.words.back());
+    const auto second = configuration_at(session->document(), *history, arguments.words.back());
     if (!second) return pass(second.error());
     const auto sentences = journal::describe(*first, *second);
-    for (const auto& sentence : sentences) fmt::print("{}\n", sentence);
+    for (const auto& sentence : sentences) fmt::print("{}\n", model::without_secrets(sentence, is_private));
     if (sentences.empty()) fmt::print("No differences\n");
     return {};
   }

@@ -8,13 +8,14 @@
 #include <fmt/chrono.h>
 #include <fmt/format.h>
 
+#include "cli/access/secrets.hpp"
+#include "cli/pcs/agent_catalogue.hpp"
 #include "cli/pcs/manual.hpp"
 #include "cli/support/private_folder.hpp"
 #include "cli/support/process.hpp"
 #include "cli/support/self.hpp"
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
-#include "common/xml/tree.hpp"
 #include "resmgr/model/secret.hpp"
 
 namespace relevo::cli::pcs {
@@ -54,12 +55,6 @@ std::string lines_between(const std::string& log, const std::string& from, const
   return out;
 }
 
-void hide_secrets(pugi::xml_node node) {
-  if (std::string_view(node.name()) == "nvpair" && model::is_secret(xml::attribute_or(node, "name")))
-    node.attribute("value").set_value("(not in this report)");
-  for (auto child : node.children()) hide_secrets(child);
-}
-
 struct Part {
   std::string file;
   std::vector<std::string> command;  ///< words for this program
@@ -84,18 +79,11 @@ std::string or_reason(const Result<std::string>& text) { return text ? *text : t
 Result<std::string> configuration(const Arguments& arguments) {
   auto text = ask_self({"cluster", "cib"}, arguments);
   if (!text) return text;
-  const auto document = xml::parse(*text);
+  const auto document = cib::Document::parse(*text);
   if (!document) return pass(document.error());
-  hide_secrets(**document);
-  return xml::print(xml::first_element(**document));
-}
-
-Result<std::string> history(const Arguments& arguments) {
-  auto text = ask_self({"history"}, arguments);
-  if (!text) return text;
-  std::string out;
-  for (const auto& line : split(*text, '\n')) out += model::without_secrets(line) + "\n";
-  return out;
+  const std::vector<journal::Entry> no_history;
+  model::hide_secrets(document->root(), access::secrets_in(access::remembering(ask_agent), &*document, no_history));
+  return document->text();
 }
 
 Status collect_report(const Arguments& arguments, const std::string& folder, const std::string& from,
@@ -106,7 +94,7 @@ Status collect_report(const Arguments& arguments, const std::string& folder, con
   for (const auto& part : parts())
     if (auto ok = put(part.file, or_reason(ask_self(part.command, arguments))); !ok) return ok;
   if (auto ok = put("cib.xml", or_reason(configuration(arguments))); !ok) return ok;
-  if (auto ok = put("history.txt", or_reason(history(arguments))); !ok) return ok;
+  if (auto ok = put("history.txt", or_reason(ask_self({"history"}, arguments))); !ok) return ok;
   const auto root = io::find_root(arguments.root);
   for (const auto& path : {root.cluster_conf(), root.corosync_conf()})
     if (io::file_exists(path))

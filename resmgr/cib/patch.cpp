@@ -226,10 +226,13 @@ bool guard(const Document& document, std::vector<Operation>& operations) {
     return one.target.starts_with('/') && (one.verb == Verb::replace || one.verb == Verb::remove);
   });
   if (!rewrites) return false;
-  const auto now = document.version();
-  const auto same = fmt::format("/cib[@admin_epoch='{}'][@epoch='{}']", now.admin_epoch, now.epoch);
-  operations.insert(operations.begin(), {Verb::modify, same, "<cib/>"});
+  operations.insert(operations.begin(), version_guard(document));
   return true;
+}
+
+Operation version_guard(const Document& document) {
+  const auto now = document.version();
+  return {Verb::modify, fmt::format("/cib[@admin_epoch='{}'][@epoch='{}']", now.admin_epoch, now.epoch), "<cib/>"};
 }
 
 }  // namespace relevo::cib

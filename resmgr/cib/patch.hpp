@@ -26,4 +26,7 @@ Result<std::vector<Operation>> patch_operations(const Document& document, const 
 /// fails as soon as the configuration is another; true when it did. Every release understands it.
 bool guard(const Document& document, std::vector<Operation>& operations);
 
+/// Returns an operation that changes nothing, and fails with not_found once the configuration version has changed.
+[[nodiscard]] Operation version_guard(const Document& document);
+
 }  // namespace relevo::cib

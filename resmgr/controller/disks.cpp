@@ -2,6 +2,7 @@
 #include "resmgr/controller/disks.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include "resmgr/controller/digest.hpp"
@@ -11,6 +12,20 @@ namespace {
 constexpr std::size_t remembered_digests = 256;
 constexpr auto try_again_after = std::chrono::seconds(1);
 constexpr auto stalls_after = std::chrono::seconds(5);
+/// Bounds the memory that is held while the disk is slow or broken.
+constexpr std::size_t most_superseded_bytes = 32U << 20;
+
+/// `newer` is written instead of `older`. It carries the older text along, so that the history has every change.
+void supersede(Persist& newer, Persist older) {
+  auto texts = std::move(older.superseded);
+  texts.push_back({std::move(older.cib), older.is_single_change});
+  std::move(newer.superseded.begin(), newer.superseded.end(), std::back_inserter(texts));
+  while (!texts.empty() && texts.size() * newer.cib.size() > most_superseded_bytes) {
+    texts.erase(texts.begin());
+    (texts.empty() ? newer.is_single_change : texts.front().is_single_change) = false;
+  }
+  newer.superseded = std::move(texts);
+}
 }  // namespace
 
 cib::Version on_disk(cib::Version version) {
@@ -20,6 +35,8 @@ cib::Version on_disk(cib::Version version) {
 
 void Disks::changed(const cib::Version& version, Persist write) {
   OnDisk what{on_disk(version), text_digest(write.cib)};
+  write.is_single_change = !digests_.empty();  // a sync empties it, and may bring many changes at once
+  if (next_) supersede(write, std::move(next_->write));
   digests_[what.version] = what.digest;
   if (digests_.size() > remembered_digests) digests_.erase(digests_.begin());
   next_ = Write{std::move(what), std::move(write)};
@@ -41,7 +58,10 @@ std::optional<OnDisk> Disks::written(std::uint64_t ticket, const std::string& er
   if (!error.empty()) {
     try_again_ = now + try_again_after;
     if (!apart_) apart_ = std::move(ended->write.apart);
-    if (!next_) next_ = std::move(ended);
+    if (next_)
+      supersede(next_->write, std::move(ended->write));
+    else
+      next_ = std::move(ended);
     return std::nullopt;
   }
   // A sync may have put another state in its place meanwhile: then the next write speaks for us.

@@ -139,6 +139,11 @@ struct ApartFile {
   std::string name, text;
 };
 /// To be written by the helper thread and answered with Stored; one at a time.
+/// A configuration that a newer one replaced before it was written. The history still records it.
+struct SupersededCib {
+  std::string cib;
+  bool is_single_change = false;  ///< as in Persist
+};
 struct Persist {
   std::uint64_t ticket = 0;
   std::string cib;
@@ -146,6 +151,8 @@ struct Persist {
   std::string trail;
   bool proven = false;
   std::optional<ApartFile> apart;  ///< to be written before the rest
+  std::vector<SupersededCib> superseded{};  ///< oldest first
+  bool is_single_change = false;            ///< exactly one change lies between the previous configuration and this one
 };
 struct Multicast {
   groups::Guarantee guarantee = groups::Guarantee::agreed;

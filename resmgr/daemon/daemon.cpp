@@ -208,7 +208,11 @@ void Daemon::persist(controller::Persist what) {
         feed(controller::Stored{job->what.ticket, job->error});
         if (job->error.empty())
           loop_.offload(
-              [job, journal = journal_, at = loop_.wall()] { journal->changed_to(std::move(job->what.cib), at); },
+              [job, journal = journal_, at = loop_.wall()] {
+                for (auto& earlier : job->what.superseded)
+                  journal->changed_to(std::move(earlier.cib), at, earlier.is_single_change);
+                journal->changed_to(std::move(job->what.cib), at, job->what.is_single_change);
+              },
               [] {}, io::Loop::Helping::configuration);
       });
 }

@@ -16,14 +16,14 @@ constexpr std::size_t looked_at_from = 4U << 20, between_looks = 512U << 10;
 
 JournalFile::JournalFile(std::string path) : path_(std::move(path)), next_look_(looked_at_from) {}
 
-void JournalFile::changed_to(std::string cib, WallTime at) {
+void JournalFile::changed_to(std::string cib, WallTime at, bool is_single_change) {
   const auto before = std::exchange(last_, std::move(cib));
   if (before.empty() || before == last_) return;
   const auto old_document = cib::Document::parse(before), new_document = cib::Document::parse(last_);
   if (!old_document || !new_document) return;
-  auto entry = journal::change_entry(*old_document, *new_document);
+  auto entry = journal::change_entry(*old_document, *new_document, is_single_change);
   entry.at = at;
-  if (entry.from != entry.to) add(entry);
+  if (entry.from_version != entry.version || entry.digest_before != entry.digest_after) add(entry);
 }
 
 void JournalFile::add(const journal::Entry& entry) {

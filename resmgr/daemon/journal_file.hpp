@@ -15,7 +15,8 @@ class JournalFile {
   explicit JournalFile(std::string path);
 
   /// The configuration as it is on disk now: what changed since the last one is written down.
-  void changed_to(std::string cib, WallTime at);
+  /// `is_single_change`: see journal::change_entry().
+  void changed_to(std::string cib, WallTime at, bool is_single_change = false);
   void add(const journal::Entry& entry);
 
  private:

@@ -17,6 +17,7 @@ namespace {
 struct Thing {
   std::string kind;
   std::map<std::string, std::string> values;
+  std::string references;  ///< the members of a tag or of resource sets; not part of the fingerprint
 };
 using Things = std::map<std::string, Thing>;
 
@@ -60,7 +61,10 @@ class Reader {
   void read_one(const pugi::xml_node& element, const std::string& owner, const std::string& label) {
     const std::string_view name = element.name();
     const std::string id(xml::attribute_or(element, name == "node" ? "uname" : "id"));
-    if (name == "nvpair") {
+    if (name == "obj_ref" || name == "resource_ref") {
+      auto& references = things[owner].references;
+      references += (references.empty() ? "" : ", ") + id;
+    } else if (name == "nvpair") {
       things[owner].values[label + std::string(xml::attribute_or(element, "name"))] =
           xml::attribute_or(element, "value");
     } else if (has_a_name(name)) {
@@ -96,15 +100,27 @@ Things read_things(const cib::Document& document) {
 
 void compare(const std::string& name, const Thing& before, const Thing& after, std::vector<std::string>& out) {
   const auto who = name == options_of_the_cluster ? std::string("cluster: ") : name + ": ";
+  const auto add = [&](const std::string& sentence) { out.push_back(model::without_secrets(sentence)); };
   for (const auto& [key, value] : after.values) {
     const auto was = before.values.find(key);
     if (was == before.values.end())
-      out.push_back(fmt::format("{}{} is {}", who, key, value));
+      add(fmt::format("{}{} is {}", who, key, value));
     else if (was->second != value)
-      out.push_back(fmt::format("{}{} is {}, was {}", who, key, value, was->second));
+      add(fmt::format("{}{} is {}, was {}", who, key, value, was->second));
   }
   for (const auto& [key, value] : before.values)
-    if (!after.values.contains(key)) out.push_back(fmt::format("{}{} is not set any more, was {}", who, key, value));
+    if (!after.values.contains(key)) add(fmt::format("{}{} is not set any more, was {}", who, key, value));
+  if (before.references != after.references)
+    add(fmt::format("{}{} is {}, was {}", who, "member list", after.references, before.references));
+}
+
+/// Returns the named objects that `things` has and `others` lacks.
+std::vector<std::string> only_in(const Things& things, const Things& others) {
+  std::vector<std::string> out;
+  for (const auto& [name, thing] : things)
+    if (!others.contains(name) && name != options_of_the_cluster)
+      out.push_back(fmt::format("{} ({})", name, thing.kind));
+  return out;
 }
 
 }  // namespace
@@ -112,12 +128,8 @@ void compare(const std::string& name, const Thing& before, const Thing& after, s
 std::vector<std::string> describe(const cib::Document& before, const cib::Document& after) {
   const auto old_things = read_things(before), new_things = read_things(after);
   std::vector<std::string> out;
-  for (const auto& [name, thing] : new_things)
-    if (!old_things.contains(name) && name != options_of_the_cluster)
-      out.push_back(fmt::format("created {} ({})", name, thing.kind));
-  for (const auto& [name, thing] : old_things)
-    if (!new_things.contains(name) && name != options_of_the_cluster)
-      out.push_back(fmt::format("deleted {} ({})", name, thing.kind));
+  for (const auto& object : only_in(new_things, old_things)) out.push_back("created " + object);
+  for (const auto& object : only_in(old_things, new_things)) out.push_back("deleted " + object);
   static const Thing nothing;
   const auto in = [](const Things& things, const std::string& name) -> const Thing& {
     const auto found = things.find(name);
@@ -127,6 +139,10 @@ std::vector<std::string> describe(const cib::Document& before, const cib::Docume
     if (name == options_of_the_cluster || old_things.contains(name)) compare(name, in(old_things, name), thing, out);
   if (!new_things.contains(std::string(options_of_the_cluster))) compare("", in(old_things, ""), nothing, out);
   return out;
+}
+
+std::vector<std::string> deleted_objects(const cib::Document& before, const cib::Document& after) {
+  return only_in(read_things(before), read_things(after));
 }
 
 std::string fingerprint(const cib::Document& document) {

@@ -1,63 +1,88 @@
-// The lines of the journal, and which of its changes still stand.
+// The entries of the history, and their lines in the file.
 #include "resmgr/journal/journal.hpp"
 
-#include <algorithm>
-#include <map>
 #include <nlohmann/json.hpp>
 
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/client_name.hpp"
 #include "resmgr/cib/patch.hpp"
+#include "resmgr/journal/way_back.hpp"
 
 namespace relevo::journal {
 namespace {
 
-constexpr std::int64_t longest_stop = 60;
 constexpr std::uint64_t longest_operation_ms = to_ms(std::chrono::days(365));
 
-/// `pcs resource delete` stops what it is going to delete, and that is a change of its own.
-bool was_for(const Entry& stop, const Entry& removal) {
-  if (stop.user != removal.user || stop.client != removal.client || stop.origin != removal.origin) return false;
-  if (removal.at.seconds - stop.at.seconds > longest_stop || stop.undo.empty() || removal.undo.empty()) return false;
-  return std::all_of(stop.what.begin(), stop.what.end(), [&](const std::string& sentence) {
-    const auto name = sentence.substr(0, sentence.find(": target-role is Stopped"));
-    const auto is_it = [&](const std::string& other) { return other.starts_with("deleted " + name + " ("); };
-    return name != sentence && std::any_of(removal.what.begin(), removal.what.end(), is_it);
-  });
+/// When a node joins, the cluster adds it to the configuration and leaves the author of the previous change in place.
+bool is_made_by_cluster(const cib::Document& before, const cib::Document& after) {
+  for (const auto* name : {"cib-last-written", "update-origin", "update-client", "update-user"})
+    if (xml::attribute(before.root(), name) != xml::attribute(after.root(), name)) return false;
+  auto expected = before.clone();
+  auto nodes = expected.section("nodes");
+  for (const auto& node : after.section("nodes").children("node")) {
+    auto known = xml::child(nodes, "node", xml::attribute_or(node, "id"));
+    if (!known && !node.first_child()) nodes.append_copy(node);
+    if (known) xml::set_attribute(known, "uname", xml::attribute_or(node, "uname"));
+  }
+  return xml::equal(expected.configuration(), after.configuration());
 }
 
-/// The changes on the way to a configuration, the newest first. What a host changed while it was apart may have gone
-/// again when it came back: nothing follows from there.
-std::vector<const Entry*> way_to(std::string_view configuration, const std::vector<Entry>& entries) {
-  std::map<std::string_view, int> older;
-  for (const auto& entry : entries) older[entry.to] += entry.version.empty() ? 0 : 1;
-  std::vector<const Entry*> way;
-  for (auto entry = entries.rbegin(); entry != entries.rend(); ++entry) {
-    if (entry->version.empty()) continue;
-    --older[entry->to];
-    if (!configuration.empty() && entry->to != configuration && older[configuration] > 0) continue;
-    way.push_back(&*entry);
-    configuration = entry->from;
+/// A patch addresses elements by name and id, so it cannot tell apart siblings without an id. If it does not restore
+/// the previous configuration, the entry keeps that whole configuration instead.
+void add_undo(Entry& entry, const cib::Document& before, const cib::Document& after) {
+  if (auto patch = cib::difference(after.root(), before.root(), false)) {
+    entry.undo = {patch->empty() ? "<diff format=\"2\"/>" : std::move(*patch)};
+    const auto restored = reverted(after, entry);
+    if (restored && configuration_digest(*restored) == entry.digest_before) return;
   }
-  return way;
+  entry.undo = {xml::print(before.configuration())};
+}
+
+void set_client(Entry& entry, std::string_view text) {
+  auto name = cib::parse_client_name(text);
+  entry.client = std::move(name.tool);
+  entry.continues = std::move(name.continues);
+  entry.reverts = std::move(name.reverts);
 }
 
 }  // namespace
 
-Entry change_entry(const cib::Document& before, const cib::Document& after) {
+Entry change_entry(const cib::Document& before, const cib::Document& after, bool is_single_change) {
   Entry entry;
   const auto root = after.root();
-  entry.version = fmt::format("{}.{}", after.version().admin_epoch, after.version().epoch);
-  entry.user = xml::attribute_or(root, "update-user");
-  entry.origin = xml::attribute_or(root, "update-origin");
-  entry.client = xml::attribute_or(root, "update-client");
+  entry.version = cib::configuration_version(after.version());
+  entry.from_version = cib::configuration_version(before.version());
+  if (!is_made_by_cluster(before, after)) {
+    entry.user = xml::attribute_or(root, "update-user");
+    entry.origin = xml::attribute_or(root, "update-origin");
+    set_client(entry, xml::attribute_or(root, "update-client"));
+  }
   entry.from = fingerprint(before);
   entry.to = fingerprint(after);
+  entry.digest_before = configuration_digest(before);
+  entry.digest_after = configuration_digest(after);
   entry.what = describe(before, after);
+  if (entry.what.empty())
+    entry.what = {entry.digest_before == entry.digest_after ? "changed only the configuration version"
+                                                            : "changed the structure of the configuration"};
   const bool is_next = before.version().admin_epoch == after.version().admin_epoch &&
                        before.version().epoch + 1 == after.version().epoch;
-  if (is_next)
-    if (auto patch = cib::difference(after.root(), before.root(), false)) entry.undo.push_back(std::move(*patch));
+  if (is_next || is_single_change) add_undo(entry, before, after);
+  return entry;
+}
+
+Entry without_secrets(Entry entry, const model::IsSecret& is_private) {
+  // An event has no parameters, but it can quote an agent's message.
+  for (auto& sentence : entry.what)
+    sentence = entry.version.empty() ? model::without_embedded_secrets(sentence)
+                                     : model::without_secrets(sentence, is_private);
+  for (auto& text : entry.undo) {
+    pugi::xml_document patch;
+    patch.load_string(text.c_str());
+    model::hide_secrets(patch.first_child(), is_private);
+    text = xml::print(patch.first_child());
+  }
   return entry;
 }
 
@@ -75,6 +100,12 @@ std::string encode(const Entry& entry) {
     json["from"] = entry.from;
     json["to"] = entry.to;
     json["undo"] = entry.undo;
+    for (const auto& [key, value] : {std::pair{"from_version", &entry.from_version},
+                                     {"digest_before", &entry.digest_before},
+                                     {"digest_after", &entry.digest_after},
+                                     {"continues", &entry.continues},
+                                     {"reverts", &entry.reverts}})
+      if (!value->empty()) json[key] = *value;
   }
   return json.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
 }
@@ -104,7 +135,13 @@ std::vector<Entry> decode(std::string_view text) {
     entry.origin = word("origin");
     entry.version = word("version");
     entry.user = word("user");
-    entry.client = word("client");
+    // An earlier release copies the client name with its suffix.
+    set_client(entry, word("client"));
+    if (entry.continues.empty()) entry.continues = word("continues");
+    if (entry.reverts.empty()) entry.reverts = word("reverts");
+    entry.from_version = word("from_version");
+    entry.digest_before = word("digest_before");
+    entry.digest_after = word("digest_after");
     entry.from = word("from");
     entry.to = word("to");
     const auto take = [](const nlohmann::json& list, std::vector<std::string>& out) {
@@ -116,31 +153,6 @@ std::vector<Entry> decode(std::string_view text) {
     entries.push_back(std::move(entry));
   }
   return entries;
-}
-
-std::vector<Entry> standing_changes(const std::vector<Entry>& entries, std::string_view configuration) {
-  std::vector<Entry> standing;
-  const auto way = way_to(configuration, entries);
-  for (auto step = way.rbegin(); step != way.rend(); ++step) {
-    const auto& entry = **step;
-    if (entry.user.empty() && entry.client.empty()) continue;
-    if (!standing.empty() && !entry.to.empty() && entry.to == standing.back().from) {
-      standing.pop_back();
-    } else if (!standing.empty() && was_for(standing.back(), entry)) {
-      auto& whole = standing.back();
-      whole.what = entry.what;
-      whole.to = entry.to;
-      whole.undo.insert(whole.undo.begin(), entry.undo.begin(), entry.undo.end());
-    } else if (entry.from != entry.to) {
-      standing.push_back(entry);
-    }
-  }
-  return standing;
-}
-
-bool tells_of(const std::vector<Entry>& entries, std::string_view configuration) {
-  return std::any_of(entries.begin(), entries.end(),
-                     [&](const Entry& entry) { return !entry.version.empty() && entry.to == configuration; });
 }
 
 }  // namespace relevo::journal

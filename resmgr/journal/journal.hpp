@@ -12,6 +12,7 @@
 #include "common/base/result.hpp"
 #include "common/base/time.hpp"
 #include "resmgr/cib/document.hpp"
+#include "resmgr/model/secret.hpp"
 
 namespace relevo::journal {
 
@@ -34,6 +35,10 @@ struct Entry {
   std::string version;  ///< of the configuration that it made; empty: an event
   std::string user, client;
   std::string from, to;  ///< fingerprints of the configurations before and after it
+  // Earlier releases do not write the next five fields.
+  std::string from_version;                 ///< the version that the change was applied to
+  std::string digest_before, digest_after;  ///< see configuration_digest()
+  std::string continues, reverts;           ///< see cib::ClientName
   /// The patches that take it back, in this order. Empty where several changes came at once, while this node was away.
   std::vector<std::string> undo;
 };
@@ -46,25 +51,32 @@ struct Entry {
 }
 /// `quorum lost`, or which nodes a host took for lost while it was cut off.
 [[nodiscard]] inline bool is_one_view(const Entry& entry) { return entry.version.empty() && !entry.origin.empty(); }
-/// What lies between two configurations.
-[[nodiscard]] Entry change_entry(const cib::Document& before, const cib::Document& after);
-/// In words: `created VIP (ocf:heartbeat:IPaddr2)`, `VIP: target-role is Stopped`.
+/// Makes the entry for the step from one configuration to the next. `is_single_change`: the caller knows that exactly
+/// one change lies between them, even if the epoch has advanced by more than one.
+[[nodiscard]] Entry change_entry(const cib::Document& before, const cib::Document& after,
+                                 bool is_single_change = false);
+/// In words: `created VIP (ocf:heartbeat:IPaddr2)`, `VIP: target-role is Stopped`. Values whose names suggest a
+/// secret are left out.
 [[nodiscard]] std::vector<std::string> describe(const cib::Document& before, const cib::Document& after);
+/// Returns the named objects that only `before` has: `VIP (ocf:heartbeat:IPaddr2)`.
+[[nodiscard]] std::vector<std::string> deleted_objects(const cib::Document& before, const cib::Document& after);
+/// Returns the entry as it may be shown. Its undo patches can no longer be applied.
+[[nodiscard]] Entry without_secrets(Entry entry, const model::IsSecret& is_private = {});
 
-/// The same for two configurations that say the same, in whatever order.
+/// A hash of the names and values in a configuration. It ignores ids and order, so different configurations can share
+/// it. Nodes of all releases match their history entries by it, so it must not change.
 [[nodiscard]] std::string fingerprint(const cib::Document& document);
+/// A hash of the whole configuration. It ignores only the order of attributes and of sections.
+[[nodiscard]] std::string configuration_digest(const cib::Document& document);
 
 /// One line, without its end.
 [[nodiscard]] std::string encode(const Entry& entry);
 /// Lines that nobody understands (torn by a crash, of a later release) are left out.
 [[nodiscard]] std::vector<Entry> decode(std::string_view text);
-/// The changes that stand, oldest first. One that led back to where the one before it began ended that, and is none
-/// itself: an undo, or the constraint that moved a resource and went again. What the cluster wrote by itself is none.
-/// A resource that was stopped to be deleted counts as one change. `configuration`: the fingerprint of today's; without
-/// it the newest change is taken to have led there.
+/// Returns the changes that have not been undone, oldest first. The steps of one command count as one change. Undos
+/// and the changes that the cluster made by itself are left out. `configuration`: the current fingerprint; without it,
+/// the newest change is taken to have led there.
 [[nodiscard]] std::vector<Entry> standing_changes(const std::vector<Entry>& entries,
                                                   std::string_view configuration = {});
-/// A change is acknowledged before it stands in the journal.
-[[nodiscard]] bool tells_of(const std::vector<Entry>& entries, std::string_view configuration);
 
 }  // namespace relevo::journal

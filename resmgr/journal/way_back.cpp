@@ -7,21 +7,36 @@
 #include "resmgr/cib/patch.hpp"
 
 namespace relevo::journal {
+namespace {
 
-Result<std::vector<cib::Operation>> way_back(const cib::Document& document, const Entry& change) {
+/// Applies the undo patches of a change to `document` and returns the operations that did it.
+Result<std::vector<cib::Operation>> revert(cib::Document& document, const Entry& change) {
   std::vector<cib::Operation> operations;
-  auto at_hand = document.clone();
   for (const auto& text : change.undo) {
     pugi::xml_document patch;
     if (!patch.load_string(text.c_str())) return fail(ErrorKind::invalid, "the way back is not readable");
-    auto step = cib::patch_operations(at_hand, patch.first_child());
+    auto step = patch.child("configuration") ? std::vector<cib::Operation>{{cib::Verb::replace, "configuration", text}}
+                                             : cib::patch_operations(document, patch.first_child());
     if (!step) return pass(step.error());
-    auto applied = cib::apply(at_hand, {*step, "", "", "", {}});
+    auto applied = cib::apply(document, {*step, "", "", "", {}});
     if (!applied) return pass(applied.error());
-    at_hand = std::move(applied->document);
+    document = std::move(applied->document);
     std::move(step->begin(), step->end(), std::back_inserter(operations));
   }
   return operations;
+}
+
+}  // namespace
+
+Result<std::vector<cib::Operation>> way_back(const cib::Document& document, const Entry& change) {
+  auto copy = document.clone();
+  return revert(copy, change);
+}
+
+Result<cib::Document> reverted(const cib::Document& document, const Entry& change) {
+  auto copy = document.clone();
+  if (auto done = revert(copy, change); !done) return pass(done.error());
+  return copy;
 }
 
 }  // namespace relevo::journal

@@ -1,17 +1,31 @@
-// Which parameters hold what nobody may read: passwords of fence devices are configuration, too.
+// The one rule for hiding secrets in the history, plans, reports and the web UI.
+//
+// A value is hidden if the name of its parameter suggests a secret, or if the agent marks the parameter as private.
+// In any other value, a secret option (`username=u,password=x`) and the password of a URL are hidden.
 #pragma once
 
 #include <functional>
+#include <pugixml.hpp>
 #include <string>
 #include <string_view>
 
 namespace relevo::model {
 
-/// Told by the parameter's name, as few agents say it.
+/// What is shown in place of a secret.
+inline constexpr std::string_view hidden_secret = "(hidden)";
+
+/// Returns whether the name of a parameter suggests a secret. Few agents mark their secrets.
 [[nodiscard]] bool is_secret(std::string_view parameter);
-/// Whether somebody knows it for a secret, whatever its name is. `thing`: whose parameter.
+/// Returns whether the agent of the resource `thing` marks the parameter as private.
 using IsSecret = std::function<bool(std::string_view thing, std::string_view parameter)>;
-/// What the journal says, `fence1: passwd is hunter2, was hunter1`, without what follows `is`.
+
+/// Returns the text with the values of secret options and the passwords of URLs replaced by `hidden_secret`.
+[[nodiscard]] std::string without_embedded_secrets(std::string_view text);
+
+/// Hides the values in a history sentence such as `fence1: passwd is hunter2, was hunter1`.
 [[nodiscard]] std::string without_secrets(const std::string& sentence, const IsSecret& is_known = {});
+
+/// Replaces the secrets in a CIB, a part of one, or a patch by `hidden_secret`.
+void hide_secrets(pugi::xml_node top, const IsSecret& is_known = {});
 
 }  // namespace relevo::model

@@ -17,6 +17,7 @@ namespace {
 using nlohmann::json;
 
 constexpr Duration answer_limit = 60s, rest_limit = 120s, foretell_limit = 1s;
+constexpr const char* client_name = "web page";
 /// Devices take their time, and are tried one after the other.
 constexpr Duration fence_limit = 140s;
 /// Not the helper that paints: an agent may be slow to say what it is.
@@ -29,6 +30,11 @@ std::map<std::string, std::string> moved_by(const json& actions) {
     if (action["from"] != "" && action["to"] != "" && action["from"] != action["to"])
       moves.emplace(action["resource"], action["to"]);
   return moves;
+}
+
+io::HttpResponse role_refusal(Role role, Role needed) {
+  return error_answer(403, "role",
+                      fmt::format("Your role is '{}', this needs '{}'", role_name(role), role_name(needed)));
 }
 
 io::HttpResponse refusal_answer(const Refusal& refusal) {
@@ -92,10 +98,13 @@ void Desk::plan_with(const Order& order, const std::string& event, const SharedT
   offload<Made>(work, done);
 }
 
-void Desk::plan(const Browser& browser, const json& body, const std::string& address) {
+void Desk::plan(const Asker& asker, const Browser& browser, const json& body, const std::string& address) {
   auto order = read_order(body);
   if (!order) return browser.answer(error_answer(order.error()));
-  prepare(std::move(*order), address, [browser](const Made& job) {
+  const auto needed = least_role(*order);
+  prepare(std::move(*order), address, [browser, needed, role = asker.role](const Made& job) {
+    // A plan shows whether the value differs from the stored one, so it would confirm a guess of a secret.
+    if (job && (*job)->intention.writes_secret && role < needed) return browser.answer(role_refusal(role, needed));
     browser.answer(job ? data_answer((*job)->preview.answer) : refusal_answer(job.error()));
   });
 }
@@ -118,10 +127,7 @@ void Desk::foretell(const json& body, std::function<void()> then) {
 void Desk::apply(const Asker& asker, const Browser& browser, const json& body, const std::string& address) {
   auto order = read_order(body);
   if (!order) return browser.answer(error_answer(order.error()));
-  if (asker.role < least_role(*order))
-    return browser.answer(error_answer(
-        403, "role",
-        fmt::format("Your role is '{}', this needs '{}'", role_name(asker.role), role_name(least_role(*order)))));
+  if (asker.role < least_role(*order)) return browser.answer(role_refusal(asker.role, least_role(*order)));
   const auto ask_password = [browser] {
     browser.answer(error_answer(403, "confirm", "Type your password again to change something"));
   };
@@ -163,29 +169,31 @@ void Desk::carry_out(const Asker& asker, const Browser& browser, const Job& job)
   const bool has_more = job.intention.has_second_step;
   if (job.intention.operations.empty()) {
     tell(json::object());
-    if (has_more) follow_up(user, order);
+    if (has_more) follow_up(user, order, "");
     return;
   }
-  send(user, job.intention.operations, [=, this](const Result<json>& answer) {
+  send(user, {client_name, "", job.intention.reverts}, job.intention.operations, [=, this](const Result<json>& answer) {
     tell(answer);
-    if (answer && has_more) follow_up(user, order);
+    if (!answer || !has_more) return;
+    follow_up(user, order, cib::configuration_version(resmgr::version_from(answer->value("version", json::object()))));
   });
 }
 
-void Desk::follow_up(const std::string& user, const Order& order) {
+void Desk::follow_up(const std::string& user, const Order& order, const std::string& first_step) {
   cluster_.request({{"op", "wait_idle"}}, rest_limit, [=, this](const Result<json>&) {
     look([=, this](const Result<std::string>& event) {
       const auto sight = event ? read_sight(*event) : Result<Sight>(pass(event.error()));
       if (!sight) return;
       if (const auto operations = second_step(order, sight->document, io::local_time(around_.loop.wall()));
           !operations.empty())
-        send(user, operations, [](const auto&) {});
+        send(user, {client_name, first_step}, operations, [](const auto&) {});
     });
   });
 }
 
-void Desk::send(const std::string& user, const std::vector<cib::Operation>& operations, ClusterLink::Done done) {
-  const cib::Change change{operations, around_.host, "web page", user, around_.loop.wall()};
+void Desk::send(const std::string& user, const cib::ClientName& client, const std::vector<cib::Operation>& operations,
+                ClusterLink::Done done) {
+  const cib::Change change{operations, around_.host, to_string(client), user, around_.loop.wall()};
   cluster_.request({{"op", "apply"}, {"change", resmgr::to_json(change)}}, answer_limit, std::move(done));
 }
 
@@ -211,7 +219,8 @@ void Desk::tell_past(std::shared_ptr<const std::string> journal, const EventsWan
                      root = around_.root] {
     const auto sight = event ? read_sight(*event) : Result<Sight>(fail("the cluster does not run here"));
     const auto past = journal::decode(*journal);
-    return events_of(past, wanted, notice_time(root), secrets_in(ask, sight ? &sight->document : nullptr, past));
+    return events_of(past, wanted, notice_time(root),
+                     access::secrets_in(ask, sight ? &sight->document : nullptr, past));
   };
   offload<json>(work, [done = std::move(done)](const json& events) { done(events); });
 }

@@ -7,15 +7,16 @@
 
 #include <nlohmann/json.hpp>
 
+#include "cli/access/secrets.hpp"
 #include "cli/hostd/page/browser.hpp"
 #include "cli/hostd/page/cluster_link.hpp"
 #include "cli/hostd/page/gate.hpp"
 #include "cli/hostd/page/order.hpp"
 #include "cli/hostd/page/painter.hpp"
 #include "cli/hostd/page/past.hpp"
-#include "cli/hostd/page/secrets.hpp"
 #include "cli/hostd/page/watch.hpp"
 #include "cli/pcs/agent_catalogue.hpp"
+#include "resmgr/cib/client_name.hpp"
 
 namespace relevo::cli::hostd::page {
 
@@ -25,7 +26,7 @@ class Desk {
       : around_(around), gate_(gate), watch_(watch), cluster_(watch.cluster()) {}
 
   /// Changes nothing. `address`: where the page was called.
-  void plan(const Browser& browser, const nlohmann::json& body, const std::string& address);
+  void plan(const Asker& asker, const Browser& browser, const nlohmann::json& body, const std::string& address);
   /// Tells everybody who looks where resources would go, then calls `then`. Also when nothing can be planned, or not
   /// soon.
   void foretell(const nlohmann::json& order, std::function<void()> then);
@@ -56,14 +57,15 @@ class Desk {
   void plan_with(const Order& order, const std::string& event, const SharedText& journal, const std::string& address,
                  const Prepared& done);
   void carry_out(const Asker& asker, const Browser& browser, const Job& job);
-  void follow_up(const std::string& user, const Order& order);
-  void send(const std::string& user, const std::vector<cib::Operation>& operations, ClusterLink::Done done);
+  void follow_up(const std::string& user, const Order& order, const std::string& first_step);
+  void send(const std::string& user, const cib::ClientName& client, const std::vector<cib::Operation>& operations,
+            ClusterLink::Done done);
 
   const SiteSurroundings& around_;
   Gate& gate_;
   Watch& watch_;
   ClusterLink& cluster_;
-  const verbs::AskAgent agents_ = remembering(pcs::ask_agent);
+  const verbs::AskAgent agents_ = access::remembering(pcs::ask_agent);
   std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
 };
 

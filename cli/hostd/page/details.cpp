@@ -3,12 +3,12 @@
 
 #include <fmt/format.h>
 
+#include "cli/access/secrets.hpp"
 #include "cli/catalogue/catalogue.hpp"
 #include "cli/hostd/page/bring.hpp"
 #include "cli/hostd/page/constraints.hpp"
 #include "cli/hostd/page/fields.hpp"
 #include "cli/hostd/page/said.hpp"
-#include "cli/hostd/page/secrets.hpp"
 #include "cli/verbs/lookup.hpp"
 #include "cli/verbs/relations.hpp"
 #include "common/base/text.hpp"
@@ -56,9 +56,11 @@ json pairs_json(const pugi::xml_node& resource, const char* block, const verbs::
   for (const auto& set : resource.children(block))
     for (const auto& pair : set.children("nvpair")) {
       const std::string name(xml::attribute_or(pair, "name"));
-      const bool hidden = is_secret(ask, agent_above(pair), name);
-      list.push_back(
-          {{"name", name}, {"value", hidden ? "" : std::string(xml::attribute_or(pair, "value"))}, {"secret", hidden}});
+      const auto value = xml::attribute_or(pair, "value");
+      // The form writes a value back as a whole, so a value that contains a secret is hidden as a whole.
+      const bool hidden =
+          access::is_secret(ask, agent_above(pair), name) || model::without_embedded_secrets(value) != value;
+      list.push_back({{"name", name}, {"value", hidden ? "" : std::string(value)}, {"secret", hidden}});
     }
   return list;
 }
@@ -78,12 +80,8 @@ std::string readable_xml(const cib::Document& document, const std::string& id, c
   const auto copy = document.clone();
   const auto resource = verbs::find_resource(copy, id);
   if (!resource) return {};
-  const auto hide = [&](const pugi::xml_node& node) {
-    if (std::string_view(node.name()) == "nvpair" && is_secret(ask, agent_above(node), xml::attribute_or(node, "name")))
-      xml::set_attribute(node, "value", "(set)");
-    return false;
-  };
-  (void)resource->find_node(hide);
+  const std::vector<journal::Entry> no_history;
+  model::hide_secrets(*resource, access::secrets_in(ask, &document, no_history));
   return xml::print(*resource);
 }
 

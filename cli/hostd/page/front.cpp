@@ -117,7 +117,7 @@ void Front::answer_asker(const Asker& asker, const Call& call) {
     case Page::agent:
       return desk_.answer_alone(browser, [=, ask = desk_.agents()] { return agent_facts(name, ask); });
     case Page::plan:
-      return desk_.plan(browser, call.body, address_of(call.request.header("host")));
+      return desk_.plan(asker, browser, call.body, address_of(call.request.header("host")));
     case Page::apply:
       return desk_.apply(asker, browser, call.body, address_of(call.request.header("host")));
     case Page::cluster:

@@ -72,7 +72,7 @@ void find_reason(const std::vector<journal::Entry>& past, Move& move) {
     for (const auto& sentence : past[i].what)
       if (is_reason(past[i], sentence, move.resource)) {
         move.cause = i;
-        move.why = reason_text(sentence);
+        move.why = past[i].version.empty() ? model::without_embedded_secrets(sentence) : reason_text(sentence);
         return;
       }
 }

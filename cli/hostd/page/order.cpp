@@ -7,11 +7,11 @@
 
 #include <fmt/format.h>
 
+#include "cli/access/secrets.hpp"
 #include "cli/catalogue/catalogue.hpp"
 #include "cli/hostd/page/bring.hpp"
 #include "cli/hostd/page/constraints.hpp"
 #include "cli/hostd/page/fields.hpp"
-#include "cli/hostd/page/secrets.hpp"
 #include "cli/pcs/move_outcome.hpp"
 #include "cli/verbs/create.hpp"
 #include "cli/verbs/location.hpp"
@@ -25,12 +25,12 @@
 #include "cli/verbs/update.hpp"
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
-#include "resmgr/cib/limits.hpp"
 #include "resmgr/advice/settle.hpp"
 #include "resmgr/advice/suppose.hpp"
 #include "resmgr/advice/supposition.hpp"
+#include "resmgr/cib/limits.hpp"
 #include "resmgr/cib/patch.hpp"
-#include "resmgr/journal/way_back.hpp"
+#include "resmgr/journal/undo.hpp"
 
 namespace relevo::cli::hostd::page {
 namespace {
@@ -169,20 +169,6 @@ Status settle_node(const cib::Document& document, Order& order) {
   return {};
 }
 
-/// What leads back from the last change that stands.
-Result<std::vector<cib::Operation>> way_back(const cib::Document& document, const std::vector<journal::Entry>& past) {
-  const auto current = journal::fingerprint(document);
-  const auto changes = journal::standing_changes(past, current);
-  if (changes.empty()) return fail(ErrorKind::not_found, "there is no change to undo");
-  if (!journal::tells_of(past, current))
-    return fail(ErrorKind::try_again, "the newest change is still being written down: try again in a moment");
-  const auto& last = changes.back();
-  if (last.undo.empty())
-    return fail(ErrorKind::unsupported,
-                "the last change came together with others, while this node was away: undo it on {}", last.origin);
-  return journal::way_back(document, last);
-}
-
 verbs::Change created(const Order& order, const verbs::Asked& asked, const Means& means) {
   const auto agent = catalogue::parse_agent(order.word("agent"));
   verbs::Change change;
@@ -238,12 +224,21 @@ Result<verbs::Change> change_of(const Order& order, const verbs::Asked& asked, c
   if (what == "constraint") return edit_constraint(asked, order.word("id"), order.words);
   if (what == "constraint_delete") return verbs::remove_constraints(asked, {order.word("id")});
   if (what == "property") return verbs::set_properties(asked, {{order.word("name"), order.word("value")}});
-  verbs::Change change;
-  if (what != "undo") return change;
-  auto operations = way_back(asked.document, means.past);
-  if (!operations) return pass(operations.error());
-  change.operations = std::move(*operations);
-  return change;
+  return verbs::Change{};
+}
+
+Status intend_undo(const cib::Document& document, const Means& means, Intention& intention) {
+  auto undo = journal::plan_undo(document, means.past);
+  if (!undo) return pass(undo.error());
+  auto applied = cib::apply_within_limits(document, {undo->operations, "", "", "", means.now.at});
+  if (!applied) return pass(applied.error());
+  intention.after = std::move(applied->document);
+  intention.operations = std::move(undo->operations);
+  intention.reverts = undo->change.version;
+  intention.deletes = std::move(undo->deletes);
+  const auto is_private = access::secrets_in(means.ask, &document, means.past);
+  intention.reverted = journal::without_secrets(std::move(undo->change), is_private).what;
+  return {};
 }
 
 /// The verbs speak to people at a command line.
@@ -374,9 +369,10 @@ tl::expected<Intention, Refusal> intend(const Order& wanted, const cib::Document
   if (auto settled = settle_node(document, order); !settled) return pass(settled.error());
   Intention intention;
   const auto agent = agent_for(document, order);
-  const auto is_hidden = [&](const std::string& parameter) { return is_secret(means.ask, agent, parameter); };
+  const auto is_hidden = [&](const std::string& parameter) { return access::is_secret(means.ask, agent, parameter); };
   for (const auto& [name, value] : pairs_of(order.words))
-    intention.writes_secret = intention.writes_secret || is_hidden(name);
+    intention.writes_secret =
+        intention.writes_secret || is_hidden(name) || model::without_embedded_secrets(value) != value;
   intention.same_as = command_of(wanted, *find_word(order.what), is_hidden);
   if (order.what == "constraint") intention.same_as += " " + quoted(edit_xml(document, order.word("id"), order.words));
   intention.node = order.word("node");
@@ -385,6 +381,10 @@ tl::expected<Intention, Refusal> intend(const Order& wanted, const cib::Document
     if (auto gone = advice::suppose_node(intention.after, intention.node, advice::NodeEvent::leave, means.now.at);
         !gone)
       return pass(gone.error());
+    return intention;
+  }
+  if (order.what == "undo") {
+    if (auto planned = intend_undo(document, means, intention); !planned) return pass(planned.error());
     return intention;
   }
   if (order.what == "cleanup") {

@@ -40,6 +40,10 @@ struct Intention {
   std::string node;                        ///< by its whole name
   std::vector<std::string> warnings;
   std::string same_as;  ///< the command that does the same
+  // Only for `undo`:
+  std::string reverts;                ///< the version of the change that is reverted
+  std::vector<std::string> reverted;  ///< the history's description of that change
+  std::vector<std::string> deletes;   ///< the objects that the undo deletes
   bool has_second_step = false;
   bool writes_secret = false;  ///< a value that nobody may read: a password has to be typed for that
 };

@@ -25,8 +25,7 @@ bool is_about_node(const std::string& sentence, const std::string& node) {
 }
 
 nlohmann::json event_json(const Entry& entry, bool can_undo, const model::IsSecret& is_secret) {
-  auto what = nlohmann::json::array();
-  for (const auto& sentence : entry.what) what.push_back(model::without_secrets(sentence, is_secret));
+  nlohmann::json what = journal::without_secrets(entry, is_secret).what;
   return {{"at", entry.at.seconds}, {"what", std::move(what)},  {"user", entry.user},   {"client", entry.client},
           {"host", entry.origin},   {"version", entry.version}, {"can_undo", can_undo}, {"move", nullptr}};
 }

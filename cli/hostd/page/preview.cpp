@@ -123,6 +123,7 @@ std::string node_left_out(const Order& order) {
 bool is_in_force(const Order& order, const cib::Document& before, const cib::Document& after, bool has_actions) {
   if (order.what == "move") return !has_actions;  // it leaves nothing in the configuration
   if (order.what == "cleanup" || is_fence(order)) return before.text() == after.text();
+  if (order.what == "undo") return false;
   return journal::fingerprint(before) == journal::fingerprint(after);
 }
 
@@ -158,6 +159,11 @@ Result<Preview> preview_of(const Order& order, const cib::Document& document, co
   if (ends_service)
     warnings.push_back(
         warning("runs_nowhere", {{"resources", ending}}, fmt::format("No other node can run {}", join(ending, ", "))));
+  for (const auto& text : intention.reverted)
+    warnings.push_back(warning("reverts", {{"why", text}}, "This reverts: " + text));
+  for (const auto& object : intention.deletes)
+    warnings.push_back(warning("deletes", {{"object", object}}, "This deletes " + object));
+  seen += intention.reverts;  // the confirmation holds for this change only
   if (order.what == "fence")
     warnings.push_back(
         warning("power_cut", {{"node", intention.node}},

@@ -104,6 +104,9 @@ Found find_route(std::string_view method, std::string_view path) {
 Result<nlohmann::json> read_body(std::string_view text) {
   using nlohmann::json;
   constexpr int deepest = 32;
+  // Parsed JSON takes up to a hundred times the memory of its text. No request of the web UI comes near this size.
+  constexpr std::size_t longest = 128U << 10;
+  if (text.size() > longest) return fail(ErrorKind::invalid, "the JSON is longer than {} bytes", longest);
   if (trim(text).empty()) return json::object();
   bool too_deep = false, twice = false;
   std::vector<std::set<std::string>> names;  // of the objects that are open

@@ -142,3 +142,17 @@ TEST_CASE("commands: without quorum a change that was sent before is in doubt, a
   CHECK(std::get<Error>(refused[0].answer).message.find("may have been applied") != std::string::npos);
   CHECK(std::get<Error>(refused[1].answer).kind == ErrorKind::no_quorum);
 }
+
+TEST_CASE("A write carries the configurations that it supersedes, for the history") {
+  relevo::controller::Disks disks;
+  for (const std::uint64_t epoch : {1U, 2U, 3U}) {
+    relevo::controller::Persist write;
+    write.cib = std::to_string(epoch);
+    disks.changed({0, epoch, 0}, std::move(write));
+  }
+  const auto write = disks.take_write({}).value();
+  REQUIRE(write.superseded.size() == 2);
+  CHECK(write.superseded[0].cib + write.superseded[1].cib + write.cib == "123");
+  CHECK_FALSE(write.superseded[0].is_single_change);  // the first one after a sync
+  CHECK((write.superseded[1].is_single_change && write.is_single_change));
+}

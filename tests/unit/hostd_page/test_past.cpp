@@ -1,11 +1,11 @@
 // What the journal says to the page.
 #include <catch2/catch.hpp>
 
+#include "cli/access/secrets.hpp"
 #include "cli/hostd/page/forecast.hpp"
 #include "cli/hostd/page/moves.hpp"
 #include "cli/hostd/page/past.hpp"
 #include "cli/hostd/page/said.hpp"
-#include "cli/hostd/page/secrets.hpp"
 #include "resmgr/model/choice.hpp"
 #include "tests/unit/hostd_page/cluster.hpp"
 
@@ -48,7 +48,7 @@ TEST_CASE("past: passwords that were changed are told without them", "[hostd_pag
 
 TEST_CASE("past: so is what an agent calls private, also of a resource that is gone", "[hostd_page]") {
   int asked = 0;
-  const auto ask = remembering([&](const cli::verbs::Agent& agent) {
+  const auto ask = cli::access::remembering([&](const cli::verbs::Agent& agent) {
     ++asked;
     return cli::verbs::read_facts("<resource-agent><parameters><parameter name='seed' private='" +
                                   std::string(agent.type == "Dummy" ? "0" : "1") + "'/></parameters></resource-agent>");
@@ -57,13 +57,13 @@ TEST_CASE("past: so is what an agent calls private, also of a resource that is g
   const std::vector<journal::Entry> past{change(1, "0.4", "VIP: seed is 1"), change(2, "0.5", "old: seed is 1"),
                                          change(3, "0.6", "web: seed is 1"), change(4, "0.7", "l: seed is 1"),
                                          change(5, "0.8", "deleted old (stonith:fence_ipmilan)")};
-  const auto events = events_of(past, {}, {}, secrets_in(ask, &document, past))["events"];
+  const auto events = events_of(past, {}, {}, cli::access::secrets_in(ask, &document, past))["events"];
   REQUIRE(events.size() == 5);
   CHECK(events[4]["what"][0] == "VIP: seed has another value");
   CHECK(events[3]["what"][0] == "old: seed has another value");
   CHECK(events[2]["what"][0] == "web: seed is 1");  // its agent does not mind
   CHECK(events[1]["what"][0] == "l: seed is 1");    // no resource
-  (void)events_of(past, {}, {}, secrets_in(ask, &document, past));
+  (void)events_of(past, {}, {}, cli::access::secrets_in(ask, &document, past));
   CHECK(asked == 3);
 }
 

@@ -70,12 +70,14 @@ TEST_CASE("journal: every change can be taken back, and then neither stands", "[
   CHECK(standing_changes(entries).back().to == fingerprint(one));
 }
 
-TEST_CASE("journal: what was stopped to be deleted comes back running", "[journal]") {
+TEST_CASE("journal: in a history of an earlier release, what was stopped to be deleted comes back running",
+          "[journal]") {
   const cib::Document empty;
   const auto one = changed(empty, "resources", vip);
   const auto two = changed(one, "resources", stopped, cib::Verb::modify);
   const auto three = changed(two, "resources", R"(<primitive id="VIP"/>)", cib::Verb::remove);
   std::vector<Entry> entries{change_entry(empty, one), change_entry(one, two), change_entry(two, three)};
+  for (auto& entry : entries) entry.digest_before = entry.digest_after = "";
   REQUIRE(standing_changes(entries).size() == 2);
   CHECK(fingerprint(undone(three, standing_changes(entries).back())) == fingerprint(one));
   entries.back().at.seconds = 3600;  // somebody had stopped it long before

@@ -244,8 +244,6 @@ TEST_CASE("shared past: what was changed apart and is gone does not stand, howev
     const auto changes = standing_changes(entries, "4");
     REQUIRE(changes.size() == 3);
     CHECK(changes.back().from == "3");
-    CHECK(tells_of(entries, "4"));
-    CHECK_FALSE(tells_of(entries, "5"));
   }
 }
 

@@ -1,5 +1,5 @@
 // See secrets.hpp.
-#include "cli/hostd/page/secrets.hpp"
+#include "cli/access/secrets.hpp"
 
 #include <fmt/format.h>
 
@@ -12,9 +12,10 @@
 
 #include "cli/catalogue/catalogue.hpp"
 #include "cli/verbs/lookup.hpp"
+#include "common/io/file.hpp"
 #include "common/xml/tree.hpp"
 
-namespace relevo::cli::hostd::page {
+namespace relevo::cli::access {
 namespace {
 
 using Clock = std::chrono::steady_clock;
@@ -62,11 +63,17 @@ bool is_secret(const verbs::AskAgent& ask, const verbs::Agent& agent, std::strin
 model::IsSecret secrets_in(verbs::AskAgent ask, const cib::Document* document,
                            const std::vector<journal::Entry>& past) {
   return [ask = std::move(ask), document, &past](std::string_view thing, std::string_view parameter) {
-    const auto there = document != nullptr ? xml::find(document->section("resources"), "primitive", std::string(thing))
-                                           : pugi::xml_node();
+    const auto resources = document != nullptr ? document->section("resources") : pugi::xml_node();
+    auto there = xml::find(resources, "primitive", thing);
+    if (const auto base = xml::child(resources, "template", xml::attribute_or(there, "template", thing))) there = base;
     const auto agent = there ? std::optional(verbs::agent_of(there)) : agent_told(past, thing);
     return agent && is_secret(ask, *agent, parameter);
   };
 }
 
-}  // namespace relevo::cli::hostd::page
+cib::Document read_stored_cib(const io::Root& root) {
+  auto document = io::read_file(root.cib_file()).and_then(cib::Document::parse);
+  return document ? std::move(*document) : cib::Document();
+}
+
+}  // namespace relevo::cli::access

@@ -5,11 +5,12 @@
 #include <vector>
 
 #include "cli/verbs/agent.hpp"
+#include "common/io/root.hpp"
 #include "resmgr/cib/document.hpp"
 #include "resmgr/journal/journal.hpp"
 #include "resmgr/model/secret.hpp"
 
-namespace relevo::cli::hostd::page {
+namespace relevo::cli::access {
 
 /// Asks each agent once in a few minutes: some take long to say what they are. For one thread.
 [[nodiscard]] verbs::AskAgent remembering(verbs::AskAgent ask);
@@ -22,4 +23,7 @@ namespace relevo::cli::hostd::page {
 [[nodiscard]] model::IsSecret secrets_in(verbs::AskAgent ask, const cib::Document* document,
                                          const std::vector<journal::Entry>& past);
 
-}  // namespace relevo::cli::hostd::page
+/// Returns the CIB on this node's disk, or an empty one. It names the agents even while the cluster is stopped.
+[[nodiscard]] cib::Document read_stored_cib(const io::Root& root);
+
+}  // namespace relevo::cli::access

@@ -1,0 +1,27 @@
+// Finds the last configuration change in the history and computes the change that reverts it.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "resmgr/cib/apply.hpp"
+#include "resmgr/journal/journal.hpp"
+
+namespace relevo::journal {
+
+struct Undo {
+  Entry change;  ///< what is reverted
+  /// They fail with not_found if the configuration changes before they are applied. Send them with
+  /// `cib::ClientName::reverts` set to `change.version`, so that the next undo reverts the change before this one.
+  std::vector<cib::Operation> operations;
+  /// The resources, constraints and other named objects that the undo deletes: `db (ocf:heartbeat:pgsql)`.
+  std::vector<std::string> deletes;
+  /// The command had no lasting effect on the configuration, like `pcs resource restart`.
+  bool changes_nothing = false;
+};
+
+/// Never skips a change: if the last change cannot be reverted exactly, the result is an error.
+/// Errors: not_found (nothing to undo), try_again (the history does not have the current version yet), unsupported.
+Result<Undo> plan_undo(const cib::Document& document, const std::vector<Entry>& history);
+
+}  // namespace relevo::journal
