@@ -16,7 +16,7 @@
 namespace relevo::cli::hosts {
 namespace {
 using resmgr::text_of;
-constexpr std::int64_t day = 24 * 3600;
+constexpr std::int64_t day = std::int64_t{24} * 3600;
 }  // namespace
 
 int invite_main(const std::vector<std::string>& args) {

@@ -7,6 +7,7 @@
 #include "cli/access/session.hpp"
 #include "cli/cluster/ring.hpp"
 #include "resmgr/cib/properties.hpp"
+#include "resmgr/cib/quorum_exemptions.hpp"
 
 namespace relevo::cli::hosts {
 
@@ -26,7 +27,9 @@ bool stop_costs_quorum(const std::string& prefix, const std::vector<std::string>
   access::Place place;
   place.root = prefix;
   const auto session = access::Session::open(place);
-  return !session || cib::property(session->document(), "no-quorum-policy") != "ignore";
+  if (!session) return true;
+  return cib::property(session->document(), "no-quorum-policy") != "ignore" &&
+         !cib::are_all_exempt_from_quorum(session->document(), quorum.value("two_node", false));
 }
 
 }  // namespace relevo::cli::hosts

@@ -8,6 +8,7 @@
 #include "cli/keepalived/routes.hpp"
 #include "cli/keepalived/takeover.hpp"
 #include "cli/pcs/where.hpp"
+#include "cli/vip/quorum_settings.hpp"
 #include "common/base/text.hpp"
 #include "common/base/worth.hpp"
 #include "common/xml/tree.hpp"
@@ -65,6 +66,8 @@ void set_balancing(verbs::Draft& draft, const Plan& plan) {
   auto primitive = vip::element(vip::element(draft.section("resources"), "clone", clone), "primitive", worth::balancer);
   vip::set_primitive(primitive, "relevo", "tracker");
   vip::set_parameters(draft, primitive, by_server);
+  verbs::update_block(draft, primitive, "meta_attributes", {{"failure-timeout", vip::start_retry_timeout}});
+  vip::set_quorum_need(draft, primitive, vip::QuorumNeed::never);
 }
 
 std::vector<std::string> without_balancing(const access::Session& session, const Plan& plan) {

@@ -16,7 +16,6 @@
 #include "cli/support/output.hpp"
 #include "cli/support/process.hpp"
 #include "cli/verbs/lookup.hpp"
-#include "cli/verbs/properties.hpp"
 #include "cli/vip/checks.hpp"
 #include "cli/vip/shown.hpp"
 #include "cli/vip/standing.hpp"
@@ -206,7 +205,7 @@ int carry_out(access::Session& session, Plan plan, const Wishes& wishes) {
                                  session.snapshot().quorum_reason),
                      ErrorKind::invalid},
                     plan, wishes);
-  const bool is_first = !verbs::properties(session.document()).contains("no-quorum-policy");
+  const bool is_first = !verbs::id_exists(session.document(), worth::import_tracker);
   const bool is_new = has_new_address(session.document(), plan);
   std::vector<std::string> ended;
   {
@@ -281,7 +280,7 @@ int carry_out(access::Session& session, Plan plan, const Wishes& wishes) {
         join(ended, ", "));
   if (is_first && !wishes.as_json)
     say("When the network between the servers breaks, both sides have the address, as with keepalived. To have it only "
-        "where most servers are: pcs property set no-quorum-policy=stop");
+        "where most servers are: pcs resource meta RESOURCE requires=quorum");
   const int code = finish(plan, wishes, true, "Done. Who has which address:");
   return wishes.as_json ? code : vip::run({});
 }

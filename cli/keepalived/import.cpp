@@ -221,7 +221,9 @@ int import_keepalived(const std::vector<std::string>& args) {
     servers.push_back({given.server, read_server(given.path, host)});
   }
   auto session = access::Session::open(wishes.place);
-  const bool is_new = !session && session.error().kind == ErrorKind::not_connected && !vip::has_begun();
+  const bool is_new =
+      (session ? session->live() && vip::has_begun() : session.error().kind == ErrorKind::not_connected) &&
+      vip::needs_setup();
   const bool has_servers = session && !verbs::node_names(session->document()).empty();
   const auto named = has_servers ? find_owners(servers, hosts_of(*session), session->snapshot().local_node)
                                  : name_servers(servers, words.size() == 1);

@@ -69,6 +69,7 @@ std::vector<ShownCheck> checks_of(const Plan& plan, const Service& service) {
     }
   }
   std::vector<ShownCheck> out;
+  out.reserve(all.size());
   for (auto& [id, check] : all) out.push_back(std::move(check));
   return out;
 }

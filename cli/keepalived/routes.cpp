@@ -7,6 +7,7 @@
 
 #include "cli/keepalived/takeover.hpp"
 #include "cli/vip/elements.hpp"
+#include "cli/vip/quorum_settings.hpp"
 #include "common/base/worth.hpp"
 #include "common/xml/tree.hpp"
 
@@ -38,6 +39,7 @@ void set_route(verbs::Draft& draft, pugi::xml_node parent, const std::string& id
   vip::set_primitive(primitive, "heartbeat", "Route");
   vip::set_parameters(draft, primitive, by_server);
   verbs::update_block(draft, primitive, "meta_attributes", meta);
+  vip::set_quorum_need(draft, primitive, vip::QuorumNeed::never);
 }
 
 }  // namespace

@@ -11,6 +11,7 @@
 #include "cli/verbs/lookup.hpp"
 #include "cli/verbs/placing.hpp"
 #include "cli/vip/checks.hpp"
+#include "cli/vip/quorum_settings.hpp"
 #include "cli/vip/standing.hpp"
 #include "common/base/text.hpp"
 #include "common/base/worth.hpp"
@@ -62,7 +63,6 @@ class Worker {
   void keep_holder(const Service& service, const std::string& moving);
   void add_tracker();
   void remove(const std::string& id);
-  void set_options();
 
   const cib::Document& document_;
   const Plan& plan_;
@@ -141,6 +141,7 @@ void Worker::set_address(pugi::xml_node primitive, const Service& service, const
   set_parameters(draft_, primitive, by_server);
   verbs::update_block(draft_, primitive, "meta_attributes",
                       {{"failure-timeout", "10s"}, {"multiple-active", worth::after_a_split}});
+  vip::set_quorum_need(draft_, primitive, vip::QuorumNeed::never);
 }
 
 bool Worker::keeps(const Service& service) const {
@@ -211,6 +212,7 @@ void Worker::add_service(const Service& service) {
     moving = element(resources, "primitive", id);
     set_primitive(moving, "heartbeat", "Dummy");
     verbs::update_block(draft_, moving, "meta_attributes", {{"failure-timeout", "10s"}});
+    vip::set_quorum_need(draft_, moving, vip::QuorumNeed::never);
     set_stickiness(moving, service, true);
   } else if (service.addresses.size() == 1 && !has_routes && !xml::find(resources, "group", before)) {
     // A group that is left with one address stays a group: the address would go and come back.
@@ -288,7 +290,7 @@ void Worker::add_tracker() {
     by_server[node_of(plan_, server.name)] = tracker_parameters(plan_, server.name);
   if (extent_ == Extent::silent_checks)
     for (auto& [server, pairs] : by_server) std::erase_if(pairs, [](const auto& pair) { return tells(pair.first); });
-  vip::set_tracker(draft_, tracker_id, by_server);
+  vip::set_quorum_need(draft_, vip::set_tracker(draft_, tracker_id, by_server), vip::QuorumNeed::never);
 }
 
 /// What an earlier import made, and its files do not have any more; with what 'relevo vip take' and others say of it.
@@ -309,26 +311,6 @@ void Worker::remove(const std::string& id) {
   for (const auto& constraint : gone) constraints.remove_child(constraint);
 }
 
-/// People expect that the last living server answers. Options that somebody has chosen stay.
-void Worker::set_options() {
-  auto options = draft_.section("crm_config");
-  auto set = options.child("cluster_property_set");
-  if (!set) set = element(options, "cluster_property_set", "cib-bootstrap-options");
-  const verbs::Pairs wanted = {{"no-quorum-policy", "ignore"},
-                               {"dc-deadtime", "4s"},
-                               {"stonith-enabled", "false"},
-                               {"start-failure-is-fatal", "false"}};
-  for (const auto& [name, value] : wanted) {
-    const bool is_set =
-        std::any_of(set.children("nvpair").begin(), set.children("nvpair").end(),
-                    [&name = name](const auto& pair) { return xml::attribute_or(pair, "name") == name; });
-    if (is_set) continue;
-    auto pair = element(set, "nvpair", id_of(set) + "-" + name);
-    xml::set_attribute(pair, "name", name);
-    xml::set_attribute(pair, "value", value);
-  }
-}
-
 Takeover Worker::run() {
   auto before = imported_before();
   for (const auto& service : plan_.services) {
@@ -339,7 +321,6 @@ Takeover Worker::run() {
   if (!out_.refusals.empty()) return std::move(out_);
   if (extent_ != Extent::all) {
     add_tracker();
-    set_options();
     out_.operations = draft_.operations();
     return std::move(out_);
   }
@@ -356,7 +337,6 @@ Takeover Worker::run() {
     add_tracker();
   set_fixed_routes(draft_, plan_);
   set_balancing(draft_, plan_);
-  if (!out_.resources.empty()) set_options();
   out_.operations = draft_.operations();
   return std::move(out_);
 }

@@ -45,7 +45,7 @@ std::string command_for(const CheckId& id, const Check* check) {
   return is_for_bash ? "bash -c " + shell_word(check->command) : check->command;
 }
 
-const std::string& user_of(const std::string& user, const Configuration& configuration) {
+std::string user_of(const std::string& user, const Configuration& configuration) {
   return user.empty() ? configuration.script_user : user;
 }
 

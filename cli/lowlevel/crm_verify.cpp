@@ -1,12 +1,15 @@
 // crm_verify: is this CIB valid, and does it say what was meant; see lowlevel.hpp. What is found is found in resmgr; here are the
 // field's words, options and exit codes.
+#include <cstdlib>
 #include <nlohmann/json.hpp>
+#include <set>
 
 #include "cli/lowlevel/command_line.hpp"
 #include "cli/lowlevel/exit.hpp"
 #include "cli/lowlevel/lowlevel.hpp"
 #include "cli/lowlevel/source.hpp"
 #include "cli/pacemaker/input.hpp"
+#include "cli/view/membership_settings.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
 #include "common/xml/parse.hpp"
@@ -45,6 +48,7 @@ struct Ending {
   int code = exit_ok;
   std::string complaint{};
   Notes notes{};
+  std::set<std::string> unsafe{};  ///< the texts of the notes that are shown without -V
 };
 
 /// What could not be read or is no document: the field's sentence, and why as what was found.
@@ -73,17 +77,20 @@ tl::expected<std::string, Ending> text_of(const Arguments& arguments) {
   return std::move(*text);
 }
 
-Ending judged(const std::string& text) {
-  const auto found = advice::verify(text, io::local_now());
-  Notes notes;
-  for (const auto& finding : found) notes.push_back({finding.level, finding.text});
-  const auto code = advice::exit_code(found);
-  if (code == exit_ok) return {exit_ok, {}, std::move(notes)};
-  const bool is_wrong = found.front().level == Level::error;
-  return {
-      code,
-      is_wrong ? "Errors found during check: config not valid" : "Warnings found during check: config may not be valid",
-      std::move(notes)};
+Ending judged(const std::string& text, const Arguments& arguments) {
+  const auto membership = arguments.has("live-check") && std::getenv("CIB_file") == nullptr
+                              ? view::read_membership_settings(io::find_root(arguments.value("root")))
+                              : std::nullopt;
+  const auto found = advice::verify(text, io::local_now(), membership);
+  Ending ending{advice::exit_code(found)};
+  for (const auto& finding : found) {
+    ending.notes.push_back({finding.level, finding.text});
+    if (finding.code == advice::FindingCode::unsafe) ending.unsafe.insert(finding.text);
+  }
+  if (ending.code != exit_ok)
+    ending.complaint = found.front().level == Level::error ? "Errors found during check: config not valid"
+                                                           : "Warnings found during check: config may not be valid";
+  return ending;
 }
 
 Ending check(const std::string& text, const Arguments& arguments) {
@@ -94,15 +101,16 @@ Ending check(const std::string& text, const Arguments& arguments) {
   if (arguments.has("save-xml"))
     if (const auto saved = pacemaker::write_output(arguments.value("save-xml"), text); !saved)
       fmt::print(stderr, "crm_verify: {}\n", saved.error().message);
-  return judged(text);
+  return judged(text, arguments);
 }
 
-/// Errors at -V, warnings at -VV.
+/// Errors at -V, warnings at -VV. Unsafe settings are always shown, on standard error like the rest.
 void tell(const Ending& ending, int verbosity) {
   int unseen = 0;
   for (const auto& note : ending.notes) {
     const bool is_error = note.level == Level::error;
-    if (verbosity >= (is_error ? 1 : 2)) fmt::print(stderr, "{}: {}\n", is_error ? "error" : "warning", note.text);
+    if (verbosity >= (is_error ? 1 : 2) || ending.unsafe.contains(note.text))
+      fmt::print(stderr, "{}: {}\n", is_error ? "error" : "warning", note.text);
     else if (!is_error) ++unseen;
   }
   if (unseen > 0 && verbosity > 0) fmt::print(stderr, "{} warning{}: -V -V shows {}\n", unseen, unseen == 1 ? "" : "s", unseen == 1 ? "it" : "them");

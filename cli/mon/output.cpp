@@ -31,6 +31,7 @@ Result<resmgr::Snapshot> read_snapshot(const Options& options) {
 Result<view::ClusterView> view_of(const resmgr::Snapshot& snapshot, const Options& options) {
   const auto document = cib::Document::parse(snapshot.cib);
   if (!document) return pass(document.error());
+  if (options.one_shot) view::announce_safe_mode(*document);
   auto cluster = view::build(*document, snapshot, io::local_now());
   if (cluster) view::select_only(*cluster, options.node, options.resource);
   // XML has the whole history, unless nobody wants any of it.

@@ -14,6 +14,7 @@
 #include "cli/verbs/lookup.hpp"
 #include "cli/view/cluster_view.hpp"
 #include "cli/view/json.hpp"
+#include "cli/view/membership_settings.hpp"
 #include "cli/view/text.hpp"
 #include "cli/view/xml.hpp"
 #include "common/base/text.hpp"
@@ -29,7 +30,12 @@ namespace {
 Result<view::ClusterView> read_view(const Arguments& arguments) {
   auto session = Session::open(arguments);
   if (!session) return pass(session.error());
-  return view::build(session->document(), session->snapshot(), io::local_now());
+  view::announce_safe_mode(session->document());
+  auto cluster = view::build(session->document(), session->snapshot(), io::local_now());
+  const auto membership =
+      session->live() ? view::read_membership_settings(io::find_root(arguments.root)) : std::nullopt;
+  if (cluster) cluster->safety_warnings = relevo::advice::safety_warnings(session->document(), membership);
+  return cluster;
 }
 
 /// As pcs does: the name stands in the membership's configuration, the CIB may not know it.
@@ -48,6 +54,7 @@ void print_warnings(const view::ClusterView& cluster) {
     warnings.emplace_back("No stonith devices and stonith-enabled is not false: no resource will be started");
   if (!cluster.fencing_enabled)
     warnings.emplace_back("Fencing is off: a node that hangs may keep what it had (relevo-guard-time only bounds it)");
+  warnings.insert(warnings.end(), cluster.safety_warnings.begin(), cluster.safety_warnings.end());
   if (!cluster.moved.empty()) {
     warnings.push_back(fmt::format("Following resources have been moved and their move constraints are still in place: '{}'",
                                    join(cluster.moved, "', '")));

@@ -10,13 +10,16 @@
 #include <fmt/chrono.h>
 #include <fmt/format.h>
 
+#include "cli/pacemaker/resource_lines.hpp"
 #include "cli/pacemaker/status_text.hpp"
 #include "cli/view/resource_view.hpp"
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/client_name.hpp"
 #include "resmgr/cib/notices.hpp"
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/fencer/fencer.hpp"
+#include "resmgr/model/secret.hpp"
 #include "resmgr/scheduler/facts.hpp"
 
 namespace relevo::cli::view {
@@ -88,10 +91,12 @@ void put_fail_counts(ClusterView& cluster, const Facts& facts) {
   }
 }
 
+constexpr int invalid_parameter = 2, not_installed = 5;  // OCF exit codes
+
 /// What went wrong and still counts. A probe asks what is there: that something runs, that nothing does, and that there
 /// is no agent for it are all answers.
 bool is_shown_failure(const scheduler::Event& event) {
-  constexpr int ok = 0, invalid_parameter = 2, not_installed = 5, not_running = 7, promoted = 8;
+  constexpr int ok = 0, not_running = 7, promoted = 8;
   constexpr int agent_missing = 7;  // a status
   if (event.expired || event.status < 0 || event.status == 1) return false;
   const bool is_probe = event.task == scheduler::AgentTask::monitor && event.interval.count() == 0;
@@ -176,7 +181,7 @@ void put_root(ClusterView& cluster, const cib::Document& document) {
   const auto root = document.root();
   cluster.last_change = xml::attribute_or(root, "cib-last-written");
   cluster.change_user = xml::attribute_or(root, "update-user");
-  cluster.change_client = xml::attribute_or(root, "update-client");
+  cluster.change_client = cib::parse_client_name(xml::attribute_or(root, "update-client")).tool;
   cluster.change_origin = xml::attribute_or(root, "update-origin");
 }
 
@@ -213,6 +218,30 @@ void put_unfenced(ClusterView& cluster, const cib::Document& document, const Fac
   }
 }
 
+/// A probe that returns "not installed" or "invalid parameter" is not listed as a failed action. If the resource then
+/// runs nowhere, the agent's reason is the only hint at the cause.
+void put_probe_reasons(ClusterView& cluster, const Facts& facts) {
+  std::set<std::string_view> quiet;  // resources that run, or are meant not to
+  for (const auto& line : cluster.resources)
+    if (!line.nodes.empty() || line.disabled) quiet.insert(std::string_view(line.id).substr(0, line.id.find(':')));
+  for (const auto& record : facts.records) {
+    const auto id = facts.resources[record.resource].id;
+    if (!record.cannot_run_here || !facts.nodes[record.node].online || quiet.contains(id)) continue;
+    for (const auto at : record.events) {
+      const auto& event = facts.events[at];
+      auto reason = event.text("exit-reason");
+      // Only the status line of a top-level resource shows the result of its probe.
+      if (reason.empty() && facts.resources[record.resource].parent) reason = pacemaker::problem_of(facts, record);
+      const bool is_refusal = event.result == invalid_parameter || event.result == not_installed;
+      if (!is_refusal || event.expired || is_shown_failure(event) || reason.empty()) continue;
+      cluster.warnings.push_back(fmt::format(
+          "{0} cannot run on {1}: its agent reports '{2}'. Correct that, then run 'pcs resource refresh {0}'", id,
+          facts.nodes[record.node].name, model::without_embedded_secrets(reason)));
+      break;
+    }
+  }
+}
+
 /// What is configured or needed and cannot be carried out: nothing of it shall be silent.
 void put_warnings(ClusterView& cluster, const Facts& facts) {
   auto& warnings = cluster.warnings;
@@ -228,6 +257,11 @@ void put_warnings(ClusterView& cluster, const Facts& facts) {
 }
 
 }  // namespace
+
+void announce_safe_mode(const cib::Document& document) {
+  if (!cib::has_notice(document, cib::safe_mode_notice)) return;
+  for (const auto& notice : cib::notices(document)) fmt::print(stderr, "Warning: {}\n", notice);
+}
 
 std::string date_text(std::int64_t seconds) {
   return fmt::format("{:%a %b %e %H:%M:%S %Y}", fmt::localtime(static_cast<std::time_t>(seconds)));
@@ -260,6 +294,7 @@ Result<ClusterView> build(const cib::Document& document, const resmgr::Snapshot&
   cluster.fences = snapshot.fences;
   put_unfenced(cluster, document, facts);
   put_warnings(cluster, facts);
+  put_probe_reasons(cluster, facts);
   for (auto& notice : cib::notices(document)) cluster.warnings.push_back(std::move(notice));
   put_moved(cluster, document, facts);
   put_tickets(cluster, document);

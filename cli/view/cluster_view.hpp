@@ -108,11 +108,16 @@ struct ClusterView {
   std::vector<TicketLine> tickets;
   std::vector<std::string> moved;     ///< resources with a cli-prefer or cli-ban constraint in force
   std::vector<std::string> warnings;  ///< what cannot be shown or is not supported
+  std::vector<std::string> safety_warnings;  ///< from advice::safety_warnings(); build() leaves it empty
   std::size_t instances = 0, disabled = 0, blocked = 0;
 };
 
 /// Reads a CIB. `snapshot` adds who leads and whether the partition is quorate; for a file it may be empty.
 Result<ClusterView> build(const cib::Document& document, const resmgr::Snapshot& snapshot, LocalTime now);
+
+/// Says on standard error that a resource manager is in safe mode. Call it before build(), which runs the scheduler's
+/// code and may crash on the same configuration.
+void announce_safe_mode(const cib::Document& document);
 
 /// `Sat Nov 21 11:48:16 2026`, local time.
 [[nodiscard]] std::string date_text(std::int64_t seconds);

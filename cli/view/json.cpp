@@ -69,7 +69,8 @@ std::string to_json(const ClusterView& cluster) {
                  {"failures", list_of(cluster.failed, failure)},
                  {"fences", list_of(cluster.fences, [](const resmgr::Fence& f) { return resmgr::to_json(f); })},
                  {"moved", cluster.moved},
-                 {"warnings", cluster.warnings}};
+                 {"warnings", cluster.warnings},
+                 {"safety_warnings", cluster.safety_warnings}};
   return out.dump(2);
 }
 

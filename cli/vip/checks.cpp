@@ -7,6 +7,7 @@
 
 #include "cli/verbs/lookup.hpp"
 #include "cli/vip/elements.hpp"
+#include "cli/vip/quorum_settings.hpp"
 #include "common/base/address.hpp"
 #include "common/base/text.hpp"
 #include "common/base/worth.hpp"
@@ -81,6 +82,18 @@ bool is_about(const std::string& parameter, const std::vector<std::string>& name
     for (const auto* kind : {"notify-", "user-"})
       if (parameter.starts_with(kind) && parameter.substr(0, parameter.rfind('-')) == kind + name) return true;
     return false;
+  });
+}
+
+/// Returns whether a resource that has checks, or a member of it, has that meta attribute.
+bool has_checked_resource_with(const cib::Document& document, const Parameters& tracker,
+                               const verbs::Pairs::value_type& meta) {
+  static constexpr std::string_view prefix = "instance-";
+  const auto has_it = [&](const pugi::xml_node& resource) { return meta_of(resource, meta.first) == meta.second; };
+  return std::any_of(tracker.begin(), tracker.end(), [&](const auto& parameter) {
+    if (!parameter.first.starts_with(prefix)) return false;
+    const auto resource = verbs::find_resource(document, parameter.first.substr(prefix.size()));
+    return resource && (has_it(*resource) || !resource->find_child(has_it).empty());
   });
 }
 
@@ -215,10 +228,13 @@ void set_checks(verbs::Draft& draft, const std::string& id, const std::vector<st
         fmt::format("checks={} checks-decide{}{}", join(uses, ","), addresses.empty() ? "" : " addresses=", addresses);
   forget_unused(all);
   if (uses.empty()) remove_by_id(draft.section("constraints"), rule_of(id));
-  if (all.empty())
-    remove_by_id(draft.section("resources"), clone_of(worth::own_tracker));
-  else
-    set_tracker(draft, worth::own_tracker, {{"", {all.begin(), all.end()}}});
+  if (all.empty()) return remove_by_id(draft.section("resources"), clone_of(worth::own_tracker));
+  const auto tracker = set_tracker(draft, worth::own_tracker, {{"", {all.begin(), all.end()}}});
+  // The checks must run wherever one of their addresses may run.
+  set_quorum_need(draft, tracker, QuorumNeed::from_three_nodes);
+  auto exemption = quorum_meta(QuorumNeed::never);
+  if (!has_checked_resource_with(draft.document(), all, exemption)) exemption.second.clear();
+  verbs::update_block(draft, tracker, "meta_attributes", {exemption});
 }
 
 void obey_checks(verbs::Draft& draft, const std::string& id) {

@@ -5,9 +5,20 @@
 #include <cctype>
 #include <set>
 
+#include "cli/vip/quorum_settings.hpp"
 #include "common/xml/tree.hpp"
 
 namespace relevo::cli::vip {
+namespace {
+
+std::string pair_value(const pugi::xml_node& resource, const char* block, std::string_view name) {
+  for (const auto& set : resource.children(block))
+    for (const auto& pair : set.children("nvpair"))
+      if (xml::attribute_or(pair, "name") == name) return std::string(xml::attribute_or(pair, "value"));
+  return {};
+}
+
+}  // namespace
 
 std::string id_of(const pugi::xml_node& element) { return std::string(xml::attribute_or(element, "id")); }
 
@@ -26,10 +37,11 @@ std::string clone_of(const std::string& tracker) { return tracker + "-clone"; }
 std::string later_group_of(const std::string& instance) { return instance + "-group"; }
 
 std::string parameter_of(const pugi::xml_node& resource, std::string_view name) {
-  for (const auto& set : resource.children("instance_attributes"))
-    for (const auto& pair : set.children("nvpair"))
-      if (xml::attribute_or(pair, "name") == name) return std::string(xml::attribute_or(pair, "value"));
-  return {};
+  return pair_value(resource, "instance_attributes", name);
+}
+
+std::string meta_of(const pugi::xml_node& resource, std::string_view name) {
+  return pair_value(resource, "meta_attributes", name);
 }
 
 pugi::xml_node set_tracker(verbs::Draft& draft, const std::string& id,
@@ -39,6 +51,7 @@ pugi::xml_node set_tracker(verbs::Draft& draft, const std::string& id,
   set_primitive(primitive, "relevo", "tracker");
   set_parameters(draft, primitive, by_server);
   verbs::update_block(draft, clone, "meta_attributes", {{"interleave", "true"}});
+  verbs::update_block(draft, primitive, "meta_attributes", {{"failure-timeout", start_retry_timeout}});
   return primitive;
 }
 

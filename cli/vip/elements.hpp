@@ -25,6 +25,8 @@ pugi::xml_node set_tracker(verbs::Draft& draft, const std::string& id,
 [[nodiscard]] std::string later_group_of(const std::string& instance);
 /// The address of an IPaddr2, or another parameter of which all servers have the same; empty: it has none.
 [[nodiscard]] std::string parameter_of(const pugi::xml_node& resource, std::string_view name);
+/// Returns a meta attribute that is set on the resource itself, or an empty string.
+[[nodiscard]] std::string meta_of(const pugi::xml_node& resource, std::string_view name);
 
 /// Its agent, and a look at it every 10 s where it has no operations yet.
 void set_primitive(pugi::xml_node primitive, const char* provider, const char* type);

@@ -15,6 +15,7 @@
 #include "cli/verbs/properties.hpp"
 #include "common/config/cluster_config.hpp"
 #include "common/io/file.hpp"
+#include "resmgr/cib/properties.hpp"
 #include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::vip {
@@ -46,17 +47,27 @@ std::string own_address(const Address& wanted) {
   return {};
 }
 
-/// Whoever is the last that lives answers: that is what people expect of a shared address.
-Status set_options() {
+constexpr const char* cluster_name = "servers";
+
+/// A new cluster has no fence device, so it would start nothing with fencing enabled. No other cluster property is
+/// set: whatever an address needs is a meta attribute of that address.
+Status disable_fencing() {
   auto session = access::Session::open({});
   if (!session) return pass(session.error());
-  auto change = verbs::set_properties({session->document(), false, true}, {{"stonith-enabled", "false"},
-                                                                           {"no-quorum-policy", "ignore"},
-                                                                           {"dc-deadtime", "4s"},
-                                                                           {"start-failure-is-fatal", "false"}});
+  auto change = verbs::set_properties({session->document(), false, true}, {{"stonith-enabled", "false"}});
   access::Manner manner;
   manner.client = "vip";
   return session->commit(std::move(change.operations), manner);
+}
+
+/// Returns whether begin() wrote cluster.conf but was interrupted before its last step, disable_fencing().
+bool is_interrupted() {
+  const auto root = io::find_root("");
+  const auto config = cluster::check_config(root);
+  if (!config || config->totem.cluster_name != cluster_name || config->nodes.size() != 1) return false;
+  if (!io::file_exists(root.cib_file())) return true;
+  const auto stored = io::read_file(root.cib_file()).and_then(cib::Document::parse);
+  return stored && !stored->section("resources").first_child() && !cib::property(*stored, "stonith-enabled");
 }
 
 }  // namespace
@@ -74,6 +85,8 @@ bool has_begun() {
   return !config || !config::is_unfinished(*config);
 }
 
+bool needs_setup() { return !has_begun() || (::geteuid() == 0 && is_interrupted()); }
+
 Status begin(const Address& address) {
   const auto own = own_address(address);
   if (own.empty())
@@ -83,15 +96,18 @@ Status begin(const Address& address) {
     return fail(ErrorKind::invalid, "{} is this server's own address: share one that no server has", own);
   const auto root = io::find_root("");
   const auto name = host_name();
-  hosts::NewCluster wanted;
-  wanted.name = "servers";
-  wanted.nodes = {{name, {own}}};
-  const auto made = hosts::ask_hostd(root, "setup", {{"hosts", {name}}, {"config", hosts::config_text(wanted)}}, false);
-  if (!made) return pass(made.error());
+  if (!has_begun()) {
+    hosts::NewCluster wanted;
+    wanted.name = cluster_name;
+    wanted.nodes = {{name, {own}}};
+    const auto made =
+        hosts::ask_hostd(root, "setup", {{"hosts", {name}}, {"config", hosts::config_text(wanted)}}, false);
+    if (!made) return pass(made.error());
+  }
   for (const auto* verb : {"start", "enable"})
     if (const auto done = hosts::ask_hostd(root, "all", {{"verb", verb}, {"hosts", {name}}}, false); !done)
       return pass(done.error());
-  return set_options();
+  return disable_fencing();
 }
 
 void undo() {

@@ -12,8 +12,10 @@ namespace relevo::cli::vip {
 [[nodiscard]] std::string host_name();
 /// Whether this server shares addresses with others already, or is about to.
 [[nodiscard]] bool has_begun();
-/// This server begins, on the network that `address` belongs to. Errors: not_found (no such network here),
-/// relevo-hostd's.
+/// Returns whether this server has no cluster yet, or an earlier begin() was interrupted.
+[[nodiscard]] bool needs_setup();
+/// Creates and starts a one-node cluster on the network of `address`, or completes an interrupted attempt.
+/// Errors: not_found (no such network here), relevo-hostd's.
 Status begin(const Address& address);
 /// Ends what `begin` made, when the address cannot be shared after all.
 void undo();

@@ -25,11 +25,14 @@
 #include "cli/verbs/update.hpp"
 #include "cli/view/cluster_view.hpp"
 #include "cli/vip/checks.hpp"
+#include "cli/vip/elements.hpp"
 #include "cli/vip/first_server.hpp"
+#include "cli/vip/quorum_settings.hpp"
 #include "cli/vip/shown.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/advice/verify_safety.hpp"
 
 namespace relevo::cli::vip {
 namespace {
@@ -64,6 +67,7 @@ int show(const Words& args) {
   }
   if (all.empty()) say("No address is shared yet: 'relevo vip add ADDRESS'");
   for (const auto& line : lines_of(all, std::time(nullptr))) print_line(line);
+  if (const auto warning = relevo::advice::legacy_vip_warning(session->document())) print_warning(*warning);
   return exit_ok;
 }
 
@@ -166,8 +170,31 @@ int begin_checks(access::Session& session, const std::string& id, const Words& s
   return send(session, second);
 }
 
+/// An address has this meta attribute from its creation until `vip add` has finished. A second `vip add` then
+/// continues the first one instead of reporting a duplicate.
+constexpr const char* incomplete_marker = "relevo-vip-incomplete";
+
+bool is_incomplete(const cib::Document& document, const std::string& id) {
+  const auto found = verbs::find_resource(document, id);
+  return found && !meta_of(*found, incomplete_marker).empty();
+}
+
+/// Returns the exit code.
+int mark_complete(access::Session& session, const std::string& id) {
+  if (const auto read = session.refresh(); !read) return print_error(read.error());
+  return send(session, verbs::update_meta({session.document(), false, true}, id, {{incomplete_marker, ""}}));
+}
+
+void warn_if_fencing_blocks(access::Session& session) {
+  const auto cluster = view::build(session.document(), session.snapshot(), io::local_now());
+  if (cluster && cluster->fencing_enabled && !cluster->has_fence_device)
+    print_warning(
+        "fencing is enabled, but the cluster has no fence device, so resources may not start or fail over. Create a "
+        "device with 'pcs stonith create', or run 'pcs property set stonith-enabled=false'");
+}
+
 int add(const Words& args) {
-  bool force = false, stays = false;
+  bool force = false, stays = false, without_quorum = false;
   std::string servers;
   Words checks;
   Options options("relevo vip add ADDRESS",
@@ -175,6 +202,8 @@ int add(const Words& args) {
   options.flag("--force", "also an address that somebody seems to have", force);
   options.value("--prefer", "SERVER,SERVER", "the first of them that lives has it", servers);
   options.flag("--stay", "who has it keeps it when a better one comes back", stays);
+  options.flag("--without-quorum", "keep it on the last node standing; in a split-brain, both sides have it",
+               without_quorum);
   options.values(
       "--check", "WHAT",
       "where it fails, another server takes the address: 'process nginx', 'file /run/ready' or 'command LINE'", checks);
@@ -191,23 +220,29 @@ int add(const Words& args) {
   if (text.starts_with("127.") || ip_text(*address) == "::1")
     return print_error(
         {fmt::format("{} is known to each server as itself: nobody else could reach it", text), ErrorKind::invalid});
-  const bool is_first = !has_begun();
+  const bool is_first = needs_setup();
   if (is_first && ::geteuid() != 0) return print_error({only_root, ErrorKind::permission});
   if (is_first)
     if (const auto begun = begin(*address); !begun) return hosts::print_errors(begun.error());
   auto session = open_servers();
   if (!session) return print_error(session.error());
-  if (find_address(addresses_in(*session), text) != nullptr)
-    return print_error({fmt::format("{} is shared already: 'relevo vip' tells who has it", text), ErrorKind::exists});
   verbs::NewResource wanted;
   wanted.id = "address-" + text;
   std::replace(wanted.id.begin(), wanted.id.end(), ':', '-');
+  const bool is_resumed = is_incomplete(session->document(), wanted.id);
+  if (!is_resumed && find_address(addresses_in(*session), text) != nullptr)
+    return print_error({fmt::format("{} is shared already: 'relevo vip' tells who has it", text), ErrorKind::exists});
   wanted.agent = {"ocf", "heartbeat", "IPaddr2"};
   wanted.parameters = {{"ip", text}};
-  wanted.meta = {{"multiple-active", worth::after_a_split}};
+  wanted.meta = {{"multiple-active", worth::after_a_split},
+                 {"failure-timeout", start_retry_timeout},
+                 quorum_meta(without_quorum ? QuorumNeed::never : QuorumNeed::from_three_nodes),
+                 {incomplete_marker, "true"}};
   if (text != words[0]) wanted.parameters.emplace_back("cidr_netmask", words[0].substr(text.size() + 1));
-  const int code = send(
-      *session, verbs::create({session->document(), force, true}, wanted, pcs::ask_agent, access::look_around("")));
+  const verbs::Asked asked{session->document(), force, true};
+  const int code =
+      send(*session, is_resumed ? verbs::update(asked, wanted.id, {wanted.parameters, wanted.meta}, pcs::ask_agent)
+                                : verbs::create(asked, wanted, pcs::ask_agent, access::look_around("")));
   if (code != exit_ok) {
     if (is_first) undo();
     if (is_first && !force) print_warning("when another of your servers shares it, type 'relevo vip invite' there");
@@ -231,9 +266,31 @@ int add(const Words& args) {
     const auto lines = lines_of({one}, std::time(nullptr));
     for (std::size_t i = 1; i < lines.size(); ++i) print_line(lines[i]);
   }
-  if (verbs::node_names(session->document()).size() > 1) return exit_ok;
-  say("This server is alone.");
-  return invite({});
+  warn_if_fencing_blocks(*session);
+  if (is_first) say("Created a cluster with fencing disabled. Configure fencing before you add shared storage.");
+  if (verbs::node_names(session->document()).size() <= 1) {
+    say("This server is alone.");
+    if (const int failed = invite({}); failed != exit_ok) return failed;
+  }
+  return mark_complete(*session, wanted.id);
+}
+
+int repair(const Words& args) {
+  Options options("relevo vip repair",
+                  "Replace the cluster properties that earlier releases set with settings of each virtual IP.");
+  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
+  auto session = open_servers();
+  if (!session) return print_error(session.error());
+  verbs::Draft draft(session->document());
+  const auto removed = replace_legacy_properties(draft);
+  if (removed.empty()) {
+    say("Nothing to repair: this cluster has no properties from an earlier release of 'relevo vip'.");
+    return exit_ok;
+  }
+  if (const int code = send(*session, draft); code != exit_ok) return code;
+  say("These cluster properties have their default values again: {}.", relevo::join(removed, ", "));
+  say("With three or more nodes, an address from 'relevo vip add' now needs quorum. Imported addresses do not.");
+  return exit_ok;
 }
 
 int join_others(const Words& args) {
@@ -421,15 +478,16 @@ int remove(const Words& args) {
 }  // namespace
 
 int run(const Words& args) {
-  static const std::array<std::pair<const char*, int (*)(const Words&)>, 9> commands = {{{"add", add},
-                                                                                         {"check", check},
-                                                                                         {"invite", invite},
-                                                                                         {"join", join_others},
-                                                                                         {"release", release},
-                                                                                         {"take", take},
-                                                                                         {"prefer", prefer},
-                                                                                         {"return", give_back},
-                                                                                         {"remove", remove}}};
+  static const std::array<std::pair<const char*, int (*)(const Words&)>, 10> commands = {{{"add", add},
+                                                                                          {"check", check},
+                                                                                          {"invite", invite},
+                                                                                          {"join", join_others},
+                                                                                          {"release", release},
+                                                                                          {"take", take},
+                                                                                          {"prefer", prefer},
+                                                                                          {"return", give_back},
+                                                                                          {"repair", repair},
+                                                                                          {"remove", remove}}};
   if (args.empty() || args[0].starts_with("--json")) return show(args);
   for (const auto& [name, command] : commands)
     if (args[0] == name) return command({args.begin() + 1, args.end()});
@@ -446,6 +504,7 @@ int run(const Words& args) {
       "       relevo vip prefer ADDRESS SERVER,SERVER   who should have it\n"
       "       relevo vip check ADDRESS 'process nginx'  what must be well there; 'none' ends that\n"
       "       relevo vip remove ADDRESS\n"
+      "       relevo vip repair               correct the cluster properties that earlier releases set\n"
       "       relevo vip apply [SERVER=]FILE...         do what these keepalived.conf say");
   return asks ? exit_ok : exit_usage;
 }

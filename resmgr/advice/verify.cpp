@@ -62,11 +62,13 @@ std::string_view word(FindingCode code) {
       return "nowhere";
     case FindingCode::planning:
       return "planning";
+    case FindingCode::unsafe:
+      return "unsafe";
   }
   return {};
 }
 
-std::vector<Finding> verify(std::string_view text, LocalTime now) {
+std::vector<Finding> verify(std::string_view text, LocalTime now, const std::optional<MembershipSettings>& membership) {
   Findings findings;
   const auto tree = xml::parse(text);
   if (!tree) return {{Level::error, FindingCode::not_valid, "", tree.error().message}};
@@ -78,6 +80,8 @@ std::vector<Finding> verify(std::string_view text, LocalTime now) {
   }
   for (auto& note : cib::verify(*document))
     findings.push_back({note.level, FindingCode::doubtful, "", std::move(note.text)});
+  for (auto& warning : safety_warnings(*document, membership))
+    findings.push_back({Level::warning, FindingCode::unsafe, "", std::move(warning)});
   const auto facts = scheduler::read_facts(*document, now.at, now.utc_offset);
   for (const auto& note : facts.notes) findings.push_back({note.level, FindingCode::unreadable_value, "", note.text});
   find_doubtful_options(*document, facts, findings);

@@ -8,6 +8,7 @@
 
 #include "common/base/local_time.hpp"
 #include "common/base/note.hpp"
+#include "resmgr/advice/verify_safety.hpp"
 
 namespace relevo::advice {
 
@@ -20,6 +21,7 @@ enum class FindingCode {
   order_loop,        ///< orders that wait for each other
   nowhere,           ///< a resource that can run on no node, even with every node up
   planning,          ///< planning warns of it
+  unsafe,            ///< see safety_warnings()
 };
 /// `unknown-resource`: for programs.
 [[nodiscard]] std::string_view word(FindingCode code);
@@ -32,7 +34,8 @@ struct Finding {
 };
 
 /// Errors first, then warnings. Nothing for a sound configuration, also without a status section.
-[[nodiscard]] std::vector<Finding> verify(std::string_view cib, LocalTime now);
+[[nodiscard]] std::vector<Finding> verify(std::string_view cib, LocalTime now,
+                                          const std::optional<MembershipSettings>& membership = std::nullopt);
 
 /// The exit code of crm_verify: 0, or 78.
 [[nodiscard]] int exit_code(const std::vector<Finding>& findings);

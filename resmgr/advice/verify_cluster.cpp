@@ -127,6 +127,7 @@ class Trouble {
       }
     if (all == 0) return;
     std::vector<std::string_view> names;
+    names.reserve(nodes.size());
     for (const auto& [name, count] : nodes) names.push_back(name);
     const auto where = fmt::format("{} runs on {}", resource.id, fmt::join(names, ", "));
     if (resource.orphan)

@@ -7,6 +7,7 @@
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/advice/verify_parts.hpp"
+#include "resmgr/scheduler/attribute_sets.hpp"
 
 namespace relevo::advice {
 
@@ -91,6 +92,18 @@ class OptionCheck {
   Findings& findings_;
 };
 
+/// A storage fence device protects a disk only if each node registers its key before it starts resources.
+void check_unfencing(const Facts& facts, scheduler::ResourceIndex index, Findings& findings) {
+  const auto& resource = facts.resources[index];
+  if (resource.orphan || !resource.is_fence_device()) return;
+  if (resource.type != "fence_scsi" && resource.type != "fence_mpath") return;
+  if (scheduler::value_of(scheduler::meta_attributes(facts, index), "provides") == "unfencing") return;
+  findings.push_back({Level::warning, FindingCode::unsafe, std::string(resource.id),
+                      fmt::format("{0}: {1} needs unfencing, but provides=unfencing is not set. Run 'pcs resource meta "
+                                  "{0} provides=unfencing'",
+                                  resource.id, resource.type)});
+}
+
 }  // namespace
 
 void find_doubtful_options(const cib::Document& document, const Facts& facts, Findings& findings) {
@@ -98,6 +111,7 @@ void find_doubtful_options(const cib::Document& document, const Facts& facts, Fi
   check.look_at_cluster(document);
   for (const auto constraint : document.section("constraints").children()) check.look_at_constraint(constraint);
   for (const auto& resource : facts.resources) check.look_at_resource(resource);
+  for (const auto index : facts.resources.indexes()) check_unfencing(facts, index, findings);
 }
 
 }  // namespace relevo::advice

@@ -21,7 +21,7 @@ void each_element(const pugi::xml_node& top, const Visit& visit) {
 }
 
 void check_fencing(const Document& document, Notes& notes) {
-  if (!bool_option(document, property(document, "stonith-enabled") ? "stonith-enabled" : "fencing-enabled")) {
+  if (!bool_option(document, "stonith-enabled")) {
     notes.push_back(note(Level::warning, "fencing is disabled: nodes that were never seen are not fenced, and a node that "
                                          "hangs may run its resources at the same time as the node that takes them over"));
     return;

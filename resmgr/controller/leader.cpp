@@ -9,6 +9,7 @@
 #include "resmgr/controller/history.hpp"
 #include "resmgr/controller/leader_hold.hpp"
 #include "resmgr/controller/orders.hpp"
+#include "resmgr/controller/start_backoff.hpp"
 #include "resmgr/executor/core.hpp"
 
 namespace relevo::controller {
@@ -250,6 +251,7 @@ void Leader::plan(const Replica& replica, Instant now, WallTime wall, Duties& du
     return;
   }
   hold_left_running(replica.cib(), *plan);
+  delay_failing_starts(replica.cib(), wall, *plan);
   for (const auto& [node, absent] : absent_)
     if (const auto name = replica.name_of(node); absent.unseen && guarded_before_.contains(name))
       hold_starts(fmt::format("this node stood still, and {} may have taken over", name), *plan);

@@ -9,6 +9,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/attributes/transient.hpp"
 #include "resmgr/cib/notices.hpp"
+#include "resmgr/cib/quorum_exemptions.hpp"
 #include "resmgr/controller/digest.hpp"
 #include "resmgr/controller/history.hpp"
 #include "resmgr/model/feature_set.hpp"
@@ -193,12 +194,32 @@ bool Replica::refresh_rights() {
 
 bool Replica::ignores_quorum() const { return cib::text_option(cib_, "no-quorum-policy") == "ignore"; }
 
-bool Replica::stops_without_quorum() const {
+bool Replica::policy_stops_resources() const {
   const auto policy = cib::text_option(cib_, "no-quorum-policy");
   return policy != "ignore" && policy != "freeze";
 }
 
-Duration Replica::guard_time() const { return ignores_quorum() ? Duration::zero() : option("relevo-guard-time"); }
+std::set<std::string> Replica::exempt_resources() const {
+  // Earlier releases know no exemptions, and all replicas must accept the same starts. While the vote of a
+  // quorum device is in doubt, nothing is planned and nothing stops.
+  if (quorum_.quorate || quorum_.in_doubt || level() < safe_fencing_level) return {};
+  return cib::resources_exempt_from_quorum(cib_, quorum_.two_node);
+}
+
+bool Replica::runs_exempt_resources() const { return policy_stops_resources() && !exempt_resources().empty(); }
+
+bool Replica::stops_without_quorum() const { return policy_stops_resources() && exempt_resources().empty(); }
+
+bool Replica::may_start_without_quorum(const std::string& resource) const {
+  return !policy_stops_resources() || exempt_resources().contains(resource.substr(0, resource.find(':')));
+}
+
+Duration Replica::guard_time() const {
+  // The guard time lets a node that is only cut off stop its resources. There is no point if it stops none.
+  const bool stops_nothing =
+      ignores_quorum() || (level() >= safe_fencing_level && cib::are_all_exempt_from_quorum(cib_, quorum_.two_node));
+  return stops_nothing ? Duration::zero() : option("relevo-guard-time");
+}
 
 void Replica::refresh_attributes() {
   bool changed = set_cib_attribute(cib_, "have-quorum", may_act() ? "1" : "0");

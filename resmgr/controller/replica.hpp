@@ -96,9 +96,11 @@ class Replica {
   [[nodiscard]] const cib::Document& cib() const { return cib_; }
   /// A cluster option that is a time.
   [[nodiscard]] Duration option(std::string_view name) const { return cib::duration_option(cib_, name); }
-  /// `no-quorum-policy` leaves resources alone in a partition without quorum, or does not ask for quorum at all.
+  /// Each node of a partition without quorum stops all its resources by itself. Otherwise the DC still plans.
   [[nodiscard]] bool stops_without_quorum() const;
   [[nodiscard]] bool ignores_quorum() const;
+  /// This partition has no quorum, and its DC plans only because some resources need none (`requires=nothing`).
+  [[nodiscard]] bool runs_exempt_resources() const;
   /// What ran on a lost node waits so long for its end there: not at all when both halves of a cluster may act.
   [[nodiscard]] Duration guard_time() const;
   [[nodiscard]] std::uint64_t lineage() const { return lineage_; }
@@ -180,6 +182,10 @@ class Replica {
   [[nodiscard]] std::uint32_t votes_of_nodes() const;
   [[nodiscard]] std::vector<groups::Member> proven_members() const;
   [[nodiscard]] bool is_majority() const;
+  [[nodiscard]] bool policy_stops_resources() const;
+  /// The resources that may run although this partition has no quorum. Empty while it has quorum.
+  [[nodiscard]] std::set<std::string> exempt_resources() const;
+  [[nodiscard]] bool may_start_without_quorum(const std::string& resource) const;
   bool refresh_rights();
   void refresh_attributes();
   /// `are_new`: they were added to a running cluster, so they have never run a resource.

@@ -153,7 +153,7 @@ bool Replica::apply(const OpRequest& request) {
   if (!node) return false;
   const bool starts = op.task == "start" || op.task == "promote" || op.task == "migrate_from";
   // It was ordered after something that its sender did not know yet.
-  if (starts && (is_shutting_down(*node) || (!may_act() && stops_without_quorum()))) return false;
+  if (starts && (is_shutting_down(*node) || (!may_act() && !may_start_without_quorum(op.resource)))) return false;
   if (starts && level() >= safe_fencing_level && is_being_fenced(request.node)) return false;
   if (!is_member(*node)) return false;
   const auto uuid = uuid_of(*node);

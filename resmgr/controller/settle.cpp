@@ -62,8 +62,14 @@ void Controller::Impl::lead(Turn& turn) {
 }
 
 std::optional<Instant> Controller::Impl::waits_for_others(Instant now) const {
-  if (has_acted || replica.quorum().quorate || !replica.ignores_quorum()) return std::nullopt;
-  const auto ends = started_at + replica.option("dc-deadtime");
+  if (replica.quorum().quorate) return std::nullopt;
+  const bool runs_exempt = replica.runs_exempt_resources();
+  // The plan would stop the resources that need quorum, and those are kept for the grace period.
+  if (runs_exempt && grace.is_running(now)) return grace.end();
+  if (has_acted || !(runs_exempt || replica.ignores_quorum())) return std::nullopt;
+  // Nodes that boot together should not each start the same address. Nobody is fenced, so a short wait is enough.
+  const auto deadtime = replica.option("dc-deadtime");
+  const auto ends = started_at + (runs_exempt ? std::min<Duration>(deadtime, std::chrono::seconds(4)) : deadtime);
   return now < ends ? std::optional(ends) : std::nullopt;
 }
 

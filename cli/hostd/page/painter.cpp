@@ -4,6 +4,7 @@
 #include <functional>
 
 #include "cli/hostd/page/state.hpp"
+#include "cli/view/membership_settings.hpp"
 #include "common/config/cluster_config.hpp"
 #include "common/io/file.hpp"
 #include "common/io/local_time.hpp"
@@ -58,6 +59,7 @@ nlohmann::json Painter::paint(const SharedText& event, const SharedText& journal
   auto cluster = view::build(sight_->document, sight_->snapshot, io::local_time(now));
   if (!cluster) return state_without_cluster(host_, now, has_cluster());
   if (cluster->cluster_name.empty()) cluster->cluster_name = cluster_name();
+  cluster->safety_warnings = relevo::advice::safety_warnings(sight_->document, view::read_membership_settings(root_));
   // Whoever looks over an address that is about to move learns where it goes while he still can.
   const bool is_busy = !sight_->snapshot.idle;
   auto moves = is_busy ? moves_ahead(sight_->document, io::local_time(now)) : std::map<std::string, std::string>();

@@ -192,6 +192,24 @@ std::span<const Sentence> said_of_events() {
       {"date_unreadable", "{thing}: '{value*}' is no date"},
       {"rule_unreadable", "{why+}: taken as false"},
       {"default_taken", "{why!}; the default '{value*}' is taken"},
+      {"version_only", "changed only the configuration version"},
+      {"structure_changed", "changed the structure of the configuration"},
+      {"already_off", "{node} had already lost power, so its resources are recovered without a grace period"},
+      {"fence_cancelled_returned", "fencing of {node} is cancelled: the node has returned"},
+      {"fence_cancelled_quorum", "fencing of {node} is cancelled: this partition has lost quorum"},
+      {"fence_cancelled_disabled", "fencing of {node} is cancelled: stonith-enabled is false"},
+      {"fenced_but_running",
+       "this node was fenced and is still running: it stops its resources and leaves the cluster. Reboot it, or run "
+       "'pcs cluster start' once you have checked it. If the fence device is a power switch, check that too"},
+      {"refused_found", "refused to {task} {resource} on {node}: a probe has found it on {places*}"},
+      {"refused_active",
+       "refused to {task} {resource} on {node}: it may still be active on {places*}. This is a bug; please report it"},
+      {"safe_mode_here",
+       "the resource manager is in safe mode: {why+}. It keeps resources running, but it does not plan, fence or "
+       "send alerts. Run 'relevo undo' or correct the configuration"},
+      {"safe_mode_ends", "the configuration has changed: the resource manager leaves safe mode"},
+      {"rule_too_large", "{thing}: the rule is too large or includes itself, so it is false"},
+      {"clone_max_limited", "{thing}: clone-max is above the limit of {count} instances, so the limit applies"},
   };
   return all;
 }

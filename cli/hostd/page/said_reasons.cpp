@@ -241,6 +241,38 @@ std::span<const Sentence> said_of_reasons() {
       {"not_kept",
        "changes that {node} took while it was apart from the others were not kept: they are in {file*} beside its "
        "cib.xml; 'crm_attribute -N {name} -l reboot -n {notice} -D' ends this notice"},
+      {"probe_refused",
+       "{resource} cannot run on {node}: its agent reports '{reason*}'. Correct that, then run 'pcs resource refresh"
+       " {again}'"},
+      {"safe_mode",
+       "the resource manager on {node} is in safe mode: {why+}. It keeps resources running, but it does not plan, "
+       "fence or send alerts. Run 'relevo undo' or correct the configuration"},
+      {"quorum_ignored",
+       "no-quorum-policy=ignore is unsafe with {votes} votes: an isolated node keeps its resources running and can "
+       "fence the majority. Run '{command*}'"},
+      {"fast_timers",
+       "fencing is enabled with fast timers: a healthy node is fenced if it pauses for {ms} ms. Set 'token' to at "
+       "least {least} in the totem section of cluster.conf"},
+      {"legacy_vip",
+       "an earlier release of 'relevo vip' or of the keepalived import changed these properties for all resources: "
+       "{names*}. A service may not fail over, or may run without quorum. Run 'relevo vip repair'"},
+      {"start_delayed", "its start has failed {count} times on {node}; the next attempt is delayed by {seconds} s"},
+      {"maybe_active", "it may still be active on another node"},
+      {"self_fenced", "this node was fenced"},
+      {"reported_off", "the fence device reported that it was already off"},
+      {"quorum_lost_before_fence", "the partition lost quorum before a device was called"},
+      {"no_power_control", "{device} does not control power"},
+      {"powered_on", "the node is powered on"},
+      {"status_failed", "'status' on {node}: {why+}"},
+      {"unfence_on_target", "{agent} can unfence a node only when it runs on that node"},
+      {"list_too_long", "the list is longer than {size} MiB"},
+      {"fence_call_cancelled", "the fence call was cancelled"},
+      {"probe_pending", "last known state; the probe is pending"},
+      {"not_synchronized_in_time", "the resource manager has not synchronized with the other nodes in time"},
+      {"safe_mode_no_fence", "the resource manager on {node} is in safe mode"},
+      {"crashed", "it crashed {count} times on configuration version {version} ({cause*})"},
+      {"restarted_before", "the resource manager restarted before the {task} was complete"},
+      {"orphan_unkillable", "an agent from before the restart of the resource manager cannot be killed"},
   };
   return all;
 }

@@ -122,8 +122,8 @@ std::span<const Sentence> said_of_refusals() {
       {"clash", "remove in '{section*}': {reason+}"},
       {"clash", "operation {at} of {count}, {verb} in '{section*}': {reason+}"},
       {"no_change_to_undo", "there is no change to undo"},
-      {"still_written", "the newest change is still being written down: try again in a moment"},
-      {"undo_there", "the last change came together with others, while this node was away: undo it on {node}"},
+      {"still_written", "cannot undo: the last change is not in this node's history yet. Try again"},
+      {"undo_there", "cannot undo: this node recorded the last change only together with others. Undo it on {node}"},
       {"undo_unreadable", "the way back is not readable"},
       {"cluster_off_here", "the cluster does not run here"},
       {"cluster_off_host", "the cluster does not run on this host"},
@@ -174,6 +174,28 @@ std::span<const Sentence> said_of_refusals() {
       {"half_unclear", "relevo-hostd's other half cannot be understood"},
       {"accounts_silent", "the accounts of this host cannot be asked now"},
       {"name_wrong", "'{name*}' is no name of a host: letters, digits, '.', '-' and '_' make one"},
+      {"not_synchronized", "cannot check the change while this node is synchronizing with the cluster; try again"},
+      {"undo_unrecorded",
+       "cannot undo: the last change is missing from the history. Correct the configuration with a command"},
+      {"undo_inexact",
+       "cannot undo: the history does not restore the previous configuration exactly. Correct the configuration with"
+       " a command"},
+      {"pattern_invalid", "the {name} of '{thing*}' is not a valid regular expression: {reason*}"},
+      {"rule_invalid", "rule '{thing*}' is not valid: {reason*}"},
+      {"peer_not_fenced",
+       "cannot change the configuration: {node} is lost and has not been fenced. If it is certainly off, run 'pcs "
+       "stonith confirm {name}' and try again"},
+      {"not_fenced_yet", "{node} is lost and has not been fenced yet"},
+      {"node_disconnected", "this node is not connected to the cluster: try again later, or on another node"},
+      {"glue_missing", "{agent} is a plugin of cluster-glue: install that package on every node"},
+      {"glue_plugin_missing", "cluster-glue has no plugin {agent}: 'stonith -L' lists the installed ones"},
+      {"host_map_form", "NODE:PLUG entries such as node1:1;node2:2,3, with a backslash before a blank in a plug"},
+      {"delay_form", "a time such as 5s, or NODE:TIME entries such as node1:1s;node2:5s"},
+      {"host_check_form", "dynamic-list, static-list, status or none"},
+      {"action_no_effect", "action={value} has no effect: set pcmk_reboot_action or pcmk_off_action instead"},
+      {"provides_no_effect", "provides has no effect as a parameter: set it as a meta attribute"},
+      {"timeout_no_effect",
+       "stonith-timeout has no effect on a fence device: set pcmk_reboot_timeout or pcmk_off_timeout instead"},
   };
   return all;
 }
@@ -202,6 +224,7 @@ std::span<const Sentence> said_of_options() {
       {"about_promoted_node_max", "How many promoted instances one node may have"},
       {"about_requires", "What must hold before it may start"},
       {"about_stickiness", "How much it prefers to stay where it runs"},
+      {"about_start_alone", "Start without quorum while the cluster has at most two nodes and fencing is disabled"},
   };
   return all;
 }

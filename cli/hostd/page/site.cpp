@@ -14,6 +14,7 @@ struct Site::Impl {
 Site::Site(SiteSurroundings surroundings) : impl_(std::make_unique<Impl>(std::move(surroundings))) {}
 Site::~Site() = default;
 
+// NOLINTNEXTLINE(performance-unnecessary-value-param): the HTTP server hands over the request by value
 void Site::handle(io::HttpRequest request, const io::HttpExchange& exchange) {
   impl_->front.handle(
       request, {[exchange](io::HttpResponse answer) { exchange.answer(std::move(answer)); },

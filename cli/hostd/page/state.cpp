@@ -15,6 +15,7 @@
 #include "cli/hostd/page/said.hpp"
 #include "common/base/text.hpp"
 #include "resmgr/cib/properties.hpp"
+#include "resmgr/cib/quorum_exemptions.hpp"
 #include "resmgr/model/score.hpp"
 
 namespace relevo::cli::hostd::page {
@@ -187,7 +188,8 @@ class StateMaker {
   json successors(const std::string& id, const view::ResourceLine& resource) const {
     auto list = json::array();
     // Who is left without quorum takes nothing over.
-    const bool has_heirs = may_fail() > 0 || cib::property(scene_.document, "no-quorum-policy") == "ignore";
+    const bool has_heirs = may_fail() > 0 || cib::property(scene_.document, "no-quorum-policy") == "ignore" ||
+                           exempt_from_quorum_.contains(id);
     for (const auto& one : scene_.successors) {
       if (one.resource != id || resource.nodes != std::vector{one.node}) continue;
       const auto to = has_heirs ? one.to : std::string();
@@ -269,6 +271,7 @@ class StateMaker {
     }
     if (!cluster.fencing_enabled)
       trouble("no_fencing", json::object(), "Fencing is off: a host that hangs is not forced off");
+    for (const auto& warning : cluster.safety_warnings) trouble("warning", {{"text", warning}}, warning);
     for (const auto& warning : cluster.warnings)
       if (std::none_of(fences.begin(), fences.end(), [&](const auto& fence) {
             return warning.starts_with(fmt::format("what may run on {} ", fence.target));  // told above
@@ -337,6 +340,8 @@ class StateMaker {
   }
 
   const Scene& scene_;
+  // relevo-start-alone is left out: in two-node mode, the survivor of a failure keeps quorum anyway.
+  std::set<std::string> exempt_from_quorum_ = cib::resources_exempt_from_quorum(scene_.document, false);
   console::Board board_;
   std::vector<Move> moves_;
   Outages outages_;

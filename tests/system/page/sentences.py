@@ -20,6 +20,7 @@ cli/verbs/switches.cpp cli/verbs/update.cpp
 cli/pcs/move_outcome.cpp cli/catalogue/catalogue.cpp cli/access/surroundings.cpp cli/console/board.cpp cli/view/cluster_view.cpp
 common/net/find_interface.cpp membership/quorum/quorum.cpp membership/quorum/quorum.hpp membership/quorum/reason.cpp
 resmgr/advice/explain.cpp resmgr/advice/words.cpp resmgr/advice/remedy.cpp resmgr/advice/remedy_steps.cpp resmgr/advice/verify_constraints.cpp
+resmgr/advice/verify_safety.cpp resmgr/journal/journal.cpp resmgr/journal/undo.cpp
 resmgr/alerts/run/child.cpp resmgr/cib/notices.cpp resmgr/controller/*.[ch]pp resmgr/executor/core.cpp resmgr/executor/devices.cpp resmgr/executor/finish.cpp
 resmgr/executor/outcome.cpp resmgr/executor/urgent.cpp resmgr/fencer/*.cpp resmgr/journal/describe.cpp resmgr/model/secret.cpp
 resmgr/model/meta_attributes.cpp resmgr/planner/*.cpp resmgr/scheduler/*.cpp
@@ -27,14 +28,14 @@ resmgr/model/meta_attributes.cpp resmgr/planner/*.cpp resmgr/scheduler/*.cpp
 
 # Texts begin so.
 NOT_FOR_THE_PAGE = {
-    "commands, XML and headers": ["pcs ", "relevo ", "<", "default-src", "text/plain", "event: "],
+    "commands, XML and headers": ["pcs ", "relevo ", "<", "default-src", "text/plain", "Warning: {}", "event: "],
     "it has an id of its own": [
         "A value is needed", "This must be ", "{} of several resources", "{} goes where", "{} if it can", "{} {}s after {}", "{} needs the ticket",
         "{} of {} links", "This page comes from", "No other node can run", "{} loses its power", "Only go on if", "Afterwards only", "Browsers will ask",
-        "lost, and may still", "{} has failed: {}", "{} runs nowhere", "Fencing is "],
+        "lost, and may still", "{} has failed: {}", "{} runs nowhere", "Fencing is ", "This reverts: ", "This deletes "],
     "the table has it as a part of others, or in parts": [
         "{} of {} on {} failed: rc", "quorate: ", "not quorate: ", "{}: {} of {} expected votes", "not allowed by name", "wish of a part",
-        "wish of the whole", "no place", "'{}' is not a valid {} value, use time interval"],
+        "member list", ": target-role is Stopped", "wish of the whole", "no place", "'{}' is not a valid {} value, use time interval"],
     "only programs ask so": [
         "There is no such address", "This address takes", "Changes are taken from", "'nodes' is a list", "'{}' is a number", "'do' does not say",
         "'{}' has no '{}'", "an object of texts", "'{}' needs '{}'", "the address has a wrong", "the JSON is", "a name stands twice", "the body is no",
@@ -68,7 +69,7 @@ TEXT = r'"(?:[^"\\\n]|\\.)*"'
 TEXTS = re.compile(rf"{TEXT}(?:\s*{TEXT})*")
 ROW = re.compile(rf'\{{"(\w+)",\s*({TEXT}(?:\s*{TEXT})*)\}}')
 TROUBLE = re.compile(r'trouble\("(\w+)"|\{"id", (?:\w+ \? )?"(\w+)"(?: : "(\w+)")?\}')
-WARNING = re.compile(rf'push_back\(\s*fmt::format\(\s*({TEXT}(?:\s*{TEXT})*)')
+WARNING = re.compile(rf'(?:push_back\(|return(?= fmt::format\(\s*"an earlier))\s*fmt::format\(\s*({TEXT}(?:\s*{TEXT})*)')
 COMMENT = re.compile(r"(?m)^\s*(?:///?[^\n]*|#include[^\n]*)$|(?<=[;{},)])\s+//[^\n]*$")
 
 
@@ -133,7 +134,7 @@ def check_troubles(folder, table):
     troubles = {name for names in found(TROUBLE, "cli/hostd/page/state.cpp", "cli/hostd/page/links.cpp") for name in names} - {"", "warning"}
     yield from (f"en.json: trouble.{name} is missing" for name in sorted(troubles) if f"trouble.{name}" not in words)
     warnings = set()
-    for text in map(unquoted, found(WARNING, "cli/view/cluster_view.cpp", "resmgr/cib/notices.cpp")):
+    for text in map(unquoted, found(WARNING, "cli/view/cluster_view.cpp", "resmgr/cib/notices.cpp", "resmgr/advice/verify_safety.cpp")):
         names = [name for name, patterns in table.items() if is_known(text, as_said({name: patterns}))]
         warnings.update(names)
         if len(names) != 1:

@@ -19,21 +19,21 @@ Document with_group_meta(const std::string& name, const std::string& value, cons
 }  // namespace
 
 TEST_CASE("quorum exemptions: requires=nothing is inherited, and fence devices do not count", "[cib]") {
-  CHECK_FALSE(quorum_exemptions(with_group_meta("requires", "quorum"), true).any);
+  CHECK(resources_exempt_from_quorum(with_group_meta("requires", "quorum"), true).empty());
   const auto device = with_group_meta("requires", "nothing", R"(<primitive id="f" class="stonith" type="fence_x"/>)");
-  CHECK(quorum_exemptions(device, false).all);
+  CHECK(are_all_exempt_from_quorum(device, false));
   const auto database = with_group_meta("requires", "nothing", R"(<primitive id="db" class="systemd" type="db"/>)");
-  CHECK(quorum_exemptions(database, false).any);
-  CHECK_FALSE(quorum_exemptions(database, false).all);
-  CHECK_FALSE(quorum_exemptions(Document(), true).all);
+  CHECK(resources_exempt_from_quorum(database, false) == std::set<std::string>{"VIP"});
+  CHECK_FALSE(are_all_exempt_from_quorum(database, false));
+  CHECK_FALSE(are_all_exempt_from_quorum(Document(), true));
 }
 
 TEST_CASE("quorum exemptions: relevo-start-alone ends with a third vote or with fencing", "[cib]") {
   const auto two = with_group_meta("relevo-start-alone", "true");
-  CHECK(quorum_exemptions(two, true).all);
-  CHECK_FALSE(quorum_exemptions(two, false).any);
+  CHECK(are_all_exempt_from_quorum(two, true));
+  CHECK(resources_exempt_from_quorum(two, false).empty());
   const auto three = sample::after(two, {{Verb::create, "nodes", R"(<node id="3" uname="n3"/>)"}});
-  CHECK_FALSE(quorum_exemptions(three, true).any);
+  CHECK(resources_exempt_from_quorum(three, true).empty());
   const auto fencing = sample::after(two, edit::set_cluster_property(two, "stonith-enabled", "true"));
-  CHECK_FALSE(quorum_exemptions(fencing, true).any);
+  CHECK(resources_exempt_from_quorum(fencing, true).empty());
 }

@@ -1,1 +1,1 @@
-relevo_test(unit_view SOURCES test_fences.cpp DEPS relevo_cli_view)
+relevo_test(unit_view SOURCES test_fences.cpp test_probe_reasons.cpp DEPS relevo_cli_view)

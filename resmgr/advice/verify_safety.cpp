@@ -1,0 +1,71 @@
+// The checks behind safety_warnings().
+#include "resmgr/advice/verify_safety.hpp"
+
+#include <fmt/format.h>
+
+#include "common/base/failure_grace.hpp"
+#include "common/base/text.hpp"
+#include "common/base/worth.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/cib/properties.hpp"
+
+namespace relevo::advice {
+namespace {
+
+std::uint32_t member_node_count(const cib::Document& document) {
+  std::uint32_t count = 0;
+  for (const auto& node : document.section("nodes").children("node"))
+    if (xml::attribute_or(node, "type", "member") == "member") ++count;
+  return count;
+}
+
+/// Both commands give their addresses multiple-active=stop_unexpected, and an import always has its tracker.
+bool has_vip_resources(const cib::Document& document) {
+  const auto found = document.section("resources").find_node([](const pugi::xml_node& node) {
+    return xml::attribute(node, "id") == worth::import_tracker ||
+           (xml::attribute(node, "name") == "multiple-active" && xml::attribute(node, "value") == worth::after_a_split);
+  });
+  return !found.empty();
+}
+
+}  // namespace
+
+std::vector<std::string> legacy_vip_properties(const cib::Document& document) {
+  std::vector<std::string> names;
+  for (const auto& [name, value] :
+       {std::pair{"no-quorum-policy", "ignore"}, {"start-failure-is-fatal", "false"}, {"dc-deadtime", "4s"}})
+    if (cib::property(document, name) == value) names.emplace_back(name);
+  // One of these values alone is more likely an administrator's choice.
+  if (names.size() < 2 || !has_vip_resources(document)) names.clear();
+  return names;
+}
+
+std::optional<std::string> legacy_vip_warning(const cib::Document& document) {
+  const auto names = legacy_vip_properties(document);
+  if (names.empty()) return std::nullopt;
+  return fmt::format(
+      "an earlier release of 'relevo vip' or of the keepalived import changed these properties for all resources: {}. "
+      "A service may not fail over, or may run without quorum. Run 'relevo vip repair'",
+      join(names, ", "));
+}
+
+std::vector<std::string> safety_warnings(const cib::Document& document,
+                                         const std::optional<MembershipSettings>& membership) {
+  std::vector<std::string> warnings;
+  const auto legacy = legacy_vip_warning(document);
+  const auto votes = membership ? membership->votes : member_node_count(document);
+  if (votes >= 3 && cib::text_option(document, "no-quorum-policy") == "ignore")
+    warnings.push_back(
+        fmt::format("no-quorum-policy=ignore is unsafe with {} votes: an isolated node keeps its resources running and "
+                    "can fence the majority. Run '{}'",
+                    votes, legacy ? "relevo vip repair" : "pcs property set no-quorum-policy=stop"));
+  if (membership && membership->failure_grace < default_failure_grace && cib::bool_option(document, "stonith-enabled"))
+    warnings.push_back(
+        fmt::format("fencing is enabled with fast timers: a healthy node is fenced if it pauses for {} ms. Set 'token' "
+                    "to at least {} in the totem section of cluster.conf",
+                    to_ms(membership->failure_grace), to_ms(default_failure_grace)));
+  if (legacy) warnings.push_back(*legacy);
+  return warnings;
+}
+
+}  // namespace relevo::advice

@@ -1,0 +1,113 @@
+"""A cluster from the quick start stays safe when it gets a service and a third node.
+
+Also checks, on the same cluster: an interrupted `vip add`, `vip repair`, the back-off of failed starts, the limits on
+patterns, undo, and that the history hides passwords.
+"""
+import re
+import subprocess
+import time
+
+from labkit import RELEVO, Lab, expect, main, run, wait_until
+
+NEEDS_QUORUM = "172.31.0.20"
+LAST_NODE_STANDING = "172.31.0.21"
+LEGACY_PROPERTIES = ("no-quorum-policy=ignore", "start-failure-is-fatal=false", "dc-deadtime=4s")
+
+
+def shell(lab: Lab, node: str, line: str, check: bool = True) -> "subprocess.CompletedProcess[str]":
+    return run(RELEVO, "lab", "exec", "--name", lab.name, node, "--", "sh", "-c", line, check=check)
+
+
+def join(lab: Lab, node: str) -> None:
+    shell(lab, node, shell(lab, "nodo1", "relevo vip invite").stdout.splitlines()[-1])
+
+
+def properties(lab: Lab) -> set[str]:
+    return set(re.findall(r' name="([^"]+)"', lab.sh("nodo1", "cibadmin", "-Q", "-o", "crm_config")))
+
+
+def check_interrupted_add(lab: Lab) -> None:
+    add = f"relevo vip add {NEEDS_QUORUM} --check 'file /tmp'"
+    shell(lab, "nodo1", f"{add} & until [ -S /run/relevo/membership.sock ]; do sleep 0.01; done; kill -KILL $!")
+    # The second attempt is interrupted after it has created the address, while it waits for the check.
+    shell(lab, "nodo1", f"{add} & until cibadmin -Q 2>&1 | grep -q IPaddr2; do kill -0 $! || exit; sleep 0.05; done; kill -KILL $!")
+    added = shell(lab, "nodo1", add).stdout
+    expect("nodo1 has it" in added and "checked: file /tmp" in added, "a repeated 'vip add' completes an interrupted one")
+    expect(shell(lab, "nodo1", add, check=False).returncode != 0, "after that, the address is a duplicate")
+    expect(properties(lab) == {"stonith-enabled"}, "'vip add' sets no property except stonith-enabled")
+
+
+def check_repair(lab: Lab) -> None:
+    lab.sh("nodo1", "pcs", "property", "set", *LEGACY_PROPERTIES)
+    verified = shell(lab, "nodo1", "crm_verify -L")
+    for text in (lab.sh("nodo1", "pcs", "status"), verified.stderr):
+        expect("unsafe with 3 votes" in text and "relevo vip repair" in text, "the properties of an earlier release cause a warning")
+    lab.sh("nodo1", "relevo", "vip", "repair")
+    expect(properties(lab) == {"stonith-enabled"} and "vip repair" not in lab.sh("nodo1", "pcs", "status"), "'vip repair' corrects them")
+
+
+def check_isolated_node(lab: Lab) -> None:
+    shell(lab, "nodo1", f"relevo vip add {LAST_NODE_STANDING} --without-quorum --prefer nodo1")
+    shell(lab, "nodo1", "pcs resource create db ocf:heartbeat:Dummy state=/tmp/db-runs && pcs constraint location db prefers nodo1=100")
+    shell(lab, "nodo1", f"relevo vip prefer {NEEDS_QUORUM} nodo1")
+    wait_until("db runs on nodo1", lambda: shell(lab, "nodo1", "test -e /tmp/db-runs", check=False).returncode == 0)
+    lab.lab("partition", "1:2,3")
+    wait_until("only the majority has the first address", lambda: lab.owners(NEEDS_QUORUM) in (["nodo2"], ["nodo3"]))
+    wait_until("db stops on nodo1", lambda: shell(lab, "nodo1", "test -e /tmp/db-runs", check=False).returncode != 0)
+    time.sleep(3)  # longer than the lease of an address
+    expect("nodo1" in lab.owners(LAST_NODE_STANDING), "an isolated node keeps only the address that needs no quorum")
+    lab.lab("heal")
+    lab.wait_owner("nodo1", address=NEEDS_QUORUM)
+    lab.wait_owner("nodo1", address=LAST_NODE_STANDING)
+
+
+def check_backoff(lab: Lab) -> None:
+    # Dummy cannot create its state file in a missing directory, so each start fails.
+    shell(lab, "nodo1", "pcs property set start-failure-is-fatal=false && pcs resource create app ocf:heartbeat:Dummy state=/missing/app --force")
+    time.sleep(4)
+    counts = [int(count) for count in re.findall(r": (\d+)$", lab.sh("nodo1", "pcs", "resource", "failcount", "show", "app"), re.M)]
+    expect(len(counts) > 0 and 2 <= max(counts) <= 10, f"a start that keeps failing is retried with a delay {counts}")
+    shell(lab, "nodo1", "pcs resource delete app --force && pcs property unset start-failure-is-fatal")
+
+
+def check_limits_and_undo(lab: Lab) -> None:
+    deep = "(" * 20000 + "x" + ")" * 20000
+    for line in (f"pcs constraint location add deep 'regexp%{deep}' nodo1 5",
+                 """cibadmin -C -o constraints -X '<rsc_location id="l" rsc-pattern="web[" node="nodo1" score="1"/>'"""):
+        refused = shell(lab, "nodo2", line, check=False)
+        expect(refused.returncode != 0 and "not a valid regular expression" in refused.stderr, "the resource manager refuses a bad pattern")
+    shell(lab, "nodo1", "pcs resource update db password=sesame1 --force && pcs resource update db password=sesame2 --force")
+    shown = shell(lab, "nodo1", "relevo undo --plan; relevo history; relevo history --json; pcs config checkpoint").stdout
+    expect("password has another value" in shown and "sesame" not in shown, "the history hides passwords")
+
+    def configuration() -> str:
+        return lab.sh("nodo1", "cibadmin", "-Q", "-o", "configuration")
+
+    states = []
+    for line in ("pcs tag create T db", f"pcs tag update T add address-{NEEDS_QUORUM}", "pcs node standby nodo2", "pcs node unstandby nodo2",
+                 "pcs resource restart db", "pcs resource move db nodo3", f"relevo vip remove {LAST_NODE_STANDING}",
+                 "cibadmin -Q > /tmp/f && pcs -f /tmp/f resource disable db && pcs -f /tmp/f property set batch-limit=9 && cibadmin -R -x /tmp/f",
+                 "pcs resource delete db"):
+        states.append((line, configuration()))
+        shell(lab, "nodo1", line)
+    for line, before in reversed(states):
+        shell(lab, "nodo1", "relevo undo --yes")
+        expect(configuration() == before, f"undo reverts '{line}'")
+    shell(lab, "nodo1", "for i in 1 2 3 4 5 6; do crm_attribute -N nodo2 -n a$i -v 1 & done; wait")
+    for _ in range(6):
+        shell(lab, "nodo1", "relevo undo --yes")
+    expect(configuration() == states[0][1], "concurrent changes are recorded and undone one by one")
+
+
+def test() -> None:
+    with Lab(nodes=3, bare=True) as lab:
+        check_interrupted_add(lab)
+        join(lab, "nodo2")
+        join(lab, "nodo3")
+        check_repair(lab)
+        check_limits_and_undo(lab)
+        check_backoff(lab)
+        check_isolated_node(lab)
+
+
+main(test)

@@ -1,0 +1,46 @@
+// The warnings about unsafe combinations of settings.
+#include "resmgr/advice/verify.hpp"
+#include "resmgr/cib/edit.hpp"
+#include "tests/unit/cib/sample.hpp"
+
+using namespace relevo;
+using namespace std::chrono_literals;
+
+namespace {
+
+cib::Document with_property(const char* name, const char* value) {
+  const auto document = cib::sample::document();
+  return cib::sample::after(document, cib::edit::set_cluster_property(document, name, value));
+}
+
+}  // namespace
+
+TEST_CASE("safety: no-quorum-policy=ignore is reported from three votes on", "[advice]") {
+  const auto document = with_property("no-quorum-policy", "ignore");
+  CHECK(advice::safety_warnings(document, std::nullopt).empty());
+  CHECK(advice::safety_warnings(document, {{2, 3s}}).empty());
+  CHECK_THAT(advice::safety_warnings(document, {{3, 3s}}).at(0), Catch::Contains("unsafe with 3 votes"));
+  CHECK(advice::safety_warnings(with_property("no-quorum-policy", "stop"), {{3, 3s}}).empty());
+  const auto three = cib::sample::after(document, {{cib::Verb::create, "nodes", R"(<node id="3" uname="n3"/>)"}});
+  CHECK(advice::safety_warnings(three, std::nullopt).size() == 1);
+}
+
+TEST_CASE("safety: fast timers are reported only with fencing", "[advice]") {
+  CHECK_THAT(advice::safety_warnings(with_property("stonith-enabled", "true"), {{3, 20ms}}).at(0),
+             Catch::Contains("pauses for 20 ms"));
+  CHECK(advice::safety_warnings(with_property("stonith-enabled", "false"), {{3, 20ms}}).empty());
+}
+
+TEST_CASE("safety: a storage fence device without unfencing is a warning that keeps the exit code", "[advice]") {
+  auto document = cib::sample::document(
+      cib::sample::wrap(cib::sample::configuration(R"(<primitive id="disk" class="stonith" type="fence_scsi"/>)"), ""));
+  const auto unsafe_findings = [&] {
+    auto findings = advice::verify(document.text(), {});
+    std::erase_if(findings, [](const auto& one) { return one.code != advice::FindingCode::unsafe; });
+    return findings;
+  };
+  CHECK_THAT(unsafe_findings().at(0).text, Catch::Contains("provides=unfencing"));
+  CHECK(advice::exit_code(unsafe_findings()) == 0);
+  document = cib::sample::after(document, cib::edit::set_meta_attribute(document, "disk", "provides", "unfencing"));
+  CHECK(unsafe_findings().empty());
+}
