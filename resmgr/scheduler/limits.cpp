@@ -50,6 +50,7 @@ class LimitCheck {
         block(arrival.instance, role, Why::together_with,
               static_cast<std::uint32_t>(facts_.instances.size()) + primary->value);
     repeat_awaited_operations();
+    keep_required_instances();
     return changed_;
   }
 
@@ -241,6 +242,21 @@ class LimitCheck {
         if (pending == AgentTask::stop)
           changed_ |= std::exchange(rules_.states[running_state(i)].renewal, Renewal::needed) != Renewal::needed;
       }
+    }
+  }
+
+  /// A dependent that cannot be stopped keeps as many instances of a clone running as it needs. Without quorum,
+  /// no-quorum-policy takes precedence.
+  void keep_required_instances() {
+    if (!facts_.quorum && facts_.options.no_quorum != QuorumPolicy::ignore) return;
+    for (const StateIndex index : rules_.states.indexes()) {
+      const State& whole = rules_.states[index];
+      if (whole.enough == 0 || !courses_[index].stuck) continue;
+      std::vector<StateIndex> running = whole.members;
+      std::erase_if(running, [&](StateIndex member) { return !rules_.states[member].now; });
+      std::stable_partition(running.begin(), running.end(), [&](StateIndex member) { return !courses_[member].ends; });
+      running.resize(std::min<std::size_t>(running.size(), whole.enough));
+      for (const StateIndex member : running) changed_ |= !std::exchange(rules_.states[member].fixed, true);
     }
   }
 

@@ -117,6 +117,7 @@ class Past {
     return e.task == AgentTask::monitor && e.interval == Milliseconds(0);
   }
   [[nodiscard]] OnFail response_to(const Event& event) const;
+  [[nodiscard]] OnFail configured_response_to(const Event& event) const;
   [[nodiscard]] bool is_expired(const Event& event) const;
 
   Facts& facts_;
@@ -127,6 +128,16 @@ class Past {
 };
 
 OnFail Past::response_to(const Event& event) const {
+  const OnFail response = configured_response_to(event);
+  if (response != OnFail::restart_container) return response;
+  // Restarting a container proves that the resource has stopped only if there is a container to restart. The member
+  // of a group can inherit `container` and name itself.
+  const auto container = find_resource(facts_, resource_.options.container);
+  if (container && container != record_.resource) return response;
+  return event.task != AgentTask::stop ? OnFail::restart : facts_.options.fencing ? OnFail::fence : OnFail::block;
+}
+
+OnFail Past::configured_response_to(const Event& event) const {
   for (const auto o : resource_.operations) {
     const auto& op = facts_.operations[o];
     if (op.name == event.operation && op.interval == event.interval) return op.on_fail;

@@ -399,9 +399,7 @@ void Choosing::judge_fates(Places& result) const {
     const bool wanted =
         !connection.surplus && !is_disabled(connection.resource) && is_managed(facts_, *node.connection);
     const bool comes = place.wanted && (place.hold == Hold::none || !connection.active.empty());
-    const bool was_connected = std::any_of(connection.active.begin(), connection.active.end(),
-                                           [&](RecordIndex r) { return !never_connected(facts_, r); });
-    const bool may_run_something = runs_something[n.value] || (!is_known[n.value] && was_connected);
+    const bool may_run_something = runs_something[n.value] || (!is_known[n.value] && !connection.active.empty());
     // Who disables a connection that runs gets everything off the node first; when it is down, it is too late for that
     const bool is_cut_off = fate.cause == FenceCause::thought_active;
     if (fate.fence || comes || !(wanted || is_cut_off) || !may_run_something) continue;

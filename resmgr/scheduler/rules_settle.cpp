@@ -240,6 +240,9 @@ Table<StateIndex, Course> Settling::run() {
   looking_ahead_ = false;
   for (const StateIndex i : rules_.states.indexes()) tell(i);
   finish();
+  // A state of several that may not end can still lose all its members, one by one. The caller decides which stay.
+  for (const StateIndex i : rules_.states.indexes())
+    if (rules_.states[i].enough > 0) courses_[i].stuck = marks_[i].fixed && courses_[i].ends;
   return std::move(courses_);
 }
 

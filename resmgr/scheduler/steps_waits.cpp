@@ -44,6 +44,7 @@ class Waiting {
   void collect(StateIndex state, Turn turn, Look look, Ids& to) const;
   [[nodiscard]] Ids steps_of(Moment moment, Look look) const;
   [[nodiscard]] Ids probes_of(StateIndex state) const;
+  [[nodiscard]] const Ids& ends_of_promotion(InstanceIndex i) const;
   [[nodiscard]] bool waits_for(InstanceIndex i, NodeIndex n) const;
   /// One action that is done when all of them are.
   ActionId after_all(const Ids& ids);
@@ -77,6 +78,14 @@ bool Waiting::collect_gate(InstanceIndex i, bool leads, Turn turn, Look look, Id
   return look.as_first;
 }
 
+/// After a failed demote, only the stop proves that the instance is no longer promoted.
+const Ids& Waiting::ends_of_promotion(InstanceIndex i) const {
+  const auto& active = d_.facts.instances[i].active;
+  const bool needs_stop =
+      std::any_of(active.begin(), active.end(), [&](RecordIndex r) { return d_.facts.records[r].demote_failed; });
+  return needs_stop ? steps_.paths[i].stops : steps_.paths[i].demotes;
+}
+
 void Waiting::collect(StateIndex state, Turn turn, Look look, Ids& to) const {
   const auto add = [&](ActionId id) {
     if (id != no_entry) to.push_back(id);
@@ -93,7 +102,7 @@ void Waiting::collect(StateIndex state, Turn turn, Look look, Ids& to) const {
     if (turn == Turn::begins)
       add(path.promote);
     else
-      to.insert(to.end(), path.demotes.begin(), path.demotes.end());
+      to.insert(to.end(), ends_of_promotion(i).begin(), ends_of_promotion(i).end());
     return;
   }
   if (!moves(state)) {
@@ -411,17 +420,21 @@ void Waiting::serialize() {
 
 void Waiting::make_room() {
   if (d_.facts.options.strategy == Strategy::plain) return;
-  Table<NodeIndex, Ids> leave(d_.facts.nodes.size()), arrive(d_.facts.nodes.size());
+  // Live migrations can wait for each other in a loop. Opening it must not drop the waits for ordinary stops.
+  Table<NodeIndex, Ids> stop_on(d_.facts.nodes.size()), migrate_off(d_.facts.nodes.size()),
+      arrive(d_.facts.nodes.size());
   for (const InstanceIndex i : steps_.paths.indexes()) {
     if (d_.facts.resources[d_.facts.instances[i].resource].utilization.empty()) continue;
     const Path& path = steps_.paths[i];
+    auto& leave = path.migrate_to != no_entry ? migrate_off : stop_on;
     for (const ActionId stop : path.stops) leave[NodeIndex(steps_.actions[stop].node)].push_back(stop);
     const NodeIndex to = d_.places.places[i].wanted.value_or(NodeIndex(0));
     if (path.start != no_entry) arrive[to].push_back(path.start);
     if (path.migrate_to != no_entry) arrive[to].push_back(path.migrate_to);
   }
-  for (const NodeIndex n : leave.indexes())
-    if (!leave[n].empty() && !arrive[n].empty()) all_wait({after_all(leave[n])}, arrive[n], Strength::soft);
+  for (const NodeIndex n : arrive.indexes())
+    for (const Ids* leave : {&stop_on[n], &migrate_off[n]})
+      if (!leave->empty() && !arrive[n].empty()) all_wait({after_all(*leave)}, arrive[n], Strength::soft);
 }
 
 /// The steps by which an instance begins, or ceases, to be in a role somewhere.
@@ -429,11 +442,7 @@ void Waiting::collect_role(InstanceIndex i, Role role, bool arrives, Ids& to) co
   const Path& path = steps_.paths[i];
   const auto add = [&](const Ids& ids) { to.insert(to.end(), ids.begin(), ids.end()); };
   const Ids start{path.start}, promote{path.promote};
-  // After a failed demote, only the stop proves that the instance is no longer promoted.
-  const auto& active = d_.facts.instances[i].active;
-  const bool needs_stop =
-      std::any_of(active.begin(), active.end(), [&](RecordIndex r) { return d_.facts.records[r].demote_failed; });
-  if (role == Role::promoted) return add(arrives ? promote : needs_stop ? path.stops : path.demotes);
+  if (role == Role::promoted) return add(arrives ? promote : ends_of_promotion(i));
   add(arrives ? start : path.stops);
   if (arrives) add({path.migrate_to});
   if (role == Role::unpromoted) add(arrives ? path.demotes : promote);

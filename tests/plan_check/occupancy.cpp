@@ -38,6 +38,8 @@ class OccupancyBuilder {
     append("stop", name, node, ends);
     append("probe", name, node, ends);
     append("fence", "", node, ends);
+    if (const std::string around = get(cluster_.primitive(name).meta, "container"); !around.empty())
+      append("stop", around, node, ends);
     const std::string& container = cluster_.node(node).container;
     if (container.empty() || depth > 1) return ends;
     for (const Presence& host : cluster_.presences)

@@ -225,7 +225,7 @@ class Checker {
 
   /// Returns true if the first resource of the order also depends on the second one: through other orders, or because
   /// it runs on a node that the second one provides. No plan can satisfy such a loop.
-  [[nodiscard]] bool is_contradicted(const Constraint& c) const {
+  [[nodiscard]] bool is_in_loop(const Constraint& c) const {
     std::vector<std::string> todo = cluster_.members.at(c.then);
     std::set<std::string> reached;
     const auto contains = [&](const std::string& resource, const std::string& primitive) {
@@ -244,6 +244,12 @@ class Checker {
         if (period.node == at || cluster_.node(period.node).container == at) todo.push_back(period.resource);
     }
     return false;
+  }
+
+  /// The pairs of one constraint with resource sets wait together, so a loop through one pair affects all of them.
+  [[nodiscard]] bool is_contradicted(const Constraint& c) const {
+    return std::any_of(cluster_.orders.begin(), cluster_.orders.end(),
+                       [&](const Constraint& pair) { return pair.id == c.id && is_in_loop(pair); });
   }
 
   void check_order(const Constraint& c) {
@@ -275,6 +281,8 @@ class Checker {
   /// The plan must not take away the last instance that a healthy dependent relies on. A fence cannot wait for it.
   void check_stop_order(const Constraint& c, const std::vector<const Period*>& required, const Period& dependent) {
     if (!dependent.history->surely_runs || migrates(dependent)) return;
+    // A partition that cannot fence a lost node must still be able to stop its own resources.
+    if (cluster_.node(dependent.node).lost && dependent.ends.empty()) return;
     const auto is_orderly = [&](StepId end) { return step(end).task == "stop" || step(end).task == "demote"; };
     std::optional<StepId> early;
     for (const Period* period : required) {

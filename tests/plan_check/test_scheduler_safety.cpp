@@ -107,6 +107,30 @@ TEST_CASE("scheduler: an instance that cannot stop counts against clone-max") {
   CHECK_FALSE(CheckedPlan(cib).has("start a n2"));
 }
 
+TEST_CASE("scheduler: a dependent that cannot stop keeps the last instance of a clone running") {
+  TestCib cib;
+  cib.add_clone("a", {{"target-role", "Stopped"}});
+  cib.history["a"]["n2"] = cib.history["a"]["n3"] = {{"start"}};
+  pin(cib, "a-clone");
+  CheckedPlan plan(cib);
+  CHECK(plan.has("stop a n2") != plan.has("stop a n3"));
+}
+
+TEST_CASE("scheduler: a dependent of the promoted role stops before an instance whose demote failed") {
+  TestCib cib = promotable({failed("demote")});
+  cib.add("app");
+  cib.history["app"]["n1"] = {{"start"}};
+  cib.constrain("rsc_order", "first='db-clone' first-action='promote' then='app' then-action='start'");
+  CHECK(CheckedPlan(cib).orders("stop app n1", "stop db n1"));
+}
+
+TEST_CASE("scheduler: a failed stop blocks a resource whose container does not exist or is the resource itself") {
+  TestCib cib;
+  cib.add("a", cib.pairs("meta_attributes", {{"container", GENERATE(std::string("a"), std::string("missing"))}}));
+  cib.history["a"]["n2"] = {failed("stop")};
+  CHECK_FALSE(CheckedPlan(cib).has("start a n1"));
+}
+
 TEST_CASE("scheduler: a resource that may be active keeps its capacity and its anti-colocations") {
   const bool by_capacity = GENERATE(true, false);
   TestCib cib;

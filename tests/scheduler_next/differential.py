@@ -41,7 +41,8 @@ HISTORY_TRAITS = ("failed-", "under-way", "did-", "on-fail=")
 class Programs:
     """Both programs, and what they say of a CIB."""
 
-    def __init__(self, ours, theirs, folder, cache=None):
+    def __init__(self, ours, theirs, folder, cache=None, is_random=True):
+        self.is_random = is_random                                # promises.py understands only what random_cib.py makes
         self.ours, self.theirs, self.folder, self.cache = ours, theirs, folder, cache
         self.environment = {**os.environ, "LC_ALL": "C", "TZ": "UTC", "CIB_shadow_dir": folder}
 
@@ -84,7 +85,7 @@ class Programs:
             done, have = self.ask(self.ours, path, 2)
             if done.returncode:
                 return {"crash": [f"exit status {done.returncode}: {done.stderr.strip()[:200]}"]}
-            theirs, ours = (promises.broken(text, judge.places(answer[0])) for answer in (want, have))
+            theirs, ours = (promises.broken(text, judge.places(answer[0])) if self.is_random else set() for answer in (want, have))
             found = {"promises": [f"+ {one}" for one in sorted(ours - theirs)] + [f"- {one}" for one in sorted(theirs - ours)]}
             return {check: rows for check, rows in (found | judge.compare(path, want, have)).items() if rows}
         finally:
@@ -391,7 +392,7 @@ def main():
         return 77
     reasons, causes, asked, silent, known, bad = explained(HERE), defaultdict(list), 0, 0, 0, 0
     with tempfile.TemporaryDirectory(prefix="differential-") as folder, ThreadPoolExecutor(opts.jobs) as pool:
-        programs = Programs(opts.binary, opts.peer, folder, opts.cache)
+        programs = Programs(opts.binary, opts.peer, folder, opts.cache, not opts.files)
         if opts.cache:
             opts.cache.mkdir(parents=True, exist_ok=True)
 
