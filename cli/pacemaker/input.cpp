@@ -34,7 +34,7 @@ Result<std::string> unpack(const std::string& packed, const std::string& path) {
   stream.next_in = input.data();
   stream.avail_in = static_cast<unsigned>(input.size());
   std::string text;
-  std::array<char, 64 * 1024> buffer;
+  std::array<char, std::size_t{64} * 1024> buffer;
   int state = BZ_OK;
   while (state == BZ_OK && text.size() <= most) {
     stream.next_out = buffer.data();
@@ -52,7 +52,7 @@ Result<std::string> unpack(const std::string& packed, const std::string& path) {
 
 Result<std::string> read_standard_input() {
   std::string text;
-  std::array<char, 64 * 1024> buffer;
+  std::array<char, std::size_t{64} * 1024> buffer;
   for (std::size_t got = 0; (got = std::fread(buffer.data(), 1, buffer.size(), stdin)) > 0;) {
     text.append(buffer.data(), got);
     if (text.size() > most) return fail(ErrorKind::invalid, "standard input: larger than a CIB may be");

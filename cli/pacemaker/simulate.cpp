@@ -69,7 +69,7 @@ class TextReport {
 
 class Simulation {
  public:
-  Simulation(SimulateOptions options, std::string request)
+  Simulation(SimulateOptions options, const std::string& request)
       : options_(std::move(options)),
         is_xml_(options_.output_as == "xml"),
         text_((options_.scores || options_.utilization) && !options_.fancy) {

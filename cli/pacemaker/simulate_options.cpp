@@ -173,6 +173,7 @@ Result<SimulateOptions> parse_simulate_options(const std::vector<std::string>& a
   std::vector<std::string> words = {"crm_simulate"};
   words.insert(words.end(), args.begin(), args.end());
   std::vector<char*> raw;
+  raw.reserve(words.size() + 1);
   for (auto& word : words) raw.push_back(word.data());
   raw.push_back(nullptr);
   const int count = static_cast<int>(words.size());

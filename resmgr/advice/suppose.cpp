@@ -24,7 +24,7 @@ pugi::xml_node find_primitive(const cib::Document& document, std::string_view na
 /// Class, provider and type, which a template may have.
 pugi::xml_node agent_of(const cib::Document& document, const pugi::xml_node& primitive) {
   const auto name = xml::attribute(primitive, "template");
-  return name ? xml::find(document.section("resources"), "template", *name) : primitive;
+  return name ? xml::find(document.section("resources"), "template", name) : primitive;
 }
 
 void mark(pugi::xml_node state, std::string_view in_ccm, std::string_view crmd, std::string_view join,

@@ -206,6 +206,7 @@ const ClusterOption* find_option(const std::vector<ClusterOption>& table, std::s
 
 std::vector<std::string> names_of(const std::vector<ClusterOption>& table) {
   std::vector<std::string> names;
+  names.reserve(table.size());
   for (const auto& option : table) names.emplace_back(option.name);
   return names;
 }

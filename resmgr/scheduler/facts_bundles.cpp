@@ -97,6 +97,7 @@ void imply_parameters(Reading& in) {
     for (const auto* name : {"docker", "podman", "rkt"})
       if (container.empty()) container = bundle.element.child(name);
     std::vector<Replica> replicas;
+    replicas.reserve(bundle.copies.max);
     const auto first = xml::attribute(bundle.element.child("network"), "ip-range-start");
     for (std::uint32_t copy = 0; copy < bundle.copies.max; ++copy)
       replicas.push_back({fmt::format("{}-{}", bundle.id, copy), first ? address_after(*first, copy) : std::string()});

@@ -388,7 +388,7 @@ void Choosing::place_bundle(ResourceIndex bundle) {
         put(instance, {*host}, *container);
         if (part == address) tell_follower(instance, *container, *host);
         if (part == connection)
-          journal_.push_back({*part, *host, Question::place, ScoreCause::leader, Score(10'000), copy, *container, 0});
+          journal_.push_back({*part, *host, Question::place, ScoreCause::leader, Score(10'000), copy, container, 0});
         continue;
       }
       refuse(instance, Outcome::leader_stopped, container);
@@ -407,7 +407,7 @@ void Choosing::place_bundle(ResourceIndex bundle) {
     else {
       put(instance, {*inside}, *content);
       journal_.push_back(
-          {*content, *inside, Question::place, ScoreCause::leader, Score(Score::infinity), copy, *container, 0});
+          {*content, *inside, Question::place, ScoreCause::leader, Score(Score::infinity), copy, container, 0});
     }
   }
   if (row.copies.promotable && content) promote(bundle);
