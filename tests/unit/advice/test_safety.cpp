@@ -35,7 +35,7 @@ TEST_CASE("safety: a storage fence device without unfencing is a warning that ke
   auto document = cib::sample::document(
       cib::sample::wrap(cib::sample::configuration(R"(<primitive id="disk" class="stonith" type="fence_scsi"/>)"), ""));
   const auto unsafe_findings = [&] {
-    auto findings = advice::verify(document.text(), {});
+    auto findings = advice::verify(document.text(), {WallTime{1700000000}, std::chrono::seconds(0)});
     std::erase_if(findings, [](const auto& one) { return one.code != advice::FindingCode::unsafe; });
     return findings;
   };

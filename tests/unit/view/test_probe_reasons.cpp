@@ -15,7 +15,8 @@ TEST_CASE("view: the reason is shown for a group member that is not installed", 
       reason);
   const auto document = cib::sample::document(
       cib::sample::wrap(cib::sample::configuration("<group id=\"g\">" + cib::sample::primitive + "</group>"), status));
-  const auto warnings = cli::view::build(document, {}, {}).value().warnings;
+  const auto warnings =
+      cli::view::build(document, {}, {WallTime{1700000000}, std::chrono::seconds(0)}).value().warnings;
   const auto expected =
       fmt::format("VIP cannot run on n1: its agent reports '{}'", reason.empty() ? "not installed" : reason);
   CHECK(std::any_of(warnings.begin(), warnings.end(), [&](const auto& one) { return one.starts_with(expected); }));
