@@ -9,7 +9,7 @@ import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
 
-from labkit import Lab, run
+from labkit import Lab, run, wait_until
 
 CLIENT_ADDRESS = "172.31.0.1"
 CLONE_NEWNET = 0x40000000
@@ -21,7 +21,10 @@ def missing_programs(*programs: str) -> list[str]:
 
 
 class ManagementBoards:
-    """One IPMI management board per node, simulated by OpenIPMI's ipmi_sim. The boards switch the lab's hosts."""
+    """One IPMI management board per node, simulated by OpenIPMI's ipmi_sim. The boards switch the lab's hosts.
+
+    A real server needs minutes to boot. A host that a board has switched on therefore stays down until boot() is called.
+    """
 
     PROGRAMS = ("fence_ipmilan", "ipmitool", "ipmi_sim")
     PACKAGES = "fence-agents, ipmitool and openipmi"
@@ -30,6 +33,7 @@ class ManagementBoards:
     def __init__(self, lab: Lab) -> None:
         self.lab = lab
         self.switched: list[tuple[float, str, str]] = []  # the time, the node, and "on" or "off"
+        self._down: set[str] = set()  # hosts that were switched off and have not booted since
         self._lock = threading.Lock()
         self._cleanup = contextlib.ExitStack()
         self._folder = ""
@@ -58,13 +62,21 @@ class ManagementBoards:
             return state.read().strip() == "power:1"
 
     def switch(self, node: str, on: bool) -> None:
-        """Switches a host. The board reports the new state only after the host has reached it."""
+        """Switches a host's power. The board reports "off" only after the host has stopped."""
         with self._lock:
             if on != self.is_on(node):
-                word = "on" if on else "off"
-                self.lab.lab(f"power-{word}", node)
-                self.switched.append((time.monotonic(), node, word))
+                if not on and node not in self._down:
+                    self.lab.lab("power-off", node)
+                    self._down.add(node)
+                self.switched.append((time.monotonic(), node, "on" if on else "off"))
                 self._report(node, on)
+
+    def boot(self, node: str) -> None:
+        """Waits until the node's board has been switched on, and then starts the host."""
+        wait_until(f"{node} is switched on again", lambda: self.is_on(node), 60)
+        with self._lock:
+            self.lab.lab("power-on", node)
+            self._down.discard(node)
 
     def _report(self, node: str, on: bool) -> None:
         path = f"{self._folder}/{node}.power"

@@ -87,7 +87,7 @@ def measure_side(side: str, product: Relevo, series: Series) -> None:
                 moved = wait_until("another node has the address",
                                    lambda: [at for at, host, gained in ownership.events if gained and host != victim], 120)
             series.add(side, moved[0] - lost)
-            wait_until(f"the cluster switches {victim} on again", lambda: boards.is_on(victim), 60)
+            boards.boot(victim)
             product.start(lab, victim)
             wait_for_all_nodes()
     print(f"{series.name} ({side}): {' '.join(f'{value:.2f}' for value in series.values[side])} s", file=sys.stderr)
