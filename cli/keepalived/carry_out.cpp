@@ -272,6 +272,7 @@ int carry_out(access::Session& session, Plan plan, const Wishes& wishes) {
   if (session.refresh())
     for (const auto& server : without_balancing(session, plan))
       print_warning(fmt::format("keepalived balances no load on {}: 'pcs status' says why", server));
+  vip::warn_if_fencing_blocks(session);
   (void)follow_speed(plan);
   if (!ended.empty() && !wishes.as_json)
     say("keepalived has ended on {} and does not start at boot any more. The way back: 'relevo vip remove ADDRESS', "

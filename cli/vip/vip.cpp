@@ -185,14 +185,6 @@ int mark_complete(access::Session& session, const std::string& id) {
   return send(session, verbs::update_meta({session.document(), false, true}, id, {{incomplete_marker, ""}}));
 }
 
-void warn_if_fencing_blocks(access::Session& session) {
-  const auto cluster = view::build(session.document(), session.snapshot(), io::local_now());
-  if (cluster && cluster->fencing_enabled && !cluster->has_fence_device)
-    print_warning(
-        "fencing is enabled, but the cluster has no fence device, so resources may not start or fail over. Create a "
-        "device with 'pcs stonith create', or run 'pcs property set stonith-enabled=false'");
-}
-
 int add(const Words& args) {
   bool force = false, stays = false, without_quorum = false;
   std::string servers;
@@ -476,6 +468,14 @@ int remove(const Words& args) {
 }
 
 }  // namespace
+
+void warn_if_fencing_blocks(access::Session& session) {
+  const auto cluster = view::build(session.document(), session.snapshot(), io::local_now());
+  if (cluster && cluster->fencing_enabled && !cluster->has_fence_device)
+    print_warning(
+        "fencing is enabled, but the cluster has no fence device, so resources may not start or fail over. Create a "
+        "device with 'pcs stonith create', or run 'pcs property set stonith-enabled=false'");
+}
 
 int run(const Words& args) {
   static const std::array<std::pair<const char*, int (*)(const Words&)>, 10> commands = {{{"add", add},

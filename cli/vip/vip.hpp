@@ -5,8 +5,13 @@
 #include <string>
 #include <vector>
 
+#include "cli/access/session.hpp"
+
 namespace relevo::cli::vip {
 
 int run(const std::vector<std::string>& args);
+
+/// Prints a warning if fencing is enabled without a fence device.
+void warn_if_fencing_blocks(access::Session& session);
 
 }  // namespace relevo::cli::vip

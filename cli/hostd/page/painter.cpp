@@ -26,6 +26,14 @@ Result<config::ClusterConfig> configuration_in(const io::Root& root) {
   return config::parse_cluster_config(*text, path);
 }
 
+/// This is the longest wait: a fence device that reports the node as off ends it early.
+Duration failover_grace(const io::Root& root, bool fencing_enabled) {
+  const auto config = configuration_in(root);
+  if (!config) return {};
+  const auto& grace = config->totem.failure_grace;
+  return fencing_enabled || grace.without_fencing ? grace.after_detection : Duration{};
+}
+
 }  // namespace
 
 Duration notice_time(const io::Root& root) {
@@ -63,8 +71,8 @@ nlohmann::json Painter::paint(const SharedText& event, const SharedText& journal
   // Whoever looks over an address that is about to move learns where it goes while he still can.
   const bool is_busy = !sight_->snapshot.idle;
   auto moves = is_busy ? moves_ahead(sight_->document, io::local_time(now)) : std::map<std::string, std::string>();
-  auto state = state_of(
-      {sight_->document, sight_->snapshot, *cluster, past_, successors_, std::move(moves), notice_time(root_)});
+  auto state = state_of({sight_->document, sight_->snapshot, *cluster, past_, successors_, std::move(moves),
+                         notice_time(root_), failover_grace(root_, cluster->fencing_enabled)});
   state["journal"] = journal_ ? mark_of(*journal_) : 0;
   return state;
 }

@@ -81,7 +81,7 @@ class StateMaker {
       : scene_(scene),
         board_(console::make_board(scene.cluster, scene.document, {})),
         moves_(moves_in(scene.past, scene.notice)),
-        outages_(scene.document, moves_, scene.notice) {}
+        outages_(scene.document, moves_, scene.notice + scene.grace) {}
 
   json make() {
     auto nodes = json::array(), resources = json::array();

@@ -22,6 +22,7 @@ struct Scene {
   const std::vector<Successor>& successors;
   std::map<std::string, std::string> moves{};  ///< what the cluster is about to take elsewhere
   Duration notice{};                           ///< see moves_in()
+  Duration grace{};                            ///< how long a failover waits after the loss of a node is noticed
 };
 
 [[nodiscard]] nlohmann::json state_of(const Scene& scene);
