@@ -2,6 +2,7 @@
 #include "resmgr/scheduler/limits.hpp"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "resmgr/scheduler/attribute_sets.hpp"
@@ -51,6 +52,7 @@ class LimitCheck {
               static_cast<std::uint32_t>(facts_.instances.size()) + primary->value);
     repeat_awaited_operations();
     keep_required_instances();
+    break_migration_loops();
     return changed_;
   }
 
@@ -164,18 +166,21 @@ class LimitCheck {
     return std::nullopt;
   }
 
-  /// Returns an instance of the resource that has the role on the node, as the colocation compares nodes.
-  [[nodiscard]] std::optional<InstanceIndex> find_at(ResourceIndex resource, Role role, NodeIndex node,
-                                                     const Colocation& colocation) const {
+  [[nodiscard]] bool is_same_place(NodeIndex a, NodeIndex b, const Colocation& colocation) const {
     const auto site = [&](NodeIndex n) {
       return value_of(facts_.nodes[n].attributes, colocation.node_attribute).value_or("");
     };
+    return colocation.node_attribute.empty() ? a == b : site(a) == site(b);
+  }
+
+  /// Returns an instance of the resource that has the role on the node, as the colocation compares nodes.
+  [[nodiscard]] std::optional<InstanceIndex> find_at(ResourceIndex resource, Role role, NodeIndex node,
+                                                     const Colocation& colocation) const {
     for (const ResourceIndex primitive : primitives_of(facts_, resource)) {
       // The connection of a bundle may run on any node. A colocation refers to the container.
       if (primitive != resource && facts_.resources[primitive].part == Part::connection) continue;
       for (const Occupant& other : occupants(primitive, role))
-        if (colocation.node_attribute.empty() ? other.node == node : site(other.node) == site(node))
-          return other.instance;
+        if (is_same_place(other.node, node, colocation)) return other.instance;
     }
     return std::nullopt;
   }
@@ -257,6 +262,37 @@ class LimitCheck {
       std::stable_partition(running.begin(), running.end(), [&](StateIndex member) { return !courses_[member].ends; });
       running.resize(std::min<std::size_t>(running.size(), whole.enough));
       for (const StateIndex member : running) changed_ |= !std::exchange(rules_.states[member].fixed, true);
+    }
+  }
+
+  /// Returns the live migrations that must leave a node before the instance may migrate there.
+  [[nodiscard]] std::vector<InstanceIndex> migrations_in_the_way(InstanceIndex i) const {
+    std::vector<InstanceIndex> found;
+    for (std::optional at = primitive_of(i); at; at = facts_.resources[*at].parent)
+      for (const Colocation* c : colocations_[*at]) {
+        if (!c->score.is_minus_infinity()) continue;
+        for (const ResourceIndex primitive : primitives_of(facts_, c->follower == *at ? c->leader : c->follower))
+          for (const InstanceIndex other : facts_.resources[primitive].instances)
+            if (courses_[running_state(other)].moves && rules_.states[running_state(other)].live &&
+                is_same_place(*places_.places[other].now, *places_.places[i].wanted, *c))
+              found.push_back(other);
+      }
+    return found;
+  }
+
+  /// Anti-colocated resources cannot exchange their nodes by live migration, because each waits for the other to
+  /// leave. One resource of each such loop is stopped and started instead.
+  void break_migration_loops() {
+    for (const InstanceIndex i : facts_.instances.indexes()) {
+      if (!courses_[running_state(i)].moves) continue;
+      std::set<InstanceIndex> awaited;
+      for (std::vector<InstanceIndex> todo{i}; !todo.empty();) {
+        const InstanceIndex at = todo.back();
+        todo.pop_back();
+        for (const InstanceIndex other : migrations_in_the_way(at))
+          if (other != at && awaited.insert(other).second) todo.push_back(other);
+      }
+      if (awaited.contains(i)) changed_ |= std::exchange(rules_.states[running_state(i)].live, false);
     }
   }
 

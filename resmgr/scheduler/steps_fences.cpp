@@ -26,9 +26,12 @@ bool is_fenced_by_device(const Node& node) { return node.kind == NodeKind::membe
 
 /// Returns true if the node's history shows the device with other parameters than the configuration has now.
 bool has_old_parameters(const Decided& d, InstanceIndex device, const Record& record) {
-  if (may_run(record))
-    return !d.places.places[device].is_held() &&
+  if (may_run(record)) {
+    // Only a restart or reload records the new parameters. Without one, every plan would unfence the node again.
+    const Course& course = d.courses[running_state(device)];
+    return (course.ends || course.moves || d.needs[device].reload) &&
            change_since_start(d.facts, device, record, d.options.is_saved) != Change::none;
+  }
   // Where the device does not run, its last probe or stop tells which parameters the node has seen.
   const Event* last = nullptr;
   for (const EventIndex e : record.events)

@@ -164,6 +164,31 @@ TEST_CASE("scheduler: a resource is stopped on the target of a pending migration
   CHECK(CheckedPlan(cib).orders("stop vm n2", "start vm n3"));
 }
 
+TEST_CASE("scheduler: anti-colocated resources do not exchange their nodes by two live migrations") {
+  TestCib cib;
+  for (const char* id : {"a", "b"}) cib.add(id, cib.pairs("meta_attributes", {{"allow-migrate", "true"}}));
+  cib.history["a"]["n1"] = cib.history["b"]["n2"] = {{"start"}};
+  cib.prefer("a", "n2", "100");
+  cib.prefer("b", "n1", "100");
+  cib.constrain("rsc_colocation", "rsc='b' with-rsc='a' score='-INFINITY'");
+  CheckedPlan plan(cib);
+  CHECK(plan.orders("stop a n1", "migrate_to b n2"));
+  CHECK(plan.orders("stop b n2", "start a n2"));
+}
+
+TEST_CASE("scheduler: relevo-start-alone starts a resource without quorum on two nodes, but not on three") {
+  TestCib cib;
+  cib.add("a", cib.pairs("meta_attributes", {{"relevo-start-alone", "true"}}));
+  cib.lost = {"n2", "n3"};
+  const cib::Document document = cib.document();
+  document.root().attribute("have-quorum").set_value("0");
+  scheduler::Plan of_three = plan_for(document);
+  CHECK(find_action(of_three, "start a n1") == nullptr);
+  document.section("nodes").remove_child(document.section("nodes").last_child());
+  scheduler::Plan of_two = plan_for(document);
+  CHECK(find_action(of_two, "start a n1") != nullptr);
+}
+
 TEST_CASE("scheduler: the monitor of the promoted role is cancelled before every demote") {
   const std::string monitor = "name='monitor' interval='1s' role='Promoted'";
   TestCib cib = promotable({{"promote"}, {"monitor", 8, 8, 1000}}, monitor);
