@@ -2,6 +2,7 @@
 #include "cli/cluster/ring.hpp"
 
 #include "common/io/loop.hpp"
+#include "resmgr/cib/notices.hpp"
 #include "resmgr/client/client.hpp"
 
 namespace relevo::cli::cluster {
@@ -64,6 +65,16 @@ RingSummary summarize(const nlohmann::json& report) {
 bool resmgr_answers(const io::Root& root) {
   auto client = resmgr::Client::connect(root.resmgr_socket(), std::chrono::seconds(3));
   return client && client->request({{"op", "ping"}}).has_value();
+}
+
+std::vector<std::string> safe_mode_notices(const io::Root& root) {
+  auto client = resmgr::Client::connect(root.resmgr_socket(), std::chrono::seconds(3));
+  const auto snapshot = client ? client->snapshot() : Result<resmgr::Snapshot>(pass(client.error()));
+  if (!snapshot) return {};
+  const auto document = cib::Document::parse(snapshot->cib);
+  const auto path = fmt::format("node_state/transient_attributes/*/nvpair[@name='{}']", cib::safe_mode_notice);
+  if (!document || !document->section("status").select_node(path.c_str())) return {};
+  return cib::notices(*document);
 }
 
 }  // namespace relevo::cli::cluster

@@ -38,5 +38,8 @@ struct RingSummary {
 
 /// The resource manager answers: one that hangs still takes connections.
 [[nodiscard]] bool resmgr_answers(const io::Root& root);
+/// Returns the notices of all nodes if a resource manager is in safe mode. It does not run the scheduler, so it works
+/// on a configuration that crashes the other status commands.
+[[nodiscard]] std::vector<std::string> safe_mode_notices(const io::Root& root);
 
 }  // namespace relevo::cli::cluster

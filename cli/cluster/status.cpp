@@ -85,6 +85,8 @@ int print_status(const io::Root& root, bool as_json) {
   const bool manager = resmgr_answers(root);
   const auto troubles = troubles_of(running, under_systemd, report.has_value(), manager);
   ring.troubles.insert(ring.troubles.end(), troubles.begin(), troubles.end());
+  if (manager)
+    for (auto& notice : safe_mode_notices(root)) ring.troubles.push_back(std::move(notice));
   const auto outdated = outdated_daemons(running);
   const int code = report ? exit_ok : exit_not_running;
   if (as_json) {

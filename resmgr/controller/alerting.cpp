@@ -79,6 +79,7 @@ std::vector<alerts::Event> Alerting::look(const cib::Document& cib, std::string_
 }
 
 void Controller::Impl::alert(const alerts::Event& event, Turn& turn) {
+  if (in_safe_mode()) return;
   auto calls = alerts::calls_for(event, replica.cib(), {turn.wall, leader.utc_offset()});
   std::move(calls.begin(), calls.end(), std::back_inserter(turn.out.alerts));
 }
@@ -86,7 +87,7 @@ void Controller::Impl::alert(const alerts::Event& event, Turn& turn) {
 void Controller::Impl::watch_alerts(Turn& turn) {
   if (!synced) return;  // what is known of the others may be old
   tell_alert_trouble(turn);
-  if (!alerting.has_news(replica.cib())) return;
+  if (in_safe_mode() || !alerting.has_news(replica.cib())) return;
   for (const auto& event : alerting.look(replica.cib(), name)) alert(event, turn);
   auto programs = alerts::programs(replica.cib(), {turn.wall, leader.utc_offset()});
   if (programs != alert_programs) turn.out.alert_programs = alert_programs = std::move(programs);

@@ -31,10 +31,16 @@ bool Controller::is_synced() const { return impl_->synced; }
 bool Controller::is_leader() const { return impl_->leads(); }
 std::string Controller::digest() const { return impl_->replica.digest(); }
 cib::Version Controller::version() const { return impl_->replica.cib().version(); }
+cib::Version Controller::configuration_version() const noexcept { return impl_->configuration_version; }
+
+Duration Controller::earliest_takeover() const {
+  // A sync may begin at any time. The others leave a silent member out of it, and then wait for the process grace.
+  return impl_->settings.hello_timeout + impl_->replica.option("relevo-process-grace");
+}
 
 Snapshot Controller::Impl::snapshot() const {
   Snapshot s;
-  s.cib = replica.cib().text();
+  s.cib = cib_for_clients();
   s.local_node = name;
   if (const auto first = replica.leader(); synced && first) s.dc = replica.name_of(first->node);
   const bool is_old = !connected || (!synced && !why_cut_off.empty());

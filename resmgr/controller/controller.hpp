@@ -42,6 +42,10 @@ class Controller {
   /// Of the whole replicated state; equal on all members of one synced view after the same message.
   [[nodiscard]] std::string digest() const;
   [[nodiscard]] cib::Version version() const;
+  /// Returns the version of the configuration that is being evaluated. A signal handler may call this during step().
+  [[nodiscard]] cib::Version configuration_version() const noexcept;
+  /// Returns how long this process can be silent before other nodes may start its resources, if the ring stays intact.
+  [[nodiscard]] Duration earliest_takeover() const;
 
  private:
   struct Impl;

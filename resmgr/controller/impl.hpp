@@ -18,10 +18,12 @@
 #include "resmgr/controller/local.hpp"
 #include "resmgr/controller/local_plan.hpp"
 #include "resmgr/controller/local_stop.hpp"
+#include "resmgr/controller/own_attributes.hpp"
 #include "resmgr/controller/packets.hpp"
 #include "resmgr/controller/power_checks.hpp"
 #include "resmgr/controller/replica.hpp"
 #include "resmgr/controller/requests.hpp"
+#include "resmgr/controller/safe_mode.hpp"
 #include "resmgr/controller/sync.hpp"
 
 namespace relevo::controller {
@@ -130,6 +132,28 @@ struct Controller::Impl {
   /// How long nothing needs to be looked at that has no deadline of its own.
   [[nodiscard]] Duration longest_rest() const;
 
+  // ---- after a restart (on_restart.cpp)
+  /// Reports the operations that the previous process left unsettled, and probes its other resources.
+  void resume(Started& input, Turn&);
+  void save_restart_state(Turn&);
+  /// Returns why is_cut_off() is true, for the log.
+  [[nodiscard]] std::string cut_off_reason() const;
+
+  // ---- transient attributes of this node (on_attribute.cpp)
+  void serve_own_attributes(Turn&);
+  void answer_without_cluster(Turn&);
+  void reconcile_attributes(const Image& image);
+  /// Returns the CIB, including the local attribute writes that the cluster has not applied yet.
+  [[nodiscard]] std::string cib_for_clients() const;
+
+  // ---- safe mode (safe_mode.cpp)
+  void start_safe_mode(std::optional<CrashLoop> loop, Turn&);
+  void watch_safe_mode(Turn&);
+  void refuse_fences(Turn&);
+  /// While this is true, nothing may run the scheduler or evaluate rules.
+  [[nodiscard]] bool in_safe_mode() const { return safe_mode.covers(configuration_version); }
+  [[nodiscard]] bool is_dc_in_safe_mode() const;
+
   // ---- the journal (telling.cpp)
   /// A name for an input that all members of the ring get at the same place; else nothing.
   [[nodiscard]] std::optional<std::uint64_t> ordered_mark(const Input&);
@@ -186,6 +210,10 @@ struct Controller::Impl {
   std::string alert_trouble;                          ///< of this host
   bool alert_trouble_told = false;
   Assembler assembler;
+  OwnAttributes own_attributes;
+  SafeMode safe_mode;
+  std::set<std::uint64_t> refused_fences;  ///< entries that were answered in safe mode since the last sync
+  cib::Version configuration_version;      ///< of the replica, updated before anything evaluates it
 
   // ---- this process
   bool started = false;

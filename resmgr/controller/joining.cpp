@@ -2,21 +2,9 @@
 // docs/internals/controller.md, "Joining", tells why this is enough.
 #include <algorithm>
 
-#include "resmgr/attributes/transient.hpp"
 #include "resmgr/controller/impl.hpp"
 
 namespace relevo::controller {
-namespace {
-
-std::vector<AttributeValue> own_attributes(const cib::Document& cib, const std::string& uuid) {
-  const auto names = attributes::transient_names(cib, uuid, "");
-  std::vector<AttributeValue> all;
-  all.reserve(names.size());
-  for (const auto& name : names) all.push_back({name, attributes::transient(cib, uuid, name).value_or("")});
-  return all;
-}
-
-}  // namespace
 
 Details Controller::Impl::details() const {
   Details mine;
@@ -30,9 +18,11 @@ Details Controller::Impl::details() const {
   mine.has_called_device = std::any_of(fences.begin(), fences.end(), [](const FenceEntry& entry) {
     return entry.threatens_target() && entry.dispatched;
   });
-  const auto uuid = replica.uuid_of(self);
-  // A process that has just started does not know what the cluster remembers of its node.
-  if (has_standing(replica.cib(), uuid)) mine.attributes = own_attributes(replica.cib(), uuid);
+  // A process that has just started knows its node's attributes only if its predecessor saved them.
+  if (const auto& values = own_attributes.values()) {
+    auto& list = mine.attributes.emplace();
+    for (const auto& [attribute, value] : *values) list.push_back({attribute, value});
+  }
   return mine;
 }
 
@@ -116,6 +106,7 @@ void Controller::Impl::heard(const groups::Member& from, Image&& m, Turn& turn) 
   const auto before = replica.cib().version();
   const auto own_trail = replica.trail();
   auto own_text = own_trail.is_empty() ? std::string() : replica.disk_text();
+  reconcile_attributes(m);
   const auto loaded = replica.load(m, from, round.hellos());
   if (!loaded)
     return leave_out(

@@ -27,6 +27,14 @@ bool shows_activity(const executor::OperationResult& result) {
 void LocalHistory::began(const executor::Operation& operation, WallTime at) {
   if (!is_recurring(operation)) ++in_flight_[{operation.resource, operation_name(operation.task, operation.interval)}];
   write(pending(operation, at));
+  unsettled_.began(operation);
+  if (operation.task == "monitor") {
+    auto& longest = monitor_timeouts_[operation.resource];
+    const auto active = actives_.find(operation.resource);
+    if (active != actives_.end() && operation.timeout > std::max(longest, active->second.operation.timeout))
+      changed_ = true;
+    longest = std::max(longest, operation.timeout);
+  }
   const auto& task = operation.task;
   if (task == "start" || task == "promote" || task == "migrate_from") assume_active(operation);
 }
@@ -37,6 +45,7 @@ void LocalHistory::ended(const executor::OperationResult& result) {
     const auto found = in_flight_.find({op.resource, operation_name(op.task, op.interval)});
     if (found != in_flight_.end() && --found->second == 0) in_flight_.erase(found);
   }
+  unsettled_.ended(result);
   if (is_outdated(result)) return;
   if (result.status == executor::OpStatus::cancelled) return cancelled(op.resource, op.task, op.interval);
   write(result);
@@ -155,6 +164,8 @@ std::vector<executor::Operation> LocalHistory::actives() const {
   for (const auto& [resource, active] : actives_) {
     all.push_back(active.operation);
     if (active.promoted) all.back().task = "promote";
+    if (const auto monitor = monitor_timeouts_.find(resource); monitor != monitor_timeouts_.end())
+      all.back().timeout = std::max(all.back().timeout, monitor->second);
   }
   return all;
 }

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "resmgr/controller/unsettled_operations.hpp"
 #include "resmgr/executor/operation.hpp"
 
 namespace relevo::controller {
@@ -29,11 +30,14 @@ class LocalHistory {
   void forget_failure(const std::string& resource);
   /// An earlier run of the process had this resource perhaps running.
   void assume_active(const executor::Operation& operation);
+  /// Adds a history entry that does not come from the executor. The active resources stay as they are.
+  void report(const executor::OperationResult& result) { write(result); }
+  [[nodiscard]] UnsettledOperations& unsettled() { return unsettled_; }
 
   /// For the Hello: sorted by resource and entry.
   [[nodiscard]] std::vector<executor::OperationResult> entries() const;
   /// Resources that are or may be active: the operation that started them, or `promote` where they are or may be
-  /// promoted.
+  /// promoted. Its timeout is long enough for every monitor of the resource, because a restarted process probes with it.
   [[nodiscard]] std::vector<executor::Operation> actives() const;
   [[nodiscard]] bool is_quiet() const { return in_flight_.empty(); }
   /// That one-shot operation was handed to the executor and has not ended.
@@ -59,6 +63,8 @@ class LocalHistory {
   std::map<std::string, std::map<std::string, executor::OperationResult>> entries_;
   std::map<Key, int> in_flight_;  ///< one-shot operations only
   std::map<std::string, Active> actives_;
+  std::map<std::string, std::chrono::milliseconds> monitor_timeouts_;  ///< the longest of each resource
+  UnsettledOperations unsettled_;
   bool changed_ = false;
 };
 

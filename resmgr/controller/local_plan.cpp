@@ -141,7 +141,8 @@ std::set<std::string> unmanaged_of(const LocalView& view) {
 planner::Plan plan_to_leave(const LocalView& view, const std::set<std::string>& unmanaged, bool demote) {
   const auto name = name_of(view);
   planner::Plan plan;
-  if (auto made = plan_for(view, name, demote)) plan = std::move(*made);
+  if (view.may_plan)
+    if (auto made = plan_for(view, name, demote)) plan = std::move(*made);
   keep_stops_only(plan);
   for (const auto& active : view.actives) {
     if (unmanaged.contains(active.resource) || has_stop(plan, active.resource)) continue;

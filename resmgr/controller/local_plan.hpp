@@ -21,6 +21,7 @@ struct LocalView {
   std::vector<executor::Operation> actives;  ///< LocalHistory::actives()
   WallTime now;
   std::chrono::seconds utc_offset{0};
+  bool may_plan = true;  ///< false in safe mode: resources are stopped without the scheduler, in no order
 };
 
 /// Active resources that are not managed, or in maintenance: they are left as they are, whatever becomes of the node.

@@ -125,7 +125,7 @@ void Controller::Impl::fence(Turn& turn) {
   if (!connected || !left_out.empty()) fencing.clear();
   if (!connected || !left_out.empty()) power_checks.clear();
   cancel_stale_fence_calls(turn);
-  if (synced && !waits_for_others(turn.now)) {
+  if (synced && !in_safe_mode() && !waits_for_others(turn.now)) {
     for (const auto& message : fencing.perform(replica, turn.now, turn.wall)) {
       // Safe delivery shows whether a target that has returned is still alive: see Replica::complete_fence().
       const auto* outcome = std::get_if<Fenced>(&message);

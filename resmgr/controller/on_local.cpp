@@ -3,20 +3,6 @@
 #include "resmgr/executor/fence_agent.hpp"
 
 namespace relevo::controller {
-namespace {
-
-/// A probe of what an earlier run of the process may have left running.
-executor::Operation probe_of(const executor::Operation& remembered) {
-  auto probe = remembered;
-  probe.task = "monitor";
-  probe.interval = std::chrono::milliseconds(0);
-  probe.start_delay = std::chrono::milliseconds(0);
-  probe.expected_rc = 7;
-  probe.transition_key = "0:0:7:00000000-0000-4000-8000-000000000000";
-  return probe;
-}
-
-}  // namespace
 
 void Controller::Impl::on(Started&& input, Turn& turn) {
   started = true;
@@ -32,13 +18,8 @@ void Controller::Impl::on(Started&& input, Turn& turn) {
   auto trail = Trail::parse(input.trail);
   if (!trail) turn.say(Level::warning, "where the configuration has been is not known: {}", trail.error().message);
   replica.start(std::move(input.cib), input.lineage, trail.value_or(Trail{}));
-  for (const auto& operation : input.remembered) {
-    local.assume_active(operation);
-    execute(probe_of(operation), turn);
-  }
-  if (!input.remembered.empty())
-    turn.say(Level::notice, "an earlier run had {} resources here: looking whether they still run",
-             input.remembered.size());
+  start_safe_mode(std::move(input.crash_loop), turn);
+  resume(input, turn);
 }
 
 void Controller::Impl::execute(executor::Operation operation, Turn& turn) {

@@ -10,6 +10,7 @@ namespace {
 constexpr auto no_id = std::numeric_limits<std::uint64_t>::max();
 
 bool is_change(const Command& command) { return std::holds_alternative<cib::Change>(command.what); }
+bool is_attribute_write(const Command& command) { return std::holds_alternative<AttributeRequest>(command.what); }
 
 }  // namespace
 
@@ -87,6 +88,27 @@ std::vector<Reply> PendingCommands::expire(Instant now) {
 std::vector<Reply> PendingCommands::refuse_changes(const Error& error) {
   return take([](const Pending& p) { return !p.sent && is_change(p.command); },
               [&](const Pending& p) { return p.was_sent() ? in_doubt(error.message) : error; });
+}
+
+std::vector<PendingCommands::Pending> PendingCommands::take_attribute_writes(const std::string& node) {
+  std::vector<Pending> taken;
+  std::erase_if(pending_, [&](const Pending& pending) {
+    const auto* write = std::get_if<AttributeRequest>(&pending.command.what);
+    if (write == nullptr || write->node != node) return false;
+    taken.push_back(pending);
+    return true;
+  });
+  return taken;
+}
+
+std::vector<Reply> PendingCommands::refuse_attribute_writes(const Error& error) {
+  return take([](const Pending& p) { return is_attribute_write(p.command); },
+              [&](const Pending& p) { return p.was_sent() ? in_doubt(error.message) : error; });
+}
+
+bool PendingCommands::has_attribute_write(ConnectionId connection) const {
+  return std::any_of(pending_.begin(), pending_.end(),
+                     [&](const Pending& p) { return p.connection == connection && is_attribute_write(p.command); });
 }
 
 std::optional<Instant> PendingCommands::next_deadline() const {

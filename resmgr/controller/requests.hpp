@@ -46,6 +46,11 @@ class PendingCommands {
   /// Changes of the CIB that are not on their way: there is no quorum for them. Those that were sent before the quorum
   /// went are answered with doubt instead.
   [[nodiscard]] std::vector<Reply> refuse_changes(const Error& error);
+  /// Removes and returns the writes of that node's transient attributes, oldest first.
+  [[nodiscard]] std::vector<Pending> take_attribute_writes(const std::string& node);
+  /// Answers all writes of transient attributes with the error.
+  [[nodiscard]] std::vector<Reply> refuse_attribute_writes(const Error& error);
+  [[nodiscard]] bool has_attribute_write(ConnectionId connection) const;
   [[nodiscard]] std::optional<Instant> next_deadline() const;
   [[nodiscard]] bool is_empty() const { return pending_.empty(); }
 

@@ -6,7 +6,8 @@
 
 namespace relevo::controller {
 namespace {
-constexpr auto join_anyway_after = std::chrono::seconds(10);
+/// Leases are renewed only after the join, and an address may have just 1 s of its lease left.
+constexpr auto join_anyway_after = std::chrono::milliseconds(250);
 }  // namespace
 
 void Controller::Impl::notice_pause(Turn& turn) {
@@ -22,12 +23,14 @@ void Controller::Impl::notice_pause(Turn& turn) {
 }
 
 void Controller::Impl::settle(Turn& turn) {
+  watch_safe_mode(turn);
   grace.observe(replica, connected, synced, turn.now);
   turn.out.lease_extension = grace.lease_extension();
   watch_local(turn);
   join_when_ready(turn);
   watch_round(turn);
   forgive_cables(turn);
+  serve_own_attributes(turn);
   send_commands(turn);
   lead(turn);
   fence(turn);
@@ -37,6 +40,7 @@ void Controller::Impl::settle(Turn& turn) {
   answer_waiting(turn);
   watch_alerts(turn);
   turn.out.persist = disks.take_write(turn.now);
+  save_restart_state(turn);
   push_changes(turn);
   const bool may_run = connected && was_synced && !paused && !left && !is_cut_off(turn.now);
   turn.out.may_renew_leases =
@@ -45,15 +49,15 @@ void Controller::Impl::settle(Turn& turn) {
 
 void Controller::Impl::join_when_ready(Turn& turn) {
   if (!connected || joined || left || turn.now < join_again) return;
-  // Nobody should hear of a resource here before it is known what became of it.
-  const bool ready = local.is_quiet() || turn.now > started_at + join_anyway_after;
+  // Quick probes end before the join, so the DC plans with their results. Slow ones must not delay it.
+  const bool ready = local.is_quiet() || turn.now >= started_at + join_anyway_after;
   if (!ready) return;
   joined = true;
   turn.out.join = true;
 }
 
 void Controller::Impl::lead(Turn& turn) {
-  if (!leads() || waits_for_others(turn.now)) return;
+  if (!leads() || in_safe_mode() || waits_for_others(turn.now)) return;
   auto duties = leader.perform(replica, turn.now, turn.wall);
   for (const auto& message : duties.messages) send(message, turn);
   tell({}, false, turn);
@@ -91,7 +95,8 @@ std::optional<Instant> Controller::Impl::next_deadline() const {
   if (grace.is_running(last_step)) earlier(grace.end());
   if (!has_acted && patience_ends() > last_step) earlier(patience_ends());
   const auto waits = waits_for_others(last_step);
-  if (leads()) earlier(waits ? waits : leader.next_deadline());
+  if (!joined && started_at + join_anyway_after > last_step) earlier(started_at + join_anyway_after);
+  if (leads() && !in_safe_mode()) earlier(waits ? waits : leader.next_deadline());
   if (stopping_since && has_to_stop()) earlier(own_stop.next_deadline());
   if (round.is_active() && !round.is_mute(me())) earlier(round.waiting_since() + settings.hello_timeout);
   if (!subscribers.empty() && next_push > last_step) earlier(next_push);

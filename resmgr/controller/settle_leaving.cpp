@@ -11,14 +11,15 @@ constexpr int enough_rounds = 3;
 }  // namespace
 
 LocalView Controller::Impl::local_view(const Turn& turn) const {
-  return {replica.cib(), name, local.actives(), turn.wall, leader.utc_offset()};
+  return {replica.cib(), name, local.actives(), turn.wall, leader.utc_offset(), !in_safe_mode()};
 }
 
 void Controller::Impl::watch_local(Turn& turn) {
   const bool changed = local.take_changed();
   if (changed) turn.out.remember = local.actives();
   const std::pair configuration(replica.lineage(), on_disk(replica.cib().version()));
-  if (changed || judged != configuration) {
+  // In safe mode the previous process's answer stays in force.
+  if (!in_safe_mode() && (changed || judged != configuration)) {
     judged = configuration;
     auto found = unmanaged_of(local_view(turn));
     if (std::exchange(unmanaged, found) != found) unmanaged_told = false;
@@ -34,8 +35,7 @@ void Controller::Impl::watch_cut(Turn& turn) {
     stopping_since.reset();
     return;
   }
-  if (has_to_stop())
-    stop_everything(!left_out.empty() ? left_out : connected ? "no quorum" : "no membership daemon", turn);
+  if (has_to_stop()) stop_everything(cut_off_reason(), turn);
 }
 
 void Controller::Impl::stop_everything(const std::string& why, Turn& turn) {
@@ -67,7 +67,7 @@ void Controller::Impl::stop_everything(const std::string& why, Turn& turn) {
 
 void Controller::Impl::advance_shutdown(Turn& turn) {
   if (!shutdown_since || left) return;
-  const bool can_hand_over = connected && synced && replica.may_act();
+  const bool can_hand_over = connected && synced && replica.may_act() && !is_dc_in_safe_mode();
   const bool asked = can_hand_over && replica.is_shutting_down(self);
   if (can_hand_over && !asked && !std::exchange(shutdown_announced, true)) send(NodeShutdown{self, turn.wall}, turn);
   const bool busy = has_to_stop();

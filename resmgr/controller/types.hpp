@@ -32,6 +32,22 @@ struct NodeName {
   bool operator==(const NodeName&) const = default;
 };
 
+/// Transient node attributes by name.
+using AttributeMap = std::map<std::string, std::string>;
+
+/// What a process saves for its successor in case it dies. It does not survive a reboot or a clean stop.
+struct RestartState {
+  std::vector<executor::Operation> unsettled;  ///< see UnsettledOperations
+  std::optional<AttributeMap> attributes;      ///< of this node; nothing if the process did not know them
+  std::set<std::string> unmanaged;             ///< active resources that the cluster must not stop
+};
+
+/// Earlier processes have crashed repeatedly on one configuration.
+struct CrashLoop {
+  cib::Version configuration;  ///< num_updates is 0
+  std::string cause;           ///< for the log and the status
+};
+
 // ---- what comes in
 
 /// The first input, once.
@@ -50,6 +66,9 @@ struct Started {
   /// The process ended without a word, and its node has been in the cluster until now: what it knew has been told.
   bool goes_on = false;
   std::string boot_id{};  ///< changes when the host boots; empty if unknown
+  std::string node_name{};  ///< as the previous process knew it; may be empty
+  RestartState previous{};  ///< the last Output::restart_state; empty unless `goes_on`
+  std::optional<CrashLoop> crash_loop{};  ///< starts the process in safe mode
 };
 /// The membership daemon answered (again).
 struct Connected {
@@ -214,6 +233,9 @@ struct Output {
   std::optional<Persist> persist;
   /// The list of perhaps running resources changed: to be saved before the commands below are performed.
   std::optional<std::vector<executor::Operation>> remember;
+  /// To be saved before the commands and replies below are performed.
+  std::optional<RestartState> restart_state;
+  bool left_safe_mode = false;  ///< the crashes that caused it no longer count
   /// Active resources that the cluster is not to touch changed: their addresses need no lease.
   std::optional<std::set<std::string>> unmanaged;
   bool join = false;   ///< join the group now

@@ -20,13 +20,16 @@ Status save_actives(const std::string& path, const Actives& actives) {
   out.text(actives.node);
   out.u32(static_cast<std::uint32_t>(actives.operations.size()));
   for (const auto& operation : actives.operations) out.bytes(executor::encode(operation));
+  return replace_private_file(path, as_text(out.view()));
+}
+
+Status replace_private_file(const std::string& path, std::string_view text) {
   const auto temporary = path + ".new";
   {
     std::ofstream file(temporary, std::ios::binary | std::ios::trunc);
     // Parameters may hold passwords.
     std::error_code ignored;
     std::filesystem::permissions(temporary, owner_only, ignored);
-    const auto text = as_text(out.view());
     file.write(text.data(), static_cast<std::streamsize>(text.size()));
     file.flush();
     if (!file) return fail("{}: cannot be written", temporary);

@@ -5,6 +5,7 @@
 #include <sys/reboot.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 
 #include "common/io/boot_id.hpp"
@@ -46,11 +47,14 @@ Daemon::Daemon(io::Loop& loop, io::Root root)
 
 Daemon::~Daemon() = default;
 
-Status Daemon::start() {
+Status Daemon::listen() {
   if (::sodium_init() < 0) return fail("libsodium cannot be initialised");
   for (const auto& folder : {root_.run_dir(), root_.state_dir()})
     if (auto made = io::make_directories(folder); !made) return made;
-  if (auto listening = clients_.listen(root_.resmgr_socket()); !listening) return listening;
+  return clients_.listen(root_.resmgr_socket());
+}
+
+void Daemon::start() {
   if (const auto native = io::installation().agents + "/resource.d/heartbeat/IPaddr2"; !io::file_exists(native))
     log::write(Level::warning,
                "{} is missing: another IPaddr2 gives addresses that stay when every daemon of this node is dead",
@@ -58,15 +62,17 @@ Status Daemon::start() {
   auto stored = store_.load();
   log::write(stored.notes);
   if (auto text = io::read_file(root_.cib_file())) journal_->changed_to(std::move(*text), {});
-  auto actives = load_actives(actives_path(root_));
-  if (!actives) {
-    log::write(Level::error, "{}: what ran here before is not known", actives.error().message);
-    actives = Actives{};
-  }
-  if (!actives->operations.empty()) make_executor(actives->node.empty() ? host_name() : actives->node, "");
-  feed(controller::Started{std::move(stored.cib), stored.lineage, std::move(stored.trail), stored.proven,
-                           std::move(stored.damage), random_number(), std::move(actives->operations),
-                           io::utc_offset(loop_.wall()), alerts_.goes_on(), io::boot_id()});
+  controller::Started started;
+  started.cib = std::move(stored.cib);
+  started.lineage = stored.lineage;
+  started.trail = std::move(stored.trail);
+  started.proven = stored.proven;
+  started.damage = std::move(stored.damage);
+  started.instance = random_number();
+  started.utc_offset = io::utc_offset(loop_.wall());
+  started.boot_id = io::boot_id();
+  take_over(started);
+  feed(std::move(started));
   alerts_.on_trouble([this](const std::string& text) { feed(controller::AlertTrouble{text}); });
   auto links = LinkWatch::start(loop_, [this](const auto& up) { on_links(up); });
   if (links)
@@ -74,7 +80,36 @@ Status Daemon::start() {
   else
     log::write(Level::warning, "{}", links.error().message);
   connect();
-  return {};
+}
+
+/// Reads what the previous process left behind, and kills the agents that it was running.
+void Daemon::take_over(controller::Started& started) {
+  started.goes_on = restart_files_.open(alerts_.goes_on());
+  orphans_ = std::make_unique<OrphanedAgents>(
+      loop_, restart_files_.agents_directory(), [this](const controller::ExecutorCommand& c) { carry_out(c); },
+      [this](const executor::OperationResult& result) { feed(result); });
+  crashes_ = std::make_unique<CrashRecorder>(restart_files_.crashes_path(), controller_);
+  started.crash_loop = crashes_->crash_loop();
+  if (auto previous = restart_files_.load())
+    started.previous = std::move(*previous);
+  else
+    log::write(Level::error, "{}: interrupted operations and transient attributes are lost", previous.error().message);
+  auto actives = load_actives(actives_path(root_));
+  if (!actives) {
+    log::write(Level::error, "{}: what ran here before is not known", actives.error().message);
+    actives = Actives{};
+  }
+  const auto& unsettled = started.previous.unsettled;
+  if (actives->operations.empty() && unsettled.empty()) return;
+  started.node_name = actives->node;
+  make_executor(actives->node.empty() ? host_name() : actives->node, "");
+  // No probe tells the executor the parameters with which these resources were started, and their stop needs them.
+  auto unprobed = actives->operations;
+  std::erase_if(unprobed, [&](const auto& active) {
+    return std::ranges::find(unsettled, active.resource, &executor::Operation::resource) == unsettled.end();
+  });
+  runner_->restore(unprobed, {});
+  started.remembered = std::move(actives->operations);
 }
 
 void Daemon::on_links(const controller::LinksUp& up) {
@@ -106,11 +141,24 @@ void Daemon::drain() {
   while (!inputs_.empty() && !ending_) {
     auto input = std::move(inputs_.front());
     inputs_.pop_front();
-    auto output = controller_.step(std::move(input), loop_.now(), loop_.wall());
+    const CrashRecorder::Step watched;
+    auto output = step(std::move(input));
     perform(output);
   }
   draining_ = false;
   if (!ending_) arm_timer();
+}
+
+controller::Output Daemon::step(controller::Input input) {
+  if (lease_backup_) lease_backup_->begin_step();
+  auto output = controller_.step(std::move(input), loop_.now(), loop_.wall());
+  if (!lease_backup_) return output;
+  // A lease that the failure grace has doubled outlasts a hang, and the backup would only shorten it.
+  const bool is_short = output.lease_extension < AgentRunnerOptions{}.lease;
+  const bool may_renew = is_short && output.may_renew_leases && membership_ && membership_->quorum();
+  lease_backup_->end_step(may_renew ? &*membership_->quorum() : nullptr);
+  if (output.persist) lease_backup_->set_takeover_time(controller_.earliest_takeover());
+  return output;
 }
 
 void Daemon::arm_timer() {
@@ -128,6 +176,10 @@ void Daemon::perform(controller::Output& output) {
   write_down(output.told);
   if (output.persist) persist(std::move(*output.persist));
   if (output.remember) remember(*output.remember);
+  if (output.restart_state)
+    if (auto saved = restart_files_.save(*output.restart_state); !saved)
+      log::write(Level::error, "{}", saved.error().message);
+  if (output.left_safe_mode) crashes_->forget();
   if (output.join && membership_) membership_->join(controller::group_name);
   if (output.ping && membership_) membership_->ping([this] { feed(controller::PingAnswered{}); });
   for (auto& multicast : output.multicasts) waiting_.push_back(std::move(multicast));
@@ -166,6 +218,7 @@ void Daemon::carry_out_held() {
 
 void Daemon::carry_out(const controller::ExecutorCommand& command) {
   if (!runner_) return;  // only a node that never met the cluster has none, and it is asked for nothing
+  if (orphans_->hold(command)) return;
   if (const auto* execute = std::get_if<controller::Execute>(&command)) {
     runner_->execute(execute->operation, execute->urgent);
   } else if (const auto* cancel = std::get_if<controller::CancelRecurring>(&command)) {
@@ -181,11 +234,15 @@ void Daemon::make_executor(const std::string& node_name, const std::string& node
   options.root = root_;
   options.node_name = node_name;
   options.node_id = node_id;
+  options.run_child = [this](io::Loop& loop, io::ChildSpec spec, std::function<void(io::ChildResult)> on_done) {
+    return agent_records_.run(loop, std::move(spec), std::move(on_done));
+  };
   runner_ = std::make_unique<AgentRunner>(loop_, options);
   runner_->on_result([this](const executor::OperationResult& result) { feed(result); });
   runner_->on_note([](const Note& n) { log::write(n); });
   claims_ = std::make_unique<Claims>(loop_, runner_->state_folder());
   leases_ = std::make_unique<LeaseKeeper>(loop_, LeaseKeeperOptions{runner_->state_folder()});
+  lease_backup_ = std::make_unique<LeaseBackup>(root_.membership_socket(), runner_->state_folder());
   leases_->on_note([](const Note& n) { log::write(n); });
   leases_->on_lost([this](const std::string& resource, const std::string& reason) {
     runner_->observe(resource, 7, reason);
@@ -243,11 +300,13 @@ void Daemon::remember(const std::vector<executor::Operation>& actives) {
   if (!leases_) return;
   std::vector<std::string> resources;
   for (const auto& operation : actives) resources.push_back(operation.resource);
+  lease_backup_->set_resources(resources);
   leases_->set_resources(std::move(resources));
 }
 
 void Daemon::finish() {
   ending_ = true;
+  restart_files_.clear();
   clients_.close();
   // What was handed to the membership daemon and to clients still has to leave this process.
   end_timer_.after(std::chrono::milliseconds(100), [this] { alerts_.finish([this] { loop_.stop(); }); });

@@ -14,14 +14,19 @@
 #include "common/io/root.hpp"
 #include "membership/client/client.hpp"
 #include "resmgr/controller/controller.hpp"
+#include "resmgr/daemon/agent_records.hpp"
 #include "resmgr/daemon/agent_runner.hpp"
 #include "resmgr/daemon/alert_runner.hpp"
 #include "resmgr/daemon/cib_store.hpp"
 #include "resmgr/daemon/claims.hpp"
 #include "resmgr/daemon/clients.hpp"
+#include "resmgr/daemon/crash_recorder.hpp"
 #include "resmgr/daemon/journal_file.hpp"
+#include "resmgr/daemon/lease_backup.hpp"
 #include "resmgr/daemon/lease_keeper.hpp"
 #include "resmgr/daemon/link_watch.hpp"
+#include "resmgr/daemon/orphaned_agents.hpp"
+#include "resmgr/daemon/restart_files.hpp"
 
 namespace relevo::resmgr {
 
@@ -30,9 +35,11 @@ class Daemon {
   Daemon(io::Loop& loop, io::Root root);
   ~Daemon();
 
-  /// Loads what the disk has, listens, and begins to look for the membership daemon.
-  /// Errors: the CIB cannot be used, the socket is taken, folders cannot be made.
-  Status start();
+  /// Opens the local socket. Errors: the socket is taken, folders cannot be made.
+  Status listen();
+  /// Loads what the disk has and begins to look for the membership daemon. This evaluates the configuration and may
+  /// hang on it, so the watchdog must be running. Call it after listen() and before the loop runs.
+  void start();
   /// Hands over and ends the loop when done.
   void stop();
   /// After the loop's end: 0, or `left_something` when resources should have been stopped and are not known to be down.
@@ -42,8 +49,10 @@ class Daemon {
   void on_state(std::function<void(const std::string&)> handler) { on_state_ = std::move(handler); }
 
  private:
+  void take_over(controller::Started& started);
   void feed(controller::Input input);
   void drain();
+  controller::Output step(controller::Input input);
   void perform(controller::Output& output);
   void perform(const controller::ExecutorCommand& command);
   void carry_out(const controller::ExecutorCommand& command);
@@ -72,9 +81,14 @@ class Daemon {
   controller::Controller controller_;
   Clients clients_;
   std::unique_ptr<membership::Client> membership_;
+  RestartFiles restart_files_{root_};
+  AgentRecords agent_records_{restart_files_.agents_directory()};
+  std::unique_ptr<OrphanedAgents> orphans_;
+  std::unique_ptr<CrashRecorder> crashes_;
   std::unique_ptr<AgentRunner> runner_;
   AlertRunner alerts_;
   std::unique_ptr<LeaseKeeper> leases_;
+  std::unique_ptr<LeaseBackup> lease_backup_;
   std::unique_ptr<Claims> claims_;
   std::unique_ptr<LinkWatch> links_;
   std::optional<std::set<std::string>> links_up_;

@@ -24,11 +24,12 @@ int run(const std::string& root, const relevo::log::LogConfig& config) {
       log::write(Level::notice, "log reopened; the configuration of resources is the cluster's and needs no reload");
     }
   });
-  if (auto started = daemon.start(); !started) {
+  if (auto started = daemon.listen(); !started) {
     log::write(Level::error, "cannot start: {}", started.error().message);
     return 1;
   }
   manager.ready();
+  daemon.start();
   loop.run();
   manager.stopping();
   return daemon.exit_code();

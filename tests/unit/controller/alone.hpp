@@ -22,6 +22,9 @@ struct Alone {
   std::vector<std::set<std::string>> unmanaged;  ///< as told, one after the other
   std::vector<std::string> left_running;
   std::vector<alerts::Call> alerts;
+  RestartState saved;  ///< for the next process
+  std::vector<executor::Operation> actives;
+  std::string log;
   Output last;
   bool joined = false, left = false, exited = false, pinged = false, dropped_addresses = false;
   bool connected = true;
@@ -33,6 +36,9 @@ struct Alone {
     for (auto& reply : out.replies) replies.push_back(reply);
     for (auto& command : out.commands) commands.push_back(command);
     if (out.persist) persist = out.persist;
+    if (out.restart_state) saved = *out.restart_state;
+    if (out.remember) actives = *out.remember;
+    for (const auto& line : out.notes) log += line.text + "\n";
     joined = joined || out.join;
     exited = exited || out.exit;
     left = left || out.leave;

@@ -1,0 +1,84 @@
+// What a process does with the state that its predecessor left, and what it saves for its successor.
+// docs/internals/daemons.md, "Restart of the resource manager", gives the reasons.
+#include "resmgr/controller/history.hpp"
+#include "resmgr/controller/impl.hpp"
+#include "resmgr/executor/outcome.hpp"
+
+namespace relevo::controller {
+namespace {
+
+/// Returns a probe for a resource that the previous process may have left running.
+executor::Operation probe_of(const executor::Operation& remembered) {
+  auto probe = remembered;
+  probe.task = "monitor";
+  probe.interval = std::chrono::milliseconds(0);
+  probe.start_delay = std::chrono::milliseconds(0);
+  probe.expected_rc = executor::ocf_not_running;
+  probe.transition_key = "0:0:7:00000000-0000-4000-8000-000000000000";
+  return probe;
+}
+
+/// Returns the history entry that stands in for a probe until it ends.
+///
+/// The scheduler reads a pending probe as "not running, so far". It would stop the dependents of the resource and
+/// promote another instance. The last known state keeps the plan as it was before the restart.
+executor::OperationResult last_known_state(const executor::Operation& probe, bool promoted, WallTime now) {
+  executor::OperationResult result;
+  result.operation = probe;
+  result.rc = promoted ? executor::ocf_promoted : executor::ocf_ok;
+  result.status = executor::OpStatus::done;
+  result.exit_reason = "last known state; the probe is pending";
+  result.last_run = result.last_rc_change = now;
+  return result;
+}
+
+}  // namespace
+
+void Controller::Impl::resume(Started& input, Turn& turn) {
+  name = std::move(input.node_name);
+  own_attributes.restore(std::move(input.previous.attributes));
+  unmanaged = std::move(input.previous.unmanaged);
+  std::set<std::string> active, promoted, interrupted;
+  for (const auto& operation : input.remembered) {
+    local.assume_active(operation);
+    active.insert(operation.resource);
+    if (operation.task == "promote") promoted.insert(operation.resource);
+  }
+  for (const auto& operation : input.previous.unsettled) {
+    interrupted.insert(operation.resource);
+    if (!active.contains(operation.resource)) local.assume_active(operation);
+    const bool changes_role = operation.task == "promote" || operation.task == "demote";
+    const auto result = interrupted_result(operation, changes_role || promoted.contains(operation.resource), turn.wall);
+    local.unsettled().inherit(operation);
+    local.report(result);
+    turn.say(Level::warning, "{} of {} on {} failed: rc {}, {}", operation.task, operation.resource, name, result.rc,
+             result.exit_reason);
+    if (const auto event = alerting.ended(name, result)) alert(*event, turn);
+  }
+  std::erase_if(input.remembered, [&](const auto& operation) { return interrupted.contains(operation.resource); });
+  if (input.remembered.empty()) return;
+  for (const auto& operation : input.remembered) {
+    const auto probe = probe_of(operation);
+    execute(probe, turn);
+    // After a reboot or a clean stop the list is out of date, and the probe stays pending.
+    if (input.goes_on) local.report(last_known_state(probe, promoted.contains(operation.resource), turn.wall));
+  }
+  turn.say(Level::notice, "an earlier run had {} resources here: looking whether they still run",
+           input.remembered.size());
+}
+
+void Controller::Impl::save_restart_state(Turn& turn) {
+  const bool operations_changed = local.unsettled().take_changed();
+  const bool attributes_changed = own_attributes.take_changed();
+  if (operations_changed || attributes_changed || turn.out.unmanaged)
+    turn.out.restart_state = RestartState{local.unsettled().operations(), own_attributes.values(), unmanaged};
+}
+
+std::string Controller::Impl::cut_off_reason() const {
+  if (!left_out.empty()) return left_out;
+  if (!connected) return "no membership daemon";
+  if (!replica.quorum().quorate) return "no quorum";
+  return "the resource manager has not synchronized with the other nodes in time";
+}
+
+}  // namespace relevo::controller

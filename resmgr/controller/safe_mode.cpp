@@ -1,0 +1,67 @@
+// See safe_mode.hpp. This file also holds the controller's part: the log, the status notice and refused fences.
+#include "resmgr/controller/safe_mode.hpp"
+
+#include "resmgr/attributes/transient.hpp"
+#include "resmgr/cib/notices.hpp"
+#include "resmgr/controller/impl.hpp"
+
+namespace relevo::controller {
+
+bool SafeMode::covers(const cib::Version& version) const { return loop_ && on_disk(version) <= loop_->configuration; }
+
+bool SafeMode::update(const cib::Version& version, bool synced) {
+  if (!loop_) return false;
+  if (!covers(version)) {
+    loop_.reset();
+    return true;
+  }
+  // If all nodes crashed before they stored a change, that change is lost, and the correction gets its version number.
+  if (synced) loop_->configuration = on_disk(version);
+  return false;
+}
+
+std::optional<std::string> SafeMode::cause() const { return loop_ ? std::optional(loop_->cause) : std::nullopt; }
+
+void Controller::Impl::start_safe_mode(std::optional<CrashLoop> loop, Turn& turn) {
+  configuration_version = on_disk(replica.cib().version());
+  safe_mode.enter(std::move(loop));
+  if (!in_safe_mode()) return;
+  turn.say(Level::error,
+           "the resource manager is in safe mode: {}. It keeps resources running, but it does not plan, fence or send "
+           "alerts. Run 'relevo undo' or correct the configuration",
+           safe_mode.cause().value_or(""));
+}
+
+void Controller::Impl::watch_safe_mode(Turn& turn) {
+  configuration_version = on_disk(replica.cib().version());
+  if (safe_mode.update(configuration_version, synced)) {
+    turn.say(Level::notice, "the configuration has changed: the resource manager leaves safe mode");
+    turn.out.left_safe_mode = true;
+    judged.reset();
+    leader.on_change();
+  }
+  // The notice is also removed here when it was restored from a process that was in safe mode.
+  const std::string notice(cib::safe_mode_notice);
+  if (const auto cause = safe_mode.cause(); own_attributes.value(notice) != cause) own_attributes.write(notice, cause);
+  if (!synced) refused_fences.clear();
+  if (synced && in_safe_mode()) refuse_fences(turn);
+}
+
+/// Choosing a fence device evaluates the configuration. The requester gets an error instead of waiting.
+void Controller::Impl::refuse_fences(Turn& turn) {
+  for (const auto& entry : replica.fences().entries()) {
+    const bool is_pending = entry.record.state == model::FenceState::pending;
+    if (!is_pending || replica.fencer_of(entry.record.target) != me()) continue;
+    if (!refused_fences.insert(entry.number).second) continue;
+    send(
+        Fenced{entry.number, false, "", "", fmt::format("the resource manager on {} is in safe mode", name), turn.wall},
+        turn);
+  }
+}
+
+bool Controller::Impl::is_dc_in_safe_mode() const {
+  const auto dc = replica.leader();
+  return dc && attributes::transient(replica.cib(), replica.uuid_of(dc->node), cib::safe_mode_notice).has_value();
+}
+
+}  // namespace relevo::controller

@@ -1,0 +1,40 @@
+// See crash_count.hpp.
+#include "resmgr/daemon/crash_count.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace relevo::resmgr {
+namespace {
+
+constexpr std::int32_t crash_limit = 3;
+/// Lower, because each hang blocks the node for seconds.
+constexpr std::int32_t hang_limit = 2;
+/// Crashes that are further apart are unrelated: the restart has helped.
+constexpr std::int64_t longest_gap_seconds = 300;
+
+}  // namespace
+
+bool CrashCount::is_loop() const { return crashes >= (last_cause == hang ? hang_limit : crash_limit); }
+
+CrashCount CrashCount::after_crash(const cib::Version& version, std::int32_t cause, std::int64_t now) const {
+  // A crash on an older version continues the series. A process that crashes while it receives a change starts again
+  // with the older version from its disk, and might crash on the two versions in turn for ever.
+  const bool continues =
+      crashes > 0 && version <= configuration && (is_loop() || now - last_time <= longest_gap_seconds);
+  if (!continues) return {version, now, cause, 1};
+  return {configuration, now, cause, std::min(crashes, 1'000'000) + 1};
+}
+
+std::optional<controller::CrashLoop> CrashCount::crash_loop() const {
+  if (!is_loop()) return std::nullopt;
+  const auto how = last_cause == hang        ? "it hung"
+                   : last_cause == exception ? "unhandled exception"
+                                             : fmt::format("signal {}", last_cause);
+  return controller::CrashLoop{configuration,
+                               fmt::format("it crashed {} times on configuration version {}.{} ({})", crashes,
+                                           configuration.admin_epoch, configuration.epoch, how)};
+}
+
+}  // namespace relevo::resmgr

@@ -1,0 +1,111 @@
+// See lease_backup.hpp.
+#include "resmgr/daemon/lease_backup.hpp"
+
+#include <sys/timerfd.h>
+
+#include <csignal>
+#include <cstdint>
+#include <utility>
+
+#include "membership/client/client.hpp"
+#include "resmgr/daemon/agent_runner.hpp"
+#include "resmgr/daemon/lease_keeper.hpp"
+
+namespace relevo::resmgr {
+namespace {
+
+/// Renewals are due 0.4 s, 0.8 s, 1.2 s, ... after the start of a step.
+constexpr long period_nanoseconds = 400'000'000;
+constexpr auto membership_timeout = std::chrono::milliseconds(300);
+/// The kernel removes an expired address slightly late.
+constexpr auto expiry_margin = std::chrono::milliseconds(200);
+
+void set_period(const io::Fd& timer, long nanoseconds) {
+  const itimerspec period{{0, nanoseconds}, {0, nanoseconds}};
+  ::timerfd_settime(timer.get(), 0, &period, nullptr);
+}
+
+}  // namespace
+
+LeaseBackup::LeaseBackup(std::string membership_socket, std::string record_folder)
+    : membership_socket_(std::move(membership_socket)),
+      record_folder_(std::move(record_folder)),
+      timer_(::timerfd_create(CLOCK_MONOTONIC, TFD_CLOEXEC)) {}
+
+LeaseBackup::~LeaseBackup() {
+  if (!thread_.joinable()) return;
+  {
+    const std::lock_guard lock(mutex_);
+    is_ending_ = true;
+  }
+  set_period(timer_, 1'000'000);
+  thread_.join();
+}
+
+void LeaseBackup::set_resources(std::vector<std::string> resources) {
+  const std::lock_guard lock(mutex_);
+  resources_ = std::move(resources);
+  if (resources_.empty() || thread_.joinable() || !timer_.valid()) return;
+  // Signals belong to the main thread. The new thread inherits the mask.
+  sigset_t all, former;
+  sigfillset(&all);
+  ::pthread_sigmask(SIG_SETMASK, &all, &former);
+  thread_ = std::thread([this] { run(); });
+  ::pthread_sigmask(SIG_SETMASK, &former, nullptr);
+}
+
+void LeaseBackup::set_takeover_time(Duration time) {
+  const std::lock_guard lock(mutex_);
+  takeover_time_ = time;
+}
+
+void LeaseBackup::begin_step() {
+  const std::lock_guard lock(mutex_);
+  if (!permit_ || resources_.empty()) return;
+  step_start_ = std::chrono::steady_clock::now();
+  set_period(timer_, period_nanoseconds);
+}
+
+void LeaseBackup::end_step(const QuorumView* permit) {
+  const std::lock_guard lock(mutex_);
+  if (std::exchange(step_start_, std::nullopt)) set_period(timer_, 0);
+  permit_ = permit != nullptr ? std::optional(Permit{permit->ring, permit->quorate}) : std::nullopt;
+}
+
+void LeaseBackup::run() {
+  for (std::uint64_t expirations = 0; ::read(timer_.get(), &expirations, sizeof expirations) > 0;) {
+    if (const std::lock_guard lock(mutex_); is_ending_) return;
+    renew();
+  }
+}
+
+std::optional<LeaseBackup::Permit> LeaseBackup::ask_membership() const {
+  io::Loop loop;
+  std::optional<Permit> current;
+  membership::Handlers handlers;
+  handlers.on_quorum = [&](const QuorumView& view) {
+    current = Permit{view.ring, view.quorate};
+    loop.stop();
+  };
+  const auto client = membership::Client::connect(loop, membership_socket_, std::move(handlers));
+  if (!client) return std::nullopt;
+  io::Timer timeout(loop);
+  timeout.after(membership_timeout, [&] { loop.stop(); });
+  loop.run();
+  return current;
+}
+
+void LeaseBackup::renew() {
+  const auto current = ask_membership();
+  // Held to the end, so the main loop cannot withdraw its permit between the check and the renewal.
+  const std::lock_guard lock(mutex_);
+  if (!step_start_ || !current || current != permit_) return;
+  const auto lease_end = std::chrono::steady_clock::now() + AgentRunnerOptions{}.lease + expiry_margin;
+  if (lease_end > *step_start_ + takeover_time_) return;
+  io::Loop loop;
+  LeaseKeeper keeper(loop, LeaseKeeperOptions{record_folder_});
+  keeper.set_resources(resources_);
+  keeper.allow(true);  // renews once; the loop never runs
+}
+
+}  // namespace relevo::resmgr

@@ -1,0 +1,59 @@
+// Renews the leases of addresses from a second thread while the main loop is busy with one long step.
+//
+// A lease lasts 2 s, and a step that hangs ends the process only after 3 s. Without this renewal every hang would cost
+// the node its addresses, and in safe mode nothing would start them again.
+#pragma once
+
+#include <mutex>
+#include <optional>
+#include <string>
+#include <thread>
+#include <vector>
+
+#include "common/base/time.hpp"
+#include "common/base/view.hpp"
+#include "common/io/fd.hpp"
+
+namespace relevo::resmgr {
+
+/// It renews only while no other node can have taken over: the membership daemon must confirm that the ring and the
+/// quorum have not changed, and each lease must end before the other nodes can give up this process.
+class LeaseBackup {
+ public:
+  /// `record_folder` is the same as for the LeaseKeeper.
+  LeaseBackup(std::string membership_socket, std::string record_folder);
+  ~LeaseBackup();
+  LeaseBackup(const LeaseBackup&) = delete;
+  LeaseBackup& operator=(const LeaseBackup&) = delete;
+
+  void set_resources(std::vector<std::string> resources);
+  /// Sets how long after the start of a step the other nodes may take over at the earliest.
+  void set_takeover_time(Duration time);
+
+  void begin_step();
+  /// `permit` is the membership under which the controller now allows renewals, or null if it forbids them.
+  void end_step(const QuorumView* permit);
+
+ private:
+  struct Permit {
+    RingId ring;
+    bool quorate = false;
+    bool operator==(const Permit&) const = default;
+  };
+  void run();
+  void renew();
+  [[nodiscard]] std::optional<Permit> ask_membership() const;
+
+  std::string membership_socket_, record_folder_;
+  io::Fd timer_;
+  std::thread thread_;  ///< started with the first resource
+
+  std::mutex mutex_;  ///< guards the members below
+  std::vector<std::string> resources_;
+  std::optional<Permit> permit_;
+  std::optional<std::chrono::steady_clock::time_point> step_start_;
+  Duration takeover_time_{0};
+  bool is_ending_ = false;
+};
+
+}  // namespace relevo::resmgr

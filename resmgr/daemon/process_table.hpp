@@ -1,0 +1,24 @@
+// Reads processes from /proc, for finding the agents of an earlier resource manager.
+#pragma once
+
+#include <sys/types.h>
+
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+namespace relevo::resmgr {
+
+struct ProcessInfo {
+  pid_t pid = 0, parent = 0, group = 0, session = 0;
+  std::uint64_t start = 0;  ///< clock ticks after boot; tells two processes with the same pid apart
+  bool has_exited = false;  ///< a zombie without any running thread
+};
+
+/// Returns nothing if there is no such process.
+[[nodiscard]] std::optional<ProcessInfo> read_process(pid_t pid);
+[[nodiscard]] std::vector<ProcessInfo> read_processes();
+/// Returns the soft RLIMIT_LOCKS of a process. Returns nothing if it is unlimited or the process is gone.
+[[nodiscard]] std::optional<std::uint64_t> read_lock_limit(pid_t pid);
+
+}  // namespace relevo::resmgr

@@ -1,0 +1,92 @@
+// See restart_files.hpp.
+#include "resmgr/daemon/restart_files.hpp"
+
+#include <unistd.h>
+
+#include <filesystem>
+
+#include "common/base/bytes.hpp"
+#include "common/io/boot_id.hpp"
+#include "common/io/file.hpp"
+#include "common/log/log.hpp"
+#include "resmgr/daemon/actives_file.hpp"
+
+namespace relevo::resmgr {
+namespace {
+constexpr std::uint64_t state_magic = 0x3154535352564c52ULL;  // "RLVRSST1"
+constexpr std::size_t length_size = 4;                  // every item starts with its length
+}  // namespace
+
+Bytes encode(const controller::RestartState& state) {
+  Writer out;
+  out.u64(state_magic);
+  out.u32(static_cast<std::uint32_t>(state.unsettled.size()));
+  for (const auto& operation : state.unsettled) out.bytes(executor::encode(operation));
+  out.u32(static_cast<std::uint32_t>(state.unmanaged.size()));
+  for (const auto& resource : state.unmanaged) out.text(resource);
+  out.boolean(state.attributes.has_value());
+  if (state.attributes) {
+    out.u32(static_cast<std::uint32_t>(state.attributes->size()));
+    for (const auto& [name, value] : *state.attributes) {
+      out.text(name);
+      out.text(value);
+    }
+  }
+  return out.take();
+}
+
+Result<controller::RestartState> decode_restart_state(BytesView bytes) {
+  Reader in(bytes);
+  controller::RestartState state;
+  const bool is_known = in.u64() == state_magic;
+  for (auto left = in.count(in.u32(), length_size); left > 0 && is_known && in.ok(); --left) {
+    auto operation = executor::decode_operation(in.bytes());
+    if (!operation) return pass(operation.error());
+    state.unsettled.push_back(std::move(*operation));
+  }
+  for (auto left = in.count(in.u32(), length_size); left > 0 && in.ok(); --left) state.unmanaged.insert(in.text());
+  if (in.boolean()) {
+    auto& attributes = state.attributes.emplace();
+    for (auto left = in.count(in.u32(), 2 * length_size); left > 0 && in.ok(); --left) {
+      auto name = in.text();
+      attributes[std::move(name)] = in.text();
+    }
+  }
+  if (!is_known || !in.ok()) return fail(ErrorKind::invalid, "the file is damaged");
+  return state;
+}
+
+bool RestartFiles::open(bool predecessor_died) const {
+  // /run is normally empty after a reboot, but with --root it may be on a disk.
+  const auto boot_path = directory_ + "/boot";
+  const auto boot = io::boot_id();
+  const auto saved_boot = io::read_file(boot_path);
+  const bool rebooted = saved_boot && *saved_boot != boot;
+  std::error_code ignored;
+  if (rebooted) std::filesystem::remove_all(directory_, ignored);
+  // After a rollback, an older release may have run and stopped without removing these files.
+  if (!predecessor_died) clear();
+  auto done = io::make_directories(agents_directory(), 0700);
+  if (done) done = replace_private_file(boot_path, boot);
+  if (!done) log::write(Level::error, "{}", done.error().message);
+  return predecessor_died && !rebooted;
+}
+
+Result<controller::RestartState> RestartFiles::load() const {
+  if (!io::file_exists(state_path())) return controller::RestartState{};
+  const auto text = io::read_file(state_path());
+  if (!text) return pass(text.error());
+  auto state = decode_restart_state(as_bytes(*text));
+  if (!state) return in_context(state.error(), state_path());
+  return state;
+}
+
+Status RestartFiles::save(const controller::RestartState& state) const {
+  return replace_private_file(state_path(), as_text(encode(state)));
+}
+
+void RestartFiles::clear() const {
+  for (const auto& path : {state_path(), crashes_path()}) ::unlink(path.c_str());
+}
+
+}  // namespace relevo::resmgr
