@@ -76,8 +76,14 @@ int run_pcs(const Args& args) {
   return asks_hosts ? hosts::pcsd_main(with_word("status", {args.begin() + 2, args.end()})) : pcs::run(args);
 }
 
+/// `pcs cluster stop` succeeds on a node that has stopped already, as scripts written for pcs expect.
+int run_pcs_cluster(Args args) {
+  if (!args.empty() && args[0] == "stop" && !hosts::is_for_many(args)) args.emplace_back("--if-running");
+  return run_cluster(std::move(args));
+}
+
 int run_as(const std::string& name, const Args& args) {
-  if (name == "pcs" && !args.empty() && args[0] == "cluster") return run_cluster({args.begin() + 1, args.end()});
+  if (name == "pcs" && !args.empty() && args[0] == "cluster") return run_pcs_cluster({args.begin() + 1, args.end()});
   if (name == "pcs" && args == Args{"quorum"}) return quorum::run({"config"});
   if (name == "pcs" && !args.empty() && args[0] == "quorum") return quorum::run({args.begin() + 1, args.end()});
   if (name == "pcs" && !args.empty() && args[0] == "host") return hosts::host_main({args.begin() + 1, args.end()});

@@ -72,8 +72,7 @@ std::vector<std::string> safe_mode_notices(const io::Root& root) {
   const auto snapshot = client ? client->snapshot() : Result<resmgr::Snapshot>(pass(client.error()));
   if (!snapshot) return {};
   const auto document = cib::Document::parse(snapshot->cib);
-  const auto path = fmt::format("node_state/transient_attributes/*/nvpair[@name='{}']", cib::safe_mode_notice);
-  if (!document || !document->section("status").select_node(path.c_str())) return {};
+  if (!document || !cib::has_notice(*document, cib::safe_mode_notice)) return {};
   return cib::notices(*document);
 }
 

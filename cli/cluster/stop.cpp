@@ -72,13 +72,17 @@ Status stop(const io::Root& root) {
 
 int stop_main(const std::vector<std::string>& args) {
   std::string prefix;
-  Options options("relevo cluster stop [--root DIR]",
+  bool if_running = false;
+  Options options("relevo cluster stop [--if-running] [--root DIR]",
                   "Hands this node's resources over and stops its daemons. With --all, or names of nodes: those.");
   options.value("--root", "DIR", "everything below this folder instead of /", prefix);
+  options.flag("--if-running", "exit with 0 if the cluster is not running on this node", if_running);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   const auto root = io::find_root(prefix);
   tell_when_interrupted("\nThe node goes on stopping: 'relevo cluster status' shows when it is done\n");
-  if (auto stopped = stop(root); !stopped) return print_error(stopped.error());
+  const auto stopped = stop(root);
+  const bool was_not_running = !stopped && stopped.error().kind == ErrorKind::not_connected;
+  if (!stopped && !(was_not_running && if_running)) return print_error(stopped.error());
   if (const auto names = left_here(root); !names.empty())
     print_warning("what was not stopped and may still run here: " + names);
   print_line("The cluster is stopped on this node");

@@ -63,7 +63,8 @@ void Controller::Impl::heard(const groups::Member& from, PoweredOff&& m, Turn& t
            record.target);
   alert(alerts::fencing_event(record), turn);
   leader.on_fenced(replica, entry, FenceEffect::down, turn.now);
-  if (from == me() && record.action == "reboot") power_checks.restore_power(replica, m.node, turn.now, turn.wall);
+  if (from == me() && record.action == "reboot" && !in_safe_mode())
+    power_checks.restore_power(replica, m.node, turn.now, turn.wall);
   confirm_stored(turn);
 }
 

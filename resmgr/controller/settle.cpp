@@ -42,7 +42,10 @@ void Controller::Impl::settle(Turn& turn) {
   turn.out.persist = disks.take_write(turn.now);
   save_restart_state(turn);
   push_changes(turn);
-  const bool may_run = connected && was_synced && !paused && !left && !is_cut_off(turn.now);
+  // A restarted process may renew as soon as it takes part in a sync: no member acts until that sync has ended, and a
+  // silent member can prolong it beyond the end of a lease.
+  const bool is_rejoining = !has_acted && round.is_active() && !round.is_mute(me()) && replica.quorum().quorate;
+  const bool may_run = connected && (was_synced || is_rejoining) && !paused && !left && !is_cut_off(turn.now);
   turn.out.may_renew_leases =
       may_run && (replica.quorum().quorate || replica.quorum().in_doubt || !replica.stops_without_quorum());
 }

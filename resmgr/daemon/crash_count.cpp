@@ -9,14 +9,12 @@ namespace relevo::resmgr {
 namespace {
 
 constexpr std::int32_t crash_limit = 3;
-/// Lower, because each hang blocks the node for seconds.
-constexpr std::int32_t hang_limit = 2;
 /// Crashes that are further apart are unrelated: the restart has helped.
 constexpr std::int64_t longest_gap_seconds = 300;
 
 }  // namespace
 
-bool CrashCount::is_loop() const { return crashes >= (last_cause == hang ? hang_limit : crash_limit); }
+bool CrashCount::is_loop() const { return crashes >= crash_limit; }
 
 CrashCount CrashCount::after_crash(const cib::Version& version, std::int32_t cause, std::int64_t now) const {
   // A crash on an older version continues the series. A process that crashes while it receives a change starts again

@@ -29,13 +29,13 @@ static_assert(std::is_trivially_copyable_v<CrashCount>);
 constexpr std::array crash_signals{SIGSEGV, SIGBUS, SIGILL, SIGFPE, SIGABRT};
 /// The timer counts the processor time of the main thread. It is silent while the process is idle, stopped or starved.
 constexpr int tick_signal = SIGVTALRM;
-constexpr long tick_nanoseconds = 250'000'000;
-/// A step counts as a hang after 1 s of processor time and 2 s of real time. No watchdog kills the process earlier.
-constexpr int ticks_until_hang = 4;
+constexpr long tick_nanoseconds = 100'000'000;
+/// A step counts as a hang after 2 s, if it has used about 0.5 s of processor time. No watchdog kills it earlier.
+constexpr int ticks_until_hang = 5;
 constexpr auto time_until_hang = std::chrono::seconds(2);
-/// After 3 s of processor time the process does not wait for the watchdog, which may take 10 s or more. By then its
-/// addresses would have expired, and the other nodes would have given it up.
-constexpr int ticks_until_exit = 12;
+/// The process does not wait for the watchdog, which may take 10 s or more. By then its addresses would have expired,
+/// and the other nodes would have given it up.
+constexpr auto time_until_exit = std::chrono::seconds(3);
 constexpr int outside_step = -1;
 
 /// Everything that the signal handlers use.
@@ -80,9 +80,10 @@ void on_tick(int /*signal*/) {
   if (recorder.step_ticks == outside_step) return;
   const int saved_errno = errno;
   const int ticks = ++recorder.step_ticks;
-  const bool hangs = ticks >= ticks_until_hang && Clock::now() - recorder.step_start.load() >= time_until_hang;
+  const auto elapsed = Clock::now() - recorder.step_start.load();
+  const bool hangs = ticks >= ticks_until_hang && elapsed >= time_until_hang;
   if (hangs && !recorder.is_hang_recorded.exchange(true)) record(CrashCount::hang);
-  if (ticks >= ticks_until_exit) {
+  if (hangs && elapsed >= time_until_exit) {
     constexpr std::string_view message = "fatal: the resource manager has computed for 3 s without a result: exiting\n";
     [[maybe_unused]] const auto written = ::write(STDERR_FILENO, message.data(), message.size());
     ::_exit(EX_SOFTWARE);

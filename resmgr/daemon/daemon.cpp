@@ -157,7 +157,7 @@ controller::Output Daemon::step(controller::Input input) {
   const bool is_short = output.lease_extension < AgentRunnerOptions{}.lease;
   const bool may_renew = is_short && output.may_renew_leases && membership_ && membership_->quorum();
   lease_backup_->end_step(may_renew ? &*membership_->quorum() : nullptr);
-  if (output.persist) lease_backup_->set_takeover_time(controller_.earliest_takeover());
+  if (output.join || output.persist) lease_backup_->set_takeover_time(controller_.earliest_takeover());
   return output;
 }
 

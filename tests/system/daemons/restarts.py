@@ -3,10 +3,10 @@ import json
 import os
 import re
 import signal
-import sys
 import time
 
 from labkit import VIP, Lab, expect, main, wait_until
+from skips import skip
 
 MANAGER = "relevo-resmgrd"
 STATEFUL = "/usr/lib/ocf/resource.d/pacemaker/Stateful"
@@ -140,6 +140,7 @@ def stop_without_membership(lab: Lab) -> None:
     wait_until("the agent stops its instance and clears its promotion score",
                lambda: not lab.sh("nodo1", "sh", "-c", "ls /run/Stateful-* /run/resource-agents/Stateful-*", check=False), 15)
     wait_until("the resource manager exits", lambda: not lab.pid_of("nodo1", MANAGER) and not lab.supervisors("nodo1"), 15)
+    lab.sh("nodo1", "pcs", "cluster", "stop")  # succeeds on a stopped node
     lab.sh("nodo1", "relevo", "cluster", "start")
     wait_until("the node is back", lambda: "mark" not in (text := lab.sh("nodo1", "crm_mon", "-1A", check=False)) and text.count("master-db") == 3)
     expect(True, "a transient attribute does not survive a clean stop")
@@ -147,8 +148,7 @@ def stop_without_membership(lab: Lab) -> None:
 
 def test() -> None:
     if not os.path.exists(STATEFUL):
-        print(f"skipped: {STATEFUL} is not installed")
-        sys.exit(77)
+        skip(f"{STATEFUL} is not installed")
     with Lab(nodes=3, vip=f"{VIP}/16") as lab:
         for node in lab.nodes():
             lab.sh(node, "sh", "-c", 'printf %s "$1" >/etc/init.d/slow; chmod +x /etc/init.d/slow', "sh", SERVICE)

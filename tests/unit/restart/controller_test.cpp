@@ -184,6 +184,19 @@ TEST_CASE("restart: a slow probe delays neither the join nor the leases, and sto
   CHECK(obey(node).empty());
 }
 
+TEST_CASE("restart: leases are renewed while the sync waits for a silent member", "[restart]") {
+  auto old = with_configuration(database, "", 1);
+  obey(old);
+  auto node = launch(after_death_of(old));
+  connect(node);
+  node.pass(300ms);
+  CHECK_FALSE(node.last.may_renew_leases);
+  const groups::Member silent{NodeId(2), 1};
+  node.feed(groups::GroupView{group_name, {NodeId(1), 4}, {node.me, silent}, {node.me}, {}, groups::Reason::join, {}});
+  REQUIRE_FALSE(node.core.is_synced());
+  CHECK(node.last.may_renew_leases);
+}
+
 TEST_CASE("restart: a resource that its slow probe finds stopped is recovered", "[restart]") {
   auto old = with_configuration(database, "", 1);
   obey(old);

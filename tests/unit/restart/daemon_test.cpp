@@ -233,5 +233,5 @@ TEST_CASE("safe mode: a step that hangs is counted, and a slow step that ends is
   CHECK(stored().crashes == 0);
   CHECK(WEXITSTATUS(compute(false)) == EX_SOFTWARE);
   CHECK(stored().last_cause == CrashCount::hang);
-  CHECK(stored().after_crash({}, CrashCount::hang, stored().last_time).crash_loop());
+  CHECK(stored().crashes == 1);
 }
