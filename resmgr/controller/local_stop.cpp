@@ -30,6 +30,7 @@ std::vector<Execute> LocalStop::next(Instant now) {
     for (auto& early : engine_.fire_early(is_address, now)) firings.push_back(std::move(early));
   }
   std::vector<Execute> orders;
+  orders.reserve(firings.size());
   // Of notifications there may be several, and none may be lost: they take their turn.
   for (const auto& firing : firings)
     orders.push_back({operation_of(firing, NodeId(0), 0), firing.action.task != "notify"});

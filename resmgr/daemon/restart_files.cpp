@@ -14,7 +14,7 @@
 namespace relevo::resmgr {
 namespace {
 constexpr std::uint64_t state_magic = 0x3154535352564c52ULL;  // "RLVRSST1"
-constexpr std::size_t length_size = 4;                  // every item starts with its length
+constexpr std::size_t length_size = 4;                        // every item starts with its length
 }  // namespace
 
 Bytes encode(const controller::RestartState& state) {
