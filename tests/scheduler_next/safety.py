@@ -16,7 +16,7 @@ def main() -> int:
     with tempfile.TemporaryDirectory(prefix="safety-") as folder:
         for seed in range(1, clusters + 1):
             Path(folder, f"seed-{seed}.xml").write_text(random_cib.make(seed))
-        runs = ([], ["--mutations", str(mutations)])
+        runs: list[list[str]] = [[], ["--mutations", str(mutations)]]
         return max(abs(subprocess.run([sys.argv[1], folder, *more], check=False).returncode) for more in runs)
 
 
