@@ -57,6 +57,7 @@ void World::perform(Host& host, controller::Output& output) {
   }
   if (output.persist) store(host, std::move(*output.persist));
   if (output.remember) host.remembered = std::move(*output.remember);
+  if (output.restart_state) host.restart_state = std::move(output.restart_state);
   if (output.drop_addresses && !scenario_.has_fencing()) host.services.clear();
   send_to_membership(host, output);
   for (auto& command : output.commands) {
@@ -106,6 +107,7 @@ void World::exit_process(Host& host, const std::vector<std::string>& left_runnin
       violation(Check::controller_bug,
                 fmt::format("{} leaves the cluster without reporting that {} is still active", host.name, resource));
   on_process(host, 100ms, [this, &host] {
+    host.restart_state.reset();
     kill_process(host);
     if (scenario_.has_fencing() && rng_.chance(1, 2)) {
       crash_host(host);

@@ -108,6 +108,8 @@ struct Host {
   Instant process_died_at;
   Disk disk;
   std::vector<executor::Operation> remembered;  ///< the executor-state file, which a boot removes
+  /// What a process that dies leaves for the next one. A boot or a clean exit removes it.
+  std::optional<controller::RestartState> restart_state;
   std::map<std::uint64_t, AgentRun> agents;
   std::map<std::string, Service> services;
   std::optional<Duration> agent_time;  ///< overrides the random duration of resource agents

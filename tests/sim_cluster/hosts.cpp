@@ -41,6 +41,7 @@ void World::crash_host(Host& host) {
   ++host.boot;
   host.backlog.clear();
   host.remembered.clear();
+  host.restart_state.reset();
   host.evidence.stop_failed = false;
 }
 
@@ -99,11 +100,28 @@ void World::start_process(Host& host) {
     started.proven = stored.proven;
   }
   started.instance = rng_.next();
-  started.remembered = host.remembered;
+  take_over(host, started);
   started.boot_id = std::to_string(host.boot);
   feed(host, std::move(started));
   if (planted(PlantedBug::no_grace)) feed(host, FailureGrace{0s, 0s, false});
   if (bus_.at(host.id).up) bus_.connect(host.id);
+}
+
+/// Does what the real daemon does with the files and the agents of its predecessor.
+void World::take_over(Host& host, controller::Started& started) {
+  while (!host.agents.empty()) kill_agent(host, host.agents.begin()->first, false);
+  started.goes_on = host.restart_state.has_value();
+  if (!started.goes_on) host.restart_state.emplace();
+  started.previous = *host.restart_state;
+  started.remembered = host.remembered;
+  const auto& unsettled = started.previous.unsettled;
+  if (started.remembered.empty() && unsettled.empty()) return;
+  started.node_name = host.name;
+  executor::Restore restore;
+  for (const auto& active : started.remembered)
+    if (std::ranges::find(unsettled, active.resource, &executor::Operation::resource) != unsettled.end())
+      restore.actives.push_back(active);
+  feed_executor(host, restore);
 }
 
 void World::kill_process(Host& host) {

@@ -58,6 +58,7 @@ class World {
   void start_membership(Host& host);
   void kill_membership(Host& host);
   void start_process(Host& host);
+  void take_over(Host& host, controller::Started& started);
   void kill_process(Host& host);
   void pause_process(Host& host, Duration time);
 
