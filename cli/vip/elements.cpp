@@ -132,6 +132,8 @@ void set_parameters(verbs::Draft& draft, pugi::xml_node primitive,
       xml::set_attribute(line, "value", pair.second);
     }
   }
+  // A first import adds the meta attributes after these sets. A repeated one must give the same order.
+  if (const auto meta = primitive.child("meta_attributes"); meta && !old.empty()) primitive.append_move(meta);
 }
 
 }  // namespace relevo::cli::vip

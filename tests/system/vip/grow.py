@@ -47,8 +47,7 @@ def check_repair(lab: Lab) -> None:
 
 
 def check_isolated_node(lab: Lab) -> None:
-    shell(lab, "nodo1", f"relevo vip add {LAST_NODE_STANDING} --without-quorum --prefer nodo1")
-    shell(lab, "nodo1", "pcs resource create db ocf:heartbeat:Dummy state=/tmp/db-runs && pcs constraint location db prefers nodo1=100")
+    shell(lab, "nodo1", "pcs constraint location db prefers nodo1=100")
     shell(lab, "nodo1", f"relevo vip prefer {NEEDS_QUORUM} nodo1")
     wait_until("db runs on nodo1", lambda: shell(lab, "nodo1", "test -e /tmp/db-runs", check=False).returncode == 0)
     lab.lab("partition", "1:2,3")
@@ -62,8 +61,8 @@ def check_isolated_node(lab: Lab) -> None:
 
 
 def check_backoff(lab: Lab) -> None:
-    # Dummy cannot create its state file in a missing directory, so each start fails.
-    shell(lab, "nodo1", "pcs property set start-failure-is-fatal=false && pcs resource create app ocf:heartbeat:Dummy state=/missing/app --force")
+    # Dummy cannot create its state file in /proc, so each start fails.
+    shell(lab, "nodo1", "pcs property set start-failure-is-fatal=false && pcs resource create app ocf:heartbeat:Dummy state=/proc/app --force")
     time.sleep(4)
     counts = [int(count) for count in re.findall(r": (\d+)$", lab.sh("nodo1", "pcs", "resource", "failcount", "show", "app"), re.M)]
     expect(len(counts) > 0 and 2 <= max(counts) <= 10, f"a start that keeps failing is retried with a delay {counts}")
@@ -87,13 +86,13 @@ def check_limits_and_undo(lab: Lab) -> None:
     for line in ("pcs tag create T db", f"pcs tag update T add address-{NEEDS_QUORUM}", "pcs node standby nodo2", "pcs node unstandby nodo2",
                  "pcs resource restart db", "pcs resource move db nodo3", f"relevo vip remove {LAST_NODE_STANDING}",
                  "cibadmin -Q > /tmp/f && pcs -f /tmp/f resource disable db && pcs -f /tmp/f property set batch-limit=9 && cibadmin -R -x /tmp/f",
-                 "pcs resource delete db"):
+                 "pcs tag remove T", "pcs resource delete db"):
         states.append((line, configuration()))
         shell(lab, "nodo1", line)
     for line, before in reversed(states):
         shell(lab, "nodo1", "relevo undo --yes")
         expect(configuration() == before, f"undo reverts '{line}'")
-    shell(lab, "nodo1", "for i in 1 2 3 4 5 6; do crm_attribute -N nodo2 -n a$i -v 1 & done; wait")
+    shell(lab, "nodo1", "for i in 1 2 3 4 5 6; do crm_attribute -N nodo2.example.com -n a$i -v 1 & done; wait")
     for _ in range(6):
         shell(lab, "nodo1", "relevo undo --yes")
     expect(configuration() == states[0][1], "concurrent changes are recorded and undone one by one")
@@ -105,6 +104,8 @@ def test() -> None:
         join(lab, "nodo2")
         join(lab, "nodo3")
         check_repair(lab)
+        shell(lab, "nodo1", f"relevo vip add {LAST_NODE_STANDING} --without-quorum --prefer nodo1")
+        shell(lab, "nodo1", "pcs resource create db ocf:heartbeat:Dummy state=/tmp/db-runs --wait=30")
         check_limits_and_undo(lab)
         check_backoff(lab)
         check_isolated_node(lab)

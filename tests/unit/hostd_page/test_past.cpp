@@ -90,6 +90,7 @@ TEST_CASE("past: a deletion is taken back where it was complete, not where the r
        back = change(4, "0.7", "n1: standby is not set any more, was on");
   there.from = back.to = removal.to;
   back.from = there.to;
+  back.reverts = there.version;
   const auto events = events_of({stop, removal, there, back}, {})["events"];
   REQUIRE(events.size() == 4);
   CHECK(events[2]["what"][0] == "deleted db (ocf:heartbeat:Dummy)");
