@@ -19,7 +19,8 @@ void Links::Impl::choose(Peer& peer) const {
   if (options.mode != Mode::passive || peer.routes.empty()) return;
   const auto best = std::max_element(peer.routes.begin(), peer.routes.end(),
                                      [](const Path* a, const Path* b) { return a->priority < b->priority; });
-  peer.routes = {*best};  // among equals max_element gives the first: the lowest link
+  peer.routes.front() = *best;  // among equals max_element gives the first: the lowest link
+  peer.routes.resize(1);
 }
 
 void Links::Impl::refresh_routes() {

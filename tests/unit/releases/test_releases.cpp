@@ -127,7 +127,10 @@ void add_configuration(Examples& all) {
   options.expected_votes = 3;
   options.votes = {{NodeId{1}, 1}, {NodeId{2}, 2}};
   options.version = 4;
-  quorum::Info info{2, true, {}, options};
+  quorum::Info info;
+  info.votes = 2;
+  info.waiting = true;
+  info.options = options;
   info.bases.settled = quorum::configured_basis(options);
   all["quorum info"] = example(info, [](BytesView bytes) {
     const auto read = quorum::decode_info(bytes);
