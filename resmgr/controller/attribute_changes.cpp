@@ -9,7 +9,7 @@
 namespace relevo::controller {
 namespace {
 
-std::string text_without_attributes(const cib::Document& cib) {
+std::string text_without_attributes(const cib::Document& cib, bool by_crm_attribute) {
   std::string text(xml::attribute_or(cib.root(), "admin_epoch"));
   for (const auto& section : cib.root().child("configuration").children()) {
     const std::string_view name = section.name();
@@ -20,8 +20,9 @@ std::string text_without_attributes(const cib::Document& cib) {
   for (const auto& set : cib.section("crm_config").children())
     for (const auto& entry : set.children()) {
       const auto name = xml::attribute_or(entry, "name");
-      if (name.empty() || model::find_option(model::cluster_options(), name) != nullptr)
-        text += xml::print(entry, xml::Style::compact);
+      const bool is_agent_entry = by_crm_attribute && xml::attribute_or(set, "id") != "cib-bootstrap-options" &&
+                                  !name.empty() && model::find_option(model::cluster_options(), name) == nullptr;
+      if (!is_agent_entry) text += xml::print(entry, xml::Style::compact);
     }
   return text;
 }
@@ -30,7 +31,9 @@ std::string text_without_attributes(const cib::Document& cib) {
 
 bool changes_only_attributes(const cib::Document& cib, const cib::Change& change) {
   const auto applied = cib::apply(cib, change);
-  return applied && text_without_attributes(applied->document) == text_without_attributes(cib);
+  const bool by_crm_attribute = change.client == "crm_attribute";
+  return applied &&
+         text_without_attributes(applied->document, by_crm_attribute) == text_without_attributes(cib, by_crm_attribute);
 }
 
 }  // namespace relevo::controller

@@ -5,8 +5,9 @@
 
 namespace relevo::controller {
 
-/// Whether the change affects nothing but attributes: those of nodes, and entries of crm_config that are no cluster
-/// properties, where replication agents record their primary. False for a change that cannot be applied.
+/// Whether the change affects nothing but attributes: those of nodes, and the entries in which replication agents
+/// record their primary with crm_attribute, in sets of their own in crm_config. False for a change that cannot be
+/// applied.
 [[nodiscard]] bool changes_only_attributes(const cib::Document& cib, const cib::Change& change);
 
 }  // namespace relevo::controller

@@ -12,9 +12,7 @@ namespace {
 constexpr auto pause_between_attempts = std::chrono::seconds(2);
 
 /// `stonith-max-attempts`: so many in a row.
-std::int64_t most_attempts(const cib::Document& cib) {
-  return cib::number_option(cib, "stonith-max-attempts");
-}
+std::int64_t most_attempts(const cib::Document& cib) { return cib::number_option(cib, "stonith-max-attempts"); }
 
 }  // namespace
 

@@ -33,6 +33,11 @@ Status check_text(const Request& request) {
 }
 
 Error no_quorum_error(const Replica& replica) {
+  if (const auto peer = replica.peer_that_may_be_ahead(); peer && replica.quorum().quorate)
+    return {fmt::format("cannot change the configuration: {0} may have a newer one. Start that node. If it is gone for "
+                        "good, run 'pcs stonith confirm {0}' and try again",
+                        replica.name_of(*peer)),
+            ErrorKind::no_quorum};
   return {fmt::format("this partition has no quorum: {}", replica.quorum().reason), ErrorKind::no_quorum};
 }
 
@@ -56,7 +61,7 @@ void Controller::Impl::on(ClientRequest&& input, Turn& turn) {
       const bool may_be_stale = !synced && ok.error().kind != ErrorKind::invalid;
       return reply(connection, id, may_be_stale ? membership_is_changing() : ok.error(), turn);
     }
-    if (synced && replica.takes_attributes_without_quorum() && !changes_only_attributes(replica.cib(), apply->change))
+    if (synced && replica.takes_only_attributes() && !changes_only_attributes(replica.cib(), apply->change))
       return reply(connection, id, no_quorum_error(replica), turn);
     command(std::move(apply->change));
   } else if (auto* cleanup = std::get_if<CleanupRequest>(&input.request)) {
@@ -102,7 +107,7 @@ void Controller::Impl::send_commands(Turn& turn) {
     turn.out.replies.push_back(std::move(late));
   }
   if (!synced) return;
-  const bool takes_attributes = replica.takes_attributes_without_quorum();
+  const bool takes_attributes = replica.takes_only_attributes();
   if (!replica.quorum().quorate) {
     // Nothing else would come of sending it: every member refuses it where it is ordered. During the grace period it
     // waits instead, because an agent whose write fails would report a failure.

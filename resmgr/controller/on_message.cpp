@@ -73,7 +73,7 @@ void Controller::Impl::heard(const groups::Member& from, Command&& m, Turn& turn
                         (outcome.configuration_changed || outcome.repeated);
   if (for_disk) {
     pending->applied = on_disk(replica.cib().version());
-    if (replica.takes_attributes_without_quorum() && !outcome.repeated) attribute_writes.insert(m.id);
+    if (replica.takes_only_attributes() && !outcome.repeated) attribute_writes.insert(m.id);
     confirm_stored(turn);
     return;
   }

@@ -49,6 +49,7 @@ void Replica::forget_removed_nodes() {
 void Replica::set_members_unsynced() {
   seniority_.clear();
   established_ = in_sync_ = false;
+  if (currency_ == Currency::shared) currency_ = Currency::unknown;
   idle_ = false;
   ring_ = {};
   together_.clear();
@@ -182,6 +183,7 @@ bool Replica::refresh_rights() {
       for (const auto& member : seniority_) peers_[member.node].proven = true;
     }
   }
+  track_currency();
   if (!seniority_.empty()) {
     if (established_ && ensure_nodes(before && level() >= safe_fencing_level)) {
       count_configuration(cib_);
@@ -271,8 +273,9 @@ bool Replica::is_member(NodeId node) const {
   return std::any_of(seniority_.begin(), seniority_.end(), [node](const groups::Member& m) { return m.node == node; });
 }
 
-bool Replica::takes_attributes_without_quorum() const {
-  return level() >= safe_fencing_level && !quorum_.quorate && ignores_quorum();
+bool Replica::takes_only_attributes() const {
+  if (quorum_.quorate) return may_act() && peer_that_may_be_ahead().has_value();
+  return level() >= safe_fencing_level && ignores_quorum();
 }
 
 bool Replica::is_in_ring(NodeId node) const {

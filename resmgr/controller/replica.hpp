@@ -124,12 +124,18 @@ class Replica {
   [[nodiscard]] std::string uuid_of(NodeId node) const;
   [[nodiscard]] const std::map<NodeId, std::string>& names() const { return names_; }
   /// Enough of the votes are resource managers in sync, and their state is the cluster's: a change may be accepted.
-  [[nodiscard]] bool may_change() const { return may_act() && has_votes() && !misses_memory() && !unfenced_peer(); }
+  [[nodiscard]] bool may_change() const {
+    return may_act() && has_votes() && !misses_memory() && !unfenced_peer() && !peer_that_may_be_ahead();
+  }
   /// In a two-node cluster, the lost node that has yet to be fenced. Both halves have quorum until then, and a change
   /// that either acknowledged would be lost if that half lost the fence race.
   [[nodiscard]] std::optional<NodeId> unfenced_peer() const;
-  /// Under `no-quorum-policy=ignore` this partition runs agents without quorum, so it stores their attributes, too.
-  [[nodiscard]] bool takes_attributes_without_quorum() const;
+  /// With fencing and a quorum device, the other of two nodes if it may have held the device's vote since the two were
+  /// last in sync. It may then have acknowledged changes that this node lacks, and one side's changes would be lost.
+  [[nodiscard]] std::optional<NodeId> peer_that_may_be_ahead() const;
+  /// This partition runs agents although it may not change the configuration: it ignores quorum, or its peer may be
+  /// ahead. It stores the attributes that those agents write.
+  [[nodiscard]] bool takes_only_attributes() const;
   /// The votes are there only because of nodes that came with an empty disk: somebody who is away may know changes that
   /// nobody here does, and what is changed now would be lost when he is back.
   [[nodiscard]] bool misses_memory() const;
@@ -186,6 +192,9 @@ class Replica {
   /// The resources that may run although this partition has no quorum. Empty while it has quorum.
   [[nodiscard]] std::set<std::string> exempt_resources() const;
   [[nodiscard]] bool may_start_without_quorum(const std::string& resource) const;
+  /// One of two nodes, which acts by the vote of a quorum device, with fencing on.
+  [[nodiscard]] bool is_alone_with_arbiter() const;
+  void track_currency();
   bool refresh_rights();
   void refresh_attributes();
   /// `are_new`: they were added to a running cluster, so they have never run a resource.
@@ -218,6 +227,14 @@ class Replica {
   std::uint64_t lineage_ = 0;
   Trail trail_;
   bool established_ = false;
+  /// What this node knows about its copy when it is alone with the arbiter. It is not replicated.
+  enum class Currency : std::uint8_t {
+    unknown,    ///< the peer may have gone on alone
+    shared,     ///< in sync with the peer, and nobody else can have had the arbiter's vote since
+    newest,     ///< this node went on alone from `shared`, so the peer cannot have
+    confirmed,  ///< an administrator has confirmed that the peer is off, and takes the risk
+  };
+  Currency currency_ = Currency::unknown;
   bool in_sync_ = false;
   /// What a synced member brought with it.
   struct Peer {

@@ -85,7 +85,7 @@ CommandOutcome Replica::apply(const Command& command, NodeId from) {
 }
 
 Answer Replica::run(const cib::Change& change, bool& configuration_changed) {
-  if (!may_change() && !(takes_attributes_without_quorum() && changes_only_attributes(cib_, change))) {
+  if (!may_change() && !(takes_only_attributes() && changes_only_attributes(cib_, change))) {
     return Error{misses_memory()   ? std::string(missing_memory)
                  : unfenced_peer() ? fmt::format("{} is lost and has not been fenced yet", name_of(*unfenced_peer()))
                  : quorum_.quorate ? "not enough resource managers are in the cluster to keep a change safe"

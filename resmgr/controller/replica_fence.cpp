@@ -39,6 +39,33 @@ std::optional<NodeId> Replica::unfenced_peer() const {
   return std::nullopt;
 }
 
+bool Replica::is_alone_with_arbiter() const {
+  return quorum_.device_configured && quorum_.members.size() == 1 && votes_of_nodes() == 2 &&
+         level() >= safe_fencing_level && is_fencing_enabled() && has_fence_device(cib_);
+}
+
+void Replica::track_currency() {
+  if (!quorum_.quorate) {
+    // While the vote is in doubt, the arbiter gives it to nobody else.
+    if (!quorum_.in_doubt && currency_ == Currency::shared) currency_ = Currency::unknown;
+    return;
+  }
+  if (!in_sync_ || !established_ || quorum_.ring != ring_.ring) return;
+  if (quorum_.members.size() > 1 && seniority_.size() > 1) currency_ = Currency::shared;
+  if (quorum_.members.size() > 1 || !is_alone_with_arbiter()) return;
+  // Only this node can have raised the lineage in a ring of its own: its process has restarted since.
+  if (currency_ == Currency::shared || lineage_ == ring_.ring.seq) currency_ = Currency::newest;
+  // The peer may still store attributes on its own, and its version must not outrank this one.
+  if (currency_ == Currency::newest) lineage_ = std::max(lineage_, ring_.ring.seq);
+}
+
+std::optional<NodeId> Replica::peer_that_may_be_ahead() const {
+  if (currency_ != Currency::unknown || !is_alone_with_arbiter()) return std::nullopt;
+  for (const auto& [node, name] : names_)
+    if (node != quorum_.members.front()) return node;
+  return std::nullopt;
+}
+
 bool Replica::is_unclean_and_silent(NodeId node) const {
   return !is_in_ring(node) && is_fencing_enabled() && standing(cib_, uuid_of(node)) == Standing::lost;
 }
@@ -117,6 +144,7 @@ Result<std::uint64_t> Replica::confirm_fence(const FenceRequest& request, NodeId
                             request.at,
                             "a person has confirmed that it is off"};
   auto& entry = pending != nullptr ? *pending : fences_.add({}, ring_.ring.seq);
+  if (peer_that_may_be_ahead()) currency_ = Currency::confirmed;
   entry.record = record;
   entry.victim = {};
   take_down(node);

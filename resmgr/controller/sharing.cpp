@@ -24,7 +24,7 @@ void Controller::Impl::configuration_changed() {
 void Controller::Impl::confirm_stored(Turn& turn) {
   std::erase_if(attribute_writes, [&](std::uint64_t id) {
     const auto* pending = commands.find(id);
-    if (pending == nullptr || replica.quorum().quorate) return true;
+    if (pending == nullptr || !replica.takes_only_attributes()) return true;
     const auto stored = synced ? disks.lowest(replica.seniority()) : std::nullopt;
     if (!stored || !pending->applied || *stored < *pending->applied) return false;
     if (auto done = commands.finish(id, *pending->applied)) turn.out.replies.push_back(std::move(*done));

@@ -308,6 +308,32 @@ TEST_CASE("a change that waits in vain for the fence of the other node names the
   CHECK(cluster.nodes[1].core.snapshot().idle);
 }
 
+TEST_CASE("with an arbiter, a node that may lack its peer's changes accepts none of its own") {
+  TestCluster cluster(2);
+  cluster.arbiter_votes_for = 2;
+  cluster.connect({{1, 2}});
+  cluster.connect({{1}, {2}});
+  cluster.ask(2, property("acknowledged", "1"));
+  REQUIRE(is_acknowledged(cluster.nodes[2]));
+  cluster.arbiter_votes_for = 1;
+  cluster.connect({{1}, {2}});
+  cluster.ask(1, property("conflicting", "1"));
+  CHECK(std::get<Error>(cluster.nodes[1].replies.at(0).answer).kind == ErrorKind::no_quorum);
+  SECTION("the attributes of its agents do not outrank those changes") {
+    for (const auto* name : {"first", "second"}) cluster.ask(1, node_attribute(name));
+    CHECK(is_acknowledged(cluster.nodes[1]));
+    cluster.connect({{1, 2}});
+    CHECK(has_text(cluster.nodes[1], "acknowledged"));
+  }
+  SECTION("an administrator can give the peer up") {
+    FenceRequest confirm{{"n2", "off"}};
+    confirm.order.confirm = true;
+    cluster.ask(1, confirm);
+    cluster.ask(1, property("conflicting", "1"));
+    CHECK(is_acknowledged(cluster.nodes[1]));
+  }
+}
+
 TEST_CASE("a partition that acts without quorum stores node attributes, and nothing else") {
   const std::string policy = GENERATE("ignore", "stop");
   TestCluster cluster(3, {{"no-quorum-policy", policy}});

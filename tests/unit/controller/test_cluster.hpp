@@ -139,7 +139,8 @@ class TestCluster {
   std::map<std::uint32_t, Node> nodes;
   std::deque<FenceCall> fence_calls;
   std::vector<std::string> events;
-  bool status_works = true;  ///< else the device cannot tell whether a node is off
+  std::uint32_t arbiter_votes_for = 0;  ///< the node whose partition gets the vote; 0 if there is no arbiter
+  bool status_works = true;             ///< else the device cannot tell whether a node is off
 
  private:
   static std::string pairs(const std::map<std::string, std::string>& values) {
@@ -175,6 +176,15 @@ class TestCluster {
     quorum.expected_votes = size_;
     quorum.total_votes = static_cast<std::uint32_t>(partition.size());
     quorum.quorum = size_ == 2 ? 1 : size_ / 2 + 1;
+    if (arbiter_votes_for != 0) {
+      quorum.two_node = quorum.wait_for_all = false;
+      quorum.device_configured = true;
+      quorum.device_vote = std::count(partition.begin(), partition.end(), arbiter_votes_for) > 0;
+      quorum.device_votes = 1;
+      quorum.expected_votes += 1;
+      quorum.total_votes += quorum.device_vote ? 1 : 0;
+      quorum.quorum = quorum.expected_votes / 2 + 1;
+    }
     quorum.quorate = quorum.total_votes >= quorum.quorum;
     for (const auto id : partition) {
       feed(id, Configuration{Configuration::Kind::regular, ring, quorum.members});
