@@ -104,7 +104,8 @@ TEST_CASE("fence: whoever asks hears what came of it", "[controller]") {
     CHECK(record.client == "pcs");
   }
   SECTION("it has failed") {
-    while (!fence_calls(node, 1).empty()) node.pass(std::chrono::seconds(1));
+    // The retry also waits for the grace period, because this node has only just gained quorum.
+    while (!fence_calls(node, 1).empty()) node.pass(std::chrono::seconds(3));
     REQUIRE(node.replies.size() == 1);
     CHECK(std::get<Error>(node.replies[0].answer).message.find("no power") != std::string::npos);
   }
