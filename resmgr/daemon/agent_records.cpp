@@ -2,11 +2,11 @@
 #include "resmgr/daemon/agent_records.hpp"
 
 #include <fcntl.h>
+#include <sodium.h>
 #include <sys/resource.h>
 #include <unistd.h>
 
 #include <cerrno>
-#include <random>
 #include <utility>
 
 #include "common/base/text.hpp"
@@ -18,8 +18,11 @@ namespace relevo::resmgr {
 namespace {
 
 std::uint64_t first_tag() {
-  std::random_device device;
-  return std::uniform_int_distribution<std::uint64_t>(1ULL << 60U, 1ULL << 61U)(device);
+  // Far above any limit that an administrator would set, and far below RLIM_INFINITY.
+  constexpr std::uint64_t lowest = 1ULL << 60U;
+  std::uint64_t random = 0;
+  ::randombytes_buf(&random, sizeof random);
+  return lowest + random % lowest;
 }
 
 bool append(const io::Fd& file, const std::string& line) {

@@ -36,6 +36,9 @@ constexpr auto time_until_hang = std::chrono::seconds(2);
 /// The process does not wait for the watchdog, which may take 10 s or more. By then its addresses would have expired,
 /// and the other nodes would have given it up.
 constexpr auto time_until_exit = std::chrono::seconds(3);
+/// An overloaded machine stretches an ordinary step, so only one that has used 2.5 s of processor time ends the
+/// process.
+constexpr int ticks_until_exit = 25;
 constexpr int outside_step = -1;
 
 /// Everything that the signal handlers use.
@@ -83,7 +86,7 @@ void on_tick(int /*signal*/) {
   const auto elapsed = Clock::now() - recorder.step_start.load();
   const bool hangs = ticks >= ticks_until_hang && elapsed >= time_until_hang;
   if (hangs && !recorder.is_hang_recorded.exchange(true)) record(CrashCount::hang);
-  if (hangs && elapsed >= time_until_exit) {
+  if (ticks >= ticks_until_exit && elapsed >= time_until_exit) {
     constexpr std::string_view message = "fatal: the resource manager has computed for 3 s without a result: exiting\n";
     [[maybe_unused]] const auto written = ::write(STDERR_FILENO, message.data(), message.size());
     ::_exit(EX_SOFTWARE);
