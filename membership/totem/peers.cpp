@@ -8,7 +8,7 @@
 namespace relevo::totem {
 namespace {
 constexpr unsigned max_backoff_level = 5;
-constexpr Duration max_backoff = 4s;
+constexpr Duration max_backoff = 2s;  // below the failure grace, or a second short outage would get a node fenced
 constexpr Duration stable_membership = 10s;  // a member for so long is let in again without waiting
 constexpr Duration first_quarantine = 1s;
 constexpr Duration longest_quarantine = 15s;
