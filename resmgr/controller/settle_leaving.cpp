@@ -59,7 +59,11 @@ void Controller::Impl::stop_everything(const std::string& why, Turn& turn) {
   }
   for (auto& order : own_stop.next(turn.now)) {
     // What a DC had asked for and has not ended yet serves as well: the executor hurries it.
-    if (!local.is_in_flight(order.operation.resource, order.operation.task)) local.began(order.operation, turn.wall);
+    if (!local.is_in_flight(order.operation.resource, order.operation.task)) {
+      local.began(order.operation, turn.wall);
+      // The node may be rejoining. A DC that did not know of the stop would start a monitor, which would fail.
+      if (spoken && order.operation.task != "notify") send(OpResult{name, pending(order.operation, turn.wall)}, turn);
+    }
     turn.out.commands.emplace_back(std::move(order));
   }
   if (own_stop.take_addresses_due()) turn.out.drop_addresses = true;
