@@ -9,5 +9,15 @@ endif()
 # Two parts, so that they share the cores.
 add_test(NAME "sim_cluster: without fencing, seeds 1 to 100 pass all checks" COMMAND relevo_sim_cluster 1 100)
 add_test(NAME "sim_cluster: without fencing, seeds 101 to 200 pass all checks" COMMAND relevo_sim_cluster 101 200)
+add_test(NAME "sim_cluster: with fencing, seeds 1 to 60 pass all checks" COMMAND relevo_sim_cluster --fencing 1 60)
+add_test(NAME "sim_cluster: 1000 starts of a promotable clone never have two primaries"
+  COMMAND relevo_sim_cluster --promotions 1000 1)
 add_test(NAME "sim_cluster: a seed always gives the same trace" COMMAND relevo_sim_cluster --twice --fencing 7)
-add_test(NAME "sim_cluster: the checks detect the planted bug no-guard-time" COMMAND relevo_sim_cluster --plant no-guard-time 1 60)
+
+add_test(NAME "sim_cluster: the checks detect the planted bug no-guard-time"
+  COMMAND relevo_sim_cluster --plant no-guard-time 1 100)
+foreach(bug no-grace device-does-nothing status-always-off wrong-port repeated-call endless-calls late-call
+    unfencing-does-nothing promoted-max-two disk-drops-writes monitor-misreports results-dropped)
+  add_test(NAME "sim_cluster: the checks detect the planted bug ${bug}"
+    COMMAND relevo_sim_cluster --fencing --plant ${bug} 1 200)
+endforeach()

@@ -45,7 +45,7 @@ void World::begin_fence_agent(Host& host, RunId id, const executor::Spawn& spawn
   if (run.target && planted(PlantedBug::wrong_port))
     run.target = NodeId(run.target->value % static_cast<std::uint32_t>(scenario_.nodes) + 1);
   if (run.target && planted(PlantedBug::late_call))
-    return on_agent(host, id, 1min, [this, &host, id] { call_device(host, id); });
+    return on_agent(host, id, 2s, [this, &host, id] { call_device(host, id); });
   call_device(host, id);
 }
 

@@ -192,6 +192,9 @@ int run_planted(const Options& options) {
     scenario.ignored.erase(plant.detected_by);
     const auto violation = World(scenario).run().violation;
     if (!violation || violation->check != plant.detected_by) continue;
+    // A seed that also fails without the planted bug proves nothing.
+    scenario.bug = PlantedBug::none;
+    if (World(scenario).run().violation) continue;
     fmt::print("seed {}: the check {} detected the planted bug: {}\n", seed, name_of(violation->check),
                violation->message);
     return 0;

@@ -30,7 +30,7 @@ enum class PlantedBug {
   status_always_off,    ///< the device reports every node as off
   wrong_port,           ///< the device acts on another node
   repeated_call,        ///< each successful fence call is made again
-  late_call,            ///< each fence call is made a minute late
+  late_call,            ///< each fence call is made two seconds late
   unfencing_does_nothing,
   promoted_max_two,  ///< the configuration allows one primary more than the check does
   disk_drops_writes,

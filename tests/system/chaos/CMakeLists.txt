@@ -2,3 +2,7 @@
 add_test(NAME system.chaos COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/chaos.py --rounds 20 --clusters 3,2a,5,2)
 set_tests_properties(system.chaos PROPERTIES TIMEOUT 1800 RUN_SERIAL TRUE SKIP_RETURN_CODE 77 LABELS system
   ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")
+add_test(NAME system.chaos.fencing
+  COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/chaos.py --fencing --jobs 5 --rounds 10 --slow 0 --seed 1)
+set_tests_properties(system.chaos.fencing PROPERTIES TIMEOUT 900 RUN_SERIAL TRUE SKIP_RETURN_CODE 77 LABELS system
+  ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")

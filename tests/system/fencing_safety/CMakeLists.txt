@@ -1,0 +1,7 @@
+# Short runs. docs/TESTING.md has the options for the long ones.
+add_test(NAME system.fencing_safety.short_disturbances
+  COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/short_disturbances.py --only pause-0.5s pause-2s switch-2s)
+add_test(NAME system.fencing_safety.one_primary COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/one_primary.py)
+set_tests_properties(system.fencing_safety.short_disturbances system.fencing_safety.one_primary
+  PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 77 LABELS system RESOURCE_LOCK lab
+  ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support:${CMAKE_SOURCE_DIR}/tests/system/chaos")
