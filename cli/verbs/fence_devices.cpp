@@ -41,8 +41,9 @@ void check_fence_parameters(const Asked& asked, const Pairs& parameters, Change&
   for (const auto& [name, value] : parameters) {
     if (value.empty()) continue;
     if (const auto* option = model::find_option(model::fence_device_options(), name)) {
+      // pcs accepts any value, and scripts rely on its exit code.
       if (const auto valid = check_device_option(*option, value); !valid)
-        change.object(asked, valid.error().message, name);
+        change.warnings.push_back(valid.error().message);
     } else if (name == "action" && model::agent_action({{name, value}}, "reboot") == "reboot") {
       change.object(asked,
                     fmt::format("action={} has no effect: set pcmk_reboot_action or pcmk_off_action instead", value),
