@@ -34,7 +34,9 @@ void Controller::Impl::settle(Turn& turn) {
   send_commands(turn);
   lead(turn);
   fence(turn);
-  if (synced && replica.may_act()) has_acted = true;
+  // A node that runs resources without quorum must keep them through the sync that follows when quorum comes.
+  if (synced && (replica.may_act() || (replica.runs_exempt_resources() && !waits_for_others(turn.now))))
+    has_acted = true;
   watch_cut(turn);
   advance_shutdown(turn);
   answer_waiting(turn);
