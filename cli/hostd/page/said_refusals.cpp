@@ -196,6 +196,9 @@ std::span<const Sentence> said_of_refusals() {
       {"provides_no_effect", "provides has no effect as a parameter: set it as a meta attribute"},
       {"timeout_no_effect",
        "stonith-timeout has no effect on a fence device: set pcmk_reboot_timeout or pcmk_off_timeout instead"},
+      {"peer_may_be_newer",
+       "cannot change the configuration: {node} may have a newer one. Start that node. If it is gone for good, run "
+       "'pcs stonith confirm {name}' and try again"},
   };
   return all;
 }
