@@ -37,6 +37,7 @@ class Sorting {
   std::vector<std::uint32_t> starts_, open_;  ///< waits by their first action; how many each still has before it
   std::vector<bool> dropped_, taken_;
   std::vector<ActionId> sorted_;
+  int rounds_ = 0;  ///< calls of open_loops()
 };
 
 void Sorting::take(ActionId id) {
@@ -96,6 +97,18 @@ void Sorting::open_loops() {
     if (is_weaker(w, known)) known = w;
   }
   for (const auto& [loop, wait] : weakest) drop(wait);
+  constexpr int careful_rounds = 50;
+  if (++rounds_ <= careful_rounds) return;
+  // Resource sets that contradict each other form thousands of loops, and one round for each would take minutes. All
+  // equally weak waits in the same direction are dropped at once. The earlier rounds have warned about them.
+  for (std::uint32_t w = 0; w < waits.size(); ++w) {
+    const Wait& wait = waits[w];
+    if (dropped_[w] || taken_[wait.first] || component[wait.first] != component[wait.then]) continue;
+    const Wait& model = waits[weakest.at(component[wait.first])];
+    if (wait.strength != model.strength || (wait.first < wait.then) != (model.first < model.then)) continue;
+    dropped_[w] = true;
+    if (--open_[wait.then] == 0) sorted_.push_back(wait.then);
+  }
 }
 
 void Sorting::drop(std::uint32_t weakest) {

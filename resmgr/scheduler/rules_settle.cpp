@@ -199,7 +199,11 @@ void Settling::tell(StateIndex index) {
     if (rule.kind != RuleKind::entails) return;
     if (rule.first.turn == Turn::ends && is_missing) mark(then, &Mark::pulled, because_of(index, Why::needs_missing));
     if (looking_ahead_) return;
-    if (rule.first.turn == Turn::ends && (course.ends || course.disturbed))
+    // A dependent that has an unexpected instance of its own was served on both nodes, so it keeps running. So does
+    // the promoted role of the expected instance.
+    const State& dependent = rules_.states[then];
+    const bool disturbs = course.disturbed && !dependent.disturbed && dependent.subject != rules_.states[index].subject;
+    if (rule.first.turn == Turn::ends && (course.ends || disturbs))
       mark(then, &Mark::pulled, because_of(index, Why::needs_restart));
     if (rule.first.turn == Turn::begins && comes_up(index))
       mark(then, &Mark::renewed, because_of(index, Why::needs_restart));

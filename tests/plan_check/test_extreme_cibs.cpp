@@ -30,6 +30,23 @@ TEST_CASE("scheduler: long chains and loops of constraints are planned") {
   CHECK(starts_in(cib.document()) == length);
 }
 
+TEST_CASE("scheduler: large resource sets that contradict each other are planned, with a warning") {
+  constexpr int set_size = 100;
+  TestCib cib;
+  std::string references[2];
+  for (int i = 0; i < 2 * set_size; ++i) {
+    cib.add(fmt::format("r{}", i));
+    references[i / set_size] += fmt::format("<resource_ref id='r{}'/>", i);
+  }
+  cib.constraints = "<rsc_order id='o'>";
+  for (int set = 0; set < 3; ++set)
+    cib.constraints +=
+        fmt::format("<resource_set id='s{}' sequential='false'>{}</resource_set>", set, references[set % 2]);
+  cib.constraints += "</rsc_order>";
+  CHECK(starts_in(cib.document()) == std::size_t{2} * set_size);
+  CHECK_FALSE(plan_for(cib.document()).warnings.empty());
+}
+
 TEST_CASE("scheduler: a rule that includes itself is false") {
   TestCib cib;
   cib.add("a");

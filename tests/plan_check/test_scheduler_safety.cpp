@@ -189,6 +189,19 @@ TEST_CASE("scheduler: relevo-start-alone starts a resource without quorum on two
   CHECK(find_action(of_two, "start a n1") != nullptr);
 }
 
+TEST_CASE("scheduler: stop_unexpected restarts a dependent only if it has no unexpected instance of its own") {
+  TestCib cib;
+  const std::string members = cib.primitive("a") + cib.primitive("b");
+  cib.resources = fmt::format("<group id='g'>{}{}</group>",
+                              cib.pairs("meta_attributes", {{"multiple-active", "stop_unexpected"}}), members);
+  cib.prefer("g", "n1", "100");
+  cib.history["a"]["n1"] = cib.history["a"]["n2"] = cib.history["b"]["n1"] = {{"start"}};
+  CHECK(CheckedPlan(cib).orders("stop a n2", "start b n1"));
+  cib.history["b"]["n2"] = {{"start"}};
+  CHECK(CheckedPlan(cib).orders("stop b n2", "stop a n2"));
+  CHECK_FALSE(CheckedPlan(cib).has("stop b n1"));
+}
+
 TEST_CASE("scheduler: the monitor of the promoted role is cancelled before every demote") {
   const std::string monitor = "name='monitor' interval='1s' role='Promoted'";
   TestCib cib = promotable({{"promote"}, {"monitor", 8, 8, 1000}}, monitor);
