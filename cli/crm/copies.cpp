@@ -34,7 +34,7 @@ void point_at(const std::string& copy) {
 }
 
 /// It compares with what is live, and copies that.
-int crm_shadow(Words words) {
+int crm_shadow(const Words& words) {
   point_at(live);
   const int code = tool("crm_shadow", words);
   point_at(copy_in_use());
@@ -44,7 +44,7 @@ int crm_shadow(Words words) {
 int new_copy(const Words& words) {
   Words call{"--create", words[0]};
   if (words.back() == "force") call.emplace_back("--force");
-  const int code = crm_shadow(std::move(call));
+  const int code = crm_shadow(call);
   return code == 0 ? use_copy(words[0]) : code;
 }
 

@@ -47,9 +47,8 @@ std::vector<std::string> replace_legacy_properties(verbs::Draft& draft) {
     const auto id = id_of(primitive);
     if (is_created_by_import(draft.document(), primitive)) {
       set_quorum_need(draft, primitive, QuorumNeed::never);
-    } else if (id == worth::own_tracker) {
-      set_quorum_need(draft, primitive, QuorumNeed::from_three_nodes);
-    } else if (id.starts_with("address-") && xml::attribute_or(primitive, "type") == "IPaddr2") {
+    } else if (id == worth::own_tracker ||
+               (id.starts_with("address-") && xml::attribute_or(primitive, "type") == "IPaddr2")) {
       set_quorum_need(draft, primitive, QuorumNeed::from_three_nodes);
     } else {
       continue;

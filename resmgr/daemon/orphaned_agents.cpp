@@ -18,10 +18,10 @@ namespace {
 
 constexpr Duration longest_poll_interval = std::chrono::milliseconds(500);
 
-const std::string& resource_of(const controller::ExecutorCommand& command, const std::string& otherwise) {
+std::string resource_of(const controller::ExecutorCommand& command) {
   if (const auto* execute = std::get_if<controller::Execute>(&command)) return execute->operation.resource;
   const auto* cancel = std::get_if<controller::CancelRecurring>(&command);
-  return cancel != nullptr ? cancel->resource : otherwise;
+  return cancel != nullptr ? cancel->resource : std::string();
 }
 
 executor::OperationResult timeout_of(const executor::Operation& operation, WallTime now) {
@@ -110,8 +110,7 @@ void OrphanedAgents::kill_remaining() {
 }
 
 bool OrphanedAgents::is_blocked(const controller::ExecutorCommand& command) const {
-  const std::string none;
-  const auto& resource = resource_of(command, none);
+  const auto resource = resource_of(command);
   // A fence agent that was sent SIGKILL cannot talk to its device any more, so nothing waits for it.
   return !resource.empty() &&
          std::ranges::any_of(orphans_, [&](const Orphan& orphan) { return orphan.processes.resource() == resource; });
