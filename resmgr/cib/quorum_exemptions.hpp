@@ -10,7 +10,7 @@ namespace relevo::cib {
 
 /// Returns the ids of the primitives that have `requires=nothing`, or `relevo-start-alone=true` where that applies.
 /// Fence devices are not counted. It reads all resources.
-/// `two_node`: the membership layer runs in two-node mode, which implies that there is no quorum device.
+/// `two_node`: no quorum device or tie breaker decides between two nodes.
 [[nodiscard]] std::set<std::string> resources_exempt_from_quorum(const Document& document, bool two_node);
 
 /// Returns whether there are exempt resources and no others, so that losing quorum stops nothing.

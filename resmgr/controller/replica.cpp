@@ -15,6 +15,12 @@
 #include "resmgr/model/feature_set.hpp"
 
 namespace relevo::controller {
+namespace {
+
+/// Nothing decides an even split. Two nodes lack `two_node` after their quorum device has been removed.
+bool has_no_tie_breaker(const QuorumView& quorum) { return !quorum.device_configured && !quorum.auto_tie_breaker; }
+
+}  // namespace
 
 void Replica::start(cib::Document cib, std::uint64_t lineage, Trail trail) {
   set_cib(std::move(cib));
@@ -205,7 +211,7 @@ std::set<std::string> Replica::exempt_resources() const {
   // Earlier releases know no exemptions, and all replicas must accept the same starts. While the vote of a
   // quorum device is in doubt, nothing is planned and nothing stops.
   if (quorum_.quorate || quorum_.in_doubt || level() < safe_fencing_level) return {};
-  return cib::resources_exempt_from_quorum(cib_, quorum_.two_node);
+  return cib::resources_exempt_from_quorum(cib_, has_no_tie_breaker(quorum_));
 }
 
 bool Replica::runs_exempt_resources() const { return policy_stops_resources() && !exempt_resources().empty(); }
@@ -218,8 +224,8 @@ bool Replica::may_start_without_quorum(const std::string& resource) const {
 
 Duration Replica::guard_time() const {
   // The guard time lets a node that is only cut off stop its resources. There is no point if it stops none.
-  const bool stops_nothing =
-      ignores_quorum() || (level() >= safe_fencing_level && cib::are_all_exempt_from_quorum(cib_, quorum_.two_node));
+  const bool stops_nothing = ignores_quorum() || (level() >= safe_fencing_level &&
+                                                  cib::are_all_exempt_from_quorum(cib_, has_no_tie_breaker(quorum_)));
   return stops_nothing ? Duration::zero() : option("relevo-guard-time");
 }
 
