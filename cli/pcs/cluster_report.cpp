@@ -83,6 +83,8 @@ Result<std::string> configuration(const Arguments& arguments) {
   if (!document) return pass(document.error());
   const std::vector<journal::Entry> no_history;
   model::hide_secrets(document->root(), access::secrets_in(access::remembering(ask_agent), &*document, no_history));
+  for (const auto& found : document->root().select_nodes("//nvpair/@value"))
+    if (found.attribute().value() == model::hidden_secret) found.attribute().set_value("(not in this report)");
   return document->text();
 }
 
