@@ -59,10 +59,7 @@ bool is_in_order(const std::string& user, bool with_password) {
   const pam_conv conversation{converse_with_pam, &password};
   pam_handle_t* pam = nullptr;
   if (::pam_start("relevo", user.c_str(), &conversation, &pam) != PAM_SUCCESS) return false;
-  auto delay = &no_delay;
-  void* item = nullptr;
-  std::memcpy(&item, &delay, sizeof item);
-  ::pam_set_item(pam, PAM_FAIL_DELAY, item);
+  ::pam_set_item(pam, PAM_FAIL_DELAY, reinterpret_cast<const void*>(&no_delay));
   int result = PAM_SUCCESS;
   if (with_password) result = ::pam_authenticate(pam, PAM_SILENT | PAM_DISALLOW_NULL_AUTHTOK);
   if (result == PAM_SUCCESS) result = ::pam_acct_mgmt(pam, PAM_SILENT);

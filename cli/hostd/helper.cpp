@@ -177,13 +177,14 @@ void Helper::run_cluster_verb(const std::string& verb, Talk talk, std::uint64_t 
 void Helper::run(io::ChildSpec spec, Talk talk) {
   if (!root_.prefix.empty()) spec.environment["RELEVO_ROOT"] = root_.prefix;
   const auto id = ++last_;
-  children_[id] = io::Child::run(loop_, std::move(spec), [this, id, talk](const io::ChildResult& result) {
-    loop_.post([kept = std::make_shared<std::unique_ptr<io::Child>>(std::move(children_[id]))] {});
-    children_.erase(id);
-    auto reply = result.exit_code == 0 ? Reply{} : refuse(500, complaint(result));
-    reply.answer["text"] = result.out;
-    talk.end(std::move(reply));
-  });
+  children_[id] =
+      io::Child::run(loop_, std::move(spec), [this, id, talk = std::move(talk)](const io::ChildResult& result) {
+        loop_.post([kept = std::make_shared<std::unique_ptr<io::Child>>(std::move(children_[id]))] {});
+        children_.erase(id);
+        auto reply = result.exit_code == 0 ? Reply{} : refuse(500, complaint(result));
+        reply.answer["text"] = result.out;
+        talk.end(std::move(reply));
+      });
 }
 
 /// What pcs clients outside the cluster ask of this host alone.
@@ -348,7 +349,8 @@ void Helper::serve(const std::string& what, const nlohmann::json& words, Talk ta
 
 void Hands::ask(const std::string& what, const nlohmann::json& words, Talk talk) {
   auto made = io::connect_unix(loop_, path_);
-  if (!made) return loop_.post([talk, message = made.error().message] { talk.end(refuse(503, message)); });
+  if (!made)
+    return loop_.post([talk = std::move(talk), message = made.error().message] { talk.end(refuse(503, message)); });
   const auto id = ++last_;
   auto& connection = open_[id] = std::move(*made);
   const auto end = [this, id, talk](Reply reply) {

@@ -85,7 +85,8 @@ void Peers::ask(const Destination& to, const std::string& what, const nlohmann::
   handlers.on_closed = [end, name = to.name, where = to.address](const std::string& reason) {
     end(refuse(503, fmt::format("{} ({}) cannot be reached: {}", name, where, reason)));
   };
-  handlers.on_frame = [this, errand = errand.get(), end, renew, to, what, words, met](BytesView frame) {
+  handlers.on_frame = [this, errand = errand.get(), end, renew, to, what, words,
+                       met = std::move(met)](BytesView frame) {
     const auto message = resmgr::read_json(as_text(frame));
     if (!message || !message->is_object()) return end(refuse(503, fmt::format("{} speaks another language", to.name)));
     renew();

@@ -13,7 +13,7 @@
 namespace relevo::cli::hostd {
 namespace {
 
-constexpr std::int64_t token_seconds = 90 * 24 * 3600;
+constexpr std::int64_t token_seconds = std::int64_t{90} * 24 * 3600;
 constexpr std::string_view token_prefix = "token/";
 /// Of one host: a script that logs in every minute does not fill the book.
 constexpr int most_tokens = 100;

@@ -145,7 +145,7 @@ class Mutator {
     const pugi::xml_node entry = pick_element("status//lrm_rsc_op");
     if (!entry) return std::nullopt;
     pugi::xml_node history = entry.parent();
-    const std::string change =
+    std::string change =
         fmt::format("dropped {} on {}", entry.attribute("id").value(), node_name(history.parent().parent().parent()));
     history.remove_child(entry);
     return change;

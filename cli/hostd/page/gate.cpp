@@ -93,14 +93,16 @@ void Gate::check_password(const std::string& user, const std::string& password, 
     answer.headers.emplace_back("Retry-After", fmt::format("{}", seconds));
     return browser.answer(std::move(answer));
   }
-  around_.people.log_in(user, password, [=, this, alive = std::weak_ptr(alive_)](const Result<Role>& role) {
-    if (alive.expired()) return;
-    const bool is_right = role && *role != Role::nobody;
-    around_.attempts.has_ended(user, address, is_right, around_.loop.now());
-    if (is_right) return right(*role);
-    if (!role && role.error().kind != ErrorKind::permission) return browser.answer(error_answer(role.error()));
-    browser.answer(error_answer(401, "wrong_password", "Wrong name or password"));
-  });
+  around_.people.log_in(user, password,
+                        [=, this, right = std::move(right), alive = std::weak_ptr(alive_)](const Result<Role>& role) {
+                          if (alive.expired()) return;
+                          const bool is_right = role && *role != Role::nobody;
+                          around_.attempts.has_ended(user, address, is_right, around_.loop.now());
+                          if (is_right) return right(*role);
+                          if (!role && role.error().kind != ErrorKind::permission)
+                            return browser.answer(error_answer(role.error()));
+                          browser.answer(error_answer(401, "wrong_password", "Wrong name or password"));
+                        });
 }
 
 void Gate::log_in(const io::HttpRequest& request, const Browser& browser, const json& body) {

@@ -28,8 +28,8 @@ void add_links(nlohmann::json& state, std::string_view report) {
     }
     if (all == 0) continue;
     // Tenths are what people read; finer ones would make every state another one.
-    node["links"] = {
-        {"up", up}, {"all", all}, {"ms", static_cast<double>((fastest_us + 50) / 100) / 10}, {"address", address}};
+    const auto tenths = (fastest_us + 50) / 100;
+    node["links"] = {{"up", up}, {"all", all}, {"ms", static_cast<double>(tenths) / 10}, {"address", address}};
     if (up == 0 || down.empty()) continue;
     state["troubles"].push_back(
         {{"id", "link_down"},

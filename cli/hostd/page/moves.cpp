@@ -68,8 +68,9 @@ std::string reason_text(const std::string& sentence) {
 /// The newest of what people, nodes and failures did shortly before it began.
 void find_reason(const std::vector<journal::Entry>& past, Move& move) {
   const auto begin = move.stop.value_or(move.start);
-  for (std::size_t i = begin; i-- > 0 && past[begin].at.seconds - past[i].at.seconds <= reason_seconds;)
-    for (const auto& sentence : past[i].what)
+  for (std::size_t next = begin; next > 0 && past[begin].at.seconds - past[next - 1].at.seconds <= reason_seconds;
+       --next)
+    for (const auto i = next - 1; const auto& sentence : past[i].what)
       if (is_reason(past[i], sentence, move.resource)) {
         move.cause = i;
         move.why = past[i].version.empty() ? model::without_embedded_secrets(sentence) : reason_text(sentence);
