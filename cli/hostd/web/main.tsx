@@ -7,6 +7,7 @@ import { restWhileHidden, startLive } from "./live";
 import type { Session } from "./model";
 import { app, change, drawWith, readAddress, redraw } from "./store";
 import { applyColours } from "./colours";
+import { loadSentences } from "./words";
 
 const root = document.createElement("div");
 document.body.append(root);
@@ -27,6 +28,7 @@ async function start() {
 }
 
 applyColours();
+void loadSentences();
 addEventListener("hashchange", readAddress);
 readAddress();
 listenToKeys();

@@ -3,6 +3,7 @@
 usage: pack.py OUT.cpp LICENSE FOLDER    FOLDER has index.html, app.js, app.css and icon.svg
 """
 import gzip
+import json
 import os
 import sys
 
@@ -13,6 +14,7 @@ FILES = [
     ("/manage/app.js", "app.js", "text/javascript; charset=utf-8"),
     ("/manage/app.css", "app.css", "text/css; charset=utf-8"),
     ("/manage/icon.svg", "icon.svg", "image/svg+xml"),
+    ("/manage/sentences.es.json", "sentences.es.json", "application/json"),
 ]
 
 
@@ -23,6 +25,12 @@ def array(name, data):
 
 def main():
     out, licence, folder = sys.argv[1:]
+    spanish = {}
+    for name in ("words/said.es.json", "words/refused.es.json"):
+        with open(name, encoding="utf-8") as file:
+            spanish |= json.load(file)
+    with open(os.path.join(folder, "sentences.es.json"), "w", encoding="utf-8") as file:
+        json.dump(spanish, file, ensure_ascii=False, separators=(",", ":"))
     arrays, entries, total = [], [], 0
     for number, (path, name, kind) in enumerate(FILES):
         data = open(os.path.join(folder, name), "rb").read()

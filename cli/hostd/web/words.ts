@@ -2,9 +2,7 @@
 import type { ComponentChildren } from "preact";
 import en from "./words/en.json";
 import es from "./words/es.json";
-import refusedEs from "./words/refused.es.json";
 import saidEn from "./words/said.en.json";
-import saidEs from "./words/said.es.json";
 import type { Said } from "./model";
 import { redraw } from "./store";
 
@@ -38,6 +36,7 @@ export function speak(wanted: Language) {
   localStorage.setItem(STORED, wanted);
   document.documentElement.lang = wanted;
   redraw();
+  void loadSentences();
 }
 
 /** Control characters and those that turn the direction of writing are shown, not obeyed. */
@@ -60,7 +59,22 @@ const filled = (words: string, values: Record<string, ComponentChildren>): Compo
 export const say = (key: Word, values: Record<string, ComponentChildren> = {}): ComponentChildren => filled(all[language][key], values);
 
 /** For sentences of the server, by their ids. In English they are good as they come, but for some. */
-const sentences: Record<Language, Record<string, string>> = { en: saidEn, es: { ...saidEs, ...refusedEs } };
+const sentences: Record<Language, Record<string, string>> = { en: saidEn, es: {} };
+
+/** The Spanish sentences are a fifth of the web UI, so they are fetched only when needed. English is shown until then. */
+export async function loadSentences() {
+  while (language === "es" && Object.keys(sentences.es).length === 0) {
+    try {
+      const answer = await fetch("/manage/sentences.es.json");
+      if (!answer.ok) return;
+      sentences.es = await answer.json();
+      redraw();
+    } catch {
+      await new Promise((done) => setTimeout(done, 1000));
+    }
+  }
+}
+
 export const saySentence = (said: Said, values: Record<string, ComponentChildren>): ComponentChildren => {
   const words = sentences[language][said.id];
   return words === undefined ? visible(said.text) : filled(words, values);
