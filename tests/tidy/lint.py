@@ -30,6 +30,9 @@ CPP_BASELINE, SCRIPT_BASELINE = "6fc7e33", "00b17e40"
 # clang-tidy 22 is the first version that does not search system headers, which makes it several times faster.
 PROGRAMS = {"clang-format": ["clang-format-19"], "pyflakes": ["pyflakes3", "pyflakes"], "shellcheck": ["shellcheck"],
             "mypy": ["mypy"], "clang-tidy": ["clang-tidy-22"]}
+# Tests are written to be read. An extra copy or a product of small constants does no harm there.
+NOT_FOR_TESTS = ("performance-inefficient-string-concatenation", "performance-inefficient-vector-operation",
+                 "performance-unnecessary-value-param", "bugprone-implicit-widening-of-multiplication-result")
 CACHE = Path(os.environ.get("RELEVO_LINT_CACHE") or Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "relevo-lint")
 INCLUDE = re.compile(r'^\s*#\s*include\s*[<"]([^>"]+)', re.MULTILINE)
 
@@ -109,9 +112,12 @@ def clang_tidy_checks(build: Path, files: list[str]) -> Iterator[Check]:
         unchecked.difference_update(reported)
         line_filter = json.dumps([{"name": f"/{name}"} for name in reported])
         arguments = ["--quiet", "--config-file=.clang-tidy", "--header-filter=.*", f"--line-filter={line_filter}", "UNIT", "--", *flags]
+        if all(source.startswith("tests/") for source in sources):
+            arguments.insert(0, "--checks=" + ",".join(f"-{name}" for name in NOT_FOR_TESTS))
         return Check("clang-tidy", arguments, [".clang-tidy", *sorted(inputs)], "".join(f'#include "{source}"\n' for source in sources))
 
-    unchecked = set(files)
+    # The Catch2 3 shim compiles only where that version is installed.
+    unchecked = {name for name in files if not name.startswith("tests/support/catch2_v3/")}
     units = list(translation_units(build))
     for sources, flags in units:
         if wanted := [source for source in sources if source in unchecked]:

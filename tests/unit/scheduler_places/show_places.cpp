@@ -93,7 +93,7 @@ int main(int argc, char** argv) {
   int repeat = 1, result = 0;
   for (int i = 1; i < argc; ++i) {
     if (std::string_view(argv[i]) == "--repeat" && i + 1 < argc)
-      repeat = std::atoi(argv[++i]);
+      repeat = std::stoi(argv[++i]);
     else
       result |= show_file(argv[i], repeat);
   }
