@@ -41,7 +41,7 @@ bool is_active_work(const planner::Placement& placement) {
 /// What becomes of a resource, for the log: from where to where, or what role it gets.
 std::string text_of(const planner::Placement& p) {
   const auto place = [](const std::string& node) { return node.empty() ? std::string("stopped") : node; };
-  if (p.verdict == "Stop" && !p.to.empty() && p.from == p.to && !p.blocked && p.reason.empty())
+  if (p.verdict == "Stop" && !p.to.empty() && !p.blocked && (p.from != p.to || p.reason.empty()))
     return fmt::format("{} runs on several nodes, and stays on {}", p.resource, p.to);
   const bool role_changes = p.verdict == "Promote" || p.verdict == "Demote" || p.verdict == "Re-promote";
   return fmt::format("{} {}: {}{}{}", p.verdict, p.resource,
