@@ -28,6 +28,7 @@ class Fencing {
   void on_departure(const std::string& node, Instant now);
   /// After a sync: what was sent but not ordered before it is lost.
   void send_again();
+  [[nodiscard]] bool is_carrying_out(std::uint64_t number) const { return tasks_.contains(number); }
   void clear() { tasks_.clear(); }
   /// The first deadline after `last_step`.
   [[nodiscard]] std::optional<Instant> next_deadline(Instant last_step) const;
