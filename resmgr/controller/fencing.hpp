@@ -14,7 +14,7 @@ namespace relevo::controller {
 
 class Fencing {
  public:
-  /// This process and its random number, by which results are told apart from those for another process.
+  /// Sets the local identity. The instance number is part of each call's key, so results match the right process.
   void set_self(const groups::Member& self, std::uint64_t instance) { self_ = self, instance_ = instance; }
   /// How long a partition that has regained quorum waits before it continues an interrupted fence.
   void set_grace(Duration grace) { grace_ = grace; }

@@ -14,7 +14,7 @@ namespace relevo::controller {
 
 class PowerChecks {
  public:
-  /// This process and its random number, by which results are told apart from those for another process.
+  /// Sets the local identity. The instance number is part of each call's key, so results match the right process.
   void set_self(NodeId self, std::uint64_t instance) { self_ = self, instance_ = instance; }
 
   /// Returns what is due in this step. `suspects` are the lost nodes that are still waited for, each with the end of

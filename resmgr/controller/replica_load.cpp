@@ -43,7 +43,7 @@ Status Replica::load(const Image& image, const groups::Member& chosen, const std
   orphaned_ = {image.orphaned.begin(), image.orphaned.end()};
   fences_ = image.fences;
   incarnations_ = image.incarnations;
-  // A node that was fenced and lives on, as after a storage fence, must not bring its resources back in.
+  // A fenced node that is still running, as after storage fencing, must not rejoin with its resources.
   auto hellos = all;
   std::erase_if(hellos, [&](const auto& entry) {
     const Hello& hello = entry.second;

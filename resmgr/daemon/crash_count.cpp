@@ -18,7 +18,7 @@ bool CrashCount::is_loop() const { return crashes >= crash_limit; }
 
 CrashCount CrashCount::after_crash(const cib::Version& version, std::int32_t cause, std::int64_t now) const {
   // A crash on an older version continues the series. A process that crashes while it receives a change starts again
-  // with the older version from its disk, and might crash on the two versions in turn for ever.
+  // with the older version from its disk, and might crash on the two versions in turn forever.
   const bool continues =
       crashes > 0 && version <= configuration && (is_loop() || now - last_time <= longest_gap_seconds);
   if (!continues) return {version, now, cause, 1};

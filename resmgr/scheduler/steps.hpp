@@ -60,7 +60,7 @@ struct Gate {
   ActionId opens = no_entry;  ///< nobody has been told yet
   ActionId told = no_entry;   ///< everybody knows that it will happen
   ActionId done = no_entry;   ///< it has happened
-  ActionId over = no_entry;   ///< everybody knows that it has
+  ActionId over = no_entry;   ///< the post-notifications have ended
 };
 enum class ToldStep : std::uint8_t { demote, stop, start, promote };
 using Gates = std::array<Gate, 4>;

@@ -101,7 +101,7 @@ bool ends_before(const Graph& graph, const Period& period, StepId step) {
 
 // The worst order delays every stop for as long as the graph allows. Each new period forces a set of old periods to
 // have ended, so the candidates for the worst moment are the unions of those sets. There are few distinct unions in
-// practice. Every reported moment can really occur, also when the search is cut short.
+// practice. Every reported state is reachable, even if the search ends early.
 std::optional<std::string> find_excess(const Graph& graph, const std::vector<Period>& periods, std::int64_t limit) {
   constexpr std::size_t most_candidates = 1024;
   std::map<std::size_t, PeriodSet> forced;  // by new period

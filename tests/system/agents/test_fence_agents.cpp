@@ -95,7 +95,7 @@ TEST_CASE("fence_ipmilan proves a power loss only when the board reports off") {
   CHECK_FALSE(proves("echo 'Error: Unable to establish IPMI v2 / RMCP+ session' >&2; exit 1"));
 }
 
-TEST_CASE("fence_dummy without a status file reports off, which is no proof") {
+TEST_CASE("fence_dummy without a status file reports off, which does not prove a power loss") {
   if (!has_agents()) return;
   FenceCaller caller;
   const Strings parameters{{"status_file", caller.folder.path() + "/missing"}};

@@ -213,7 +213,7 @@ TEST_CASE("a failed call is not repeated on a node that has returned") {
   CHECK(cluster.holders("S3") == "n3");
 }
 
-TEST_CASE("a fenced node that lives on stays out until it is restarted") {
+TEST_CASE("a fenced node that keeps running stays out until it is restarted") {
   const std::string reaction = GENERATE("stop", "panic");
   TestCluster cluster(3, {{"fence-reaction", reaction}});
   SECTION("it hears of the fence") {
