@@ -55,11 +55,11 @@ struct Path {
   std::vector<ActionId> probes, monitors;
 };
 
-/// What others wait for when a clone tells its copies: the notices before and after one kind of step.
+/// The milestones of one kind of clone action and of its notifications. Dependent actions wait for them.
 struct Gate {
-  ActionId opens = no_entry;  ///< nobody has been told yet
-  ActionId told = no_entry;   ///< everybody knows that it will happen
-  ActionId done = no_entry;   ///< it has happened
+  ActionId opens = no_entry;  ///< before the pre-notifications
+  ActionId told = no_entry;   ///< the pre-notifications have ended
+  ActionId done = no_entry;   ///< the actions have ended
   ActionId over = no_entry;   ///< the post-notifications have ended
 };
 enum class ToldStep : std::uint8_t { demote, stop, start, promote };
