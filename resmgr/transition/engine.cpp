@@ -59,8 +59,10 @@ std::string key_of(const Firing& firing) {
 
 void Engine::set_plan(const planner::Plan& plan, const Limits& limits, bool nothing_happened) {
   std::vector<Action> done;
-  for (const Step& step : steps_)
-    if (nothing_happened && step.progress == Progress::done && !is_pseudo(step.action)) done.push_back(step.action);
+  for (const Step& step : steps_) {
+    const bool has_succeeded = step.progress == Progress::done || step.progress == Progress::ahead;
+    if (nothing_happened && has_succeeded && !is_pseudo(step.action)) done.push_back(step.action);
+  }
   keep_tail();
   limits_ = limits;
   ++plan_number_;
@@ -69,7 +71,8 @@ void Engine::set_plan(const planner::Plan& plan, const Limits& limits, bool noth
     steps_.push_back({action, action.runnable ? Progress::waiting : Progress::dropped});
   for (Step& step : steps_) {
     const auto is_it = [&](const Action& action) { return is_same_work(step.action, action); };
-    if (step.progress == Progress::waiting && std::any_of(done.begin(), done.end(), is_it)) step.progress = Progress::done;
+    if (step.progress == Progress::waiting && std::any_of(done.begin(), done.end(), is_it))
+      step.progress = inputs_done(step) ? Progress::done : Progress::ahead;
   }
   link_moves();
   for (auto& [serial, flight] : flights_) flight.step.reset();
@@ -155,11 +158,13 @@ bool Engine::within_limits(const Action& action) const {
   return limits_.node_limit == 0 || there < limits_.node_limit;
 }
 
-/// Pseudo-actions are done as soon as their inputs are.
+/// Pseudo-actions, and steps that succeeded ahead of their inputs, are done as soon as their inputs are.
 bool Engine::pass_pseudo() {
   bool passed = false;
   for (Step& step : steps_) {
-    if (step.progress != Progress::waiting || !is_pseudo(step.action) || !inputs_done(step)) continue;
+    const bool needs_no_work =
+        step.progress == Progress::ahead || (step.progress == Progress::waiting && is_pseudo(step.action));
+    if (!needs_no_work || !inputs_done(step)) continue;
     step.progress = Progress::done;
     passed = true;
   }
@@ -228,7 +233,8 @@ Verdict Engine::finish(std::map<std::uint64_t, Flight>::iterator flight, bool su
   }
   if (tail != 0) return Verdict::expected;
   if (!step) return Verdict::foreign;
-  steps_[*step].progress = success ? Progress::done : Progress::failed;
+  Step& ended = steps_[*step];
+  ended.progress = !success ? Progress::failed : inputs_done(ended) ? Progress::done : Progress::ahead;
   return success ? Verdict::expected : Verdict::failed;
 }
 
@@ -314,7 +320,8 @@ State Engine::state() const {
   if (!flights_.empty() || std::any_of(tail_.begin(), tail_.end(), is_ready)) return State::running;
   bool waiting = false;
   for (const Step& step : steps_) {
-    if (step.progress == Progress::waiting && inputs_done(step)) return State::running;
+    const bool is_open = step.progress == Progress::waiting || step.progress == Progress::ahead;
+    if (is_open && inputs_done(step)) return State::running;
     waiting |= step.progress == Progress::waiting || step.progress == Progress::failed;
   }
   return waiting ? State::stuck : State::idle;

@@ -91,7 +91,9 @@ class Engine {
   [[nodiscard]] std::vector<std::string> waiting() const;
 
  private:
-  enum class Progress : std::uint8_t { waiting, in_flight, done, failed, dropped };
+  /// `ahead`: it has succeeded, but something that the plan wants before it has not. That happens to adopted work.
+  /// Later steps wait for it as if it were in flight, because they may depend on its inputs through it.
+  enum class Progress : std::uint8_t { waiting, in_flight, ahead, done, failed, dropped };
   struct Step {
     planner::Action action;
     Progress progress = Progress::waiting;

@@ -31,6 +31,7 @@ void Engine::keep_tail() {
     bool owed = true;
     for (const planner::ActionId id : step.action.after) {
       if (id >= steps_.size() || steps_[id].progress == Progress::done || steps_[id].progress == Progress::failed) continue;
+      if (steps_[id].progress == Progress::ahead) continue;
       if (flying[id]) kept.flights.insert(*flying[id]);
       else if (number[id] != 0) kept.steps.insert(number[id]);
       else owed = false;

@@ -497,3 +497,29 @@ TEST_CASE("engine: an action can be fired before its turn, and is not fired agai
   CHECK(engine.fire(start).empty());
   CHECK(engine.state() == State::idle);
 }
+
+TEST_CASE("engine: adopted work that ends early does not let later steps overtake its inputs", "[transition]") {
+  Maker first;
+  first.add("db", "start", "a");
+  first.add("db", "monitor", "b");
+  Engine engine;
+  engine.set_plan(first.plan, {});
+  REQUIRE(engine.fire(start).size() == 2);
+
+  Maker second;
+  const auto probe = second.add("db", "monitor", "b");
+  second.add("db", "promote", "a", {second.add("db", "start", "a", {probe})});
+  engine.set_plan(second.plan, {});
+  CHECK(ok(engine, "db", "start", "a") == Verdict::expected);
+  CHECK(told(engine.fire(start)).empty());
+  SECTION("the probe finds nothing") {
+    CHECK(ok(engine, "db", "monitor", "b") == Verdict::expected);
+    CHECK(engine.state() == State::running);
+    CHECK(told(engine.fire(start)) == "promote db on a");
+  }
+  SECTION("the probe finds a primary") {
+    CHECK(engine.on_result("db", "b", "monitor", {}, 8, true) == Verdict::failed);
+    CHECK(told(engine.fire(start)).empty());
+    CHECK(engine.state() == State::stuck);
+  }
+}
