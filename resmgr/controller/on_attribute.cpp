@@ -31,7 +31,8 @@ void Controller::Impl::answer_without_cluster(Turn& turn) {
 }
 
 void Controller::Impl::reconcile_attributes(const Image& image) {
-  if (!own_attributes.is_restored()) return;
+  const bool was_absent = std::ranges::find(image.seniority, me()) == image.seniority.end();
+  if (!own_attributes.values() || (!own_attributes.is_restored() && !was_absent)) return;
   if (const auto cluster = cib::Document::parse(model::readable(image.cib)))
     own_attributes.reconcile(*cluster, node_uuid(*cluster, self, name));
 }

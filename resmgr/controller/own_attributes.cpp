@@ -82,9 +82,15 @@ void OwnAttributes::reconcile(const cib::Document& cluster, std::string_view uui
     if (name != shutdown_attribute && !writes_.contains(name) && value != value_in(*values_, name)) write(name, value);
   };
   const auto stands = standing(cluster, uuid);
-  // The cluster has dropped the attributes of a node that it gave up. The restored values remain true, except that
-  // the node may have been fenced from its storage.
-  if (stands == Standing::lost || stands == Standing::left) return adopt(unfenced_attribute);
+  if (stands == Standing::lost || stands == Standing::left) {
+    // The cluster dropped the attributes when it gave the node up, so those that it has now were set for it since.
+    for (const auto& [name, value] : known)
+      if (!values_->contains(name)) adopt(name);
+    // The restored values remain true, except that the node may have been fenced from its storage.
+    if (is_restored_) adopt(unfenced_attribute);
+    return;
+  }
+  if (!is_restored_) return;
   auto names = known;
   names.insert(values_->begin(), values_->end());
   for (const auto& [name, value] : names) adopt(name);

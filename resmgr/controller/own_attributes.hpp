@@ -29,9 +29,9 @@ class OwnAttributes {
 
   /// Returns true from restore() until the first sync.
   [[nodiscard]] bool is_restored() const { return is_restored_; }
-  /// Compares the restored values with the CIB that the cluster had before this process joined.
+  /// Compares the values with the CIB that the cluster had before this process joined.
   ///
-  /// Other nodes may have changed attributes of this node while no process ran here. Those changes become local writes.
+  /// Other nodes may have changed attributes of this node while it was absent. Those changes become local writes.
   void reconcile(const cib::Document& cluster, std::string_view uuid);
 
   /// Returns all attributes, or nothing if this process does not know them yet.

@@ -49,6 +49,9 @@ class Cluster:
             self.work.restarted(node)
             self.hosts.install(node, self.trees[release])
             self.work.do(self.others(node)[0])
+            if release != "today":
+                # An earlier release forgets the attributes that were set while it was stopped, if it first runs alone.
+                self.work.restarted(node)
             self.hosts.start(node)
             self.release[node] = release
             self.work.do(node)
