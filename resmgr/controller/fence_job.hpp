@@ -23,6 +23,10 @@ class FenceJob {
   void on_request(const OpRequest& request);
   void on_result(const OpResult& message, Instant now);
   void on_departure(const std::string& node, Instant now);
+  /// Gives the fence up and restores the power that it has taken. Does nothing once a storage device has acted.
+  void withdraw(Instant now) {
+    if (job_.can_withdraw()) queue(job_.withdraw(now));
+  }
   /// After a sync: calls that were sent but not ordered before it are lost.
   void send_again();
   /// Appends the calls that have not been sent yet.

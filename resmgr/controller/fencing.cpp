@@ -55,8 +55,9 @@ void Fencing::advance(Task& task, const FenceEntry& entry, Instant now, WallTime
   if (task.reported) return;
   job.on_time(now);
   const auto& outcome = job.outcome();
-  // A node that is back is not powered off by a retry or by the next level. A level that has begun to take effect is
-  // completed, or the node would be left with one of its power supplies off.
+  // A node that is back is not powered off by a retry, by the next device or by the next level. If one of its power
+  // supplies is off already, that one is switched on again.
+  if (entry.planned && entry.returned && job.has_fenced() && job.is_about_to_fence()) job.withdraw(now);
   const bool is_needless = entry.planned && entry.returned && !job.has_fenced();
   if (is_needless && (outcome || job.is_about_to_fence())) {
     const auto reason = outcome ? outcome->reason : std::string(target_has_returned);

@@ -16,6 +16,7 @@
 #include "resmgr/controller/grace_period.hpp"
 #include "resmgr/controller/leader.hpp"
 #include "resmgr/controller/local.hpp"
+#include "resmgr/controller/local_fence_calls.hpp"
 #include "resmgr/controller/local_plan.hpp"
 #include "resmgr/controller/local_stop.hpp"
 #include "resmgr/controller/own_attributes.hpp"
@@ -203,7 +204,7 @@ struct Controller::Impl {
   Leader leader;
   Fencing fencing;
   PowerChecks power_checks;
-  std::set<std::string> local_fence_keys;  ///< of the fencing calls that this node's executor has and may still cancel
+  LocalFenceCalls local_fence_calls;
   GracePeriod grace;
   Alerting alerting;
   std::map<std::string, std::string> alert_programs;  ///< as the shell knows them

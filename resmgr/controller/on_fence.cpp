@@ -73,18 +73,13 @@ void Controller::Impl::on_fence_call(OpRequest&& m, Turn& turn) {
   fencing.on_request(m);
   power_checks.on_request(m);
   if (m.node != name) return;
-  if (is_fencing_call(m.operation)) local_fence_keys.insert(m.operation.transition_key);
+  local_fence_calls.began(m.operation);
   execute(std::move(m.operation), turn);
 }
 
 void Controller::Impl::cancel_stale_fence_calls(Turn& turn) {
-  std::erase_if(local_fence_keys, [&](const std::string& key) {
-    const auto* entry = replica.fences().find(fence_number(key).value_or(0));
-    const bool is_wanted = entry != nullptr && entry->threatens_target() && !(entry->planned && entry->returned);
-    if (is_wanted && connected && left_out.empty() && replica.may_fence()) return false;
-    turn.out.commands.emplace_back(CancelFenceCalls{key});
-    return true;
-  });
+  for (auto& command : local_fence_calls.take_unwanted(replica, connected && left_out.empty(), synced))
+    turn.out.commands.emplace_back(std::move(command));
 }
 
 void Controller::Impl::report_cancelled_fences(Turn& turn) {

@@ -35,6 +35,7 @@ void Controller::Impl::on(executor::OperationResult&& result, Turn& turn) {
   // Two stops, its own and the DC's: the first one's end was enough for the DC to go on.
   const bool is_outdated = local.is_outdated(result);
   if (!executor::is_about_target(result.operation)) local.ended(result);
+  local_fence_calls.ended(result.operation);
   own_stop.on_result(result);
   if (!is_outdated)
     if (const auto event = alerting.ended(name, result)) alert(*event, turn);

@@ -189,6 +189,7 @@ struct CancelRecurring {
 /// Drops the fence agent calls with this transition key that are still queued.
 struct CancelFenceCalls {
   std::string transition_key;
+  bool kill_running = false;  ///< also kills the agents that are running
 };
 using ExecutorCommand = std::variant<Execute, CancelRecurring, CancelFenceCalls>;
 

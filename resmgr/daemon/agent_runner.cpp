@@ -180,8 +180,8 @@ void AgentRunner::cancel(const std::string& resource, const std::string& task, s
   impl_->step(executor::Cancel{resource, task, interval});
 }
 
-void AgentRunner::cancel_fence_calls(const std::string& transition_key) {
-  impl_->step(executor::CancelFenceCalls{transition_key});
+void AgentRunner::cancel_fence_calls(const std::string& transition_key, bool kill_running) {
+  impl_->step(executor::CancelFenceCalls{transition_key, kill_running});
 }
 
 void AgentRunner::observe(const std::string& resource, int rc, const std::string& reason) {

@@ -56,7 +56,8 @@ class AgentRunner {
   /// Ends a recurring operation without a result.
   void cancel(const std::string& resource, const std::string& task, std::chrono::milliseconds interval);
   /// Drops the fence calls of one job that have not reached their device. An empty key selects all jobs.
-  void cancel_fence_calls(const std::string& transition_key);
+  /// With `kill_running`, the agents that are running are killed too.
+  void cancel_fence_calls(const std::string& transition_key, bool kill_running = false);
   /// Something seen from outside, such as a lost address: the resource's recurring monitor reports `rc` at once
   /// (or a one-shot monitor result when it has none).
   void observe(const std::string& resource, int rc, const std::string& reason);

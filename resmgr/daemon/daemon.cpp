@@ -224,7 +224,7 @@ void Daemon::carry_out(const controller::ExecutorCommand& command) {
   } else if (const auto* cancel = std::get_if<controller::CancelRecurring>(&command)) {
     runner_->cancel(cancel->resource, cancel->task, cancel->interval);
   } else if (const auto* calls = std::get_if<controller::CancelFenceCalls>(&command)) {
-    runner_->cancel_fence_calls(calls->transition_key);
+    runner_->cancel_fence_calls(calls->transition_key, calls->kill_running);
   }
 }
 

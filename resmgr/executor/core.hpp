@@ -38,6 +38,7 @@ struct Cancel {
 /// Drops the fence calls that have not reached their device. Each one ends with the status `cancelled`.
 struct CancelFenceCalls {
   std::string transition_key;  ///< selects the calls of one fence job; empty: all calls
+  bool kill_running = false;   ///< also kills the agents that are talking to their device
 };
 /// How a run ended, as the shell saw it.
 struct ChildDone {

@@ -27,7 +27,7 @@ void Core::on(const CancelFenceCalls& in, Turn& turn) {
     std::erase_if(calls.queue, is_selected);
     // A call that is still reading the agent's metadata has not reached the device either.
     for (auto& run : calls.runs)
-      if (is_selected(run.job) && !run.agent && !std::exchange(run.killed, true))
+      if (is_selected(run.job) && (!run.agent || in.kill_running) && !std::exchange(run.killed, true))
         turn.out.effects.emplace_back(Kill{run.token});
   }
 }

@@ -141,7 +141,7 @@ std::vector<Call> Job::enter_step(Instant now) {
   call_at_.reset();
   if (steps_.empty()) {
     if (order_.purpose == Purpose::restore_power && level_failed_) return leave_level(now);
-    finish(true);
+    finish(!is_withdrawn_);
     return {};
   }
   const auto& step = steps_.front();
@@ -239,6 +239,7 @@ std::vector<Call> Job::on_result(const std::string& node, const OperationResult&
   if (ended && (result.rc == 0 || (step.task == "status" && result.rc == not_running))) {
     if (!is_question(step.task)) {
       last_node_ = node;
+      has_cut_off_storage_ = has_cut_off_storage_ || device.unfences;
       if (!step.may_fail || order_.purpose == Purpose::restore_power) done_by_.push_back(device.id);
     }
     return next_step(now);
@@ -318,6 +319,18 @@ std::vector<Call> Job::on_time(Instant now) {
   if (!run_ || now < run_->gives_up_at) return {};
   const auto node = std::exchange(run_, std::nullopt)->node;
   return fail_step(node + " did not answer", now);
+}
+
+std::vector<Call> Job::withdraw(Instant now) {
+  if (outcome_) return {};
+  is_withdrawn_ = true;
+  run_.reset();
+  steps_.clear();
+  const auto& level = levels_.front();
+  for (std::size_t d = 0; d < level.size(); ++d)
+    if (std::ranges::find(done_by_, level[d].id) != done_by_.end()) steps_.push_back({d, "on", true});
+  reasons_.emplace_back("the node has returned");
+  return enter_step(now);
 }
 
 std::optional<Instant> Job::next_deadline() const { return run_ ? std::optional(run_->gives_up_at) : call_at_; }

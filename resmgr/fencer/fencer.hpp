@@ -62,6 +62,10 @@ class Job {
                                             Instant now);
   [[nodiscard]] std::vector<Call> on_node_lost(const std::string& node, Instant now);
   [[nodiscard]] std::vector<Call> on_time(Instant now);
+  /// Returns whether withdraw() can undo what the job has done. A node's storage is only unfenced by the node itself.
+  [[nodiscard]] bool can_withdraw() const { return !has_cut_off_storage_; }
+  /// Ends the job without success, after switching on again the outlets of this level that it has switched off.
+  [[nodiscard]] std::vector<Call> withdraw(Instant now);
   [[nodiscard]] std::optional<Instant> next_deadline() const;
   /// Returns whether the job has emitted an `off` or `reboot` call. Until then, dropping the job cancels the fence.
   [[nodiscard]] bool has_sent_fence_call() const { return has_sent_fence_call_; }
@@ -111,6 +115,8 @@ class Job {
   bool list_failed_ = false;        ///< the current `status` replaces a `list` that failed
   bool level_failed_ = false;       ///< a step of the current level that may fail has failed
   bool has_sent_fence_call_ = false;
+  bool has_cut_off_storage_ = false;
+  bool is_withdrawn_ = false;
   Instant started_;
   Instant step_ends_;                      ///< no new attempt after that
   std::map<std::string, Instant> delays_;  ///< when the delay of each device ends

@@ -66,7 +66,7 @@ void World::perform(Host& host, controller::Output& output) {
     else if (const auto* cancel = std::get_if<controller::CancelRecurring>(&command))
       feed_executor(host, executor::Cancel{cancel->resource, cancel->task, cancel->interval});
     else if (const auto* calls = std::get_if<controller::CancelFenceCalls>(&command))
-      feed_executor(host, executor::CancelFenceCalls{calls->transition_key});
+      feed_executor(host, executor::CancelFenceCalls{calls->transition_key, calls->kill_running});
   }
   for (const auto& reply : output.replies)
     if (const auto client = process.clients.extract(reply.id)) client.mapped()(reply.answer);

@@ -105,15 +105,19 @@ void World::record_fence(const AgentRun& run, std::uint64_t faults_at_call) {
 
 /// A node that rejoins while its fence device is working is about to lose power, so it must not get resources.
 void World::check_no_fence_in_progress(const Host& host, const AgentRun& run) {
-  for (const auto* caller : nodes_)
+  for (auto* caller : nodes_)
     for (const auto& [id, call] : caller->agents) {
       const bool is_pending = call.target == host.id && !call.device_acted && call.generation == caller->generation &&
                               (call.action == "off" || call.action == "reboot");
       if (!is_pending || caller == &host) continue;
       const auto& contact = caller->evidence.contacts.at(host.id);
-      if (contact.established && contact.since > call.started)
-        violation(Check::start_during_fence, fmt::format("{} of {} begins on {} while {} is fencing that node",
-                                                         run.action, run.resource, host.name, caller->name));
+      if (!contact.established || contact.since <= call.started) continue;
+      const auto text = fmt::format("{} of {} begins on {} while {} is fencing that node", run.action, run.resource,
+                                    host.name, caller->name);
+      // A caller that was cut off learns only when it rejoins that the others have ended the fence. It then needs a
+      // moment to kill its agent. The event is dropped if the agent has ended by then.
+      const auto grace = std::max<Duration>(contact.since + reaction_time - now_, 0s);
+      on_agent(*caller, id, grace, [this, text] { violation(Check::start_during_fence, text); });
     }
 }
 

@@ -213,6 +213,30 @@ TEST_CASE("a failed call is not repeated on a node that has returned") {
   CHECK(cluster.holders("S3") == "n3");
 }
 
+TEST_CASE("an agent whose fence has ended without it is killed when its target is a member again") {
+  TestCluster cluster(3);
+  dispatch_fence_of_n3(cluster);
+  const auto caller = cluster.fence_calls.front().runner;
+  const auto other = 3 - caller;
+  cluster.connect({{caller}, {other, 3}});
+  cluster.pass(1s);
+  CHECK(cluster.count("kill the fence agent") == 0);
+  cluster.connect({{1, 2, 3}});
+  CHECK(cluster.count("kill the fence agent") == 1);
+}
+
+TEST_CASE("an attribute that was set for a stopped node survives, even if that node first runs alone") {
+  TestCluster cluster(3, {{"stonith-enabled", "false"}});
+  cluster.power_off(3);
+  cluster.connect({{1, 2}});
+  cluster.pass(5s);
+  cluster.ask(1, AttributeRequest{"n3", "rack", "seven"});
+  cluster.boot(3);
+  cluster.connect({{1, 2}, {3}});
+  cluster.connect({{1, 2, 3}});
+  CHECK(has_text(cluster.nodes[1], "seven"));
+}
+
 TEST_CASE("a fenced node that keeps running stays out until it is restarted") {
   const std::string reaction = GENERATE("stop", "panic");
   TestCluster cluster(3, {{"fence-reaction", reaction}});

@@ -223,8 +223,11 @@ class TestCluster {
     if (out.persist) local_.emplace_back(id, Stored{out.persist->ticket, {}});
     for (auto& multicast : out.multicasts)
       messages_.push_back({group_name, member(id), multicast.guarantee, std::move(multicast.payload)});
-    for (const auto& command : out.commands)
+    for (const auto& command : out.commands) {
       if (const auto* execute = std::get_if<Execute>(&command)) run(id, execute->operation);
+      if (const auto* cancel = std::get_if<CancelFenceCalls>(&command); cancel != nullptr && cancel->kill_running)
+        events.push_back(fmt::format("kill the fence agent on n{}", id));
+    }
   }
 
   void run(std::uint32_t id, const executor::Operation& operation) {

@@ -212,6 +212,11 @@ TEST_CASE("executor: cancelling drops the fence calls that have not reached the 
   CHECK(s.feed(CancelFenceCalls{}) == "power off rc=193 status=1 | power off rc=193 status=1");
   CHECK(s.done(0) == "power off rc=0 status=0");
 
+  CHECK(s.execute(call("d")) == "run power off");
+  CHECK(s.feed(CancelFenceCalls{"d"}).empty());
+  CHECK(s.feed(CancelFenceCalls{"d", true}).starts_with("kill "));
+  CHECK(s.done(0) == "power off rc=193 status=1");
+
   Script reading_metadata;
   reading_metadata.execute(call("a"));
   CHECK(reading_metadata.feed(CancelFenceCalls{"a"}) == "kill 1");

@@ -35,6 +35,20 @@ TEST_CASE("job: of a level with several devices all have to switch off, and none
   CHECK(it.job.outcome()->reason == "a: 'reboot' on n3: no answer; c: 'off' on n3: no answer");
 }
 
+TEST_CASE("job: a withdrawn fence switches on again what it has switched off, and fails") {
+  Carrier it(cluster(device("b") + device("c"), topology(level(1, "target='n2'", "b,c"))), reboot());
+  const auto second = it.give(it.job.start(it.now).front(), works);
+  REQUIRE(second.front().operation.resource == "c");
+  REQUIRE(it.job.can_withdraw());
+  const auto restore = it.job.withdraw(it.now);
+  REQUIRE(restore.size() == 1);
+  CHECK(restore.front().operation.resource == "b");
+  CHECK(restore.front().operation.task == "on");
+  CHECK(it.give(restore.front(), works).empty());
+  REQUIRE(it.job.outcome());
+  CHECK_FALSE(it.job.outcome()->success);
+}
+
 TEST_CASE("job: a node that is off and does not come on again is fenced") {
   Carrier it(two_levels(), reboot());
   it.run(
