@@ -56,7 +56,7 @@ demo: deps
 test: deps-tests
 	@$(CONFIGURE_WITH_TESTS)
 	@ninja -C $(BUILD) -j$(JOBS) all relevo_house
-	@python3 tests/support/run_tests.py $(BUILD) $(if $(ONLY),-- -R '$(ONLY)')
+	@python3 tests/support/run_tests.py $(BUILD) $(if $(ALLOWED_SKIPS),--allowed-skips $(ALLOWED_SKIPS)) $(if $(ONLY),-- -R '$(ONLY)')
 
 test-sanitizers: deps-tests
 	@tests/support/sanitizers.sh build $(JOBS)

@@ -3,6 +3,10 @@ file(GLOB test_rooms CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*/CMakeLists.
 foreach(file IN LISTS test_rooms)
   cmake_path(GET file PARENT_PATH folder)
   add_subdirectory(${folder})
+  # These tests only compute. tests/support/run_tests.py runs them in the background.
+  if(folder MATCHES "/tests/(sim|sim_stack|sim_cluster|corpus|plan_check|scheduler_next)$")
+    set_property(DIRECTORY ${folder} PROPERTY LABELS compute)
+  endif()
 endforeach()
 
 # What `make test-sanitizers` runs. An unoptimised build with sanitizers is slow, so each simulator gets only a few seeds.

@@ -76,9 +76,11 @@ class Packages(InTemporaryDirectory):
 
 
 class Counts(InTemporaryDirectory):
-    def count(self, scripts: list[str], *options: str | Path) -> tuple[int, str]:
+    def count(self, scripts: list[str], *options: str | Path, label: str = "") -> tuple[int, str]:
+        """Runs the scripts as tests. All but the first get the label."""
         self.write("CTestTestfile.cmake", "".join(
-            f"add_test(t{n} sh -c [[{script}]])\nset_tests_properties(t{n} PROPERTIES SKIP_RETURN_CODE 77)\n" for n, script in enumerate(scripts)))
+            f"add_test(t{n} sh -c [[{script}]])\nset_tests_properties(t{n} PROPERTIES SKIP_RETURN_CODE 77 LABELS [[{label if n else ''}]])\n"
+            for n, script in enumerate(scripts)))
         done = run(sys.executable, SOURCE / "tests/support/run_tests.py", self.directory, *options)
         return done.returncode, done.stdout.splitlines()[-1]
 
@@ -93,6 +95,10 @@ class Counts(InTemporaryDirectory):
 
     def test_a_skip_without_a_reason_is_a_failure(self) -> None:
         self.assertEqual(self.count(["exit 77"]), (1, "0 passed, 1 failed, 0 skipped"))
+
+    def test_tests_that_run_in_the_background_are_counted(self) -> None:
+        scripts = ["true", "true", "false", "echo skipped: no x; exit 77"]
+        self.assertEqual(self.count(scripts, label="compute"), (1, "2 passed, 1 failed, 1 skipped"))
 
     def test_a_run_without_tests_is_a_failure(self) -> None:
         self.assertEqual(self.count([]), (1, "0 passed, 1 failed, 0 skipped"))

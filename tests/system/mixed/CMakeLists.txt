@@ -5,7 +5,7 @@ foreach(release IN ITEMS 6fc7e33 00b17e40)
     list(POP_FRONT words name)
     string(JOIN "." test system.mixed ${release} ${name} ${words})
     add_test(NAME ${test} COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/${name}.py ${words})
-    set_tests_properties(${test} PROPERTIES TIMEOUT 900 RUN_SERIAL TRUE SKIP_RETURN_CODE 77 LABELS system
+    set_tests_properties(${test} PROPERTIES TIMEOUT 900 RESOURCE_LOCK testhosts SKIP_RETURN_CODE 77 LABELS system
       ENVIRONMENT "RELEVO_RELEASE=${release};RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")
   endforeach()
 endforeach()
