@@ -282,12 +282,17 @@ Verdict Engine::on_shutdown(const std::string& node) {
 }
 
 Verdict Engine::on_fenced(const std::string& node, bool on, bool success) {
-  for (auto it = flights_.begin(); it != flights_.end(); ++it) {
-    const Action& action = it->second.firing.action;
+  // A node has one pending fence at a time. A fence that was fired during its unfencing, or the reverse, has not begun,
+  // and would wait for ever for an outcome of its own.
+  auto verdict = Verdict::foreign;
+  for (auto it = flights_.begin(); it != flights_.end();) {
+    const auto flight = it++;
+    const Action& action = flight->second.firing.action;
     if (action.kind != ActionKind::fence || action.node != node) continue;
-    return finish(it, success && lets_in(action) == on);
+    const auto own = finish(flight, success && lets_in(action) == on);
+    if (own == Verdict::failed || verdict == Verdict::foreign) verdict = own;
   }
-  return Verdict::foreign;
+  return verdict;
 }
 
 std::vector<Firing> Engine::on_node_lost(const std::string& node) {

@@ -59,16 +59,20 @@ void World::call_device(Host& host, RunId id) {
   enum class Failure { none, before_action, after_action, hang };
   const auto failure = fails(scenario_.agents.device_fails) ? static_cast<Failure>(rng_.between(1, 3)) : Failure::none;
   if (failure != Failure::none) count("failed fence agent calls");
-  if (failure != Failure::none && (!run.target || run.action == "on")) failure_injected_ = true;
+  // Only these failures reach the status. They are noted again when they occur, which may be after a cleanup.
+  const bool is_recorded = failure != Failure::none && (!run.target || run.action == "on");
+  if (is_recorded) failure_injected_ = true;
   const Duration until_action = failure == Failure::hang ? 10min : draw_duration(scenario_.agents.device_slow, 100s);
   const auto until_exit = draw_duration(scenario_.agents.device_slow, std::max<Duration>(100s - until_action, 20ms));
   on_agent(host, id, until_action, [=, this, &host, faults_at_call = faults_] {
+    if (is_recorded) failure_injected_ = true;
     if (failure == Failure::before_action || failure == Failure::hang) return exit_agent(host, id, exit_failed);
     host.agents.at(id).device_acted = true;
     // A copy, because a node that fences itself loses its agents.
     const auto call = host.agents.at(id);
     const int result = operate_device(host, call);
     on_agent(host, id, until_exit, [=, this, &host] {
+      if (is_recorded) failure_injected_ = true;
       if (failure == Failure::after_action) return exit_agent(host, id, exit_failed);
       if (is_fence && result == exit_ok && call.generation == host.generation) {
         record_fence(call, faults_at_call);

@@ -523,3 +523,21 @@ TEST_CASE("engine: adopted work that ends early does not let later steps overtak
     CHECK(engine.state() == State::stuck);
   }
 }
+
+TEST_CASE("engine: a fence that was fired during an unfencing ends with it, so that it is planned again",
+          "[transition]") {
+  const auto plan_of = [](const char* how) {
+    Maker maker;
+    maker.add("", "fence", "a");
+    maker.plan.actions.back().kind = ActionKind::fence;
+    maker.plan.actions.back().meta["stonith_action"] = how;
+    return maker.plan;
+  };
+  Engine engine;
+  for (const auto* how : {"on", "reboot"}) {
+    engine.set_plan(plan_of(how), {});
+    REQUIRE(engine.fire(start).size() == 1);
+  }
+  CHECK(engine.on_fenced("a", true, true) == Verdict::failed);
+  CHECK(engine.in_flight().empty());
+}
