@@ -164,6 +164,7 @@ struct Controller::Impl {
   // ---- small things
   void send(const Message& message, Turn&, groups::Guarantee guarantee = groups::Guarantee::agreed);
   void execute(executor::Operation operation, Turn&);
+  void forget_history(const std::string& resource, Turn&);
   /// Where it runs here; see Claim.
   void claim(const std::string& resource, bool was_contested, Turn&) const;
   /// To whom it may concern.

@@ -145,10 +145,21 @@ void Leader::on_result(const OpResult& message, bool unexpected, Instant) {
   const auto& result = message.result;
   const auto& op = result.operation;
   const bool executed = result.status != executor::OpStatus::cancelled;
-  const auto verdict =
-      engine_.on_result(op.resource, message.node, op.task, op.interval, result.rc, executed, op.transition_key);
+  // A node can stop a resource on its own. That result does not answer a request that has not even been ordered.
+  const auto verdict = is_unordered(op, message.node)
+                           ? transition::Verdict::foreign
+                           : engine_.on_result(op.resource, message.node, op.task, op.interval, result.rc, executed,
+                                               op.transition_key);
   if (unexpected || verdict != transition::Verdict::expected) dirty_ = true;
   if (executor::ends_recurring(op.task)) drop_recurring(op.resource, message.node);
+}
+
+bool Leader::is_unordered(const executor::Operation& operation, const std::string& node) const {
+  return std::ranges::any_of(unordered_, [&](const auto& entry) {
+    const OpRequest& request = entry.second;
+    return request.node == node && request.operation.resource == operation.resource &&
+           request.operation.task == operation.task && request.operation.interval == operation.interval;
+  });
 }
 
 /// A stop or a change of role ends recurring operations without a word: one that was still on its way gives no result
@@ -318,9 +329,9 @@ void Leader::fire(const Replica& replica, Instant now, WallTime wall, Duties& du
           duties.messages.emplace_back(FencePlanned{fence_of(action, replica.name_of(by), wall)});
         continue;
       }
-      auto operation = operation_of(firing, by, replica.lineage());
-      unordered_.insert(operation.transition_key);
-      duties.messages.emplace_back(OpRequest{action.node, wall, std::move(operation)});
+      OpRequest request{action.node, wall, operation_of(firing, by, replica.lineage())};
+      unordered_.insert_or_assign(request.operation.transition_key, request);
+      duties.messages.emplace_back(std::move(request));
     }
   }
 }
@@ -329,7 +340,7 @@ void Leader::expire(Instant now, WallTime wall, Duties& duties) {
   for (const auto& firing : engine_.expire(now)) {
     const auto& action = firing.action;
     dirty_ = true;
-    std::erase_if(unordered_, [&](const std::string& key) { return key.starts_with(transition::key_of(firing)); });
+    std::erase_if(unordered_, [&](const auto& entry) { return entry.first.starts_with(transition::key_of(firing)); });
     if (action.kind != planner::ActionKind::resource) continue;
     OpResult late{action.node, {}};
     late.result.operation.resource = action.resource;

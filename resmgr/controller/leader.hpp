@@ -102,6 +102,8 @@ class Leader {
   void expire(Instant now, WallTime wall, Duties& duties);
   void plan(const Replica& replica, Instant now, WallTime wall, Duties& duties);
   void hold_unsafe_starts(const Replica& replica, Instant now, planner::Plan& plan);
+  /// Returns whether the same operation on that node has been requested, and the request has not been ordered yet.
+  [[nodiscard]] bool is_unordered(const executor::Operation& operation, const std::string& node) const;
   void drop_recurring(const std::string& resource, const std::string& node);
   void fire(const Replica& replica, Instant now, WallTime wall, Duties& duties);
   void tell_idle(const Replica& replica, bool acting, Duties& duties);
@@ -109,8 +111,8 @@ class Leader {
 
   transition::Engine engine_;
   FailureGrace grace_;
-  /// Transition keys of the requests that were sent and have not been ordered. The CIB does not show them yet.
-  std::set<std::string> unordered_;
+  /// The requests that were sent and have not been ordered, by transition key. The CIB does not show them yet.
+  std::map<std::string, OpRequest> unordered_;
   std::map<std::string, Instant> refused_;  ///< resources that the last guard has refused, and until when they wait
   bool dirty_ = true;
   std::chrono::seconds utc_offset_{0};

@@ -65,7 +65,19 @@ void LocalHistory::cancelled(const std::string& resource, const std::string& tas
   if (same && last->second.status == executor::OpStatus::pending) entries.erase(last);
 }
 
-void LocalHistory::forget(const std::string& resource) { entries_.erase(resource); }
+std::vector<executor::Operation> LocalHistory::forget(const std::string& resource) {
+  std::vector<executor::Operation> recurring;
+  const auto forgotten = entries_.extract(resource);
+  if (forgotten.empty()) return recurring;
+  const auto& entries = forgotten.mapped();
+  for (const auto& [id, result] : entries) {
+    const auto& op = result.operation;
+    const auto own = entries.find(resource + "_" + operation_name(op.task, op.interval));
+    const bool is_pending = own != entries.end() && own->second.status == executor::OpStatus::pending;
+    if (is_recurring(op) && !is_pending) recurring.push_back(op);
+  }
+  return recurring;
+}
 
 void LocalHistory::forget_failure(const std::string& resource) {
   const auto found = entries_.find(resource);
@@ -78,7 +90,10 @@ void LocalHistory::assume_active(const executor::Operation& operation) {
   const bool promotes = operation.task == "promote";
   const auto found = actives_.find(operation.resource);
   if (found == actives_.end() || operation.task == "start" || operation.task == "migrate_from") {
-    actives_.insert_or_assign(operation.resource, Active{operation, promotes});
+    Active active{operation, promotes};
+    // actives() marks a promoted resource by this task, so it must not outlast a demotion.
+    if (promotes) active.operation.task = "start";
+    actives_.insert_or_assign(operation.resource, std::move(active));
     changed_ = true;
   } else if (promotes) {
     set_promoted(operation.resource, true);

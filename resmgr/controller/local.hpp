@@ -25,7 +25,8 @@ class LocalHistory {
   void ended(const executor::OperationResult& result);
   void cancelled(const std::string& resource, const std::string& task, std::chrono::milliseconds interval);
   /// A cleanup: entries go, what may be active stays known.
-  void forget(const std::string& resource);
+  /// Returns the recurring operations that the history would not show again. A pending one is recorded by its result.
+  std::vector<executor::Operation> forget(const std::string& resource);
   /// Only the entry of its last failure goes.
   void forget_failure(const std::string& resource);
   /// An earlier run of the process had this resource perhaps running.

@@ -27,6 +27,12 @@ void Controller::Impl::execute(executor::Operation operation, Turn& turn) {
   turn.out.commands.emplace_back(Execute{std::move(operation)});
 }
 
+void Controller::Impl::forget_history(const std::string& resource, Turn& turn) {
+  // No plan cancels a monitor that the history does not show. One for a former role would later report a failure.
+  for (const auto& operation : local.forget(resource))
+    turn.out.commands.emplace_back(CancelRecurring{resource, operation.task, operation.interval});
+}
+
 void Controller::Impl::claim(const std::string& resource, bool was_contested, Turn& turn) const {
   if (const auto* started = local.running(resource)) turn.out.claims.push_back({*started, was_contested});
 }

@@ -51,7 +51,7 @@ void Controller::Impl::heard(const groups::Member& from, Command&& m, Turn& turn
   if (attribute != nullptr) confirm_stored(turn);  // it may tell of a disk
   if (const auto* cleaned = std::get_if<Cleaned>(&outcome.answer))
     for (const auto& item : cleaned->items)
-      if (item.node == name) local.forget(item.resource);
+      if (item.node == name) forget_history(item.resource, turn);
   if (outcome.fence != 0 && !outcome.repeated) {
     tell_fence(outcome.fence, turn);
     // An administrator may have confirmed that the node is off, which ends every wait for it.
@@ -122,7 +122,7 @@ void Controller::Impl::heard(const groups::Member& from, OpRequest&& m, Turn& tu
   } else if (m.operation.task == clear_failures_task) {
     local.forget_failure(m.operation.resource);
   } else if (m.operation.task == forget_task) {
-    local.forget(m.operation.resource);
+    forget_history(m.operation.resource, turn);
   } else {
     execute(std::move(m.operation), turn);
   }

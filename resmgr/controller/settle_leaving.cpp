@@ -77,7 +77,9 @@ void Controller::Impl::advance_shutdown(Turn& turn) {
   const bool busy = has_to_stop();
   // The DC has done what it can, and something is still here: its stop has failed.
   const bool given_up = asked && replica.is_idle();
-  if (busy && (!can_hand_over || given_up || stopping_since))
+  // A sync takes a moment. After it the DC moves the resources in the order of the whole cluster.
+  const bool is_syncing = connected && was_synced && round.is_active() && replica.quorum().quorate;
+  if (busy && ((!can_hand_over && !is_syncing) || given_up || stopping_since))
     stop_everything(can_hand_over ? "the cluster could not stop them" : "nobody can take them over", turn);
   const bool recorded = !asked || !has_pending(replica.cib(), replica.uuid_of(self));
   const bool empty = !busy && local.is_quiet() && recorded && (asked || !can_hand_over);

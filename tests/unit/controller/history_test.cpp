@@ -51,6 +51,39 @@ std::string entry(const cib::Document& cib, const std::string& id, const char* a
 
 }  // namespace
 
+TEST_CASE("a cleanup names the recurring operations that have to be cancelled with the history") {
+  executor::OperationResult result;
+  result.operation.resource = "db";
+  result.operation.task = "monitor";
+  result.operation.interval = std::chrono::seconds(20);
+  result.rc = 7;
+  result.status = OpStatus::done;
+  LocalHistory local;
+  local.began(result.operation, {});
+  SECTION("one whose first result is still to come keeps running") { CHECK(local.forget("db").empty()); }
+  SECTION("one that has failed is cancelled") {
+    local.ended(result);
+    const auto recurring = local.forget("db");
+    REQUIRE(recurring.size() == 1);
+    CHECK(recurring.front().interval == result.operation.interval);
+  }
+}
+
+TEST_CASE("a resource that was restored as promoted is not remembered as promoted after its demotion") {
+  executor::OperationResult result;
+  result.operation.resource = "db";
+  result.operation.task = "promote";
+  LocalHistory local;
+  local.assume_active(result.operation);
+  REQUIRE(local.actives().front().task == "promote");
+  result.operation.task = "demote";
+  result.rc = 0;
+  result.status = executor::OpStatus::done;
+  local.began(result.operation, {});
+  local.ended(result);
+  CHECK(local.actives().front().task == "start");
+}
+
 TEST_CASE("history: entries bear Pacemaker's names and values", "[controller]") {
   auto cib = with_member();
   record(cib, "1", "nodo1", ended(operation("start"), 0));
