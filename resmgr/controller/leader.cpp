@@ -120,6 +120,13 @@ void Leader::on_quorum(bool regained, Instant now) {
   }
 }
 
+void Leader::on_pause(const Replica& replica, Instant last_step, Instant now) {
+  woke_ = now;
+  // A paused host hears no node, so that time does not count as their silence. With two nodes it keeps its quorum,
+  // and would fence a healthy peer as soon as it resumes.
+  for (const auto& [node, ends] : suspects(replica, last_step)) absent_[node].since += now - last_step;
+}
+
 void Leader::on_declared_lost(NodeId node) {
   absent_.erase(node);
   dirty_ = true;

@@ -30,8 +30,8 @@ class Leader {
   /// may be about to return, too.
   void on_quorum(bool regained, Instant now);
   void set_grace(const FailureGrace& grace) { grace_ = grace; }
-  /// This process did not run for a while. The others have given its node up, and for a moment it takes them for lost.
-  void on_pause(Instant now) { woke_ = now; }
+  /// This process did not run since `last_step`. The others have given its node up, and for a moment it takes them for lost.
+  void on_pause(const Replica& replica, Instant last_step, Instant now);
   /// The grace of a vanished process is over.
   void on_declared_lost(NodeId node);
   /// Something that may need another plan.

@@ -14,7 +14,7 @@ void Controller::Impl::notice_pause(Turn& turn) {
   if (started && connected && turn.now - last_step > longest_rest() + settings.pause_limit) {
     grace.on_pause(last_step + longest_rest(), turn.now);  // before `paused` shortens the rest
     paused = true;
-    leader.on_pause(turn.now);
+    leader.on_pause(replica, last_step, turn.now);
     turn.out.ping = true;
     turn.say(Level::warning, "this process did not run for {} ms: no lease is renewed until the membership answers",
              to_ms(turn.now - last_step));

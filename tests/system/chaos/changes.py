@@ -35,10 +35,13 @@ class Changes:
             said = (done.stderr or done.stdout).strip().split("\n")[-1]
             self.refusals[said] = self.refusals.get(said, 0) + 1
 
-    def lost(self, cib):
-        """What of the acknowledged is not in this CIB."""
+    def lost(self, cib, acknowledged=None):
+        """Returns the acknowledged changes that this CIB lacks.
+
+        While the writers run, pass a copy of `acknowledged` that was taken before the CIB was read.
+        """
         wrong = []
-        for (node, place), number in self.acknowledged.items():
+        for (node, place), number in (self.acknowledged if acknowledged is None else acknowledged).items():
             found = cib.find(PLACES[place][1].format(n=node))
             there = int(found.get("value")) if found is not None else 0
             if not number <= there <= self.asked[node, place]:

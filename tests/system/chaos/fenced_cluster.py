@@ -176,7 +176,9 @@ class FencedCluster:
             if node in self.device.active:
                 continue
             was_cut_off = self.device.key_removed_at.get(node, 0) > self.hosts.booted_at[node]
-            if was_cut_off and self.hosts.is_up(node):
+            # A node that had rebooted before its key was removed is unfenced by the cluster, and needs no other reboot.
+            has_booted = now() > self.hosts.booted_at[node] + 3
+            if was_cut_off and has_booted and self.hosts.is_up(node) and not self.hosts.pids(node, "relevo-resmgrd"):
                 self.device.last_fault_at = now()
                 self.hosts.power_off(node)
             self.hosts.power_on(node)
@@ -186,12 +188,13 @@ class FencedCluster:
         end = now() + limit
         while now() < end:
             self.repair_hosts()
+            acknowledged = dict(self.changes.acknowledged)
             if not (problem := self.cluster_problem()):
                 if any(pair.get("name", "").startswith("fail-count-") for pair in self.cib.iterfind("status//nvpair")):
                     problem = "a failure remains after its cleanup"
                     self.attempt(self.nodes[0], "pcs", "resource", "cleanup")
                 elif not (problem := self.placement_problem()):
-                    return list(self.changes.lost(self.cib))
+                    return list(self.changes.lost(self.cib, acknowledged))
             time.sleep(0.2)
         return [f"not settled within {limit:.0f} s: {problem}"]
 

@@ -69,6 +69,17 @@ TEST_CASE("a pause counts towards the grace period from its beginning") {
   CHECK(cluster.holders("S3").empty());
 }
 
+TEST_CASE("a paused node does not count its pause as the silence of its peer") {
+  TestCluster cluster(2);
+  cluster.status_works = false;
+  cluster.connect({{1}, {2}});
+  cluster.pause(1, 4s);
+  cluster.pass(1s);
+  CHECK(cluster.count("reboot n2") == 0);
+  cluster.pass(3s);
+  CHECK(cluster.count("reboot n2") == 1);
+}
+
 TEST_CASE("a node that stays silent stops its resources, and is then fenced once") {
   TestCluster cluster(3);
   dispatch_fence_of_n3(cluster);
