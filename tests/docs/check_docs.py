@@ -30,7 +30,6 @@ NOT_CHECKED_FOR_WORDING = {
     "docs/internals/controller.md",
     "docs/internals/daemons.md",
     "docs/internals/hostd.md",
-    "docs/internals/scheduling.md",
 }
 
 
