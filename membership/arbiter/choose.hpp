@@ -34,7 +34,7 @@ struct Choice {
 /// new as `known` must be here, or all nodes that the newest here names.
 [[nodiscard]] Seats up_to_date(Seats seats, std::uint64_t known);
 
-/// Source: corosync-qdevice(8), "ffsplit", "lms". docs/internals/arbiter.md, "Who gets the vote".
+/// Source: corosync-qdevice(8), "ffsplit", "lms". docs/internals/arbiter.md, "Choosing the partition".
 [[nodiscard]] Choice choose(const Seats& seats, const std::optional<Granted>& last);
 
 }  // namespace relevo::arbiter
