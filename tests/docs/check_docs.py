@@ -25,15 +25,11 @@ SOURCE_DIRECTORIES = ("agents", "cli", "common", "membership", "packaging", "res
 NOT_CHECKED_FOR_WORDING = {
     "docs/ARCHITECTURE.md",
     "docs/TESTING.md",
-    "docs/internals/advice.md",
     "docs/internals/agents.md",
     "docs/internals/cib.md",
     "docs/internals/controller.md",
     "docs/internals/daemons.md",
     "docs/internals/hostd.md",
-    "docs/internals/releases.md",
-    "docs/internals/scheduler.md",
-    "docs/internals/scheduling.md",
 }
 
 
