@@ -124,7 +124,12 @@ void Leader::on_pause(const Replica& replica, Instant last_step, Instant now) {
   woke_ = now;
   // A paused host hears no node, so that time does not count as their silence. With two nodes it keeps its quorum,
   // and would fence a healthy peer as soon as it resumes.
-  for (const auto& [node, ends] : suspects(replica, last_step)) absent_[node].since += now - last_step;
+  for (const auto& [node, ends] : suspects(replica, last_step)) {
+    // After a long pause the wait starts again. Short ones only extend it, so that an overloaded DC still fences.
+    auto& since = absent_[node].since;
+    const auto pause = now - last_step;
+    since = 2 * pause > ends - since ? now : since + pause;
+  }
 }
 
 void Leader::on_declared_lost(NodeId node) {

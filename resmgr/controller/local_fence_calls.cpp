@@ -20,7 +20,7 @@ void LocalFenceCalls::ended(const executor::Operation& operation) {
 }
 
 std::vector<CancelFenceCalls> LocalFenceCalls::take_unwanted(const Replica& replica, bool is_connected,
-                                                             bool is_synced) {
+                                                             bool is_current) {
   std::vector<CancelFenceCalls> commands;
   for (auto it = calls_.begin(); it != calls_.end();) {
     auto& [key, calls] = *it;
@@ -30,7 +30,7 @@ std::vector<CancelFenceCalls> LocalFenceCalls::take_unwanted(const Replica& repl
     // gets resources again, the agent must not go on to power it off. Until then the agent keeps running, because one
     // that is killed in the middle of a reboot leaves its target off.
     const auto target = replica.node_of(calls.target);
-    if (is_synced && !is_pending && target && replica.is_member(*target)) {
+    if (is_current && !is_pending && target && replica.is_member(*target)) {
       commands.push_back({key, true});
       it = calls_.erase(it);
       continue;

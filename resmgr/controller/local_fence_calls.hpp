@@ -18,8 +18,8 @@ class LocalFenceCalls {
   void ended(const executor::Operation& operation);
   /// Returns the commands that end the calls which the cluster no longer wants.
   ///
-  /// `is_connected` is false if this node has lost the cluster. `is_synced` says whether `replica` is current.
-  [[nodiscard]] std::vector<CancelFenceCalls> take_unwanted(const Replica& replica, bool is_connected, bool is_synced);
+  /// `is_connected` is false if this node has lost the cluster. `is_current` says whether `replica` is current.
+  [[nodiscard]] std::vector<CancelFenceCalls> take_unwanted(const Replica& replica, bool is_connected, bool is_current);
 
  private:
   struct Calls {

@@ -78,7 +78,8 @@ void Controller::Impl::on_fence_call(OpRequest&& m, Turn& turn) {
 }
 
 void Controller::Impl::cancel_stale_fence_calls(Turn& turn) {
-  for (auto& command : local_fence_calls.take_unwanted(replica, connected && left_out.empty(), synced))
+  // A node that was fenced has just learned the state of the others, although it is not in sync with them.
+  for (auto& command : local_fence_calls.take_unwanted(replica, connected && left_out.empty(), synced || was_fenced))
     turn.out.commands.emplace_back(std::move(command));
 }
 

@@ -278,11 +278,11 @@ def draw_timing(cluster: FencedCluster, rng: random.Random, slowness: Slowness) 
 def run_round(cluster: FencedCluster, rng: random.Random, only: list[str], slowness: Slowness) -> tuple[str, list[str], list[str], float]:
     """Runs one round. Returns the names of its faults, its timeline, its problems, and the time that it took to settle."""
     faults, began, problems = choose_faults(rng, only), now(), []
-    slow_time = draw_timing(cluster, rng, slowness)
     delay = rng.choice(["0s", "0s", "0s", "2s"])
     cluster.hosts.modify(cluster.nodes[0], "resources", '<primitive id="fence"><instance_attributes id="fence-delay">'
                          f'<nvpair id="fence-delay-base" name="pcmk_delay_base" value="{delay}"/></instance_attributes></primitive>')
-    problems += cluster.settle(60 + 5 * slow_time)
+    problems += cluster.settle()
+    slow_time = draw_timing(cluster, rng, slowness)
     with cluster.changes.going_on(cluster.nodes), ThreadPoolExecutor(len(faults)) as pool:
         running = []
         for fault in faults:
