@@ -40,8 +40,10 @@ std::optional<NodeId> Replica::unfenced_peer() const {
 }
 
 bool Replica::is_alone_with_arbiter() const {
-  return quorum_.device_configured && quorum_.members.size() == 1 && votes_of_nodes() == 2 &&
-         level() >= safe_fencing_level && is_fencing_enabled() && has_fence_device(cib_);
+  if (!quorum_.device_configured || quorum_.members.size() != 1 || votes_of_nodes() != 2) return false;
+  // A node with a new disk has an empty CIB, which does not show the fence devices of its cluster.
+  const bool may_have_device = !is_proven(quorum_.members.front()) || has_fence_device(cib_);
+  return level() >= safe_fencing_level && is_fencing_enabled() && may_have_device;
 }
 
 void Replica::track_currency() {
