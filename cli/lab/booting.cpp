@@ -1,6 +1,7 @@
 // See booting.hpp. What stands here about devices and targets is what systemd's "container interface" asks for.
 #include "cli/lab/booting.hpp"
 
+#include <fcntl.h>
 #include <linux/capability.h>
 #include <sched.h>
 #include <signal.h>
