@@ -14,6 +14,12 @@ bool Fencing::is_mine(const Replica& replica, const FenceEntry& entry) const {
   return entry.record.state == model::FenceState::pending && replica.fencer_of(entry.record.target) == self_;
 }
 
+bool Fencing::has_called_device(const Replica& replica) const {
+  return std::ranges::any_of(replica.fences().entries(), [this](const FenceEntry& entry) {
+    return entry.threatens_target() && entry.dispatched && tasks_.contains(entry.number);
+  });
+}
+
 Fencing::Task& Fencing::begin(const Replica& replica, const FenceEntry& entry, Instant now, WallTime wall) {
   fencer::Order order{entry.record.target, entry.record.action, entry.delay, entry.timeout, wall};
   FenceJob job(replica, std::move(order), fence_key(entry.number, instance_), instance_ ^ entry.number, now);

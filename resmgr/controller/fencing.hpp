@@ -28,7 +28,8 @@ class Fencing {
   void on_departure(const std::string& node, Instant now);
   /// After a sync: what was sent but not ordered before it is lost.
   void send_again();
-  [[nodiscard]] bool is_carrying_out(std::uint64_t number) const { return tasks_.contains(number); }
+  /// Returns whether this node carries out a fence for which a device has been called.
+  [[nodiscard]] bool has_called_device(const Replica& replica) const;
   void clear() { tasks_.clear(); }
   /// The first deadline after `last_step`.
   [[nodiscard]] std::optional<Instant> next_deadline(Instant last_step) const;

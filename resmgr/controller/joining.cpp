@@ -14,11 +14,8 @@ Details Controller::Impl::details() const {
   mine.trail = replica.trail();
   mine.boot = boot_id;
   mine.has_resources = has_to_stop();
-  const auto& fences = replica.fences().entries();
-  mine.has_called_device = std::any_of(fences.begin(), fences.end(), [this](const FenceEntry& entry) {
-    // With this node's state it stays the oldest member, so no other node calls the device a second time.
-    return entry.threatens_target() && entry.dispatched && fencing.is_carrying_out(entry.number);
-  });
+  // With this node's state it stays the oldest member, so no other node calls the device a second time.
+  mine.has_called_device = fencing.has_called_device(replica);
   // A process that has just started knows its node's attributes only if its predecessor saved them.
   if (const auto& values = own_attributes.values()) {
     auto& list = mine.attributes.emplace();

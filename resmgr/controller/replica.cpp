@@ -65,6 +65,7 @@ void Replica::set_members_unsynced() {
 std::vector<NodeId> Replica::set_ring(const Configuration& ring) {
   ring_ = ring;
   together_.clear();
+  if (ring_.members.size() > 1) still_fencing_peer_.reset();
   std::vector<NodeId> lost;
   for (const auto& [node, name] : names_) {
     if (is_in_ring(node) || standing(cib_, uuid_of(node)) != Standing::process_gone) continue;

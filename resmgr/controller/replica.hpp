@@ -132,6 +132,7 @@ class Replica {
   [[nodiscard]] std::optional<NodeId> unfenced_peer() const;
   /// With fencing and a quorum device, the other of two nodes if it may have held the device's vote since the two were
   /// last in sync. It may then have acknowledged changes that this node lacks, and one side's changes would be lost.
+  /// With `two_node`, a peer that was only cut off from its storage and can still power this node off.
   [[nodiscard]] std::optional<NodeId> peer_that_may_be_ahead() const;
   /// This partition runs agents although it may not change the configuration: it ignores quorum, or its peer may be
   /// ahead. It stores the attributes that those agents write.
@@ -213,6 +214,8 @@ class Replica {
   Result<std::uint64_t> confirm_fence(const FenceRequest& request, NodeId node, FenceEntry* pending);
   /// Nothing runs on the node, and it is not expected back.
   void take_down(NodeId node);
+  /// Returns whether the other of two nodes can still win the fence race after these devices have fenced it.
+  [[nodiscard]] bool can_still_fence(NodeId peer, const Fenced& fenced) const;
   /// What a successful fence means for its target.
   FenceEffect complete_fence(FenceEntry& entry, NodeId node);
   [[nodiscard]] bool has_rebooted(const FenceEntry& entry, NodeId node) const;
@@ -235,6 +238,8 @@ class Replica {
     confirmed,  ///< an administrator has confirmed that the peer is off, and takes the risk
   };
   Currency currency_ = Currency::unknown;
+  /// See can_still_fence(). Only a node that is alone has one, so it is not part of the shared state.
+  std::optional<NodeId> still_fencing_peer_;
   bool in_sync_ = false;
   /// What a synced member brought with it.
   struct Peer {

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/attributes/transient.hpp"
 #include "resmgr/controller/fence_job.hpp"
@@ -62,6 +63,7 @@ void Replica::track_currency() {
 }
 
 std::optional<NodeId> Replica::peer_that_may_be_ahead() const {
+  if (still_fencing_peer_) return still_fencing_peer_;
   if (currency_ != Currency::unknown || !is_alone_with_arbiter()) return std::nullopt;
   for (const auto& [node, name] : names_)
     if (node != quorum_.members.front()) return node;
@@ -146,6 +148,7 @@ Result<std::uint64_t> Replica::confirm_fence(const FenceRequest& request, NodeId
                             request.at,
                             "a person has confirmed that it is off"};
   auto& entry = pending != nullptr ? *pending : fences_.add({}, ring_.ring.seq);
+  if (still_fencing_peer_ == node) still_fencing_peer_.reset();
   if (peer_that_may_be_ahead()) currency_ = Currency::confirmed;
   entry.record = record;
   entry.victim = {};
@@ -249,6 +252,8 @@ FenceEffect Replica::apply(const Fenced& fenced) {
   record.at = fenced.at;
   if (!fenced.success) record.reason = fenced.reason;
   const auto node = node_of(record.target);
+  if (fenced.success && node && record.action != "on")
+    still_fencing_peer_ = can_still_fence(*node, fenced) ? node : std::nullopt;
   const auto effect = fenced.success && node ? complete_fence(*entry, *node) : FenceEffect::failed;
   review_fences();
   return effect;
@@ -284,11 +289,29 @@ FenceEffect Replica::complete_fence(FenceEntry& entry, NodeId node) {
   return FenceEffect::down;
 }
 
+bool Replica::can_still_fence(NodeId peer, const Fenced& fenced) const {
+  if (!quorum_.two_node || quorum_.members.size() != 1 || is_in_ring(peer) || level() < safe_fencing_level)
+    return false;
+  const auto own_name = name_of(quorum_.members.front()), peer_name = name_of(peer);
+  const auto used = split(fenced.devices, ',');
+  const auto controls_power = [](const fencer::Device& device) { return !device.unfences; };
+  for (const auto& devices : fencer::ways_to(cib_, {peer_name, false, {own_name}}, fenced.at).levels)
+    for (const auto& device : devices)
+      if (controls_power(device) && std::ranges::find(used, device.id) != used.end()) return false;
+  // The peer keeps running, has quorum, and does not know that it was fenced. Only its storage devices will fail.
+  return std::ranges::any_of(
+      fencer::ways_to(cib_, {own_name, false, {peer_name}}, fenced.at).levels,
+      [&](const fencer::Level& devices) { return std::ranges::all_of(devices, controls_power); });
+}
+
 void Replica::take_down(NodeId node) {
   // Two halves share nobody, so neither raises the lineage. But a peer that was in sync with this node has acknowledged
   // nothing since (unfenced_peer()), and its fence decides the race: this configuration outranks its own.
   const bool wins_race = quorum_.two_node && level() >= safe_fencing_level && has_standing(cib_, uuid_of(node));
-  if (wins_race && in_sync_ && !is_in_ring(node)) lineage_ = std::max(lineage_, ring_.ring.seq);
+  // If the peer can still win, the smallest step outranks its present state, but not the lineage that its win would
+  // get.
+  const auto raised = still_fencing_peer_ ? lineage_ + 1 : ring_.ring.seq;
+  if (wins_race && in_sync_ && !is_in_ring(node)) lineage_ = std::max(lineage_, std::min(raised, ring_.ring.seq));
   mark(node, Standing::left);
   attributes::node_state(cib_, uuid_of(node)).remove_child("lrm");
   orphaned_.erase(node);

@@ -82,7 +82,9 @@ void Controller::Impl::advance_shutdown(Turn& turn) {
   if (busy && ((!can_hand_over && !is_syncing) || given_up || stopping_since))
     stop_everything(can_hand_over ? "the cluster could not stop them" : "nobody can take them over", turn);
   const bool recorded = !asked || !has_pending(replica.cib(), replica.uuid_of(self));
-  const bool empty = !busy && local.is_quiet() && recorded && (asked || !can_hand_over);
+  // The next node would not know what the device has done, and would call it again.
+  const bool is_fencing = can_hand_over && fencing.has_called_device(replica);
+  const bool empty = !busy && local.is_quiet() && recorded && !is_fencing && (asked || !can_hand_over);
   const bool in_vain = busy && stop_rounds >= enough_rounds && own_stop.is_over() && local.is_quiet();
   const bool late = turn.now > *shutdown_since + replica.option("shutdown-escalation");
   if (!empty && !in_vain && !late) return;

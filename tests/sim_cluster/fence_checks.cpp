@@ -91,13 +91,14 @@ std::string World::why_healthy(const Host& caller, const Host& target) {
 }
 
 /// Runs when a fence agent reports success to the daemon that started it.
-void World::record_fence(const AgentRun& run, std::uint64_t faults_at_call) {
+void World::record_fence(const Host& caller, const AgentRun& run, std::uint64_t faults_at_call) {
   if (run.resource == "pdu-a") return;  // the level is complete only after pdu-b
   auto& target = hosts_.at(*run.target);
   count("successful fences");
   // Another fault since the call can lose the result, and then the cluster has to fence again.
   const auto is_heard = [&](const Host* node) { return node != &target && hears(*node, target); };
-  if (std::ranges::none_of(nodes_, is_heard)) target.evidence.fenced_at_fault = faults_at_call;
+  // No other node can know of a fence that a node has carried out on itself while it was alone.
+  if (&caller != &target && std::ranges::none_of(nodes_, is_heard)) target.evidence.fenced_at_fault = faults_at_call;
   if (++target.evidence.fences_since_fault >= fence_loop_length && !target.evidence.stop_failed)
     violation(Check::fence_loop, fmt::format("{} was fenced {} times without a new fault", target.name,
                                              target.evidence.fences_since_fault));

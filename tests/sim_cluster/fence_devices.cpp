@@ -75,7 +75,7 @@ void World::call_device(Host& host, RunId id) {
       if (is_recorded) failure_injected_ = true;
       if (failure == Failure::after_action) return exit_agent(host, id, exit_failed);
       if (is_fence && result == exit_ok && call.generation == host.generation) {
-        record_fence(call, faults_at_call);
+        record_fence(host, call, faults_at_call);
         if (planted(PlantedBug::repeated_call)) return call_device(host, id);
       }
       std::string ports;
