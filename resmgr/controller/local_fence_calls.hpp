@@ -16,6 +16,7 @@ class LocalFenceCalls {
   void began(const executor::Operation& operation);
   /// Records the end of a call. Other operations are ignored.
   void ended(const executor::Operation& operation);
+  [[nodiscard]] bool has_open_calls() const { return !calls_.empty(); }
   /// Returns the commands that end the calls which the cluster no longer wants.
   ///
   /// `is_connected` is false if this node has lost the cluster. `is_current` says whether `replica` is current.

@@ -83,7 +83,7 @@ void Controller::Impl::advance_shutdown(Turn& turn) {
     stop_everything(can_hand_over ? "the cluster could not stop them" : "nobody can take them over", turn);
   const bool recorded = !asked || !has_pending(replica.cib(), replica.uuid_of(self));
   // The next node would not know what the device has done, and would call it again.
-  const bool is_fencing = can_hand_over && fencing.has_called_device(replica);
+  const bool is_fencing = can_hand_over && (fencing.has_called_device(replica) || local_fence_calls.has_open_calls());
   const bool empty = !busy && local.is_quiet() && recorded && !is_fencing && (asked || !can_hand_over);
   const bool in_vain = busy && stop_rounds >= enough_rounds && own_stop.is_over() && local.is_quiet();
   const bool late = turn.now > *shutdown_since + replica.option("shutdown-escalation");

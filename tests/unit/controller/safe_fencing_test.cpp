@@ -236,6 +236,21 @@ TEST_CASE("an agent whose fence has ended without it is killed when its target i
   CHECK(cluster.count("kill the fence agent") == 1);
 }
 
+TEST_CASE("a node does not shut down before the fence device that it has called answers") {
+  TestCluster cluster(5);
+  cluster.connect({{1, 2, 3, 4}, {5}});
+  cluster.pass(4s);
+  REQUIRE(cluster.fence_calls.size() == 1);
+  const auto leaver = cluster.fence_calls.front().runner;
+  cluster.input(leaver, ShutdownRequested{});
+  cluster.pass(10s);
+  CHECK_FALSE(cluster.nodes[leaver].exited);
+  cluster.answer_fence(true);
+  cluster.pass(10s);
+  CHECK(cluster.nodes[leaver].exited);
+  CHECK(cluster.count("reboot") == 1);
+}
+
 TEST_CASE("an attribute that was set for a stopped node survives, even if that node first runs alone") {
   TestCluster cluster(3, {{"stonith-enabled", "false"}});
   cluster.power_off(3);
