@@ -65,7 +65,7 @@ test-sanitizers: deps-tests
 check-platforms: deps-platforms
 	@tests/platforms/run $(SUITES)
 
-# The installed programs do not need the checkout. A PAM file that exists already is kept.
+# The installed programs do not need the checkout. An existing PAM file is kept.
 # If relevo-hostd.service was linked with `systemctl link`, the unit of its helper is linked too.
 install: programs
 	@cmake --install $(BUILD) --prefix $(PREFIX) --strip >/dev/null

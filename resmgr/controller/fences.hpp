@@ -33,7 +33,7 @@ struct FenceEntry {
   bool planned = false;
   /// A device has been told to fence the target. From then on the fence may take effect at any moment.
   bool dispatched = false;
-  /// What ran on the target when the fence was dispatched. That incarnation is not admitted again.
+  /// The target's incarnation when the fence was dispatched. It is not admitted again.
   Incarnation victim{};
 
   /// Pending, and meant to take the target down rather than to unfence it.

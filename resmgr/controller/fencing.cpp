@@ -33,7 +33,7 @@ std::vector<Message> Fencing::perform(const Replica& replica, Instant now, WallT
   });
   if (!replica.may_fence()) {
     // The jobs stay, because a device that was called may still answer. With an arbiter, quorum goes for a moment when
-    // the fence takes effect: beginning anew would power the target off twice.
+    // the fence takes effect: starting again would power the target off twice.
     for (auto& [number, task] : tasks_) task.suspended = true;
     return {};
   }
@@ -42,7 +42,7 @@ std::vector<Message> Fencing::perform(const Replica& replica, Instant now, WallT
     if (!is_mine(replica, entry)) continue;
     const auto known = tasks_.find(entry.number);
     if (known == tasks_.end() && entry.returned) {
-      // The node that was carrying it out is gone, and nobody knows how far it came.
+      // The node that was carrying it out is gone, and its progress is unknown.
       messages.emplace_back(Fenced{entry.number, false, "", "", target_has_returned, wall});
       continue;
     }

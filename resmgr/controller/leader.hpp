@@ -26,7 +26,7 @@ class Leader {
   void reset(const Replica& replica, bool newcomer, Instant now);
   void on_departure(const Replica& replica, NodeId node, Standing standing, Instant now);
   /// This partition may act from now on. The arbiter decides some time after the split, and those who lose only then
-  /// stop what they have: the guard time begins anew. `regained`: it had lost quorum for certain, so the other nodes
+  /// stop what they have: the guard time restarts. `regained`: it had lost quorum for certain, so the other nodes
   /// may be about to return, too.
   void on_quorum(bool regained, Instant now);
   void set_grace(const FailureGrace& grace) { grace_ = grace; }

@@ -67,7 +67,7 @@ void Leader::on_fenced(const Replica& replica, const FenceEntry& entry, FenceEff
     if (verdict != transition::Verdict::expected) dirty_ = true;
     return;
   }
-  // Nobody waits for it: a person's, or an older plan's. Starts on its target may have been held back for it.
+  // It was an administrator's fence or an older plan's. Starts on its target may have been held back for it.
   if (verdict == transition::Verdict::foreign) return on_change();
   auto& failing = failing_[target];
   ++failing.times;

@@ -14,7 +14,7 @@ namespace relevo::controller {
 
 struct LimitViolation {
   std::string nodes;  ///< where the resource is or may be active (or promoted), separated by commas
-  /// A probe has found it there. That result may have been ordered after the plan was made, so it is no bug.
+  /// A probe has found it there. That result may have been ordered after the plan was made, so it is not a bug.
   bool found_by_probe = false;
 };
 

@@ -40,7 +40,7 @@ enum class FenceEffect {
   failed,
   down,       ///< nothing runs there
   let_in,     ///< switched on, or allowed to take part
-  outdated,   ///< it has worked, but the node has joined since it was asked for: what runs there now is not known by it
+  outdated,   ///< it succeeded, but the node has rejoined since, so it proves nothing about the node now
   cancelled,  ///< the node returned before any device had run
 };
 
@@ -233,7 +233,7 @@ class Replica {
   /// What this node knows about its copy when it is alone with the arbiter. It is not replicated.
   enum class Currency : std::uint8_t {
     unknown,    ///< the peer may have gone on alone
-    shared,     ///< in sync with the peer, and nobody else can have had the arbiter's vote since
+    shared,     ///< in sync with the peer, and no other node can have had the arbiter's vote since
     newest,     ///< this node went on alone from `shared`, so the peer cannot have
     confirmed,  ///< an administrator has confirmed that the peer is off, and takes the risk
   };

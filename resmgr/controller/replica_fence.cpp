@@ -34,7 +34,7 @@ std::optional<NodeId> Replica::unfenced_peer() const {
     if (node == quorum_.members.front() || is_member(node)) continue;
     const auto uuid = uuid_of(node);
     const bool may_be_active = has_standing(cib_, uuid) ? standing(cib_, uuid) != Standing::left : unseen_may_act;
-    // Without a device the wait would never end, and nobody could add one.
+    // Without a device the wait would never end, and no device could be added.
     if (may_be_active && has_fence_device(cib_)) return node;
   }
   return std::nullopt;
@@ -49,7 +49,7 @@ bool Replica::is_alone_with_arbiter() const {
 
 void Replica::track_currency() {
   if (!quorum_.quorate) {
-    // While the vote is in doubt, the arbiter gives it to nobody else.
+    // While the vote is in doubt, the arbiter gives it to no other node.
     if (!quorum_.in_doubt && currency_ == Currency::shared) currency_ = Currency::unknown;
     return;
   }
@@ -208,7 +208,7 @@ void Replica::review_fences() {
     auto* entry = fences_.pending(name);
     if (entry == nullptr || entry->dispatched || !entry->threatens_target()) continue;
     if (!entry->planned) {
-      // An administrator's fence goes on when its target returns. Whoever waits for it needs an outcome.
+      // An administrator's fence continues when its target returns. The waiting client needs an outcome.
       entry->returned = false;
       if (!has_lost_quorum) continue;
       entry->record.state = model::FenceState::failed;
@@ -305,7 +305,7 @@ bool Replica::can_still_fence(NodeId peer, const Fenced& fenced) const {
 }
 
 void Replica::take_down(NodeId node) {
-  // Two halves share nobody, so neither raises the lineage. But a peer that was in sync with this node has acknowledged
+  // Two halves share no node, so neither raises the lineage. But a peer that was in sync with this node has acknowledged
   // nothing since (unfenced_peer()), and its fence decides the race: this configuration outranks its own.
   const bool wins_race = quorum_.two_node && level() >= safe_fencing_level && has_standing(cib_, uuid_of(node));
   // If the peer can still win, the smallest step outranks its present state, but not the lineage that its win would

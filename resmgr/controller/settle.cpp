@@ -76,7 +76,7 @@ std::optional<Instant> Controller::Impl::waits_for_others(Instant now) const {
   // The plan would stop the resources that need quorum, and those are kept for the grace period.
   if (runs_exempt && grace.is_running(now)) return grace.end();
   if (has_acted || !(runs_exempt || replica.ignores_quorum())) return std::nullopt;
-  // Nodes that boot together should not each start the same address. Nobody is fenced, so a short wait is enough.
+  // Nodes that boot together should not each start the same address. No node is fenced, so a short wait is enough.
   const auto deadtime = replica.option("dc-deadtime");
   const auto ends = started_at + (runs_exempt ? std::min<Duration>(deadtime, std::chrono::seconds(4)) : deadtime);
   return now < ends ? std::optional(ends) : std::nullopt;

@@ -32,7 +32,7 @@ class SyncRound {
   /// All that count have spoken.
   [[nodiscard]] bool is_complete() const;
   /// Whose image is awaited: the greatest (lineage, version), then who has called a fence device, then who may act,
-  /// then the lowest member. Nobody while all that have spoken lost their copies.
+  /// then the lowest member. None if every member that has spoken has lost its copy.
   [[nodiscard]] std::optional<groups::Member> chosen() const;
   /// The lowest level of those that have spoken.
   [[nodiscard]] std::uint8_t level() const;

@@ -83,7 +83,7 @@ class LimitCheck {
     }
   }
 
-  /// Returns where the instance enters the role in this plan. Repeating a pending operation is no arrival.
+  /// Returns where the instance enters the role in this plan. Repeating a pending operation does not count.
   [[nodiscard]] std::optional<Occupant> arrival_of(InstanceIndex i, Role role) const {
     const Course& course = courses_[role == Role::promoted ? promoted_state(i) : running_state(i)];
     if (!course.begins && !course.moves) return std::nullopt;

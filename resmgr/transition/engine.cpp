@@ -283,7 +283,7 @@ Verdict Engine::on_shutdown(const std::string& node) {
 
 Verdict Engine::on_fenced(const std::string& node, bool on, bool success) {
   // A node has one pending fence at a time. A fence that was fired during its unfencing, or the reverse, has not begun,
-  // and would wait for ever for an outcome of its own.
+  // and would wait forever for an outcome of its own.
   auto verdict = Verdict::foreign;
   for (auto it = flights_.begin(); it != flights_.end();) {
     const auto flight = it++;

@@ -10,7 +10,7 @@ using executor::ocf_not_running;
 using executor::ocf_ok;
 using executor::ocf_promoted;
 
-/// An agent that hangs gives up after this time, if nobody has killed it.
+/// An agent that hangs gives up after this time, unless it has been killed.
 constexpr Duration hang_time = 10min;
 
 }  // namespace
@@ -101,7 +101,7 @@ void World::end_operation(Host& host, RunId id, bool succeeds) {
   const bool possible = (!activates || has_storage_access(host)) &&
                         (run.action == "start" || run.action == "stop" || host.services[run.resource].running);
   succeeds = succeeds && possible;
-  // A start or promote that fails may have done its work all the same.
+  // A start or promote that fails may still have taken effect.
   apply_operation(host, run, succeeds || (activates && possible && rng_.chance(1, 2)));
   // No cluster can cope with a stop that falsely reports success, so only a start reports that.
   const bool misreports = (succeeds || run.action == "start") && fails(scenario_.agents.wrong_result);

@@ -118,7 +118,7 @@ void World::remove_node(Host& host) {
   record_fault("node removed", &host);
   count("nodes removed");
   host.evidence.just_added = false;
-  host.broken = true;  // nobody starts the cluster there again
+  host.broken = true;  // the cluster is not started there again
   request(host, controller::StopRequest{});
   wait_for([&host] { return host.process ? host.name + " does not finish its shutdown" : ""; });
   if (failed()) return;

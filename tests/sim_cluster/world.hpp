@@ -187,7 +187,7 @@ class World {
   std::string harmless_fault_;     ///< the short disturbance that must cause no stop; empty outside such an episode
 };
 
-/// The lifetime of a virtual IP that nobody renews.
+/// The lifetime of a virtual IP that is not renewed.
 inline constexpr Duration address_lease = 2s;
 /// The other nodes cannot tell the death of a process from the loss of its host if both happen within this time.
 inline constexpr Duration simultaneous_within = 700ms;

@@ -1,4 +1,4 @@
-"""The resource manager dies and restarts, with fencing on: nothing runs twice, nothing is disturbed, nobody is fenced."""
+"""The resource manager dies and restarts, with fencing on: nothing runs twice, nothing is disturbed, no node is fenced."""
 import json
 import os
 import re
