@@ -305,7 +305,7 @@ bool Replica::can_still_fence(NodeId peer, const Fenced& fenced) const {
 }
 
 void Replica::take_down(NodeId node) {
-  // Two halves share no node, so neither raises the lineage. But a peer that was in sync with this node has acknowledged
+  // Two halves share no node, so neither raises the lineage. But a peer that was in sync with this one has acknowledged
   // nothing since (unfenced_peer()), and its fence decides the race: this configuration outranks its own.
   const bool wins_race = quorum_.two_node && level() >= safe_fencing_level && has_standing(cib_, uuid_of(node));
   // If the peer can still win, the smallest step outranks its present state, but not the lineage that its win would
