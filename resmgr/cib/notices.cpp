@@ -7,6 +7,13 @@
 
 namespace relevo::cib {
 
+std::string repeating_plan_text(std::string_view action) {
+  return fmt::format(
+      "the cluster repeats the {} without progress. Check whether that agent changes an attribute or the "
+      "configuration in each call",
+      action);
+}
+
 bool has_notice(const Document& cib, std::string_view notice) {
   for (auto state : cib.section("status").children("node_state"))
     for (auto pair : state.child("transient_attributes").child("instance_attributes").children("nvpair"))
@@ -30,6 +37,7 @@ std::vector<std::string> notices(const Document& cib) {
             fmt::format("the resource manager on {} is in safe mode: {}. It keeps resources running, but it does not "
                         "plan, fence or send alerts. Run 'relevo undo' or correct the configuration",
                         node, value));
+      if (name == repeating_plan_notice) all.push_back(repeating_plan_text(value));
       if (name == apart_notice)
         all.push_back(fmt::format(
             "changes that {0} took while it was apart from the others were not kept: they are in {1} beside its "

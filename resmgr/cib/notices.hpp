@@ -22,6 +22,11 @@ inline constexpr std::string_view alert_notice = "relevo-alerts";
 /// Set while the node's resource manager is in safe mode after repeated crashes. Its value is the cause.
 inline constexpr std::string_view safe_mode_notice = "relevo-safe-mode";
 
+/// Set by the DC while its plan repeats without progress. Its value names the action that is repeated.
+inline constexpr std::string_view repeating_plan_notice = "relevo-repeating-plan";
+/// Returns the warning about a repeated action, for the log and the status.
+[[nodiscard]] std::string repeating_plan_text(std::string_view action);
+
 /// Returns whether any node has set that notice.
 [[nodiscard]] bool has_notice(const Document& cib, std::string_view notice);
 

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "common/xml/tree.hpp"
+#include "resmgr/attributes/private.hpp"
 #include "resmgr/attributes/transient.hpp"
 #include "resmgr/cib/notices.hpp"
 #include "resmgr/controller/history.hpp"
@@ -51,7 +52,8 @@ Alerting::Seen Alerting::see(const cib::Document& cib, std::string_view self) {
     if (name != self) continue;
     seen.id = id;
     for (const auto& attribute : attributes::transient_names(cib, id, ""))
-      seen.attributes.emplace(attribute, attributes::transient(cib, id, attribute).value_or(""));
+      if (!attributes::is_private_name(attribute))
+        seen.attributes.emplace(attribute, attributes::transient(cib, id, attribute).value_or(""));
   }
   return seen;
 }

@@ -40,7 +40,7 @@ Duration Controller::earliest_takeover() const {
 
 Snapshot Controller::Impl::snapshot() const {
   Snapshot s;
-  s.cib = cib_for_clients();
+  add_cib(s);
   s.local_node = name;
   if (const auto first = replica.leader(); synced && first) s.dc = replica.name_of(first->node);
   const bool is_old = !connected || (!synced && !why_cut_off.empty());

@@ -25,6 +25,7 @@
 #include "resmgr/controller/requests.hpp"
 #include "resmgr/controller/safe_mode.hpp"
 #include "resmgr/controller/sync.hpp"
+#include "resmgr/controller/ticket_revocations.hpp"
 
 namespace relevo::controller {
 
@@ -143,8 +144,12 @@ struct Controller::Impl {
   void serve_own_attributes(Turn&);
   void answer_without_cluster(Turn&);
   void reconcile_attributes(const Image& image);
-  /// Returns the CIB, including the local attribute writes that the cluster has not applied yet.
-  [[nodiscard]] std::string cib_for_clients() const;
+  /// Decides whether a client's write is stored as a private attribute, and changes its name accordingly.
+  void choose_visibility(AttributeRequest& write) const;
+  /// Sets the CIB and the private attributes, including the local writes that the cluster has not applied yet.
+  void add_cib(Snapshot& snapshot) const;
+  /// Logs an action that the DC repeats without progress, and shows it in the status.
+  void report_repeating_plan(Turn&);
 
   // ---- safe mode (safe_mode.cpp)
   void start_safe_mode(std::optional<CrashLoop> loop, Turn&);
@@ -211,6 +216,7 @@ struct Controller::Impl {
   bool alert_trouble_told = false;
   Assembler assembler;
   OwnAttributes own_attributes;
+  TicketRevocations revocations;  ///< made on this node since it last could change the CIB
   SafeMode safe_mode;
   std::set<std::uint64_t> refused_fences;  ///< entries that were answered in safe mode since the last sync
   cib::Version configuration_version;      ///< of the replica, updated before anything evaluates it

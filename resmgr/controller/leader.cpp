@@ -69,6 +69,7 @@ std::string text_of(const planner::Placement& p) {
 
 void Leader::reset(const Replica& replica, bool newcomer, Instant now) {
   engine_.clear();
+  repeated_.clear();
   unordered_.clear();
   dirty_ = true;
   idle_told_.reset();
@@ -148,6 +149,7 @@ void Leader::on_result(const OpResult& message, bool unexpected, Instant) {
   const auto verdict =
       engine_.on_result(op.resource, message.node, op.task, op.interval, result.rc, executed, op.transition_key);
   if (unexpected || verdict != transition::Verdict::expected) dirty_ = true;
+  if (is_failure(result)) repeated_.on_failure(op.resource);
   if (executor::ends_recurring(op.task)) drop_recurring(op.resource, message.node);
 }
 
@@ -247,6 +249,7 @@ void Leader::tell_idle(const Replica& replica, bool acting, Duties& duties) {
   if (!settled || !guarded_before_.empty() || replica.is_idle() || idle_told_ == replica.position()) return;
   if (engine_.state() == transition::State::running || replica.has_pending()) return;
   idle_told_ = replica.position();
+  repeated_.clear();
   duties.messages.emplace_back(Idle{replica.position()});
 }
 
@@ -318,6 +321,7 @@ void Leader::fire(const Replica& replica, Instant now, WallTime wall, Duties& du
           duties.messages.emplace_back(FencePlanned{fence_of(action, replica.name_of(by), wall)});
         continue;
       }
+      repeated_.on_fired(action);
       auto operation = operation_of(firing, by, replica.lineage());
       unordered_.insert(operation.transition_key);
       duties.messages.emplace_back(OpRequest{action.node, wall, std::move(operation)});

@@ -11,6 +11,7 @@
 #include "common/base/failure_grace.hpp"
 #include "common/base/time.hpp"
 #include "resmgr/controller/messages.hpp"
+#include "resmgr/controller/repeated_actions.hpp"
 #include "resmgr/controller/replica.hpp"
 #include "resmgr/planner/planner.hpp"
 #include "resmgr/transition/engine.hpp"
@@ -64,6 +65,8 @@ class Leader {
   [[nodiscard]] std::optional<Instant> next_deadline() const;
   /// The absent nodes that are given a grace period, each with its end. Nothing is planned while there are any.
   [[nodiscard]] std::map<NodeId, Instant> suspects(const Replica& replica, Instant now) const;
+  /// Returns an action that plan after plan has sent without progress.
+  [[nodiscard]] std::optional<std::string> repeating_action() const { return repeated_.repeating(); }
 
  private:
   struct Absent {
@@ -108,6 +111,7 @@ class Leader {
   void tell_plan(const planner::Plan& plan, Duties& duties);
 
   transition::Engine engine_;
+  RepeatedActions repeated_;
   FailureGrace grace_;
   /// Transition keys of the requests that were sent and have not been ordered. The CIB does not show them yet.
   std::set<std::string> unordered_;

@@ -21,6 +21,9 @@ inline constexpr std::uint8_t fencing_level = 2;
 /// From this one on, a pending fence can be cancelled, a fenced process stays out, a device's status counts as proof,
 /// and a node without quorum has a grace period.
 inline constexpr std::uint8_t safe_fencing_level = 3;
+/// From this one on, a private attribute does not count as an update of the CIB, and a ticket can be revoked without
+/// quorum.
+inline constexpr std::uint8_t private_attributes_level = 3;
 
 /// A transient node attribute.
 struct AttributeValue {

@@ -46,6 +46,7 @@ Error no_quorum_error(const Replica& replica) {
 void Controller::Impl::on(ClientRequest&& input, Turn& turn) {
   const auto connection = input.connection;
   const auto id = input.id;
+  if (auto* attribute = std::get_if<AttributeRequest>(&input.request)) choose_visibility(*attribute);
   if (auto ok = check_text(input.request); !ok) return reply(connection, id, ok.error(), turn);
   const auto command = [&](auto&& what) {
     commands.add(connection, id, Command{instance, 0, std::forward<decltype(what)>(what)},
@@ -60,6 +61,13 @@ void Controller::Impl::on(ClientRequest&& input, Turn& turn) {
     if (auto ok = cib::check_limits(replica.cib(), apply->change); !ok) {
       const bool may_be_stale = !synced && ok.error().kind != ErrorKind::invalid;
       return reply(connection, id, may_be_stale ? membership_is_changing() : ok.error(), turn);
+    }
+    if (const auto revoked = synced ? replica.revocations_without_votes(apply->change) : TicketRevocations{};
+        !revoked.empty()) {
+      for (const auto& [ticket, states] : revoked)
+        revocations.try_emplace(ticket, states).first->second.after = states.after;
+      return commands.add(connection, id, Command{instance, 0, std::move(apply->change)},
+                          turn.now + settings.request_limit, false);
     }
     if (synced && replica.takes_only_attributes() && !changes_only_attributes(replica.cib(), apply->change))
       return reply(connection, id, no_quorum_error(replica), turn);
@@ -107,6 +115,10 @@ void Controller::Impl::send_commands(Turn& turn) {
     turn.out.replies.push_back(std::move(late));
   }
   if (!synced) return;
+  if (!revocations.empty() && replica.may_change())
+    if (auto lost = lost_revocations(replica.cib(), std::exchange(revocations, {})); !lost.empty())
+      commands.add(nobody, 0, Command{instance, 0, cib::Change{std::move(lost), name, "crm_ticket", "root", turn.wall}},
+                   turn.now + settings.request_limit, false);
   const bool takes_attributes = replica.takes_only_attributes();
   if (!replica.quorum().quorate) {
     // Nothing else would come of sending it: every member refuses it where it is ordered. During the grace period it

@@ -41,12 +41,17 @@ void Controller::Impl::on(groups::GroupMessage&& input, Turn& turn) {
 
 void Controller::Impl::heard(const groups::Member& from, Command&& m, Turn& turn) {
   if (!synced) return;  // its sender sends it again after the sync
+  const auto version = replica.cib().version();
   auto outcome = replica.apply(m, from.node);
   const auto* attribute = std::get_if<AttributeRequest>(&m.what);
-  if (attribute != nullptr && attribute->delay.count() > 0)
-    leader.on_change(turn.now, attribute->delay);
-  else
-    leader.on_change();
+  // A write that leaves the CIB as it was causes no plan. Agents write in notifications, which a new plan repeats.
+  const bool is_write = attribute != nullptr || std::holds_alternative<cib::Change>(m.what);
+  if (!is_write || replica.cib().version() != version) {
+    if (attribute != nullptr && attribute->delay.count() > 0)
+      leader.on_change(turn.now, attribute->delay);
+    else
+      leader.on_change();
+  }
   if (outcome.configuration_changed) configuration_changed();
   if (attribute != nullptr) confirm_stored(turn);  // it may tell of a disk
   if (const auto* cleaned = std::get_if<Cleaned>(&outcome.answer))

@@ -13,6 +13,7 @@
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/controller/messages.hpp"
 #include "resmgr/controller/status.hpp"
+#include "resmgr/controller/ticket_revocations.hpp"
 
 namespace relevo::controller {
 
@@ -136,6 +137,8 @@ class Replica {
   /// This partition runs agents although it may not change the configuration: it ignores quorum, or its peer may be
   /// ahead. It stores the attributes that those agents write.
   [[nodiscard]] bool takes_only_attributes() const;
+  /// If this partition may not change the CIB but accepts that change because it only revokes tickets: those tickets.
+  [[nodiscard]] TicketRevocations revocations_without_votes(const cib::Change& change) const;
   /// The votes are there only because of nodes that came with an empty disk: somebody who is away may know changes that
   /// nobody here does, and what is changed now would be lost when he is back.
   [[nodiscard]] bool misses_memory() const;

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "common/xml/tree.hpp"
+#include "resmgr/attributes/private.hpp"
 #include "resmgr/attributes/transient.hpp"
 #include "resmgr/controller/attribute_changes.hpp"
 #include "resmgr/controller/history.hpp"
@@ -84,8 +85,13 @@ CommandOutcome Replica::apply(const Command& command, NodeId from) {
   return outcome;
 }
 
+TicketRevocations Replica::revocations_without_votes(const cib::Change& change) const {
+  return may_change() || level() < private_attributes_level ? TicketRevocations{} : revoked_tickets(cib_, change);
+}
+
 Answer Replica::run(const cib::Change& change, bool& configuration_changed) {
-  if (!may_change() && !(takes_only_attributes() && changes_only_attributes(cib_, change))) {
+  if (!may_change() && !(takes_only_attributes() && changes_only_attributes(cib_, change)) &&
+      revocations_without_votes(change).empty()) {
     return Error{misses_memory()   ? std::string(missing_memory)
                  : unfenced_peer() ? fmt::format("{} is lost and has not been fenced yet", name_of(*unfenced_peer()))
                  : quorum_.quorate ? "not enough resource managers are in the cluster to keep a change safe"
@@ -143,7 +149,7 @@ Answer Replica::run(const AttributeRequest& attribute) {
   const auto name = model::readable(attribute.name);
   const bool changed = attribute.value ? attributes::set_transient(cib_, uuid, name, model::readable(*attribute.value))
                                        : attributes::remove_transient(cib_, uuid, name);
-  if (changed) touch();
+  if (changed && !(attributes::is_private_name(name) && level() >= private_attributes_level)) touch();
   return Done{};
 }
 

@@ -19,9 +19,10 @@ Error in_doubt(const std::string& why) {
           ErrorKind::timeout};
 }
 
-void PendingCommands::add(ConnectionId connection, std::uint64_t request, Command command, Instant deadline) {
+void PendingCommands::add(ConnectionId connection, std::uint64_t request, Command command, Instant deadline,
+                          bool needs_votes) {
   command.id = 0;
-  pending_.push_back({connection, request, std::move(command), false, std::nullopt, deadline});
+  pending_.push_back({connection, request, std::move(command), false, std::nullopt, deadline, needs_votes});
 }
 
 std::vector<Command> PendingCommands::take_unsent(bool with_changes) {
@@ -32,7 +33,7 @@ std::vector<Command> PendingCommands::take_unsent(bool with_changes) {
   std::vector<Command> commands;
   for (auto& pending : pending_) {
     if (pending.sent) continue;
-    const bool waits = !with_changes && is_change(pending.command);
+    const bool waits = !with_changes && is_change(pending.command) && pending.needs_votes;
     if (waits && pending.was_sent()) break;
     if (waits) continue;
     if (!pending.was_sent()) pending.command.id = ++last_id_;
@@ -86,7 +87,12 @@ std::vector<Reply> PendingCommands::expire(Instant now) {
 }
 
 std::vector<Reply> PendingCommands::refuse_changes(const Error& error) {
-  return take([](const Pending& p) { return !p.sent && is_change(p.command); },
+  return take([](const Pending& p) { return !p.sent && is_change(p.command) && p.needs_votes; },
+              [&](const Pending& p) { return p.was_sent() ? in_doubt(error.message) : error; });
+}
+
+std::vector<Reply> PendingCommands::refuse_unsent(const Error& error) {
+  return take([](const Pending& p) { return !p.sent; },
               [&](const Pending& p) { return p.was_sent() ? in_doubt(error.message) : error; });
 }
 

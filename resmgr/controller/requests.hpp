@@ -23,12 +23,13 @@ class PendingCommands {
     bool sent = false;                    ///< since the last sync
     std::optional<cib::Version> applied;  ///< the configuration version that has to be on every disk
     Instant deadline;
+    bool needs_votes = true;  ///< false for a change of the CIB that any partition accepts
     /// At least once: whoever has it may go on without this node.
     [[nodiscard]] bool was_sent() const { return command.id != 0; }
   };
 
   /// Takes a client's command.
-  void add(ConnectionId connection, std::uint64_t request, Command command, Instant deadline);
+  void add(ConnectionId connection, std::uint64_t request, Command command, Instant deadline, bool needs_votes = true);
   /// Those to be multicast now, in order; they count as sent. Changes of the CIB only when there are votes for them.
   [[nodiscard]] std::vector<Command> take_unsent(bool with_changes);
   /// After a sync: what was sent and not applied is to be sent again; what was applied must be confirmed again.
@@ -46,6 +47,8 @@ class PendingCommands {
   /// Changes of the CIB that are not on their way: there is no quorum for them. Those that were sent before the quorum
   /// went are answered with doubt instead.
   [[nodiscard]] std::vector<Reply> refuse_changes(const Error& error);
+  /// Answers every command that is not on its way, of any kind, as refuse_changes() does.
+  [[nodiscard]] std::vector<Reply> refuse_unsent(const Error& error);
   /// Removes and returns the writes of that node's transient attributes, oldest first.
   [[nodiscard]] std::vector<Pending> take_attribute_writes(const std::string& node);
   /// Answers all writes of transient attributes with the error.

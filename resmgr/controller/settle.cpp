@@ -30,6 +30,7 @@ void Controller::Impl::settle(Turn& turn) {
   join_when_ready(turn);
   watch_round(turn);
   forgive_cables(turn);
+  report_repeating_plan(turn);
   serve_own_attributes(turn);
   send_commands(turn);
   lead(turn);

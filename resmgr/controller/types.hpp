@@ -14,6 +14,7 @@
 #include "common/base/view.hpp"
 #include "membership/groups/types.hpp"
 #include "resmgr/alerts/calls.hpp"
+#include "resmgr/attributes/private.hpp"
 #include "resmgr/cib/apply.hpp"
 #include "resmgr/executor/operation.hpp"
 #include "resmgr/model/fence.hpp"
@@ -122,6 +123,8 @@ struct AttributeRequest {
   /// Resources are placed anew only after this time, with what else has changed by then: several nodes that lose the
   /// same thing are judged together.
   std::chrono::milliseconds delay{0};
+  /// A new attribute is to be private. The node that takes the request turns this into a name, so it is not sent.
+  bool is_private = false;
 };
 /// Answered with the record of what came of it.
 struct FenceRequest {
@@ -197,6 +200,7 @@ struct Snapshot {
   std::string cib, local_node, dc, quorum_reason;
   bool quorate = false, synced = false, idle = false;
   std::vector<model::Fence> fences{};
+  std::vector<attributes::PrivateAttribute> private_attributes{};  ///< only tools that ask for them read these
 };
 struct Cleaned {
   struct Item {

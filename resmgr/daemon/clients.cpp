@@ -40,6 +40,7 @@ Result<controller::Request> request_from(const json& value, uid_t uid) {
     controller::AttributeRequest request{text_of(value, "node"), text_of(value, "name"), std::nullopt};
     if (request.name.empty()) return fail(ErrorKind::invalid, "an attribute needs a name");
     if (value.contains("value") && value["value"].is_string()) request.value = text_of(value, "value");
+    request.is_private = flag_of(value, "private");
     if (const auto delay = value.find("delay_ms"); delay != value.end() && delay->is_number_unsigned())
       request.delay = std::min(std::chrono::milliseconds(delay->get<std::uint32_t>()), controller::longest_delay);
     return request;
@@ -60,8 +61,11 @@ Result<controller::Request> request_from(const json& value, uid_t uid) {
 }
 
 json snapshot_json(controller::Snapshot s) {
-  return to_json(Snapshot{std::move(s.cib), std::move(s.local_node), std::move(s.dc), s.quorate,
-                          std::move(s.quorum_reason), s.synced, s.idle, std::move(s.fences)});
+  auto out = to_json(Snapshot{std::move(s.cib), std::move(s.local_node), std::move(s.dc), s.quorate,
+                              std::move(s.quorum_reason), s.synced, s.idle, std::move(s.fences)});
+  for (const auto& [node, name, value] : s.private_attributes)
+    out["private_attributes"].push_back({{"node", node}, {"name", name}, {"value", value}});
+  return out;
 }
 
 struct AnswerWriter {

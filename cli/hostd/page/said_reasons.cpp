@@ -241,6 +241,9 @@ std::span<const Sentence> said_of_reasons() {
       {"not_kept",
        "changes that {node} took while it was apart from the others were not kept: they are in {file*} beside its "
        "cib.xml; 'crm_attribute -N {name} -l reboot -n {notice} -D' ends this notice"},
+      {"repeating_plan",
+       "the cluster repeats the {action*} without progress. Check whether that agent changes an attribute or the "
+       "configuration in each call"},
       {"probe_refused",
        "{resource} cannot run on {node}: its agent reports '{reason*}'. Correct that, then run 'pcs resource refresh"
        " {again}'"},

@@ -69,7 +69,7 @@ TEXT = r'"(?:[^"\\\n]|\\.)*"'
 TEXTS = re.compile(rf"{TEXT}(?:\s*{TEXT})*")
 ROW = re.compile(rf'\{{"(\w+)",\s*({TEXT}(?:\s*{TEXT})*)\}}')
 TROUBLE = re.compile(r'trouble\("(\w+)"|\{"id", (?:\w+ \? )?"(\w+)"(?: : "(\w+)")?\}')
-WARNING = re.compile(rf'(?:push_back\(|return(?= fmt::format\(\s*"an earlier))\s*fmt::format\(\s*({TEXT}(?:\s*{TEXT})*)')
+WARNING = re.compile(rf'(?:push_back\(|return(?= fmt::format\(\s*"(?:an earlier|the cluster repeats)))\s*fmt::format\(\s*({TEXT}(?:\s*{TEXT})*)')
 COMMENT = re.compile(r"(?m)^\s*(?:///?[^\n]*|#include[^\n]*)$|(?<=[;{},)])\s+//[^\n]*$")
 
 

@@ -1,9 +1,11 @@
 relevo_test(controller ALONE SOURCES messages_test.cpp history_test.cpp sync_test.cpp replica_test.cpp disks_test.cpp trail_test.cpp controller_test.cpp leaving_test.cpp cables_test.cpp delay_test.cpp fence_test.cpp fences_test.cpp telling_test.cpp
   safe_fencing_test.cpp limits_test.cpp
   DEPS relevo_resmgr_controller)
+relevo_test(agent_requests SOURCES agent_requests_test.cpp DEPS relevo_resmgr_controller)
 relevo_test(start_backoff SOURCES start_backoff_test.cpp DEPS relevo_resmgr_controller)
 relevo_test(resmgr_files SOURCES files_test.cpp DEPS relevo_resmgr_daemon)
 relevo_test(resmgr_protocol SOURCES protocol_test.cpp DEPS relevo_resmgr_client)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   target_compile_options(test_controller PRIVATE -Wno-maybe-uninitialized)
+  target_compile_options(test_agent_requests PRIVATE -Wno-maybe-uninitialized)
 endif()
