@@ -1,17 +1,20 @@
 // Options as getopt_long reads them; see arguments.hpp.
 #include "cli/lowlevel/arguments.hpp"
 
+#include <algorithm>
+
 #include "common/base/text.hpp"
 
 namespace relevo::cli::lowlevel {
 namespace {
 
 Result<const Option*> find_long(const std::string& name, const std::vector<Option>& options) {
+  for (const auto& option : options)
+    if (option.name == name) return &option;
   const Option* found = nullptr;
   for (const auto& option : options) {
-    if (option.name == name) return &option;
     if (!option.name.starts_with(name)) continue;
-    if (found != nullptr)
+    if (found != nullptr && found->key() != option.key())
       return fail(ErrorKind::invalid, "option '--{}' may be --{} or --{}", name, found->name, option.name);
     found = &option;
   }
@@ -36,6 +39,11 @@ int Arguments::count(const std::string& name) const {
 std::string Arguments::value(const std::string& name, const std::string& fallback) const {
   const auto found = values_.find(name);
   return found == values_.end() ? fallback : found->second.back();
+}
+
+std::string Arguments::last_of(const std::vector<std::string>& names) const {
+  const auto found = std::find_first_of(order_.rbegin(), order_.rend(), names.begin(), names.end());
+  return found == order_.rend() ? std::string() : *found;
 }
 
 Status Arguments::take_long(const std::vector<std::string>& args, std::size_t& at, const std::vector<Option>& options) {

@@ -16,6 +16,9 @@ struct Option {
   std::string name;       ///< long name; what Arguments knows it by
   bool has_value = false;
   bool may_lack_value = false;  ///< as GLib reads them: the next word is its value unless that begins with '-'
+  std::string alias_of{};       ///< this is another name of that option
+  /// Returns the name under which Arguments stores the option.
+  [[nodiscard]] const std::string& key() const { return alias_of.empty() ? name : alias_of; }
 };
 
 /// What stood on the command line. Of an option given twice the last value counts.
@@ -29,6 +32,8 @@ class Arguments {
     const auto found = values_.find(name);
     return found == values_.end() ? std::vector<std::string>{} : found->second;
   }
+  /// Returns which of these options was given last, or an empty string.
+  [[nodiscard]] std::string last_of(const std::vector<std::string>& names) const;
   [[nodiscard]] const std::vector<std::string>& words() const { return words_; }
 
   /// Errors: invalid, naming the option and, for a slip of the pen, the near one.
@@ -37,9 +42,13 @@ class Arguments {
  private:
   Status take_long(const std::vector<std::string>& args, std::size_t& at, const std::vector<Option>& options);
   Status take_letters(const std::vector<std::string>& args, std::size_t& at, const std::vector<Option>& options);
-  void add(const Option& option, std::string value) { values_[option.name].push_back(std::move(value)); }
+  void add(const Option& option, std::string value) {
+    values_[option.key()].push_back(std::move(value));
+    order_.push_back(option.key());
+  }
 
   std::map<std::string, std::vector<std::string>> values_;
+  std::vector<std::string> order_;
   std::vector<std::string> words_;
 };
 

@@ -1,6 +1,7 @@
 // attrd_updater: node attributes that last until the node leaves, as agents publish what they measure; see
 // lowlevel.hpp.
 #include <cstdlib>
+#include <map>
 
 #include "cli/lowlevel/command_line.hpp"
 #include "cli/lowlevel/exit.hpp"
@@ -22,7 +23,8 @@ constexpr const char* attrd_usage =
     "  -N, --node NODE        the node (default: this one)\n"
     "  -A, --all              with -Q: of all nodes\n"
     "  -d, --delay TIME       resources follow the new value after this time, with what else has changed\n"
-    "  -s, --set ID; -p, --private; -l, --lifetime; -R, --refresh; -Y, --update-delay: taken without effect\n"
+    "  -p, --private          keep a new attribute out of the CIB, so that it moves no resource\n"
+    "  -s, --set ID; -l, --lifetime; -R, --refresh; -Y, --update-delay: taken without effect\n"
     "      --root DIR         the cluster whose files are below DIR\n"
     "  -h, --help\n";
 
@@ -41,16 +43,21 @@ const std::vector<Option>& attrd_options() {
 }
 
 int print_values(const Source& source, const std::string& name, const std::string& only_node) {
-  bool found = false;
+  std::map<std::string, std::string> values;  // by node
   for (const auto& state : source.document().section("status").children("node_state")) {
     const std::string node(xml::attribute_or(state, "uname"));
-    if (!only_node.empty() && node != only_node) continue;
-    const auto value = transient_value(source.document(), node, name);
-    if (!value || !*value) continue;
-    fmt::print("name=\"{}\" host=\"{}\" value=\"{}\"\n", name, node, **value);
-    found = true;
+    if (const auto value = transient_value(source.document(), node, name); value && *value) values[node] = **value;
   }
-  if (found) return exit_ok;
+  for (const auto& attribute : source.private_attributes())
+    if (attribute.name == name) values[attribute.node] = attribute.value;
+  if (!values.empty()) {
+    // Once any node has the attribute, Pacemaker gives an empty value for the others.
+    if (!only_node.empty()) values.try_emplace(only_node);
+    for (const auto& [node, value] : values)
+      if (only_node.empty() || node == only_node)
+        fmt::print("name=\"{}\" host=\"{}\" value=\"{}\"\n", name, node, value);
+    return exit_ok;
+  }
   fmt::print(stderr, "Could not query value of {}: attribute does not exist\n", name);
   return exit_config;
 }
@@ -68,6 +75,15 @@ Result<std::optional<std::string>> transient_value(const cib::Document& document
     return std::optional<std::string>();
   }
   return fail(ErrorKind::not_found, "the cluster has no node '{}'", node);
+}
+
+std::string node_name(const Source& source, const std::string& given) {
+  if (given.empty()) return source.snapshot().local_node;
+  const auto nodes = source.document().section("nodes");
+  if (nodes.find_child_by_attribute("node", "uname", given.c_str())) return given;
+  for (const auto& node : nodes.children("node"))
+    if (const auto name = xml::attribute_or(node, "uname"); to_lower(name) == to_lower(given)) return std::string(name);
+  return given;
 }
 
 std::string environment(const char* name) {
@@ -88,7 +104,7 @@ int attrd_updater(const std::vector<std::string>& args) {
   auto source = Source::open(arguments.value("root"));
   if (!source) return report("attrd_updater", source.error());
   const auto name = arguments.value("name");
-  const auto node = arguments.value("node", source->snapshot().local_node);
+  const auto node = node_name(*source, arguments.value("node"));
   if (arguments.has("query")) return print_values(*source, name, arguments.has("all") ? "" : node);
   const auto value = updates ? std::optional(arguments.value("update", arguments.value("update-both"))) : std::nullopt;
   const auto delay = parse_duration(arguments.value("delay", "0"));
@@ -96,7 +112,7 @@ int attrd_updater(const std::vector<std::string>& args) {
     fmt::print(stderr, "attrd_updater: '{}' is no time: write 5s or 500ms\n", arguments.value("delay"));
     return exit_usage;
   }
-  const auto done = source->set_transient(node, name, value, *delay);
+  const auto done = source->set_transient(node, name, value, *delay, arguments.has("private"));
   return done ? exit_ok : report("attrd_updater", done.error());
 }
 

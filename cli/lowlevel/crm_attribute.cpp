@@ -8,7 +8,9 @@
 #include "cli/lowlevel/source.hpp"
 #include "cli/lowlevel/transient.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/attributes/transient.hpp"
 #include "resmgr/cib/edit.hpp"
+#include "resmgr/model/pattern.hpp"
 
 namespace relevo::cli::lowlevel {
 namespace {
@@ -23,7 +25,9 @@ constexpr const char* usage =
     "  -p, --promotion[=RSC]  the promotion score of this resource (default: that of the agent which asks)\n"
     "  -z, --utilization      what the node has to offer, instead of its attributes\n"
     "  -s, --set-name ID      only in the set with this id\n"
-    "  -G, --query            print the value\n"
+    "  -i, --id ID            select the attribute with this XML id\n"
+    "  -P, --pattern REGEX    select the attributes whose name matches (with -G, or with -l reboot)\n"
+    "  -G, --query            print the value; without -n, print all attributes\n"
     "  -v, --update VALUE     set it\n"
     "  -D, --delete           remove it\n"
     "  -d, --default VALUE    with -G: print this when it is not set\n"
@@ -35,7 +39,16 @@ const std::vector<Option>& options() {
   static const std::vector<Option> all{{'n', "name", true},
                                        {'t', "type", true},
                                        {'N', "node", true},
-                                       {'U', "uname", true},
+                                       {'U', "uname", true, false, "node"},
+                                       {0, "node-uname", true, false, "node"},
+                                       {0, "attr-name", true, false, "name"},
+                                       {0, "attr-value", true, false, "update"},
+                                       {0, "attr-id", true, false, "id"},
+                                       {0, "get-value", false, false, "query"},
+                                       {0, "delete-attr", false, false, "delete"},
+                                       {'i', "id", true},
+                                       {'P', "pattern", true},
+                                       {'$', "version"},
                                        {'G', "query"},
                                        {'v', "update", true},
                                        {'D', "delete"},
@@ -67,7 +80,7 @@ bool is_transient(const Arguments& arguments) {
 
 /// A node's own: named as one, or asked for in a way that only nodes know.
 bool means_node(const Arguments& arguments) {
-  for (const auto* name : {"node", "uname", "lifetime", "promotion", "utilization"})
+  for (const auto* name : {"node", "lifetime", "promotion", "utilization"})
     if (arguments.has(name)) return true;
   return false;
 }
@@ -79,13 +92,16 @@ std::string name_of(const Arguments& arguments) {
   return resource.empty() ? "" : "master-" + resource;
 }
 
-std::string node_name(const Source& source, const Arguments& arguments) {
-  return arguments.value("node", arguments.value("uname", source.snapshot().local_node));
-}
-
 Result<Place> find_place(const Source& source, const Arguments& arguments) {
   const auto& document = source.document();
-  if (is_transient(arguments)) return Place{"status", node_name(source, arguments), {}};
+  const auto name = node_name(source, arguments.value("node"));
+  if (is_transient(arguments)) {
+    // A configured node that has never joined has no status, and so no value.
+    const bool is_configured = !document.section("nodes").find_child_by_attribute("uname", name.c_str()).empty();
+    const auto known = transient_value(document, name, "");
+    if (!known && (!is_configured || arguments.has("update"))) return pass(known.error());
+    return Place{"status", name, {}};
+  }
   const auto type = arguments.value("type", means_node(arguments) ? "nodes" : "crm_config");
   const bool is_section = type == "crm_config" || type == "rsc_defaults" || type == "op_defaults";
   if (!is_section && type != "nodes")
@@ -95,7 +111,6 @@ Result<Place> find_place(const Source& source, const Arguments& arguments) {
   if (is_section) {
     place.pairs = cib::edit::section_pairs(document, type);
   } else {
-    const auto name = node_name(source, arguments);
     pugi::xml_node found;
     const auto nodes = document.section("nodes");
     for (auto node = xml::first_element(nodes); node; node = xml::next_element(node))
@@ -108,38 +123,123 @@ Result<Place> find_place(const Source& source, const Arguments& arguments) {
   return place;
 }
 
-int query(const Source& source, const Place& place, const Arguments& arguments) {
-  const auto name = name_of(arguments);
-  std::optional<std::string> value;
-  if (place.type == "status") {
-    const auto found = transient_value(source.document(), place.node, name);
-    if (!found) return report("crm_attribute", found.error());
-    value = *found;
-  } else {
-    value = cib::edit::pair_value(place.pairs, name);
-  }
-  if (!value && arguments.has("default")) value = arguments.value("default");
-  if (!value) {
+/// Returns the nvpair elements of the place, without those of sets that have a rule.
+std::vector<pugi::xml_node> pairs_in(const Source& source, const Place& place) {
+  const bool is_status = place.type == "status";
+  const auto state = source.document().section("status").find_child_by_attribute("uname", place.node.c_str());
+  const auto owner = is_status ? state.child("transient_attributes") : place.pairs.node;
+  const auto& set = place.pairs.set;
+  std::vector<pugi::xml_node> pairs;
+  for (const auto& block : owner.children(is_status ? "instance_attributes" : place.pairs.block.c_str()))
+    if (set.empty() ? !block.child("rule") : xml::attribute_or(block, "id") == set)
+      for (const auto& pair : block.children("nvpair")) pairs.push_back(pair);
+  return pairs;
+}
+
+/// Returns the attributes that --name, --id and --pattern select. Errors: invalid for a bad pattern.
+Result<std::vector<pugi::xml_node>> selected_pairs(const Source& source, const Place& place,
+                                                   const Arguments& arguments) {
+  auto pairs = pairs_in(source, place);
+  const auto keep = [&](const char* attribute, const std::string& wanted) {
+    if (!wanted.empty()) std::erase_if(pairs, [&](auto pair) { return xml::attribute_or(pair, attribute) != wanted; });
+  };
+  keep("name", name_of(arguments));
+  keep("id", arguments.value("id"));
+  if (!arguments.has("pattern")) return pairs;
+  const auto pattern = model::Pattern::compile(arguments.value("pattern"));
+  if (!pattern) return in_context(pattern.error(), "--pattern");
+  std::erase_if(pairs, [&](auto pair) { return !pattern->matches(xml::attribute_or(pair, "name")); });
+  return pairs;
+}
+
+int query(const Place& place, std::vector<pugi::xml_node> pairs, const Arguments& arguments) {
+  const auto print = [&](std::string_view name, std::string_view value) {
+    const auto id = arguments.has("id") ? "id=" + arguments.value("id") : "";
+    if (arguments.has("quiet"))
+      fmt::print("{}\n", value);
+    else
+      fmt::print("scope={} {} name={} value={}\n", place.type, id, name, value);
+  };
+  if (pairs.empty() && !arguments.has("default")) {
     fmt::print(stderr, "crm_attribute: Error performing operation: No such device or address\n");
     return exit_no_such_object;
   }
-  if (arguments.has("quiet"))
-    fmt::print("{}\n", *value);
-  else
-    fmt::print("scope={}  name={} value={}\n", place.type, name, *value);
+  if (pairs.empty()) print(name_of(arguments), arguments.value("default"));
+  if (pairs.size() > 1 && !name_of(arguments).empty()) pairs.resize(1);
+  for (const auto& pair : pairs) print(xml::attribute_or(pair, "name"), xml::attribute_or(pair, "value"));
   return exit_ok;
 }
 
-Status change(Source& source, const Place& place, const Arguments& arguments) {
-  const auto name = name_of(arguments);
+Status change_transient(Source& source, const Place& place, const std::vector<pugi::xml_node>& pairs,
+                        const Arguments& arguments) {
+  std::vector<std::string> names;
+  if (const auto name = name_of(arguments); !name.empty())
+    names.push_back(name);
+  else
+    for (const auto& pair : pairs) names.emplace_back(xml::attribute_or(pair, "name"));
   const auto value = arguments.has("update") ? std::optional(arguments.value("update")) : std::nullopt;
-  if (place.type == "status") {
-    if (const auto known = transient_value(source.document(), place.node, name); !known) return pass(known.error());
-    return source.set_transient(place.node, name, value);
+  for (const auto& name : names)
+    if (auto done = source.set_transient(place.node, name, value); !done) return done;
+  return {};
+}
+
+Status update(Source& source, Place place, const std::vector<pugi::xml_node>& pairs, const Arguments& arguments) {
+  const auto existing = pairs.empty() ? pugi::xml_node() : pairs.front();
+  const auto name = existing ? std::string(xml::attribute_or(existing, "name")) : name_of(arguments);
+  auto value = arguments.value("update");
+  if (value.starts_with("value+")) value = attributes::resolve(xml::attribute_or(existing, "value"), value);
+  // Agents write the same value in every monitor. That needs neither quorum nor a message.
+  const bool is_current = source.is_file() || source.snapshot().synced;
+  if (existing && is_current && xml::attribute_or(existing, "value") == value) return {};
+  if (existing) place.pairs.set = xml::attribute_or(existing.parent(), "id");
+  auto operations = cib::edit::set_pair(source.document(), place.pairs, name, value);
+  if (arguments.has("id") && !existing) {
+    if (name.empty() || cib::edit::pair_value(place.pairs, name))
+      return fail(ErrorKind::not_found, "no attribute has the id '{}'. Check --id, or omit it", arguments.value("id"));
+    pugi::xml_document change;
+    change.load_string(operations.front().xml.c_str());
+    xml::set_attribute(change.select_node("//nvpair").node(), "id", arguments.value("id"));
+    operations.front().xml = xml::print(change.first_child(), xml::Style::compact);
   }
-  auto operations = value ? cib::edit::set_pair(source.document(), place.pairs, name, *value)
-                          : cib::edit::unset_pair(place.pairs, name);
+  return source.apply(std::move(operations), "crm_attribute");
+}
+
+Status remove_pairs(Source& source, const Place& place, const std::vector<pugi::xml_node>& pairs) {
+  std::vector<cib::Operation> operations;
+  for (const auto& pair : pairs)
+    operations.push_back({cib::Verb::remove, place.pairs.section,
+                          fmt::format("<nvpair id=\"{}\"/>", xml::escape(xml::attribute_or(pair, "id")))});
   return operations.empty() ? Status{} : source.apply(std::move(operations), "crm_attribute");
+}
+
+int change(Source& source, const Place& place, const std::vector<pugi::xml_node>& pairs, const Arguments& arguments) {
+  const bool is_status = place.type == "status";
+  std::string deleted;
+  if (arguments.has("delete") && !arguments.has("quiet") && (!is_status || source.is_file()))
+    for (const auto& pair : pairs)
+      deleted += fmt::format("Deleted {} {}: id={} name={}\n", place.type,
+                             is_status || place.type == "nodes" ? "attribute" : "option", xml::attribute_or(pair, "id"),
+                             xml::attribute_or(pair, "name"));
+  const auto done = is_status                 ? change_transient(source, place, pairs, arguments)
+                    : arguments.has("update") ? update(source, place, pairs, arguments)
+                                              : remove_pairs(source, place, pairs);
+  if (!done) return report("crm_attribute", done.error());
+  fmt::print("{}", deleted);
+  return exit_ok;
+}
+
+/// Returns what is wrong with the combination of options, or an empty string.
+std::string_view usage_error(const Arguments& arguments) {
+  const bool changes = arguments.has("update") || arguments.has("delete");
+  const bool has_name = !name_of(arguments).empty();
+  if (arguments.has("update") + arguments.has("delete") + arguments.has("query") > 1)
+    return "use only one of -G, -v and -D";
+  if (arguments.has("promotion") && !has_name) return "name the resource with --promotion=RESOURCE";
+  if (arguments.has("pattern") && has_name) return "use either --name or --pattern";
+  if (arguments.has("pattern") && changes && !is_transient(arguments))
+    return "--pattern can change only transient attributes: add '--lifetime reboot'";
+  const bool selects = has_name || arguments.has("id") || arguments.has("pattern");
+  return selects || arguments.has("query") ? "" : "name the attribute with -n";
 }
 
 }  // namespace
@@ -147,17 +247,18 @@ Status change(Source& source, const Place& place, const Arguments& arguments) {
 int crm_attribute(const std::vector<std::string>& args) {
   Arguments arguments;
   if (const auto ended = CommandLine{"crm_attribute", usage, options, exit_usage}.begin(args, arguments)) return *ended;
-  if (name_of(arguments).empty() || arguments.has("update") + arguments.has("delete") + arguments.has("query") > 1) {
-    fmt::print(stderr, "crm_attribute: -n and at most one of -G, -v, -D are needed\n{}", usage);
+  if (const auto error = usage_error(arguments); !error.empty()) {
+    fmt::print(stderr, "crm_attribute: {}\n{}", error, usage);
     return exit_usage;
   }
   auto source = Source::open(arguments.value("root"));
   if (!source) return report("crm_attribute", source.error());
   const auto place = find_place(*source, arguments);
   if (!place) return report("crm_attribute", place.error());
-  if (!arguments.has("update") && !arguments.has("delete")) return query(*source, *place, arguments);
-  const auto done = change(*source, *place, arguments);
-  return done ? exit_ok : report("crm_attribute", done.error());
+  const auto pairs = selected_pairs(*source, *place, arguments);
+  if (!pairs) return report("crm_attribute", pairs.error());
+  const bool changes = arguments.has("update") || arguments.has("delete");
+  return changes ? change(*source, *place, *pairs, arguments) : query(*place, *pairs, arguments);
 }
 
 int crm_master(const std::vector<std::string>& args) {
@@ -172,6 +273,8 @@ int crm_master(const std::vector<std::string>& args) {
     // Its own way to name the resource.
     if ((args[i] == "-r" || args[i] == "--resource") && i + 1 < args.size())
       all[0] = "--promotion=" + args[++i];
+    else if (args[i].starts_with("--resource="))
+      all[0] = "--promotion=" + args[i].substr(args[i].find('=') + 1);
     else
       all.push_back(args[i]);
   }

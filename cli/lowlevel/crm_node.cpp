@@ -41,13 +41,18 @@ struct Node {
   bool member = false;
 };
 
-std::vector<Node> nodes_of(const cib::Document& document) {
+std::vector<Node> nodes_of(const Source& source) {
+  const auto& document = source.document();
+  const auto& snapshot = source.snapshot();
+  // The CIB of a node that is cut off still shows the last membership. Agents count the members to judge quorum.
+  const bool is_alone = !source.is_file() && !snapshot.synced && !snapshot.quorate;
   std::vector<Node> nodes;
   const auto section = document.section("nodes");
   for (auto node = xml::first_element(section); node; node = xml::next_element(node)) {
     if (xml::attribute_or(node, "type") == "remote") continue;
     const auto id = xml::attribute_or(node, "id");
-    nodes.push_back({std::string(id), std::string(xml::attribute_or(node, "uname")), is_member(document, id)});
+    const std::string name(xml::attribute_or(node, "uname"));
+    nodes.push_back({std::string(id), name, name == snapshot.local_node || (!is_alone && is_member(document, id))});
   }
   return nodes;
 }
@@ -82,7 +87,7 @@ int print_partition(const std::vector<Node>& nodes) {
 
 /// Forgets a node that will not come back: its entry and all that it left in the status.
 int remove_node(Source& source, const std::string& name, bool force) {
-  const auto nodes = nodes_of(source.document());
+  const auto nodes = nodes_of(source);
   const auto found = std::find_if(nodes.begin(), nodes.end(), [&](const Node& node) { return node.name == name; });
   if (found == nodes.end())
     return report("crm_node", {fmt::format("the CIB has no node '{}'", name), ErrorKind::not_found});
@@ -106,17 +111,17 @@ int remove_node(Source& source, const std::string& name, bool force) {
   return done ? exit_ok : report("crm_node", done.error());
 }
 
-int run(const Source& source, const Arguments& arguments) {
+int run(const Source& source, const Arguments& arguments, const std::string& command) {
   const auto& snapshot = source.snapshot();
-  if (source.is_file() && (arguments.has("name") || arguments.has("cluster-id") || arguments.has("quorum")))
+  if (source.is_file() && (command == "name" || command == "cluster-id" || command == "quorum"))
     return report("crm_node", {"a CIB file does not know this node: unset CIB_file", ErrorKind::unsupported});
-  const auto nodes = nodes_of(source.document());
-  if (arguments.has("name")) fmt::print("{}\n", snapshot.local_node);
-  if (arguments.has("quorum")) fmt::print("{}\n", snapshot.quorate ? 1 : 0);
-  if (arguments.has("name-for-id")) return print_name_of(nodes, arguments.value("name-for-id"));
-  if (arguments.has("cluster-id")) return print_id(nodes, snapshot.local_node);
-  if (arguments.has("list")) return print_list(nodes);
-  if (arguments.has("partition")) return print_partition(nodes);
+  const auto nodes = nodes_of(source);
+  if (command == "name") fmt::print("{}\n", snapshot.local_node);
+  if (command == "quorum") fmt::print("{}\n", snapshot.quorate ? 1 : 0);
+  if (command == "name-for-id") return print_name_of(nodes, arguments.value("name-for-id"));
+  if (command == "cluster-id") return print_id(nodes, snapshot.local_node);
+  if (command == "list") return print_list(nodes);
+  if (command == "partition") return print_partition(nodes);
   return exit_ok;
 }
 
@@ -125,17 +130,16 @@ int run(const Source& source, const Arguments& arguments) {
 int crm_node(const std::vector<std::string>& args) {
   Arguments arguments;
   if (const auto ended = CommandLine{"crm_node", usage, options, exit_usage}.begin(args, arguments)) return *ended;
-  const int commands = arguments.has("name") + arguments.has("cluster-id") + arguments.has("list") +
-                       arguments.has("partition") + arguments.has("quorum") + arguments.has("name-for-id") +
-                       arguments.has("remove");
-  if (commands != 1) {
+  // As in Pacemaker, the last query wins: the RabbitMQ agent calls `crm_node -l -p`.
+  const auto command = arguments.last_of({"name", "cluster-id", "list", "partition", "quorum", "name-for-id"});
+  if (command.empty() != arguments.has("remove")) {
     fmt::print(stderr, "crm_node: name exactly one of -n, -i, -l, -p, -q, -N, -R\n{}", usage);
     return exit_usage;
   }
   auto source = Source::open(arguments.value("root"));
   if (!source) return report("crm_node", source.error());
   if (arguments.has("remove")) return remove_node(*source, arguments.value("remove"), arguments.has("force"));
-  return run(*source, arguments);
+  return run(*source, arguments, command);
 }
 
 }  // namespace relevo::cli::lowlevel

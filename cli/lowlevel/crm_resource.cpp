@@ -119,6 +119,7 @@ constexpr AgentTask agent_tasks[] = {{"list-standards", resource::list_standards
 enum class Needs : std::uint8_t {
   nothing,
   resource,  ///< one that is configured
+  instance,  ///< one that is configured, or an instance of it: agents of unique clones pass `NAME:0`
   name,      ///< one that may be forgotten by the configuration and not by the nodes, if any is named
 };
 struct CibTask {
@@ -131,9 +132,9 @@ constexpr CibTask cib_tasks[] = {{"list-raw", resource::list_raw},
                                  {"list-all-operations", resource::list_operations},
                                  {"query-xml", resource::show_xml, Needs::resource},
                                  {"query-xml-raw", resource::show_xml, Needs::resource},
-                                 {"get-parameter", resource::get_parameter, Needs::resource},
-                                 {"set-parameter", resource::set_parameter, Needs::resource},
-                                 {"delete-parameter", resource::delete_parameter, Needs::resource},
+                                 {"get-parameter", resource::get_parameter, Needs::instance},
+                                 {"set-parameter", resource::set_parameter, Needs::instance},
+                                 {"delete-parameter", resource::delete_parameter, Needs::instance},
                                  {"locate", resource::locate, Needs::resource},
                                  {"constraints", resource::show_constraints, Needs::resource},
                                  {"stack", resource::show_constraints, Needs::resource},
@@ -160,8 +161,10 @@ constexpr std::pair<const char*, const char*> missing[] = {
      "--digests is not available in this version; 'cibadmin --query --scope status' shows those of each operation"}};
 
 int run_with_cib(const CibTask& task, const Arguments& arguments) {
-  const auto id = arguments.value("resource");
-  if (task.needs == Needs::resource && id.empty()) {
+  auto id = arguments.value("resource");
+  if (task.needs == Needs::instance) id = id.substr(0, id.find(':'));
+  const bool clears_expired = task.run == resource::clear && arguments.has("expired");
+  if ((task.needs == Needs::resource || task.needs == Needs::instance) && id.empty() && !clears_expired) {
     fmt::print(stderr, "crm_resource: Must supply a resource id with -r\n");
     return exit_usage;
   }

@@ -50,7 +50,7 @@ std::string state_word(const Facts& facts, ResourceIndex resource) {
 std::size_t first_that_counts(const std::vector<const scheduler::Event*>& events) {
   std::size_t first = 0;
   for (std::size_t i = 0; i < events.size(); ++i) {
-    if (events[i]->task == scheduler::AgentTask::stop) first = i + 1;
+    if (events[i]->task == scheduler::AgentTask::stop) first = events[i]->status < 0 ? i : i + 1;
     if (events[i]->task == scheduler::AgentTask::start) first = i;
   }
   return first;

@@ -1,19 +1,64 @@
 // crm_resource: parameters, meta attributes and utilization of a resource; see crm_resource.hpp.
 #include "cli/lowlevel/crm_resource.hpp"
 #include "cli/lowlevel/exit.hpp"
+#include "cli/lowlevel/transient.hpp"
+#include "common/base/text.hpp"
+#include "common/io/local_time.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
+#include "resmgr/scheduler/facts.hpp"
 
 namespace relevo::cli::lowlevel::resource {
 namespace {
 
-cib::edit::PairOwner owner_of(const Call& call) {
+cib::edit::PairOwner owner_of(const Call& call, std::string_view resource) {
   const auto* block = call.arguments.has("meta")          ? "meta_attributes"
                       : call.arguments.has("utilization") ? "utilization"
                                                           : "instance_attributes";
-  auto owner = cib::edit::resource_pairs(call.source.document(), call.id, block);
+  auto owner = cib::edit::resource_pairs(call.source.document(), resource, block);
   owner.set = call.arguments.value("set-name");
   return owner;
+}
+
+/// Returns the resources whose attribute has to change for the command to take effect.
+///
+/// A cloned primitive keeps its meta attributes in the clone, and a member's own value overrides that of its group or
+/// clone. With --force or --set-name, only the named resource changes.
+std::vector<cib::edit::PairOwner> owners_to_change(const Call& call, const std::string& name) {
+  const auto named = owner_of(call, call.id);
+  if (!call.arguments.has("meta") || call.arguments.has("force") || call.arguments.has("set-name")) return {named};
+  const std::string_view parent = named.node.parent().name();
+  const auto top = parent == "clone" || parent == "master" ? named.node.parent() : named.node;
+  std::vector owners{owner_of(call, xml::attribute_or(top, "id"))};
+  for (const auto& member : top.select_nodes(".//primitive | .//group")) {
+    auto owner = owner_of(call, xml::attribute_or(member.node(), "id"));
+    if (cib::edit::pair_value(owner, name)) owners.push_back(std::move(owner));
+  }
+  return owners;
+}
+
+/// Returns the value that the scheduler uses, which may come from a template, a group, a clone, a rule or the defaults.
+std::optional<std::string> value_in_force(const Call& call, const std::string& name) {
+  const auto now = io::local_now();
+  const auto facts = scheduler::read_facts(call.source.document(), now.at, now.utc_offset);
+  const auto at = scheduler::find_resource(facts, call.id);
+  if (!at) return std::nullopt;
+  const auto& resource = facts.resources[*at];
+  std::vector<scheduler::Attribute> values;
+  if (call.arguments.has("meta")) {
+    values = scheduler::meta_attributes(facts, *at);
+  } else if (call.arguments.has("utilization")) {
+    if (auto own = cib::edit::pair_value(owner_of(call, call.id), name)) return own;
+    for (const auto& [key, amount] : resource.utilization)
+      if (key == name) return std::to_string(amount);
+  } else if (!resource.instances.empty() && facts.nodes.size() > 0) {
+    // Rules can give each node another value. The caller is usually the agent, so the local node is the default.
+    const auto node = scheduler::find_node(facts, node_name(call.source, call.arguments.value("node")));
+    values = scheduler::parameters(facts, resource.instances[0], node.value_or(scheduler::NodeIndex(0)));
+  }
+  for (const auto& [key, value] : values)
+    if (key == name) return std::string(value);
+  return std::nullopt;
 }
 
 struct PairIds {
@@ -44,7 +89,9 @@ int carry_out(Call& call, std::vector<cib::Operation> operations, const std::str
 
 int get_parameter(Call& call) {
   const auto name = call.arguments.value("get-parameter");
-  if (const auto value = cib::edit::pair_value(owner_of(call), name))
+  auto value = call.arguments.has("set-name") ? std::nullopt : value_in_force(call, name);
+  if (!value) value = cib::edit::pair_value(owner_of(call, call.id), name);
+  if (value)
     fmt::print("{}\n", *value);
   else
     fmt::print(stderr, "Attribute '{}' not found for '{}'\n", name, call.id);
@@ -53,18 +100,28 @@ int get_parameter(Call& call) {
 
 int set_parameter(Call& call) {
   const auto name = call.arguments.value("set-parameter"), value = call.arguments.value("parameter-value");
-  const auto owner = owner_of(call);
-  const auto ids = ids_of(owner, name);
-  const auto set = owner.block == "utilization" ? "" : " set=" + ids.set;
-  return carry_out(call, cib::edit::set_pair(call.source.document(), owner, name, value),
-                   fmt::format("Set '{}' option: id={}{} name={} value={}", call.id, ids.pair, set, name, value));
+  std::vector<cib::Operation> operations;
+  std::vector<std::string> lines;
+  for (const auto& owner : owners_to_change(call, name)) {
+    const auto ids = ids_of(owner, name);
+    for (auto& operation : cib::edit::set_pair(call.source.document(), owner, name, value))
+      operations.push_back(std::move(operation));
+    lines.push_back(
+        fmt::format("Set '{}' option: id={} set={} name={} value={}", owner.id, ids.pair, ids.set, name, value));
+  }
+  return carry_out(call, std::move(operations), join(lines, "\n"));
 }
 
 int delete_parameter(Call& call) {
   const auto name = call.arguments.value("delete-parameter");
-  const auto owner = owner_of(call);
-  return carry_out(call, cib::edit::unset_pair(owner, name),
-                   fmt::format("Deleted '{}' option: id={} name={}", call.id, ids_of(owner, name).pair, name));
+  std::vector<cib::Operation> operations;
+  std::vector<std::string> lines;
+  for (const auto& owner : owners_to_change(call, name))
+    for (auto& operation : cib::edit::unset_pair(owner, name)) {
+      operations.push_back(std::move(operation));
+      lines.push_back(fmt::format("Deleted '{}' option: id={} name={}", owner.id, ids_of(owner, name).pair, name));
+    }
+  return carry_out(call, std::move(operations), join(lines, "\n"));
 }
 
 }  // namespace relevo::cli::lowlevel::resource

@@ -1,6 +1,7 @@
 // crm_resource: where a resource runs, and sending it elsewhere; see crm_resource.hpp.
 #include <algorithm>
 #include <ctime>
+#include <set>
 
 #include "cli/lowlevel/crm_resource.hpp"
 #include "cli/lowlevel/exit.hpp"
@@ -147,8 +148,17 @@ int move(Call& call) {
 int clear(Call& call) {
   verbs::Placing placing;
   if (const auto ended = read_placing(call, placing)) return *ended;
-  auto change = verbs::release(asked_by(call),
-                               {call.id, placing.node, placing.promoted, call.arguments.has("expired"), wall_clock()});
+  std::set<std::string> resources{call.id};
+  if (call.id.empty())
+    for (const auto& location : call.source.document().section("constraints").children("rsc_location"))
+      resources.emplace(xml::attribute_or(location, "rsc"));
+  verbs::Change change;
+  for (const auto& id : resources) {
+    auto released = verbs::release(asked_by(call),
+                                   {id, placing.node, placing.promoted, call.arguments.has("expired"), wall_clock()});
+    change.add(std::move(released.operations));
+    change.info.insert(change.info.end(), released.info.begin(), released.info.end());
+  }
   if (change.operations.empty()) return exit_ok;
   if (auto done = call.source.apply(std::move(change.operations), "crm_resource"); !done)
     return report("crm_resource", done.error());

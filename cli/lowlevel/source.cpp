@@ -14,7 +14,10 @@
 #include "cli/pacemaker/input.hpp"
 #include "common/io/file.hpp"
 #include "common/io/root.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/attributes/transient.hpp"
 #include "resmgr/cib/limits.hpp"
+#include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::lowlevel {
 namespace {
@@ -50,20 +53,40 @@ Status Source::load_file() {
 
 Status Source::refresh() {
   if (is_file()) return load_file();
-  auto snapshot = client_->snapshot();
-  if (!snapshot) return pass(snapshot.error());
-  snapshot_ = std::move(*snapshot);
+  auto answer = client_->request({{"op", "snapshot"}});
+  if (!answer) return pass(answer.error());
+  const auto& snapshot = (*answer)["snapshot"];
+  snapshot_ = resmgr::snapshot_from(snapshot);
+  private_.clear();
+  if (const auto listed = snapshot.find("private_attributes"); listed != snapshot.end())
+    for (const auto& one : *listed)
+      private_.push_back({resmgr::text_of(one, "node"), resmgr::text_of(one, "name"), resmgr::text_of(one, "value")});
   auto document = cib::Document::parse(snapshot_.cib);
   if (!document) return in_context(document.error(), "the cluster's CIB");
   document_ = std::move(*document);
   return {};
 }
 
+Status Source::set_transient_in_file(const std::string& node, const std::string& name,
+                                     const std::optional<std::string>& value) {
+  const auto state = document_.section("status").find_child_by_attribute("node_state", "uname", node.c_str());
+  if (!state) return fail(ErrorKind::not_found, "the cluster has no node '{}'", node);
+  const std::string id(xml::attribute_or(state, "id"));
+  auto changed = document_.clone();
+  if (!(value ? attributes::set_transient(changed, id, name, *value) : attributes::remove_transient(changed, id, name)))
+    return {};
+  const auto text = xml::print(attributes::node_state(changed, id), xml::Style::compact);
+  return apply({{cib::Verb::replace, "status", text}}, "crm_attribute");
+}
+
 Status Source::set_transient(const std::string& node, const std::string& name, const std::optional<std::string>& value,
-                             std::chrono::milliseconds delay) {
-  if (!client_) return fail(ErrorKind::unsupported, "attributes that last until a reboot can only be set in a running cluster");
+                             std::chrono::milliseconds delay, bool is_private) {
+  if (!client_ && is_private)
+    return fail(ErrorKind::unsupported, "cannot write a private attribute to a file: unset CIB_file");
+  if (!client_) return set_transient_in_file(node, name, value);
   nlohmann::json request{{"op", "attribute"}, {"node", node}, {"name", name}};
   if (value) request["value"] = *value;
+  if (is_private) request["private"] = true;
   if (delay.count() > 0) request["delay_ms"] = static_cast<std::uint64_t>(delay.count());
   auto answer = client_->request(request);
   return answer ? Status{} : pass(answer.error());

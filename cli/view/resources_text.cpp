@@ -24,7 +24,7 @@ std::string state_suffix(const ResourceLine& r) {
 }
 
 std::string state_text(const ResourceLine& r) {
-  if (!r.failed) return r.role;
+  if (!r.failed) return r.pending.empty() ? r.role : r.pending;
   return r.role == "Promoted" || r.role == "Unpromoted" ? "FAILED " + r.role : "FAILED";
 }
 

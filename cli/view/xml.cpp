@@ -53,10 +53,11 @@ void put_nodes(std::string& out, const ClusterView& c) {
         std::back_inserter(out),
         "    <node name=\"{}\" id=\"{}\" online=\"{}\" standby=\"{}\" standby_onfail=\"false\" maintenance=\"{}\" "
         "pending=\"{}\" "
-        "unclean=\"{}\" health=\"green\" feature_set=\"{}\" shutdown=\"{}\" expected_up=\"{}\" is_dc=\"{}\" "
+        "unclean=\"{}\" health=\"green\"{} shutdown=\"{}\" expected_up=\"{}\" is_dc=\"{}\" "
         "resources_running=\"{}\" type=\"member\"/>\n",
         safe(n.name), safe(n.id), yes(n.online), yes(n.standby), yes(n.maintenance), yes(n.pending), yes(n.unclean),
-        model::feature_set, yes(n.shutdown), yes(n.expected_up), yes(n.is_dc), n.resources_running);
+        n.online ? fmt::format(" feature_set=\"{}\"", model::feature_set) : "", yes(n.shutdown), yes(n.expected_up),
+        yes(n.is_dc), n.resources_running);
   out += "  </nodes>\n";
 }
 
@@ -68,12 +69,15 @@ std::string id_of(const ClusterView& c, const std::string& node) {
 
 void put_resource(std::string& out, const ClusterView& c, const ResourceLine& r, const std::string& indent) {
   const auto target = r.target_role.empty() ? std::string{} : fmt::format(" target_role=\"{}\"", safe(r.target_role));
-  const auto pending = r.pending.empty() ? std::string{} : fmt::format(" pending=\"{}\"", r.pending);
+  // A pending action is shown as the role. Agents search this output for a promoted instance during their own
+  // promotion.
+  const auto& role = r.pending.empty() ? r.role : r.pending;
   fmt::format_to(std::back_inserter(out),
-                 "{}<resource id=\"{}\" resource_agent=\"{}\" role=\"{}\"{} active=\"{}\" orphaned=\"{}\" blocked=\"{}\" managed=\"{}\" "
-                 "failed=\"{}\" failure_ignored=\"false\" nodes_running_on=\"{}\"{}",
-                 indent, safe(r.id), safe(r.agent), safe(r.role), target, yes(!r.nodes.empty()), yes(r.orphaned), yes(r.blocked),
-                 yes(r.managed), yes(r.failed), r.nodes.size(), pending);
+                 "{}<resource id=\"{}\" resource_agent=\"{}\" role=\"{}\"{} active=\"{}\" orphaned=\"{}\" "
+                 "blocked=\"{}\" managed=\"{}\" "
+                 "failed=\"{}\" failure_ignored=\"false\" nodes_running_on=\"{}\"",
+                 indent, safe(r.id), safe(r.agent), safe(role), target, yes(!r.nodes.empty()), yes(r.orphaned),
+                 yes(r.blocked), yes(r.managed), yes(r.failed), r.nodes.size());
   if (r.nodes.empty()) {
     out += "/>\n";
     return;

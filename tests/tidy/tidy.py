@@ -60,6 +60,7 @@ ARROWS = {
 # What can be done is said once for all grammars, and reaches nobody.
 ARROWS["cli/verbs"] = PURE_COMMON + ["resmgr/model", "resmgr/rules", "resmgr/cib", "resmgr/scheduler"]
 # The key generator writes the format that the daemon reads.
+ARROWS["cli/lowlevel"] = ARROWS["cli"] + ["cli", "resmgr/attributes"]
 ARROWS["cli/cluster"] = ARROWS["cli"] + ["cli", "membership/seal"]
 # Who makes a cluster of hosts has to know which releases fit together.
 ARROWS["cli/hostd"] = ARROWS["cli"] + ["cli", "membership/stack/level.hpp"]
