@@ -16,18 +16,20 @@ GROUPS_deps-build := $(GROUPS_deps)
 GROUPS_deps-tests := $(GROUPS_deps) tests
 GROUPS_deps-deb := build deb
 GROUPS_deps-optional := deb optional
+GROUPS_deps-services := $(GROUPS_deps-tests) services
 GROUPS_deps-lint := lint
 GROUPS_deps-fuzz := fuzz
 GROUPS_deps-peers := peers
 GROUPS_deps-platforms := platforms
-DEPS_TARGETS := deps deps-build deps-tests deps-deb deps-optional deps-lint deps-fuzz deps-peers deps-platforms
+DEPS_TARGETS := deps deps-build deps-tests deps-deb deps-optional deps-lint deps-fuzz deps-peers deps-platforms \
+  deps-services
 DEPENDENCIES := packaging/dependencies.sh
 
 CONFIGURE = [ -f $(BUILD)/build.ninja ] || cmake --preset release -B $(BUILD) -D RELEVO_TESTS=OFF
 CONFIGURE_WITH_TESTS = { [ -f $(BUILD)/build.ninja ] && grep -q '^RELEVO_TESTS:BOOL=ON' $(BUILD)/CMakeCache.txt; } || \
   cmake --preset release -B $(BUILD) -D RELEVO_TESTS=ON
 
-.PHONY: all build programs demo test test-sanitizers check-platforms install uninstall deb chaos web-packages web-check \
+.PHONY: all build programs demo test test-services test-sanitizers check-platforms install uninstall deb chaos web-packages web-check \
   bench lint format verify clean help check-deps $(DEPS_TARGETS)
 
 all: build
@@ -57,6 +59,17 @@ test: deps-tests
 	@$(CONFIGURE_WITH_TESTS)
 	@ninja -C $(BUILD) -j$(JOBS) all relevo_house
 	@python3 tests/support/run_tests.py $(BUILD) $(if $(ONLY),-- -R '$(ONLY)')
+
+# Runs each service through all faults. A test that is skipped counts as a failure.
+SERVICE_TESTS := $(foreach name,paf pgsql galera redis,"databases/databases.py $(name)") "units/web.py --full"
+test-services: deps-services
+	@$(CONFIGURE)
+	@ninja -C $(BUILD) -j$(JOBS) relevo_programs
+	@failed=; for test in $(SERVICE_TESTS); do \
+	  echo "$$test" | grep -Eq '$(or $(ONLY),.)' || continue; \
+	  echo "== $$test"; \
+	  RELEVO_BIN=$(abspath $(BIN)) PYTHONPATH=tests/support python3 tests/system/$$test || failed="$$failed '$$test'"; \
+	done; [ -z "$$failed" ] || { echo "These tests did not pass:$$failed" >&2; exit 1; }
 
 test-sanitizers: deps-tests
 	@tests/support/sanitizers.sh build $(JOBS)
@@ -153,6 +166,7 @@ help:
 	@echo "  make clean            Remove the build directories."
 	@echo "Test"
 	@echo "  make test             Install missing packages, build, and run the tests. ONLY=REGEX selects tests."
+	@echo "  make test-services    Fail over PostgreSQL, Galera, Redis, nginx and haproxy in labs (root). ONLY=REGEX selects some."
 	@echo "  make test-sanitizers  Run the unit tests and a short simulation under ASan and UBSan."
 	@echo "  make lint             Check the format and run the linters. ONLY=TOOL selects one, such as clang-tidy."
 	@echo "  make format           Format the C++ files that 'make lint' checks."
@@ -166,6 +180,7 @@ help:
 	@echo "  make deps-tests       Install what 'make test' needs."
 	@echo "  make deps-deb         Install what 'make deb' needs."
 	@echo "  make deps-optional    Install the large packages that some tests need, such as a browser and PostgreSQL."
+	@echo "  make deps-services    Install the databases and agents that 'make test-services' needs."
 	@echo "  make deps-peers       Install Pacemaker, Corosync, pcs and keepalived for comparison tests and benchmarks."
 	@echo "  make deps-lint        Install the formatter and the linters."
 	@echo "  make deps-fuzz        Install the compiler for the fuzzers, and the model checker."
