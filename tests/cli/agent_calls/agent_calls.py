@@ -69,7 +69,7 @@ def start_two_of_three(lab: Lab, record: bool) -> None:
     configuration = (f"totem {{\nversion: 2\ncluster_name: calls\ntransport: knet\n}}\nnodelist {{\n{members}}}\n"
                      "quorum {\nprovider: corosync_votequorum\n}\n")
     for node in lab.nodes():
-        lab.sh(node, "sh", "-ec", f"""mkdir -p /etc/ocf/test; echo "$0" > /etc/ocf/test/probe; chmod +x /etc/ocf/test/probe
+        lab.sh(node, "sh", "-ec", """mkdir -p /etc/ocf/test; echo "$0" > /etc/ocf/test/probe; chmod +x /etc/ocf/test/probe
             mount -t overlay overlay -o lowerdir=/etc/ocf:/usr/lib/ocf/resource.d /usr/lib/ocf/resource.d
             rm -f /etc/corosync/corosync.conf; echo hacluster:lab-only-1 | chpasswd""", (HERE / "probe").read_text())
     if not record:
