@@ -90,7 +90,10 @@ Attributes Telling::lists() const {
       const Record& record = d_.facts.records[r];
       put("active", i, record.node.value);
       if (record.role == Role::promoted) put("promoted", i, record.node.value);
-      if (record.role == Role::unpromoted) put("unpromoted", i, record.node.value);
+      // An instance whose start is pending would be missing from every list of roles. PAF elects from these lists.
+      const bool is_starting = record.pending == AgentTask::start && record.role != Role::promoted &&
+                               d_.facts.resources[instance.resource].has_roles();
+      if (record.role == Role::unpromoted || is_starting) put("unpromoted", i, record.node.value);
     }
     if (instance.active.empty() && !of_losses_) put("inactive", i, no_entry);
     for (const Task kind : kinds)

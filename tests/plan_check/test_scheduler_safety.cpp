@@ -268,6 +268,14 @@ TEST_CASE("scheduler: a node is unfenced again for a new device and for new para
   }
 }
 
+TEST_CASE("scheduler: notifications list an instance whose start is pending as unpromoted") {
+  TestCib cib;
+  cib.add_clone("db", {{"promotable", "true"}, {"notify", "true"}}, "");
+  cib.history["db"] = {{"n1", {pending("start")}}, {"n2", {{"start"}}}, {"n3", {{"start"}}}};
+  cib.attributes = {{"n2", {{"master-db", "10"}}}};
+  CHECK(CheckedPlan(cib).meta("promote db n2", "notify_slave_uname").find("n1") != std::string::npos);
+}
+
 TEST_CASE("scheduler: priority-fencing-delay protects the most important node of a split without a majority") {
   TestCib cib;
   cib.add_fence_device("power");
