@@ -1,6 +1,7 @@
 // See lease.hpp. The record is one line: ip prefix interface seconds.
 #include "common/net/lease.hpp"
 
+#include <dirent.h>
 #include <fcntl.h>
 #include <net/if.h>
 #include <sys/file.h>
@@ -90,6 +91,18 @@ std::optional<LeaseRecord> read_lease(const std::string& folder, const std::stri
   auto record = read_record(fd);
   ::close(fd);
   return record;
+}
+
+std::vector<std::string> leased_resources(const std::string& folder) {
+  constexpr std::string_view prefix = "lease-";
+  std::vector<std::string> resources;
+  auto* directory = ::opendir(folder.c_str());
+  if (directory == nullptr) return resources;
+  while (const auto* entry = ::readdir(directory))
+    if (const std::string_view name = entry->d_name; name.starts_with(prefix))
+      resources.emplace_back(name.substr(prefix.size()));
+  ::closedir(directory);
+  return resources;
 }
 
 std::optional<HeldLease> try_hold_lease(const std::string& folder, const std::string& resource) {

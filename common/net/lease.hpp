@@ -4,6 +4,7 @@
 #include <chrono>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "common/net/addresses.hpp"
 
@@ -43,6 +44,10 @@ class HeldLease {
 Status write_lease(const std::string& folder, const std::string& resource, const LeaseRecord& record);
 /// Nothing when there is no record, or none that can be read.
 [[nodiscard]] std::optional<LeaseRecord> read_lease(const std::string& folder, const std::string& resource);
+/// Returns the resources that have a record in `folder`.
+[[nodiscard]] std::vector<std::string> leased_resources(const std::string& folder);
+/// With this option and the folder of the records, IPaddr2 starts its route guard.
+constexpr const char* route_guard_option = "--route-guard";
 /// Never waits: nothing, too, when the record is being replaced or removed.
 [[nodiscard]] std::optional<HeldLease> try_hold_lease(const std::string& folder, const std::string& resource);
 /// Waits while the record is held: nobody renews the address after this.

@@ -20,6 +20,7 @@ namespace relevo::net {
 /// A request under construction: header, family message, attributes.
 class Request {
  public:
+  static constexpr std::size_t capacity = 4096;  ///< bytes
   Request(std::uint16_t type, std::uint16_t flags);
   template <class T>
   T* extra() {
@@ -32,7 +33,7 @@ class Request {
   [[nodiscard]] nlmsghdr* header() { return header_; }
 
  private:
-  alignas(8) std::array<char, 1024> buffer_{};
+  alignas(8) std::array<char, capacity> buffer_{};
   nlmsghdr* header_;
 };
 

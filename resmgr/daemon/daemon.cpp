@@ -24,6 +24,8 @@ std::uint64_t random_number() {
   return number;
 }
 
+std::string native_ipaddr2() { return io::installation().agents + "/resource.d/heartbeat/IPaddr2"; }
+
 std::string host_name() {
   std::array<char, 256> name{};
   if (::gethostname(name.data(), name.size() - 1) != 0) return "localhost";
@@ -55,7 +57,7 @@ Status Daemon::listen() {
 }
 
 void Daemon::start() {
-  if (const auto native = io::installation().agents + "/resource.d/heartbeat/IPaddr2"; !io::file_exists(native))
+  if (const auto native = native_ipaddr2(); !io::file_exists(native))
     log::write(Level::warning,
                "{} is missing: another IPaddr2 gives addresses that stay when every daemon of this node is dead",
                native);
@@ -243,6 +245,7 @@ void Daemon::make_executor(const std::string& node_name, const std::string& node
   claims_ = std::make_unique<Claims>(loop_, runner_->state_folder());
   leases_ = std::make_unique<LeaseKeeper>(loop_, LeaseKeeperOptions{runner_->state_folder()});
   lease_backup_ = std::make_unique<LeaseBackup>(root_.membership_socket(), runner_->state_folder());
+  route_watch_ = std::make_unique<RouteWatch>(loop_, native_ipaddr2(), runner_->state_folder());
   leases_->on_note([](const Note& n) { log::write(n); });
   leases_->on_lost([this](const std::string& resource, const std::string& reason) {
     runner_->observe(resource, 7, reason);
@@ -301,6 +304,7 @@ void Daemon::remember(const std::vector<executor::Operation>& actives) {
   std::vector<std::string> resources;
   for (const auto& operation : actives) resources.push_back(operation.resource);
   lease_backup_->set_resources(resources);
+  route_watch_->set_resources(resources);
   leases_->set_resources(std::move(resources));
 }
 

@@ -27,6 +27,7 @@
 #include "resmgr/daemon/link_watch.hpp"
 #include "resmgr/daemon/orphaned_agents.hpp"
 #include "resmgr/daemon/restart_files.hpp"
+#include "resmgr/daemon/route_watch.hpp"
 
 namespace relevo::resmgr {
 
@@ -89,6 +90,7 @@ class Daemon {
   AlertRunner alerts_;
   std::unique_ptr<LeaseKeeper> leases_;
   std::unique_ptr<LeaseBackup> lease_backup_;
+  std::unique_ptr<RouteWatch> route_watch_;
   std::unique_ptr<Claims> claims_;
   std::unique_ptr<LinkWatch> links_;
   std::optional<std::set<std::string>> links_up_;

@@ -18,6 +18,8 @@
 #include "common/io/readable.hpp"
 #include "common/net/addresses.hpp"
 #include "common/net/lease.hpp"
+#include "common/net/prefix_route.hpp"
+#include "common/net/source_routes.hpp"
 
 namespace relevo::resmgr {
 namespace {
@@ -139,7 +141,7 @@ struct LeaseKeeper::Impl : std::enable_shared_from_this<LeaseKeeper::Impl> {
     auto changed = *address;
     changed.valid_lft = *wanted;
     if (address->preferred_lft != 0) changed.preferred_lft = *wanted;  // 0: deprecated on purpose
-    if (const auto done = net::extend_address(changed, record.interface_name); !done) {
+    if (const auto done = net::change_lifetime(*address, changed, record.interface_name); !done) {
       say(note(Level::error, "{}: {}", resource, done.error().message));
       return false;
     }
@@ -164,12 +166,17 @@ struct LeaseKeeper::Impl : std::enable_shared_from_this<LeaseKeeper::Impl> {
   void drop_addresses() {
     const auto list = net::addresses();
     if (!list) return say(note(Level::error, "addresses cannot be removed: {}", list.error().message));
+    std::optional<std::vector<net::SourceRoute>> routes;
     for (const auto& resource : resources) {
       if (unmanaged && unmanaged->contains(resource)) continue;
       auto record = net::read_lease(options.record_folder, resource);
       if (const auto known = seen.find(resource); !record && known != seen.end()) record = known->second;
       const auto* address = record ? net::find_leased(*list, *record) : nullptr;
       if (address == nullptr) continue;
+      if (!routes) routes = net::source_routes().value_or(std::vector<net::SourceRoute>());
+      if (const auto count = net::detach_routes(options.record_folder, *address, *routes); count > 0)
+        say(note(Level::notice, "{}: {} is no longer the source address of {} routes, so that they survive its removal",
+                 resource, ip_text(record->ip), count));
       const auto done = net::remove_address(*address, record->interface_name);
       if (!done && done.error().kind == ErrorKind::not_found) continue;  // its agent was quicker
       say(done ? note(Level::notice, "{}: {} removed before its agent did it: another node may have it now", resource,

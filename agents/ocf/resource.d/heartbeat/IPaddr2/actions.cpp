@@ -93,6 +93,7 @@ Answer stop(const Call& call) {
   if (!found) return {Exit::error, found.error().message};
   if (!found->empty() && s->ip.family == Address::Family::v4) promote_others(*found);
   for (const auto& address : *found) {
+    detach_routes(*s, address);
     const auto removed = net::remove_address(address, "interface " + std::to_string(address.interface));
     if (!removed && removed.error().kind != ErrorKind::not_found) return {Exit::error, removed.error().message};
   }

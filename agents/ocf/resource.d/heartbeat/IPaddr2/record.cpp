@@ -4,6 +4,7 @@
 #include <sys/stat.h>
 
 #include "common/net/lease.hpp"
+#include "common/net/source_routes.hpp"
 
 namespace relevo::agents::ipaddr2 {
 
@@ -22,6 +23,11 @@ Answer record_lease(const Settings& s, const net::InterfaceAddress& address, con
 void adopt(const Settings& s, const net::InterfaceAddress& address, const std::string& interface_name) {
   if (!s.lease || net::read_lease(s.state_folder, s.resource)) return;
   (void)record_lease(s, address, interface_name);  // the next monitor tries again
+}
+
+void detach_routes(const Settings& s, const net::InterfaceAddress& address) {
+  if (!s.lease || address.ip.family != Address::Family::v4) return;
+  if (const auto routes = net::source_routes()) net::detach_routes(s.state_folder, address, *routes);
 }
 
 }  // namespace relevo::agents::ipaddr2

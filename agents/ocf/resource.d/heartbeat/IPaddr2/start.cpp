@@ -10,6 +10,8 @@
 #include "agents/ocf/resource.d/heartbeat/IPaddr2/presence.hpp"
 #include "agents/ocf/resource.d/heartbeat/IPaddr2/record.hpp"
 #include "common/base/link_words.hpp"
+#include "common/net/prefix_route.hpp"
+#include "common/net/source_routes.hpp"
 
 namespace relevo::agents::ipaddr2 {
 namespace {
@@ -41,7 +43,7 @@ net::InterfaceAddress wanted_address(const Settings& s, const net::Place& place)
     address.broadcast = s.no_host_bits ? net::network_of(s.ip, place.prefix) : net::broadcast_of(s.ip, place.prefix);
   }
   address.no_dad = s.nodad;
-  address.no_prefix_route = s.noprefixroute;
+  address.no_prefix_route = s.noprefixroute || (s.lease && net::host_owns_prefix_route(address));
   address.metric = place.metric;
   set_lifetimes(s, address);
   return address;
@@ -106,6 +108,7 @@ Answer add(const Settings& s, const net::Place& place) {
   if (auto recorded = record_lease(s, address, link.name); recorded.code != Exit::ok) {
     return give_up(recorded.code, Error{recorded.reason});
   }
+  if (s.lease) net::reattach_routes(s.state_folder, s.ip);
   return tell_neighbours(s, link);
 }
 
@@ -114,7 +117,7 @@ Answer keep(const Settings& s, const Presence& presence) {
   auto address = presence.address;
   set_lifetimes(s, address);
   if (address.valid_lft != presence.address.valid_lft || address.preferred_lft != presence.address.preferred_lft) {
-    const auto set = net::extend_address(address, presence.link.name);
+    const auto set = net::change_lifetime(presence.address, address, presence.link.name);
     if (!set) return {code_of(set.error()), set.error().message};
   }
   return record_lease(s, address, presence.link.name);
@@ -136,7 +139,10 @@ Answer start(const Call& call) {
   const auto place = net::find_interface(s->ip, s->nic, s->prefix);
   if (!place) return {Exit::not_installed, place.error().message};
   if (const auto too_long = check_label(*s, place->link.name)) return *too_long;
-  if (presence->condition != Condition::absent) (void)net::remove_address(presence->address, presence->link.name);
+  if (presence->condition != Condition::absent) {
+    detach_routes(*s, presence->address);
+    (void)net::remove_address(presence->address, presence->link.name);
+  }
   return add(*s, *place);
 }
 

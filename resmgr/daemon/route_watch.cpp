@@ -1,0 +1,74 @@
+// See route_watch.hpp.
+#include "resmgr/daemon/route_watch.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "common/log/log.hpp"
+#include "common/net/lease.hpp"
+#include "common/net/source_routes.hpp"
+
+namespace relevo::resmgr {
+
+RouteWatch::RouteWatch(io::Loop& loop, std::string agent, std::string record_folder)
+    : loop_(loop), agent_(std::move(agent)), record_folder_(std::move(record_folder)), timer_(loop) {
+  if (io::Fd socket(net::open_route_events(false)); socket.valid()) {
+    events_.emplace(loop_, std::move(socket));
+    wait_for_events();
+  }
+}
+
+void RouteWatch::set_resources(const std::vector<std::string>& resources) {
+  auto sorted = resources;
+  std::ranges::sort(sorted);
+  for (const auto& resource : sorted) {
+    if (std::ranges::binary_search(resources_, resource) || !net::read_lease(record_folder_, resource)) continue;
+    must_check_all_ = true;
+    schedule_check();
+  }
+  resources_ = std::move(sorted);
+}
+
+void RouteWatch::wait_for_events() {
+  if (!events_) return;
+  events_->wait([this, socket = events_->fd()] {
+    const auto sources = net::read_route_events(socket);
+    must_check_all_ = must_check_all_ || !sources;
+    for (const auto& source : sources.value_or(std::vector<Address>()))
+      if (std::ranges::find(new_sources_, source) == new_sources_.end()) new_sources_.push_back(source);
+    if (must_check_all_ || !new_sources_.empty()) schedule_check();
+    wait_for_events();
+  });
+}
+
+void RouteWatch::schedule_check() {
+  // One check covers a burst of changes, and it stays out of the way of a failover.
+  constexpr auto delay = std::chrono::milliseconds(200);
+  if (!std::exchange(is_check_scheduled_, true)) timer_.after(delay, [this] { check(); });
+}
+
+void RouteWatch::check() {
+  is_check_scheduled_ = false;
+  if (is_starter_running_) return schedule_check();
+  const bool is_needed = std::ranges::any_of(net::leased_resources(record_folder_), [&](const std::string& resource) {
+    const auto record = net::read_lease(record_folder_, resource);
+    return record && record->ip.family == Address::Family::v4 &&
+           (must_check_all_ || std::ranges::find(new_sources_, record->ip) != new_sources_.end());
+  });
+  must_check_all_ = false;
+  new_sources_.clear();
+  if (!is_needed) return;
+  // The guard keeps this daemon's OOM score: the node's routes depend on it.
+  is_starter_running_ = true;
+  starter_ = io::Child::run(
+      loop_, {agent_, {net::route_guard_option, record_folder_}, {}}, [this](const io::ChildResult& result) {
+        is_starter_running_ = false;
+        if (result.exit_code != 0)
+          log::write(Level::warning,
+                     "cannot start the route guard {} ({}). Routes with a virtual IP as their source are lost if its "
+                     "lease expires",
+                     agent_, result.started ? fmt::format("exit code {}", result.exit_code) : result.error);
+      });
+}
+
+}  // namespace relevo::resmgr
