@@ -34,7 +34,7 @@ enable_testing()
 # A room is built when it has a CMakeLists.txt. Who may use whom is not said by
 # this order but by the DEPS of each room and by ARROWS in tests/tidy/tidy.py.
 foreach(room IN ITEMS
-    common/base common/xml common/config common/ipc common/log common/io common/io/tls common/io/http common/net
+    common/base common/xml common/config common/ipc common/log common/io common/io/tls common/io/http common/net common/systemd
     membership/wire membership/seal membership/links membership/totem membership/quorum
     membership/keys membership/reload membership/arbiter membership/arbiterd
     membership/groups membership/stack membership/client membership/daemon

@@ -7,6 +7,8 @@
 #include "common/io/child.hpp"
 #include "common/io/file.hpp"
 #include "common/io/installation.hpp"
+#include "resmgr/daemon/agent_process.hpp"
+#include "resmgr/daemon/unit_runner.hpp"
 #include "resmgr/executor/agent_words.hpp"
 #include "resmgr/executor/core.hpp"
 #include "resmgr/executor/fence_agent.hpp"
@@ -59,7 +61,9 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
         options(std::move(o)),
         state_folder(options.root.prefix + "/run/resource-agents"),
         core(core_options(options, state_folder)),
-        timer(l) {
+        timer(l),
+        environment(options.root, [this](Note note) { say(std::move(note)); }),
+        units(l, [this](Note note) { say(std::move(note)); }) {
     if (options.ocf_folders.empty()) options.ocf_folders = default_ocf_folders();
     if (options.fence_folders.empty())
       options.fence_folders.assign(model::fence_agent_folders.begin(), model::fence_agent_folders.end());
@@ -71,6 +75,8 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
   executor::Core core;
   executor::AgentWords words;
   io::Timer timer;
+  AgentEnvironment environment;
+  UnitRunner units;
   std::map<RunToken, std::unique_ptr<io::Child>> children;
   OnResult on_result;
   std::function<void(const Note&)> on_note;
@@ -109,6 +115,15 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
   }
 
   void perform(executor::Spawn& spawn) {
+    if (spawn.klass != "systemd" && spawn.klass != "service") return run_program(spawn);
+    units.run(spawn, [this, spawn](ChildDone done, bool is_unit_missing) mutable {
+      // The class `service` means the unit if there is one, and otherwise the init script.
+      if (is_unit_missing && spawn.klass == "service") return run_program(spawn);
+      step(std::move(done));
+    });
+  }
+
+  void run_program(executor::Spawn& spawn) {
     const bool is_fence_agent = spawn.klass == "stonith";
     const auto agent = !spawn.program.empty() ? program_at(spawn.program)
                        : is_fence_agent       ? find_fence_agent(options.fence_folders, spawn.type)
@@ -126,10 +141,12 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
     spec.program = agent.path;
     spec.arguments = spawn.program.empty() && !is_fence_agent ? std::vector{spawn.task} : std::move(spawn.arguments);
     spec.environment = std::move(spawn.environment);
+    environment.add_to(spec.environment);
     spec.input = std::move(spawn.input);
     spec.timeout = spawn.timeout;
     if (spawn.output_limit > 0) spec.output_limit = spawn.output_limit;
     const auto token = spawn.token;
+    const ScopedDefaultOomScore oom_score;
     children[token] = options.run_child(loop, std::move(spec),
                                         [=, this, program = agent.path, resource = spawn.resource, task = spawn.task,
                                          recurring = spawn.recurring, secrets = spawn.secrets](io::ChildResult result) {
@@ -148,6 +165,7 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
   void perform(executor::Kill& kill) {
     const auto it = children.find(kill.token);
     if (it != children.end()) it->second->terminate();
+    units.cancel(kill.token);
   }
 
   void perform(executor::OperationResult& result) {

@@ -36,7 +36,12 @@ void log_end(const std::string& name, Duration limit, const io::ChildResult& res
 }  // namespace
 
 AlertRunner::AlertRunner(io::Loop& loop, io::Root root)
-    : loop_(loop), root_(std::move(root)), file_(root_.run_dir() + "/alerts"), look_again_(loop), patience_(loop) {}
+    : loop_(loop),
+      root_(std::move(root)),
+      environment_(root_, [](const Note& note) { log::write(note); }),
+      file_(root_.run_dir() + "/alerts"),
+      look_again_(loop),
+      patience_(loop) {}
 
 bool AlertRunner::goes_on() {
   const auto counted = io::read_file(file_);
@@ -96,6 +101,8 @@ void AlertRunner::start(const std::string& name) {
     lane.waiting.pop_front();
     const auto number = ++children_;
     const auto limit = spec.timeout;
+    environment_.add_to(spec.environment);
+    const ScopedDefaultOomScore oom_score;
     lane.running[number] =
         io::Child::run(loop_, std::move(spec), [this, name, number, limit](const io::ChildResult& result) {
           log_end(name, limit, result);

@@ -15,6 +15,7 @@
 #include "common/io/loop.hpp"
 #include "common/io/root.hpp"
 #include "resmgr/alerts/calls.hpp"
+#include "resmgr/daemon/agent_process.hpp"
 
 namespace relevo::resmgr {
 
@@ -51,6 +52,7 @@ class AlertRunner {
 
   io::Loop& loop_;
   io::Root root_;
+  AgentEnvironment environment_;
   std::string file_;  ///< how far this host has counted, while its node is in the cluster
   std::uint64_t sequence_ = 0, children_ = 0;
   std::map<std::string, Lane> lanes_;

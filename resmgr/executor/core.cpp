@@ -8,6 +8,7 @@
 #include "resmgr/executor/fence_agent.hpp"
 #include "resmgr/executor/outcome.hpp"
 #include "resmgr/executor/services.hpp"
+#include "resmgr/model/unsupported_agents.hpp"
 
 namespace relevo::executor {
 namespace {
@@ -22,7 +23,7 @@ std::pair<std::string, milliseconds> cancel_target(const Operation& op) {
 bool is_connection(const Operation& op) { return op.klass == "ocf" && op.provider == "pacemaker" && op.type == "remote"; }
 
 bool is_supported(const Operation& op) {
-  if (is_service(op)) return !command_of(op).program.empty();
+  if (is_service(op)) return is_service_task(op);
   return is_fence_device(op) || (op.klass == "ocf" && !is_connection(op));
 }
 
@@ -30,6 +31,13 @@ std::string unsupported_text(const Operation& op) {
   if (is_service(op)) return fmt::format("'{}' is no operation on the service {}:{}", op.task, op.klass, op.type);
   return is_connection(op) ? "connections to remote nodes are not supported yet"
                            : fmt::format("resources of class '{}' are not supported yet", op.klass);
+}
+
+/// Returns why a parameter of the operation has no usable value, or an empty string.
+std::string missing_secret(const Operation& op) {
+  for (const auto& [name, value] : op.parameters)
+    if (model::is_cibsecret_placeholder(value)) return model::why_parameter_is_unsupported(op.type, name, value);
+  return {};
 }
 
 std::optional<Instant> earlier(std::optional<Instant> a, std::optional<Instant> b) {
@@ -99,6 +107,13 @@ bool Core::has(const Resource& resource, std::string_view task) {
 
 void Core::on(const Execute& in, Turn& turn) {
   Job job{in.operation, ++call_id_, {}, turn.now + in.operation.start_delay};
+  if (auto reason = missing_secret(in.operation); !reason.empty()) {
+    // Probes, monitors and stops still run: the resource may be active, and most agents need no secret for them.
+    const auto& task = in.operation.task;
+    if (task == "start" || task == "migrate_from" || task.starts_with("reload") || is_about_target(in.operation))
+      return answer(job, ocf_not_configured, OpStatus::done, std::move(reason), turn);
+    turn.out.notes.push_back(note(Level::warning, "{}: {}", in.operation.resource, reason));
+  }
   if (is_about_target(in.operation)) return fence_calls_[in.operation.resource].queue.push_back(std::move(job));
   auto& resource = resources_[in.operation.resource];
   if (in.operation.task == "cancel") return execute_cancel(resource, std::move(job), turn);

@@ -50,6 +50,7 @@ struct ChildDone {
   int signal = 0;
   std::string out, err, error;
   Duration run_time{0};
+  bool is_unit_result = false;  ///< of a UnitOperation: `exit_code` is an OCF code already
 };
 /// A state seen from outside, to be reported as if a monitor had found it.
 struct Observe {

@@ -1,3 +1,4 @@
 # One line a decoder; its corpus is corpus/<name>/.
 relevo_fuzz(packet SOURCES fuzz_packet.cpp DEPS relevo_membership_wire)
 relevo_fuzz(ring SOURCES fuzz_ring.cpp DEPS relevo_membership_totem)
+relevo_fuzz(agent_variables SOURCES fuzz_agent_variables.cpp DEPS relevo_resmgr_model)

@@ -8,7 +8,7 @@ import sys
 
 # Room -> rooms it may include besides itself. The same arrows as docs/ARCHITECTURE.md; longest prefix wins.
 PURE_COMMON = ["common/base", "common/xml", "common/config", "common/ipc"]
-SHELL_COMMON = PURE_COMMON + ["common/log", "common/io", "common/net"]
+SHELL_COMMON = PURE_COMMON + ["common/log", "common/io", "common/net", "common/systemd"]
 MEMBERSHIP_CORES = ["membership/wire", "membership/seal", "membership/links", "membership/totem", "membership/groups",
                     "membership/quorum", "membership/keys", "membership/reload", "membership/arbiter", "membership/stack"]
 RESMGR_CORES = ["resmgr/model", "resmgr/rules", "resmgr/cib", "resmgr/scheduler", "resmgr/planner", "resmgr/transition",
@@ -21,6 +21,7 @@ ARROWS = {
     "common/log": ["common/base", "common/io"],
     "common/io": ["common/base"],
     "common/net": ["common/base"],
+    "common/systemd": ["common/base", "common/io"],
     "membership/wire": PURE_COMMON + ["membership/groups/types.hpp"],
     "membership/seal": PURE_COMMON,
     "membership/links": PURE_COMMON + ["membership/wire", "membership/seal"],
@@ -41,7 +42,7 @@ ARROWS = {
     "resmgr/scheduler": PURE_COMMON + ["resmgr/model", "resmgr/rules", "resmgr/cib"],
     "resmgr/advice": PURE_COMMON + ["resmgr/model", "resmgr/rules", "resmgr/cib", "resmgr/scheduler"],
     "resmgr/transition": PURE_COMMON + ["resmgr/model", "resmgr/planner", "resmgr/executor/operation.hpp"],
-    "resmgr/executor": PURE_COMMON + ["resmgr/model"],
+    "resmgr/executor": PURE_COMMON + ["resmgr/model", "common/systemd/types.hpp"],
     "resmgr/fencer": PURE_COMMON + ["resmgr/model", "resmgr/cib", "resmgr/scheduler", "resmgr/executor/operation.hpp"],
     "resmgr/alerts": PURE_COMMON + ["resmgr/model", "resmgr/cib", "resmgr/scheduler", "resmgr/executor/operation.hpp"],
     "resmgr/alerts/run": SHELL_COMMON + ["resmgr/alerts"],

@@ -35,16 +35,28 @@ int code(const Operation& op, int exit_code, const std::string& out = "") {
 
 }  // namespace
 
-TEST_CASE("executor: a unit of systemd is started, stopped and asked by systemctl", "[executor]") {
-  CHECK(command(service("systemd", "nginx", "start")) == "/usr/bin/systemctl start -- nginx.service");
-  CHECK(command(service("systemd", "data.mount", "stop")) == "/usr/bin/systemctl stop -- data.mount");
-  const auto look = service("systemd", "nginx", "monitor");
-  CHECK(command(look) == "/usr/bin/systemctl show --property=LoadState --property=ActiveState -- nginx.service");
-  CHECK(code(look, 0, "LoadState=loaded\nActiveState=active\n") == ocf_ok);
-  CHECK(code(look, 0, "LoadState=loaded\nActiveState=deactivating\n") == ocf_ok);
-  CHECK(code(look, 0, "LoadState=loaded\nActiveState=failed\n") == ocf_not_running);
-  CHECK(code(look, 0, "LoadState=not-found\nActiveState=inactive\n") == ocf_not_installed);
-  CHECK(code(look, 1, "") == ocf_error);
+TEST_CASE("executor: a unit needs no program, and its result is not translated", "[executor]") {
+  Script s;
+  CHECK(s.execute(service("systemd", "-.mount", "monitor")) == "run web monitor");
+  CHECK(s.spawned.back().program.empty());
+  ChildDone done;
+  done.is_unit_result = true;
+  done.exit_code = ocf_error;
+  CHECK(as_agent(done, service("service", "nginx", "monitor")).exit_code == ocf_error);
+}
+
+TEST_CASE("executor: a cibsecret placeholder fails a start and a fence call, but not a stop", "[executor]") {
+  Script s;
+  auto op = operation("db", "start");
+  op.parameters["password"] = "lrm://";
+  CHECK(s.execute(op) == "db start rc=6 status=0");
+  CHECK(s.results.back().exit_reason.find("cibsecret") != std::string::npos);
+  op.task = "stop";
+  CHECK(s.execute(op) == "run db stop");
+  CHECK(s.last.notes.size() == 1);
+  op.klass = "stonith";
+  op.task = "reboot";
+  CHECK(s.execute(op) == "db reboot rc=6 status=0");
 }
 
 TEST_CASE("executor: an init script's status is told in the codes of OCF", "[executor]") {
@@ -75,12 +87,8 @@ TEST_CASE("executor: a service that is not there has surely stopped", "[executor
     const auto op = service(klass, "nginx", task);
     return outcome_of(as_agent(done, op), op).rc;
   };
-  const char* no_systemd = "System has not been booted with systemd as init system (PID 1). Can't operate.\n";
-  CHECK(end("systemd", "monitor", 1, no_systemd) == ocf_not_installed);
-  CHECK(end("systemd", "start", 1, no_systemd) == ocf_not_installed);
-  CHECK(end("systemd", "stop", 1, no_systemd) == ocf_ok);
-  CHECK(end("systemd", "stop", 5, "Failed to stop nginx.service: Unit nginx.service not loaded.\n") == ocf_ok);
-  CHECK(end("systemd", "stop", 1, "Job for nginx.service failed.\n") == ocf_error);
+  CHECK(end("service", "stop", 5, "Failed to stop nginx.service: Unit nginx.service not loaded.\n") == ocf_ok);
+  CHECK(end("service", "stop", 1, "Job for nginx.service failed.\n") == ocf_error);
   CHECK(end("service", "monitor", 1, "nginx: unrecognized service\n") == ocf_not_installed);
   CHECK(end("service", "stop", 1, "nginx: unrecognized service\n") == ocf_ok);
 }
@@ -95,7 +103,7 @@ TEST_CASE("executor: what no service can do is said, and a name is no path", "[e
 }
 
 TEST_CASE("executor: the first line of what a service's command complains of is the reason", "[executor]") {
-  const auto start = service("systemd", "nginx", "start");
+  const auto start = service("lsb", "nginx", "start");
   ChildDone done;
   done.exit_code = 1;
   done.err = "Job for nginx.service failed.\nSee \"systemctl status nginx.service\".\n";

@@ -1,0 +1,2 @@
+pkg_check_modules(SYSTEMD REQUIRED IMPORTED_TARGET libsystemd)
+relevo_library(common_systemd SHELL DEPS relevo_common_io relevo_common_base PkgConfig::SYSTEMD)

@@ -1,0 +1,45 @@
+// What every resource, fence and alert agent process needs besides its arguments: the administrator's environment
+// variables, and a normal OOM score.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "common/base/note.hpp"
+#include "common/io/fd.hpp"
+#include "common/io/root.hpp"
+#include "resmgr/model/agent_variables.hpp"
+
+namespace relevo::resmgr {
+
+/// Reads the environment files for each agent run, so that a change needs no restart.
+class AgentEnvironment {
+ public:
+  /// `on_note` gets each warning about the files once.
+  AgentEnvironment(io::Root root, std::function<void(Note)> on_note);
+  void add_to(model::Environment& environment);
+
+ private:
+  io::Root root_;
+  std::function<void(Note)> on_note_;
+  std::vector<std::string> logged_warnings_;
+};
+
+/// Sets the OOM score adjustment of this process to 0 while the object lives. Hold one around a spawn.
+///
+/// A child inherits the adjustment, and posix_spawn() cannot change it. To change it after the spawn would miss the
+/// processes that the child has forked by then.
+class ScopedDefaultOomScore {
+ public:
+  ScopedDefaultOomScore();
+  ~ScopedDefaultOomScore();
+  ScopedDefaultOomScore(const ScopedDefaultOomScore&) = delete;
+  ScopedDefaultOomScore& operator=(const ScopedDefaultOomScore&) = delete;
+
+ private:
+  io::Fd file_;
+  std::string original_;  ///< empty if the adjustment was not changed
+};
+
+}  // namespace relevo::resmgr

@@ -1,0 +1,49 @@
+// Runs operations on systemd units. It connects executor::UnitOperation to the systemd client, the drop-in files and
+// the timers, and it makes no decisions.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <memory>
+#include <string>
+
+#include "common/systemd/client.hpp"
+#include "resmgr/executor/core.hpp"
+#include "resmgr/executor/unit_operation.hpp"
+
+namespace relevo::resmgr {
+
+class UnitRunner {
+ public:
+  /// `is_unit_missing` is true if this host has no such unit, or no systemd.
+  using OnDone = std::function<void(executor::ChildDone done, bool is_unit_missing)>;
+
+  UnitRunner(io::Loop& loop, std::function<void(Note)> on_note);
+  ~UnitRunner();
+  UnitRunner(const UnitRunner&) = delete;
+  UnitRunner& operator=(const UnitRunner&) = delete;
+
+  /// Starts an operation on the unit `spawn.type`. `on_done` runs once, on a later turn of the loop.
+  void run(const executor::Spawn& spawn, OnDone on_done);
+  /// Ends an operation early, if it is one of this runner's. A job that systemd has accepted continues.
+  void cancel(executor::RunToken token);
+
+ private:
+  struct Run;
+  using Operation = executor::UnitOperation;
+
+  void step(executor::RunToken token, const Operation::Input& input);
+  void step_all(const Operation::Input& input);
+  void call(executor::RunToken token, Operation::Call call, const std::string& unit);
+  /// Returns false if the file could not be changed.
+  bool set_drop_in(const std::string& unit, const std::string& content);
+  void finish(executor::RunToken token, const Operation::Verdict& verdict, bool timed_out = false);
+
+  io::Loop& loop_;
+  std::function<void(Note)> on_note_;
+  systemd::Client client_;
+  std::map<executor::RunToken, std::unique_ptr<Run>> runs_;
+  std::string last_drop_in_error_;
+};
+
+}  // namespace relevo::resmgr

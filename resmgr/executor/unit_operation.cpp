@@ -1,0 +1,322 @@
+// See unit_operation.hpp. Sources: systemd.unit(5), systemd.service(5), org.freedesktop.systemd1(5).
+//
+// Signals only say when to look. Every verdict comes from a query of the unit, so a lost signal changes no result.
+#include "resmgr/executor/unit_operation.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "resmgr/executor/outcome.hpp"
+
+namespace relevo::executor {
+namespace {
+
+using systemd::UnitState;
+
+constexpr std::string_view manager_unit = "relevo-resmgrd.service";
+constexpr Duration job_poll_interval = std::chrono::seconds(1);
+/// Most stops are over by then, and need no reload before they end.
+constexpr Duration first_stop_poll = std::chrono::milliseconds(100);
+/// The time for other units to stop before a socket or mount that they use.
+constexpr Duration early_unit_wait = std::chrono::seconds(3);
+constexpr Duration shortest_retry_delay = std::chrono::milliseconds(20);
+constexpr Duration longest_retry_delay = std::chrono::milliseconds(250);
+
+bool lists(const std::vector<std::string>& names, std::string_view name) {
+  return std::ranges::find(names, name) != names.end();
+}
+
+bool is_up(const UnitState& unit) {
+  return unit.active_state == "active" || unit.active_state == "reloading" || unit.active_state == "refreshing";
+}
+
+bool awaits_restart(const UnitState& unit) { return unit.sub_state.find("auto-restart") != std::string::npos; }
+
+/// A unit with a queued job is not down: an enabled unit that waits for its dependencies at boot is about to start.
+bool is_down(const UnitState& unit) {
+  return !unit.has_job && !awaits_restart(unit) &&
+         (unit.active_state == "inactive" || unit.active_state == "failed" || unit.active_state == "maintenance");
+}
+
+/// A unit whose file was deleted can still be running.
+bool is_missing(const UnitState& unit) { return unit.load_state == "not-found" && is_down(unit); }
+
+bool restarts_itself(const UnitState& unit) { return !unit.restart.empty() && unit.restart != "no"; }
+bool has_drop_in(const UnitState& unit) { return lists(unit.drop_in_paths, drop_in_path(unit.id)); }
+
+/// Returns false if Before= would create an ordering cycle, which systemd breaks by dropping one of the jobs.
+bool can_be_ordered(const UnitState& unit) {
+  return std::ranges::none_of(
+      std::initializer_list<std::string_view>{manager_unit, "multi-user.target", "graphical.target"},
+      [&](std::string_view later) { return unit.id == later || lists(unit.after, later); });
+}
+
+/// Returns whether the unit is ordered before the resource manager by its own dependencies, as sockets and mounts are.
+bool is_early_unit(const UnitState& unit) {
+  return std::ranges::any_of(
+      std::initializer_list<std::string_view>{"basic.target", "sysinit.target", "sockets.target", "paths.target",
+                                              "slices.target", "local-fs.target", "swap.target", "network.target",
+                                              "network-online.target", "nss-lookup.target", "time-sync.target"},
+      [&](std::string_view target) { return lists(unit.before, target); });
+}
+
+std::string drop_in_text(const UnitState& unit, bool is_ordered) {
+  std::string text =
+      "# Relevo created this file because the cluster manages the unit. It removes the file when it stops "
+      "the unit.\n";
+  // systemd stops units in reverse order. At shutdown it therefore leaves this unit to the resource manager.
+  if (is_ordered && can_be_ordered(unit)) text += fmt::format("[Unit]\nBefore={}\n", manager_unit);
+  if (unit.id.ends_with(".service")) text += "[Service]\nRestart=no\nRestartForceExitStatus=\n";
+  return text;
+}
+
+bool needs_reload_for_drop_in(const UnitState& unit) {
+  return !has_drop_in(unit) || (can_be_ordered(unit) && !lists(unit.before, manager_unit));
+}
+
+std::string failure_text(const UnitState& unit) {
+  // The status is that of the main process, so it is 0 if another command of the unit has failed.
+  if (unit.result == "exit-code" && unit.exit_status != 0) return fmt::format("exit code {}", unit.exit_status);
+  if ((unit.result == "signal" || unit.result == "core-dump") && unit.exit_status != 0)
+    return fmt::format("killed by signal {}", unit.exit_status);
+  return fmt::format("result '{}'", unit.result);
+}
+
+std::string with_journal_hint(const std::string& reason, const UnitState& unit) {
+  return fmt::format("{}. See 'journalctl -u {}'", reason, unit.id);
+}
+
+}  // namespace
+
+// Drop-ins apply in the order of their names. This one must come after an administrator's override.conf.
+std::string drop_in_path(const std::string& unit) {
+  return fmt::format("/run/systemd/system/{}.d/zz-relevo.conf", unit);
+}
+
+UnitOperation::UnitOperation(Task task, std::string unit, Instant deadline)
+    : task_(task), unit_(std::move(unit)), deadline_(deadline) {}
+
+UnitOperation::Output UnitOperation::step(const Input& input, Instant now) {
+  Output out;
+  if (const auto* state = std::get_if<UnitState>(&input)) {
+    in_flight_ = Call::none;
+    connection_error_.clear();
+    retry_delay_ = {};
+    unit_ = state->id;
+    on_state(*state, now, out);
+    if (std::exchange(is_query_due_, false) && out.call == Call::none && !out.verdict) query(out);
+  } else if (const auto* error = std::get_if<systemd::CallError>(&input)) {
+    on_error(*error, now, out);
+  } else if (const auto* queued = std::get_if<JobQueued>(&input)) {
+    in_flight_ = Call::none;
+    job_ = queued->job;
+    wake_at_ =
+        now + (task_ == Task::stop && !has_reloaded_ && now < ordered_until_ ? first_stop_poll : job_poll_interval);
+  } else if (std::holds_alternative<Reloaded>(input)) {
+    in_flight_ = Call::none;
+    query(out);
+  } else if (const auto* removed = std::get_if<JobRemoved>(&input)) {
+    if (removed->job != job_) return out;
+    job_result_ = removed->result;
+    query(out);
+  } else if (const auto* changed = std::get_if<UnitChanged>(&input)) {
+    if (phase_ == Phase::settling && changed->unit == unit_) query(out);
+  } else if (std::holds_alternative<Disconnected>(input)) {
+    if (in_flight_ == Call::none && connection_error_.empty()) wake_at_ = now + shortest_retry_delay;
+  } else {
+    wake_at_.reset();
+    query(out);
+  }
+  if (out.call != Call::none) {
+    in_flight_ = out.call;
+    wake_at_.reset();
+  }
+  return out;
+}
+
+void UnitOperation::query(Output& out) {
+  is_query_due_ = in_flight_ != Call::none;
+  if (!is_query_due_) out.call = Call::query;
+}
+
+void UnitOperation::request_job(Output& out) {
+  phase_ = Phase::awaiting_job;
+  job_.clear();
+  job_result_.clear();
+  out.call = task_ == Task::start ? Call::start : Call::stop;
+}
+
+void UnitOperation::on_error(const systemd::CallError& error, Instant now, Output& out) {
+  const auto call = std::exchange(in_flight_, Call::none);
+  if (error.kind == systemd::CallError::Kind::disconnected) {
+    // This says nothing about the unit. The next query shows whether the call took effect.
+    connection_error_ = error.message;
+    if (call == Call::reload) has_reloaded_ = false;
+    retry_delay_ = std::clamp(2 * retry_delay_, shortest_retry_delay, longest_retry_delay);
+    wake_at_ = now + retry_delay_;
+  } else if (call == Call::reload) {
+    out.notes.push_back(note(Level::warning, "systemd cannot reload the settings of {}: {}", unit_, error.message));
+    query(out);
+  } else if (error.kind == systemd::CallError::Kind::no_such_unit) {
+    // A unit that does not exist is stopped. To fail its stop would get the node fenced.
+    out.verdict = Verdict{task_ == Task::stop ? ocf_ok : ocf_not_installed, error.message, call == Call::query};
+  } else {
+    out.verdict = Verdict{ocf_error, error.message};
+  }
+  if (out.verdict && call == Call::start) out.drop_in = "";
+}
+
+void UnitOperation::on_state(const UnitState& state, Instant now, Output& out) {
+  if (phase_ == Phase::inspecting && is_missing(state)) {
+    out.drop_in = "";
+    out.verdict = Verdict{task_ == Task::stop ? ocf_ok : ocf_not_installed,
+                          fmt::format("the unit {} is not installed on this node", unit_), true};
+  } else if (task_ == Task::probe || task_ == Task::monitor) {
+    monitor(state, out);
+  } else if (task_ == Task::stop) {
+    check_stop(state, now, out);
+  } else if (phase_ == Phase::inspecting || phase_ == Phase::preparing) {
+    begin_start(state, out);
+  } else {
+    check_start(state, now, out);
+  }
+}
+
+void UnitOperation::monitor(const UnitState& state, Output& out) const {
+  if (task_ == Task::probe && state.unit_file_state == "enabled")
+    out.notes.push_back(note(Level::warning,
+                             "the unit {0} is enabled, so systemd starts it at boot outside the cluster's control. Run "
+                             "'systemctl disable {0}' on this node",
+                             unit_));
+  if (awaits_restart(state)) {
+    // "Not running" would let the cluster start a second copy, just before systemd restarts this one.
+    out.verdict =
+        Verdict{ocf_error,
+                with_journal_hint(
+                    fmt::format("{} has exited ({}) and systemd is restarting it", unit_, failure_text(state)), state)};
+  } else if (is_down(state)) {
+    const bool has_failed = task_ == Task::monitor && state.active_state == "failed";
+    out.verdict = Verdict{
+        ocf_not_running,
+        has_failed ? with_journal_hint(fmt::format("{} has failed ({})", unit_, failure_text(state)), state) : ""};
+    if (task_ != Task::probe) return;
+    out.drop_in = "";
+    if (has_drop_in(state)) out.call = Call::reload;
+  } else {
+    out.verdict = Verdict{};
+    // The cluster takes over a unit that it finds running. See check_start() for why it must have no job.
+    if (!is_up(state) || state.has_job) return;
+    out.drop_in = drop_in_text(state, true);
+    if (needs_reload_for_drop_in(state)) out.call = Call::reload;
+  }
+}
+
+void UnitOperation::begin_start(const UnitState& state, Output& out) {
+  if (phase_ == Phase::inspecting) {
+    phase_ = Phase::preparing;
+    was_running_ = is_up(state);
+    out.drop_in = drop_in_text(state, false);
+    // systemd unloads an inactive unit that nothing refers to. The next query then reads the drop-in without a reload.
+    out.call = Call::query;
+  } else if (!has_reloaded_ && (restarts_itself(state) || (has_drop_in(state) && lists(state.before, manager_unit)))) {
+    has_reloaded_ = true;
+    out.call = Call::reload;
+  } else {
+    request_job(out);
+  }
+}
+
+void UnitOperation::check_start(const UnitState& state, Instant now, Output& out) {
+  if (phase_ == Phase::awaiting_job) {
+    // The connection was lost before systemd confirmed the request. A repeat joins the first job, if there is one.
+    if (job_.empty()) return request_job(out);
+    const bool has_job_failed = !job_result_.empty() && job_result_ != "done" && job_result_ != "canceled";
+    if (!has_job_failed && !awaits_restart(state) && (state.has_job || state.active_state == "activating")) {
+      wake_at_ = now + job_poll_interval;
+      return;
+    }
+    if (!is_up(state)) {
+      out.verdict = failed_start(state);
+      return;
+    }
+    phase_ = Phase::settling;
+    has_reloaded_ = false;
+    invocation_id_ = state.invocation_id;
+    // For Type=simple, the job is done as soon as the process exists. Other types can also exit a moment later.
+    const bool has_new_process = !was_running_ && unit_.ends_with(".service") && state.sub_state != "exited";
+    settled_at_ = has_new_process ? now + std::min(settle_time, (deadline_ - now) / 2) : now;
+    // The ordering comes only now. While the unit has a job, it would make a restart of the resource manager wait for
+    // that job, and it would make that job wait for a stop of the resource manager.
+    out.drop_in = drop_in_text(state, true);
+  }
+  if (!is_up(state) || state.invocation_id != invocation_id_) {
+    out.verdict = failed_start(state);
+  } else if (!has_reloaded_ && needs_reload_for_drop_in(state)) {
+    has_reloaded_ = true;
+    out.call = Call::reload;
+  } else if (now < settled_at_) {
+    wake_at_ = settled_at_;
+  } else {
+    out.verdict = Verdict{};
+  }
+}
+
+UnitOperation::Verdict UnitOperation::failed_start(const UnitState& state) const {
+  std::string why;
+  if (!state.result.empty() && state.result != "success")
+    why = failure_text(state);
+  else if (job_result_ == "dependency")
+    why = "a unit that it requires has failed";
+  else if (!job_result_.empty() && job_result_ != "done")
+    why = fmt::format("job result '{}'", job_result_);
+  else if (phase_ == Phase::settling)
+    why = "it exited without an error";
+  else if (state.type == "oneshot")
+    why = "a condition skipped it, or it has Type=oneshot without RemainAfterExit=yes";
+  else
+    why = "a condition skipped it, or it exited at once";
+  const auto* what = phase_ == Phase::settling ? "stopped just after its start" : "failed to start";
+  return {ocf_error, with_journal_hint(fmt::format("{} {} ({})", unit_, what, why), state)};
+}
+
+void UnitOperation::check_stop(const UnitState& state, Instant now, Output& out) {
+  if (phase_ == Phase::inspecting) {
+    out.drop_in = "";
+    const auto half_of_timeout = (deadline_ - now) / 2;
+    ordered_until_ = now + (is_early_unit(state) ? std::min(early_unit_wait, half_of_timeout) : half_of_timeout);
+    if (!is_down(state)) return request_job(out);
+  }
+  const bool needs_reload = has_drop_in(state) && !has_reloaded_;
+  if (is_down(state)) {
+    out.verdict = Verdict{};
+    if (needs_reload) out.call = Call::reload;
+  } else if (job_.empty()) {
+    request_job(out);
+  } else if (state.has_job && job_result_.empty() && needs_reload) {
+    // While the resource manager itself is stopping, the ordering makes this job wait for it. The reload removes that.
+    has_reloaded_ = true;
+    out.call = Call::reload;
+  } else if (state.has_job && job_result_.empty() && is_up(state) && now >= ordered_until_) {
+    // At shutdown, the job can still wait for the resource manager through other units. It would never run, and the
+    // failed stop would get the node fenced.
+    out.call = Call::stop_unordered_at_shutdown;
+  } else if (!job_result_.empty() && job_result_ != "done" && job_result_ != "canceled") {
+    out.verdict = Verdict{
+        ocf_error, with_journal_hint(fmt::format("{} failed to stop (job result '{}')", unit_, job_result_), state)};
+  } else {
+    // If the job has ended, something has started the unit again. It gets another stop after the wait.
+    if (!state.has_job || !job_result_.empty()) job_.clear();
+    wake_at_ = now + job_poll_interval;
+  }
+}
+
+std::string UnitOperation::timeout_reason() const {
+  if (!connection_error_.empty()) return connection_error_;
+  if (phase_ != Phase::awaiting_job) return fmt::format("systemd did not answer a request for {} in time", unit_);
+  return fmt::format("{0} did not {1} within the operation's timeout. See 'journalctl -u {0}'", unit_,
+                     task_ == Task::start ? "start" : "stop");
+}
+
+}  // namespace relevo::executor

@@ -1,0 +1,106 @@
+// The state machine for one start, stop or monitor of a systemd unit. It decides which calls to make and what their
+// answers mean. resmgr/daemon/unit_runner makes the calls and enforces the timeout.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+#include "common/base/note.hpp"
+#include "common/base/time.hpp"
+#include "common/systemd/types.hpp"
+
+namespace relevo::executor {
+
+/// Returns the path of the runtime drop-in for the unit with this primary name.
+[[nodiscard]] std::string drop_in_path(const std::string& unit);
+
+class UnitOperation {
+ public:
+  enum class Task : std::uint8_t { start, stop, probe, monitor };
+  /// A service must stay active for this long after its start job.
+  static constexpr Duration settle_time = std::chrono::seconds(2);
+
+  // Inputs. A call is answered by exactly one of UnitState, JobQueued, Reloaded and CallError.
+
+  /// The first input, and the input at next_deadline().
+  struct Tick {};
+  struct JobQueued {
+    std::string job;
+  };
+  struct Reloaded {};
+  struct JobRemoved {
+    std::string job, result;
+  };
+  struct UnitChanged {
+    std::string unit;
+  };
+  struct Disconnected {};
+  using Input = std::variant<Tick, systemd::UnitState, JobQueued, Reloaded, systemd::CallError, JobRemoved, UnitChanged,
+                             Disconnected>;
+
+  enum class Call : std::uint8_t { none, query, start, stop, reload, stop_unordered_at_shutdown };
+  struct Verdict {
+    int rc = 0;  ///< an OCF exit code
+    std::string reason;
+    bool is_unit_missing = false;  ///< systemd has no such unit, so a `service:` resource may be an init script
+  };
+  /// The shell performs the members from top to bottom.
+  struct Output {
+    std::optional<std::string> drop_in;  ///< the new content of the drop-in; empty removes the file
+    Call call = Call::none;              ///< with a verdict, nobody waits for the answer
+    std::optional<Verdict> verdict;      ///< ends the operation
+    std::vector<Note> notes;
+  };
+
+  /// `unit` is a full unit name or alias. The shell ends the operation at `deadline`.
+  UnitOperation(Task task, std::string unit, Instant deadline);
+
+  [[nodiscard]] Output step(const Input& input, Instant now);
+  [[nodiscard]] std::optional<Instant> next_deadline() const { return wake_at_; }
+  /// Returns the unit's primary name, once systemd has reported it.
+  [[nodiscard]] const std::string& unit() const { return unit_; }
+  /// Returns the exit reason for a timeout at this moment.
+  [[nodiscard]] std::string timeout_reason() const;
+
+ private:
+  enum class Phase : std::uint8_t {
+    inspecting,    ///< nothing has been changed
+    preparing,     ///< start: the drop-in is written, and systemd may not have loaded it
+    awaiting_job,  ///< the start or stop was requested
+    settling,      ///< start: the unit is active and has to stay so
+  };
+
+  void on_state(const systemd::UnitState& state, Instant now, Output& out);
+  void on_error(const systemd::CallError& error, Instant now, Output& out);
+  void monitor(const systemd::UnitState& state, Output& out) const;
+  void begin_start(const systemd::UnitState& state, Output& out);
+  void check_start(const systemd::UnitState& state, Instant now, Output& out);
+  void check_stop(const systemd::UnitState& state, Instant now, Output& out);
+  void request_job(Output& out);
+  /// Queries the unit now, or after the call in flight.
+  void query(Output& out);
+  [[nodiscard]] Verdict failed_start(const systemd::UnitState& state) const;
+
+  Task task_;
+  std::string unit_;
+  Instant deadline_;
+  Phase phase_ = Phase::inspecting;
+  Call in_flight_ = Call::none;
+  std::optional<Instant> wake_at_;
+  bool is_query_due_ = false;  ///< a signal arrived during a call
+  bool has_reloaded_ = false;  ///< in this phase
+  bool was_running_ = false;   ///< before the start
+  std::string job_;            ///< empty until systemd has confirmed the request
+  std::string job_result_;     ///< empty while the job runs, and if its signal was missed
+  std::string invocation_id_;  ///< of the run that has to settle
+  Instant settled_at_;
+  Instant ordered_until_;         ///< stop: at shutdown, the job may wait for other units until then
+  std::string connection_error_;  ///< empty if systemd answered the last call
+  Duration retry_delay_{0};
+};
+
+}  // namespace relevo::executor
