@@ -16,8 +16,10 @@
 #include "common/io/root.hpp"
 #include "common/xml/parse.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/model/agent_variables.hpp"
 #include "resmgr/model/fence_agent_traits.hpp"
 #include "resmgr/model/fence_agents.hpp"
+#include "resmgr/model/unit_name.hpp"
 
 namespace relevo::cli::catalogue {
 namespace {
@@ -144,8 +146,10 @@ Result<Agent> parse_agent(std::string_view name) {
   auto parts = split(name, ':');
   if (parts.size() == 2 && parts[0] == "stonith" && model::is_glue_plugin(parts[1]))
     return Agent{parts[0], "", parts[1]};
-  // The instance of a template unit may contain colons: systemd:worker@a:b.service.
-  if (parts.size() > 2 && (parts[0] == "systemd" || parts[0] == "service") && parts[1].find('@') != std::string::npos)
+  // A unit name may contain colons: systemd:worker@a:b.service. Without a suffix or an instance, the middle part is
+  // more likely a provider, which services do not have.
+  if (parts.size() > 2 && (parts[0] == "systemd" || parts[0] == "service") &&
+      (name.find('@') != std::string_view::npos || model::full_unit_name(name) == name))
     parts = {parts[0], std::string(name.substr(parts[0].size() + 1))};
   const bool is_ocf = parts[0] == "ocf";
   bool fits = parts.size() == (is_ocf ? 3U : 2U);
@@ -210,6 +214,11 @@ std::string title(const Agent& agent) {
   return std::string(xml::attribute_or(top, "shortdesc", top.child_value("shortdesc")));  // fence agents: an attribute
 }
 
+void add_agent_variables(std::map<std::string, std::string>& environment, const std::string& root) {
+  const auto variables = model::read_agent_variables(root, [](const std::string& path) { return io::read_file(path); });
+  model::add_agent_variables(environment, variables.values, io::installation().links);
+}
+
 Result<RunResult> run(const Run& run) {
   if (run.agent.standard != "ocf")
     return fail(ErrorKind::unsupported,
@@ -226,6 +235,7 @@ Result<RunResult> run(const Run& run) {
                             {"OCF_RESKEY_CRM_meta_timeout", std::to_string(to_ms(run.timeout))}});
   for (const auto& [name, value] : run.parameters)
     spec->environment[name == "OCF_CHECK_LEVEL" ? name : "OCF_RESKEY_" + name] = value;
+  add_agent_variables(spec->environment, io::find_root({}).prefix);
   spec->timeout = run.timeout;
   auto result = io::run_and_wait(*spec);
   if (!result.started) return fail(ErrorKind::not_found, "{}: {}", to_string(run.agent), result.error);

@@ -33,6 +33,9 @@ Result<std::string> metadata(const Agent& agent);
 /// What the agent is, in a few words; empty when it does not say. Quick: of a script it is read, not asked.
 [[nodiscard]] std::string title(const Agent& agent);
 
+/// Adds the variables that the resource manager gives to every agent, from the environment files below `root`.
+void add_agent_variables(std::map<std::string, std::string>& environment, const std::string& root);
+
 /// An agent run by hand: the cluster does not know of it.
 struct Run {
   Agent agent;

@@ -9,14 +9,58 @@
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/model/unit_name.hpp"
 
 namespace relevo::cli::catalogue {
 namespace {
 
 namespace fs = std::filesystem;
 
-constexpr const char* unit_folders[] = {"/etc/systemd/system", "/run/systemd/system", "/usr/local/lib/systemd/system",
-                                        "/usr/lib/systemd/system", "/lib/systemd/system"};
+constexpr const char* unit_folders[] = {"/run/systemd/transient",  "/run/systemd/generator.early", "/etc/systemd/system",
+                                        "/run/systemd/system",     "/run/systemd/generator",       "/usr/local/lib/systemd/system",
+                                        "/usr/lib/systemd/system", "/lib/systemd/system",          "/run/systemd/generator.late"};
+
+/// Returns `worker@.service` for `worker@a.service`, and any other name as it is.
+std::string template_of(const std::string& unit) {
+  const auto at = unit.find('@');
+  return at == std::string::npos ? unit : unit.substr(0, at + 1) + unit.substr(unit.rfind('.'));
+}
+
+/// Returns the file that defines a unit, with links resolved. The path is empty if there is none.
+fs::path unit_file(const std::string& unit) {
+  for (const auto& name : {unit, template_of(unit)})
+    for (const auto* folder : unit_folders)
+      if (std::error_code error; fs::exists(fs::path(folder) / name, error)) return fs::canonical(fs::path(folder) / name, error);
+  return {};
+}
+
+/// Returns the unit that an alias stands for, and any other name as it is.
+std::string primary_name(const std::string& unit) {
+  const auto file = unit_file(unit).filename().string();
+  if (!file.ends_with(unit.substr(unit.rfind('.')))) return unit;
+  const auto at = unit.find('@'), template_at = file.find("@.");
+  return at == std::string::npos || template_at == std::string::npos ? file : file.substr(0, template_at) + unit.substr(at);
+}
+
+/// Returns whether `systemctl enable` has made another unit start this one.
+bool is_enabled(const std::string& unit) {
+  std::error_code error;
+  for (const auto& entry : fs::directory_iterator("/etc/systemd/system", error)) {
+    const auto kind = entry.path().extension();
+    if ((kind == ".wants" || kind == ".requires" || kind == ".upholds") && fs::is_symlink(entry.path() / unit, error))
+      return true;
+  }
+  return false;
+}
+
+bool is_enabled_script(const std::string& script) {
+  std::error_code error;
+  for (const auto* runlevel : {"/etc/rc2.d", "/etc/rc3.d", "/etc/rc5.d"})
+    for (const auto& entry : fs::directory_iterator(runlevel, error))
+      if (const auto name = entry.path().filename().string(); name.size() > 3 && name[0] == 'S' && name.substr(3) == script)
+        return true;
+  return false;
+}
 
 struct ServiceTimes {
   const char* change;  ///< seconds that a start or stop may take
@@ -84,17 +128,26 @@ std::set<std::string> systemd_units() {
 }
 
 Result<std::string> unit_metadata(const std::string& unit) {
-  const auto at = unit.find('@');
-  const auto file = (at == std::string::npos ? unit : unit.substr(0, at + 1)) + ".service";
-  for (const auto* folder : unit_folders) {
-    const auto text = io::read_file(fmt::format("{}/{}", folder, file), 1U << 20);
-    if (!text) continue;
-    std::string description;
-    for (const auto& line : split(*text, '\n'))
-      if (line.starts_with("Description=")) description = trim(std::string_view(line).substr(12));
-    return service_xml(unit, "systemd unit " + file, description.empty() ? unit : description, {"100", "60"});
-  }
-  return fail(ErrorKind::not_found, "there is no unit {}", file);
+  const auto name = model::full_unit_name(unit);
+  const auto text = io::read_file(unit_file(name).string(), 1U << 20);
+  if (!text) return fail(ErrorKind::not_found, "there is no unit {}", template_of(name));
+  std::string description;
+  for (const auto& line : split(*text, '\n'))
+    if (line.starts_with("Description=")) description = trim(std::string_view(line).substr(12));
+  return service_xml(unit, "systemd unit " + template_of(name), description.empty() ? unit : description, {"100", "60"});
+}
+
+std::string enabled_service_warning(const std::string& standard, const std::string& type) {
+  if (standard != "systemd" && standard != "service" && standard != "lsb") return {};
+  const auto unit = primary_name(model::full_unit_name(type));
+  const auto file = unit_file(unit);
+  // A unit that was generated from an init script is enabled by the script's links.
+  const bool is_script = file.empty() || file.parent_path() == "/run/systemd/generator.late";
+  if (is_script ? !is_enabled_script(type) : !is_enabled(unit)) return {};
+  return fmt::format(
+      "{} is enabled on this node, so it starts at boot outside the cluster's control and can run on two nodes at once. "
+      "Run '{}' on every node",
+      is_script ? type : unit, is_script ? "update-rc.d " + type + " disable" : "systemctl disable " + unit);
 }
 
 Result<std::string> script_metadata(const std::string& script) {

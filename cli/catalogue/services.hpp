@@ -12,6 +12,8 @@ namespace relevo::cli::catalogue {
 [[nodiscard]] std::set<std::string> systemd_units();
 /// Errors: not_found. So below.
 Result<std::string> unit_metadata(const std::string& unit);
+/// Returns a warning if this host starts the service at boot, or an empty string. `standard` may be any class.
+[[nodiscard]] std::string enabled_service_warning(const std::string& standard, const std::string& type);
 /// With the description that stands in the script's head. Source: Linux Standard Base 5.0, "Comment Conventions".
 Result<std::string> script_metadata(const std::string& script);
 

@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include "cli/pcs/annotation_text.hpp"
+#include "cli/catalogue/catalogue.hpp"
 #include "cli/pcs/carry_out.hpp"
 #include "cli/pcs/manual.hpp"
 #include "cli/pcs/operation_words.hpp"
@@ -54,8 +55,9 @@ verbs::Change with_look_at_program(verbs::Change change, const verbs::Asked& ask
 
 Status try_call(alerts::Call call, const io::Root& root) {
   const auto whom = call.recipient.empty() ? std::string() : " for " + call.recipient;
-  const auto spec = alerts::child_of(std::move(call), 0, alerts::moment_now(), root);
+  auto spec = alerts::child_of(std::move(call), 0, alerts::moment_now(), root);
   if (!spec) return pass(spec.error());
+  catalogue::add_agent_variables(spec->environment, root.prefix);
   const auto result = io::run_and_wait(*spec);
   fmt::print("{}{}", result.out, result.err);
   if (!result.started) return fail("{}", result.error);

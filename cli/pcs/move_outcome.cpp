@@ -66,9 +66,20 @@ bool is_constrained(const cib::Document& document, const Places& places, const s
   return !document.section("constraints").find_node(names_it).empty();
 }
 
+/// Returns the resource that a mandatory colocation makes this one follow, or an empty string.
+std::string colocation_primary(const cib::Document& document, const std::string& resource) {
+  for (const auto& one : document.section("constraints").children("rsc_colocation"))
+    if (const auto score = xml::attribute_or(one, "score");
+        xml::attribute_or(one, "rsc") == resource && (score == "INFINITY" || score == "+INFINITY"))
+      return std::string(xml::attribute_or(one, "with-rsc"));
+  return {};
+}
+
 Error goes_back(const cib::Document& document, const Places& places, const Move& move, const std::string& to) {
+  const auto primary = colocation_primary(document, move.resource);
   const auto why =
-      is_constrained(document, places, move.resource)
+      !primary.empty() ? fmt::format("it is colocated with '{0}', so move '{0}' instead", primary)
+      : is_constrained(document, places, move.resource)
           ? fmt::format("another constraint wants it there: see 'relevo explain {}'", move.resource)
           : fmt::format(
                 "nothing keeps it where it runs. 'pcs resource defaults update resource-stickiness=1' does, or the "

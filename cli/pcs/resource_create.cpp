@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "cli/catalogue/services.hpp"
 #include "cli/hosts/guests.hpp"
 #include "cli/pcs/agent_catalogue.hpp"
 #include "cli/pcs/carry_out.hpp"
@@ -84,6 +85,8 @@ Status resource_create(Arguments arguments) {
     if (arguments.has("--agent-validation") && change.refusals.empty())
       if (const auto ok = validate_by_agent(*agent, wanted.id, wanted.parameters); !ok)
         change.object(asked, ok.error().message);
+    if (auto warning = catalogue::enabled_service_warning(agent->standard, agent->type); asked.live && !warning.empty())
+      change.warnings.push_back(std::move(warning));
     if (to_string(*agent) != typed)
       change.info.insert(change.info.begin(),
                          fmt::format("Assumed agent name '{}' (deduced from '{}')", to_string(*agent), typed));

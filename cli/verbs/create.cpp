@@ -6,6 +6,7 @@
 #include "cli/verbs/fence_devices.hpp"
 #include "cli/verbs/lookup.hpp"
 #include "cli/verbs/parameters.hpp"
+#include "cli/verbs/unsupported.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
 
@@ -78,6 +79,8 @@ Change create(const Asked& asked, const NewResource& wanted, const AskAgent& ask
   Change change;
   check_place(asked, wanted, change);
   if (!change.refusals.empty()) return change;
+  check_agent_is_supported(asked, wanted.agent, change);
+  check_parameters_are_supported(asked, wanted.agent, wanted.parameters, change);
   auto facts = ask(wanted.agent);
   if (!facts) change.object(asked, facts.error().message);
   auto operations = wanted.operations;

@@ -8,6 +8,7 @@
 #include "cli/verbs/draft.hpp"
 #include "cli/verbs/lookup.hpp"
 #include "cli/verbs/parameters.hpp"
+#include "cli/verbs/unsupported.hpp"
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
 
@@ -77,6 +78,7 @@ Change update(const Asked& asked, const std::string& id, const Update& wanted, c
   auto operations = wanted.operations;
   check_operations(asked, facts ? &*facts : nullptr, operations, change, *found);
   if (facts) check_parameters(asked, id, agent, *facts, wanted.parameters, false, change);
+  check_parameters_are_supported(asked, agent, wanted.parameters, change);
   if (facts) check_taken_away(asked, *facts, wanted.parameters, change);
   if (is_new_address(*found, wanted.parameters)) check_address(asked, id, agent, wanted.parameters, look, change);
   if (!facts && !wanted.parameters.empty()) change.object(asked, facts.error().message);

@@ -101,6 +101,7 @@ std::span<const Sentence> said_of_refusals() {
        "was changed."},
       {"back_to", "back to node '{node*}'"},
       {"back_down", "down"},
+      {"move_primary", "it is colocated with '{resource}', so move '{same}' instead"},
       {"wanted_there", "another constraint wants it there: see 'relevo explain {resource}'"},
       {"nothing_keeps",
        "nothing keeps it where it runs. 'pcs resource defaults update resource-stickiness=1' does, or the constraint "
@@ -108,6 +109,14 @@ std::span<const Sentence> said_of_refusals() {
       {"move_refused",
        "Unable to move resource '{resource*}' using a location constraint. Current location of the resource may be "
        "affected by some other constraint: see 'relevo explain {name}'. Nothing was changed."},
+      {"needs_dlm", "{name} needs the distributed lock manager (DLM), which works only with Corosync"},
+      {"is_dlm", "the distributed lock manager (DLM) works only with Corosync"},
+      {"needs_sbd", "{name*} needs the SBD daemon, which works only with Corosync and Pacemaker"},
+      {"needs_remote", "ocf:pacemaker:remote needs Pacemaker Remote, which Relevo does not support"},
+      {"needs_cibsecret", "the value of '{name*}' is stored by cibsecret (lrm://), which Relevo does not support"},
+      {"service_enabled",
+       "{name} is enabled on this node, so it starts at boot outside the cluster's control and can run on two nodes at "
+       "once. Run '{command*}' on every node"},
       {"agent_wrong", "'{name*}' is not a valid agent specification"},
       {"agent_unknown", "there is no agent {name}"},
       {"agent_mute", "{name} does not describe itself: {reason+}"},
