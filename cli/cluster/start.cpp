@@ -134,6 +134,7 @@ Status start(const StartOptions& wanted) {
   for (std::size_t i = 0; i < before.size(); ++i) before[i] = log_size(root, i);
   if (any_daemon(what_runs(root)) && !systemd_manages(root))
     print_warning("daemons of this node run without a supervisor: they are looked after again");
+  if (systemd_manages(root)) systemd_reset_failed();
   if (auto started = systemd_manages(root) ? systemd_order("start") : start_supervisor(root); !started) return started;
   if (wanted.no_wait) return {};
   return wait_until_up(root, std::chrono::seconds(wanted.wait_s), before);

@@ -1,8 +1,11 @@
 // `relevo cluster status`: processes from the supervisor's file and the kernel, the ring from the daemon itself.
 #include "cli/cluster/status.hpp"
 
+#include <unistd.h>
+
 #include <filesystem>
 
+#include "cli/cluster/preflight.hpp"
 #include "cli/cluster/ring.hpp"
 #include "cli/cluster/running.hpp"
 #include "cli/cluster/systemd.hpp"
@@ -83,7 +86,13 @@ int print_status(const io::Root& root, bool as_json) {
   const auto report = ask_ring(root, 5s);
   auto ring = report ? summarize(*report) : RingSummary{};
   const bool manager = resmgr_answers(root);
-  const auto troubles = troubles_of(running, under_systemd, report.has_value(), manager);
+  auto troubles = troubles_of(running, under_systemd, report.has_value(), manager);
+  if (const auto& daemon = running.daemons[membershipd]; !is_alive(daemon.process) && !daemon.last_end.empty()) {
+    const auto checked = check_config(root).and_then([&](const auto& config) { return check_key(root, config); });
+    // Only root can read the key, and that is no fault of the node.
+    if (!checked && ::geteuid() == 0)
+      troubles.push_back(fmt::format("{} cannot start: {}", daemon_names[membershipd], checked.error().message));
+  }
   ring.troubles.insert(ring.troubles.end(), troubles.begin(), troubles.end());
   if (manager)
     for (auto& notice : safe_mode_notices(root)) ring.troubles.push_back(std::move(notice));

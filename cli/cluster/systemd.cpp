@@ -27,6 +27,11 @@ Status systemd_order(const std::string& verb) {
   return done ? Status{} : pass(done.error());
 }
 
+void systemd_reset_failed() {
+  // This fails for a unit that is not loaded, which has nothing to reset.
+  (void)run_tool("systemctl", {"reset-failed", unit_name(membershipd), unit_name(resmgrd)});
+}
+
 Unit unit_from(std::string_view lines) {
   std::map<std::string, std::string, std::less<>> facts;
   for (const auto& line : split(lines, '\n'))

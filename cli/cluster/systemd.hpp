@@ -15,6 +15,8 @@ namespace relevo::cli::cluster {
 [[nodiscard]] bool systemd_manages(const io::Root& root);
 /// `start` or `stop` of both units; systemd knows their order. Does not wait for the end: a stop may take long.
 Status systemd_order(const std::string& verb);
+/// Clears the failed state of both units, so that an earlier failure is not taken for one of the next start.
+void systemd_reset_failed();
 
 /// What systemd knows of a daemon's unit.
 struct Unit {

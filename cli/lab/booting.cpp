@@ -19,6 +19,7 @@
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/io/installation.hpp"
+#include "common/io/root.hpp"
 
 namespace relevo::cli::lab {
 namespace {
@@ -112,8 +113,13 @@ Status write_units() {
     if (auto done = write_unit(name, *text); !done) return done;
     // A tree that somebody has built at home is to be seen, also by what is no longer root once it runs.
     std::string looser = "[Service]\nProtectHome=no\nPrivateTmp=no\n";
-    if (unit == "relevo-hostd")
+    if (unit == "relevo-hostd") {
       looser += "User=root\nCapabilityBoundingSet=CAP_SETUID CAP_SETGID CAP_CHOWN CAP_FOWNER CAP_DAC_OVERRIDE\n";
+      // systemd would give a StateDirectory and its files to root at each start, and the daemon could not read them.
+      const auto state = io::Root{}.hostd_dir();
+      if (auto made = io::make_directories(state, 0700); !made) return made;
+      looser += fmt::format("StateDirectory=\nReadWritePaths={}\n", state);
+    }
     if (auto done = write_unit(name + ".d/lab.conf", looser); !done) return done;
   }
   fs::create_directories(std::string(units) + "multi-user.target.wants", error);

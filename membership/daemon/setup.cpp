@@ -77,6 +77,10 @@ log::LogConfig log_config(const Setup& setup) {
   out.to_stderr = logging.to_stderr;
   out.to_syslog = logging.to_syslog;
   if (logging.to_logfile && !logging.logfile.empty()) out.logfile = setup.root.prefix + logging.logfile;
+  // pcs writes one of these paths into every configuration, but only Corosync's packages create the directories.
+  for (const std::string directory : {"/var/log/corosync", "/var/log/cluster"})
+    if (out.logfile == setup.root.prefix + directory + "/corosync.log" && !io::file_exists(setup.root.prefix + directory))
+      out.logfile = setup.root.log_dir() + "/corosync.log";
   out.level = setup.debug ? std::min(logging.level, Level::debug) : logging.level;
   return out;
 }
