@@ -181,9 +181,12 @@ void restore_routes(const std::string& folder, const Address& ip, const std::vec
   const auto all = addresses();
   if (!netlink || !all) return;
   std::vector<SourceRoute> restored;
-  for (const auto& route : deleted)
-    if (change_route(*netlink, RTM_NEWROUTE, NLM_F_CREATE | NLM_F_EXCL, route, replacement_source(route, *all)))
-      restored.push_back(route);
+  for (const auto& route : deleted) {
+    // Outside the main table, the kernel keeps the route with a source that no longer works.
+    const bool was_kept = change_route(*netlink, RTM_DELROUTE, 0, route, route.source);
+    const std::uint16_t flags = was_kept ? NLM_F_CREATE : NLM_F_CREATE | NLM_F_EXCL;
+    if (change_route(*netlink, RTM_NEWROUTE, flags, route, replacement_source(route, *all))) restored.push_back(route);
+  }
   save_routes(folder, ip, restored);
 }
 

@@ -104,7 +104,7 @@ def check_routes_outlive_daemons(lab: Lab) -> None:
 
 
 def check_shutdown(lab: Lab) -> None:
-    shell(lab, NODE, "rm -f /var/stopped; systemctl disable relevo-membershipd; systemctl --no-block poweroff", check=False)
+    shell(lab, NODE, "rm -f /var/stopped; systemctl --no-block poweroff", check=False)
     wait_until("the resource manager ends", lambda: lab.pid_of(NODE, "relevo-resmgrd") is None, 60)
     lab.lab("power-off", NODE, check=False)
     lab.lab("power-on", NODE)
@@ -113,7 +113,7 @@ def check_shutdown(lab: Lab) -> None:
 
 
 def check_broken_configuration(lab: Lab) -> None:
-    shell(lab, NODE, "cp /etc/relevo/cluster.conf /run/good.conf; echo 'totem {' >> /etc/relevo/cluster.conf")
+    shell(lab, NODE, "relevo cluster stop; cp /etc/relevo/cluster.conf /run/good.conf; echo 'totem {' >> /etc/relevo/cluster.conf")
     shell(lab, NODE, "systemctl start relevo-membershipd", check=False)
     wait_until("the unit fails for good", lambda: unit_property(lab, NODE, "relevo-membershipd", "ActiveState") == "failed")
     expect("cluster.conf: line" in shell(lab, NODE, "relevo cluster status", check=False), "the status names the error")
