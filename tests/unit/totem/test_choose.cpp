@@ -110,7 +110,7 @@ std::vector<std::uint32_t> best_of_all(const std::map<NodeId, Candidate>& all, s
   for (std::uint32_t mask = 1; mask < 1U << count; ++mask) {
     Numbers set;
     for (std::uint32_t n = 1; n <= count; ++n)
-      if ((mask >> n - 1 & 1U) != 0) set.push_back(n);
+      if ((mask >> (n - 1) & 1U) != 0) set.push_back(n);
     const auto hears = [&](std::uint32_t a, std::uint32_t b) {
       const auto& its = all.at(NodeId(a));
       return !its.known || std::ranges::count(its.hears, NodeId(b)) != 0;
