@@ -176,9 +176,19 @@ std::optional<Question> read_own(const Words& typed) {
     out.kind = Question::Kind::carrier;
     return out;
   }
-  if (typed.size() == 2 && (program == "pidof" || program == "pgrep")) return out;
-  if (typed.size() == 3 && typed[1] == "-x" && program == "pgrep") return out;
-  if (typed.size() == 3 && typed[1] == "-0" && (program == "killall" || program == "pkill")) return out;
+  const auto form = join({typed.begin() + 1, typed.end() - 1}, " ");
+  // With a slash, these two programs look for the processes that execute a file.
+  if (out.name.find('/') == std::string::npos) {
+    if (program == "pidof" && form.empty()) return out;
+    out.match = Question::Match::kernel_name;
+    if (program == "killall" && form == "-0") return out;
+  }
+  // These two take a regular expression. Any that needs more than the dot is left to the program.
+  if (!out.name.empty() && out.name.find_first_of("\\^$*+?()[]{}|") == std::string::npos) {
+    out.match = form.ends_with("-x") ? Question::Match::whole_pattern : Question::Match::pattern;
+    if (program == "pgrep" && (form.empty() || form == "-x")) return out;
+    if (program == "pkill" && (form == "-0" || form == "-0 -x")) return out;
+  }
   out.kind = Question::Kind::file;
   out.is_negated = typed.size() == 4 && typed[1] == "!";
   const auto& what = typed[typed.size() - 2];
@@ -206,10 +216,22 @@ std::optional<Question> read_question(const std::string& script) {
   return out;
 }
 
+std::int64_t tracked_number(std::string_view text) {
+  text = trim(text);
+  if (text.starts_with('+')) text.remove_prefix(1);
+  return parse_int(text.substr(0, text.find_first_not_of("0123456789", text.starts_with('-') ? 1 : 0))).value_or(0);
+}
+
 bool is_meant(const Question& question, const std::string& comm, const std::vector<std::string>& line) {
   const auto& wanted = question.name;
   if (question.match == Question::Match::name)
     return comm == wanted.substr(0, longest_comm) || (!line.empty() && last_part(line.front()) == wanted);
+  if (question.match == Question::Match::kernel_name) return comm == wanted.substr(0, longest_comm);
+  const auto fits = [](char actual, char pattern) { return pattern == '.' || actual == pattern; };
+  if (question.match == Question::Match::pattern)
+    return std::search(comm.begin(), comm.end(), wanted.begin(), wanted.end(), fits) != comm.end();
+  if (question.match == Question::Match::whole_pattern)
+    return std::equal(comm.begin(), comm.end(), wanted.begin(), wanted.end(), fits);
   if (line.empty()) return false;
   auto own = line;
   if (!wanted.starts_with('/')) own.front() = last_part(own.front());

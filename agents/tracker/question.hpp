@@ -21,7 +21,9 @@ struct Question {
   Duration patience{0};     ///< that the text itself names; 0: none
 
   /// How a process is known: by its name, or by its command line: the whole, its first words, or its beginning.
-  enum class Match { name, exact, partial, initial };
+  /// The last three compare only the name that the kernel keeps: `kernel_name` as killall does, `pattern` as pgrep
+  /// does, and `whole_pattern` as `pgrep -x` does.
+  enum class Match { name, exact, partial, initial, kernel_name, pattern, whole_pattern };
   Match match = Match::name;
   std::uint64_t least = 1, most = UINT64_MAX;  ///< so many of them
 };
@@ -36,6 +38,9 @@ struct Question {
 [[nodiscard]] inline bool asks_others(const Question& question) {
   return question.kind == Question::Kind::connection || question.kind == Question::Kind::unit;
 }
+
+/// Returns the number at the start of a tracked file, or 0 if there is none. Text after the number is ignored.
+[[nodiscard]] std::int64_t tracked_number(std::string_view text);
 
 /// Whether a process is meant: the name that the kernel keeps, and its command line.
 [[nodiscard]] bool is_meant(const Question& question, const std::string& comm, const std::vector<std::string>& line);

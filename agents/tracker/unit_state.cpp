@@ -10,7 +10,7 @@ namespace relevo::agents::tracker {
 namespace {
 
 constexpr std::size_t fixed_head = 16;  // up to and with the length of the fields
-constexpr char is_call = 1, is_return = 2, little_endian = 'l';
+constexpr char is_call = 1, is_return = 2, little_endian = 'l', big_endian = 'B';
 
 std::string number(std::uint32_t value) {
   std::string out;
@@ -18,9 +18,10 @@ std::string number(std::uint32_t value) {
   return out;
 }
 
-std::uint32_t number_at(std::string_view text, std::size_t at) {
+std::uint32_t number_at(std::string_view text, std::size_t at, char byte_order) {
   std::uint32_t out = 0;
-  for (std::size_t i = 0; i < 4; ++i) out |= std::uint32_t{static_cast<unsigned char>(text[at + i])} << (8 * i);
+  for (std::size_t i = 0; i < 4; ++i)
+    out |= std::uint32_t{static_cast<unsigned char>(text[at + i])} << (8 * (byte_order == big_endian ? 3 - i : i));
   return out;
 }
 
@@ -76,14 +77,16 @@ std::optional<std::string> state_in(std::string_view answer) {
   if (!answer.starts_with("OK")) return "";
   answer.remove_prefix(line + 2);
   while (answer.size() >= fixed_head) {
-    if (answer[0] != little_endian) return "";
-    const std::size_t body = fixed_head + (number_at(answer, 12) + std::size_t{7}) / 8 * 8;
-    const auto size = body + number_at(answer, 4);
+    const char order = answer[0];  // systemd answers in the byte order of its host
+    if (order != little_endian && order != big_endian) return "";
+    const std::size_t body = fixed_head + (number_at(answer, 12, order) + std::size_t{7}) / 8 * 8;
+    const auto size = body + number_at(answer, 4, order);
     if (answer.size() < size) return std::nullopt;
     const auto text = answer.substr(body, size - body);
     // The value comes with its type, `s`, and its length.
     if (answer[1] == is_return)
-      return text.size() < 8 || text.substr(0, 2) != "\1s" ? "" : std::string(text.substr(8, number_at(text, 4)));
+      return text.size() < 8 || text.substr(0, 2) != "\1s" ? ""
+                                                           : std::string(text.substr(8, number_at(text, 4, order)));
     if (answer[1] == is_return + 1) return "";  // an error
     answer.remove_prefix(size);
   }

@@ -147,6 +147,16 @@ Seconds read_time(Findings& findings, const Statement& statement, Seconds otherw
   return otherwise;
 }
 
+std::string read_user(Findings& findings, const Statement& statement, std::size_t from) {
+  const auto &user = statement.word(from), &group = statement.word(from + 1);
+  // Dropping a name would run the script as root.
+  for (const auto& name : {user, group})
+    if (name.find_first_of(" \t:") != std::string::npos)
+      findings.add(Kind::error, statement.at,
+                   fmt::format("'{}' cannot be used as a user or group name: it contains a space or a colon", name));
+  return group.empty() ? user : user + ":" + group;
+}
+
 Weight read_weight(Findings& findings, const Statement& statement, std::size_t from) {
   const auto& word = statement.word(from + 1);
   Weight weight;
@@ -181,7 +191,7 @@ Check read_check(Findings& findings, const Statement& block, CheckKind kind) {
     else if (word == "weight")
       check.weight = read_weight(findings, line, 0);
     else if (word == "user")
-      check.user = line.word(1);
+      check.user = read_user(findings, line, 1);
     else if (word == "init_fail")
       check.init_fail = true;
     else if (word == "init_file")
@@ -236,6 +246,7 @@ bool read_notify(Findings& findings, const Statement& statement, std::vector<Not
                              script.user));
     return true;
   }
+  script.user = read_user(findings, statement, 2);
   if (script.command.empty())
     findings.add(Kind::warning, statement.at, fmt::format("{} names no script", word));
   else
@@ -300,6 +311,7 @@ void read_addresses(Findings& findings, const Statement& block, std::vector<Virt
     address.ip = ip_text(*ip);
     address.prefix = static_cast<int>(*prefix);
     address.at = line.at;
+    std::vector<std::string> ignored;
     for (std::size_t i = 1; i < line.words.size(); ++i) {
       if (line.words[i] == "dev")
         address.interface = line.word(++i);
@@ -313,7 +325,18 @@ void read_addresses(Findings& findings, const Statement& block, std::vector<Virt
         address.has_no_route = true;
       else if (line.words[i] == "no_track")
         address.is_tracked = false;
+      else if (line.words[i] == "scope" && value == "global")
+        ++i;
+      else
+        ignored.push_back(line.words[i]);
     }
+    if (!ignored.empty())
+      findings.add(Kind::warning, line.at,
+                   fmt::format("{} is imported without '{}', which Relevo does not support", word, join(ignored, " ")));
+    if (!address.label.empty() && address.label.find(':') == std::string::npos && address.label != address.interface)
+      findings.add(
+          Kind::note, line.at,
+          fmt::format("the label {} is not imported: a label must have the form INTERFACE:NAME", address.label));
     addresses.push_back(std::move(address));
   }
 }

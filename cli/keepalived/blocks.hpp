@@ -12,7 +12,7 @@ namespace relevo::cli::keepalived {
 /// What is known of a word that carries nothing over.
 enum class Meaning {
   unknown,  ///< keepalived does not know it either
-  silent,   ///< has no counterpart, and nobody misses it
+  silent,   ///< configures keepalived itself or VRRP; one note lists all such keywords of a file
   told,     ///< `sentence_about` says what is different now
 };
 [[nodiscard]] Meaning meaning_in_globals(std::string_view word);
@@ -27,6 +27,8 @@ void add_unknown(Findings& findings, const Statement& statement, std::string_vie
 /// A number of this range; a wrong one is told, with what is taken instead.
 [[nodiscard]] int read_number(Findings& findings, const Statement& statement, int low, int high, int otherwise);
 [[nodiscard]] Seconds read_time(Findings& findings, const Statement& statement, Seconds otherwise);
+/// Reads `USER [GROUP]` from that word on. Returns `USER` or `USER:GROUP`.
+[[nodiscard]] std::string read_user(Findings& findings, const Statement& statement, std::size_t from);
 /// `weight N [reverse]`, from that word on.
 [[nodiscard]] Weight read_weight(Findings& findings, const Statement& statement, std::size_t from);
 

@@ -8,6 +8,7 @@
 
 #include "cli/access/surroundings.hpp"
 #include "cli/keepalived/balancing.hpp"
+#include "cli/keepalived/outcome.hpp"
 #include "cli/keepalived/scouting.hpp"
 #include "cli/keepalived/speed.hpp"
 #include "cli/keepalived/takeover.hpp"
@@ -25,8 +26,6 @@
 
 namespace relevo::cli::keepalived {
 namespace {
-
-constexpr const char* way_back = "to have keepalived again: 'systemctl enable --now keepalived' on each server";
 
 /// The checks have to answer before an address has a place, and the first server that has done so is not always the
 /// best: nothing may move for so many looks. Gives those that nobody holds.
@@ -86,6 +85,18 @@ Status may_take_over(const Plan& plan, const Reports& reports) {
                   "alone: on each server, last on the one with the address, write DAEMON_ARGS=\"--check\" into "
                   "/etc/default/keepalived and type 'systemctl restart keepalived'. Then import without --take-over",
                   to_string(*balancing));
+  for (const auto& server : plan.servers) {
+    if (!reports.contains(node_of(plan, server.name)))
+      return fail(ErrorKind::invalid,
+                  "{} is offline, so keepalived cannot be stopped there. Nothing was changed. Run 'relevo cluster "
+                  "start' on that node, and repeat the import",
+                  server.name);
+    if (const auto& missing = server.configuration.missing_include)
+      return fail(ErrorKind::invalid,
+                  "{}: the included file is missing, so its addresses would be lost. Nothing was changed. Copy the "
+                  "file to this host, or remove the include",
+                  to_string(*missing));
+  }
   for (const auto& [server, report] : reports)
     if (has_broken_program(report))
       return fail(ErrorKind::invalid,
@@ -145,8 +156,15 @@ Status end_keepalived(access::Session& session, Scouts& scouts, const Plan& plan
     return fail(ready.error().kind, "{}. Nothing was taken over, and keepalived goes on", ready.error().message);
   }
   if (const auto ended = scouts.end_keepalived(); !ended)
-    return fail(ended.error().kind, "{}. The same command again goes on; {}", ended.error().message, way_back);
+    return pass(roll_back(session, scouts, reports, ended.error()));
   return {};
+}
+
+/// Returns an error unless the cluster now provides everything that keepalived provided.
+Status verify_take_over(access::Session& session, const Plan& plan, const std::vector<std::string>& resources) {
+  if (auto started = verify_started(session, resources); !started) return started;
+  const auto servers = without_balancing(session, plan);
+  return servers.empty() ? Status{} : fail("load balancing has not started on {}", join(servers, ", "));
 }
 
 /// Where none of these servers runs keepalived: a new address that somebody has all the same. Empty: there is none.
@@ -208,10 +226,15 @@ int carry_out(access::Session& session, Plan plan, const Wishes& wishes) {
   const bool is_first = !verbs::id_exists(session.document(), worth::import_tracker);
   const bool is_new = has_new_address(session.document(), plan);
   std::vector<std::string> ended;
+  Reports before;
+  const auto give_back = [&](Scouts& scouts, const Error& cause) {
+    return end_with(ended.empty() ? cause : roll_back(session, scouts, before, cause), plan, wishes);
+  };
   {
     Scouts scouts(session, plan);
     const auto reports = scouts.look();
     if (!reports) return end_with(reports.error(), plan, wishes);
+    before = *reports;
     std::vector<Finding> news;
     plan = fitted(std::move(plan), *reports, news);
     if (!wishes.as_json)
@@ -245,19 +268,21 @@ int carry_out(access::Session& session, Plan plan, const Wishes& wishes) {
     } else if (has_new_address(session.document(), plan)) {
       (void)let_servers_look(session, plan, *reports, Extent::checks);  // that nobody has it is told below
     }
-    if (const auto read = session.refresh(); !read) return end_with(read.error(), plan, wishes);
+    if (const auto read = session.refresh(); !read) return give_back(scouts, read.error());
     wanted = take_over(session.document(), plan, Extent::all, ended.empty() ? Holders{} : holders_in(*reports));
-    if (wanted.operations.empty()) return finish(plan, wishes, false, nothing);
-    if (const auto done = send(session, std::move(wanted.operations)); !done) {
-      if (!ended.empty()) print_warning(fmt::format("keepalived has ended on {}: {}", join(ended, ", "), way_back));
-      return end_with(done.error(), plan, wishes);
+    if (wanted.operations.empty() && ended.empty()) {
+      const auto holds = wishes.take_over ? verify_take_over(session, plan, wanted.resources) : Status{};
+      return holds ? finish(plan, wishes, false, nothing) : end_with(holds.error(), plan, wishes);
     }
+    if (!wanted.operations.empty())
+      if (const auto done = send(session, std::move(wanted.operations)); !done) return give_back(scouts, done.error());
   }
   // Servers that start do not keep an address yet: whoever reads 'Done' may rely on nopreempt.
   const bool stays = std::any_of(plan.services.begin(), plan.services.end(),
                                  [](const Service& one) { return one.candidates.front().nopreempt; });
   constexpr int moment = 14, until_kept = 32;
-  for (const auto& id : wait_until_held(session, wanted.resources, is_new && stays ? until_kept : moment))
+  const auto unheld = wait_until_held(session, wanted.resources, is_new && stays ? until_kept : moment);
+  for (const auto& id : wishes.take_over ? std::vector<std::string>() : unheld)
     print_warning(
         fmt::format("nobody has {} yet. A check that must hold fails on every server, or is slow: try the "
                     "commands above by hand",
@@ -265,6 +290,10 @@ int carry_out(access::Session& session, Plan plan, const Wishes& wishes) {
   // An IPv6 address takes a second longer than the others of its group.
   constexpr Duration longest_start = std::chrono::seconds(10);
   (void)session.client().wait_idle(longest_start);
+  if (const auto holds = wishes.take_over ? verify_take_over(session, plan, wanted.resources) : Status{}; !holds) {
+    Scouts scouts(session, plan);
+    return give_back(scouts, holds.error());
+  }
   // The addresses have their places: where keepalived had them counts no more.
   if (!ended.empty() && session.refresh())
     if (auto last = take_over(session.document(), plan); !last.operations.empty())

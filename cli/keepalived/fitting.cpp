@@ -14,7 +14,7 @@ using Warnings = std::vector<Finding>;
 std::string trouble_text(const std::string& result) {
   if (result == "missing") return "its program is not there";
   if (result == "barred") return "its program may not be executed: chmod +x";
-  if (result == "no-user") return "there is no such user to run it";
+  if (result == "no-user") return "the user or group that should run it does not exist";
   return result == "slow" ? "it takes longer than its timeout" : "it fails now";
 }
 

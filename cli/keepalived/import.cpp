@@ -46,7 +46,13 @@ Result<SourceFile> read_source(const std::string& path) {
 }
 
 Result<std::vector<SourceFile>> read_included_files(const std::string& name, const std::string& from) {
-  const auto pattern = (fs::path(from).parent_path() / name).string();
+  // Only the included name is a pattern. The directory of the including file may contain any character.
+  std::string directory;
+  for (const char c : fs::path(from).parent_path().string()) {
+    if (std::string_view("*?[]{}\\").find(c) != std::string_view::npos) directory += '\\';
+    directory += c;
+  }
+  const auto pattern = (fs::path(directory) / name).string();
   glob_t found{};
   const int code = ::glob(pattern.c_str(), GLOB_BRACE, nullptr, &found);
   std::vector<std::string> paths;
@@ -54,6 +60,8 @@ Result<std::vector<SourceFile>> read_included_files(const std::string& name, con
   ::globfree(&found);
   std::vector<SourceFile> files;
   for (const auto& path : paths) {
+    std::error_code ignored;
+    if (name.find_first_of("*?[") != std::string::npos && fs::is_directory(path, ignored)) continue;
     auto file = read_source(path);
     if (!file) return pass(file.error());
     files.push_back(std::move(*file));
@@ -265,7 +273,19 @@ int import_keepalived(const std::vector<std::string>& args) {
 
 Configuration read_server(const std::string& path, const std::string& host) {
   const auto file = read_source(path);
-  if (file) return read_values(path, read_text(*file, host, read_included_files));
+  if (file) {
+    auto text = read_text(*file, host, read_included_files);
+    // A failed copy leaves an empty file. Importing it would take every address from that server.
+    if (text.statements.empty() && !text.findings.has_errors())
+      text.findings.add(Finding::Kind::error, {path, 0},
+                        "the file is empty or contains no configuration. Copy it again, or leave this server out");
+    if (host.substr(0, host.find('.')) != this_host())
+      for (const auto& place : text.absolute_includes)
+        text.findings.add(Finding::Kind::warning, place,
+                          "this include has an absolute path, so it is read on this host. If the file differs on the "
+                          "other server, copy that version here and include it by a relative path");
+    return read_values(path, std::move(text));
+  }
   Configuration out;
   out.file = path;
   out.findings.add(Finding::Kind::error, {path, 0}, file.error().message);

@@ -178,15 +178,20 @@ void judge_addresses(const Service& service, Findings& findings) {
   std::vector<std::set<std::string>> own(service.instances.size());
   for (std::size_t i = 0; i < own.size(); ++i)
     for (const auto* instance : service.instances[i])
-      for (const auto& address : instance->addresses) own[i].insert(address.ip);
+      for (const auto& address : instance->addresses)
+        if (!own[i].insert(address.identity()).second)
+          findings.add(Kind::warning, address.at,
+                       fmt::format("{}: {} is configured twice on the same interface. It is imported once, and the "
+                                   "instances that contain it move together",
+                                   service.name, address.ip));
   for (const auto& address : service.addresses) {
     std::string without;
     for (std::size_t i = 0; i < own.size(); ++i)
-      if (!own[i].contains(address.ip)) without += (without.empty() ? "" : ", ") + service.candidates[i].server;
+      if (!own[i].contains(address.identity())) without += (without.empty() ? "" : ", ") + service.candidates[i].server;
     if (!without.empty())
-      findings.add(
-          Kind::warning, address.at,
-          fmt::format("{}: {} is not in the file of {}. Now it moves there, too", service.name, address.ip, without));
+      findings.add(Kind::warning, address.at,
+                   fmt::format("{}: {} is not in the file of {}. Now it moves there, too", service.name,
+                               address.identity(), without));
   }
 }
 

@@ -26,6 +26,11 @@ bool read_messages(const Statement& statement, Configuration& configuration) {
     configuration.pipes[word].path = statement.word(1);
   } else if (word == "notify_fifo_script" || word == "vrrp_notify_fifo_script") {
     configuration.pipes[word.substr(0, word.size() - std::string_view("_script").size())].reader = statement.word(1);
+    if (!statement.word(2).empty())
+      configuration.findings.add(Finding::Kind::warning, statement.at,
+                                 fmt::format("{}: the user {} is not imported. The script runs as keepalived_script if "
+                                             "that user exists, and otherwise as root",
+                                             word, statement.word(2)));
   } else {
     return false;
   }

@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "cli/keepalived/interfaces.hpp"
 #include "cli/keepalived/routes.hpp"
 #include "cli/keepalived/speed.hpp"
 #include "common/base/text.hpp"
@@ -147,7 +148,14 @@ Plan make_plan(std::vector<Server> servers, bool checks_decide, bool was_quick) 
   plan.was_quick = was_quick;
   for (const auto& server : plan.servers) plan.findings.add(server.configuration.findings);
   if (plan.findings.has_errors()) return plan;
+  assign_zones(plan.servers);
   plan.services = find_services(plan.servers);
+  for (const auto& server : plan.servers)
+    if (server.configuration.instances.empty() && !plan.services.empty())
+      plan.findings.add(
+          Finding::Kind::warning, {server.configuration.file, 0},
+          fmt::format("the file has no vrrp_instance, so {} cannot hold any address. Check that the file is complete",
+                      server.name));
   plan.findings.add(judge(plan.services, checks_decide));
   if (was_quick && !plan.services.empty() && !wanted_pace(plan.services))
     plan.findings.add(Finding::Kind::note, plan.services.front().instances.front().front()->at,

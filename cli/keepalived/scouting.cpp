@@ -132,6 +132,17 @@ Result<Reports> Scouts::look() {
   return fail(ErrorKind::timeout, "{} does not say how its checks and scripts are: nothing was changed", silent);
 }
 
+Result<Reports> Scouts::restart_keepalived(const std::vector<std::string>& nodes) {
+  // Under another name, the resource is probed again, and earlier reports are not taken for the answer.
+  word_ += "-restart";
+  for (auto& [node, pairs] : by_server_) {
+    pairs = {{"scout", word_}};
+    if (std::find(nodes.begin(), nodes.end(), node) != nodes.end()) pairs.emplace_back("restarts", "keepalived");
+  }
+  was_interrupted = 0;
+  return look();
+}
+
 Status Scouts::end_keepalived() {
   if (const auto begun = send_out(true); !begun) return begun;
   if (const auto done = session_.client().wait_idle(longest_end); !done) return done;

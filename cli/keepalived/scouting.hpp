@@ -53,6 +53,8 @@ class Scouts {
   Result<Reports> look();
   /// On all servers, last where the addresses are.
   Status end_keepalived();
+  /// Starts keepalived on these nodes as it ran before end_keepalived(), and returns new reports.
+  Result<Reports> restart_keepalived(const std::vector<std::string>& nodes);
 
  private:
   Status send_out(bool ends);

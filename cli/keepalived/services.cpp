@@ -154,7 +154,7 @@ class Gatherer {
   [[nodiscard]] std::optional<std::size_t> find(const Unit& unit) const {
     for (const auto* instance : unit.instances)
       for (const auto& address : instance->addresses)
-        if (const auto found = by_address_.find(address.ip); found != by_address_.end()) return found->second;
+        if (const auto found = by_address_.find(address.identity()); found != by_address_.end()) return found->second;
     for (const auto* instance : unit.instances) {
       const auto found = by_router_.find({instance->router_id, is_v6(*instance)});
       if (instance->router_id != 0 && found != by_router_.end() && !has_server(found->second, unit.server))
@@ -167,7 +167,7 @@ class Gatherer {
     auto& service = services_[index];
     by_router_[{instance.router_id, is_v6(instance)}] = index;
     for (const auto& address : instance.addresses)
-      if (by_address_.emplace(address.ip, index).second) service.addresses.push_back(address);
+      if (by_address_.emplace(address.identity(), index).second) service.addresses.push_back(address);
   }
 
   const std::vector<Server>& servers_;
@@ -191,6 +191,14 @@ std::string describe(const CheckId& check) {
       break;
   }
   return check.name;
+}
+
+const VirtualAddress& address_on(const Service& service, std::size_t candidate, const VirtualAddress& address) {
+  const auto* found = &address;
+  for (const auto* instance : service.instances[candidate])
+    for (const auto& own : instance->addresses)
+      if (own.ip == address.ip && own.zone == address.zone) found = &own;
+  return *found;
 }
 
 std::vector<Service> find_services(const std::vector<Server>& servers) {

@@ -30,6 +30,10 @@ struct Service {
 /// Lifetime: the services point into `servers`.
 [[nodiscard]] std::vector<Service> find_services(const std::vector<Server>& servers);
 
+/// Returns an address of the service as one candidate configures it, or `address` if that file does not have it.
+[[nodiscard]] const VirtualAddress& address_on(const Service& service, std::size_t candidate,
+                                               const VirtualAddress& address);
+
 /// One event, and who holds the address then.
 struct Outcome {
   std::string event;

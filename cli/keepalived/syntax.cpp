@@ -283,9 +283,23 @@ void Reader::read_included(const Statement& statement) {
   }
   const auto files = include_(statement.words[1], statement.at.file);
   if (!files) return error(statement.at, files.error().message);
-  if (files->empty())
-    out_.findings.add(Kind::warning, statement.at, fmt::format("there is no file {}", statement.words[1]));
-  for (const auto& file : *files) read_file(file, depth);
+  const auto &keyword = statement.words[0], &name = statement.words[1];
+  if (statement.words.size() > 2)
+    out_.findings.add(Kind::warning, statement.at,
+                      fmt::format("{} takes one file name, so '{}' is ignored", keyword, statement.words[2]));
+  if (name.starts_with('/') && !files->empty()) out_.absolute_includes.push_back(statement.at);
+  if (files->empty()) {
+    const bool has_wildcard = name.find_first_of("*?[") != std::string::npos;
+    const bool is_required = keyword == "includea" || keyword == (has_wildcard ? "includew" : "includem");
+    out_.findings.add(is_required ? Kind::error : Kind::warning, statement.at,
+                      fmt::format("there is no file {}", name));
+    if (!has_wildcard && !out_.missing_include) out_.missing_include = statement.at;
+  }
+  for (const auto& file : *files) {
+    if (trim(file.text).empty())
+      out_.findings.add(Kind::warning, statement.at, fmt::format("the included file {} is empty", file.path));
+    read_file(file, depth);
+  }
   include_depth_ = depth - 1;
   const auto slash = statement.at.file.rfind('/');
   names_.set("_PWD", slash == std::string::npos ? "." : statement.at.file.substr(0, slash));

@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -36,6 +37,8 @@ using Include = std::function<Result<std::vector<SourceFile>>(const std::string&
 struct Text {
   std::vector<Statement> statements;
   Findings findings;
+  std::optional<Place> missing_include;  ///< the first include without wildcards whose file does not exist
+  std::vector<Place> absolute_includes;  ///< these are read on this host, whichever server the file is for
 };
 
 /// Reads one server's configuration. `host` decides about lines with `@name`; when it is empty, such lines are an

@@ -121,10 +121,7 @@ void Worker::set_address(pugi::xml_node primitive, const Service& service, const
   set_primitive(primitive, "heartbeat", "IPaddr2");
   std::map<std::string, verbs::Pairs> by_server;
   for (std::size_t i = 0; i < service.candidates.size(); ++i) {
-    auto here = address;
-    for (const auto* instance : service.instances[i])
-      for (const auto& own : instance->addresses)
-        if (own.ip == address.ip) here = own;
+    const auto& here = address_on(service, i, address);
     auto& pairs = by_server[node_of(plan_, service.candidates[i].server)];
     pairs = {{"ip", here.ip}, {"cidr_netmask", std::to_string(here.prefix)}};
     if (!here.interface.empty()) pairs.emplace_back("nic", here.interface);
@@ -159,7 +156,7 @@ pugi::xml_node Worker::make_group(const Service& service) {
   auto resources = draft_.section("resources");
   if (moving_for(document_, id) == later) return element(resources, "group", later);
   const auto alone = resources.find_child_by_attribute("primitive", "id", id.c_str());
-  const auto is_it = [&](const VirtualAddress& one) { return one.ip == vip::parameter_of(alone, "ip"); };
+  const auto is_it = [&](const VirtualAddress& one) { return one.identity() == vip::parameter_of(alone, "ip"); };
   const auto is_called_so = [&](const Service& one) { return plain_name(one.name) == later; };
   if (std::none_of(service.addresses.begin(), service.addresses.end(), is_it) || verbs::id_exists(document_, later) ||
       std::any_of(plan_.services.begin(), plan_.services.end(), is_called_so))
@@ -176,7 +173,8 @@ void Worker::fill_group(pugi::xml_node group, const Service& service) {
   const auto oldest = group.find_child_by_attribute("primitive", "id", id.c_str());
   std::set<std::string> members;
   for (const auto& address : service.addresses) {
-    const auto member = vip::parameter_of(oldest, "ip") == address.ip ? id : plain_name(id + "-" + address.ip);
+    const auto name = address.zone.empty() ? address.ip : address.ip + "-" + address.zone;
+    const auto member = vip::parameter_of(oldest, "ip") == address.identity() ? id : plain_name(id + "-" + name);
     set_address(element(group, "primitive", member), service, address);
     members.insert(member);
   }

@@ -36,7 +36,8 @@ std::string command_for(const CheckId& id, const Check* check) {
   if (id.kind == CheckKind::interface) return "carrier " + id.name;
   if (id.kind == CheckKind::process) {
     const auto& [match, least, most] = check->processes;
-    if (match == "name" && least == 1 && !most && is_plain_word(check->command)) return "pidof " + check->command;
+    const bool is_plain_name = is_plain_word(check->command) && check->command.find('/') == std::string::npos;
+    if (match == "name" && least == 1 && !most && is_plain_name) return "pidof " + check->command;
     return fmt::format("processes {} {} {} {}", least, most ? *most : UINT32_MAX, match, check->command);
   }
   // Not every sh can open connections, or knows '[['.
@@ -71,7 +72,7 @@ void add_check(verbs::Pairs& pairs, const CheckId& id, const Check* check, const
     if (check->init_fail) words += " init-fail";
     if (check->sleeps) words += " sleeps";
     const auto& user = user_of(check->user, configuration);
-    if (id.kind == CheckKind::script && is_plain_word(user)) words += " user=" + user;
+    if (id.kind == CheckKind::script && !user.empty()) words += " user=" + user;
   }
   pairs.emplace_back("check-" + name, words);
   pairs.emplace_back("script-" + name, command_for(id, check));
@@ -83,8 +84,7 @@ void add_scripts(verbs::Pairs& pairs, const std::string& listener, const std::ve
   for (const auto& script : scripts) {
     const auto name = fmt::format("{}-{}", plain_name(listener), script.event.empty() ? "any" : script.event);
     pairs.emplace_back("notify-" + name, script.command);
-    if (const auto& user = user_of(script.user, configuration); is_plain_word(user))
-      pairs.emplace_back("user-" + name, user);
+    if (const auto& user = user_of(script.user, configuration); !user.empty()) pairs.emplace_back("user-" + name, user);
   }
 }
 
@@ -156,7 +156,9 @@ verbs::Pairs tracker_parameters(const Plan& plan, const std::string& server) {
         if (known.insert(name).second)
           add_check(pairs, part.check, check == configuration.checks.end() ? nullptr : &check->second, configuration);
       }
-      for (const auto& address : service.addresses) addresses.push_back(address.ip);
+      for (const auto& address : service.addresses)
+        addresses.push_back(address.zone.empty() ? address.ip
+                                                 : address.ip + "%" + address_on(service, i, address).interface);
       auto words = fmt::format("priority={}", candidate.base);
       if (!uses.empty()) words += " checks=" + join(uses, ",");
       if (candidate.nopreempt) words += " nopreempt";

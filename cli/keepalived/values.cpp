@@ -6,12 +6,16 @@
 
 #include "cli/keepalived/balancing.hpp"
 #include "cli/keepalived/blocks.hpp"
+#include "cli/keepalived/interfaces.hpp"
 #include "common/base/text.hpp"
 
 namespace relevo::cli::keepalived {
 namespace {
 
 using Kind = Finding::Kind;
+
+/// More than keepalived has. It bounds the work for a file of invented keywords.
+constexpr std::size_t most_listed_keywords = 200;
 
 class Values {
  public:
@@ -43,10 +47,22 @@ class Values {
   Configuration out_;
   Pending pending_;
   std::set<std::string> names_;
+  std::vector<std::string> without_effect_;  ///< keywords, for one note at the first of them
+  Place first_without_effect_;
   std::vector<Use> too_early_;  ///< scripts that were unknown where they are used
 };
 
 bool Values::take_meaning(Meaning meaning, const Statement& line, std::string_view where) {
+  if (line.word(0) == "net_namespace") {
+    say(Kind::error, line.at,
+        "net_namespace is not supported: the addresses and checks would be in the host's own network namespace. Remove "
+        "this line if that is acceptable");
+    return true;
+  }
+  if (meaning == Meaning::silent && std::ranges::find(without_effect_, line.word(0)) == without_effect_.end()) {
+    if (without_effect_.empty()) first_without_effect_ = line.at;
+    if (without_effect_.size() < most_listed_keywords) without_effect_.push_back(line.word(0));
+  }
   if (meaning == Meaning::told)
     say(Kind::note, line.at, fmt::format("{}: {}", line.word(0), sentence_about(line.word(0))));
   if (meaning == Meaning::unknown) add_unknown(out_.findings, line, where);
@@ -67,7 +83,6 @@ void Values::take(const Statement& statement) {
   }
   if (word == "static_routes") return read_routes(out_.findings, statement, out_.routes);
   if (word == "interface_up_down_delays") return read_patience(out_.findings, statement, out_.patience);
-  if (word == "garp_group" || word == "track_group") return;
   if (word == "bfd_instance") return say(Kind::note, statement.at, std::string(sentence_about("track_bfd")));
   if (!word.empty()) take_meaning(meaning_outside(word), statement, "outside of a block");
 }
@@ -78,7 +93,9 @@ void Values::take_globals(const Statement& block) {
     if (word == "router_id")
       out_.router_id = line.word(1);
     else if (word == "script_user")
-      out_.script_user = line.word(1);
+      out_.script_user = read_user(out_.findings, line, 1);
+    else if (word == "vmac_prefix")
+      out_.vmac_prefix = line.word(1);
     else if (word == "default_interface")
       out_.default_interface = line.word(1);
     else if (word == "vrrp_garp_master_repeat")
@@ -135,6 +152,11 @@ void Values::take_line(Instance& instance, const Statement& line) {
     pending_.version = read_number(findings, line, 2, 3, 2);
   } else if (word == "nopreempt") {
     pending_.nopreempt = line.at;
+  } else if (word == "preempt") {
+    pending_.nopreempt.reset();
+  } else if (word == "use_vmac" || word == "use_ipvlan") {
+    instance.virtual_interface = virtual_interface_name(line);
+    take_meaning(Meaning::told, line, "");
   } else if (word == "preempt_delay") {
     instance.preempt_delay = read_time(findings, line, Seconds(0));
     pending_.preempt_delay = line.at;
@@ -248,6 +270,11 @@ void Values::take_group(const Statement& block) {
 }
 
 Configuration Values::finish() {
+  replace_virtual_interfaces(out_);
+  if (!without_effect_.empty())
+    say(Kind::note, first_without_effect_,
+        "these keywords configure keepalived itself or the VRRP protocol, and have no effect on the virtual IPs: " +
+            join(without_effect_, ", "));
   for (const auto& use : too_early_) {
     const auto found = out_.checks.find(use.check);
     if (found == out_.checks.end())
@@ -283,6 +310,7 @@ Configuration read_values(const std::string& file, Text text) {
   Values values(file);
   for (const auto& statement : text.statements) values.take(statement);
   auto out = values.finish();
+  out.missing_include = text.missing_include;
   out.balancing = balancing_part(text.statements);
   if (out.load_balancing)
     out.findings.add(Kind::note, *out.load_balancing,

@@ -74,6 +74,10 @@ struct VirtualAddress {
   bool has_no_route = false;  ///< noprefixroute
   bool is_tracked = true;     ///< its interface must be up
   Place at;
+  /// Set if a server has this IP address on several interfaces. The same address has the same zone on all servers.
+  std::string zone;
+  /// Returns what identifies the address across servers: `10.0.0.1`, or `fe80::1%eth0`.
+  [[nodiscard]] std::string identity() const { return zone.empty() ? ip : ip + "%" + zone; }
 };
 
 /// One that goes with the addresses, or that a server always has.
@@ -103,6 +107,8 @@ struct Instance {
   bool follows_advert = false;  ///< VRRP 3: a backup takes the advert_int of the server with the address
   std::string source;           ///< the server's own address, where it is said
   bool is_unicast = false;
+  /// Set by use_vmac and use_ipvlan: the name of the interface that keepalived creates, or empty for the default name.
+  std::optional<std::string> virtual_interface;
   std::string password;
   int announcements = 5;  ///< that tell the neighbours, after the address has come
   int reminders = 0;      ///< the same, now and then
@@ -151,6 +157,8 @@ struct Configuration {
   std::map<std::string, Pipe> pipes;         ///< by their keywords
   std::map<std::string, Patience> patience;  ///< by interface
   std::string default_interface;
+  std::string vmac_prefix = "vrrp";
+  std::optional<Place> missing_include;  ///< the first include of a file that does not exist
   int version = 2;
   int announcements = 5, reminders = 0;  ///< of instances that say nothing else
   std::optional<Place> load_balancing;   ///< the first virtual_server

@@ -15,7 +15,22 @@ const std::map<std::string_view, std::string_view, std::less<>>& told_words() {
       "the address has the server's own MAC address now; neighbours are told when it moves";
   static constexpr std::string_view answers = "the address answers now: with this word keepalived drops its packets";
   static constexpr std::string_view ask = "programs ask 'relevo vip --json' for the state now";
+  static constexpr std::string_view no_priority_events = "priority changes are not reported to scripts or FIFOs";
+  static constexpr std::string_view arp_timing =
+      "this timing is not imported. Gratuitous ARP packets are sent in one series when an address starts";
   static const std::map<std::string_view, std::string_view, std::less<>> all = {
+      {"vrrp_startup_delay", "the delay is not imported. An address can start as soon as the node has joined"},
+      {"notify_priority_changes", no_priority_events},
+      {"vrrp_notify_priority_changes", no_priority_events},
+      {"no_email_faults", "mail is also sent when an instance enters the fault state"},
+      {"garp_master_delay", arp_timing},
+      {"vrrp_garp_master_delay", arp_timing},
+      {"garp_group", arp_timing},
+      {"track_group", "static addresses and routes are not tracked"},
+      {"lvs_sync_daemon_interface", "IPVS connections are not synchronized between the nodes"},
+      {"promote_secondaries", "set the sysctl net.ipv4.conf.INTERFACE.promote_secondaries instead"},
+      {"enable_traps", ask},
+      {"use_vmac_addr", mac},
       {"enable_snmp_vrrp", ask},
       {"enable_snmp_rfc", ask},
       {"enable_snmp_rfcv2", ask},
@@ -43,9 +58,7 @@ const std::map<std::string_view, std::string_view, std::less<>>& told_words() {
 
 constexpr std::array silent_globals = {"smtp_connect_timeout",
                                        "smtp_alert_checker",
-                                       "no_email_faults",
                                        "no_checker_emails",
-                                       "enable_traps",
                                        "dbus_service_name",
                                        "dynamic_interfaces",
                                        "disable_local_igmp",
@@ -55,7 +68,6 @@ constexpr std::array silent_globals = {"smtp_connect_timeout",
                                        "process_names",
                                        "process_name",
                                        "nftables",
-                                       "net_namespace",
                                        "net_namespace_ipvs",
                                        "namespace_with_ipsets",
                                        "instance",
@@ -63,6 +75,10 @@ constexpr std::array silent_globals = {"smtp_connect_timeout",
                                        "min_auto_priority_delay",
                                        "random_seed",
                                        "umask",
+                                       "child_wait_time",
+                                       "v3_checksum_as_v2",
+                                       "dbus_no_interface_name",
+                                       "use_symlink_paths",
                                        "config_save_dir",
                                        "data_use_instance",
                                        "include_check",
@@ -78,11 +94,8 @@ constexpr std::array silent_globals = {"smtp_connect_timeout",
                                        "shutdown_script_timeout",
                                        "log_unknown_vrids",
                                        "tmp_config_directory",
-                                       "default_interface",
                                        "snmp_socket",
-                                       "vmac_prefix",
                                        "vmac_addr_prefix",
-                                       "notify_priority_changes",
                                        "iproute_etc_dir",
                                        "iproute_usr_dir",
                                        "process_monitor_rcv_bufs",
@@ -91,16 +104,13 @@ constexpr std::array silent_families = {"vrrp_", "lvs_", "enable_snmp_", "checke
 
 constexpr std::array silent_in_instance = {"authentication",
                                            "auth_hmac",
-                                           "use_vmac_addr",
                                            "vmac_xmit_base",
                                            "native_ipv6",
                                            "mcast_dst_ip",
-                                           "version",
                                            "check_unicast_src",
                                            "unicast_fault_no_peer",
                                            "unicast_ttl",
                                            "old_unicast_checksum",
-                                           "garp_master_delay",
                                            "garp_lower_prio_delay",
                                            "garp_lower_prio_repeat",
                                            "garp_master_refresh_repeat",
@@ -108,15 +118,16 @@ constexpr std::array silent_in_instance = {"authentication",
                                            "down_timer_adverts",
                                            "lower_prio_no_advert",
                                            "higher_prio_send_advert",
-                                           "promote_secondaries",
                                            "accept",
-                                           "preempt",
                                            "skip_check_adv_addr",
                                            "debug",
-                                           "notify_priority_changes",
+                                           "v3_checksum_as_v2",
+                                           "timer_expired_backup",
+                                           "no_virtual_ipaddress",
+                                           "vmac_garp_intvl",
+                                           "owner_ignore_adverts",
                                            "kernel_rx_buf_size",
                                            "linkbeat_use_polling",
-                                           "lvs_sync_daemon_interface",
                                            "lvs_sync_daemon",
                                            "thread_timer_expired"};
 
@@ -172,6 +183,8 @@ bool has_word(const std::array<const char*, size>& words, std::string_view word)
 }  // namespace
 
 Meaning meaning_in_globals(std::string_view word) {
+  constexpr std::array only_in_instances = {"garp_master_delay", "promote_secondaries", "use_vmac_addr"};
+  if (has_word(only_in_instances, word)) return Meaning::unknown;
   if (told_words().contains(word)) return Meaning::told;
   const bool is_of_family = std::any_of(silent_families.begin(), silent_families.end(),
                                         [word](const char* start) { return word.starts_with(start); });

@@ -162,6 +162,7 @@ void forget_address(verbs::Draft& draft, const std::string& instance, const std:
       if (!word.starts_with(key)) continue;
       auto left = split(word.substr(key.size()), ',');
       std::erase(left, address);
+      std::erase(left, address + "%" + parameter_of(going, "nic"));
       word = fmt::format("{}{}", key, join(left, ","));
     }
     if (pair) xml::set_attribute(pair, "value", join(all, " "));

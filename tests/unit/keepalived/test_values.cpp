@@ -76,7 +76,7 @@ TEST_CASE("keepalived: every word is carried, told or named as unknown", "[keepa
   const auto read = values(instance("use_vmac\nlvs_sync_daemon_inteface eth0\ngarp_master_delay 5\nnotify /a ; /b"));
   CHECK(said(read.findings, 5).starts_with("use_vmac: the address has the server's own MAC"));
   CHECK(said(read.findings, 6).starts_with("'lvs_sync_daemon_inteface' is no word that keepalived knows"));
-  CHECK(said(read.findings, 7).empty());
+  CHECK(said(read.findings, 7).starts_with("garp_master_delay: this timing is not imported"));
   CHECK(said(read.findings, 8).starts_with("keepalived never ran this: it takes ';' for the name of a user"));
 }
 
@@ -204,7 +204,8 @@ TEST_CASE("keepalived: a backslash before a quote is for this file, and no part 
 TEST_CASE("keepalived: a typo is told, with the word that was meant", "[keepalived]") {
   CHECK(said(values("vrrp_instanc V {\n}\n").findings, 1).find("did you mean 'vrrp_instance'?") != std::string::npos);
   CHECK(said(values(instance("priorty 5")).findings, 5).find("did you mean 'priority'?") != std::string::npos);
-  CHECK(values("global_defs {\nvrrp_higher_prio_send_advert true\n}\n").findings.list().empty());
+  CHECK_THAT(said(values("global_defs {\nvrrp_higher_prio_send_advert true\n}\n").findings, 2),
+             Catch::Contains("no effect"));
 }
 
 TEST_CASE("keepalived: servers with another advert_int understand each other in VRRP 3 only", "[keepalived]") {

@@ -421,3 +421,32 @@ TEST_CASE("tracker: the number in a file counts by its weight", "[tracker]") {
   CHECK(with(-2) == 120'000);
   CHECK(with(26) == 0);
 }
+
+TEST_CASE("tracker: pgrep, pkill, killall and pidof find the processes that the real programs find", "[tracker]") {
+  const auto finds = [](const std::string& text, const std::string& comm, const std::string& program = "x") {
+    return is_meant(read_question(text).value(), comm, {program});
+  };
+  CHECK(finds("pgrep redis", "redis-server"));
+  CHECK(finds("pkill -0 sql", "mysqld"));
+  CHECK(finds("pgrep php8.2", "php8-2"));
+  CHECK(finds("pgrep -x redis", "redis"));
+  CHECK_FALSE(finds("pgrep -x redis", "redis-server"));
+  CHECK_FALSE(finds("pgrep app", "python3", "/usr/bin/app"));
+  CHECK_FALSE(finds("killall -0 app", "python3", "/usr/bin/app"));
+  CHECK_FALSE(finds("pidof redis", "redis-server"));
+  for (const auto* other : {"pgrep '^nginx$'", "pgrep 'a|b'", "pgrep -f app", "pgrep -u www nginx", "pidof -x job.sh",
+                            "pidof /usr/sbin/nginx", "killall -0 /usr/sbin/nginx", "killall -0 -r ng", "pkill nginx"})
+    CHECK_FALSE(read_question(other));
+}
+
+TEST_CASE("tracker: text after the number in a tracked file is ignored", "[tracker]") {
+  CHECK(tracked_number("1 # maintenance\n") == 1);
+  CHECK(tracked_number(" -20points") == -20);
+  CHECK(tracked_number("+5\n") == 5);
+  CHECK(tracked_number("down") == 0);
+}
+
+TEST_CASE("tracker: the answer of a big-endian systemd is read", "[tracker]") {
+  const std::string head("B\2\1\1\0\0\0\17\0\0\0\1\0\0\0\5\5\1u\0\0\0\0\1", 24);
+  CHECK(state_in("OK 0123\r\n" + head + std::string("\1s\0\0\0\0\0\6active\0", 15)) == "active");
+}

@@ -1,9 +1,11 @@
 // See host.hpp.
 #include "agents/ocf/resource.d/relevo/tracker/host.hpp"
 
+#include <net/if.h>
 #include <pwd.h>
 
 #include <algorithm>
+#include <array>
 #include <ctime>
 #include <filesystem>
 
@@ -17,20 +19,21 @@ namespace {
 
 namespace fs = std::filesystem;
 
-std::vector<std::string> command_line(const std::string& process) {
-  auto parts = split(io::read_file(process + "/cmdline", 1U << 16).value_or(""), '\0');
-  while (!parts.empty() && parts.back().empty()) parts.pop_back();
-  return parts;
-}
-
 std::string network_of(const std::string& process) {
   std::error_code error;
   return fs::read_symlink(process + "/ns/net", error).string();
 }
 
+/// A zombie has exited, and keeps its name until its parent collects it. A process whose main thread alone has exited
+/// is shown in the same state, but still has other threads.
+bool is_zombie(const std::string& process) {
+  const auto status = io::read_file(process + "/status", 1U << 16).value_or("");
+  return status.find("\nState:\tZ") != std::string::npos && status.find("\nThreads:\t1\n") != std::string::npos;
+}
+
 bool is_meant(const Question& question, const std::string& process) {
   const auto comm = io::read_file(process + "/comm", 64);
-  return comm && is_meant(question, std::string(trim(*comm)), command_line(process));
+  return comm && is_meant(question, std::string(trim(*comm)), command_line(process)) && !is_zombie(process);
 }
 
 std::uint64_t count_processes(const Question& question, std::string& known) {
@@ -49,10 +52,25 @@ std::uint64_t count_processes(const Question& question, std::string& known) {
 
 }  // namespace
 
-std::map<std::string, Birthday> own_addresses() {
+std::vector<std::string> command_line(const std::string& process) {
+  auto parts = split(io::read_file(process + "/cmdline", 1U << 16).value_or(""), '\0');
+  while (!parts.empty() && parts.back().empty()) parts.pop_back();
+  return parts;
+}
+
+std::map<std::string, Birthday> own_addresses(const std::vector<Instance>& instances) {
+  // Looking up the names costs a system call for each address, so it is done only where they are needed.
+  const bool with_interfaces = std::ranges::any_of(instances, [](const Instance& instance) {
+    return std::ranges::any_of(instance.addresses, [](const auto& one) { return one != without_interface(one); });
+  });
   std::map<std::string, Birthday> out;
   if (const auto all = net::addresses())
-    for (const auto& one : *all) out[ip_text(one.ip)] = one.created;
+    for (const auto& one : *all) {
+      out[ip_text(one.ip)] = one.created;
+      if (std::array<char, IF_NAMESIZE> name{};
+          with_interfaces && ::if_indextoname(static_cast<unsigned>(one.interface), name.data()) != nullptr)
+        out[ip_text(one.ip) + "%" + name.data()] = one.created;
+    }
   return out;
 }
 
@@ -108,13 +126,21 @@ std::string user_for(const std::string& named) {
 io::ChildSpec shell_for(const std::string& command, const std::string& user, const std::vector<std::string>& more) {
   io::ChildSpec spec;
   const auto who = user_for(user);
+  const auto colon = who.find(':');
   spec.program = who == "root" ? "/bin/sh" : "/usr/sbin/runuser";
-  if (who != "root") spec.arguments = {"-u", who, "--", "/bin/sh"};
-  // What comes behind a command's own words is for its last program, as if it were typed there.
-  spec.arguments.insert(spec.arguments.end(), {"-c", more.empty() ? command : command + " \"$@\"", "sh"});
+  if (who != "root") {
+    spec.arguments = {"-u", who.substr(0, colon)};
+    if (colon != std::string::npos) spec.arguments.insert(spec.arguments.end(), {"-g", who.substr(colon + 1)});
+    spec.arguments.insert(spec.arguments.end(), {"--", "/bin/sh"});
+  }
+  // The command is passed in the environment: in the shell's arguments, 'pgrep -f NAME' would always find NAME.
+  // A pipe for the output would be closed when the script exits, and SIGPIPE would kill its background jobs.
+  spec.arguments.insert(spec.arguments.end(), {"-c", "exec >/dev/null 2>&1; eval \"$RELEVO_SCRIPT\"", "sh"});
   spec.arguments.insert(spec.arguments.end(), more.begin(), more.end());
   spec.environment = {
       {"PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"}, {"HOME", "/"}, {"LC_ALL", "C.UTF-8"}};
+  // What comes behind a command's own words is for its last program, as if it were typed there.
+  spec.environment["RELEVO_SCRIPT"] = more.empty() ? command : command + " \"$@\"";
   return spec;
 }
 

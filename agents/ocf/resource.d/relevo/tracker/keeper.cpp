@@ -132,7 +132,7 @@ void Keeper::begin() {
     if (instance.addresses.empty()) (void)watcher_->hears_of_file(stand_in(around_, instance));
     if (is_anybody_told())
       for (const auto& address : instance.addresses)
-        (void)watcher_->hears_of_file(net::claim_path(around_.folder, address));
+        (void)watcher_->hears_of_file(net::claim_path(around_.folder, without_interface(address)));
   }
   step();
   repeat();
@@ -147,7 +147,7 @@ void Keeper::run(const Check& check) {
   if (check.is_number) {
     const bool is_watched = watcher_->hears_of_file(check.script);
     const auto text = io::read_file(check.script, 4096);
-    const auto number = text ? parse_int(trim(*text)).value_or(0) : 0;
+    const auto number = text ? tracked_number(*text) : 0;
     return judge_.has_ended(check.name, number == 0, number, is_watched);
   }
   if (const auto question = question_for(check.script)) {
@@ -189,7 +189,9 @@ std::optional<Birthday> Keeper::birthday(const Instance& instance,
 void Keeper::step() {
   const auto wall = std::chrono::system_clock::now().time_since_epoch();
   for (const auto* check : judge_.due(loop_.now(), wall - loop_.now().time_since_epoch())) run(*check);
-  const auto is_here = [this](const Instance& instance) { return birthday(instance, own_addresses()).has_value(); };
+  const auto is_here = [this](const Instance& instance) {
+    return birthday(instance, own_addresses(judge_.instances())).has_value();
+  };
   const auto changes = judge_.changes(loop_.now(), is_here);
   for (const auto& [instance, worth] : changes)
     send(worth::attribute_of(instance), worth ? std::optional(std::to_string(*worth)) : std::nullopt);
@@ -267,7 +269,7 @@ bool Keeper::was_contested(const Instance& instance) {
   std::vector<Birthday> claims;
   claims.reserve(instance.addresses.size());
   for (const auto& address : instance.addresses)
-    claims.push_back(written_at(net::claim_path(around_.folder, address)).value_or(0));
+    claims.push_back(written_at(net::claim_path(around_.folder, without_interface(address))).value_or(0));
   if (claims.empty()) return false;
   const auto [oldest, newest] = std::minmax_element(claims.begin(), claims.end());
   auto& seen = seen_claims_.try_emplace(instance.name, *newest).first->second;
@@ -278,7 +280,7 @@ bool Keeper::was_contested(const Instance& instance) {
 
 void Keeper::look() {
   if (!is_anybody_told()) return;
-  const auto addresses = own_addresses();
+  const auto addresses = own_addresses(judge_.instances());
   for (const auto& instance : judge_.instances()) {
     const auto standing = judge_.standing(instance.name);
     if (!standing || (pipes_.empty() && !is_told(instance))) continue;

@@ -96,7 +96,7 @@ Answer start(const Call& call) {
 
 Answer stop(const Call& call) {
   if (tracker::is_balancer(call)) return tracker::stop_balancing(call);
-  if (tracker::is_scout(call)) return tracker::end_keepalived(rules_of(call).value_or(tracker::Rules{}));
+  if (tracker::is_scout(call)) return tracker::end_keepalived(call, rules_of(call).value_or(tracker::Rules{}));
   const auto path = lock_path(call);
   for (const int signal : {SIGTERM, SIGKILL}) {
     if (!is_running(call)) break;

@@ -2,6 +2,7 @@
 #include "agents/ocf/resource.d/relevo/tracker/scout.hpp"
 
 #include <arpa/inet.h>
+#include <grp.h>
 #include <ifaddrs.h>
 #include <pwd.h>
 #include <signal.h>
@@ -16,6 +17,7 @@
 
 #include "agents/ocf/resource.d/relevo/tracker/host.hpp"
 #include "agents/ocf/resource.d/relevo/tracker/inquiry.hpp"
+#include "agents/ocf/resource.d/relevo/tracker/keepalived_restart.hpp"
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 
@@ -46,7 +48,8 @@ io::ChildResult run_shell(const std::string& script, const std::string& user, Du
 /// sticky, only owners replace what is in it.
 std::string open_to_others(const std::string& command, const std::string& user) {
   const auto typed = words(command);
-  if (user_for(user) != "root" || typed.empty() || !typed[0].starts_with('/')) return {};
+  const auto who = user_for(user);
+  if (who.substr(0, who.find(':')) != "root" || typed.empty() || !typed[0].starts_with('/')) return {};
   for (auto path = typed[0];; path = fs::path(path).parent_path().string()) {
     struct stat status{};
     if (::stat(path.c_str(), &status) != 0) return {};
@@ -59,7 +62,9 @@ std::string open_to_others(const std::string& command, const std::string& user) 
 /// What is wrong with a script before it is run; empty: nothing.
 std::string look_at_script(const std::string& command, const std::string& user) {
   const auto who = user_for(user);
-  if (::getpwnam(who.c_str()) == nullptr) return "no-user";
+  const auto colon = who.find(':');
+  if (::getpwnam(who.substr(0, colon).c_str()) == nullptr) return "no-user";
+  if (colon != std::string::npos && ::getgrnam(who.substr(colon + 1).c_str()) == nullptr) return "no-user";
   const auto typed = words(command);
   if (typed.empty() || !typed[0].starts_with('/') || typed[0].find_first_of("'\"$`;") != std::string::npos) return "";
   if (::access(typed[0].c_str(), F_OK) != 0) return "missing";
@@ -92,7 +97,8 @@ std::string interface_for(const std::vector<std::string>& addresses) {
     for (const auto& text : addresses) {
       in_addr wanted{};
       // An address of its own with all bits is no network.
-      if (::inet_pton(AF_INET, text.c_str(), &wanted) == 1 && mask != ~0U && ((own ^ wanted.s_addr) & mask) == 0)
+      if (::inet_pton(AF_INET, without_interface(text).c_str(), &wanted) == 1 && mask != ~0U &&
+          ((own ^ wanted.s_addr) & mask) == 0)
         return one->ifa_name;
     }
   }
@@ -100,7 +106,7 @@ std::string interface_for(const std::vector<std::string>& addresses) {
 }
 
 bool has_address(const Instance& instance) {
-  const auto here = own_addresses();
+  const auto here = own_addresses({instance});
   return std::any_of(instance.addresses.begin(), instance.addresses.end(),
                      [&here](const std::string& address) { return here.contains(address); });
 }
@@ -145,6 +151,7 @@ bool is_scout(const Call& call) { return call.parameter("scout").has_value(); }
 
 Answer look_around(const Call& call, const Rules& rules) {
   if (call.parameter("ends")) return {keepalived_processes(Duty::addresses).empty() ? Exit::not_running : Exit::ok, ""};
+  if (call.parameter("restarts")) restart_keepalived(call.state_folder());
   io::ChildSpec spec;
   spec.program = call.variable("HA_SBIN_DIR").value_or("/usr/sbin") + "/attrd_updater";
   spec.arguments = {"--name", "vip-scout", "--update", report(call, rules)};
@@ -155,10 +162,11 @@ Answer look_around(const Call& call, const Rules& rules) {
   return {Exit::not_running, ""};
 }
 
-Answer end_keepalived(const Rules& rules) {
+Answer end_keepalived(const Call& call, const Rules& rules) {
   constexpr auto moment = std::chrono::milliseconds(800), glance = std::chrono::milliseconds(20);
   constexpr int longest = 1000;
   const auto has_any = [&rules] { return std::any_of(rules.instances.begin(), rules.instances.end(), has_address); };
+  if (const auto saved = record_keepalived(call.state_folder()); !saved) return {Exit::error, saved.error().message};
   // Before the moment in which nobody has the addresses.
   (void)run_shell("systemctl disable keepalived", "root", longest_check);
   const bool is_holder = has_any();

@@ -17,6 +17,6 @@ namespace relevo::agents::tracker {
 [[nodiscard]] Answer look_around(const Call& call, const Rules& rules);
 /// Ends it and keeps it from starting at boot. The server that has the addresses waits until the others are done, so
 /// that none of them takes the addresses for a moment.
-[[nodiscard]] Answer end_keepalived(const Rules& rules);
+[[nodiscard]] Answer end_keepalived(const Call& call, const Rules& rules);
 
 }  // namespace relevo::agents::tracker

@@ -1,0 +1,133 @@
+// See interfaces.hpp.
+#include "cli/keepalived/interfaces.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cctype>
+#include <map>
+#include <set>
+
+#include "common/base/address.hpp"
+
+namespace relevo::cli::keepalived {
+namespace {
+
+/// Maps the name of each interface that keepalived creates to its parent.
+using ParentInterfaces = std::map<std::string, std::string>;
+
+ParentInterfaces parent_interfaces(const Configuration& configuration) {
+  ParentInterfaces parents;
+  for (const auto& instance : configuration.instances) {
+    if (!instance.virtual_interface || instance.interface.empty()) continue;
+    if (!instance.virtual_interface->empty()) {
+      parents[*instance.virtual_interface] = instance.interface;
+      continue;
+    }
+    const bool is_ipv6 = !instance.addresses.empty() && instance.addresses.front().ip.find(':') != std::string::npos;
+    parents.try_emplace(fmt::format("{}.{}", configuration.vmac_prefix, instance.router_id), instance.interface);
+    if (is_ipv6) parents[fmt::format("{}6.{}", configuration.vmac_prefix, instance.router_id)] = instance.interface;
+  }
+  return parents;
+}
+
+/// Warns if a command names an interface that will no longer exist. Commands are not rewritten.
+void warn_about_command(Findings& findings, const ParentInterfaces& parents, const std::string& command,
+                        const Place& at) {
+  std::string word;
+  for (const char c : command + " ") {
+    if (std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '.' || c == '_' || c == '-') {
+      word += c;
+      continue;
+    }
+    if (const auto parent = parents.find(word); parent != parents.end())
+      findings.add(Finding::Kind::warning, at,
+                   fmt::format("this command uses the interface {}, which exists only while keepalived runs. Use {}",
+                               word, parent->second));
+    word.clear();
+  }
+}
+
+/// One interface on which a server has a given IP address.
+struct Occurrence {
+  std::string interface;
+  int router_id = 0;
+  std::vector<VirtualAddress*> lines;
+};
+using Occurrences = std::vector<Occurrence>;
+
+/// Pairs a server's occurrences with those of the reference server, whose interface names become the zones.
+///
+/// Interface names can differ between servers, so the virtual router ID counts first, then the name, then the order.
+void match_zones(Occurrences& own, const Occurrences& reference) {
+  std::set<std::string> taken;
+  for (const auto& [needs_router, needs_name] : {std::pair{true, true}, {true, false}, {false, true}, {false, false}})
+    for (auto& one : own)
+      for (const auto& other : reference) {
+        if (!one.lines.front()->zone.empty()) break;
+        if ((needs_router && one.router_id != other.router_id) || (needs_name && one.interface != other.interface))
+          continue;
+        if (!taken.insert(other.interface).second) continue;
+        for (auto* line : one.lines) line->zone = other.interface;
+      }
+}
+
+}  // namespace
+
+std::string virtual_interface_name(const Statement& line) {
+  // The other arguments are a MAC address, an IP address, or a mode.
+  static const std::set<std::string> modes = {"bridge", "private", "vepa", "netlink_notify_msg", "group", "name"};
+  const auto& word = line.word(1);
+  const bool is_address = word.find_first_of(":/") != std::string::npos || parse_ip(word);
+  if (word == "name") return line.word(2);
+  return is_address || modes.contains(word) ? std::string() : word;
+}
+
+void replace_virtual_interfaces(Configuration& configuration) {
+  const auto parents = parent_interfaces(configuration);
+  if (parents.empty()) return;
+  auto& findings = configuration.findings;
+  const auto replace = [&](std::string& interface, const Place& at) {
+    const auto parent = parents.find(interface);
+    if (parent == parents.end()) return;
+    findings.add(Finding::Kind::note, at,
+                 fmt::format("the interface {} exists only while keepalived runs, so its parent {} is used instead",
+                             interface, parent->second));
+    interface = parent->second;
+  };
+  const auto replace_in = [&](auto& owner) {
+    for (auto& use : owner.uses)
+      if (use.check.kind == CheckKind::interface) replace(use.check.name, use.at);
+    for (const auto& script : owner.scripts) warn_about_command(findings, parents, script.command, script.at);
+  };
+  for (auto& instance : configuration.instances) {
+    replace(instance.interface, instance.at);
+    for (auto& address : instance.addresses) replace(address.interface, address.at);
+    for (auto& route : instance.routes) replace(route.interface, route.at);
+    replace_in(instance);
+  }
+  for (auto& group : configuration.groups) replace_in(group);
+  for (auto& route : configuration.routes) replace(route.interface, route.at);
+  for (const auto& [id, check] : configuration.checks) warn_about_command(findings, parents, check.command, check.at);
+}
+
+void assign_zones(std::vector<Server>& servers) {
+  std::map<std::string, std::map<std::size_t, Occurrences>> by_ip;  // and by server
+  for (std::size_t i = 0; i < servers.size(); ++i)
+    for (auto& instance : servers[i].configuration.instances)
+      for (auto& address : instance.addresses) {
+        address.zone.clear();
+        auto& all = by_ip[address.ip][i];
+        auto same = std::ranges::find(all, address.interface, &Occurrence::interface);
+        if (same == all.end()) same = all.insert(all.end(), {address.interface, instance.router_id, {}});
+        same->lines.push_back(&address);
+      }
+  for (auto& [ip, by_server] : by_ip) {
+    const auto reference =
+        std::ranges::max_element(by_server, {}, [](const auto& entry) { return entry.second.size(); })->second;
+    if (reference.size() < 2) continue;
+    for (auto& [server, own] : by_server) match_zones(own, reference);
+  }
+}
+
+}  // namespace relevo::cli::keepalived

@@ -1,0 +1,98 @@
+// See outcome.hpp.
+#include "cli/keepalived/outcome.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "cli/keepalived/takeover.hpp"
+#include "cli/support/process.hpp"
+#include "cli/verbs/lookup.hpp"
+#include "cli/view/cluster_view.hpp"
+#include "common/base/text.hpp"
+#include "common/io/local_time.hpp"
+
+namespace relevo::cli::keepalived {
+namespace {
+
+Status check_started(const view::ClusterView& cluster, const std::string& id) {
+  const auto is_started = [&id](const view::ResourceLine& line) {
+    return line.id == id && !line.nodes.empty() && !line.failed && line.pending.empty();
+  };
+  if (std::ranges::any_of(cluster.resources, is_started)) return {};
+  for (const auto& failure : cluster.failed)
+    if (failure.resource == id)
+      return fail("the {} of {} failed on {}{}{}", failure.task, id, failure.node,
+                  failure.exit_reason.empty() ? "" : ": ", failure.exit_reason);
+  return fail("{} has not started on any node", id);
+}
+
+Status check_all_started(access::Session& session, const std::vector<std::string>& resources) {
+  if (auto read = session.refresh(); !read) return read;
+  const auto cluster = view::build(session.document(), session.snapshot(), io::local_now());
+  if (!cluster) return pass(cluster.error());
+  for (const auto& id : resources) {
+    const auto resource = verbs::find_resource(session.document(), id);
+    if (!resource) return fail("{} is no longer configured", id);
+    for (const auto& primitive : verbs::primitives_in(*resource))
+      if (auto started = check_started(*cluster, vip::id_of(primitive)); !started) return started;
+  }
+  return {};
+}
+
+Status remove_imported_resources(access::Session& session) {
+  if (auto read = session.refresh(); !read) return read;
+  access::Manner manner;
+  manner.client = "import";
+  if (auto sent = session.commit(take_over(session.document(), make_plan({}, false)).operations, manner); !sent)
+    return sent;
+  if (auto stopped = session.client().wait_idle(std::chrono::seconds(60)); !stopped) return stopped;
+  // The tracker runs the notify_stop scripts 1.5 s after its stop. They must not follow keepalived's own notifications.
+  pause_for(std::chrono::seconds(2));
+  return session.refresh();
+}
+
+}  // namespace
+
+Status verify_started(access::Session& session, const std::vector<std::string>& resources) {
+  Status result;
+  const auto has_started = [&] {
+    result = check_all_started(session, resources);
+    return result.has_value();
+  };
+  (void)wait_until(has_started, std::chrono::seconds(10), a_moment);
+  return result;
+}
+
+Error roll_back(access::Session& session, Scouts& scouts, const Reports& before, const Error& cause) {
+  std::vector<std::string> nodes;
+  for (const auto& [node, report] : before)
+    if (report.runs_keepalived) nodes.push_back(node);
+  auto reason = cause.message;
+  if (reason.ends_with('.')) reason.pop_back();
+  const auto error = [&reason](const std::string& result) {
+    return Error{fmt::format("the take-over failed: {}. {}", reason, result), ErrorKind::failed};
+  };
+  // keepalived must not start while the cluster may still hold one of its addresses.
+  if (const auto removed = remove_imported_resources(session); !removed)
+    return error(
+        fmt::format("The import could not be rolled back: {}. Run 'relevo vip remove ADDRESS' for each address, and "
+                    "then 'systemctl enable --now keepalived' on {}",
+                    removed.error().message, join(nodes, ", ")));
+  const auto after = scouts.restart_keepalived(nodes);
+  auto stopped = nodes;
+  std::erase_if(stopped, [&after](const std::string& node) {
+    return after && after->contains(node) && after->at(node).runs_keepalived;
+  });
+  if (!stopped.empty())
+    return error(
+        fmt::format("The imported resources were removed, but keepalived did not start again. Run 'systemctl enable "
+                    "--now keepalived' on {}",
+                    join(stopped, ", ")));
+  return error(
+      fmt::format("The imported resources were removed, and keepalived runs again on {}. Correct the cause and repeat "
+                  "the import",
+                  join(nodes, ", ")));
+}
+
+}  // namespace relevo::cli::keepalived

@@ -1,0 +1,20 @@
+// Checks that a take-over has worked, and gives the addresses back to keepalived if it has not.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "cli/access/session.hpp"
+#include "cli/keepalived/scouting.hpp"
+
+namespace relevo::cli::keepalived {
+
+/// Waits until each of these resources, and each member of these groups, is started.
+/// Errors: one is not started in time. The message names it, with the agent's reason if there is one.
+Status verify_started(access::Session& session, const std::vector<std::string>& resources);
+
+/// Removes the imported resources, and starts keepalived again on each node where `before` says that it ran.
+/// Returns `cause`, extended by the result and by what the administrator must do next.
+[[nodiscard]] Error roll_back(access::Session& session, Scouts& scouts, const Reports& before, const Error& cause);
+
+}  // namespace relevo::cli::keepalived
