@@ -11,6 +11,7 @@
 #include "cli/verbs/properties.hpp"
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/model/unsupported_agents.hpp"
 
 namespace relevo::cli::migrate {
 namespace {
@@ -75,9 +76,40 @@ void judge_options(const std::map<std::string, std::string>& options, Findings& 
                    "enable-acl: access lists are kept and not enforced: who may talk to the cluster may "
                    "do everything",
                    "keep only people in the group haclient who may do everything"});
+  const auto uses_watchdog = [&](const char* name) {
+    const auto found = options.find(name);
+    return found != options.end() && parse_duration(found->second) != std::chrono::milliseconds(0);
+  };
+  if (is_true("have-watchdog") || uses_watchdog("stonith-watchdog-timeout") ||
+      uses_watchdog("fencing-watchdog-timeout"))
+    out.push_back({Grade::fail, "the cluster uses watchdog fencing (SBD), which works only with Corosync and Pacemaker",
+                   "configure another fence device and disable SBD, or stay with Pacemaker"});
   if (is_true("maintenance-mode"))
     out.push_back({Grade::warn, "maintenance-mode is on, and will be on afterwards",
                    "pcs property set maintenance-mode=false, now or then"});
+}
+
+/// Looks at everything below `top`: templates and defaults pass their values on, and so do groups and clones.
+void judge_unsupported(const pugi::xml_node& top, const cib::Document& cib, Findings& out) {
+  const auto add = [&](const std::string& why, const char* remedy) {
+    if (!why.empty()) out.push_back({Grade::fail, fmt::format("{}: {}", id_of(top), why), remedy});
+  };
+  const auto agent = verbs::agent_of(top);
+  if (!agent.type.empty() && agent.type != "remote")  // judge_resource() reports remote nodes
+    add(model::why_agent_is_unsupported(agent.standard, agent.provider, agent.type),
+        "delete the resource and what depends on it, or stay with Pacemaker");
+  const auto base = xml::child(cib.section("resources"), "template", xml::attribute_or(top, "template"));
+  const auto type = base ? verbs::agent_of(base).type : agent.type;
+  for (const auto& set : top.children("instance_attributes"))
+    for (const auto& pair : set.children("nvpair")) {
+      const auto value = xml::attribute_or(pair, "value");
+      add(model::why_parameter_is_unsupported(type, xml::attribute_or(pair, "name"), value),
+          model::is_cibsecret_placeholder(value)
+              ? "move the value into the CIB with 'cibsecret unstash'"
+              : "delete the resource and what depends on it, or stay with Pacemaker");
+    }
+  for (auto child = xml::first_element(top); child; child = xml::next_element(child))
+    judge_unsupported(child, cib, out);
 }
 
 void judge_resource(const pugi::xml_node& primitive, Findings& out) {
@@ -113,6 +145,7 @@ Findings judge_cib(const cib::Document& cib) {
   Findings out;
   judge_options(verbs::properties(cib), out);
   for (const auto& primitive : all_primitives(cib)) judge_resource(primitive, out);
+  judge_unsupported(cib.section("resources"), cib, out);
   judge_dummies(cib, out);
   for (const auto& id : ids_in(cib.section("resources"), "bundle"))
     out.push_back({Grade::fail, fmt::format("{}: this version of Relevo starts no bundles", id),
@@ -158,6 +191,25 @@ Findings judge_agents(const cib::Document& cib, const HasAgent& has_agent) {
   return out;
 }
 
+Findings judge_host(const std::set<std::string>& processes, std::string_view mounts) {
+  Findings out;
+  for (const auto* daemon : {"dlm_controld", "lvmlockd", "clvmd", "cmirrord", "ocfs2_controld", "sbd", "pmxcfs"})
+    if (processes.contains(daemon))
+      out.push_back({Grade::fail, fmt::format("{} runs on this node, and cannot work without Corosync", daemon),
+                     "stop and disable it on every node, or stay with Pacemaker"});
+  for (const auto& line : split(mounts, '\n')) {
+    const auto fields = words(line);
+    // OCFS2 can also use its own cluster stack, o2cb. It then has a disk heartbeat, and does not need Corosync.
+    if (fields.size() < 4 || fields[3].find("lock_nolock") != std::string::npos ||
+        (fields[2] == "ocfs2" && fields[3].find("cluster_stack=pcmk") == std::string::npos))
+      continue;
+    if (const auto why = model::why_parameter_is_unsupported("Filesystem", "fstype", fields[2]); !why.empty())
+      out.push_back({Grade::fail, fmt::format("{} is mounted: {}", fields[1], why),
+                     "unmount it on every node, or stay with Pacemaker"});
+  }
+  return out;
+}
+
 Findings judge_settings(const std::string& path, std::string_view text) {
   Findings out;
   for (const auto& line : split(text, '\n')) {
@@ -166,6 +218,8 @@ Findings judge_settings(const std::string& path, std::string_view text) {
     if (setting.starts_with('#') || setting.starts_with("VALGRIND") || equals == std::string_view::npos ||
         equals + 1 == setting.size())
       continue;
+    // Relevo passes the variables in this file to agents, as Pacemaker does. It ignores Pacemaker's own settings.
+    if (path.ends_with("/pacemaker") && !setting.starts_with("PCMK_")) continue;
     out.push_back({Grade::warn, fmt::format("{}: '{}' has no effect on Relevo", path, setting),
                    "nothing, unless you rely on it"});
   }

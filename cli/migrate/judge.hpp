@@ -3,6 +3,7 @@
 #pragma once
 
 #include <functional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -35,6 +36,8 @@ using Findings = std::vector<Finding>;
 /// Agents that the resources need and this host does not have. `standard`, `provider`, `type`.
 using HasAgent = std::function<bool(const std::string&, const std::string&, const std::string&)>;
 [[nodiscard]] Findings judge_agents(const cib::Document& cib, const HasAgent& has_agent);
+/// Finds what needs Corosync outside the CIB. `processes`: the names of those that run. `mounts`: /proc/mounts.
+[[nodiscard]] Findings judge_host(const std::set<std::string>& processes, std::string_view mounts);
 /// A file of /etc/default: each variable that is set there.
 [[nodiscard]] Findings judge_settings(const std::string& path, std::string_view text);
 /// What Relevo has and Corosync and Pacemaker do not know. `key`: the content of Corosync's authkey.

@@ -2,6 +2,7 @@
 #include "cli/migrate/look.hpp"
 
 #include <algorithm>
+#include <filesystem>
 #include <map>
 #include <set>
 
@@ -91,6 +92,14 @@ Findings judge_echo(const Stack& from, const std::set<std::string>& online, cons
   return out;
 }
 
+std::set<std::string> process_names() {
+  std::set<std::string> names;
+  std::error_code ignored;
+  for (const auto& entry : std::filesystem::directory_iterator("/proc", ignored))
+    if (const auto name = io::read_file(entry.path() / "comm", 64)) names.emplace(trim(*name));
+  return names;
+}
+
 }  // namespace
 
 Findings look_at_pacemaker() {
@@ -102,6 +111,7 @@ Findings look_at_pacemaker() {
   add(out, judge_echo(pacemaker_stack(), online, subject->config));
   add(out, judge_ring(subject->config, io::Root{}.corosync_conf(), subject->cib));
   add(out, judge_cib(subject->cib));
+  add(out, judge_host(process_names(), io::read_file("/proc/mounts").value_or("")));
   add(out, judge_agents(subject->cib, [](const auto& standard, const auto& provider, const auto& type) {
         const auto there = catalogue::types(standard, provider);
         return std::find(there.begin(), there.end(), type) != there.end();

@@ -140,3 +140,31 @@ TEST_CASE("migrate: a service that is elsewhere, or would be, is a difference", 
   const auto standing = cluster(no_fencing + option("stop-all-resources", "true") + option("maintenance-mode", "true"));
   CHECK(disturbances(standing, now).size() == 1);
 }
+
+TEST_CASE("migrate: the check fails for whatever needs Corosync or Pacemaker itself", "[migrate]") {
+  const auto grade = [](const std::string& resources, const std::string& option = {}) {
+    const auto document = cib::Document::parse(
+        R"(<cib epoch="1" num_updates="0" admin_epoch="0" validate-with="pacemaker-3.9"><configuration><crm_config>
+           <cluster_property_set id="o"><nvpair id="s" name="stonith-enabled" value="false"/>)" +
+        option + "</cluster_property_set></crm_config><nodes/><resources>" + resources +
+        "</resources><constraints/></configuration><status/></cib>");
+    return exit_code(judge_cib(document.value()));
+  };
+  const auto with = [](const std::string& name, const std::string& value) {
+    return R"(<instance_attributes id="i"><nvpair id="p" name=")" + name + R"(" value=")" + value +
+           R"("/></instance_attributes>)";
+  };
+  const std::string file_system = R"(id="fs" class="ocf" provider="heartbeat" type="Filesystem")";
+  CHECK(grade("<primitive " + file_system + ">" + with("fstype", "xfs") + "</primitive>") == 0);
+  CHECK(grade("<primitive " + file_system + ">" + with("fstype", "gfs2") + "</primitive>") == 2);
+  CHECK(grade("<template " + file_system + R"(/><primitive id="a" template="fs">)" + with("fstype", "ocfs2") +
+              "</primitive>") == 2);
+  CHECK(grade(R"(<group id="g">)" + with("password", "lrm://") + "<primitive " + file_system + "/></group>") == 2);
+  CHECK(grade(R"(<clone id="c"><primitive id="d" class="ocf" provider="pacemaker" type="controld"/></clone>)") == 2);
+  CHECK(grade(R"(<primitive id="f" class="stonith" type="fence_sbd"/>)") == 2);
+  CHECK(grade("", R"(<nvpair id="w" name="stonith-watchdog-timeout" value="10s"/>)") == 2);
+  CHECK(grade("", R"(<nvpair id="w" name="stonith-watchdog-timeout" value="0"/>)") == 0);
+  CHECK(exit_code(judge_host({"sshd", "dlm_controld"}, "")) == 2);
+  CHECK(exit_code(judge_host({}, "/dev/sdb /data gfs2 rw 0 0\n")) == 2);
+  CHECK(judge_host({"sshd"}, "/dev/sda / ext4 rw 0 0\n").empty());
+}
