@@ -122,6 +122,7 @@ std::vector<Call> trial_of(std::string_view alert, const Event& event, const cib
   std::vector<Call> calls;
   if (const auto found = xml::child(cib.section("alerts"), "alert", alert))
     Configured(cib, now).add(found, event, calls);
+  for (auto& call : calls) call.environment["RELEVO_ALERT_TEST"] = "1";
   return calls;
 }
 

@@ -10,13 +10,17 @@ NODE = {"kind": "node", "node": "nodo2", "desc": "lost", "recipient": "ops@examp
 MONITOR = {**NODE, "kind": "resource", "rsc": "web", "task": "monitor", "rc": "0", "target_rc": "0", "desc": "ok"}
 
 
-def run(facts, sendmail=True, **options):
+def run(facts, sendmail=True, host=None, members="", **options):
     """Exit code, its words, the mail."""
     with tempfile.TemporaryDirectory() as folder:
         if sendmail:
             with open(f"{folder}/sendmail", "w", encoding="ascii") as file:
                 file.write(f"#!/bin/sh\ncat > {folder}/sent\n")
             os.chmod(f"{folder}/sendmail", 0o755)
+        if host:
+            with open(f"{folder}/crm_node", "w", encoding="ascii") as file:
+                file.write(f'#!/bin/sh\nif [ "$1" = --name ]; then echo {host}; else echo {members}; fi\n')
+            os.chmod(f"{folder}/crm_node", 0o755)
         # Only what it needs besides: the machine may have a sendmail of its own.
         for tool in ("sh", "cat", "env", "sed", "sort", "tr", "date", "uname"):
             os.symlink(f"/usr/bin/{tool}", f"{folder}/{tool}")
@@ -29,7 +33,19 @@ def run(facts, sendmail=True, **options):
 code, said, mail = run(NODE, **{"from": "cluster@example.com"})
 head = mail.split("\n\n")[0].splitlines()
 expect((code, said) == (0, "") and head == ["To: ops@example.com", "From: cluster@example.com", "Subject: [cluster] node nodo2: lost"], f"a lost node is in the subject: {head} {said}")
-expect("2023-11-14 22:13:20 UTC" in mail and "\ndesc=lost\n" in mail, "the time and all that is known are in the text")
+expect("2023-11-14 22:13:20 UTC" in mail and "Node nodo2 has left the cluster" in mail and "desc=" not in mail, "the body describes the event in a sentence")
+
+
+def senders(facts, members, **options):
+    return [host for host in members.split() if run(facts, host=host, members=members, **options)[2]]
+
+
+JOINED = {**NODE, "node": "nodo1", "desc": "member", "node_sequence": "9"}
+expect(senders(NODE, "nodo3 nodo1") == ["nodo1"], "one node reports a lost node")
+expect(senders(JOINED, "nodo1 nodo2 nodo3") == ["nodo2"], "one node reports a node that joins")
+expect(senders({**JOINED, "node": "nodo2", "node_sequence": "2"}, "nodo1 nodo2 nodo3") == [], "a node that joins does not report the existing members")
+expect(senders(NODE, "nodo3 nodo1", all_nodes="true") == ["nodo3", "nodo1"], "with all_nodes=true, every node reports")
+expect(senders(JOINED, "nodo1 nodo2", RELEVO_ALERT_TEST="1") == ["nodo1", "nodo2"], "a test message is sent from any node")
 expect(run(MONITOR)[2] == "", "a monitor that finds all well sends nothing")
 expect("Subject: [cluster] web: monitor on nodo2: not running" in run({**MONITOR, "rc": "7", "desc": "not running"})[2], "one that does not, does")
 expect(len(run({**NODE, "desc": "lost\nBcc: all@example.com"})[2].split("\n\n")[0].splitlines()) == 2, "no value makes a header of its own")
