@@ -61,11 +61,14 @@ std::int64_t since(const view::ClusterView& cluster, const view::ResourceLine& r
   return at;
 }
 
-std::string failure_of(const view::ClusterView& cluster, const std::string& resource) {
+std::string failure_of(const view::ClusterView& cluster, const view::ResourceLine& line) {
+  const auto& resource = line.id;
   for (const auto& failure : cluster.failed) {
     if (failure.resource.substr(0, failure.resource.find(':')) != resource.substr(0, resource.find(':'))) continue;
-    return failure.exit_reason.empty() ? fmt::format("{} failed on {}", failure.task, failure.node)
-                                       : fmt::format("{}: {}", failure.task, failure.exit_reason);
+    if (failure.exit_reason.empty()) return fmt::format("{} failed on {}", failure.task, failure.node);
+    // Beside the name of another node, the reason would seem to be about that one.
+    const bool runs_elsewhere = !line.nodes.empty() && line.nodes.front() != failure.node;
+    return fmt::format("{}{}: {}", failure.task, runs_elsewhere ? " on " + failure.node : "", failure.exit_reason);
   }
   return {};
 }
@@ -97,12 +100,13 @@ ResourceRow resource_row(const view::ClusterView& cluster, const view::ResourceL
   if (resource.disabled && resource.nodes.empty()) row.state = "disabled";
   if (!resource.pending.empty()) row.tone = Tone::doubtful;
   if (!resource.managed) row.what += ", unmanaged", row.tone = Tone::doubtful;
-  const auto failure = failure_of(cluster, resource.id);
+  const auto failure = failure_of(cluster, resource);
   if (resource.failed || resource.blocked || resource.nodes.size() > 1 ||
       (resource.nodes.empty() && !failure.empty())) {
     row.tone = Tone::bad;
     row.state = resource.blocked ? "BLOCKED" : "FAILED";
   }
+  if (!failure.empty() && row.tone == Tone::good) row.tone = Tone::doubtful;
   if (!failure.empty()) row.what = without(failure, domain);
   return row;
 }
@@ -117,7 +121,7 @@ void judge(const view::ClusterView& cluster, Board& board) {
     board.state = "NO QUORUM";
   else if (std::any_of(board.resources.begin(), board.resources.end(), is_bad))
     board.state = "TROUBLE";
-  else if (std::any_of(board.nodes.begin(), board.nodes.end(), is_bad) || stopped)
+  else if (std::any_of(board.nodes.begin(), board.nodes.end(), is_bad) || stopped || !cluster.failed.empty())
     board.state = "DEGRADED";
   else if (cluster.maintenance_mode)
     board.state = "MAINTENANCE";

@@ -29,15 +29,15 @@ using Words = std::vector<std::string>;
 
 constexpr const char* keys_line = " Enter why  s standby  m move  c cleanup  u undo  / find  ? help  q quit ";
 constexpr const char* help_text =
-    "up, down      choose a node or a resource (also j, k, page keys, home, end)\n"
-    "Enter         a resource: why it is where it is. A node: what would happen if it died now\n"
-    "s             the node goes into standby, or comes out of it\n"
-    "m             the resource moves to another node\n"
-    "c             the failures of the resource are forgotten, and it is tried again\n"
-    "u             the last change of the configuration is taken back\n"
-    "/             show only what contains a word; Enter keeps it, Escape shows everything again\n"
-    "q             quit\n\n"
-    "Whatever changes something shows first what would happen, and asks.\n";
+    "Up, Down   Select a node or resource (also j, k, PgUp, PgDn, Home, End)\n"
+    "Enter      Explain where a resource runs, or simulate the failure of a node\n"
+    "s          Put the node into standby, or take it out of standby\n"
+    "m          Move the resource to another node\n"
+    "c          Clear the failures of the resource\n"
+    "u          Undo the last configuration change\n"
+    "/          Filter the rows; Enter keeps the filter, Escape removes it\n"
+    "q          Quit\n\n"
+    "Each change shows a preview and asks for confirmation.\n";
 constexpr auto reconnect_every = std::chrono::milliseconds(200);
 constexpr int escape = 27, ctrl_c = 3, ctrl_d = 4;
 
@@ -233,7 +233,10 @@ class Console {
 
   /// What would happen, a question, and then what was said of it.
   void change(const Words& words, const Words& plan) {
-    const auto what = "relevo " + join(words, " ") + "\n\n" + (plan.empty() ? std::string() : output_of(plan));
+    auto what = "relevo " + join(words, " ") + "\n\n" + (plan.empty() ? std::string() : output_of(plan));
+    // The last line of a --plan would read like the result of the question that follows.
+    constexpr std::string_view end_of_plan = "\nNothing was changed.\n";
+    if (const auto at = what.rfind(end_of_plan); at != std::string::npos) what.replace(at, end_of_plan.size(), "\n");
     if (ask(what, "y: do it   any other key: leave it") != 'y') return;
     bottom_line(" ...");
     refresh();
@@ -246,7 +249,7 @@ class Console {
   /// A text on the whole screen until a key that does not scroll it.
   int ask(const std::string& text, const std::string& keys) {
     for (;;) {
-      screen_.draw(text, " " + keys + " ");
+      screen_.draw(wrap_lines(text, static_cast<std::size_t>(std::max(1, COLS))), " " + keys + " ");
       wake_.wait(std::chrono::seconds(1));
       bool resized = false, redraw = false;
       if (wake_.drain(resized)) {

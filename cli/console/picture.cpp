@@ -7,6 +7,8 @@
 #include <array>
 #include <ctime>
 
+#include "common/base/text.hpp"
+
 namespace relevo::cli::console {
 namespace {
 
@@ -64,6 +66,23 @@ Window window(std::size_t rows, std::size_t room, std::optional<std::size_t> cur
 }
 
 }  // namespace
+
+std::string wrap_lines(const std::string& text, std::size_t width) {
+  constexpr std::size_t narrowest = 20;
+  width = std::max(width, narrowest);
+  std::vector<std::string> lines;
+  for (auto line : split(text, '\n')) {
+    const auto indent = std::min(line.find_first_not_of(' '), width / 4) + 2;
+    while (line.size() > width) {
+      const auto space = line.rfind(' ', width);
+      const bool has_space = space != std::string::npos && space > indent;
+      lines.push_back(line.substr(0, has_space ? space : width));
+      line = std::string(indent, ' ') + line.substr(has_space ? space + 1 : width);
+    }
+    lines.push_back(std::move(line));
+  }
+  return join(lines, "\n");
+}
 
 std::string age_text(std::int64_t seconds) {
   if (seconds < 0) return "now";

@@ -30,6 +30,8 @@ struct Selection {
 [[nodiscard]] Selection selected(const Board& board, const Look& look);
 /// `height` lines at most, none longer than `width`. What does not fit says how much it is.
 [[nodiscard]] std::vector<Line> draw(const Board& board, const Look& look, std::size_t width, std::size_t height);
+/// Breaks long lines between words, so that none is wider than `width`. Continuation lines are indented.
+[[nodiscard]] std::string wrap_lines(const std::string& text, std::size_t width);
 /// `12 s`, `8 min`, `3 h`, `5 d`.
 [[nodiscard]] std::string age_text(std::int64_t seconds);
 

@@ -85,3 +85,22 @@ TEST_CASE("console: it fits every screen, follows the cursor, and says how much 
   look.filter = "r49";
   CHECK(count_rows(board, look) == 11);
 }
+
+TEST_CASE("console: a failure that has not been cleared is a warning, and names its node", "[console]") {
+  auto cluster = cluster_of(1);
+  view::FailedAction failure;
+  failure.resource = "r0";
+  failure.node = "nodo2.example.com";
+  failure.task = "start";
+  failure.exit_reason = "bad configuration";
+  cluster.failed.push_back(failure);
+  const auto board = make_board(cluster, cib::Document(), {});
+  CHECK(board.state == "DEGRADED");
+  CHECK(board.resources.at(0).what == "start on nodo2: bad configuration");
+}
+
+TEST_CASE("console: long explanations are wrapped between words", "[console]") {
+  CHECK(wrap_lines("web runs on nodo1 because it prefers it\n", 20) ==
+        "web runs on nodo1\n  because it prefers\n  it\n");
+  CHECK(wrap_lines(std::string(25, 'x'), 20) == std::string(20, 'x') + "\n  xxxxx");
+}
