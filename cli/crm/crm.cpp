@@ -122,15 +122,16 @@ class Shell {
   bool ended_ = false, is_forced_ = false;
 };
 
-/// The next line of standard input, without its end.
+/// Limits the memory that one statement can take, including its continuation lines.
+constexpr std::size_t longest_statement = 1U << 20;
+
+/// The next line of standard input, without its end. It ends early once it exceeds `longest_statement`.
 std::optional<std::string> read_line() {
-  char* text = nullptr;
-  std::size_t room = 0;
-  const auto length = ::getline(&text, &room, stdin);
-  std::optional<std::string> line;
-  if (length >= 0) line.emplace(text, static_cast<std::size_t>(length));
-  std::free(text);
-  if (line && line->ends_with('\n')) line->pop_back();
+  std::string line;
+  int c = std::getchar();
+  if (c == EOF) return std::nullopt;
+  for (; c != EOF && c != '\n' && line.size() <= longest_statement; c = std::getchar()) line += static_cast<char>(c);
+  if (line.ends_with('\r')) line.pop_back();
   return line;
 }
 
@@ -149,6 +150,9 @@ int read_commands(Shell& shell) {
     const auto line = has_keys ? keys.read(prompt) : read_line();
     if (!line) break;
     whole += *line;
+    if (whole.size() > longest_statement)
+      return complain(
+          "a statement is longer than 1 MiB, so the input is not a crm script. Pending changes are discarded");
     if (whole.ends_with('\\')) {
       whole += '\n';
       continue;

@@ -9,7 +9,9 @@ namespace {
 std::vector<std::string> whole_lines(std::string_view text) {
   std::vector<std::string> lines;
   bool goes_on = false;
-  for (auto line : split(text, '\n')) {
+  if (text.starts_with("\xEF\xBB\xBF")) text.remove_prefix(3);  // a byte order mark
+  // Some editors end lines with a carriage return alone.
+  for (auto line : split(text, text.find('\n') == std::string_view::npos ? '\r' : '\n')) {
     if (line.ends_with('\r')) line.pop_back();
     const bool more = line.ends_with('\\');
     if (more) line.back() = ' ';
