@@ -7,6 +7,7 @@
 #include <shadow.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <cstdlib>
@@ -15,6 +16,7 @@
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
 #include "common/io/child.hpp"
+#include "common/log/log.hpp"
 
 namespace relevo::cli::hostd {
 namespace {
@@ -54,50 +56,77 @@ bool is_locked(const std::string& user) {
   return entry != nullptr && std::strncmp(entry->sp_pwdp, "!$", 2) == 0;
 }
 
-bool is_in_order(const std::string& user, bool with_password) {
+/// Errors: PAM's reason, for the log only.
+Status check_with_pam(const std::string& user, bool with_password, const std::string& address) {
   auto password = with_password ? read_password() : std::string();
   const pam_conv conversation{converse_with_pam, &password};
   pam_handle_t* pam = nullptr;
-  if (::pam_start("relevo", user.c_str(), &conversation, &pam) != PAM_SUCCESS) return false;
+  int result = ::pam_start("relevo", user.c_str(), &conversation, &pam);
+  if (result != PAM_SUCCESS) return fail("pam_start: {}", ::pam_strerror(pam, result));
   ::pam_set_item(pam, PAM_FAIL_DELAY, reinterpret_cast<const void*>(&no_delay));
-  int result = PAM_SUCCESS;
+  if (!address.empty()) ::pam_set_item(pam, PAM_RHOST, address.c_str());
   if (with_password) result = ::pam_authenticate(pam, PAM_SILENT | PAM_DISALLOW_NULL_AUTHTOK);
+  const char* step = result == PAM_SUCCESS ? "pam_acct_mgmt" : "pam_authenticate";
   if (result == PAM_SUCCESS) result = ::pam_acct_mgmt(pam, PAM_SILENT);
+  const std::string reason = ::pam_strerror(pam, result);
   ::pam_end(pam, result);
-  return result == PAM_SUCCESS && !is_locked(user);
+  if (result != PAM_SUCCESS) return fail("{}: {} (PAM service relevo)", step, reason);
+  return is_locked(user) ? fail("the account is locked") : Status{};
 }
 
-std::vector<std::string> groups_of(const passwd& account) {
-  std::array<gid_t, 256> ids{};
-  int count = static_cast<int>(ids.size());
-  if (::getgrouplist(account.pw_name, account.pw_gid, ids.data(), &count) < 0) count = static_cast<int>(ids.size());
-  std::vector<std::string> names;
-  for (int i = 0; i < count; ++i)
-    if (const auto* group = ::getgrgid(ids[static_cast<std::size_t>(i)])) names.emplace_back(group->gr_name);
-  return names;
+/// Compares group IDs, because directory services allow names such as "former haclient".
+bool is_operator(const std::string& user, gid_t primary_group) {
+  const auto* group = ::getgrnam(operator_group);
+  if (group == nullptr) return false;
+  const auto wanted = group->gr_gid;
+  std::vector<gid_t> ids;
+  int count = 64;
+  do {
+    ids.resize(static_cast<std::size_t>(count));
+  } while (::getgrouplist(user.c_str(), primary_group, ids.data(), &count) < 0 && count > std::ssize(ids));
+  ids.resize(std::min(ids.size(), static_cast<std::size_t>(count)));
+  return std::find(ids.begin(), ids.end(), wanted) != ids.end();
 }
 
 }  // namespace
 
-int account_main(const std::string& user, bool with_password) {
-  const bool good = is_in_order(user, with_password);
-  const auto* account = good ? ::getpwnam(user.c_str()) : nullptr;
-  if (account == nullptr) return 1;
-  print_line(join(groups_of(*account), " "));
+int account_main(const std::string& user, bool with_password, const std::string& address) {
+  const auto checked = check_with_pam(user, with_password, address);
+  const auto* account = ::getpwnam(user.c_str());
+  // An unknown name is not logged: it may be a password that was typed into the wrong field.
+  if (account == nullptr || !checked) {
+    print_line(account == nullptr ? "unknown user"
+                                  : fmt::format("user {}: {}", account->pw_name, checked.error().message));
+    return 1;
+  }
+  print_line(is_operator(account->pw_name, account->pw_gid) ? operator_group : "");
   return 0;
 }
 
-Reply ask_account(const std::string& user, const std::string& password, bool with_password) {
+void log_failed_login(Reply& reply, const std::string& address) {
+  const auto reason = reply.answer.value("reason", "");
+  reply.answer.erase("reason");
+  if (!reason.empty())
+    log::write(Level::notice, fmt::format("login from {} failed: {}", address.empty() ? "this host" : address, reason));
+}
+
+Reply ask_account(const std::string& user, const std::string& password, bool with_password,
+                  const std::string& address) {
   // An argument ends at a zero: that name would be another one.
   if (user.find('\0') != std::string::npos) return refuse(401, wrong_login);
   io::ChildSpec spec;
   spec.program = "/proc/self/exe";  // by its path it may be gone: an update puts another one there while this one runs
   spec.arguments = {"--account=" + user};  // one word: a name may look like an option
   if (with_password) spec.arguments.emplace_back("--password");
+  if (!address.empty()) spec.arguments.push_back("--from=" + address);
   spec.timeout = longest_check;
   const auto done = io::run_and_wait(spec, password);
   if (done.timed_out) return refuse(503, "the accounts of this host cannot be asked now");
-  if (done.exit_code != 0) return refuse(401, wrong_login);
+  if (done.exit_code != 0) {
+    auto refusal = refuse(401, wrong_login);
+    if (with_password) refusal.answer["reason"] = std::string(trim(done.out));
+    return refusal;
+  }
   return {200, {{"groups", words(done.out)}}};
 }
 

@@ -16,6 +16,7 @@
 #include "cli/hostd/cluster_files.hpp"
 #include "cli/hostd/identity.hpp"
 #include "cli/hostd/journal_words.hpp"
+#include "cli/hostd/node_facts.hpp"
 #include "cli/verbs/virtual_addresses.hpp"
 #include "common/base/text.hpp"
 #include "common/io/fd.hpp"
@@ -256,9 +257,12 @@ void Helper::check_account(const nlohmann::json& words, const Talk& talk) {
   const auto reply = std::make_shared<Reply>();
   const bool with = words.contains("password");
   const auto due = loop_.now() + refusal_time;
-  loop_.offload([reply, with, user = text_of(words, "user"),
-                 password = text_of(words, "password")] { *reply = ask_account(user, password, with); },
-                [this, reply, with, talk, due] {
+  const auto client = parse_ip(text_of(words, "address"));
+  const auto address = client ? ip_text(*client) : std::string();
+  loop_.offload([reply, with, address, user = text_of(words, "user"),
+                 password = text_of(words, "password")] { *reply = ask_account(user, password, with, address); },
+                [this, reply, with, talk, due, address] {
+                  log_failed_login(*reply, address);
                   if (reply->is_good() || !with) return talk.end(std::move(*reply));
                   // Nobody else waits for it: the next account is asked meanwhile.
                   refusals_.emplace_back(due, [reply, talk] { talk.end(std::move(*reply)); });
@@ -298,7 +302,8 @@ void Helper::serve(const std::string& what, const nlohmann::json& words, Talk ta
     if (!is_host_name(name)) return talk.end(refuse(400, "no name of a host"));
     return run(own_command({"cluster", "node", "remove", name}, longest_verb), std::move(talk));
   }
-  if (what == "node") return talk.end(describe(words.value("ports", nlohmann::json())));
+  if (what == "node")
+    return add_node_facts(loop_, root_, words, describe(words.value("ports", nlohmann::json())), talk);
   if (what == "names") return talk.end({200, {{"names", cluster_names()}}});
   if (what == "account") return check_account(words, talk);
   if (what == "leave") {

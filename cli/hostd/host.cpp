@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "cli/hostd/account.hpp"
 #include "cli/hostd/setup.hpp"
 #include "cli/hostd/tokens.hpp"
 #include "common/base/text.hpp"
@@ -24,7 +25,7 @@ constexpr Duration short_limit = 5s;
 constexpr Duration setup_patience = 10s, setup_retry = 2s;
 constexpr Duration adoption_limit = 120s, release_limit = std::chrono::minutes(31);
 constexpr std::size_t most_connections = 256, most_of_one_address = 32;
-constexpr std::string_view admin_group = "haclient", admin_user = "hacluster";
+constexpr std::string_view admin_user = "hacluster";
 
 /// Ids come from other hosts and name a file here.
 bool is_id(const std::string& text) {
@@ -109,12 +110,13 @@ Role Host::role_for(const std::string& user, const Reply& account) const {
   if (const auto given = role_from(text_of(book_.get("role/" + user), "role"))) return *given;
   if (user == admin_user || user == "root") return Role::admin;
   const auto groups = texts_of(account.answer.value("groups", nlohmann::json()));
-  return std::find(groups.begin(), groups.end(), admin_group) != groups.end() ? Role::operating : Role::nobody;
+  return std::find(groups.begin(), groups.end(), operator_group) != groups.end() ? Role::operating : Role::nobody;
 }
 
-void Host::log_in(const std::string& user, const std::string& password, std::function<void(Result<Role>)> done) {
+void Host::log_in(const std::string& user, const std::string& password, const std::string& address,
+                  std::function<void(Result<Role>)> done) {
   hands_.ask(
-      "account", {{"user", user}, {"password", password}},
+      "account", {{"user", user}, {"password", password}, {"address", address}},
       {{}, [this, user, done = std::move(done)](const Reply& reply) {
          if (!reply.is_good())
            return done(fail(reply.status == 401 ? ErrorKind::permission : ErrorKind::timeout, "{}", reply.message()));
@@ -238,7 +240,8 @@ void Host::trust(const Peers::Other& from, const nlohmann::json& words, const Ta
   const auto wait = is_here ? Duration{} : attempts_.begin(user, from.address, loop_.now());
   if (wait > Duration{})
     return talk.end(refuse(429, fmt::format("too many wrong passwords: try again in {} s", to_ms(wait) / 1000 + 1)));
-  log_in(user, text_of(words, "password"), [this, user, from, is_here, words, talk](const Result<Role>& role) {
+  const auto password = text_of(words, "password");
+  log_in(user, password, from.address, [this, user, from, is_here, words, talk](const Result<Role>& role) {
     if (!is_here) attempts_.has_ended(user, from.address, role.has_value(), loop_.now());
     if (!role) return talk.end(refuse(role.error().kind == ErrorKind::permission ? 401 : 503, role.error().message));
     if (*role != Role::admin) return talk.end(refuse(403, "this account may not do that"));
@@ -297,6 +300,7 @@ void Host::carry_out(const std::string& what, const nlohmann::json& words, const
   if (what != "look" && what != "known" && what != "states" && what != "links" && what != "history")
     log::write(Level::notice, fmt::format("asked on this host: {} {}", what, text_of(words, "verb")));
   if (what == "certificate") return replace_certificate(words, talk);
+  if (what == "sync-certificate") return distribute_certificate(talk);
   if (what == "new-certificate") return renew_certificate(words, talk);
   if (what == "shown-certificate") return describe_certificate(talk);
   if (what == "look") return look(words, talk);

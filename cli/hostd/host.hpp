@@ -37,7 +37,8 @@ class Host : public People {
   void serve_web(std::shared_ptr<const io::WebDoor> door);
   Attempts& attempts() { return attempts_; }
 
-  void log_in(const std::string& user, const std::string& password, std::function<void(Result<Role>)> done) override;
+  void log_in(const std::string& user, const std::string& password, const std::string& address,
+              std::function<void(Result<Role>)> done) override;
   void role_of(const std::string& user, std::function<void(Result<Role>)> done) override;
 
   [[nodiscard]] const Book& book() const { return book_; }
@@ -107,6 +108,8 @@ class Host : public People {
   [[nodiscard]] Reply tell_certificate() const;
   void describe_certificate(const Talk& talk);
   void replace_certificate(const nlohmann::json& words, const Talk& talk);
+  /// Sends the certificate to all other hosts, and fails if one of them cannot be reached.
+  void distribute_certificate(const Talk& talk);
   void renew_certificate(const nlohmann::json& words, const Talk& talk);
   /// A set-up that waits here and hears nothing of its end asks the host that leads it.
   void look_after_setup();

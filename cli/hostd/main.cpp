@@ -217,7 +217,7 @@ int run(const hostd::HostSettings& settings, const std::string& half) {
 
 int main(int argc, char** argv) {
   CLI::App app("Administration of several hosts, and the cluster's web page.", "relevo-hostd");
-  std::string root, listen, account, half;
+  std::string root, listen, account, client_address, half;
   std::optional<std::uint16_t> port;
   bool with_password = false, shows_key = false;
   app.add_option("--root", root, "directory that stands for / (default: RELEVO_ROOT, else the machine's own)");
@@ -228,8 +228,9 @@ int main(int argc, char** argv) {
   app.add_option("--half", half)->group("")->check(CLI::IsMember({"helper", "network"}));  // the units
   app.add_option("--account", account)->group("");                                         // its own child process
   app.add_flag("--password", with_password)->group("");
+  app.add_option("--from", client_address)->group("");
   CLI11_PARSE(app, argc, argv);
-  if (!account.empty()) return hostd::account_main(account, with_password);
+  if (!account.empty()) return hostd::account_main(account, with_password, client_address);
   if (sodium_init() < 0) return refuse(Error{"libsodium cannot start", ErrorKind::failed});
   if (shows_key) {
     const auto file = io::find_root(root).hostd_dir() + "/identity";

@@ -76,13 +76,22 @@ void Peers::ask(const Destination& to, const std::string& what, const nlohmann::
     return loop_.post([told = errand->talk.end, message = made.error().message] { told(refuse(503, message)); });
   }
   errand->connection = std::move(*made);
-  const auto renew = [errand = errand.get(), end, limit, name = to.name] {
-    errand->timer.after(limit, [end, name] { end(refuse(503, fmt::format("{} does not answer", name))); });
+  const auto unreached = [to](const std::string& reason) {
+    return refuse(503, fmt::format("{} ({}) cannot be reached: {}. Check that relevo-hostd runs there, and that the "
+                                   "firewall allows TCP port {}",
+                                   to.name, to.address, reason, to.port));
+  };
+  const auto renew = [errand = errand.get(), end, unreached, limit, name = to.name] {
+    errand->timer.after(limit, [errand, end, unreached, name] {
+      end(errand->key.empty() ? unreached("timeout") : refuse(503, fmt::format("{} does not answer", name)));
+    });
   };
   renew();
   io::TlsConnection::Handlers handlers;
   handlers.on_ready = [errand = errand.get()](const io::TlsBinding& binding) { errand->binding = binding; };
-  handlers.on_closed = [end, name = to.name, where = to.address](const std::string& reason) {
+  handlers.on_closed = [errand = errand.get(), end, unreached, name = to.name,
+                        where = to.address](const std::string& reason) {
+    if (errand->key.empty()) return end(unreached(reason));
     end(refuse(503, fmt::format("{} ({}) cannot be reached: {}", name, where, reason)));
   };
   handlers.on_frame = [this, errand = errand.get(), end, renew, to, what, words,
@@ -96,8 +105,8 @@ void Peers::ask(const Destination& to, const std::string& what, const nlohmann::
       if (!to.key.empty() && errand->key != to.key)
         return end(refuse(
             403, fmt::format("{} has another key than before: either it was installed anew ('pcs host deauth {}', then "
-                             "'pcs host auth' again), or somebody else answers at {}",
-                             to.name, to.name, to.address)));
+                             "'pcs host auth' again), or somebody else answers at {}. Stored key: {}. Offered key: {}",
+                             to.name, to.name, to.address, fingerprint(to.key), fingerprint(errand->key))));
       if (met) met(errand->key);
       if (what.empty()) return end({200, nlohmann::json::object()});
       errand->connection->send(as_bytes(write_json(proof_of(identity_, "client", errand->binding))));

@@ -22,7 +22,9 @@ class People {
   virtual ~People() = default;
   /// The role of who has this password and an account in good order. Errors: permission (wrong, unknown, locked and
   /// expired sound alike), timeout.
-  virtual void log_in(const std::string& user, const std::string& password, std::function<void(Result<Role>)> done) = 0;
+  /// `address` is the client's IP address, or empty for a local command.
+  virtual void log_in(const std::string& user, const std::string& password, const std::string& address,
+                      std::function<void(Result<Role>)> done) = 0;
   /// The role of an account now; nobody when it is gone, locked or expired. Errors: try_again, nobody could be asked.
   virtual void role_of(const std::string& user, std::function<void(Result<Role>)> done) = 0;
 };

@@ -72,6 +72,61 @@ std::vector<std::string> foreign_addresses(const Plan& plan, const std::map<std:
   return out;
 }
 
+/// Returns the node addresses in the configuration that are host names.
+std::vector<std::string> address_names(const config::ClusterConfig& config) {
+  std::vector<std::string> names;
+  for (const auto& node : config.nodes)
+    for (const auto& address : node.addresses)
+      if (!parse_ip(address)) names.push_back(address);
+  return names;
+}
+
+bool is_loopback_address(const std::string& ip) { return (ip.starts_with("127.") && parse_ip(ip)) || ip == "::1"; }
+
+/// Returns the addresses that the other nodes could never reach. Debian's installer maps a host's name to 127.0.1.1.
+std::vector<std::string> loopback_addresses(const Plan& plan, const std::map<std::string, Reply>& states) {
+  std::vector<std::string> out;
+  if (plan.config.nodes.size() < 2) return out;
+  for (const auto& [host, state] : states) {
+    const auto resolved = object_of(state.answer, "resolved");
+    for (const auto& [name, list] : resolved.items())
+      if (const auto ips = texts_of(list); !ips.empty() && is_loopback_address(ips.front()))
+        out.push_back(
+            fmt::format("{}: the name {} resolves to the loopback address {} there, which other nodes cannot reach. "
+                        "Correct /etc/hosts on that host, or give each node an IP address with addr=ADDRESS",
+                        host, name, ips.front()));
+  }
+  for (const auto& node : plan.config.nodes)
+    for (const auto& address : node.addresses)
+      if (is_loopback_address(address) && !config::is_unfinished(plan.config))
+        out.push_back(
+            fmt::format("{}: {} is a loopback address, which other nodes cannot reach. Use addr=ADDRESS with another",
+                        node.name, address));
+  return out;
+}
+
+/// Returns the names that a host cannot resolve, or that lead a host to an address that it does not have.
+std::vector<std::string> wrong_names(const Plan& plan, const std::map<std::string, Reply>& states) {
+  std::vector<std::string> out;
+  for (const auto& [host, state] : states) {
+    const auto resolved = object_of(state.answer, "resolved");
+    const auto own = texts_of(state.answer.value("addresses", nlohmann::json()));
+    const auto is_own = [&own](const std::string& ip) {
+      return is_loopback_address(ip) || std::ranges::count(own, ip);
+    };
+    for (const auto& node : plan.config.nodes)
+      for (const auto& name : node.addresses) {
+        if (!resolved.contains(name)) continue;
+        const auto ips = texts_of(resolved[name]);
+        if (ips.empty())
+          out.push_back(fmt::format("{}: the name {} does not resolve there. Add it to DNS or /etc/hosts", host, name));
+        else if (node.name == host && std::ranges::none_of(ips, is_own))
+          out.push_back(fmt::format("{}: it does not have the address {}, to which {} resolves", host, ips[0], name));
+      }
+  }
+  return out;
+}
+
 /// Where the ring will listen. A name may stand for any address of its host.
 nlohmann::json ring_ports(const config::ClusterConfig& config) {
   auto out = nlohmann::json::array();
@@ -155,7 +210,9 @@ std::vector<std::string> objections(const Plan& plan, const std::map<std::string
           taken = true;
   }
   if (!plan.force)
-    for (auto& one : foreign_addresses(plan, states)) out.push_back(std::move(one));
+    for (const auto& list : {foreign_addresses(plan, states), wrong_names(plan, states)})
+      out.insert(out.end(), list.begin(), list.end());
+  for (auto& one : loopback_addresses(plan, states)) out.push_back(std::move(one));
   if (taken)
     out.emplace_back(
         "Some nodes are already in a cluster. Enforcing this will destroy existing cluster on those nodes. Use --force "
@@ -174,13 +231,18 @@ void put_in_place(const Shared& plan) {
     }
     std::error_code ignored;
     if (all) std::filesystem::remove(plan->host.decision_file(plan->id), ignored);
-    if (!plan->joins) plan->talk.line("Cluster has been successfully set up.");
+    if (all && !plan->joins) plan->talk.line("Cluster has been successfully set up.");
     std::vector<std::string> names;
     for (const auto& node : plan->config.nodes) {
       names.push_back(node.name);
       names.insert(names.end(), node.addresses.begin(), node.addresses.end());
     }
-    plan->host.certify_together(names, [plan] { plan->talk.end({}); });
+    const auto result = all || plan->joins
+                            ? Reply{}
+                            : refuse(503,
+                                     "the configuration has not reached all hosts yet. When 'pcs pcsd status' shows "
+                                     "all of them online, run 'pcs cluster start --all'");
+    plan->host.certify_together(names, [plan, result] { plan->talk.end(result); });
   });
 }
 
@@ -212,7 +274,7 @@ void prepare(const Shared& plan) {
 }
 
 void look(const Shared& plan) {
-  plan->each("node", {{"ports", ring_ports(plan->config)}}, look_limit,
+  plan->each("node", {{"ports", ring_ports(plan->config)}, {"resolve", address_names(plan->config)}}, look_limit,
              [plan](const std::map<std::string, Reply>& states) {
                auto wrong = objections(*plan, states, std::time(nullptr));
                const auto releases = releases_of(*plan, states);
@@ -221,6 +283,7 @@ void look(const Shared& plan) {
                if (!wrong.empty()) return plan->talk.end(refuse(409, join(wrong, "\n")));
                for (const auto& one : plan->force ? foreign_addresses(*plan, states) : std::vector<std::string>())
                  plan->talk.line("Warning: " + one);
+               for (const auto& one : wrong_names(*plan, states)) plan->talk.line("Warning: " + one);
                if (!differ.empty()) plan->talk.line("Warning: " + differ);
                std::vector<std::string> old;
                for (const auto& [name, state] : states)

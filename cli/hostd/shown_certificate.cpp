@@ -13,7 +13,7 @@ using nlohmann::json;
 using resmgr::text_of;
 
 constexpr const char* certificate_entry = "web/certificate";
-constexpr int certificate_days = 3650;
+constexpr int certificate_days = 820;  // Apple's systems reject more than 825
 constexpr std::int64_t renewal_days = 30, day_seconds = 86'400;
 constexpr Duration next_try = 1s;
 
@@ -150,12 +150,27 @@ void Host::replace_certificate(const nlohmann::json& words, const Talk& talk) {
   const io::Certificate wanted{text_of(words, "certificate"), text_of(words, "key")};
   if (!io::read_certificate(wanted.certificate))
     return talk.end(refuse(400, "the first file is no certificate in PEM (-----BEGIN CERTIFICATE-----)"));
-  if (!server_->use_certificate(wanted))
-    return talk.end(
-        refuse(400, "the second file is not the key of this certificate in PEM, or it is locked by a password"));
+  if (const auto used = server_->use_certificate(wanted); !used)
+    return talk.end(refuse(400, used.error().message +
+                                    "\nNothing was changed. Check that the second file is the key of "
+                                    "this certificate in PEM, without a password"));
   shown_certificate_ = wanted.certificate;
   write(certificate_entry, {{"certificate", wanted.certificate}, {"key", wanted.key}});
-  talk.end({});
+  distribute_certificate(talk);
+}
+
+void Host::distribute_certificate(const Talk& talk) {
+  ask_all(
+      others(),
+      [this](const std::string& name, std::function<void(Reply)> done) { compare_with(name, std::move(done)); },
+      [talk](const std::map<std::string, Reply>& replies) {
+        std::string failures;
+        for (const auto& [name, reply] : replies)
+          if (!reply.is_good()) failures += reply.message_of(name) + "\n";
+        if (failures.empty()) return talk.end({});
+        talk.end(refuse(503, failures + "The certificate is installed on all hosts except these. They receive it when "
+                                        "they can be reached again; check with 'pcs pcsd sync-certificates'"));
+      });
 }
 
 }  // namespace relevo::cli::hostd

@@ -64,6 +64,7 @@ void Host::look(const nlohmann::json& words, const Talk& talk) {
           out[name] = reply.is_good()
                           ? nlohmann::json{{"key", key}, {"fingerprint", fingerprint(key)}, {"state", state}}
                           : nlohmann::json{{"error", reply.message()}};
+          if (!known.empty()) out[name]["stored"] = fingerprint(known);
         }
         talk.end({200, std::move(out)});
       });
@@ -230,7 +231,9 @@ void Host::states(const nlohmann::json& words, const Talk& talk) {
   ask_all(
       names,
       [&](const std::string& name, std::function<void(Reply)> end) {
-        ask_host(name, "node", nlohmann::json::object(), meeting_limit, {{}, std::move(end)});
+        const nlohmann::json request = {{"ring", resmgr::flag_of(words, "ring")},
+                                        {"resolve", texts_of(words.value("resolve", nlohmann::json()))}};
+        ask_host(name, "node", request, meeting_limit, {{}, std::move(end)});
       },
       [this, talk, are_all](std::map<std::string, Reply> replies) {
         if (are_all) {

@@ -10,8 +10,10 @@
 
 #include "cli/cluster/preflight.hpp"
 #include "cli/hosts/ask.hpp"
+#include "cli/hosts/default_address.hpp"
 #include "cli/hosts/guests.hpp"
 #include "cli/hosts/links.hpp"
+#include "cli/hosts/membership_check.hpp"
 #include "cli/hosts/names.hpp"
 #include "cli/hosts/new_cluster.hpp"
 #include "cli/hosts/nodes.hpp"
@@ -114,10 +116,10 @@ Status show_keys(const nlohmann::json& found, nlohmann::json& hosts, const std::
       hosts.erase(name);
     } else if (state == "changed") {
       return fail(ErrorKind::permission,
-                  "{} has another key than before ({}): either it was installed anew (then 'pcs host deauth {}' "
+                  "{} has another key than before: either it was installed anew (then 'pcs host deauth {}' "
                   "first), or somebody else "
-                  "answers there. No password was sent",
-                  name, print, name);
+                  "answers there. No password was sent. Stored key: {}. Offered key: {}",
+                  name, name, text_of(host, "stored", "unknown"), print);
     } else if (!expected.empty() && print != expected) {
       return fail(ErrorKind::permission, "{} has the key {}, not the one of --fingerprint. No password was sent", name,
                   print);
@@ -165,6 +167,11 @@ int auth(const Words& args) {
 /// Those of the configuration, unless they are named.
 int auth_nodes(const Words& args) {
   if (!args.empty() && !args[0].starts_with('-')) return auth(args);
+  if (std::any_of(args.begin(), args.end(), [](const auto& word) { return word == "--help" || word == "-h"; })) {
+    say("Usage: pcs cluster auth [-u <username>] [-p <password>]\n\n"
+        "Authenticate all nodes of the cluster configuration to each other.");
+    return exit_ok;
+  }
   if (const auto names = configured_nodes(io::find_root("")); !names) return print_errors(names.error());
   const auto config = cluster::check_config(io::find_root(""));
   if (!config) return print_errors(config.error());
@@ -259,13 +266,15 @@ int setup(const Words& args) {
   for (auto& node : cluster->nodes) {
     node.name = full_name(node.name, keys_of(*known));
     names.push_back(node.name);
+  }
+  for (auto& node : cluster->nodes) {
     const auto address = text_of(known->value(node.name, nlohmann::json::object()), "address");
     if (!node.addresses.empty()) continue;
     if (const auto word = did_you_mean(node.name, {"transport", "totem", "quorum"});
         word && manner->file.empty() && !known->contains(node.name))
       return print_usage_error(fmt::format("this host knows no host '{}'", node.name),
                                fmt::format("did you mean '{}'?", *word));
-    node.addresses.push_back(address.empty() ? node.name : address);
+    node.addresses.push_back(address.empty() ? node.name : default_node_address(root, node.name, address, names));
     say("No addresses specified for host '{}', using '{}'", node.name, node.addresses.back());
   }
   const auto text = config_text(*cluster);
@@ -279,7 +288,7 @@ int setup(const Words& args) {
   if (cluster->transport != "knet")
     say("Note: 'transport {}' asks for no encryption; this cluster encrypts always.", cluster->transport);
   if (manner->enable) code = std::max(code, on_all(root, "enable", names));
-  if (manner->start) code = std::max(code, on_all(root, "start", names, manner->seconds));
+  if (manner->start) code = std::max(code, start_and_verify(root, names, manner->seconds));
   return code;
 }
 
@@ -322,13 +331,29 @@ int show_clusters(const Words& names) {
   return code;
 }
 
-int end_tokens(const Words& names) {
+int end_tokens(const Words& args) {
+  Options options("pcs pcsd deauth [<name>...]", "End the named logins of pcs clients outside the cluster, or all.");
+  Words names;
+  if (const auto ended = options.parse_or_end(args, names)) return *ended;
   int code = exit_ok;
   for (const auto& name : names.empty() ? Words{"all"} : names) code = std::max(code, tokens_main({"end", name}));
   return code;
 }
 
-int give_certificate(const Words& files) {
+int sync_certificates(const Words& args) {
+  Options options("pcs pcsd sync-certificates", "Send the certificate of the web UI to all hosts.");
+  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
+  const auto done = ask_hostd(io::find_root(""), "sync-certificate", nlohmann::json::object());
+  if (!done) return print_errors(done.error());
+  say("All hosts have the same certificate.");
+  return exit_ok;
+}
+
+int give_certificate(const Words& args) {
+  Options options("pcs pcsd certkey <certificate file> <key file>",
+                  "Install a certificate and its key for the web UI on all hosts. Both files are in PEM format.");
+  Words files;
+  if (const auto ended = options.parse_or_end(args, files)) return *ended;
   if (files.size() != 2) return print_usage_error("Usage: pcs pcsd certkey <certificate file> <key file>");
   const auto certificate = io::read_file(files[0], 1U << 20), key = io::read_file(files[1], 1U << 20);
   if (!certificate || !key) return print_errors(certificate ? key.error() : certificate.error());
@@ -403,16 +428,12 @@ int cluster_main(const Words& args) {
 }
 
 int pcsd_main(const Words& args) {
-  const auto sync = [](const Words&) {
-    say("All hosts have the same certificate already: relevo-hostd keeps it so.");
-    return exit_ok;
-  };
   return run_command(
       "pcs pcsd",
       {{"status", "which hosts answer", show_hosts},
        {"certkey", "CERTIFICATE KEY: files of your own for the web page, on all hosts", give_certificate},
        {"deauth", "[NAME...]: end logins of pcs clients outside the cluster, or all", end_tokens},
-       {"sync-certificates", "", sync}},
+       {"sync-certificates", "", sync_certificates}},
       args);
 }
 

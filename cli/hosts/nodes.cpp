@@ -6,6 +6,8 @@
 #include "cli/cluster/preflight.hpp"
 #include "cli/cluster/ring.hpp"
 #include "cli/hosts/ask.hpp"
+#include "cli/hosts/default_address.hpp"
+#include "cli/hosts/membership_check.hpp"
 #include "cli/hosts/names.hpp"
 #include "cli/hosts/node_list.hpp"
 #include "cli/lowlevel/lowlevel.hpp"
@@ -83,7 +85,7 @@ int add(const Words& args) {
   name = full_name(name, keys_of(*known));
   if (addresses.empty()) {
     const auto address = resmgr::text_of(known->value(name, nlohmann::json::object()), "address");
-    addresses.push_back(address.empty() ? name : address);
+    addresses.push_back(address.empty() ? name : default_node_address(root, name, address, keys_of(*known)));
     say("No addresses specified for host '{}', using '{}'", name, addresses.back());
   }
   const auto file = quorum::read_config_file(root);
@@ -107,7 +109,7 @@ int add(const Words& args) {
   }
   say("{}: in the cluster now", name);
   int code = enable ? on_all(root, "enable", {name}) : exit_ok;
-  if (start) code = std::max(code, on_all(root, "start", {name}, seconds));
+  if (start) code = std::max(code, start_and_verify(root, {name}, seconds));
   return code;
 }
 

@@ -5,6 +5,8 @@
 #include "cli/cluster/ring.hpp"
 #include "cli/cluster/running.hpp"
 #include "cli/hosts/ask.hpp"
+#include "cli/hosts/hostd_restart.hpp"
+#include "cli/hosts/membership_check.hpp"
 #include "cli/hosts/names.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
@@ -46,9 +48,12 @@ Status replace_manager(const io::Root& root) {
 }
 
 Status replace_daemons(const io::Root& root) {
+  const auto ring = cluster::ask_ring(root, 5s);
+  const auto members = ring ? cluster::summarize(*ring).members : Words{};
   if (auto replaced = replace_manager(root); !replaced) return replaced;
   for (const auto* verb : {"stop", "start"})
     if (const auto done = tool({"cluster", verb}); !done) return pass(done.error());
+  if (auto joined = wait_for_members(root, members, default_join_limit); !joined) return joined;
   // Until then the cluster asks what runs here.
   const auto settled = tool({"crm_resource", "--wait", "--timeout=120"});
   return settled ? Status{} : pass(settled.error());
@@ -93,12 +98,20 @@ int renew_main(const Words& args) {
   }
   if (names.empty()) {
     if (const auto renewed = renew_here(); !renewed) return print_errors(renewed.error());
+    if (const auto restarted = restart_outdated_hostd(root); !restarted) return print_errors(restarted.error());
     print_line("This node runs what is installed");
     return exit_ok;
   }
-  for (const auto& name : names)
-    if (const int code = on_all(root, "renew", {name}); code != exit_ok) return code;
-  return exit_ok;
+  int code = exit_ok;
+  for (const auto& name : names) {
+    const auto renewed = ask_hostd(root, "all", {{"verb", "renew"}, {"hosts", {name}}}, false);
+    if (!renewed) return print_errors(renewed.error());
+    if (const auto current = wait_for_current_hostd(root, name); !current)
+      code = print_errors(current.error());  // the cluster is healthy, so the other nodes are still renewed
+    else
+      say("{}: Runs what is installed", name);
+  }
+  return code;
 }
 
 }  // namespace relevo::cli::hosts

@@ -5,8 +5,10 @@
 #include "cli/pcs/carry_out.hpp"
 #include "cli/pcs/manual.hpp"
 #include "cli/pcs/tag.hpp"
+#include "cli/support/output.hpp"
 #include "cli/verbs/access_lists.hpp"
 #include "cli/verbs/properties.hpp"
+#include "resmgr/cib/properties.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
@@ -87,6 +89,8 @@ Status acl_command(Arguments arguments) {
     auto session = Session::open(arguments);
     if (!session) return pass(session.error());
     fmt::print("{}", acls_text(session->document()));
+    if (session->live() && cib::bool_option(session->document(), "enable-acl"))
+      print_warning("Relevo does not enforce ACLs: every member of the group haclient has root access on all nodes");
     return {};
   }
   if (verb == "enable" || verb == "disable")

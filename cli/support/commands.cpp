@@ -1,6 +1,8 @@
 // Finding a sub-command. The commands themselves live in the rooms of their own.
 #include "cli/support/commands.hpp"
 
+#include <algorithm>
+
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
@@ -17,6 +19,15 @@ void list(const std::string& program, const CommandTable& table) {
 }  // namespace
 
 int run_command(const std::string& program, const CommandTable& table, const std::vector<std::string>& args) {
+  if (args.size() > 1 && args[0] == "help" && args[1] != "help") {
+    std::vector<std::string> asked(args.begin() + 1, args.end());
+    // Only command names are passed on: after `--` or an option that takes a value, --help would be an argument.
+    asked.erase(std::find_if(asked.begin(), asked.end(), [](const auto& word) { return word.starts_with('-'); }),
+                asked.end());
+    asked.resize(std::min<std::size_t>(asked.size(), 2));
+    asked.emplace_back("--help");
+    return run_command(program, table, asked);
+  }
   if (args.empty() || args[0] == "help" || args[0] == "--help" || args[0] == "-h") {
     list(program, table);
     return args.empty() ? exit_usage : exit_ok;

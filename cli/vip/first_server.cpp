@@ -11,6 +11,7 @@
 #include "cli/access/session.hpp"
 #include "cli/cluster/preflight.hpp"
 #include "cli/hosts/ask.hpp"
+#include "cli/hosts/membership_check.hpp"
 #include "cli/hosts/new_cluster.hpp"
 #include "cli/verbs/properties.hpp"
 #include "common/config/cluster_config.hpp"
@@ -87,19 +88,25 @@ bool has_begun() {
 
 bool needs_setup() { return !has_begun() || (::geteuid() == 0 && is_interrupted()); }
 
-Status begin(const Address& address) {
-  const auto own = own_address(address);
+Result<std::string> node_address_for(const Address& address) {
+  auto own = own_address(address);
   if (own.empty())
     return fail(ErrorKind::not_found, "{} belongs to no network of this server: nobody could reach it here",
                 ip_text(address));
   if (own == ip_text(address))
     return fail(ErrorKind::invalid, "{} is this server's own address: share one that no server has", own);
+  return own;
+}
+
+Status begin(const Address& address) {
+  const auto own = node_address_for(address);
+  if (!own) return pass(own.error());
   const auto root = io::find_root("");
   const auto name = host_name();
   if (!has_begun()) {
     hosts::NewCluster wanted;
     wanted.name = cluster_name;
-    wanted.nodes = {{name, {own}}};
+    wanted.nodes = {{name, {*own}}};
     const auto made =
         hosts::ask_hostd(root, "setup", {{"hosts", {name}}, {"config", hosts::config_text(wanted)}}, false);
     if (!made) return pass(made.error());
@@ -132,8 +139,18 @@ Result<std::string> join(const std::string& line) {
   if (!known) return pass(known.error());
   auto name = text_of(*known, "name");
   const auto taken = hosts::ask_hostd(root, "come-in", {{"name", name}}, false);
-  if (!taken) return pass(taken.error());
-  return name;
+  // An inviting node of an earlier release does not verify the join itself.
+  const auto joined = taken ? hosts::wait_for_members(root, {name}, hosts::default_join_limit) : pass(taken.error());
+  if (joined) return name;
+  // A node that is configured but cannot join would count against the quorum of the others.
+  const bool is_undone = !has_begun() || hosts::ask_hostd(root, "go-out", {{"name", name}}, false).has_value();
+  return fail(joined.error().kind, "{}\n{}", joined.error().message,
+              is_undone ? fmt::format("The join failed. Correct the cause, then run 'relevo vip invite' on {} to get a "
+                                      "new join command",
+                                      name)
+                        : fmt::format("This node is configured, and joins when the cause is corrected. To remove it, "
+                                      "run 'pcs cluster node remove {} --skip-offline' on {}",
+                                      host_name(), name));
 }
 
 }  // namespace relevo::cli::vip

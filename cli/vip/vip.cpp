@@ -185,12 +185,38 @@ int mark_complete(access::Session& session, const std::string& id) {
   return send(session, verbs::update_meta({session.document(), false, true}, id, {{incomplete_marker, ""}}));
 }
 
+/// Prints what `vip add` would do on a host without a cluster. Returns the exit code.
+int plan_first_address(const Address& address) {
+  const auto own = node_address_for(address);
+  if (!own) return print_error(own.error());
+  say("Would create a one-node cluster of {} ({}) with fencing disabled, and start it now and at boot.", host_name(),
+      *own);
+  say("Would start {} on {}.\nNothing was changed.", ip_text(address), host_name());
+  return exit_ok;
+}
+
+/// Prints what `vip add` would do in the existing cluster, where `creation` is its first step. Returns the exit code.
+int plan_address(access::Session& session, verbs::Change creation, const std::string& servers, const Words& checks) {
+  for (const auto& server : servers.empty() ? Words{} : split(servers, ','))
+    if (!verbs::find_node(session.document(), server))
+      creation.refuse(fmt::format("no server '{}' shares addresses with this one", server));
+  for (const auto& refusal : creation.refusals) (void)print_error({refusal, ErrorKind::invalid});
+  if (!creation.refusals.empty()) return exit_failed;
+  if (!servers.empty() || !checks.empty())
+    say("The first start is shown. --prefer and --check take effect after it, and can move the address.");
+  access::Manner manner;
+  manner.plan = true;
+  const auto shown = session.commit(std::move(creation.operations), manner);
+  return shown ? exit_ok : print_error(shown.error());
+}
+
 int add(const Words& args) {
-  bool force = false, stays = false, without_quorum = false;
+  bool plan = false, force = false, stays = false, without_quorum = false;
   std::string servers;
   Words checks;
   Options options("relevo vip add ADDRESS",
                   "This server and those that join it share an address: one that lives has it.");
+  options.flag("--plan", "show what would happen, and change nothing", plan);
   options.flag("--force", "also an address that somebody seems to have", force);
   options.value("--prefer", "SERVER,SERVER", "the first of them that lives has it", servers);
   options.flag("--stay", "who has it keeps it when a better one comes back", stays);
@@ -213,6 +239,7 @@ int add(const Words& args) {
     return print_error(
         {fmt::format("{} is known to each server as itself: nobody else could reach it", text), ErrorKind::invalid});
   const bool is_first = needs_setup();
+  if (is_first && plan) return plan_first_address(*address);
   if (is_first && ::geteuid() != 0) return print_error({only_root, ErrorKind::permission});
   if (is_first)
     if (const auto begun = begin(*address); !begun) return hosts::print_errors(begun.error());
@@ -232,9 +259,10 @@ int add(const Words& args) {
                  {incomplete_marker, "true"}};
   if (text != words[0]) wanted.parameters.emplace_back("cidr_netmask", words[0].substr(text.size() + 1));
   const verbs::Asked asked{session->document(), force, true};
-  const int code =
-      send(*session, is_resumed ? verbs::update(asked, wanted.id, {wanted.parameters, wanted.meta}, pcs::ask_agent)
-                                : verbs::create(asked, wanted, pcs::ask_agent, access::look_around("")));
+  auto creation = is_resumed ? verbs::update(asked, wanted.id, {wanted.parameters, wanted.meta}, pcs::ask_agent)
+                             : verbs::create(asked, wanted, pcs::ask_agent, access::look_around(""));
+  if (plan) return plan_address(*session, std::move(creation), servers, checks);
+  const int code = send(*session, std::move(creation));
   if (code != exit_ok) {
     if (is_first) undo();
     if (is_first && !force) print_warning("when another of your servers shares it, type 'relevo vip invite' there");
@@ -301,6 +329,13 @@ int join_others(const Words& args) {
          ErrorKind::exists});
   const auto name = join(words[0]);
   if (!name) return hosts::print_errors(name.error());
+  // The configuration arrives just after the membership has formed.
+  const auto has_configuration = [] {
+    const auto session = access::Session::open({});
+    return session && session->snapshot().synced && verbs::node_names(session->document()).size() > 1;
+  };
+  if (!wait_until(has_configuration, std::chrono::seconds(30), std::chrono::milliseconds(100)))
+    return print_error({"this node has joined, but has not received the configuration. Run 'relevo cluster status'"});
   say("This server and {} share their addresses now:", *name);
   return show({});
 }

@@ -64,6 +64,10 @@ std::vector<std::string> safety_warnings(const cib::Document& document,
         fmt::format("fencing is enabled with fast timers: a healthy node is fenced if it pauses for {} ms. Set 'token' "
                     "to at least {} in the totem section of cluster.conf",
                     to_ms(membership->failure_grace), to_ms(default_failure_grace)));
+  if (cib::bool_option(document, "enable-acl"))
+    warnings.push_back(
+        fmt::format("enable-acl is true, but Relevo does not enforce ACLs: every member of the group haclient has root "
+                    "access on all nodes"));
   if (legacy) warnings.push_back(*legacy);
   return warnings;
 }

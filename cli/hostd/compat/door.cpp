@@ -78,7 +78,8 @@ void Door::log_in(const io::HttpRequest& request, const Form& form, const Answer
     refusal.headers.emplace_back("Retry-After", fmt::format("{}", seconds));
     return answer(std::move(refusal));
   }
-  around_.people.log_in(user, form.value("password"), [this, user, address, answer](const Result<Role>& role) {
+  const auto password = form.value("password");
+  around_.people.log_in(user, password, address, [this, user, address, answer](const Result<Role>& role) {
     around_.attempts.has_ended(user, address, role.has_value(), around_.loop.now());
     if (!role && role.error().kind != ErrorKind::permission) return answer(text(role.error().message, 503));
     // An empty answer is how that client is told that the password is wrong.

@@ -25,8 +25,6 @@ namespace {
 
 using nlohmann::json;
 
-constexpr std::size_t body_before_login = 64U << 10, body_after_login = 8U << 20;
-
 /// `172.31.0.100` of `172.31.0.100:2224`, and `fd00::1` of `[fd00::1]:2224`.
 std::string address_of(std::string_view host) {
   if (host.starts_with('[')) return std::string(host.substr(1, host.find(']') - 1));
@@ -250,7 +248,13 @@ void Front::answer_file(const io::HttpRequest& request, const Browser& browser, 
 }
 
 std::size_t Front::longest_body(const io::HttpRequest& request) const {
-  return gate_.session_of(request) ? body_after_login : body_before_login;
+  // An order can contain all parameters of a resource, and a pcs client sends whole configuration files.
+  constexpr std::size_t for_order = 128U << 10, for_others = 64U << 10, for_form = 32U << 10, for_get = 1U << 10;
+  const auto target = read_target(request.target);
+  const auto* route = target ? find_route(request.method, target->path).route : nullptr;
+  if (route == nullptr) return for_others;
+  if (route->page != Page::plan && route->page != Page::apply) return route->method == "GET" ? for_get : for_form;
+  return gate_.session_of(request) ? for_order : for_others;
 }
 
 }  // namespace relevo::cli::hostd::page

@@ -93,7 +93,7 @@ void Gate::check_password(const std::string& user, const std::string& password, 
     answer.headers.emplace_back("Retry-After", fmt::format("{}", seconds));
     return browser.answer(std::move(answer));
   }
-  around_.people.log_in(user, password,
+  around_.people.log_in(user, password, address,
                         [=, this, right = std::move(right), alive = std::weak_ptr(alive_)](const Result<Role>& role) {
                           if (alive.expired()) return;
                           const bool is_right = role && *role != Role::nobody;

@@ -65,13 +65,25 @@ std::string reason_text(const std::string& sentence) {
   });
 }
 
+/// Returns whether entry `at` reports the failure of another resource that then made the same move. Colocated
+/// resources and the members of a group follow a resource that fails.
+bool is_failure_of_companion(const std::vector<journal::Entry>& past, std::size_t at, const std::string& sentence,
+                             const Move& move) {
+  if (sentence.find(fmt::format(" on {} failed", move.from)) == std::string::npos) return false;
+  for (auto i = at + 1; i < past.size() && past[i].at.seconds - past[move.start].at.seconds <= reason_seconds; ++i)
+    for (const auto& later : past[i].what)
+      if (const auto step = read_step(later); step && step->is_start && is_failure_of(step->resource, sentence))
+        return step->node == move.to;
+  return false;
+}
+
 /// The newest of what people, nodes and failures did shortly before it began.
 void find_reason(const std::vector<journal::Entry>& past, Move& move) {
   const auto begin = move.stop.value_or(move.start);
   for (std::size_t next = begin; next > 0 && past[begin].at.seconds - past[next - 1].at.seconds <= reason_seconds;
        --next)
     for (const auto i = next - 1; const auto& sentence : past[i].what)
-      if (is_reason(past[i], sentence, move.resource)) {
+      if (is_reason(past[i], sentence, move.resource) || is_failure_of_companion(past, i, sentence, move)) {
         move.cause = i;
         move.why = past[i].version.empty() ? model::without_embedded_secrets(sentence) : reason_text(sentence);
         return;

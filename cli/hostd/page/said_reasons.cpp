@@ -256,6 +256,9 @@ std::span<const Sentence> said_of_reasons() {
       {"fast_timers",
        "fencing is enabled with fast timers: a healthy node is fenced if it pauses for {ms} ms. Set 'token' to at "
        "least {least} in the totem section of cluster.conf"},
+      {"acl_not_enforced",
+       "enable-acl is true, but Relevo does not enforce ACLs: every member of the group haclient has root access on "
+       "all nodes"},
       {"legacy_vip",
        "an earlier release of 'relevo vip' or of the keepalived import changed these properties for all resources: "
        "{names*}. A service may not fail over, or may run without quorum. Run 'relevo vip repair'"},

@@ -168,8 +168,14 @@ std::span<const Sentence> said_of_refusals() {
       {"took_nothing", "the cluster is in a membership change and took nothing: try again"},
       {"not_safe", "the change is made, but it is not safe: {why+}"},
       {"host_silent", "{host} does not answer"},
+      {"host_port_closed",
+       "{host} ({address*}) cannot be reached: {reason+}. Check that relevo-hostd runs there, and that the firewall "
+       "allows TCP port {port}"},
       {"host_unreached", "{host} ({address*}) cannot be reached: {reason+}"},
       {"host_other_language", "{host} speaks another language"},
+      {"host_other_keys",
+       "{host} has another key than before: either it was installed anew ('pcs host deauth {name}', then 'pcs host "
+       "auth' again), or somebody else answers at {address}. Stored key: {stored}. Offered key: {offered}"},
       {"host_other_key",
        "{host} has another key than before: either it was installed anew ('pcs host deauth {name}', then 'pcs host "
        "auth' again), or somebody else answers at {address}"},

@@ -90,6 +90,7 @@ class StateMaker {
     for (const auto& row : board_.resources)
       if (const auto* resource = take(row); resource != nullptr && !is_only_spare(*resource))
         resources.push_back(resource_json(*resource, row));
+    find_uncleared_failures();
     find_cluster_troubles();
     return {{"revision", cib::to_string(scene_.document.version())},
             {"host", scene_.snapshot.local_node},
@@ -245,6 +246,20 @@ class StateMaker {
     return std::any_of(scene_.cluster.resources.begin(), scene_.cluster.resources.end(), [&](const auto& other) {
       return plain_id(other.id) == plain_id(resource.id) && !other.nodes.empty();
     });
+  }
+
+  /// A resource that has recovered is still barred from a node where it failed, until the failure is cleared.
+  void find_uncleared_failures() {
+    std::set<std::string> reported;
+    for (const auto& one : troubles_)
+      if (one["id"] == "resource_failed") reported.insert(plain_id(one["values"]["resource"].get<std::string>()));
+    for (const auto& failure : scene_.cluster.failed) {
+      const auto id = plain_id(failure.resource);
+      if (reported.contains(id) || !reported.insert(id + " " + failure.node).second) continue;
+      const auto why = failure.exit_reason.empty() ? failure.task : failure.task + ": " + failure.exit_reason;
+      trouble("failure_not_cleared", {{"resource", id}, {"node", failure.node}, {"why", why}},
+              fmt::format("{} has failed: {} (on {})", id, why, failure.node));
+    }
   }
 
   void find_cluster_troubles() {

@@ -26,6 +26,12 @@ std::optional<HttpRefusal> check_text(std::string_view head, const HttpLimits& l
   return std::nullopt;
 }
 
+/// A proxy and this server could each use a different copy of these headers.
+bool must_be_single(std::string_view name) {
+  return name == "host" || name == "origin" || name == "authorization" || name == "expect" ||
+         name.starts_with("content-") || name.starts_with("sec-fetch-") || name.starts_with("x-relevo-");
+}
+
 std::optional<HttpRefusal> take_headers(const http::fields& fields, HttpRequest& request) {
   for (const auto& field : fields) {
     const auto name = to_lower({field.name_string().data(), field.name_string().size()});
@@ -36,6 +42,8 @@ std::optional<HttpRefusal> take_headers(const http::fields& fields, HttpRequest&
       request.headers.emplace_back(name, value);
     else if (name == "cookie")
       same->second += "; " + value;
+    else if (!must_be_single(name))
+      same->second += ", " + value;  // RFC 9110, section 5.3
     else
       return HttpRefusal{400, "a header stands twice"};
   }
@@ -62,7 +70,7 @@ std::variant<HttpHead, HttpRefusal> read_head(std::string_view head, const HttpL
   out.request.method = std::string(message.method_string());
   out.request.target = std::string(message.target());
   if (const auto wrong = take_headers(message, out.request)) return *wrong;
-  out.closes = message.version() < 11 || to_lower(out.request.header("connection")) == "close";
+  out.closes = message.version() < 11 || !message.keep_alive();
   out.waits = to_lower(out.request.header("expect")) == "100-continue";
   if (const auto length = out.request.header("content-length"); !length.empty()) {
     const auto number = parse_uint(length);

@@ -44,6 +44,13 @@ bool add_names(X509* certificate, const std::vector<std::string>& names) {
   return extension && X509_add_ext(certificate, extension.get(), -1) == 1;
 }
 
+/// Apple's systems reject a server certificate without this extension.
+bool add_server_usage(X509* certificate) {
+  const std::unique_ptr<X509_EXTENSION, Freeing<X509_EXTENSION_free>> extension(
+      X509V3_EXT_conf_nid(nullptr, nullptr, NID_ext_key_usage, "serverAuth"));
+  return extension && X509_add_ext(certificate, extension.get(), -1) == 1;
+}
+
 std::string text_in(BIO* memory) {
   char* data = nullptr;
   const auto size = BIO_get_mem_data(memory, &data);
@@ -66,7 +73,8 @@ Result<Certificate> make_certificate(const std::vector<std::string>& names, int 
       X509_gmtime_adj(X509_getm_notBefore(c), -86400) != nullptr &&
       X509_gmtime_adj(X509_getm_notAfter(c), 86400L * days) != nullptr && X509_set_pubkey(c, key.get()) == 1 &&
       X509_NAME_add_entry_by_txt(subject, "CN", MBSTRING_ASC, name, -1, -1, 0) == 1 &&
-      X509_set_issuer_name(c, subject) == 1 && add_names(c, names) && X509_sign(c, key.get(), EVP_sha256()) > 0;
+      X509_set_issuer_name(c, subject) == 1 && add_names(c, names) && add_server_usage(c) &&
+      X509_sign(c, key.get(), EVP_sha256()) > 0;
   const Memory certificate_text(BIO_new(BIO_s_mem())), key_text(BIO_new(BIO_s_mem()));
   if (!good || PEM_write_bio_X509(certificate_text.get(), c) != 1 ||
       PEM_write_bio_PKCS8PrivateKey(key_text.get(), key.get(), nullptr, nullptr, 0, nullptr, nullptr) != 1)

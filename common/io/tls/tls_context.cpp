@@ -1,6 +1,7 @@
 // The TLS context. A server needs some certificate to speak at all, so one is made in memory at each start.
 #include "common/io/tls/tls_context.hpp"
 
+#include <openssl/err.h>
 #include <openssl/ssl.h>
 
 #include <boost/asio/buffer.hpp>
@@ -31,7 +32,34 @@ Status use_certificate(ssl::context& context, const Certificate& certificate) {
   context.use_certificate_chain(boost::asio::buffer(certificate.certificate), error);
   if (!error) context.use_private_key(boost::asio::buffer(certificate.key), ssl::context::pem, error);
   if (error) return fail("the certificate cannot be used: {}", error.message());
+  // OpenSSL compares a key only with a certificate of the same type, so it accepts an RSA key for an EC certificate.
+  if (SSL_CTX_check_private_key(context.native_handle()) != 1) {
+    ERR_clear_error();
+    return fail("the certificate cannot be used: the key does not match the certificate");
+  }
   return {};
+}
+
+/// Runs a handshake in memory. A matching pair can still be unusable, such as a key type that TLS 1.3 does not allow.
+Status try_handshake(ssl::context& context) {
+  const auto client_context = make_tls_context(false, nullptr);
+  if (!client_context) return pass(client_context.error());
+  using Connection = std::unique_ptr<SSL, void (*)(SSL*)>;
+  const Connection server(SSL_new(context.native_handle()), SSL_free);
+  const Connection client(SSL_new((*client_context)->native_handle()), SSL_free);
+  BIO *server_end = nullptr, *client_end = nullptr;
+  if (!server || !client || BIO_new_bio_pair(&server_end, 0, &client_end, 0) != 1)
+    return fail("TLS: OpenSSL cannot start");
+  SSL_set_bio(server.get(), server_end, server_end);
+  SSL_set_bio(client.get(), client_end, client_end);
+  constexpr int most_rounds = 16;  // a long chain needs several, because the buffers are small
+  bool is_done = false;
+  for (int i = 0; i < most_rounds && !is_done; ++i) {
+    const bool is_connected = SSL_connect(client.get()) == 1;
+    is_done = SSL_accept(server.get()) == 1 && is_connected;
+  }
+  ERR_clear_error();
+  return is_done ? Status{} : fail("the certificate cannot be used: a TLS 1.3 handshake with it fails");
 }
 
 }  // namespace
@@ -59,6 +87,7 @@ Result<std::shared_ptr<ssl::context>> make_tls_context(bool server, const Certif
     const auto certificate = shown != nullptr ? Result<Certificate>(*shown) : make_certificate({}, a_century);
     if (!certificate) return pass(certificate.error());
     if (auto ok = use_certificate(*context, *certificate); !ok) return pass(ok.error());
+    if (auto ok = shown != nullptr ? try_handshake(*context) : Status{}; !ok) return pass(ok.error());
   } else {
     const auto offered = offer({frames_protocol});
     SSL_CTX_set_alpn_protos(raw, reinterpret_cast<const unsigned char*>(offered.data()),

@@ -44,3 +44,11 @@ TEST_CASE("safety: a storage fence device without unfencing is a warning that ke
   document = cib::sample::after(document, cib::edit::set_meta_attribute(document, "disk", "provides", "unfencing"));
   CHECK(unsafe_findings().empty());
 }
+
+TEST_CASE("safety: a warning stands while enable-acl is true", "[advice]") {
+  const auto document = cib::Document::parse(
+      R"(<cib epoch="1" num_updates="0" admin_epoch="0" validate-with="pacemaker-3.9"><configuration><crm_config>
+         <cluster_property_set id="o"><nvpair id="a" name="enable-acl" value="true"/></cluster_property_set>
+         </crm_config><nodes/><resources/><constraints/></configuration><status/></cib>)");
+  CHECK_THAT(advice::safety_warnings(document.value(), std::nullopt).at(0), Catch::Contains("does not enforce ACLs"));
+}

@@ -20,7 +20,8 @@ class CompatPeople : public People {
  public:
   std::map<std::string, Role> roles{{"hacluster", Role::admin}, {"olga", Role::operating}, {"vera", Role::viewer}};
 
-  void log_in(const std::string& user, const std::string& password, std::function<void(Result<Role>)> done) override {
+  void log_in(const std::string& user, const std::string& password, const std::string& /*address*/,
+              std::function<void(Result<Role>)> done) override {
     const auto found = roles.find(user);
     if (found == roles.end() || password != user + user) return done(fail(ErrorKind::permission, "no"));
     done(found->second);

@@ -124,3 +124,17 @@ TEST_CASE("set-up: a host that joins is compared with the one that lets it in", 
   check_refused(run_setup(loop, host, {{"hosts", {"nodo2"}}, {"config", config_text}, {"join", true}}),
                 "nodo2 has Relevo 9.0: releases so far apart do not work together. Update nodo1 first");
 }
+
+TEST_CASE("setup: a node name that resolves to a loopback address is refused, even with --force", "[hostd]") {
+  const std::string config =
+      "totem {\nversion: 2\ncluster_name: c\n}\nnodelist {\nnode {\nring0_addr: nodo1\nname: nodo1\nnodeid: 1\n}\n"
+      "node {\nring0_addr: nodo2\nname: nodo2\nnodeid: 2\n}\n}\n";
+  const auto resolved = [](const json& first, const json& second) {
+    return json{{"resolved", {{"nodo1", first}, {"nodo2", second}}}};
+  };
+  const auto one = [](const char* ip) { return json::array({ip}); };
+  check_refused(try_setup(resolved(one("127.0.1.1"), one("172.31.0.12")), true, config), "loopback address 127.0.1.1");
+  check_refused(try_setup(resolved(one("172.31.0.11"), json::array()), false, config), "nodo2 does not resolve");
+  check_refused(try_setup(resolved(one("172.31.0.99"), one("172.31.0.12")), false, config), "172.31.0.99");
+  CHECK(try_setup(resolved(one("172.31.0.11"), one("172.31.0.12")), false, config).reply.is_good());
+}

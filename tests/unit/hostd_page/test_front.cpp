@@ -366,7 +366,8 @@ TEST_CASE("front: how long a request may be depends on who sends it, and a refus
   const cli::hostd::Site site(world.surroundings());
   const auto limits = site.limits();
   CHECK(limits.body_of(world.request("plan", json::object())) == 64U << 10);
-  CHECK(limits.body_of(world.request("plan", json::object(), login)) == 8U << 20);
+  CHECK(limits.body_of(world.request("plan", json::object(), login)) == 128U << 10);
+  CHECK(limits.body_of(world.request("confirm", json::object(), login)) == 32U << 10);
   const auto refused = limits.refusal(413, "the request is too long");
   CHECK(refused.status == 413);
   CHECK(id_of(refused) == "invalid");

@@ -181,3 +181,12 @@ TEST_CASE("past: a lost node is a reason, an old change is none; copies of a clo
   CHECK_FALSE(moves[0].stop);
   CHECK(moves[1].why.empty());
 }
+
+TEST_CASE("past: a resource that follows a failed one has that failure as its cause", "[hostd_page]") {
+  const std::string failure = "start of web on n1 failed: rc 1";
+  const auto moves =
+      moves_in({event(1, "vip started on n1"), change(100, "0.2.0", "vip2: priority is 3"), event(110, failure),
+                event(111, "vip stopped on n1"), event(111, "vip started on n2"), event(112, "web started on n2")},
+               std::chrono::milliseconds(0));
+  CHECK(moves.at(0).why == failure);
+}

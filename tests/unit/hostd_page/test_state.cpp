@@ -304,3 +304,17 @@ TEST_CASE("details: constraints are sentences, and scores have their reasons", "
   CHECK((*why)["nodes"][0]["score"] == "INFINITY");
   CHECK((*why)["nodes"][0]["reasons"].back()["constraint"] == "l");
 }
+
+TEST_CASE("state: a failure that has not been cleared is a warning after the resource has recovered", "[hostd_page]") {
+  auto text = test::cluster_text();
+  const auto record = test::record("web", "Dummy", true, 2);
+  text.insert(text.find(record) + record.rfind("</lrm_resource>"),
+              R"(<lrm_rsc_op id="web_last_failure_0" operation_key="web_start_0" operation="start" call-id="1"
+                 rc-code="1" op-status="0" interval="0" exit-reason="bad configuration" transition-key="1:0:0:a"
+                 transition-magic="0:1;1:0:0:a"/>)");
+  const auto state = picture(cib::Document::parse(text).value());
+  INFO(state.dump(2));
+  CHECK(state["cluster"]["verdict"] == "attention");
+  CHECK(state["troubles"][0]["id"] == "failure_not_cleared");
+  CHECK(state["troubles"][0]["values"]["node"] == "nodo1.example.com");
+}

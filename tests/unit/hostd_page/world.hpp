@@ -28,7 +28,8 @@ class Accounts : public cli::hostd::People {
   bool is_busy = false;
   std::map<std::string, Role> roles{{"ana", Role::admin}, {"olga", Role::operating}, {"vera", Role::viewer}};
 
-  void log_in(const std::string& user, const std::string& password, std::function<void(Result<Role>)> done) override {
+  void log_in(const std::string& user, const std::string& password, const std::string& /*address*/,
+              std::function<void(Result<Role>)> done) override {
     const auto found = roles.find(user);
     if (found == roles.end() || password != user + user) return done(fail(ErrorKind::permission, "no"));
     done(found->second);

@@ -55,3 +55,10 @@ TEST_CASE("http: beyond the limits nothing is read", "[hosts]") {
   CHECK(refused(header(16'000)) == 200);
   CHECK(refused(header(16'385)) == 431);
 }
+
+TEST_CASE("http: a header that proxies repeat is read as one list", "[hosts]") {
+  const auto read = read_head("GET / HTTP/1.1\r\nX-Forwarded-For: a\r\nX-Forwarded-For: b\r\n\r\n", {});
+  REQUIRE(std::holds_alternative<HttpHead>(read));
+  CHECK(std::get<HttpHead>(read).request.header("x-forwarded-for") == "a, b");
+  CHECK(refused("POST / HTTP/1.1\r\nOrigin: a\r\nOrigin: b\r\n\r\n") == 400);
+}

@@ -41,7 +41,7 @@ function Trouble({ said }: { said: Said }) {
       )}
       {resource && (
         <span class="acts">
-          {may("operating") && said.id === "resource_failed" && (
+          {may("operating") && (said.id === "resource_failed" || said.id === "failure_not_cleared") && (
             <button onClick={() => propose({ do: "cleanup", resource })}>{say("act.cleanup")}</button>
           )}
           <a class="button" href={`#/resource/${encodeURIComponent(resource)}`}>{say("act.why")}</a>

@@ -1,0 +1,46 @@
+// See node_facts.hpp.
+#include "cli/hostd/node_facts.hpp"
+
+#include <netdb.h>
+#include <unistd.h>
+
+#include <memory>
+
+#include "cli/cluster/ring.hpp"
+#include "cli/support/replaced.hpp"
+#include "common/io/sockaddr.hpp"
+#include "resmgr/client/protocol.hpp"
+
+namespace relevo::cli::hostd {
+namespace {
+
+std::vector<std::string> resolve_name(const std::string& name) {
+  addrinfo hints{};
+  hints.ai_socktype = SOCK_DGRAM;
+  addrinfo* first = nullptr;
+  if (::getaddrinfo(name.c_str(), nullptr, &hints, &first) != 0) return {};
+  std::vector<std::string> addresses;
+  for (const auto* one = first; one != nullptr; one = one->ai_next)
+    addresses.push_back(ip_text(io::from_sockaddr(one->ai_addr)));
+  ::freeaddrinfo(first);
+  return addresses;
+}
+
+}  // namespace
+
+void add_node_facts(io::Loop& loop, const io::Root& root, const nlohmann::json& request, Reply reply,
+                    const Talk& talk) {
+  reply.answer["outdated"] = runs_replaced_program(::getpid());
+  const auto names = texts_of(request.value("resolve", nlohmann::json()));
+  const bool wants_ring = resmgr::flag_of(request, "ring");
+  if (names.empty() && !wants_ring) return talk.end(std::move(reply));
+  const auto shared = std::make_shared<Reply>(std::move(reply));
+  const auto find_facts = [shared, names, wants_ring, root] {
+    for (const auto& name : names) shared->answer["resolved"][name] = resolve_name(name);
+    if (!wants_ring) return;
+    if (auto report = cluster::ask_ring(root, std::chrono::seconds(2))) shared->answer["ring"] = std::move(*report);
+  };
+  loop.offload(find_facts, [shared, talk] { talk.end(std::move(*shared)); }, io::Loop::Helping::names);
+}
+
+}  // namespace relevo::cli::hostd

@@ -1,0 +1,33 @@
+// See default_address.hpp.
+#include "cli/hosts/default_address.hpp"
+
+#include <algorithm>
+
+#include "cli/hosts/ask.hpp"
+#include "common/base/address.hpp"
+
+namespace relevo::cli::hosts {
+
+std::string default_node_address(const io::Root& root, const std::string& node, const std::string& address,
+                                 const std::vector<std::string>& hosts) {
+  using nlohmann::json;
+  if (parse_ip(address) || hosts.size() < 2) return address;
+  // Any failure here is reported by the setup itself.
+  const auto states = ask_hostd(root, "states", {{"hosts", hosts}, {"resolve", json::array({address})}}, false);
+  if (!states) return address;
+  const auto facts_of = [&states](const std::string& host) {
+    return states->value(host, json::object()).value("answer", json::object());
+  };
+  const auto own = facts_of(node).value("addresses", std::vector<std::string>());
+  bool has_loopback = false;
+  std::string reachable;
+  for (const auto& host : hosts)
+    for (const auto& ip : facts_of(host).value("resolved", json::object()).value(address, std::vector<std::string>())) {
+      const bool is_loopback = ip.starts_with("127.") || ip == "::1";
+      has_loopback = has_loopback || is_loopback;
+      if (!is_loopback && reachable.empty() && std::ranges::find(own, ip) != own.end()) reachable = ip;
+    }
+  return has_loopback && !reachable.empty() ? reachable : address;
+}
+
+}  // namespace relevo::cli::hosts

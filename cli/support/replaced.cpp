@@ -1,0 +1,15 @@
+// See replaced.hpp.
+#include "cli/support/replaced.hpp"
+
+#include <fmt/format.h>
+
+#include <filesystem>
+
+namespace relevo::cli {
+
+bool runs_replaced_program(pid_t pid) {
+  std::error_code error;
+  return std::filesystem::read_symlink(fmt::format("/proc/{}/exe", pid), error).string().ends_with(" (deleted)");
+}
+
+}  // namespace relevo::cli
