@@ -16,9 +16,10 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr const char* unit_folders[] = {"/run/systemd/transient",  "/run/systemd/generator.early", "/etc/systemd/system",
-                                        "/run/systemd/system",     "/run/systemd/generator",       "/usr/local/lib/systemd/system",
-                                        "/usr/lib/systemd/system", "/lib/systemd/system",          "/run/systemd/generator.late"};
+constexpr const char* unit_folders[] = {
+    "/run/systemd/transient",  "/run/systemd/generator.early", "/etc/systemd/system",
+    "/run/systemd/system",     "/run/systemd/generator",       "/usr/local/lib/systemd/system",
+    "/usr/lib/systemd/system", "/lib/systemd/system",          "/run/systemd/generator.late"};
 
 /// Returns `worker@.service` for `worker@a.service`, and any other name as it is.
 std::string template_of(const std::string& unit) {
@@ -30,7 +31,8 @@ std::string template_of(const std::string& unit) {
 fs::path unit_file(const std::string& unit) {
   for (const auto& name : {unit, template_of(unit)})
     for (const auto* folder : unit_folders)
-      if (std::error_code error; fs::exists(fs::path(folder) / name, error)) return fs::canonical(fs::path(folder) / name, error);
+      if (std::error_code error; fs::exists(fs::path(folder) / name, error))
+        return fs::canonical(fs::path(folder) / name, error);
   return {};
 }
 
@@ -39,7 +41,8 @@ std::string primary_name(const std::string& unit) {
   const auto file = unit_file(unit).filename().string();
   if (!file.ends_with(unit.substr(unit.rfind('.')))) return unit;
   const auto at = unit.find('@'), template_at = file.find("@.");
-  return at == std::string::npos || template_at == std::string::npos ? file : file.substr(0, template_at) + unit.substr(at);
+  return at == std::string::npos || template_at == std::string::npos ? file
+                                                                     : file.substr(0, template_at) + unit.substr(at);
 }
 
 /// Returns whether `systemctl enable` has made another unit start this one.
@@ -57,7 +60,8 @@ bool is_enabled_script(const std::string& script) {
   std::error_code error;
   for (const auto* runlevel : {"/etc/rc2.d", "/etc/rc3.d", "/etc/rc5.d"})
     for (const auto& entry : fs::directory_iterator(runlevel, error))
-      if (const auto name = entry.path().filename().string(); name.size() > 3 && name[0] == 'S' && name.substr(3) == script)
+      if (const auto name = entry.path().filename().string();
+          name.size() > 3 && name[0] == 'S' && name.substr(3) == script)
         return true;
   return false;
 }
@@ -134,7 +138,8 @@ Result<std::string> unit_metadata(const std::string& unit) {
   std::string description;
   for (const auto& line : split(*text, '\n'))
     if (line.starts_with("Description=")) description = trim(std::string_view(line).substr(12));
-  return service_xml(unit, "systemd unit " + template_of(name), description.empty() ? unit : description, {"100", "60"});
+  return service_xml(unit, "systemd unit " + template_of(name), description.empty() ? unit : description,
+                     {"100", "60"});
 }
 
 std::string enabled_service_warning(const std::string& standard, const std::string& type) {
@@ -145,7 +150,8 @@ std::string enabled_service_warning(const std::string& standard, const std::stri
   const bool is_script = file.empty() || file.parent_path() == "/run/systemd/generator.late";
   if (is_script ? !is_enabled_script(type) : !is_enabled(unit)) return {};
   return fmt::format(
-      "{} is enabled on this node, so it starts at boot outside the cluster's control and can run on two nodes at once. "
+      "{} is enabled on this node, so it starts at boot outside the cluster's control and can run on two nodes at "
+      "once. "
       "Run '{}' on every node",
       is_script ? type : unit, is_script ? "update-rc.d " + type + " disable" : "systemctl disable " + unit);
 }

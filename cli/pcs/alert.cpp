@@ -1,8 +1,8 @@
 // The words of `alert ...`; see tag.hpp. What they do is cli/verbs/alerts.
 #include <fmt/format.h>
 
-#include "cli/pcs/annotation_text.hpp"
 #include "cli/catalogue/catalogue.hpp"
+#include "cli/pcs/annotation_text.hpp"
 #include "cli/pcs/carry_out.hpp"
 #include "cli/pcs/manual.hpp"
 #include "cli/pcs/operation_words.hpp"

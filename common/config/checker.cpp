@@ -39,7 +39,8 @@ class Checker {
     if (row == nullptr) return unknown_key(entry, path);
     if (auto ok = check_value(*row, entry, file_); !ok) return ok;
     // pcs writes these two lines into every configuration. They ask for encryption, and traffic is encrypted.
-    const bool asks_for_encryption = (entry.key == "crypto_cipher" || entry.key == "crypto_hash") && entry.value != "none";
+    const bool asks_for_encryption =
+        (entry.key == "crypto_cipher" || entry.key == "crypto_hash") && entry.value != "none";
     if (row->use == Use::accepted && !asks_for_encryption)
       out_.notes.push_back(
           note(Level::info, "{}: line {}: '{}' has no effect: {}", file_, entry.line, entry.key, row->why));
