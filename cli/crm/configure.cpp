@@ -10,6 +10,7 @@
 #include <ctime>
 
 #include "cli/catalogue/catalogue.hpp"
+#include "cli/catalogue/services.hpp"
 #include "cli/support/output.hpp"
 #include "cli/verbs/lookup.hpp"
 #include "cli/verbs/references.hpp"
@@ -19,9 +20,21 @@
 #include "common/io/local_time.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/advice/verify.hpp"
+#include "resmgr/model/unsupported_agents.hpp"
 
 namespace relevo::cli::crm {
 namespace {
+
+/// Warns about each new resource that cannot work here, or whose service this node also starts at boot.
+void warn_about_new_resources(const cib::Document& before, const cib::Document& after, bool is_live,
+                              verbs::Change& change) {
+  for (const auto& found : after.section("resources").select_nodes(".//primitive")) {
+    const auto value = [&](const char* name) { return std::string(xml::attribute_or(found.node(), name)); };
+    for (const auto& warning : {model::why_agent_is_unsupported(value("class"), value("provider"), value("type")),
+                                is_live ? catalogue::enabled_service_warning(value("class"), value("type")) : ""})
+      if (!warning.empty() && !verbs::find_resource(before, value("id"))) change.warnings.push_back(warning);
+  }
+}
 
 /// `heartbeat` where it has the agent, else whoever has.
 std::string find_agent(const std::string& type) {
@@ -142,6 +155,7 @@ int Configure::apply(const std::vector<Statement>& statements, Existing existing
     crm::apply(draft, statement, existing, find_agent, change);
     if (!change.refusals.empty()) return complain(join(change.refusals, "\nERROR: "));
   }
+  warn_about_new_resources(*document_, draft.document(), session_->live(), change);
   for (const auto& line : change.warnings) fmt::print(stderr, "WARNING: {}\n", line);
   if (const auto valid = cib::validate(draft.document()); !valid) return complain(valid.error().message);
   document_.emplace(draft.document().clone());

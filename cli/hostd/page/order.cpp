@@ -9,6 +9,7 @@
 
 #include "cli/access/secrets.hpp"
 #include "cli/catalogue/catalogue.hpp"
+#include "cli/catalogue/services.hpp"
 #include "cli/hostd/page/bring.hpp"
 #include "cli/hostd/page/constraints.hpp"
 #include "cli/hostd/page/fields.hpp"
@@ -181,7 +182,10 @@ verbs::Change created(const Order& order, const verbs::Asked& asked, const Means
   wanted.agent = {agent->standard, agent->provider, agent->type};
   wanted.parameters = pairs_of(order.words);
   wanted.group = order.word("group");
-  return verbs::create(asked, wanted, means.ask, means.look);
+  change = verbs::create(asked, wanted, means.ask, means.look);
+  if (auto warning = catalogue::enabled_service_warning(agent->standard, agent->type); !warning.empty())
+    change.warnings.push_back(std::move(warning));
+  return change;
 }
 
 verbs::Change bound(const Order& order, const verbs::Asked& asked) {

@@ -54,6 +54,8 @@ def check_starts(lab: Lab) -> None:
     process = unit_property(lab, NODE, "real", "MainPID")
     created = shell(lab, NODE, "pcs resource create alias systemd:alias op monitor interval=1s")
     expect("systemctl disable real.service" in created, "creating a resource warns that its unit is enabled")
+    created = shell(lab, NODE, r"printf 'configure\nprimitive copy systemd:real\nrefresh\n' | crm -f -")
+    expect("systemctl disable real.service" in created, "crm gives the same warning")
     for name, agent, _ in HEALTHY:
         created = shell(lab, NODE, f"pcs resource create {name} {shlex.quote(agent)} op monitor interval=1s")
         expect("Warning" not in created, f"{agent} is accepted")
