@@ -5,6 +5,20 @@
 #include "resmgr/controller/impl.hpp"
 
 namespace relevo::controller {
+namespace {
+
+/// Returns the lineage by which this node's state is ranked.
+///
+/// One of two nodes that has cut its peer off from the storage must win the sync, or the fence would be forgotten. It
+/// does not store a later lineage for that: the peer may still power it off and then acknowledge changes.
+std::uint64_t lineage_to_announce(const Replica& replica) {
+  const bool has_fenced_peer = std::ranges::any_of(replica.fences().entries(), [](const FenceEntry& entry) {
+    return entry.record.state == model::FenceState::success && entry.victim != Incarnation{};
+  });
+  return replica.lineage() + (replica.quorum().two_node && has_fenced_peer ? 1 : 0);
+}
+
+}  // namespace
 
 Details Controller::Impl::details() const {
   Details mine;
@@ -38,7 +52,7 @@ void Controller::Impl::say_hello(Turn& turn) {
   Hello hello;
   hello.name = name;
   hello.instance = instance;
-  hello.lineage = replica.lineage();
+  hello.lineage = lineage_to_announce(replica);
   hello.version = replica.cib().version();
   hello.shutting_down = shutdown_since.has_value();
   hello.history = local.entries();

@@ -308,10 +308,7 @@ void Replica::take_down(NodeId node) {
   // Two halves share no node, so neither raises the lineage. But a peer that was in sync with this one has acknowledged
   // nothing since (unfenced_peer()), and its fence decides the race: this configuration outranks its own.
   const bool wins_race = quorum_.two_node && level() >= safe_fencing_level && has_standing(cib_, uuid_of(node));
-  // If the peer can still win, the smallest step outranks its present state, but not the lineage that its win would
-  // get.
-  const auto raised = still_fencing_peer_ ? lineage_ + 1 : ring_.ring.seq;
-  if (wins_race && in_sync_ && !is_in_ring(node)) lineage_ = std::max(lineage_, std::min(raised, ring_.ring.seq));
+  if (wins_race && !still_fencing_peer_ && in_sync_ && !is_in_ring(node)) lineage_ = std::max(lineage_, ring_.ring.seq);
   mark(node, Standing::left);
   attributes::node_state(cib_, uuid_of(node)).remove_child("lrm");
   orphaned_.erase(node);

@@ -196,7 +196,16 @@ void World::repair_hosts() {
       record_fault("reboot after storage fencing", host);
       crash_host(*host);
     }
-    host->switched_on = host->outlet_a = host->outlet_b = true;
+    // Switching the first outlet on again before the second is off would defeat any fence.
+    const auto has_pending_fence = [host](const Host* node) {
+      return node->process &&
+             std::ranges::any_of(node->process->controller.snapshot().fences, [host](const auto& fence) {
+               return fence.target == host->name && fence.state == model::FenceState::pending;
+             });
+    };
+    const bool is_half_off = host->has_power() && host->outlet_a != host->outlet_b;
+    if (!is_half_off || std::ranges::none_of(nodes_, has_pending_fence))
+      host->switched_on = host->outlet_a = host->outlet_b = true;
     begin_boot(*host);
     start_membership(*host);
     start_process(*host);
