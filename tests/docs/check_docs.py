@@ -27,7 +27,6 @@ NOT_CHECKED_FOR_WORDING = {
     "docs/TESTING.md",
     "docs/internals/agents.md",
     "docs/internals/cib.md",
-    "docs/internals/controller.md",
     "docs/internals/daemons.md",
     "docs/internals/hostd.md",
 }
