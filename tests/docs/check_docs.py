@@ -25,7 +25,6 @@ SOURCE_DIRECTORIES = ("agents", "cli", "common", "membership", "packaging", "res
 NOT_CHECKED_FOR_WORDING = {
     "docs/ARCHITECTURE.md",
     "docs/TESTING.md",
-    "docs/internals/hostd.md",
 }
 
 
