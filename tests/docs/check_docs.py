@@ -24,7 +24,6 @@ SOURCE_DIRECTORIES = ("agents", "cli", "common", "membership", "packaging", "res
 # These developer pages predate the writing rules. Remove a page from the list when you rewrite it.
 NOT_CHECKED_FOR_WORDING = {
     "docs/ARCHITECTURE.md",
-    "docs/TESTING.md",
 }
 
 
