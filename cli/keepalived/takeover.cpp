@@ -174,7 +174,8 @@ void Worker::fill_group(pugi::xml_node group, const Service& service) {
   std::set<std::string> members;
   for (const auto& address : service.addresses) {
     const auto name = address.zone.empty() ? address.ip : address.ip + "-" + address.zone;
-    const auto member = vip::parameter_of(oldest, "ip") == address.identity() ? id : plain_name(id + "-" + name);
+    const auto member =
+        vip::parameter_of(oldest, "ip") == address.identity() ? id : plain_name(fmt::format("{}-{}", id, name));
     set_address(element(group, "primitive", member), service, address);
     members.insert(member);
   }
