@@ -31,7 +31,15 @@ for _ in range(250):
         taken.append(context.wrap_socket(socket.create_connection((sys.argv[1], 2224), 10)))
     except OSError:
         pass
-print(len(taken), flush=True)
+def is_open(connection):
+    connection.setblocking(False)
+    try:
+        connection.recv(1)
+    except OSError as error:
+        return isinstance(error, ssl.SSLWantReadError)
+    return False
+# On a busy machine the first connections reach their time limit during the loop, and make room for later ones.
+print(sum(map(is_open, taken)), flush=True)
 while taken:
     time.sleep(1)
     for one in list(taken):
