@@ -161,6 +161,8 @@ def check_cable(lab):
 def check_5(lab):
     def since():
         return [(one["server"], one["since"]) for one in json.loads(lab.sh("nodo1", "relevo", "vip", "--json"))]
+    # 3 s after a link is back, the cluster clears its failure and probes the address again, which changes `since`.
+    time.sleep(4)
     before = since()
     with Ownership(lab, ADDRESS) as seen:
         again = json.loads(bring(lab, "--json"))
