@@ -104,8 +104,9 @@ void Peers::ask(const Destination& to, const std::string& what, const nlohmann::
       if (errand->key.empty()) return end(refuse(503, fmt::format("{} cannot prove who it is", to.name)));
       if (!to.key.empty() && errand->key != to.key)
         return end(refuse(
-            403, fmt::format("{} has another key than before: either it was installed anew ('pcs host deauth {}', then "
-                             "'pcs host auth' again), or somebody else answers at {}. Stored key: {}. Offered key: {}",
+            403, fmt::format("the key of {} has changed. If the host was reinstalled, run 'pcs host deauth {}' and "
+                             "'pcs host auth'. Otherwise another machine may be using {}. Stored key: {}. "
+                             "Offered key: {}",
                              to.name, to.name, to.address, fingerprint(to.key), fingerprint(errand->key))));
       if (met) met(errand->key);
       if (what.empty()) return end({200, nlohmann::json::object()});

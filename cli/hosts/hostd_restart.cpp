@@ -52,7 +52,7 @@ Status restart_outdated_hostd(const io::Root& root) {
   const auto outdated = root.prefix.empty() ? outdated_hostd_processes() : std::vector<pid_t>();
   if (outdated.empty()) return {};
   const bool is_parent = std::ranges::find(outdated, ::getppid()) != outdated.end();
-  // Only whoever started the daemon knows how to restart it. A requesting host reports that it is outdated.
+  // Without systemd, the daemon must be restarted manually. A requesting host reports that it is outdated.
   if (!io::file_exists("/run/systemd/system"))
     return is_parent ? Status{} : not_restarted("this node", "systemd does not manage it");
   const auto ordered = is_parent ? schedule_restart() : run_tool("systemctl", {"restart", "relevo-hostd"});

@@ -116,9 +116,9 @@ Status show_keys(const nlohmann::json& found, nlohmann::json& hosts, const std::
       hosts.erase(name);
     } else if (state == "changed") {
       return fail(ErrorKind::permission,
-                  "{} has another key than before: either it was installed anew (then 'pcs host deauth {}' "
-                  "first), or somebody else "
-                  "answers there. No password was sent. Stored key: {}. Offered key: {}",
+                  "the key of {} has changed. If the host was reinstalled, run 'pcs host deauth {}' and try again. "
+                  "Otherwise another machine may be using its address. No password was sent. Stored key: {}. "
+                  "Offered key: {}",
                   name, name, text_of(host, "stored", "unknown"), print);
     } else if (!expected.empty() && print != expected) {
       return fail(ErrorKind::permission, "{} has the key {}, not the one of --fingerprint. No password was sent", name,

@@ -102,7 +102,7 @@ std::string saved_routes_path(const std::string& folder, const Address& ip) {
 
 void save_routes(const std::string& folder, const Address& ip, const std::vector<SourceRoute>& routes) {
   if (routes.empty()) return;
-  // Without the file the routes survive all the same. They only do not get their source back.
+  // Without the file the routes still survive, but their source address is not restored.
   const int file =
       ::open(saved_routes_path(folder, ip).c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC | O_NOFOLLOW, 0600);
   if (file < 0) return;

@@ -23,7 +23,7 @@ struct AgentVariables {
 void parse_agent_variables(std::string_view text, std::string_view path, AgentVariables& variables);
 
 /// Reads /etc/sysconfig/pacemaker, /etc/default/pacemaker and /etc/relevo/agents.env below `root`. A later file
-/// overrides an earlier one, and a missing file is no error.
+/// overrides an earlier one, and a missing file is skipped.
 [[nodiscard]] AgentVariables read_agent_variables(
     const std::string& root, const std::function<Result<std::string>(const std::string& path)>& read_file);
 

@@ -174,8 +174,8 @@ std::span<const Sentence> said_of_refusals() {
       {"host_unreached", "{host} ({address*}) cannot be reached: {reason+}"},
       {"host_other_language", "{host} speaks another language"},
       {"host_other_keys",
-       "{host} has another key than before: either it was installed anew ('pcs host deauth {name}', then 'pcs host "
-       "auth' again), or somebody else answers at {address}. Stored key: {stored}. Offered key: {offered}"},
+       "the key of {host} has changed. If the host was reinstalled, run 'pcs host deauth {name}' and 'pcs host auth'. "
+       "Otherwise another machine may be using {address}. Stored key: {stored}. Offered key: {offered}"},
       {"host_other_key",
        "{host} has another key than before: either it was installed anew ('pcs host deauth {name}', then 'pcs host "
        "auth' again), or somebody else answers at {address}"},

@@ -1,4 +1,4 @@
-"""A database client that writes numbered rows until it is ended, and reconnects after every error.
+"""A database client that writes numbered rows until it is stopped, and reconnects after every error.
 
 usage: row_writer.py postgresql|mariadb|redis ADDRESS
 It prints "NUMBER REPLICATED" for each row that the server acknowledged. REPLICATED is 0 if the server made no promise

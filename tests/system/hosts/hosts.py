@@ -182,7 +182,7 @@ def end_together(lab):
 def notice_another_key(lab):
     lab.sh("nodo2", "sh", "-c", "rm /var/lib/relevo-hostd/identity")
     os.kill(lab.pid_of("nodo2", "relevo-hostd"), signal.SIGTERM)
-    wait_until("another key", lambda: "has another key than before" in lab.sh("nodo1", "sh", "-c", "pcs pcsd status 2>&1; pcs host auth nodo2.example.com addr=172.31.0.12 -u x -p x 2>&1", check=False))
+    wait_until("another key", lambda: "has changed. If the host was reinstalled" in lab.sh("nodo1", "sh", "-c", "pcs pcsd status 2>&1; pcs host auth nodo2.example.com addr=172.31.0.12 -u x -p x 2>&1", check=False))
     words = ["pcs", "host", "auth", *HOSTS[2:], "-u", "hacluster", "-p", "secret"]
     refused = typed(lab, "nodo1", "", *words, check=False)
     expect(refused.returncode == 1 and "No password was sent" in refused.stderr, "a known host with another key than before gets no password")

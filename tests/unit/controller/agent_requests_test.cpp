@@ -142,7 +142,7 @@ TEST_CASE("A plan that repeats without progress is reported until the cluster is
   CHECK(warnings().empty());
 }
 
-TEST_CASE("Notifications between other actions and the recovery of a failure are no repeating plan") {
+TEST_CASE("Notifications between other actions and failure recovery do not count as a repeating plan") {
   RepeatedActions repeated;
   const auto fire = [&](const std::string& task, const std::string& node) {
     planner::Action action;

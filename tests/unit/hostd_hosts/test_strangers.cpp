@@ -87,6 +87,6 @@ TEST_CASE("strangers: a host with another key than before is told nothing", "[ho
   const auto reply =
       ask(loop, peers, {"nodo1", "127.0.0.1", host.port(), other.key}, "stop", {{"password", "never sent"}});
   CHECK(reply.status == 403);
-  CHECK(reply.message().find("another key than before") != std::string::npos);
+  CHECK(reply.message().find("has changed. If the host was reinstalled") != std::string::npos);
   CHECK(std::count(host.asked.begin(), host.asked.end(), "stop") == 0);
 }
