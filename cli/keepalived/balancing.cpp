@@ -1,4 +1,5 @@
-// See balancing.hpp. The agent's side: agents/ocf/resource.d/relevo/tracker/balancer.cpp.
+// Extracts the load balancing blocks from a keepalived.conf and configures the clone that runs keepalived with them.
+// The agent's part is in agents/ocf/resource.d/relevo/tracker/balancer.cpp.
 #include "cli/keepalived/balancing.hpp"
 
 #include <algorithm>
@@ -16,7 +17,8 @@
 namespace relevo::cli::keepalived {
 namespace {
 
-/// The kernel hands a program no longer variable than 128 KiB.
+/// The size limit for the extracted configuration, in bytes. The agent receives the text in one environment variable,
+/// which the kernel limits to 128 KiB.
 constexpr std::size_t longest = 120'000;
 
 template <std::size_t size>
@@ -24,10 +26,12 @@ bool is_one_of(const std::array<const char*, size>& words, const std::string& wo
   return std::find(words.begin(), words.end(), word) != words.end();
 }
 
+/// Quotes a word if keepalived would otherwise split it or interpret one of its characters.
 std::string quoted(const std::string& word) {
   return word.empty() || word.find_first_of(" \t{}#!$@~") != std::string::npos ? "\"" + word + "\"" : word;
 }
 
+/// Appends a statement and its block to `out` in keepalived.conf syntax.
 void print(std::string& out, const Statement& statement) {
   std::vector<std::string> words;
   words.reserve(statement.words.size());
@@ -45,6 +49,7 @@ void print(std::string& out, const Statement& statement) {
 
 std::string balancing_part(const std::vector<Statement>& statements) {
   constexpr std::array balancing = {"virtual_server", "virtual_server_group"};
+  // Virtual servers also depend on the global settings, the SSL block and tracked files.
   constexpr std::array needed = {"virtual_server", "virtual_server_group", "global_defs", "SSL", "track_file"};
   if (std::none_of(statements.begin(), statements.end(),
                    [&](const Statement& one) { return is_one_of(balancing, one.word(0)); }))

@@ -1,4 +1,5 @@
-// Load balancing (`virtual_server`) is not taken over: keepalived goes on with that part alone, run by the cluster.
+// Load balancing (`virtual_server`) in an imported configuration. Relevo does not implement load balancing.
+// The cluster runs keepalived as a clone, with a configuration that contains only the blocks that it needs for that.
 #pragma once
 
 #include <string>
@@ -10,11 +11,13 @@
 
 namespace relevo::cli::keepalived {
 
-/// What that part needs, as a keepalived.conf of its own; empty: there is none, or more than a resource can hold.
+/// Returns the blocks that load balancing needs, as the text of a separate keepalived.conf.
+/// Returns an empty string if there is no load balancing, or if the text is too long for a resource parameter.
 [[nodiscard]] std::string balancing_part(const std::vector<Statement>& statements);
-/// On each server whose file has it. That of an earlier import goes when no file has any.
+/// Configures the load balancing clone on each node whose file has load balancing.
+/// Removes the clone of an earlier import if no file has load balancing.
 void set_balancing(verbs::Draft& draft, const Plan& plan);
-/// Servers where it should run and does not.
+/// Returns the names of the nodes on which the load balancing clone should be active but is not.
 [[nodiscard]] std::vector<std::string> without_balancing(const access::Session& session, const Plan& plan);
 
 }  // namespace relevo::cli::keepalived

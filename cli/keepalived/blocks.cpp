@@ -1,3 +1,4 @@
+// Parses single values and the smaller blocks of keepalived.conf: checks, notify scripts, routes and addresses.
 // Source: keepalived.conf(5), "VRRP script(s)", "Track files", "VRRP track processes", "VRRP instance(s)".
 #include "cli/keepalived/blocks.hpp"
 
@@ -11,7 +12,8 @@ namespace {
 
 using Kind = Finding::Kind;
 
-/// keepalived takes `'200'` for a word. Here it is a number, and said.
+/// Returns the first argument without surrounding single quotes.
+/// keepalived does not accept `'200'` as a number. The import accepts it and adds a warning.
 std::string unquoted_number(Findings& findings, const Statement& statement) {
   const auto& word = statement.word(1);
   if (word.size() < 3 || word.front() != '\'' || word.back() != '\'') return word;
@@ -22,7 +24,8 @@ std::string unquoted_number(Findings& findings, const Statement& statement) {
   return inside;
 }
 
-/// `$PRIORITY` that no line gives a value.
+/// Adds an error and returns true if `word` is an undefined variable, such as `$PRIORITY`.
+/// The `?` with which syntax.cpp replaces a template placeholder also counts.
 bool is_open_name(Findings& findings, const Statement& statement, std::string_view word) {
   if (word.find('$') == std::string_view::npos && word != "?") return false;
   findings.add(
@@ -31,18 +34,21 @@ bool is_open_name(Findings& findings, const Statement& statement, std::string_vi
   return true;
 }
 
-/// `\"` within quotes: there it stands for a quote.
+/// Replaces each escaped quote (`\"`) by a plain quote.
 std::string typed(std::string text) {
   for (auto at = text.find("\\\""); at != std::string::npos; at = text.find("\\\"", at + 1)) text.erase(at, 1);
   return text;
 }
 
-/// A script's words: one in quotes is whole, others are put together again.
+/// Returns all arguments of a statement as one string, joined by spaces and with quotes unescaped.
 std::string all_words(const Statement& statement) {
   return typed(join({statement.words.begin() + (statement.words.empty() ? 0 : 1), statement.words.end()}, " "));
 }
 
-/// The words of a `script` line. To keepalived only the first one counts, which may be several in quotes.
+/// Returns the command of a `script` line.
+///
+/// keepalived uses only the first argument, which can be a quoted command line. The import also passes unquoted
+/// arguments to the script, up to the first vrrp_script keyword. It warns about both the arguments and the keyword.
 std::string script_words(Findings& findings, Statement line) {
   static const std::vector<std::string> other = {"interval", "timeout", "weight", "fall", "rise", "user", "init_fail"};
   const auto own = line.words.begin() + std::min<std::ptrdiff_t>(2, std::ssize(line.words));
@@ -62,12 +68,13 @@ std::string script_words(Findings& findings, Statement line) {
   return all_words(line);
 }
 
+/// Returns whether `word` is a valid argument of `brd`: `+`, `-` or an IPv4 address.
 bool is_broadcast(const std::string& word) {
   const auto ip = parse_ip(word);
   return word == "+" || word == "-" || (ip && ip->family == Address::Family::v4);
 }
 
-/// `init_file [NUMBER] [overwrite]`, as the tracker writes it.
+/// Converts `init_file [NUMBER] [overwrite]` to the value of the tracker's `init-NAME` parameter.
 std::string first_number(const Statement& line) {
   std::string number = "0", more;
   for (std::size_t i = 1; i < line.words.size(); ++i) {
@@ -77,12 +84,13 @@ std::string first_number(const Statement& line) {
   return number + more;
 }
 
-/// So many looks, one each interval, until so much time has gone by.
+/// Converts a delay to a `fall` or `rise` count: the number of consecutive check results that span at least `time`.
+/// The count is at most 999. `Seconds(1)` is one microsecond, and serves to round the division up.
 int looks_for(Seconds time, Seconds interval) {
   return static_cast<int>(std::min<std::int64_t>((time + interval - Seconds(1)) / interval, 998)) + 1;
 }
 
-/// Words that only a vrrp_track_process has. False: it is another one.
+/// Parses a keyword that is specific to vrrp_track_process. Returns false for any other keyword.
 bool read_process_line(Findings& findings, const Statement& line, Check& check) {
   const auto& word = line.word(0);
   auto& processes = check.processes;
@@ -104,7 +112,7 @@ bool read_process_line(Findings& findings, const Statement& line, Check& check) 
     check.rise = delay();
   else
     return false;
-  // "None at all": how many there must be says nothing then.
+  // `quorum_max 0` means that no process may run, which overrides the default minimum of 1.
   if (processes.most && *processes.most < processes.least) processes.least = *processes.most;
   return true;
 }
@@ -173,6 +181,7 @@ Check read_check(Findings& findings, const Statement& block, CheckKind kind) {
   Check check;
   check.id = {kind, block.word(1)};
   check.at = block.at;
+  // A tracked file has the default weight 1. All other checks default to 0.
   if (kind == CheckKind::file) check.weight.points = 1;
   for (const auto& line : block.block) {
     const auto& word = line.word(0);
@@ -199,7 +208,8 @@ Check read_check(Findings& findings, const Statement& block, CheckKind kind) {
     else if (kind != CheckKind::process || !read_process_line(findings, line, check))
       add_unknown(findings, line, "in a check");
   }
-  // Words behind the name of a process are its arguments; param_match without any means that it has none.
+  // Words after the process name are arguments, so the command line must be compared instead of the name.
+  // param_match without arguments requires a process that has no arguments. Both cases need an exact match.
   const bool has_arguments = check.command.find(' ') != std::string::npos;
   if (kind == CheckKind::process && has_arguments == (check.processes.match == "name")) check.processes.match = "exact";
   if (check.command.empty())
@@ -220,7 +230,7 @@ void read_uses(Findings& findings, const Statement& block, CheckKind kind, std::
     if (line.words.empty()) continue;
     Use use{{kind, line.word(0)}, std::nullopt, line.at};
     if (line.word(1) == "weight") use.weight = read_weight(findings, line, 1);
-    // Several names may share a line.
+    // A line holds one name, optionally followed by a weight. Any other words are ignored with a warning.
     if (line.words.size() == 1 || use.weight) {
       uses.push_back(std::move(use));
       continue;
@@ -238,6 +248,7 @@ bool read_notify(Findings& findings, const Statement& statement, std::vector<Not
                                                   "notify_stop"};
   if (std::find(events.begin(), events.end(), word) == events.end()) return false;
   Notify script{word == "notify" ? "" : word.substr(7), typed(statement.word(1)), statement.word(2), statement.at};
+  // The second argument is a user name. Shell characters in it indicate a command line that was not quoted.
   const auto is_shell = [](char c) { return std::string_view(";&|<>/").find(c) != std::string_view::npos; };
   if (std::any_of(script.user.begin(), script.user.end(), is_shell)) {
     findings.add(Kind::warning, statement.at,
@@ -275,10 +286,12 @@ void read_routes(Findings& findings, const Statement& block, std::vector<Route>&
       else if (route.destination.empty() && (word == "default" || parse_ip(word.substr(0, word.find('/')))))
         route.destination = word;
       else if (word != "no_track") {
+        // Skip an unsupported option and its value. `onlink` has no value.
         if (other.empty()) other = word;
         if (word != "onlink") ++i;
       }
     }
+    // `via inet ADDRESS` and `via inet6 ADDRESS` are not supported. Clearing the destination rejects the route.
     if (route.gateway == "inet" || route.gateway == "inet6") route.destination.clear();
     if (route.destination.empty() || (route.gateway.empty() && route.interface.empty()))
       findings.add(Kind::warning, line.at,

@@ -1,4 +1,5 @@
-// How single words and the smaller blocks are read; values.cpp puts them together.
+// Parsers for single values and the smaller blocks of keepalived.conf. values.cpp calls them to build a Configuration.
+// They are defined in blocks.cpp, messages.cpp and words.cpp, and report problems as findings.
 #pragma once
 
 #include <optional>
@@ -9,45 +10,57 @@
 
 namespace relevo::cli::keepalived {
 
-/// What is known of a word that carries nothing over.
+/// How the import treats a keyword that it does not convert.
 enum class Meaning {
-  unknown,  ///< keepalived does not know it either
+  unknown,  ///< not a keepalived keyword in this context; causes a warning
   silent,   ///< configures keepalived itself or VRRP; one note lists all such keywords of a file
-  told,     ///< `sentence_about` says what is different now
+  told,     ///< changes behavior; causes a note with the text from sentence_about()
 };
+/// Classifies a keyword in `global_defs`.
 [[nodiscard]] Meaning meaning_in_globals(std::string_view word);
+/// Classifies a keyword at the top level of the file.
 [[nodiscard]] Meaning meaning_outside(std::string_view word);
+/// Classifies a keyword in a `vrrp_instance` or `vrrp_sync_group`.
 [[nodiscard]] Meaning meaning_in_instance(std::string_view word);
+/// Returns the text that explains how Relevo differs for this keyword, or an empty string if there is none.
 [[nodiscard]] std::string_view sentence_about(std::string_view word);
-/// `lvs_sync_daemon_inteface`: not known to keepalived, left out.
+/// Adds a warning that an unknown keyword is ignored, and suggests a similar keyword if there is one.
+/// `where` describes the context, such as "in global_defs".
 void add_unknown(Findings& findings, const Statement& statement, std::string_view where);
 
-/// `0.5`, `3`: seconds with fractions.
+/// Parses a number of seconds with an optional fraction, such as `3` or `0.5`.
 [[nodiscard]] std::optional<Seconds> read_seconds(std::string_view text);
-/// A number of this range; a wrong one is told, with what is taken instead.
+/// Parses the first argument as an integer from `low` to `high`.
+/// If the argument is invalid, adds a finding and returns `otherwise`.
 [[nodiscard]] int read_number(Findings& findings, const Statement& statement, int low, int high, int otherwise);
+/// Parses the first argument as seconds. If the argument is invalid, adds a finding and returns `otherwise`.
 [[nodiscard]] Seconds read_time(Findings& findings, const Statement& statement, Seconds otherwise);
-/// Reads `USER [GROUP]` from that word on. Returns `USER` or `USER:GROUP`.
+/// Parses `USER [GROUP]`, starting at word index `from`. Returns `USER` or `USER:GROUP`.
 [[nodiscard]] std::string read_user(Findings& findings, const Statement& statement, std::size_t from);
-/// `weight N [reverse]`, from that word on.
+/// Parses `weight N [reverse]`, where `from` is the index of the word `weight`. An invalid weight counts as 0.
 [[nodiscard]] Weight read_weight(Findings& findings, const Statement& statement, std::size_t from);
 
+/// Parses a `vrrp_script`, `vrrp_track_process` or `track_file` definition.
 [[nodiscard]] Check read_check(Findings& findings, const Statement& block, CheckKind kind);
-/// track_script, track_process, track_file, track_interface. Nothing for another block.
+/// Returns the kind of check for `track_script`, `track_process`, `track_file` or `track_interface`.
+/// Returns nothing for any other keyword.
 [[nodiscard]] std::optional<CheckKind> tracked_kind(std::string_view word);
+/// Appends the entries of a `track_*` block to `uses`.
 void read_uses(Findings& findings, const Statement& block, CheckKind kind, std::vector<Use>& uses);
-/// The words of global_defs about mail and pipes; false: it is another one.
+/// Parses a `global_defs` keyword for mail or notification FIFOs. Returns false for any other keyword.
 [[nodiscard]] bool read_messages(const Statement& statement, Configuration& configuration);
-/// `smtp_alert`, which may be followed by a word for yes or no.
+/// Returns the value of a flag with an optional boolean argument, such as `smtp_alert`. The default is true.
 [[nodiscard]] bool is_yes(const Statement& statement);
-/// virtual_rules: what to do instead.
+/// Adds a warning for each entry of `virtual_rules`, which is not imported. The warning describes a replacement.
 void tell_rules(Findings& findings, const Statement& block);
-/// interface_up_down_delays
+/// Parses `interface_up_down_delays` into the debounce delays of each interface.
 void read_patience(Findings& findings, const Statement& block, std::map<std::string, Patience>& patience);
-/// notify, notify_master ...; false: it is another word.
+/// Parses `notify`, `notify_master`, `notify_backup`, `notify_fault` or `notify_stop`, and appends the script.
+/// Returns false for any other keyword.
 [[nodiscard]] bool read_notify(Findings& findings, const Statement& statement, std::vector<Notify>& scripts);
-/// Those that cannot be carried over are told.
+/// Appends the entries of `virtual_routes` or `static_routes`. Adds a warning for each route that cannot be imported.
 void read_routes(Findings& findings, const Statement& block, std::vector<Route>& routes);
+/// Appends the entries of `virtual_ipaddress` or `virtual_ipaddress_excluded`. Warns about unsupported options.
 void read_addresses(Findings& findings, const Statement& block, std::vector<VirtualAddress>& addresses);
 
 }  // namespace relevo::cli::keepalived

@@ -1,4 +1,5 @@
-// See carry_out.hpp. Whatever goes wrong on the way, the user is told what has changed and how to go back.
+// Applies an import to the cluster: runs the preflight checks, stops keepalived, commits the resources and verifies
+// that they start. After a failure, the error states what has changed and how to recover.
 #include "cli/keepalived/carry_out.hpp"
 
 #include <algorithm>
@@ -27,8 +28,11 @@
 namespace relevo::cli::keepalived {
 namespace {
 
-/// The checks have to answer before an address has a place, and the first server that has done so is not always the
-/// best: nothing may move for so many looks. Gives those that nobody holds.
+/// Waits until all resources are active and their placement is unchanged for `calm_enough` consecutive polls.
+/// Gives up after about 15 s. Returns the resources that are not active on any node.
+///
+/// An address starts only after a tracker has published a score. The first node to publish is not always the
+/// preferred one, so the first placement may not be final.
 std::vector<std::string> wait_until_held(access::Session& session, const std::vector<std::string>& resources,
                                          int calm_enough) {
   constexpr int tries = 150;
@@ -54,6 +58,7 @@ Status send(access::Session& session, std::vector<cib::Operation> operations) {
   return session.commit(std::move(operations), manner);
 }
 
+/// Returns the names of the nodes that report a running keepalived.
 std::vector<std::string> with_keepalived(const Plan& plan, const Reports& reports) {
   std::vector<std::string> out;
   for (const auto& [node, report] : reports) {
@@ -64,7 +69,7 @@ std::vector<std::string> with_keepalived(const Plan& plan, const Reports& report
   return out;
 }
 
-/// An address that two servers had has no holder.
+/// Returns the node on which keepalived holds each instance. An instance that several nodes hold is omitted.
 Holders holders_in(const Reports& reports) {
   Holders holders{{}, WallTime{std::time(nullptr)}};
   std::set<std::string> twice;
@@ -75,8 +80,9 @@ Holders holders_in(const Reports& reports) {
   return holders;
 }
 
-/// What speaks against ending keepalived.
+/// Returns an error if keepalived cannot be stopped safely, because an address or a service could be lost.
 Status may_take_over(const Plan& plan, const Reports& reports) {
+  // Load balancing is configured, but balancing_part() produced no configuration for the cluster to run.
   for (const auto& server : plan.servers)
     if (const auto& balancing = server.configuration.load_balancing;
         balancing && server.configuration.balancing.empty())
@@ -106,7 +112,7 @@ Status may_take_over(const Plan& plan, const Reports& reports) {
   return {};
 }
 
-/// Whether each server that is there has said how it stands for an address, or why it must not have it.
+/// Returns whether each online candidate has published either a score for the service or the reason why it has none.
 bool have_all_answered(const cib::Document& document, const Plan& plan, const Reports& reports,
                        const Service& service) {
   const auto id = plain_name(service.name);
@@ -120,17 +126,21 @@ bool have_all_answered(const cib::Document& document, const Plan& plan, const Re
   });
 }
 
-/// The servers look before an address has a place, else the first one to answer would have it, and keep it with
-/// nopreempt. Errors: no server may have an address.
+/// Configures the tracker without the addresses, and waits for the nodes to publish their scores.
+/// Errors: no node is eligible for one of the services, or the cluster cannot be read or changed.
+///
+/// The scores must exist before the addresses do. Otherwise the first node to publish would get an address, and with
+/// nopreempt it would keep it.
 Status let_servers_look(access::Session& session, const Plan& plan, const Reports& reports, Extent extent) {
   constexpr int tries = 150, tries_for_others = 50;
-  // What they said of an earlier instance of that name would pass for their answer.
+  // A stale score from an earlier instance of the same name would be mistaken for a new result.
   for (const auto& service : plan.services)
     if (const auto id = plain_name(service.name); !vip::is_imported(session.document(), id))
       withdraw(session, worth::attribute_of(id));
   auto checks = take_over(session.document(), plan, extent);
   if (!checks.operations.empty())
     if (const auto sent = send(session, std::move(checks.operations)); !sent) return sent;
+  // Wait up to 15 s in total. Once every service has an eligible node, wait at most 5 s for the remaining nodes.
   std::string missing;
   for (int i = 0, waited = 0; i < tries && waited < tries_for_others; ++i) {
     if (const auto read = session.refresh(); !read) return read;
@@ -149,9 +159,11 @@ Status let_servers_look(access::Session& session, const Plan& plan, const Report
   return missing.empty() ? Status{} : fail("no server may have {}: its checks fail", missing);
 }
 
-/// Up to the moment when nobody has the addresses.
+/// Waits for the scores and then stops keepalived on all nodes. On success, no node holds the addresses.
+/// If either step fails, the imported resources are removed.
 Status end_keepalived(access::Session& session, Scouts& scouts, const Plan& plan, const Reports& reports) {
   if (const auto ready = let_servers_look(session, plan, reports, Extent::silent_checks); !ready) {
+    // Importing an empty plan removes the tracker and every other imported resource.
     if (session.refresh()) (void)send(session, take_over(session.document(), make_plan({}, false)).operations);
     return fail(ready.error().kind, "{}. Nothing was taken over, and keepalived goes on", ready.error().message);
   }
@@ -167,7 +179,8 @@ Status verify_take_over(access::Session& session, const Plan& plan, const std::v
   return servers.empty() ? Status{} : fail("load balancing has not started on {}", join(servers, ", "));
 }
 
-/// Where none of these servers runs keepalived: a new address that somebody has all the same. Empty: there is none.
+/// Returns a new address of the plan at which another host already responds, with the responder in parentheses.
+/// Returns an empty string if there is none. The result is meaningful only if no node runs keepalived.
 std::string taken_address(access::Session& session, const Plan& plan) {
   std::set<std::string> known;
   for (const auto& shared : vip::addresses_in(session)) known.insert(shared.address);
@@ -180,6 +193,7 @@ std::string taken_address(access::Session& session, const Plan& plan) {
   return {};
 }
 
+/// Prints the error, and with --json also the plan. Returns the exit code.
 int end_with(const Error& error, const Plan& plan, const Wishes& wishes) {
   if (wishes.as_json) print_json(plan_json(plan, false));
   return print_error(error);
@@ -195,8 +209,10 @@ int finish(const Plan& plan, const Wishes& wishes, bool changed, const std::stri
   return exit_ok;
 }
 
-/// When the addresses have their places: the change concerns only how soon a failure is noticed. Gives whether there
-/// was something to do.
+/// Adjusts the heartbeat timers in cluster.conf to the plan's advert_int. Returns whether the file was changed.
+///
+/// The timers affect only how quickly a failure is detected. They are therefore set after the addresses have started,
+/// and an error is only a warning.
 bool follow_speed(const Plan& plan) {
   const auto done = set_pace(wanted_pace(plan.services));
   if (!done) print_warning("the servers look after each other as often as before: " + done.error().message);
@@ -212,6 +228,7 @@ int carry_out(access::Session& session, Plan plan, const Wishes& wishes) {
     const bool changed = session.live() && follow_speed(plan);
     return finish(plan, wishes, changed, changed ? "Done." : nothing);
   }
+  // A CIB file has no nodes to check, so the change is written directly.
   if (!session.live()) {
     const auto done = send(session, std::move(wanted.operations));
     return done ? finish(plan, wishes, true, "Done.") : print_error(done.error());
@@ -225,12 +242,14 @@ int carry_out(access::Session& session, Plan plan, const Wishes& wishes) {
                     plan, wishes);
   const bool is_first = !verbs::id_exists(session.document(), worth::import_tracker);
   const bool is_new = has_new_address(session.document(), plan);
-  std::vector<std::string> ended;
+  std::vector<std::string> ended;  // the nodes on which keepalived was running
   Reports before;
+  // Once keepalived has been stopped, every failure must roll back, or no node would hold the addresses.
   const auto give_back = [&](Scouts& scouts, const Error& cause) {
     return end_with(ended.empty() ? cause : roll_back(session, scouts, before, cause), plan, wishes);
   };
   {
+    // The destructor removes the temporary preflight resource at the end of this block.
     Scouts scouts(session, plan);
     const auto reports = scouts.look();
     if (!reports) return end_with(reports.error(), plan, wishes);
@@ -266,8 +285,9 @@ int carry_out(access::Session& session, Plan plan, const Wishes& wishes) {
       if (const auto done = end_keepalived(session, scouts, plan, *reports); !done)
         return end_with(done.error(), plan, wishes);
     } else if (has_new_address(session.document(), plan)) {
-      (void)let_servers_look(session, plan, *reports, Extent::checks);  // that nobody has it is told below
+      (void)let_servers_look(session, plan, *reports, Extent::checks);  // an address without a node is reported below
     }
+    // Compute the change again, because the preflight results have changed both the plan and the CIB.
     if (const auto read = session.refresh(); !read) return give_back(scouts, read.error());
     wanted = take_over(session.document(), plan, Extent::all, ended.empty() ? Holders{} : holders_in(*reports));
     if (wanted.operations.empty() && ended.empty()) {
@@ -277,7 +297,8 @@ int carry_out(access::Session& session, Plan plan, const Wishes& wishes) {
     if (!wanted.operations.empty())
       if (const auto done = send(session, std::move(wanted.operations)); !done) return give_back(scouts, done.error());
   }
-  // Servers that start do not keep an address yet: whoever reads 'Done' may rely on nopreempt.
+  // During its first 3 s, a tracker lets a preferred node take an address even with nopreempt. Wait longer in that
+  // case, so that nopreempt is in effect when the command returns. The counts are polls of 100 ms.
   const bool stays = std::any_of(plan.services.begin(), plan.services.end(),
                                  [](const Service& one) { return one.candidates.front().nopreempt; });
   constexpr int moment = 14, until_kept = 32;
@@ -287,14 +308,14 @@ int carry_out(access::Session& session, Plan plan, const Wishes& wishes) {
         fmt::format("nobody has {} yet. A check that must hold fails on every server, or is slow: try the "
                     "commands above by hand",
                     id));
-  // An IPv6 address takes a second longer than the others of its group.
+  // An IPv6 address takes about one second longer to start than the other members of its group.
   constexpr Duration longest_start = std::chrono::seconds(10);
   (void)session.client().wait_idle(longest_start);
   if (const auto holds = wishes.take_over ? verify_take_over(session, plan, wanted.resources) : Status{}; !holds) {
     Scouts scouts(session, plan);
     return give_back(scouts, holds.error());
   }
-  // The addresses have their places: where keepalived had them counts no more.
+  // The addresses have started, so remove the temporary constraints that kept them on their previous nodes.
   if (!ended.empty() && session.refresh())
     if (auto last = take_over(session.document(), plan); !last.operations.empty())
       (void)send(session, std::move(last.operations));

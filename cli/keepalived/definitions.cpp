@@ -1,3 +1,4 @@
+// Expands the variables, sequences and lists of keepalived.conf.
 // Source: keepalived.conf(5), "Parameter substitution", "Sequence blocks", "List blocks".
 #include "cli/keepalived/definitions.hpp"
 
@@ -10,6 +11,7 @@
 namespace relevo::cli::keepalived {
 namespace {
 
+// These limits bound the work for recursive definitions and very long sequences.
 constexpr std::size_t longest_line = 64U << 10;
 constexpr std::size_t most_replacements = 1000;
 constexpr std::size_t most_rounds = 65'536;
@@ -21,13 +23,14 @@ std::size_t name_end(std::string_view text, std::size_t from) {
   return from;
 }
 
-/// A name found in a line: `$NAME` before a blank or the end, or `${NAME}`.
+/// A variable reference: `${NAME}`, or `$NAME` followed by white space or the end of the line.
 struct Found {
-  std::size_t end = 0;
+  std::size_t end = 0;  ///< the index just past the reference
   std::string_view name;
   std::string_view arguments;
 };
 
+/// Parses the variable reference that starts with the `$` at index `dollar`. Returns nothing if there is none.
 std::optional<Found> find_name(std::string_view text, std::size_t dollar) {
   const bool braced = dollar + 1 < text.size() && text[dollar + 1] == '{';
   const auto begin = dollar + (braced ? 2 : 1);
@@ -43,7 +46,7 @@ std::optional<Found> find_name(std::string_view text, std::size_t dollar) {
   return Found{end, name, {}};
 }
 
-/// A number as sequences have it: decimal, or hexadecimal behind 0x, with a sign.
+/// Parses a number in a sequence: decimal, or hexadecimal with the prefix `0x`, with an optional minus sign.
 std::optional<std::int64_t> sequence_number(std::string_view text) {
   const bool is_negative = !text.empty() && text[0] == '-';
   if (is_negative) text.remove_prefix(1);
@@ -70,12 +73,14 @@ std::vector<std::string> arguments_of(std::string_view text) {
   return parts;
 }
 
-/// `{a, b}` or `a`.
+/// Returns the elements of a tuple such as `{a, b}`. Text without braces is a tuple of one element.
 std::vector<std::string> tuple_of(std::string_view text) {
   if (text.size() < 2 || text.front() != '{' || text.back() != '}') return {std::string(text)};
   return arguments_of(text.substr(1, text.size() - 2));
 }
 
+/// Fills `repetition` from the arguments of `~SEQ(name, [start, [step,]] end)`.
+/// `is_hex` selects hexadecimal output, for `~SEQx`.
 Status fill_sequence(Repetition& repetition, const std::vector<std::string>& arguments, bool is_hex) {
   std::vector<std::int64_t> numbers;
   for (std::size_t i = 1; i < arguments.size(); ++i) {
@@ -129,7 +134,7 @@ Result<std::string> Definitions::replaced(std::string line) const {
     }
     const auto text = value->second;
     line.replace(at, found->end - at, text);
-    // Values are looked through again, so a name may stand for itself.
+    // The inserted value is scanned again, so a recursive definition would expand forever without these limits.
     if (++replacements > most_replacements || line.size() > longest_line)
       return fail(ErrorKind::invalid, "the names in this line stand for each other, or for too much text");
   }

@@ -1,4 +1,4 @@
-// `$NAME=text` and what stands for it later; the sequences and lists that repeat a line.
+// The macro features of keepalived.conf: variables (`$NAME=text`), and the sequences and lists that repeat a line.
 #pragma once
 
 #include <map>
@@ -11,28 +11,30 @@
 
 namespace relevo::cli::keepalived {
 
+/// The variables that have been defined so far.
 class Definitions {
  public:
   void set(const std::string& name, std::string value) { values_[name] = std::move(value); }
-  /// Takes a line `$NAME=text`. False: it is something else.
+  /// Stores the definition if `line` has the form `$NAME=text`. Returns false for any other line.
   bool take(std::string_view line);
-  /// The value, when the line is nothing but a name that stands for several lines.
+  /// Returns the variable's value if `line` consists of a single reference to a multi-line variable.
   [[nodiscard]] std::optional<std::string> lines_for(std::string_view line) const;
-  /// The line with values in the place of names. Unknown names stay as they are.
-  /// Errors: a name that stands for itself, and values that only a running keepalived has.
+  /// Returns the line with its variables expanded. References to undefined variables are left unchanged.
+  /// Errors: a recursive or oversized expansion; `_RANDOM` or `_ENV`, which only a running keepalived can expand.
   [[nodiscard]] Result<std::string> replaced(std::string line) const;
 
  private:
   std::map<std::string, std::string, std::less<>> values_;
 };
 
-/// `~SEQ(...)` or `~LST(...)` in front of a line: the names and, for each round, their values.
+/// A line that starts with `~SEQ(...)`, `~SEQx(...)` or `~LST(...)`.
 struct Repetition {
-  std::vector<std::string> names;
-  std::vector<std::vector<std::string>> rounds;
-  std::string rest;
+  std::vector<std::string> names;                ///< the loop variables
+  std::vector<std::vector<std::string>> rounds;  ///< the values of those variables in each iteration
+  std::string rest;                              ///< the text to repeat
 };
-/// Nothing when the line begins with neither. Errors: words that cannot be read, more than 65,536 rounds.
+/// Parses a repeated line. Returns nothing if the line does not start with a sequence or a list.
+/// Errors: invalid syntax, or a sequence of more than 65,536 iterations.
 [[nodiscard]] Result<std::optional<Repetition>> read_repetition(std::string_view line);
 
 }  // namespace relevo::cli::keepalived

@@ -1,4 +1,4 @@
-// Keeps findings, and puts them in order.
+// Collects, sorts and formats the diagnostics of the keepalived import.
 #include "cli/keepalived/finding.hpp"
 
 #include <fmt/format.h>

@@ -1,4 +1,4 @@
-// What is said to a user about his files, each with the place that it is about.
+// Diagnostics (findings) about the imported files. Each has a severity, a source location and a message.
 #pragma once
 
 #include <compare>
@@ -8,22 +8,24 @@
 
 namespace relevo::cli::keepalived {
 
+/// A source location.
 struct Place {
   std::string file;
-  std::size_t line = 0;  ///< from 1; 0 = the whole file
+  std::size_t line = 0;  ///< starts at 1; 0 refers to the whole file
   auto operator<=>(const Place&) const = default;
 };
-/// `05.conf:18`.
+/// Formats a location as `FILE:LINE`, or as `FILE` if it has no line.
 [[nodiscard]] std::string to_string(const Place& place);
 
-/// Text of a file as a terminal may have it: control characters become `?`.
+/// Makes text from a file safe to print on a terminal. Tabs become spaces, and other control characters become `?`.
 [[nodiscard]] std::string visible(std::string text);
 
+/// One diagnostic.
 struct Finding {
   enum class Kind {
-    error,    ///< nothing can be made of these files until it is mended
-    warning,  ///< something that the user counts on never worked, or will not
-    note,     ///< works, and differently from before
+    error,    ///< the files cannot be imported until this is corrected
+    warning,  ///< a setting never worked in keepalived, or will not work in Relevo
+    note,     ///< a setting works, but differently from keepalived
   };
   Kind kind = Kind::note;
   Place at;
@@ -31,12 +33,13 @@ struct Finding {
   auto operator<=>(const Finding&) const = default;
 };
 
-/// After `most` findings only the first error is still kept: a wrong file of a megabyte is no report.
+/// A list of findings with a size limit, so that a large invalid file does not flood the output.
+/// Once the list holds `most` findings, it accepts only the first error.
 class Findings {
  public:
   void add(Finding::Kind kind, const Place& at, std::string text);
   void add(const Findings& others);
-  /// Sorted by place, each only once.
+  /// Returns the findings sorted by location, without duplicates.
   [[nodiscard]] std::vector<Finding> list() const;
   [[nodiscard]] bool has_errors() const { return has_errors_; }
 

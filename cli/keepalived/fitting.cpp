@@ -1,4 +1,5 @@
-// A plan meets the servers: what their reports change in it, and what there is to say about that.
+// Adapts an import plan to the results of the preflight checks on the nodes, and creates the warnings about them.
+// The functions are declared in scouting.hpp.
 #include <algorithm>
 #include <set>
 
@@ -11,6 +12,7 @@ namespace {
 
 using Warnings = std::vector<Finding>;
 
+/// Returns the message for a result code in a preflight report.
 std::string trouble_text(const std::string& result) {
   if (result == "missing") return "its program is not there";
   if (result == "barred") return "its program may not be executed: chmod +x";
@@ -22,9 +24,11 @@ void warn(Warnings& news, const Place& at, std::string text) {
   news.push_back({Finding::Kind::warning, at, std::move(text)});
 }
 
+/// Replaces each interface that the node lacks by the interface that is on the subnet of the address, if there is one.
 void fit_interfaces(Server& server, const Report& report, Warnings& news) {
   for (const auto& [what, result] : report.troubles) {
     if (!what.starts_with("nic:")) continue;
+    // The entry is `nic:MISSING=REPLACEMENT.`. The final dot keeps the value non-empty if there is no replacement.
     const auto old = what.substr(4), other = result.substr(0, result.size() - 1);
     const auto replace = [&](std::string& name) {
       if (name == old && !other.empty()) name = other;
@@ -46,7 +50,7 @@ void fit_interfaces(Server& server, const Report& report, Warnings& news) {
   }
 }
 
-/// Root runs what others may change: whoever that is can do all that root can.
+/// Warns if root runs a program that other users can modify, because those users could gain root privileges.
 void tell_open(const Server& server, const Report& report, const std::string& name, const Place& at, Warnings& news) {
   if (const auto path = report.troubles.find("open:" + name); path != report.troubles.end())
     warn(
@@ -56,6 +60,7 @@ void tell_open(const Server& server, const Report& report, const std::string& na
                     server.name, path->second));
 }
 
+/// Adds warnings for the notify scripts that cannot run on the node or that other users can modify.
 void tell_scripts(const Plan& plan, const Server& server, const Report& report, Warnings& news) {
   const auto tell = [&](const std::string& listener, const std::vector<Notify>& scripts) {
     for (const auto& script : scripts) {
@@ -73,6 +78,7 @@ void tell_scripts(const Plan& plan, const Server& server, const Report& report, 
     }
 }
 
+/// Returns the location of a check's definition in the first file that has one.
 Place check_at(const Plan& plan, const CheckId& id) {
   for (const auto& server : plan.servers)
     if (const auto found = server.configuration.checks.find(id); found != server.configuration.checks.end())
@@ -80,7 +86,8 @@ Place check_at(const Plan& plan, const CheckId& id) {
   return {};
 }
 
-/// Checks that are to succeed. With `is_deciding` only those that forbid the address when they fail.
+/// Returns the checks that are expected to pass, which excludes reversed checks. Interface checks are also excluded.
+/// With `is_deciding`, returns only the checks of weight 0, whose failure makes a node ineligible for the address.
 std::set<CheckId> wanted_checks(const Plan& plan, bool is_deciding) {
   std::set<CheckId> out;
   for (const auto& service : plan.services)
@@ -113,7 +120,7 @@ std::string forbidden_program(const Plan& plan, const Reports& reports) {
 
 Plan fitted(Plan plan, const Reports& reports, Warnings& news) {
   const auto wanted = wanted_checks(plan, false), deciding = wanted_checks(plan, true);
-  std::map<CheckId, std::vector<std::string>> well, unwell;
+  std::map<CheckId, std::vector<std::string>> well, unwell;  // the nodes on which each check passes or fails
   for (const auto& server : plan.servers) {
     const auto report = reports.find(node_of(plan, server.name));
     if (report == reports.end()) continue;
@@ -122,6 +129,7 @@ Plan fitted(Plan plan, const Reports& reports, Warnings& news) {
       const bool is_well = trouble == report->second.troubles.end();
       (is_well ? well : unwell)[id].push_back(server.name);
       tell_open(server, report->second, tracker_name(id), check.at, news);
+      // The failure of a reversed or unused check is no problem. A check that cannot run always gets a warning.
       if (!is_well && (wanted.contains(id) || trouble->second != "fails"))
         warn(news, check.at, fmt::format("{} on {}: {}", id.name, server.name, trouble_text(trouble->second)));
     }
@@ -138,6 +146,8 @@ Plan fitted(Plan plan, const Reports& reports, Warnings& news) {
   for (auto& server : servers) {
     const auto report = reports.find(server.node.empty() ? server.name : server.node);
     if (report != reports.end()) fit_interfaces(server, report->second, news);
+    // A check of weight 0 that fails on all nodes would leave the address without an eligible node. Such a check is
+    // ignored on each node until it has passed there once.
     for (auto& [id, check] : server.configuration.checks)
       check.sleeps = deciding.contains(id) && unwell.contains(id) && !well.contains(id);
   }
@@ -148,6 +158,7 @@ Plan fitted(Plan plan, const Reports& reports, Warnings& news) {
           fmt::format("{} fails on every server, and would take the address from all of them. It counts on a server as "
                       "soon as it has been well there once",
                       id.name));
+  // The services were derived from the configurations before these changes, so build the plan again.
   auto out = make_plan(std::move(servers), plan.checks_decide, plan.was_quick);
   out.joins = std::move(plan.joins);
   for (const auto& finding : news) out.findings.add(finding.kind, finding.at, finding.text);

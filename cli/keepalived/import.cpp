@@ -1,4 +1,5 @@
-// Reads the files, prints, and sends the change; what they mean is decided in the other files of this folder.
+// The command `relevo import keepalived`: reads the files, matches them to nodes and prints the plan.
+// It creates a cluster if there is none, and passes the plan to carry_out().
 #include "cli/keepalived/import.hpp"
 
 #include <glob.h>
@@ -35,7 +36,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// Only plain files: reading a pipe or a device would never end.
+/// Reads a configuration file. Accepts only regular files, because reading a pipe or a device might never finish.
 Result<SourceFile> read_source(const std::string& path) {
   std::error_code problem;
   if (!fs::exists(path, problem)) return fail(ErrorKind::not_found, "there is no file {}", path);
@@ -45,6 +46,7 @@ Result<SourceFile> read_source(const std::string& path) {
   return SourceFile{path, std::move(*text)};
 }
 
+/// Reads the files that match the `include` pattern `name`. A relative pattern starts in the directory of `from`.
 Result<std::vector<SourceFile>> read_included_files(const std::string& name, const std::string& from) {
   // Only the included name is a pattern. The directory of the including file may contain any character.
   std::string directory;
@@ -69,24 +71,29 @@ Result<std::vector<SourceFile>> read_included_files(const std::string& name, con
   return files;
 }
 
+/// Returns the local host name without its domain.
 std::string this_host() {
   const auto whole = vip::host_name();
   return whole.substr(0, whole.find('.'));
 }
 
+/// One file argument of the command.
 struct Given {
-  std::string server;  ///< empty: not said
+  std::string server;  ///< the node name; empty if the argument has none
   std::string path;
 };
 
-/// `nodo1=FILE`, or only the file.
+/// Parses `NODE=FILE` or `FILE`. An `=` after a slash is part of the path.
 Given read_given(const std::string& word) {
   const auto equals = word.find('=');
   if (equals == std::string::npos || equals == 0 || word.find('/') < equals) return {"", word};
   return {word.substr(0, equals), word.substr(equals + 1)};
 }
 
-/// Names for the servers that were given none: what they call themselves, else what their files are called.
+/// Names the nodes that have no name yet, for use when there is no cluster to match the files against.
+///
+/// With `is_this_host`, the file belongs to the local host. Otherwise the function uses the first of these that gives
+/// unique names: the router_id, the file name without its extension, the full path.
 Status name_servers(std::vector<Server>& servers, bool is_this_host) {
   const auto are_different = [&servers](auto name_of) {
     std::set<std::string> names;
@@ -115,7 +122,7 @@ Status name_servers(std::vector<Server>& servers, bool is_this_host) {
   return {};
 }
 
-/// The servers of the cluster, with their own addresses.
+/// Returns the cluster nodes. For a live cluster, each node has its addresses from cluster.conf.
 std::vector<Host> hosts_of(const access::Session& session) {
   std::vector<Host> hosts;
   const auto config = cluster::check_config(io::find_root(""));
@@ -128,7 +135,7 @@ std::vector<Host> hosts_of(const access::Session& session) {
   return hosts;
 }
 
-/// This server begins, on the network that an address of the plan belongs to.
+/// Creates a one-node cluster on this host, on the network of the first virtual IP that is in a local subnet.
 Status begin(const Plan& plan) {
   if (::geteuid() != 0) return fail(ErrorKind::permission, "only root may do that here");
   const auto host = this_host();
@@ -141,6 +148,7 @@ Status begin(const Plan& plan) {
                 "relevo import keepalived {}={} ...",
                 host, plan.servers.front().configuration.file);
   Status begun = fail(ErrorKind::not_found, "there is no address in these files");
+  // not_found means that no local subnet contains the address, so the next address is tried.
   for (const auto& service : plan.services)
     for (const auto& address : service.addresses)
       if (const auto ip = parse_ip(address.ip); ip && !begun && begun.error().kind == ErrorKind::not_found)
@@ -148,7 +156,7 @@ Status begin(const Plan& plan) {
   return begun;
 }
 
-/// Servers of the plan that do not share addresses with this one yet.
+/// Returns the nodes of the plan that have not joined the cluster yet.
 std::vector<std::string> missing_servers(const access::Session& session, const Plan& plan) {
   std::vector<std::string> out;
   const auto known = verbs::node_names(session.document());
@@ -157,7 +165,7 @@ std::vector<std::string> missing_servers(const access::Session& session, const P
   return out;
 }
 
-/// Nodes that have part in the plan's addresses by an earlier import, and no file now.
+/// Returns the nodes that publish a score for one of the plan's services but have no file in this import.
 std::vector<std::string> forgotten_servers(const access::Session& session, const Plan& plan) {
   std::vector<std::string> out;
   for (const auto& service : plan.services)
@@ -168,7 +176,7 @@ std::vector<std::string> forgotten_servers(const access::Session& session, const
   return out;
 }
 
-/// A line for each server that has not joined yet, to be typed there.
+/// Creates a `relevo vip join` command for each of these nodes. Returns the commands by node name.
 Result<std::map<std::string, std::string>> invitations(const std::vector<std::string>& servers) {
   std::map<std::string, std::string> out;
   for (const auto& server : servers) {
@@ -179,6 +187,7 @@ Result<std::map<std::string, std::string>> invitations(const std::vector<std::st
   return out;
 }
 
+/// Prints a join command for each of these nodes, and the ports that must be open.
 void invite(const std::vector<std::string>& servers, bool takes_over) {
   const auto lines = invitations(servers);
   if (!lines) return (void)hosts::print_errors(lines.error());
@@ -189,7 +198,7 @@ void invite(const std::vector<std::string>& servers, bool takes_over) {
   if (takes_over) say("Then type this import again: until then keepalived goes on, and nothing is taken over.");
 }
 
-/// With those that have not joined yet. Gives the exit code.
+/// Applies the plan, and prints join commands for the nodes that are not in the cluster yet. Returns the exit code.
 int bring_over(access::Session& session, Plan plan, const Wishes& wishes) {
   const auto missing = session.live() ? missing_servers(session, plan) : std::vector<std::string>();
   if (!missing.empty() && wishes.as_json) {
@@ -197,7 +206,8 @@ int bring_over(access::Session& session, Plan plan, const Wishes& wishes) {
     if (!lines) return hosts::print_errors(lines.error());
     plan.joins = std::move(*lines);
   }
-  // Their keepalived would take the addresses when that of this server ends.
+  // A takeover must wait until all nodes have joined. Otherwise keepalived on a missing node would claim the
+  // addresses as soon as it stops here.
   const bool waits = !missing.empty() && wishes.take_over;
   if (waits && wishes.as_json) return finish(plan, wishes, false, "");
   const int code = waits ? exit_ok : carry_out(session, std::move(plan), wishes);
@@ -229,6 +239,7 @@ int import_keepalived(const std::vector<std::string>& args) {
     servers.push_back({given.server, read_server(given.path, host)});
   }
   auto session = access::Session::open(wishes.place);
+  // True if this host has no cluster yet, or if an earlier attempt to create one was interrupted.
   const bool is_new =
       (session ? session->live() && vip::has_begun() : session.error().kind == ErrorKind::not_connected) &&
       vip::needs_setup();
@@ -250,6 +261,7 @@ int import_keepalived(const std::vector<std::string>& args) {
     if (const auto begun = begin(plan); !begun) return hosts::print_errors(begun.error());
     session = access::Session::open(wishes.place);
     if (!session) return print_error(session.error());
+    // The node names were only guessed so far. Match the files to the new cluster and build the plan again.
     if (const auto owned = find_owners(plan.servers, hosts_of(*session), session->snapshot().local_node); !owned)
       return print_usage_error(owned.error().message);
     plan = make_plan(std::move(plan.servers), wishes.checks_decide);
@@ -257,14 +269,15 @@ int import_keepalived(const std::vector<std::string>& args) {
   if (!session && session.error().kind == ErrorKind::permission && ::geteuid() != 0)
     return print_error({"only root may do that here", ErrorKind::permission});
   if (!session) return print_error(session.error());
-  // Who types this on each server with its own file means them all.
+  // A user might run the import on each node with only that node's file. Each run would make the other nodes
+  // ineligible for the addresses, so refuse it.
   if (const auto others = forgotten_servers(*session, plan); words.size() == 1 && !others.empty())
     return print_error(
         {fmt::format("{} shares these addresses, too, and would not any more: nothing was changed", others[0]),
          ErrorKind::invalid},
         "give the files of all servers in one import, on one of them");
   const int code = bring_over(*session, std::move(plan), wishes);
-  // Who was refused has changed nothing, and may join another server yet.
+  // If the import failed and the new cluster is empty, destroy it so that this host can still join another cluster.
   if (is_new && code != exit_ok && session->refresh() && verbs::resource_ids(session->document()).empty()) vip::undo();
   return code;
 }
@@ -275,7 +288,7 @@ Configuration read_server(const std::string& path, const std::string& host) {
   const auto file = read_source(path);
   if (file) {
     auto text = read_text(*file, host, read_included_files);
-    // A failed copy leaves an empty file. Importing it would take every address from that server.
+    // A failed copy leaves an empty file. Importing it would remove every address from that node.
     if (text.statements.empty() && !text.findings.has_errors())
       text.findings.add(Finding::Kind::error, {path, 0},
                         "the file is empty or contains no configuration. Copy it again, or leave this server out");

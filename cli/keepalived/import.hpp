@@ -1,4 +1,4 @@
-// `relevo import keepalived`: takes over what the files of keepalived say.
+// The command `relevo import keepalived`, which converts keepalived.conf files to cluster resources.
 #pragma once
 
 #include <string>
@@ -8,10 +8,11 @@
 
 namespace relevo::cli::keepalived {
 
-/// One file a server, with all that it includes. `host` may be empty: then lines for single servers are an error.
+/// Reads the keepalived.conf of one node, with all included files. Problems are recorded in the result's findings.
+/// `host` selects the `@name` lines. If it is empty, such lines are errors.
 [[nodiscard]] Configuration read_server(const std::string& path, const std::string& host);
 
-/// The verb `import`; its first word says from where.
+/// Runs `relevo import`. The first argument names the source format. Returns the exit code.
 int import_main(const std::vector<std::string>& args);
 
 }  // namespace relevo::cli::keepalived

@@ -1,4 +1,5 @@
-// See interfaces.hpp.
+// Replaces keepalived's VMAC and IPVLAN interfaces by their parents, and assigns zones to addresses that are on
+// several interfaces.
 #include "cli/keepalived/interfaces.hpp"
 
 #include <fmt/format.h>
@@ -24,6 +25,7 @@ ParentInterfaces parent_interfaces(const Configuration& configuration) {
       parents[*instance.virtual_interface] = instance.interface;
       continue;
     }
+    // The default name is PREFIX.VRID. An IPv6 instance can also have the name PREFIX6.VRID.
     const bool is_ipv6 = !instance.addresses.empty() && instance.addresses.front().ip.find(':') != std::string::npos;
     parents.try_emplace(fmt::format("{}.{}", configuration.vmac_prefix, instance.router_id), instance.interface);
     if (is_ipv6) parents[fmt::format("{}6.{}", configuration.vmac_prefix, instance.router_id)] = instance.interface;
@@ -48,7 +50,7 @@ void warn_about_command(Findings& findings, const ParentInterfaces& parents, con
   }
 }
 
-/// One interface on which a server has a given IP address.
+/// One interface on which a node has a given IP address.
 struct Occurrence {
   std::string interface;
   int router_id = 0;
@@ -56,9 +58,9 @@ struct Occurrence {
 };
 using Occurrences = std::vector<Occurrence>;
 
-/// Pairs a server's occurrences with those of the reference server, whose interface names become the zones.
+/// Pairs a node's occurrences with those of the reference node, whose interface names become the zones.
 ///
-/// Interface names can differ between servers, so the virtual router ID counts first, then the name, then the order.
+/// Interface names can differ between nodes, so the virtual router ID counts first, then the name, then the order.
 void match_zones(Occurrences& own, const Occurrences& reference) {
   std::set<std::string> taken;
   for (const auto& [needs_router, needs_name] : {std::pair{true, true}, {true, false}, {false, true}, {false, false}})
@@ -112,7 +114,7 @@ void replace_virtual_interfaces(Configuration& configuration) {
 }
 
 void assign_zones(std::vector<Server>& servers) {
-  std::map<std::string, std::map<std::size_t, Occurrences>> by_ip;  // and by server
+  std::map<std::string, std::map<std::size_t, Occurrences>> by_ip;  // keyed by IP address, then by node index
   for (std::size_t i = 0; i < servers.size(); ++i)
     for (auto& instance : servers[i].configuration.instances)
       for (auto& address : instance.addresses) {
@@ -123,6 +125,7 @@ void assign_zones(std::vector<Server>& servers) {
         same->lines.push_back(&address);
       }
   for (auto& [ip, by_server] : by_ip) {
+    // The reference is the node that has the address on the most interfaces.
     const auto reference =
         std::ranges::max_element(by_server, {}, [](const auto& entry) { return entry.second.size(); })->second;
     if (reference.size() < 2) continue;

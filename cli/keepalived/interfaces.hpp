@@ -17,7 +17,7 @@ namespace relevo::cli::keepalived {
 /// keepalived deletes these interfaces when it stops.
 void replace_virtual_interfaces(Configuration& configuration);
 
-/// Sets VirtualAddress::zone for each IP address that a server has on more than one interface.
+/// Sets VirtualAddress::zone for each IP address that a node has on more than one interface.
 void assign_zones(std::vector<Server>& servers);
 
 }  // namespace relevo::cli::keepalived

@@ -1,4 +1,5 @@
-// What becomes of an address when something fails, and what in the files keeps it from moving.
+// Simulates node and check failures to predict which node would hold each virtual IP.
+// Also warns about weights that cannot cause a failover, and about settings that differ between the files.
 #include <algorithm>
 #include <map>
 #include <set>
@@ -10,9 +11,9 @@ namespace relevo::cli::keepalived {
 namespace {
 
 using Kind = Finding::Kind;
-using Troubles = std::vector<Trouble>;
+using Troubles = std::vector<Trouble>;  ///< one entry for each candidate of a service
 
-/// What speaks against the server: the check fails, or with `reverse` it does not; a number stands in a tracked file.
+/// Puts a check into its unhealthy state: failed, or passing if it is reversed. A tracked file gets the value 1.
 void make_fail(Trouble& trouble, const Part& part) {
   if (part.check.kind == CheckKind::file)
     trouble.numbers[part.check.name] = 1;
@@ -22,7 +23,7 @@ void make_fail(Trouble& trouble, const Part& part) {
     trouble.failed.insert(part.check);
 }
 
-/// Nothing speaks against any server.
+/// Returns the baseline in which all nodes are healthy. Reversed checks fail in it, and tracked files contain 0.
 Troubles all_well(const Service& service) {
   Troubles out(service.candidates.size());
   for (std::size_t i = 0; i < out.size(); ++i)
@@ -31,6 +32,7 @@ Troubles all_well(const Service& service) {
   return out;
 }
 
+/// Describes the event that make_fail() simulates, such as `chk_http fails on node1`.
 std::string event_of(const Part& part, const std::string& server) {
   if (part.check.kind == CheckKind::file) return fmt::format("{} says 1 on {}", describe(part.check), server);
   const bool is_interface = part.check.kind == CheckKind::interface;
@@ -38,7 +40,7 @@ std::string event_of(const Part& part, const std::string& server) {
   return fmt::format("{} {} on {}", describe(part.check), what, server);
 }
 
-/// The best priority among the others that may hold the address.
+/// Returns the highest priority among the eligible nodes other than `holder`, or nothing if there is no such node.
 std::optional<int> best_other(const Service& service, const Troubles& troubles, std::size_t holder) {
   std::optional<int> best;
   for (std::size_t i = 0; i < service.candidates.size(); ++i) {
@@ -48,17 +50,18 @@ std::optional<int> best_other(const Service& service, const Troubles& troubles, 
   return best;
 }
 
-/// A number in a file that counts by its weight: it neither fails nor holds.
+/// Returns whether the check is a weighted tracked file. Such a check has a value instead of a pass or fail result.
 bool is_number(const Part& part) { return part.check.kind == CheckKind::file && part.weight.points != 0; }
 
-/// What follows when a check fails on the server that has the address.
+/// The result of a check failure on the node that holds the address.
 struct Failure {
-  std::optional<std::size_t> next;
-  int priority = 0;            ///< that the server is left with
-  std::optional<int> against;  ///< the best of the others
+  std::optional<std::size_t> next;  ///< the candidate that holds the address afterwards
+  int priority = 0;                 ///< the remaining priority of the node on which the check fails
+  std::optional<int> against;       ///< the highest priority among the other eligible nodes
 };
 
-/// Checks with equal weights have equal consequences: of thousands only a few are worked out.
+/// Simulates check failures on one holder, and caches the results.
+/// Checks of the same kind with the same weights have the same effect, so thousands of checks need few simulations.
 class Failures {
  public:
   Failures(const Service& service, Troubles troubles, std::size_t holder, bool checks_decide)
@@ -87,18 +90,19 @@ class Failures {
   std::map<std::pair<CheckKind, Weights>, Failure> known_;
 };
 
-/// A check with points that fails on the holder without any effect.
+/// A weighted check whose failure on the holder does not cause a failover.
 struct Idle {
   std::size_t holder = 0;
   const Part* part = nullptr;
-  int stays_with = 0;
-  int against = 0;
+  int stays_with = 0;  ///< the holder's priority after the failure
+  int against = 0;     ///< the highest priority among the other eligible nodes
 };
 
+/// Returns the checks whose failure leaves the address on its node although another node is eligible.
 std::vector<Idle> idle_checks(const Service& service, bool checks_decide) {
   std::vector<Idle> out;
   auto troubles = all_well(service);
-  // The holder, then who follows when it is down, and so on while there is somebody left to take over.
+  // Test the preferred node, then its successor after it goes down, and so on while a node remains to take over.
   for (std::size_t left = service.candidates.size(); left > 1; --left) {
     const auto holder = next_holder(service.candidates, troubles, std::nullopt, checks_decide);
     if (!holder) break;
@@ -114,7 +118,8 @@ std::vector<Idle> idle_checks(const Service& service, bool checks_decide) {
   return out;
 }
 
-/// The weight, in tens, that lowers the holder below the next server.
+/// Returns advice on how to make the check cause a failover.
+/// The suggested weight is the smallest multiple of 10 that puts the holder below the node with the next priority.
 std::string way_to_move(const Service& service, const Idle& idle) {
   const auto& holder = service.candidates[idle.holder];
   if (holder.base == 255) return "priority 255 ignores all weights: write 254 or less, or take --checks-decide";
@@ -126,6 +131,7 @@ std::string way_to_move(const Service& service, const Idle& idle) {
                                    : fmt::format("To move it: weight -{} on all servers, or --checks-decide", weight);
 }
 
+/// Adds one warning for each check whose failure does not cause a failover.
 void judge_checks(const Service& service, bool checks_decide, Findings& findings) {
   std::map<CheckId, std::vector<Idle>> by_check;
   for (const auto& idle : idle_checks(service, checks_decide)) by_check[idle.part->check].push_back(idle);
@@ -142,7 +148,7 @@ void judge_checks(const Service& service, bool checks_decide, Findings& findings
   }
 }
 
-/// Settings that keepalived compares between servers: with a difference each of them held the address.
+/// Warns about VRRP settings that must match on all nodes. If they differed, each keepalived held the address.
 void judge_differences(const Service& service, Findings& findings) {
   const auto& first = *service.instances.front().front();
   for (std::size_t i = 1; i < service.instances.size(); ++i) {
@@ -160,6 +166,7 @@ void judge_differences(const Service& service, Findings& findings) {
   }
 }
 
+/// Adds a note if the service's advert_int makes the import shorten the heartbeat interval.
 void judge_speed(const Service& service, Findings& findings) {
   if (const auto pace = wanted_pace({service}))
     findings.add(Kind::note, service.instances.front().front()->at,
@@ -168,6 +175,7 @@ void judge_speed(const Service& service, Findings& findings) {
                              service.name, pace->count()));
 }
 
+/// Reports a service without addresses, duplicate addresses, and addresses that only some files contain.
 void judge_addresses(const Service& service, Findings& findings) {
   if (service.addresses.empty())
     findings.add(

@@ -1,4 +1,4 @@
-// How people hear of events besides scripts: mail and named pipes. And two blocks that stand for themselves.
+// Parses the settings for mail and notification FIFOs, and the blocks virtual_rules and interface_up_down_delays.
 // Source: keepalived.conf(5), "Global definitions", "Interface up/down transition delays", "VRRP instance(s)".
 #include "cli/keepalived/blocks.hpp"
 #include "common/base/text.hpp"

@@ -1,4 +1,4 @@
-// See outcome.hpp.
+// Verifies that the imported resources have started, and rolls a failed takeover back to keepalived.
 #include "cli/keepalived/outcome.hpp"
 
 #include <fmt/format.h>
@@ -15,6 +15,7 @@
 namespace relevo::cli::keepalived {
 namespace {
 
+/// Returns an error unless the primitive is active, has not failed and has no pending operation.
 Status check_started(const view::ClusterView& cluster, const std::string& id) {
   const auto is_started = [&id](const view::ResourceLine& line) {
     return line.id == id && !line.nodes.empty() && !line.failed && line.pending.empty();
@@ -40,6 +41,7 @@ Status check_all_started(access::Session& session, const std::vector<std::string
   return {};
 }
 
+/// Removes the resources of this import and of all earlier imports, and waits until they have stopped.
 Status remove_imported_resources(access::Session& session) {
   if (auto read = session.refresh(); !read) return read;
   access::Manner manner;

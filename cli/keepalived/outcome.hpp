@@ -1,4 +1,4 @@
-// Checks that a take-over has worked, and gives the addresses back to keepalived if it has not.
+// Checks that a takeover has worked, and returns the addresses to keepalived if it has not.
 #pragma once
 
 #include <string>
@@ -13,7 +13,7 @@ namespace relevo::cli::keepalived {
 /// Errors: one is not started in time. The message names it, with the agent's reason if there is one.
 Status verify_started(access::Session& session, const std::vector<std::string>& resources);
 
-/// Removes the imported resources, and starts keepalived again on each node where `before` says that it ran.
+/// Removes the imported resources, and starts keepalived again on each node on which it ran according to `before`.
 /// Returns `cause`, extended by the result and by what the administrator must do next.
 [[nodiscard]] Error roll_back(access::Session& session, Scouts& scouts, const Reports& before, const Error& cause);
 

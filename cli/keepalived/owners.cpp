@@ -1,4 +1,4 @@
-// See owners.hpp: the first that fits counts.
+// Matches keepalived.conf files to cluster nodes by name, source address, router_id or path.
 #include "cli/keepalived/owners.hpp"
 
 #include <algorithm>
@@ -11,13 +11,15 @@ namespace {
 
 std::string short_name(const std::string& name) { return name.substr(0, name.find('.')); }
 
+/// Returns whether an instance has one of the host's addresses as its unicast_src_ip or mcast_src_ip.
 bool is_source(const Configuration& configuration, const Host& host) {
   return std::any_of(configuration.instances.begin(), configuration.instances.end(), [&host](const Instance& instance) {
     return std::find(host.addresses.begin(), host.addresses.end(), instance.source) != host.addresses.end();
   });
 }
 
-/// `configs/nodo1/keepalived.conf`, `keepalived-nodo1.conf`; not nodo1 in nodo12.
+/// Returns whether the path contains `name` as a whole word.
+/// `node1` matches `configs/node1/keepalived.conf` and `keepalived-node1.conf`, but not `node12.conf`.
 bool is_in_path(const std::string& path, const std::string& name) {
   const auto is_part = [](char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0; };
   for (auto at = path.find(name); at != std::string::npos; at = path.find(name, at + 1)) {
@@ -27,6 +29,7 @@ bool is_in_path(const std::string& path, const std::string& name) {
   return false;
 }
 
+/// Returns the name of the host to which the file belongs, or an empty string. The first criterion that matches wins.
 std::string owner_of(const Server& server, const std::vector<Host>& hosts) {
   const auto first = [&hosts](auto fits) {
     const auto found = std::find_if(hosts.begin(), hosts.end(), fits);
@@ -58,7 +61,7 @@ Status find_owners(std::vector<Server>& servers, const std::vector<Host>& hosts,
   for (auto& server : servers) {
     auto owner = owner_of(server, hosts);
     if (owner.empty() && server.name.empty() && servers.size() == 1) owner = this_host;
-    // One that is to join later: it has the others' domain.
+    // With more files than nodes, an unknown name is a node that will join later. Assume that it has the same domain.
     if (owner.empty() && !server.name.empty() && hosts.size() < servers.size() && !hosts.empty()) {
       const auto dot = hosts.front().name.find('.');
       const bool has_domain = server.name.find('.') != std::string::npos || dot == std::string::npos;
@@ -73,6 +76,7 @@ Status find_owners(std::vector<Server>& servers, const std::vector<Host>& hosts,
       if (host.name == owner && !host.addresses.empty())
         server.address = parse_ip(host.addresses.front()).value_or(Address{});
   }
+  // Messages use the short names if those are unique.
   std::set<std::string> short_names;
   for (const auto& server : servers) short_names.insert(short_name(server.node));
   if (short_names.size() == servers.size())

@@ -1,4 +1,4 @@
-// Whose file is whose, when the servers are known.
+// Determines to which cluster node each imported keepalived.conf belongs.
 #pragma once
 
 #include <string>
@@ -9,14 +9,18 @@
 
 namespace relevo::cli::keepalived {
 
+/// A cluster node and its own IP addresses.
 struct Host {
   std::string name;
   std::vector<std::string> addresses;
 };
 
-/// Gives each server the name of a host: what was said, an own address in the file, router_id, the path; a single file
-/// is that of `this_host`. With more files than hosts, the names that no host has are of servers that will join.
-/// Errors: invalid, with the line to type.
+/// Matches each file to a host, and sets `name`, `node` and `address` of its Server.
+///
+/// A name from the command line decides if there is one. Otherwise the criteria are, in order: a source address in
+/// the file, the router_id, and the path. A single file that matches no host belongs to `this_host`.
+/// If there are more files than hosts, an unknown name refers to a node that will join later.
+/// Errors: invalid. The message shows a command line that names the nodes explicitly.
 [[nodiscard]] Status find_owners(std::vector<Server>& servers, const std::vector<Host>& hosts,
                                  const std::string& this_host);
 

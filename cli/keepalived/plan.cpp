@@ -1,4 +1,5 @@
-// One paragraph for each address, then what is worth knowing about the files.
+// Builds the import plan and renders it as text or JSON. The text has one paragraph for each service, followed by
+// the static routes and the findings.
 #include "cli/keepalived/plan.hpp"
 
 #include <algorithm>
@@ -14,8 +15,9 @@
 namespace relevo::cli::keepalived {
 namespace {
 
-constexpr std::size_t most_shown = 6;  ///< addresses in a line
+constexpr std::size_t most_shown = 6;  ///< the maximum number of addresses listed for one service
 
+/// Formats a duration as seconds without trailing zeros, such as `2` or `0.5`.
 std::string seconds_text(Seconds time) {
   auto text = fmt::format("{}.{:06}", time.count() / 1'000'000, time.count() % 1'000'000);
   text.erase(text.find_last_not_of('0') + 1);
@@ -28,26 +30,28 @@ std::string address_text(const VirtualAddress& address) {
   return fmt::format("{}/{}{}", address.ip, address.prefix, on);
 }
 
+/// Describes how a check with this weight affects the priority or the eligibility of a node.
 std::string effect_text(const Weight& weight) {
   if (weight.points == 0) return weight.reverse ? "must fail for a server to hold the address" : "must hold";
   const int points = weight.reverse ? -weight.points : weight.points;
   return fmt::format("{:+} points while it {}", points, weight.points > 0 ? "is well" : "fails");
 }
 
-/// `process haproxy`, `at least 2 processes haproxy`, `2 to 5 processes haproxy`.
+/// Describes a process check: `process haproxy`, `at least 2 processes haproxy` or `2 to 5 processes haproxy`.
 std::string process_text(const Check& check) {
   const auto& [match, least, most] = check.processes;
   if (most) return fmt::format("{} to {} processes {}", least, *most, check.command);
   return least == 1 ? "process " + check.command : fmt::format("at least {} processes {}", least, check.command);
 }
 
-/// The checks of a service, each once, with what it looks at.
+/// The description of one check for the output.
 struct ShownCheck {
   std::string name;
-  std::string looks_at;
-  std::string effect;
+  std::string looks_at;  ///< the command, process or file that is tested
+  std::string effect;    ///< the effect on the priority
 };
 
+/// Describes each check of a service once, as the first node that uses it defines it. Omits interface checks.
 std::vector<ShownCheck> checks_of(const Plan& plan, const Service& service) {
   std::map<CheckId, ShownCheck> all;
   for (const auto& candidate : service.candidates) {
@@ -81,6 +85,7 @@ std::string holder_text(const Outcome& outcome) {
   return fmt::format("stays on {}{}", outcome.holder, outcome.reason.empty() ? "" : " (" + outcome.reason + ")");
 }
 
+/// Appends the paragraph for one service: its addresses, routes, priorities, checks, scripts and failover scenarios.
 void add_service(std::vector<std::string>& lines, const Plan& plan, const Service& service) {
   std::vector<std::string> addresses, servers;
   for (const auto& address : service.addresses)
@@ -123,7 +128,7 @@ void add_service(std::vector<std::string>& lines, const Plan& plan, const Servic
   lines.emplace_back();
 }
 
-/// Routes that servers always have, each with those that have it.
+/// Appends one line for each static route, with the nodes that have it.
 void add_fixed_routes(std::vector<std::string>& lines, const Plan& plan) {
   std::map<std::string, std::string> servers;
   for (const auto& server : plan.servers)

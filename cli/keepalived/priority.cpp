@@ -1,3 +1,4 @@
+// Computes effective priorities and scores from check results, and selects the node that holds an address.
 // Source: keepalived.conf(5), the weights of track_script, track_file, track_process and track_interface.
 #include "cli/keepalived/priority.hpp"
 
@@ -9,14 +10,19 @@ namespace relevo::cli::keepalived {
 namespace {
 
 constexpr int healthy = worth::healthy;
-constexpr int owner = 255;
+constexpr int owner = 255;  ///< the priority of the VRRP address owner, which weights do not change
 
+/// The effect of one check on a node.
 struct Points {
-  std::int64_t sum = 0;
+  std::int64_t sum = 0;  ///< the amount that is added to the priority
   bool may_hold = true;
-  bool is_hurt = false;
+  bool is_hurt = false;  ///< a weighted check is in its unhealthy state
 };
 
+/// Returns the effect of a tracked file that contains `number`.
+///
+/// With weight 0, any value other than 0 makes the node ineligible, and `reverse` inverts that. With another weight,
+/// the value is multiplied by the weight, and a product of -254 or less makes the node ineligible.
 Points points_of_file(const Part& part, std::int64_t number) {
   if (part.weight.points == 0) return {0, (number == 0) != part.weight.reverse, false};
   const auto limited = std::clamp<std::int64_t>(number, -1'000'000, 1'000'000);
@@ -32,7 +38,7 @@ Points points_of(const Part& part, const Trouble& trouble) {
   const bool is_good = !trouble.failed.contains(part.check);
   const auto [points, reverse] = part.weight;
   if (points == 0) return {0, is_good != reverse, false};
-  // A positive weight counts while all is well, a negative one while it is not.
+  // A positive weight applies while the check passes, and a negative weight applies while it fails.
   const bool counts = is_good == (points > 0);
   return {counts ? (reverse ? -points : points) : 0, true, is_good == reverse};
 }
@@ -71,6 +77,7 @@ std::optional<std::size_t> next_holder(const std::vector<Candidate>& candidates,
   for (std::size_t i = 0; i < candidates.size(); ++i) {
     const auto number = published(candidates[i], troubles[i], checks_decide);
     if (!number) continue;
+    // The current holder also gets the resource-stickiness that the import configures.
     const int stays = holder != i ? 0 : static_cast<int>(worth::stickiness(candidates[i].nopreempt && !checks_decide));
     const int value = *number + stays;
     if (best && (value < best_value || (value == best_value && !wins_draw(candidates[i], candidates[*best])))) continue;

@@ -1,4 +1,5 @@
-// keepalived's arithmetic of priorities, and who holds an address by it.
+// A model of keepalived's priority calculation and of the resulting placement. The import uses it to predict which
+// node holds an address. In the running cluster, the tracker computes the scores.
 #pragma once
 
 #include <cstdint>
@@ -13,44 +14,49 @@
 
 namespace relevo::cli::keepalived {
 
-/// One check as it counts for one address on one server.
+/// A check with the weight that it has for one service on one node.
 struct Part {
   CheckId check;
   Weight weight;
-  Place at;  ///< where it is used
+  Place at;  ///< the line that refers to the check
 };
 
-/// A server that may hold the address.
+/// A node that is configured to hold a service.
 struct Candidate {
   std::string server;
-  int base = 100;  ///< 255: ignores all weights
+  int base = 100;  ///< the configured priority; 255 is not changed by weights
   bool nopreempt = false;
-  Address source;  ///< decides between equals at the start
+  Address source;  ///< the node's own address, which breaks ties for an unassigned service
   std::vector<Part> parts;
 };
 
-/// What is wrong on one server.
+/// The simulated failures of one node.
 struct Trouble {
   bool is_down = false;
   std::set<CheckId> failed;
-  std::map<std::string, std::int64_t> numbers;  ///< in tracked files; others say 0
+  std::map<std::string, std::int64_t> numbers;  ///< the values of tracked files by check name; the default is 0
 };
 
+/// The eligibility and the effective priority of a node.
 struct Standing {
   bool may_hold = true;
   int priority = 0;
-  bool is_hurt = false;  ///< a check with points is in its worse state
+  bool is_hurt = false;  ///< a weighted check is in its unhealthy state
 };
+/// Applies the check results in `trouble` to the candidate's configured priority.
+/// The effective priority is limited to the range 1 to 254, unless the configured priority is 255.
 [[nodiscard]] Standing standing(const Candidate& candidate, const Trouble& trouble);
 
-/// The number that is published for the server: the highest holds the address. Nothing: it must not.
-/// `checks_decide`: a failed check outweighs every priority.
+/// Returns the score that the tracker would publish for the node, or nothing if the node is ineligible.
+/// The node with the highest score holds the address. With `checks_decide`, a failed check outweighs every priority.
 [[nodiscard]] std::optional<int> published(const Candidate& candidate, const Trouble& trouble, bool checks_decide);
 
-/// Which of two equal servers gets an address that neither has: that with the greater address of its own.
+/// Returns whether `one` wins a tie against `other` for an address that neither holds.
+/// The node with the higher IP address wins. If the addresses are equal, the node whose name sorts first wins.
 [[nodiscard]] bool wins_draw(const Candidate& one, const Candidate& other);
 
-/// Position of the server that holds the address, when `holder` had it before. `troubles` are as many as candidates.
+/// Returns the index of the candidate that holds the address next, or nothing if no candidate is eligible.
+/// `holder` is the index of the current holder. `troubles` must have one entry for each candidate.
 [[nodiscard]] std::optional<std::size_t> next_holder(const std::vector<Candidate>& candidates,
                                                      const std::vector<Trouble>& troubles,
                                                      std::optional<std::size_t> holder, bool checks_decide);

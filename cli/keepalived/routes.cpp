@@ -1,4 +1,5 @@
-// See routes.hpp. The agent is ocf:heartbeat:Route, of the package resource-agents.
+// Converts virtual_routes and static_routes to ocf:heartbeat:Route resources.
+// That agent is part of the resource-agents package.
 #include "cli/keepalived/routes.hpp"
 
 #include <algorithm>
@@ -17,7 +18,7 @@ namespace {
 using vip::element;
 using vip::id_of;
 
-/// What the agent of each route is told on each server.
+/// Agent parameters, keyed by resource ID and then by node.
 using Routes = std::map<std::string, std::map<std::string, verbs::Pairs>>;
 
 verbs::Pairs parameters_of(const Route& route) {
@@ -27,12 +28,13 @@ verbs::Pairs parameters_of(const Route& route) {
                                     {"source", route.source},
                                     {"table", route.table}})
     if (!value.empty()) pairs.emplace_back(name, value);
-  // The agent reads the family from the destination, and a word has none.
+  // The agent derives the address family from the destination, which is not possible for `default`.
   if (route.destination == "default")
     pairs.emplace_back("family", route.gateway.find(':') == std::string::npos ? "ip4" : "ip6");
   return pairs;
 }
 
+/// Creates or updates the Route primitive `id` in a group or clone.
 void set_route(verbs::Draft& draft, pugi::xml_node parent, const std::string& id,
                const std::map<std::string, verbs::Pairs>& by_server, const verbs::Pairs& meta) {
   auto primitive = element(parent, "primitive", id);
@@ -69,7 +71,8 @@ std::vector<std::string> add_routes(verbs::Draft& draft, pugi::xml_node group, c
       for (const auto& route : instance->routes) {
         auto& by_server =
             routes[plain_name(fmt::format("{}-to-{}{}", plain_name(service.name), route.destination, route.table))];
-        // One that only some files have moves everywhere, as such an address does.
+        // A route that only some files contain applies to all candidates, as an address does. A node's own
+        // definition takes precedence.
         for (const auto& other : service.candidates)
           by_server.try_emplace(node_of(plan, other.server), parameters_of(route));
         by_server[node_of(plan, service.candidates[i].server)] = parameters_of(route);

@@ -1,4 +1,4 @@
-// Routes as parts of the configuration: those that move with the addresses, and those that a server always has.
+// Configures the imported routes: virtual routes, which move with the addresses, and static routes, which do not.
 #pragma once
 
 #include <map>
@@ -11,16 +11,19 @@
 
 namespace relevo::cli::keepalived {
 
-/// `virtual_routes`: behind the addresses in their group. Gives the ids.
+/// Creates or updates a member of `group` for each of the service's `virtual_routes`. New members are appended, so
+/// they start after the addresses. Returns the resource IDs.
 std::vector<std::string> add_routes(verbs::Draft& draft, pugi::xml_node group, const Plan& plan,
                                     const Service& service);
-/// A clone runs on these servers. On others it is nobody's business, also where the same thing is there for another
-/// reason.
+/// Restricts a clone to the nodes in `by_server`, and removes its other location constraints.
+/// With `resource-discovery=exclusive`, other nodes are not probed. An identical route or service that exists there
+/// for another reason is therefore not stopped.
 void set_servers(verbs::Draft& draft, const std::string& clone, const std::map<std::string, verbs::Pairs>& by_server);
-/// `static_routes`: each on the servers whose files have it. Those of an earlier import that no file has any more go.
+/// Configures a clone for each entry of `static_routes`, on the nodes whose files contain it.
+/// Removes the static routes of earlier imports that are no longer in any file.
 void set_fixed_routes(verbs::Draft& draft, const Plan& plan);
 
-/// `10.8.0.0/16 via 172.31.0.1`, for people.
+/// Formats a route for messages, such as `10.8.0.0/16 via 172.31.0.1 on eth0`.
 [[nodiscard]] std::string route_text(const Route& route);
 
 }  // namespace relevo::cli::keepalived

@@ -1,4 +1,5 @@
-// See scouting.hpp. The agent's side: agents/ocf/resource.d/relevo/tracker/scout.cpp.
+// Runs the preflight checks on all nodes, and stops or restarts keepalived, by means of a temporary clone.
+// The agent's part is in agents/ocf/resource.d/relevo/tracker/scout.cpp.
 #include "cli/keepalived/scouting.hpp"
 
 #include <algorithm>
@@ -23,14 +24,14 @@ using vip::element;
 using vip::id_of;
 
 constexpr const char* scout_prefix = "vip-scout-";
-constexpr const char* answer_name = "vip-scout";
+constexpr const char* answer_name = "vip-scout";  ///< the node attribute that holds a node's report
 constexpr Duration longest_end = std::chrono::seconds(60);
 
 volatile std::sig_atomic_t was_interrupted = 0;
 
 std::string scout_id(const std::string& word, bool ends) { return scout_prefix + word + (ends ? "-end" : ""); }
 
-/// Also what an import left behind that was killed.
+/// Removes all temporary clones, including any that a killed import has left behind.
 void remove_all(verbs::Draft& draft) {
   std::vector<std::string> old;
   for (const auto& resource : draft.section("resources").children("clone"))
@@ -60,12 +61,14 @@ Report read_report(const std::string& text) {
 
 Scouts::Scouts(access::Session& session, const Plan& plan)
     : session_(session), word_(std::to_string(std::time(nullptr))) {
+  // Nodes without a file also report, because keepalived may be running on them.
   for (const auto& node : verbs::node_names(session.document())) by_server_[node];
   for (const auto& server : plan.servers) {
     auto& pairs = by_server_[node_of(plan, server.name)] = tracker_parameters(plan, server.name);
     if (server.configuration.script_security) pairs.emplace_back("secure", "yes");
   }
   for (auto& [node, pairs] : by_server_) pairs.emplace_back("scout", word_);
+  // Catch Ctrl-C so that the destructor runs and removes the temporary clone.
   was_interrupted = 0;
   interrupted_before_ = std::signal(SIGINT, [](int) { was_interrupted = 1; });
 }
@@ -96,6 +99,7 @@ Status Scouts::send_out(bool ends) {
   auto clone = element(draft.section("resources"), "clone", id + "-clone");
   auto primitive = element(clone, "primitive", id);
   vip::set_primitive(primitive, "relevo", "tracker");
+  // An interval of 0 turns the monitor operation into the probe, and the agent does its work in the probe.
   auto look = primitive.child("operations").child("op");
   xml::set_attribute(look, "interval", "0");
   xml::set_attribute(look, "timeout", "60s");
@@ -103,6 +107,8 @@ Status Scouts::send_out(bool ends) {
   if (ends)
     for (auto& [node, pairs] : parameters) pairs.emplace_back("ends", "keepalived");
   vip::set_parameters(draft, primitive, parameters);
+  // The clone never starts. With `ends`, the probe reports it as active while keepalived runs, so the cluster calls
+  // the agent's stop action, which stops keepalived.
   verbs::update_block(draft, clone, "meta_attributes", {{"target-role", "Stopped"}});
   access::Manner manner;
   manner.client = "import";
@@ -133,7 +139,7 @@ Result<Reports> Scouts::look() {
 }
 
 Result<Reports> Scouts::restart_keepalived(const std::vector<std::string>& nodes) {
-  // Under another name, the resource is probed again, and earlier reports are not taken for the answer.
+  // With a new ID, the resource is probed again, and earlier reports are not mistaken for the new ones.
   word_ += "-restart";
   for (auto& [node, pairs] : by_server_) {
     pairs = {{"scout", word_}};

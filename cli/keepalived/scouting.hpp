@@ -1,5 +1,5 @@
-// What the servers themselves say before an import changes anything: whether keepalived runs there, and which checks
-// and scripts work. Asked by a resource that lives for some seconds; see docs/internals/agents.md, "The tracker".
+// Preflight checks for an import. Each node reports whether keepalived runs and which checks and scripts work.
+// A temporary resource (the scout) collects the reports. See docs/internals/agents.md, "The tracker".
 #pragma once
 
 #include <chrono>
@@ -14,56 +14,65 @@
 
 namespace relevo::cli::keepalived {
 
-/// Between two looks at what the servers do.
+/// The interval at which the import polls the cluster state.
 constexpr std::chrono::milliseconds a_moment{100};
 
-/// Takes away what servers have published under a name.
+/// Deletes the transient node attribute `name` on all nodes. Errors are ignored.
 void withdraw(access::Session& session, const std::string& name);
 
-/// One server's answer.
+/// The preflight result of one node.
 struct Report {
   bool runs_keepalived = false;
-  bool starts_keepalived = false;               ///< at the next boot
-  std::set<std::string> holds;                  ///< the instances whose addresses it has
-  std::map<std::string, std::string> troubles;  ///< `check:chk_http` -> `missing`; `nic:eth1` -> `eth0.`
+  bool starts_keepalived = false;  ///< keepalived is enabled at boot
+  std::set<std::string> holds;     ///< the instances that have an address on the node
+  /// Problems, keyed by `KIND:NAME`. For example, `check:chk_http` maps to `missing`, and `nic:eth1` to `eth0.`.
+  /// The kinds are `check`, `script`, `nic` (a missing interface) and `open` (a program that others can modify).
+  std::map<std::string, std::string> troubles;
 };
-/// By node: those that are there.
+/// The reports of the online nodes, by node name.
 using Reports = std::map<std::string, Report>;
 
-/// `check:chk_http=missing nic:eth1=eth0. at-boot`, without the first word.
+/// Parses a report such as `check:chk_http=missing nic:eth1=eth0. at-boot`. `text` excludes the leading request ID.
 [[nodiscard]] Report read_report(const std::string& text);
 
-/// Makes of the plan what is right for these servers: interfaces that they have, and checks that fail everywhere asleep
-/// until they are well for the first time. What there is to say goes to the plan's findings and to `news`.
+/// Returns the plan, adapted to the preflight results.
+///
+/// Missing interfaces are replaced where possible. A check of weight 0 that fails on all nodes is ignored until it
+/// first passes. The resulting findings are added both to the plan and to `news`.
 [[nodiscard]] Plan fitted(Plan plan, const Reports& reports, std::vector<Finding>& news);
-/// What enable_script_security forbids, in words; empty: nothing.
+/// Returns an error message if enable_script_security forbids a check or script, and otherwise an empty string.
 [[nodiscard]] std::string forbidden_program(const Plan& plan, const Reports& reports);
-/// A check or script has no program or no user.
+/// Returns whether a check or script cannot run, because its program is missing or not executable, or because its
+/// user or group does not exist.
 [[nodiscard]] bool has_broken_program(const Report& report);
 
+/// Runs the preflight checks and controls keepalived on all nodes. The object handles SIGINT during its lifetime.
 class Scouts {
  public:
   Scouts(access::Session& session, const Plan& plan);
-  /// Takes back what it made, whatever has happened.
+  /// Removes the temporary clone and the reports from the cluster, and restores the SIGINT handler.
   ~Scouts();
   Scouts(const Scouts&) = delete;
   Scouts& operator=(const Scouts&) = delete;
 
-  /// Errors: timeout, with the server that says nothing; also ended by Ctrl-C.
+  /// Runs the preflight checks and waits about 60 s at most for the reports of all online nodes.
+  /// Errors: timeout, which names a node that did not report; interruption by Ctrl-C.
   Result<Reports> look();
-  /// On all servers, last where the addresses are.
+  /// Stops and disables keepalived on all nodes. The nodes that hold an address stop it last.
   Status end_keepalived();
   /// Starts keepalived on these nodes as it ran before end_keepalived(), and returns new reports.
   Result<Reports> restart_keepalived(const std::vector<std::string>& nodes);
 
  private:
+  /// Replaces the temporary clone by a new one. With `ends`, the clone stops keepalived instead of reporting.
   Status send_out(bool ends);
+  /// Returns the nodes that are online and not pending.
   [[nodiscard]] std::vector<std::string> servers_there() const;
 
   access::Session& session_;
-  std::string word_;  ///< with which the answers to this question begin
-  std::map<std::string, verbs::Pairs> by_server_;
-  void (*interrupted_before_)(int) = nullptr;
+  std::string word_;                               ///< the request ID, with which each report begins
+  std::map<std::string, verbs::Pairs> by_server_;  ///< the agent's parameters for each node
+  void (*interrupted_before_)(int) = nullptr;      ///< the previous SIGINT handler
 };
 
 }  // namespace relevo::cli::keepalived

@@ -1,4 +1,5 @@
-// Instances belong together by a common address, or by the same virtual_router_id and kind of address.
+// Groups the VRRP instances of all nodes into services. Instances belong to one service if they share an address, or
+// if they are on different nodes and have the same virtual_router_id and address family.
 #include "cli/keepalived/services.hpp"
 
 #include <algorithm>
@@ -8,13 +9,14 @@
 namespace relevo::cli::keepalived {
 namespace {
 
-/// What one server moves as a whole.
+/// The instances that fail over together in one node's file: a sync group, or a single instance.
 struct Unit {
   std::size_t server = 0;
   const SyncGroup* group = nullptr;
   std::vector<const Instance*> instances;
 };
 
+/// Returns the units of all nodes. An instance that is in several sync groups counts only for the first of them.
 std::vector<Unit> units_of(const std::vector<Server>& servers) {
   std::vector<Unit> groups, singles;
   for (std::size_t i = 0; i < servers.size(); ++i) {
@@ -34,7 +36,7 @@ std::vector<Unit> units_of(const std::vector<Server>& servers) {
     for (const auto& instance : configuration.instances)
       if (free.contains(instance.name)) singles.push_back({i, nullptr, {&instance}});
   }
-  // A server without the group joins that of the others.
+  // Sync groups come first, so that the instances of a node without the group are merged into the group's service.
   groups.insert(groups.end(), singles.begin(), singles.end());
   return groups;
 }
@@ -44,6 +46,7 @@ bool is_v6(const Instance& instance) {
   return text.find(':') != std::string::npos;
 }
 
+/// Builds a candidate's list of checks, without duplicates.
 class Parts {
  public:
   Parts(Candidate& candidate, const Configuration& configuration)
@@ -53,13 +56,16 @@ class Parts {
     if (known_.emplace(check, weight).second) candidate_.parts.push_back({check, weight, at});
   }
 
+  /// Adds an entry of a track_* block. `user` is the instance that has the entry, or null for a sync group.
+  /// `is_member` is true for an instance in a sync group that does not allow weights on its members.
   void add(const Use& use, const Instance* user, bool is_member) {
     const bool is_interface = use.check.kind == CheckKind::interface;
-    // The own interface is watched anyway, or on purpose not.
+    // add_interfaces() already tracks the instance's own interface, unless dont_track_primary disables that.
     if (is_interface && user != nullptr && use.check.name == user->interface) return;
     const auto found = configuration_.checks.find(use.check);
     if (!is_interface && found == configuration_.checks.end()) return;
     auto weight = use.weight.value_or(is_interface ? Weight{} : found->second.weight);
+    // In such a sync group, a member's weighted check is ignored, and a weighted interface counts with weight 0.
     if (is_member && weight.points != 0) {
       if (!is_interface) return;
       weight = {};
@@ -67,6 +73,7 @@ class Parts {
     add(use.check, weight, use.at);
   }
 
+  /// Adds the implicit checks for the interfaces of the instance and of its addresses.
   void add_interfaces(const Instance& instance) {
     if (instance.watches_interface && !instance.interface.empty())
       add({CheckKind::interface, instance.interface}, {}, instance.at);
@@ -81,6 +88,7 @@ class Parts {
   std::set<std::pair<CheckId, Weight>> known_;
 };
 
+/// Sets a candidate's checks and settings from its node's instances. The priority is their average.
 void fill(Candidate& candidate, const SyncGroup* group, const std::vector<const Instance*>& instances,
           const Server& server) {
   candidate.parts.clear();
@@ -98,6 +106,7 @@ void fill(Candidate& candidate, const SyncGroup* group, const std::vector<const 
   candidate.source = parse_ip(instances.front()->source).value_or(server.address);
 }
 
+/// Merges units into services.
 class Gatherer {
  public:
   explicit Gatherer(const std::vector<Server>& servers) : servers_(servers) {}
@@ -134,7 +143,7 @@ class Gatherer {
       auto& service = services_[i];
       for (std::size_t k = 0; k < service.candidates.size(); ++k)
         fill(service.candidates[k], service.groups[k], service.instances[k], servers_[owners_[i][k]]);
-      // Only the best server's word matters: it is the one that would come back.
+      // Only the nopreempt setting of the node with the highest priority matters, because that node would preempt.
       const auto best = std::max_element(service.candidates.begin(), service.candidates.end(),
                                          [](const Candidate& a, const Candidate& b) { return a.base < b.base; });
       const bool stays = best->nopreempt;
@@ -144,17 +153,19 @@ class Gatherer {
   }
 
  private:
-  using RouterKey = std::pair<int, bool>;
+  using RouterKey = std::pair<int, bool>;  ///< the virtual_router_id, and whether the instance uses IPv6
 
   [[nodiscard]] bool has_server(std::size_t service, std::size_t server) const {
     const auto& owners = owners_[service];
     return std::find(owners.begin(), owners.end(), server) != owners.end();
   }
 
+  /// Returns the index of the existing service to which the unit belongs, if there is one.
   [[nodiscard]] std::optional<std::size_t> find(const Unit& unit) const {
     for (const auto* instance : unit.instances)
       for (const auto& address : instance->addresses)
         if (const auto found = by_address_.find(address.identity()); found != by_address_.end()) return found->second;
+    // One node can use a router ID on several networks, so the ID never merges two units of the same node.
     for (const auto* instance : unit.instances) {
       const auto found = by_router_.find({instance->router_id, is_v6(*instance)});
       if (instance->router_id != 0 && found != by_router_.end() && !has_server(found->second, unit.server))
@@ -172,7 +183,7 @@ class Gatherer {
 
   const std::vector<Server>& servers_;
   std::vector<Service> services_;
-  std::vector<std::vector<std::size_t>> owners_;  ///< the servers of each service's candidates
+  std::vector<std::vector<std::size_t>> owners_;  ///< for each service, the Server index of each candidate
   std::map<std::string, std::size_t> by_address_;
   std::map<RouterKey, std::size_t> by_router_;
 };

@@ -1,4 +1,5 @@
-// The files of several servers together: which instances are the same address, and who may hold it.
+// Combines the files of all nodes into services. A service is a set of virtual IPs that fail over together, with the
+// nodes that can hold it. The functions that analyze a service are defined in judge.cpp.
 #pragma once
 
 #include <string>
@@ -10,44 +11,46 @@
 
 namespace relevo::cli::keepalived {
 
+/// A node and its keepalived configuration.
 struct Server {
-  std::string name;  ///< as people call it
+  std::string name;  ///< the name used in messages
   Configuration configuration;
-  std::string node{};  ///< as the cluster calls it; empty: the same
-  Address address{};   ///< its own, where the cluster knows it
+  std::string node{};  ///< the node name in the cluster; empty means the same as `name`
+  Address address{};   ///< the node's own address, if cluster.conf has it
 };
 
-/// What moves together: the addresses of an instance, or of all members of a sync group.
+/// The addresses that fail over together: those of one instance, or those of all members of a sync group.
 struct Service {
   std::string name;
   Place at;
-  std::vector<VirtualAddress> addresses;                ///< of all servers, each once
-  std::vector<Candidate> candidates;                    ///< in the order of the servers
-  std::vector<std::vector<const Instance*>> instances;  ///< of each candidate; they live in the servers
-  std::vector<const SyncGroup*> groups;                 ///< of each candidate, or null
+  std::vector<VirtualAddress> addresses;                ///< from all files, without duplicates
+  std::vector<Candidate> candidates;                    ///< one for each node whose file has the service
+  std::vector<std::vector<const Instance*>> instances;  ///< for each candidate; they point into its Server
+  std::vector<const SyncGroup*> groups;                 ///< for each candidate; null if it has no sync group
 };
 
-/// Lifetime: the services point into `servers`.
+/// Groups the instances of all nodes into services. The result points into `servers`, which must outlive it.
 [[nodiscard]] std::vector<Service> find_services(const std::vector<Server>& servers);
 
 /// Returns an address of the service as one candidate configures it, or `address` if that file does not have it.
 [[nodiscard]] const VirtualAddress& address_on(const Service& service, std::size_t candidate,
                                                const VirtualAddress& address);
 
-/// One event, and who holds the address then.
+/// A simulated event, and the node that holds the address after it.
 struct Outcome {
   std::string event;
-  std::string holder;  ///< empty: nobody
-  std::string before;  ///< who held it when that happened; empty for "all is well"
-  std::string reason;  ///< the two priorities, where a failed check moves nothing
+  std::string holder;  ///< empty if no node is eligible
+  std::string before;  ///< the holder before the event; empty for the baseline
+  std::string reason;  ///< the two priorities compared, if a failed check causes no failover
 };
-/// All is well; then each server that fails, and each check on the server that holds the address.
+/// Returns the failover scenarios of a service: the healthy baseline, the failure of the node that holds the address,
+/// and the failure of each check on that node.
 [[nodiscard]] std::vector<Outcome> outcomes_of(const Service& service, bool checks_decide);
 
-/// What these files never did, and what differs between them.
+/// Returns findings about settings that never had an effect, and about differences between the files.
 [[nodiscard]] Findings judge(const std::vector<Service>& services, bool checks_decide);
 
-/// `process nginx`, `chk_http`, `interface eth1`, `file x`.
+/// Returns the name of a check for messages: `chk_http`, `process check nginx`, `file check x` or `interface eth1`.
 [[nodiscard]] std::string describe(const CheckId& check);
 
 }  // namespace relevo::cli::keepalived

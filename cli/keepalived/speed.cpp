@@ -1,4 +1,4 @@
-// See speed.hpp.
+// Derives the heartbeat interval from advert_int, and writes it to the totem section of cluster.conf.
 #include "cli/keepalived/speed.hpp"
 
 #include <algorithm>
@@ -13,10 +13,12 @@ namespace {
 
 using std::chrono::milliseconds;
 
+/// Only an advert_int below this value changes the timers.
 constexpr Seconds slowest_quick = milliseconds(300);
-/// The profile's own 4 ms are for machines that do nothing else: on a busy one packets are late by more than that.
+/// The limits of the heartbeat interval. The fast profile's default of 4 ms suits only idle machines, because a busy
+/// machine delays packets by more than that.
 constexpr milliseconds slowest_pace{100}, fastest_pace{10};
-/// Above the lines of an import: without it they are somebody's own.
+/// The comment that precedes the lines written by an import. Timers without it were set by the administrator.
 constexpr const char* mark =
     "    # by 'relevo import keepalived' for advert_int: the next one writes these 3 lines anew";
 
@@ -25,7 +27,7 @@ std::vector<std::string> lines_for(milliseconds pace) {
           fmt::format("    link_timeout: {}", 2 * pace.count())};
 }
 
-/// Takes away what an import has written.
+/// Returns the lines of cluster.conf without those that an import has written.
 std::vector<std::string> others_lines(const std::string& text) {
   auto lines = split(text, '\n');
   const auto own = std::find(lines.begin(), lines.end(), mark);

@@ -1,4 +1,5 @@
-// Files with a small advert_int ask for a quick failover: the servers then look after each other more often.
+// A small advert_int requests a fast failover. The import then shortens the heartbeat interval (the "pace") and the
+// link timeout in cluster.conf.
 #pragma once
 
 #include <optional>
@@ -8,15 +9,15 @@
 
 namespace relevo::cli::keepalived {
 
-/// How often the servers are to hear of each other, where an advert_int is below 0.3 s and such fractions count. None:
-/// as often as usual.
+/// Returns the heartbeat interval for the smallest advert_int, limited to the range 10 to 100 ms.
+/// Returns nothing if no advert_int is below 0.3 s. Only VRRP version 3 allows such values.
 [[nodiscard]] std::optional<std::chrono::milliseconds> wanted_pace(const std::vector<Service>& services);
-/// cluster.conf with this pace, or without the one that an import has written. Times that somebody else has set there
-/// stay, and nothing is added to them.
+/// Returns the cluster.conf `text` with the timers for `pace` in place of those from an earlier import.
+/// Adds no timers if `pace` is empty or if the administrator has set any. The administrator's timers are preserved.
 [[nodiscard]] Result<std::string> with_pace(const std::string& text, std::optional<std::chrono::milliseconds> pace);
-/// On all servers, while they run. Gives whether there was something to do.
+/// Applies with_pace() to cluster.conf on all nodes of the running cluster. Returns whether the file was changed.
 Result<bool> set_pace(std::optional<std::chrono::milliseconds> pace);
-/// Whether an import has made this server quick.
+/// Returns whether the local cluster.conf contains timers that an import has written.
 [[nodiscard]] bool is_sped_up();
 
 }  // namespace relevo::cli::keepalived

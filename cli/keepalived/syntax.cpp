@@ -1,4 +1,5 @@
-// Cuts lines into words and braces, after comments, conditions and names have been dealt with.
+// The parser for keepalived.conf. It removes comments, evaluates `@host` conditions, expands variables and includes,
+// and then splits the lines into words and blocks.
 #include "cli/keepalived/syntax.hpp"
 
 #include <algorithm>
@@ -14,13 +15,13 @@ using Kind = Finding::Kind;
 constexpr std::size_t deepest_block = 32;
 constexpr int deepest_include = 16;
 constexpr std::size_t most_files = 2000;
-constexpr std::size_t most_text = 32U << 20;  ///< with all that names and sequences stand for
-constexpr int most_rewrites = 16;             ///< lines that stand for lines that stand for lines
+constexpr std::size_t most_text = 32U << 20;  ///< in bytes, after the expansion of variables and sequences
+constexpr int most_rewrites = 16;             ///< the maximum nesting depth of line expansions
 constexpr const char* not_filled_in = "a template was not filled in here: give the file that it makes";
 
 bool is_blank(char c) { return c == ' ' || c == '\t' || c == '\r' || c == '\f' || c == '\v'; }
 
-/// The line up to its comment. Only double quotes protect, and a backslash.
+/// Returns the line without its comment. `#` and `!` start a comment, except in double quotes or after a backslash.
 std::string_view without_comment(std::string_view line) {
   bool quoted = false;
   for (std::size_t i = 0; i < line.size(); ++i) {
@@ -34,8 +35,8 @@ std::string_view without_comment(std::string_view line) {
   return line;
 }
 
-/// What template languages leave behind: `{{ x }}`, `{% if %}`, `{$X}`. Go's `{{.State}}` inside of quotes is text for
-/// a program.
+/// Returns whether `text` starts with an unexpanded template placeholder: `{{ x }}`, `{% if %}` or `{$X}`.
+/// In quotes, a Go template such as `{{.State}}` is an argument for a program and does not count.
 bool is_placeholder(std::string_view text, bool quoted) {
   if (text.size() < 3 || text[0] != '{' || (text[1] != '{' && text[1] != '%' && text[1] != '$')) return false;
   if (!quoted) return true;
@@ -44,7 +45,7 @@ bool is_placeholder(std::string_view text, bool quoted) {
          inside.substr(0, inside.find('}')).find(" .") == std::string_view::npos;
 }
 
-/// Replaces placeholders by `?`, so that their braces open nothing. True when there was one.
+/// Replaces each placeholder by `?`, so that its braces do not open a block. Returns whether there was any.
 bool mask_placeholders(std::string& line) {
   bool quoted = false, found = false;
   for (std::size_t i = 0; i < line.size(); ++i) {
@@ -63,7 +64,7 @@ bool mask_placeholders(std::string& line) {
   return found;
 }
 
-/// `<interface>`, also inside of a word.
+/// Returns whether the word contains a placeholder of the form `<interface>`.
 bool has_named_gap(std::string_view word) {
   const auto open = word.find('<'), close = word.find('>', open == std::string_view::npos ? 0 : open);
   if (open == std::string_view::npos || close == std::string_view::npos || close < open + 2) return false;
@@ -77,6 +78,7 @@ bool is_include(const std::string& word) {
   return std::find(all.begin(), all.end(), word) != all.end();
 }
 
+/// Parses the files of one node into a tree of statements.
 class Reader {
  public:
   Reader(std::string host, const Include& include) : host_(std::move(host)), include_(include) { open_ = {&root_}; }
@@ -99,31 +101,32 @@ class Reader {
   const Include& include_;
   Definitions names_;
   Statement root_;
-  std::vector<Statement*> open_;
-  std::vector<std::string> words_;
+  std::vector<Statement*> open_;    ///< the stack of open blocks, starting with root_
+  std::vector<std::string> words_;  ///< the words of the current statement
   std::size_t statements_ = 0;
   std::size_t text_read_ = 0;
   std::size_t files_ = 0;
   int include_depth_ = 0;
-  bool full_ = false;
+  bool full_ = false;  ///< a limit was exceeded, and parsing has stopped
   Text out_;
 };
 
 void Reader::read_file(const SourceFile& file, int depth) {
   if (file.text.size() > largest_file) return error({file.path, 0}, "longer than 1 MiB: this is no keepalived.conf");
   if (file.text.find('\0') != std::string::npos) return error({file.path, 0}, "this is no text");
-  // It would be one line, and one comment if it begins with that.
+  // With CR line endings, the file would be parsed as a single line. A leading comment would then hide all of it.
   if (file.text.find('\n') == std::string::npos && trim(file.text).find('\r') != std::string_view::npos)
     return error({file.path, 0}, "its lines end with a carriage return alone: tr '\\r' '\\n' mends that");
   include_depth_ = depth;
+  // Set keepalived's predefined variables.
   const auto slash = file.path.rfind('/');
   names_.set("_PWD", slash == std::string::npos ? "." : file.path.substr(0, slash));
   names_.set("_INSTANCE", host_);
   names_.set("_HASH", "\\#");
   names_.set("_BANG", "\\!");
   std::string_view text = file.text;
-  if (text.starts_with("\xEF\xBB\xBF")) text.remove_prefix(3);
-  std::string whole;  // a line that goes on behind a backslash
+  if (text.starts_with("\xEF\xBB\xBF")) text.remove_prefix(3);  // the UTF-8 byte order mark
+  std::string whole;                                            // the logical line, including its continuation lines
   Place at{file.path, 0};
   for (std::size_t number = 1; !text.empty() && !full_; ++number) {
     const auto end = std::min(text.find('\n'), text.size());
@@ -139,6 +142,7 @@ void Reader::read_file(const SourceFile& file, int depth) {
     if (goes_on) line = trim(line.substr(0, line.size() - 1));
     whole += line;
     if (goes_on) {
+      // A definition keeps its line breaks, because it can expand to several statements. It may follow an `@host`.
       whole += whole.starts_with('$') || whole.starts_with('@') ? '\n' : ' ';
       continue;
     }
@@ -147,7 +151,8 @@ void Reader::read_file(const SourceFile& file, int depth) {
   }
 }
 
-/// Takes `@name` away. False: the line is for another server.
+/// Evaluates the `@name` or `@^name` condition at the start of the line and removes it.
+/// Returns false if the line does not apply to this host.
 bool Reader::is_for_this_host(std::string_view& line, const Place& at) {
   const bool others = line.starts_with("@^");
   const auto begin = others ? 2U : 1U;
@@ -161,8 +166,9 @@ bool Reader::is_for_this_host(std::string_view& line, const Place& at) {
   return (name == host_.substr(0, host_.find('.'))) != others;
 }
 
-/// False when a few lines stand for more text than anybody writes.
+/// Counts `more` bytes against the limit on expanded text. Returns false once parsing has stopped.
 bool Reader::may_read(std::size_t more, const Place& at) {
+  // The fixed cost for each call also bounds the number of empty lines.
   text_read_ += more + 16;
   if (!full_ && text_read_ > most_text) {
     full_ = true;
@@ -171,6 +177,7 @@ bool Reader::may_read(std::size_t more, const Place& at) {
   return !full_;
 }
 
+/// Expands and parses one logical line. `depth` is the number of expansions that produced it.
 void Reader::read_line(std::string_view line, const Place& at, int depth) {
   line = trim(line);
   if (!may_read(line.size(), at) || line.empty()) return;
@@ -194,11 +201,13 @@ void Reader::read_line(std::string_view line, const Place& at, int depth) {
   auto text = names_.replaced(std::string(line));
   if (!text) return error(at, text.error().message);
   if (!may_read(text->size(), at)) return;
+  // The expansion can produce a new condition or repetition, which must be evaluated in turn.
   if (*text != line && (text->starts_with('@') || text->starts_with('~'))) return read_line(*text, at, depth + 1);
   if (mask_placeholders(*text)) error(at, not_filled_in);
   for (const auto& one : split(*text, '\n')) cut(one, at);
 }
 
+/// Splits an expanded line into words and braces.
 void Reader::cut(const std::string& line, const Place& at) {
   std::string word;
   bool quoted = false, has_word = false, had_quotes = false;
@@ -211,6 +220,7 @@ void Reader::cut(const std::string& line, const Place& at) {
   for (std::size_t i = 0; i < line.size(); ++i) {
     const char c = line[i];
     if (c == '\\' && i + 1 < line.size()) {
+      // Keep the backslash, except where it only escapes a comment character outside of quotes.
       if (quoted || (line[i + 1] != '#' && line[i + 1] != '!')) word += c;
       word += line[++i];
       has_word = true;
@@ -253,7 +263,7 @@ void Reader::open_block(const Place& at) {
   end_statement(at);
   if (full_) return;
   auto& block = open_.back()->block;
-  // The brace may stand on the line below its words.
+  // The brace can be on the line after its keyword. It then belongs to the previous statement.
   if (!is_new && (block.empty() || block.back().has_block)) {
     out_.findings.add(Kind::warning, at, "a '{' without a word before it: this block is left out");
     block.push_back({{}, {}, false, at});
@@ -274,6 +284,7 @@ void Reader::close_block(const Place& at) {
     out_.findings.add(Kind::warning, at, "a '}' that closes nothing: left out");
 }
 
+/// Parses the files that an include statement names, at the position of that statement.
 void Reader::read_included(const Statement& statement) {
   const auto depth = include_depth_ + 1;
   if (statement.words.size() < 2) return error(statement.at, "include needs the name of a file");
@@ -300,6 +311,7 @@ void Reader::read_included(const Statement& statement) {
       out_.findings.add(Kind::warning, statement.at, fmt::format("the included file {} is empty", file.path));
     read_file(file, depth);
   }
+  // Restore the state of the including file, which read_file() has overwritten.
   include_depth_ = depth - 1;
   const auto slash = statement.at.file.rfind('/');
   names_.set("_PWD", slash == std::string::npos ? "." : statement.at.file.substr(0, slash));

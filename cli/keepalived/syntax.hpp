@@ -1,4 +1,4 @@
-// A keepalived.conf as statements and blocks, each with its file and line. What the words mean stands in values.hpp.
+// Parses keepalived.conf into statements and blocks with their source locations. values.hpp interprets the keywords.
 // Source: keepalived.conf(5), "Configuration parser" and "Advanced configuration".
 #pragma once
 
@@ -13,17 +13,19 @@
 
 namespace relevo::cli::keepalived {
 
-/// Longest file, and most statements that all files of one server may have.
+/// The maximum size of one file, in bytes.
 constexpr std::size_t largest_file = 1U << 20;
+/// The maximum number of statements in all files of one node.
 constexpr std::size_t most_statements = 400'000;
 
-/// `word word { statements }`. Quotes are gone from the words; escapes within quotes stay as they are written.
+/// A statement of the form `word word { statements }`, where the block is optional.
+/// Double quotes are removed from the words. Escape sequences within quotes are preserved.
 struct Statement {
   std::vector<std::string> words;
   std::vector<Statement> block;
   bool has_block = false;
   Place at;
-  /// The word at this position, or an empty one.
+  /// Returns the word at `index`, or an empty string if there is none.
   [[nodiscard]] const std::string& word(std::size_t index) const;
 };
 
@@ -31,18 +33,19 @@ struct SourceFile {
   std::string path;
   std::string text;
 };
-/// All files that an `include` means: the name as written, and the file that it stands in.
+/// Returns the files that an `include` matches. `name` is the pattern as written, and `from` is the including file.
 using Include = std::function<Result<std::vector<SourceFile>>(const std::string& name, const std::string& from)>;
 
+/// The parsed files of one node.
 struct Text {
   std::vector<Statement> statements;
   Findings findings;
   std::optional<Place> missing_include;  ///< the first include without wildcards whose file does not exist
-  std::vector<Place> absolute_includes;  ///< these are read on this host, whichever server the file is for
+  std::vector<Place> absolute_includes;  ///< includes that are read on the local host, for any node's file
 };
 
-/// Reads one server's configuration. `host` decides about lines with `@name`; when it is empty, such lines are an
-/// error.
+/// Parses the configuration of one node. Syntax errors are recorded in the result's findings.
+/// `host` selects the `@name` lines. If it is empty, such lines are errors.
 [[nodiscard]] Text read_text(const SourceFile& file, const std::string& host, const Include& include);
 
 }  // namespace relevo::cli::keepalived

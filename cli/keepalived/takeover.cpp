@@ -1,4 +1,5 @@
-// Works on a copy of the configuration; only what differs in the end is sent, so a second import changes nothing.
+// Converts an import plan to resources and constraints. It edits a copy of the CIB and returns only the differences,
+// so repeating an import changes nothing.
 #include "cli/keepalived/takeover.hpp"
 
 #include <algorithm>
@@ -30,18 +31,20 @@ using vip::set_primitive;
 
 constexpr const char* tracker_id = worth::import_tracker;
 
-/// Whether a parameter of the tracker is about telling people of events.
+/// Returns whether a tracker parameter configures notifications: scripts, mail or FIFOs.
 bool tells(const std::string& parameter) {
   constexpr std::array about = {"notify-", "user-", "members-", "mail", "pipe-", "reader-"};
   return std::any_of(about.begin(), about.end(), [&](const char* start) { return parameter.starts_with(start); });
 }
 
-/// The id of what moves for an instance that an import has made.
+/// Returns the ID of the primitive or group that represents an imported instance.
+/// This is the instance name, or `NAME-group` if the instance was converted to a group later.
 std::string moving_for(const cib::Document& document, const std::string& instance) {
   const auto place = xml::find(document.section("constraints"), "rsc_location", instance + "-priority");
   return xml::attribute_or(place, "rsc") == later_group_of(instance) ? later_group_of(instance) : instance;
 }
 
+/// Builds the CIB changes for one call of take_over().
 class Worker {
  public:
   Worker(const cib::Document& document, const Plan& plan, Extent extent, const Holders& holders)
@@ -55,7 +58,7 @@ class Worker {
   [[nodiscard]] pugi::xml_node make_group(const Service& service);
   void fill_group(pugi::xml_node group, const Service& service);
   void set_address(pugi::xml_node primitive, const Service& service, const VirtualAddress& address);
-  /// Nobody takes its addresses from a server that is well.
+  /// Returns whether failback is disabled, so that a healthy node keeps the service's addresses.
   [[nodiscard]] bool keeps(const Service& service) const;
   void set_stickiness(pugi::xml_node primitive, const Service& service, bool holds_on);
   void add_constraints(const std::string& instance, const std::string& moving);
@@ -69,12 +72,15 @@ class Worker {
   Extent extent_;
   const Holders& holders_;
   verbs::Draft draft_;
-  std::set<std::string> instances_;  ///< of the plan
-  std::vector<std::string> replaced_;
+  std::set<std::string> instances_;    ///< the IDs of the plan's services
+  std::vector<std::string> replaced_;  ///< resources from `relevo vip add` that the import replaces
   Takeover out_;
 };
 
-/// Each has a rule that takes the tracker's word for its place. The tracker may know one that has no place yet.
+/// Returns the names of the instances that earlier imports created.
+///
+/// Each has a location constraint `NAME-priority` that uses the tracker's attribute as its score. The tracker's
+/// parameters are also searched, because an import configures the tracker before it creates the constraint.
 std::set<std::string> Worker::imported_before() const {
   std::set<std::string> names;
   for (const auto& place : document_.section("constraints").children("rsc_location"))
@@ -90,6 +96,8 @@ std::set<std::string> Worker::imported_before() const {
   return names;
 }
 
+/// Adds a refusal if the service's ID is not unique, or if its ID or an address belongs to a resource that no import
+/// created.
 void Worker::refuse_foreign(const Service& service, const std::set<std::string>& before) {
   const auto id = plain_name(service.name);
   if (!instances_.insert(id).second)
@@ -107,7 +115,7 @@ void Worker::refuse_foreign(const Service& service, const std::set<std::string>&
       for (const auto& pair : set.children("nvpair"))
         for (const auto& address : service.addresses)
           if (xml::attribute_or(pair, "name") == "ip" && xml::attribute_or(pair, "value") == address.ip) {
-            // What 'relevo vip add' made is the same address with fewer words about it.
+            // A resource from `relevo vip add` is the same address with fewer settings, so the import replaces it.
             if (resource == plain_name("address-" + address.ip))
               replaced_.push_back(resource);
             else
@@ -117,6 +125,7 @@ void Worker::refuse_foreign(const Service& service, const std::set<std::string>&
   }
 }
 
+/// Configures `primitive` as the IPaddr2 resource for an address, with the parameters from each node's file.
 void Worker::set_address(pugi::xml_node primitive, const Service& service, const VirtualAddress& address) {
   set_primitive(primitive, "heartbeat", "IPaddr2");
   std::map<std::string, verbs::Pairs> by_server;
@@ -132,6 +141,7 @@ void Worker::set_address(pugi::xml_node primitive, const Service& service, const
     if (first.reminders != 0) pairs.emplace_back("arp_count_refresh", std::to_string(first.reminders));
     if (!here.broadcast.empty()) pairs.emplace_back("broadcast", here.broadcast);
     if (here.has_no_route) pairs.emplace_back("noprefixroute", "true");
+    // A /128 address defaults to preferred_lft=0, so that it is not chosen as the source of outgoing connections.
     if (const auto life = here.preferred_lft.empty() && here.prefix == 128 ? "0" : here.preferred_lft; !life.empty())
       pairs.emplace_back("preferred_lft", life);
   }
@@ -145,12 +155,16 @@ bool Worker::keeps(const Service& service) const {
   return service.candidates.front().nopreempt && !plan_.checks_decide;
 }
 
+/// Sets the service's resource-stickiness on the primitive, or 0 if `holds_on` is false.
 void Worker::set_stickiness(pugi::xml_node primitive, const Service& service, bool holds_on) {
   verbs::update_block(draft_, primitive, "meta_attributes",
                       {{"resource-stickiness", std::to_string(holds_on ? worth::stickiness(keeps(service)) : 0)}});
 }
 
-/// An address that was alone so far goes into it as it is.
+/// Returns the service's group, and creates it if necessary.
+///
+/// If the instance was a single primitive so far and keeps that address, the primitive is moved unchanged into the
+/// group `NAME-group`. Renaming the primitive would restart the address.
 pugi::xml_node Worker::make_group(const Service& service) {
   const auto id = plain_name(service.name), later = later_group_of(id);
   auto resources = draft_.section("resources");
@@ -167,7 +181,8 @@ pugi::xml_node Worker::make_group(const Service& service) {
   return group;
 }
 
-/// What is there keeps its place, and what is new comes last: whatever stands behind a member is started anew with it.
+/// Updates the addresses and routes in a group.
+/// Existing members keep their position and new ones are appended, because an insertion restarts all later members.
 void Worker::fill_group(pugi::xml_node group, const Service& service) {
   const auto id = plain_name(service.name);
   const auto oldest = group.find_child_by_attribute("primitive", "id", id.c_str());
@@ -189,14 +204,16 @@ void Worker::fill_group(pugi::xml_node group, const Service& service) {
     has_lost_address = has_lost_address || !vip::parameter_of(member, "ip").empty();
   }
   for (const auto& member : gone) remove(member);
-  // A route may need the address that came instead.
+  // A route may depend on the address that replaces a removed one, so move the routes after all addresses.
   if (has_lost_address)
     for (const auto& route : routes) group.append_move(element(group, "primitive", route));
-  // A group adds up what its members are worth, so only one holds on to its place: the first, for that one runs.
+  // The stickiness of a group is the sum over its active members. Set it only on the first member, which is active
+  // whenever any member is.
   for (const auto& member : group.children("primitive"))
     if (members.contains(id_of(member))) set_stickiness(member, service, member == group.child("primitive"));
 }
 
+/// Creates or updates the resources and constraints of one service.
 void Worker::add_service(const Service& service) {
   const auto id = plain_name(service.name);
   auto resources = draft_.section("resources");
@@ -206,7 +223,7 @@ void Worker::add_service(const Service& service) {
   const auto before = moving_for(document_, id);
   pugi::xml_node moving;
   if (service.addresses.empty()) {
-    // Its scripts bring the address somewhere else, in a cloud: this only says on which server.
+    // The notify scripts move the address, as in a cloud. The Dummy resource only selects the active node.
     if (before != id) remove(before);
     moving = element(resources, "primitive", id);
     set_primitive(moving, "heartbeat", "Dummy");
@@ -214,7 +231,7 @@ void Worker::add_service(const Service& service) {
     vip::set_quorum_need(draft_, moving, vip::QuorumNeed::never);
     set_stickiness(moving, service, true);
   } else if (service.addresses.size() == 1 && !has_routes && !xml::find(resources, "group", before)) {
-    // A group that is left with one address stays a group: the address would go and come back.
+    // An existing group remains a group even with one address, because converting it would restart the address.
     moving = element(resources, "primitive", id);
     set_address(moving, service, service.addresses.front());
     set_stickiness(moving, service, true);
@@ -228,6 +245,8 @@ void Worker::add_service(const Service& service) {
   keep_holder(service, id_of(moving));
 }
 
+/// Adds the location rule that scores each node by the tracker's attribute, and the ordering with the tracker.
+/// `moving` is the ID of the primitive or group.
 void Worker::add_constraints(const std::string& instance, const std::string& moving) {
   auto constraints = draft_.section("constraints");
   auto place = element(constraints, "rsc_location", instance + "-priority");
@@ -237,14 +256,17 @@ void Worker::add_constraints(const std::string& instance, const std::string& mov
   auto expression = element(rule, "expression", instance + "-priority-rule-expr");
   xml::set_attribute(expression, "attribute", "#uname");
   xml::set_attribute(expression, "operation", "defined");
-  // When a server stops, its scripts are told before the address is gone.
+  // The reverse order applies when a node stops: the tracker stops first, so the notify scripts learn of the stop
+  // before the address is removed.
   auto order = element(constraints, "rsc_order", instance + "-then-" + tracker_id);
   xml::set_attribute(order, "kind", "Optional");
   xml::set_attribute(order, "first", moving);
   xml::set_attribute(order, "then", vip::clone_of(tracker_id));
 }
 
-/// A point for each equal server that it comes before: far less than what keeps an address where it is.
+/// Adds the location constraints that break ties between nodes of equal priority.
+/// A node gets a score of 1 for each such node that it precedes. This is far less than the stickiness, so it never
+/// moves an active address.
 void Worker::settle_draws(const Service& service, const std::string& moving) {
   const auto prefix = plain_name(service.name) + "-among-equals-";
   auto constraints = draft_.section("constraints");
@@ -264,7 +286,8 @@ void Worker::settle_draws(const Service& service, const std::string& moving) {
   for (const auto& id : gone) remove_by_id(constraints, id);
 }
 
-/// The import takes that away when it is done; if it is ended before, it is over by itself.
+/// Adds a constraint that keeps the service on the node where keepalived held it, or removes it if there is no such
+/// node. The import removes the constraint when it finishes. If the import is interrupted, it expires after a minute.
 void Worker::keep_holder(const Service& service, const std::string& moving) {
   constexpr auto longest = std::chrono::minutes(1);
   const auto instance = plain_name(service.name), id = instance + "-was-here";
@@ -274,7 +297,8 @@ void Worker::keep_holder(const Service& service, const std::string& moving) {
   auto place = element(constraints, "rsc_location", id);
   xml::set_attribute(place, "rsc", moving);
   auto rule = element(place, "rule", id + "-rule");
-  // A stickiness would not do: a tracker that has just begun gives way to the better server.
+  // A score equal to the stickiness is not enough with nopreempt, because a tracker that has just started yields to
+  // the preferred node.
   xml::set_attribute(rule, "score", keeps(service) ? "INFINITY" : std::to_string(worth::stays));
   vip::set_server(element(rule, "expression", id + "-rule-expr"), holder->second);
   auto end = element(rule, "date_expression", id + "-rule-end");
@@ -282,8 +306,10 @@ void Worker::keep_holder(const Service& service, const std::string& moving) {
   xml::set_attribute(end, "end", verbs::end_of(holders_.now, longest));
 }
 
+/// Creates or updates the tracker clone, with each node's checks, priorities and notification settings.
 void Worker::add_tracker() {
   std::map<std::string, verbs::Pairs> by_server;
+  // Nodes without a file need an empty entry. Otherwise they would receive the parameters that all files share.
   for (const auto& node : verbs::node_names(document_)) by_server[node];
   for (const auto& server : plan_.servers)
     by_server[node_of(plan_, server.name)] = tracker_parameters(plan_, server.name);
@@ -292,7 +318,8 @@ void Worker::add_tracker() {
   vip::set_quorum_need(draft_, vip::set_tracker(draft_, tracker_id, by_server), vip::QuorumNeed::never);
 }
 
-/// What an earlier import made, and its files do not have any more; with what 'relevo vip take' and others say of it.
+/// Removes a primitive or group, with the constraints that name it or its members.
+/// This includes constraints from other commands, such as `relevo vip take`.
 void Worker::remove(const std::string& id) {
   const auto found = draft_.section("resources").find_node([&](const auto& one) { return id_of(one) == id; });
   std::vector<std::string> members;
@@ -323,6 +350,7 @@ Takeover Worker::run() {
     out_.operations = draft_.operations();
     return std::move(out_);
   }
+  // Remove the instances of earlier imports that are no longer in any file.
   for (const auto& id : instances_) before.erase(id);
   for (const auto& id : before) remove(moving_for(document_, id));
   for (const auto& id : replaced_) {

@@ -1,4 +1,5 @@
-// The configuration that does what a plan says: addresses, who may hold them, and the checks that decide.
+// Converts an import plan to cluster configuration: the address resources, their constraints and the tracker clone.
+// The functions that build the tracker's parameters are defined in tracker_words.cpp.
 #pragma once
 
 #include <map>
@@ -13,38 +14,42 @@
 
 namespace relevo::cli::keepalived {
 
+/// The CIB change that implements a plan.
 struct Takeover {
-  std::vector<cib::Operation> operations;  ///< empty: all is as the plan says
-  std::vector<std::string> refusals;       ///< with one of them nothing is to be done
-  std::vector<std::string> resources;      ///< the ids of what holds addresses
+  std::vector<cib::Operation> operations;  ///< empty if the CIB already matches the plan
+  std::vector<std::string> refusals;       ///< conflicts; if there is any, nothing may be applied
+  std::vector<std::string> resources;      ///< the ID of each service's primitive or group
 };
 
+/// The part of the configuration that take_over() writes.
 enum class Extent {
   all,
-  checks,         ///< only what makes the servers say how they stand
-  silent_checks,  ///< the same while addresses and scripts are still keepalived's
+  checks,         ///< only the tracker, so that the nodes publish their scores
+  silent_checks,  ///< only the tracker, without notifications, because keepalived is still running
 };
-/// Where keepalived had the addresses. Until they run there again, that counts as if they did: else one that does not
-/// return to the better server would, and of equal servers the first would get it.
+/// The nodes on which keepalived held the addresses. Until the addresses start in the cluster, they are treated as if
+/// they were active there. Otherwise an address with nopreempt would fail back, and a tie could move an address.
 struct Holders {
-  std::map<std::string, std::string> nodes;  ///< by instance
-  WallTime now;
+  std::map<std::string, std::string> nodes;  ///< node names by instance
+  WallTime now;                              ///< the start of the lifetime of the temporary constraints
 };
-/// What an earlier import made is changed or removed; what others made is left alone.
+/// Returns the change that makes the CIB match the plan. The resources of earlier imports are updated or removed.
+/// A resource from `relevo vip add` with one of the plan's addresses is replaced. Other resources are not changed.
 [[nodiscard]] Takeover take_over(const cib::Document& document, const Plan& plan, Extent extent = Extent::all,
                                  const Holders& holders = {});
 
-/// The node of a server of the plan.
+/// Returns the cluster node name for a Server::name of the plan.
 [[nodiscard]] std::string node_of(const Plan& plan, const std::string& server);
-/// What the checks' process on one server is told; see docs/internals/agents.md, "The tracker".
+/// Returns the tracker's parameters for one node, sorted by name. See docs/internals/agents.md, "The tracker".
 [[nodiscard]] verbs::Pairs tracker_parameters(const Plan& plan, const std::string& server);
-/// The name under which an instance's scripts hear of events: that of the service, unless several share it.
+/// Returns the name under which the tracker calls an instance's notify scripts.
+/// This is the service name, or the instance name if the node has a sync group or several instances for the service.
 [[nodiscard]] std::string listener_of(const Service& service, std::size_t candidate, const Instance& instance);
-/// What the checks' process calls a check.
+/// Returns the name of a check in the tracker's parameters, such as `chk_http` or `interface-eth0`.
 [[nodiscard]] std::string tracker_name(const CheckId& check);
-/// Whether an address of the plan is not there yet.
+/// Returns whether a service of the plan has no resource in the CIB yet.
 [[nodiscard]] bool has_new_address(const cib::Document& document, const Plan& plan);
-/// Whether there is something to take over: addresses, or scripts that bring them elsewhere.
+/// Returns whether the service is imported. It must have addresses, or notify scripts that may move an address.
 [[nodiscard]] bool is_carried(const Service& service);
 using vip::plain_name;
 

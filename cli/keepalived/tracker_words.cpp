@@ -1,4 +1,5 @@
-// Checks, priorities and scripts in the words of the tracker.
+// Converts the checks, priorities and notification settings of a plan to parameters of ocf:relevo:tracker.
+// agents/tracker/rules.hpp describes the parameter formats.
 #include <algorithm>
 #include <cctype>
 #include <map>
@@ -10,9 +11,10 @@
 namespace relevo::cli::keepalived {
 namespace {
 
+/// The check interval for files and interfaces.
 constexpr Seconds quick = std::chrono::milliseconds(500);
 
-/// As one word for a shell.
+/// Quotes the text as one shell word.
 std::string shell_word(const std::string& text) {
   std::string out = "'";
   for (const char c : text) out += c == '\'' ? std::string("'\\''") : std::string(1, c);
@@ -25,13 +27,13 @@ bool is_plain_word(const std::string& text) {
   });
 }
 
-/// The tracker knows thousandths of a second.
+/// Formats a duration in seconds for the tracker, which has a resolution of 1 ms. The range is 1 ms to one day.
 std::string tracker_seconds(Seconds time) {
   const auto thousandths = std::clamp<std::int64_t>(time.count() / 1000, 1, 86'400'000);
   return fmt::format("{}.{:03}", thousandths / 1000, thousandths % 1000);
 }
 
-/// A command that succeeds while all is well.
+/// Returns the tracker's command for a check, or the path for a tracked file. `check` is null for an interface.
 std::string command_for(const CheckId& id, const Check* check) {
   if (id.kind == CheckKind::interface) return "carrier " + id.name;
   if (id.kind == CheckKind::process) {
@@ -40,7 +42,7 @@ std::string command_for(const CheckId& id, const Check* check) {
     if (match == "name" && least == 1 && !most && is_plain_name) return "pidof " + check->command;
     return fmt::format("processes {} {} {} {}", least, most ? *most : UINT32_MAX, match, check->command);
   }
-  // Not every sh can open connections, or knows '[['.
+  // `/dev/tcp` and `[[` are bash features that /bin/sh may lack.
   const bool is_for_bash = id.kind == CheckKind::script &&
                            (check->command.starts_with("</dev/") || check->command.find("[[ ") != std::string::npos);
   return is_for_bash ? "bash -c " + shell_word(check->command) : check->command;
@@ -50,17 +52,20 @@ std::string user_of(const std::string& user, const Configuration& configuration)
   return user.empty() ? configuration.script_user : user;
 }
 
+/// Appends the parameters `check-NAME`, `script-NAME` and, if needed, `init-NAME`. `check` is null for an interface.
 void add_check(verbs::Pairs& pairs, const CheckId& id, const Check* check, const Configuration& configuration) {
   const auto name = tracker_name(id);
-  // These cost no process.
+  // File and interface checks start no process, so a short interval is cheap.
   const bool is_quick = id.kind == CheckKind::file || id.kind == CheckKind::interface;
   auto words = fmt::format("interval={}", tracker_seconds(is_quick ? quick : check->interval));
   if (id.kind == CheckKind::file) words += " number";
   if (id.kind == CheckKind::interface) {
-    // When a cable is in again the servers have to find each other first, else two would have the address.
+    // After the carrier returns, the node must rejoin the cluster before it becomes eligible. Otherwise two nodes
+    // would hold the address. The rise count is therefore at least 4.
     constexpr std::int64_t to_find_others = 4;
     const auto found = configuration.patience.find(id.name);
     const auto patience = found == configuration.patience.end() ? Patience{} : found->second;
+    // Converts a delay to the number of consecutive results that span it, at most 999.
     const auto looks = [](Seconds time) {
       return std::min<std::int64_t>((time + quick - Seconds(1)) / quick, 998) + 1;
     };
@@ -79,6 +84,7 @@ void add_check(verbs::Pairs& pairs, const CheckId& id, const Check* check, const
   if (check != nullptr && !check->first_number.empty()) pairs.emplace_back("init-" + name, check->first_number);
 }
 
+/// Appends `notify-LISTENER-EVENT` for each script, and `user-LISTENER-EVENT` if a user is configured.
 void add_scripts(verbs::Pairs& pairs, const std::string& listener, const std::vector<Notify>& scripts,
                  const Configuration& configuration) {
   for (const auto& script : scripts) {
@@ -88,7 +94,7 @@ void add_scripts(verbs::Pairs& pairs, const std::string& listener, const std::ve
   }
 }
 
-/// Who on one server hears of what becomes of a service.
+/// Appends one node's notification parameters for a service: the scripts, the member instances and the mail flag.
 void add_listeners(verbs::Pairs& pairs, const Service& service, std::size_t candidate,
                    const Configuration& configuration) {
   const auto* group = service.groups[candidate];
@@ -105,7 +111,7 @@ void add_listeners(verbs::Pairs& pairs, const Service& service, std::size_t cand
   if (sends_mail && !configuration.mail.to.empty()) pairs.emplace_back("mail-" + plain_name(service.name), "yes");
 }
 
-/// What is there once, however many services a server has.
+/// Appends the mail and FIFO parameters, which apply to all services of a node.
 void add_messages(verbs::Pairs& pairs, const Configuration& configuration) {
   const auto& mail = configuration.mail;
   if (!mail.to.empty()) {

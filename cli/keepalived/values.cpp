@@ -1,4 +1,5 @@
-// Goes through the blocks of a file in their order: what stands below its user was not seen by keepalived.
+// Converts the parsed statements of one node to a Configuration. The blocks are processed in file order, because
+// keepalived ignores a script that is defined after the instance that uses it.
 #include "cli/keepalived/values.hpp"
 
 #include <algorithm>
@@ -14,9 +15,11 @@ namespace {
 
 using Kind = Finding::Kind;
 
-/// More than keepalived has. It bounds the work for a file of invented keywords.
+/// The limit on the list of keywords without effect. It exceeds the number of real keywords, and bounds the work for a
+/// file of invented ones.
 constexpr std::size_t most_listed_keywords = 200;
 
+/// Builds a Configuration. Call take() for each top-level statement, and then finish().
 class Values {
  public:
   explicit Values(std::string file) { out_.file = std::move(file); }
@@ -32,10 +35,10 @@ class Values {
   void settle(Instance& instance);
   void check_uses(const std::vector<Use>& uses);
   void say(Kind kind, const Place& at, std::string text) { out_.findings.add(kind, at, std::move(text)); }
-  /// Words without a counterpart; false: another block has to explain them.
+  /// Reports a keyword that the import does not convert. Returns false if the keyword is unknown.
   bool take_meaning(Meaning meaning, const Statement& line, std::string_view where);
 
-  /// What an instance says and what only counts once the whole block is known.
+  /// Settings of the current instance that can be evaluated only when its whole block has been read.
   struct Pending {
     bool is_master = false;
     bool has_priority = false;
@@ -46,10 +49,10 @@ class Values {
 
   Configuration out_;
   Pending pending_;
-  std::set<std::string> names_;
-  std::vector<std::string> without_effect_;  ///< keywords, for one note at the first of them
+  std::set<std::string> names_;              ///< the names of the instances so far
+  std::vector<std::string> without_effect_;  ///< keywords that one note lists, at the location of the first
   Place first_without_effect_;
-  std::vector<Use> too_early_;  ///< scripts that were unknown where they are used
+  std::vector<Use> too_early_;  ///< references to checks that were not defined yet
 };
 
 bool Values::take_meaning(Meaning meaning, const Statement& line, std::string_view where) {
@@ -184,11 +187,12 @@ void Values::take_line(Instance& instance, const Statement& line) {
     take_meaning(meaning_in_instance(word), line, "in an instance");
   }
   if (word != "authentication") return;
+  // keepalived uses only the first eight characters of the password.
   for (const auto& secret : line.block)
     if (secret.word(0) == "auth_pass") instance.password = secret.word(1).substr(0, 8);
 }
 
-/// What follows from several lines together.
+/// Applies the defaults and the rules that depend on several lines of an instance.
 void Values::settle(Instance& instance) {
   if (!pending_.has_priority) instance.priority = pending_.is_master ? 255 : 100;
   instance.nopreempt = pending_.nopreempt.has_value() && !pending_.is_master;
@@ -207,6 +211,7 @@ void Values::settle(Instance& instance) {
                                   [](const VirtualAddress& a) { return a.ip.find(':') != std::string::npos; });
   const int version = pending_.version != 0 ? pending_.version : out_.version;
   instance.follows_advert = version == 3 || has_v6;
+  // VRRP version 2 supports only whole seconds.
   if (!instance.follows_advert)
     instance.advert =
         std::max<Seconds>(std::chrono::round<std::chrono::seconds>(instance.advert), std::chrono::seconds(1));
@@ -217,6 +222,7 @@ void Values::settle(Instance& instance) {
     if (route.interface.empty()) route.interface = instance.interface;
 }
 
+/// Records references to checks that are not defined yet. finish() reports them.
 void Values::check_uses(const std::vector<Use>& uses) {
   for (const auto& use : uses)
     if (use.check.kind != CheckKind::interface && !out_.checks.contains(use.check)) too_early_.push_back(use);
@@ -322,7 +328,7 @@ Configuration read_values(const std::string& file, Text text) {
                            "/etc/default/keepalived"
                          : "load balancing (virtual_server) stays with keepalived. It is started with that part alone "
                            "where the cluster runs, also after a reboot; import again when you have changed it");
-  // A line that cannot be read at all has no values to complain about.
+  // A line with a syntax error has no reliable values, so drop the other findings about that line.
   std::set<Place> unreadable;
   for (const auto& finding : text.findings.list())
     if (finding.kind == Finding::Kind::error) unreadable.insert(finding.at);

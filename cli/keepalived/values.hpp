@@ -1,5 +1,5 @@
-// What a keepalived.conf says, as values: addresses, priorities, checks and scripts. Who holds what follows from
-// priority.hpp.
+// The contents of one node's keepalived.conf as typed values: instances, addresses, priorities, checks and scripts.
+// priority.hpp computes from these which node holds an address.
 #pragma once
 
 #include <chrono>
@@ -15,56 +15,60 @@
 
 namespace relevo::cli::keepalived {
 
-/// Most instances in the files of one server.
+/// The maximum number of instances in the files of one node.
 constexpr std::size_t most_instances = 10'000;
 
-using Seconds = std::chrono::microseconds;  ///< written in seconds, with fractions
+using Seconds = std::chrono::microseconds;  ///< the file gives seconds, but `Seconds(1)` is one microsecond
 
-/// What is looked at: a program's exit code, a running process, a number in a file, a network interface.
+/// What a check tests: a program's exit status, a running process, a number in a file, or a network interface.
 enum class CheckKind { script, process, file, interface };
+/// Identifies a check. Names are unique only within one kind.
 struct CheckId {
   CheckKind kind = CheckKind::script;
   std::string name;
   auto operator<=>(const CheckId&) const = default;
 };
 
-/// Points for the priority. 0 points: it decides whether a server may hold the address at all.
+/// The effect of a check on the priority. With 0 points, the check determines whether the node is eligible at all.
 struct Weight {
   int points = 0;
-  bool reverse = false;
+  bool reverse = false;  ///< negates the points, or with 0 points inverts the result
   auto operator<=>(const Weight&) const = default;
 };
 
-/// Which processes a vrrp_track_process means, and how many there must be.
+/// How a vrrp_track_process matches processes, and how many must be running.
 struct Processes {
-  std::string match = "name";  ///< or by the command line: `exact`, `partial` (its first words), `initial`
-  std::uint32_t least = 1;
-  std::optional<std::uint32_t> most;
+  /// `name` compares the process name. `exact`, `partial` (the first words) and `initial` compare the command line.
+  std::string match = "name";
+  std::uint32_t least = 1;            ///< quorum
+  std::optional<std::uint32_t> most;  ///< quorum_max
 };
 
+/// The definition of a health check: a `vrrp_script`, `vrrp_track_process` or `track_file` block.
 struct Check {
   CheckId id;
-  std::string command;  ///< as written; the process; the path of the file
+  std::string command;  ///< the command line, the process, or the path of the file
   Processes processes;
-  std::string first_number;  ///< that a tracked file gets; with ` overwrite` at each start
+  std::string first_number;  ///< the initial value of a tracked file; ` overwrite` resets it at each start
   std::string user;
   Seconds interval = std::chrono::seconds(1);
-  std::optional<Seconds> timeout;  ///< without: the interval
+  std::optional<Seconds> timeout;  ///< defaults to the interval
   int fall = 1;
   int rise = 1;
   bool init_fail = false;
-  bool sleeps = false;  ///< counts only once it has been well
+  bool sleeps = false;  ///< failures are ignored until the check has passed once
   Weight weight;
   Place at;
 };
 
-/// A line in a track_ block.
+/// A reference to a check, from a line in a `track_*` block.
 struct Use {
   CheckId check;
-  std::optional<Weight> weight;  ///< without: that of the check
+  std::optional<Weight> weight;  ///< defaults to the weight in the check's definition
   Place at;
 };
 
+/// An entry of `virtual_ipaddress` or `virtual_ipaddress_excluded`.
 struct VirtualAddress {
   std::string ip;
   int prefix = 32;
@@ -72,21 +76,22 @@ struct VirtualAddress {
   std::string label;
   std::string broadcast, preferred_lft;
   bool has_no_route = false;  ///< noprefixroute
-  bool is_tracked = true;     ///< its interface must be up
+  bool is_tracked = true;     ///< its interface must be up; false with no_track
   Place at;
-  /// Set if a server has this IP address on several interfaces. The same address has the same zone on all servers.
+  /// Set if a node has this IP address on several interfaces. The same address has the same zone on all nodes.
   std::string zone;
-  /// Returns what identifies the address across servers: `10.0.0.1`, or `fe80::1%eth0`.
+  /// Returns the key that identifies the address across nodes: `10.0.0.1`, or `fe80::1%eth0`.
   [[nodiscard]] std::string identity() const { return zone.empty() ? ip : ip + "%" + zone; }
 };
 
-/// One that goes with the addresses, or that a server always has.
+/// An entry of `virtual_routes` or `static_routes`.
 struct Route {
   std::string destination;  ///< with its prefix length, or `default`
   std::string gateway, interface, source, table;
   Place at;
 };
 
+/// A notify script.
 struct Notify {
   std::string event;  ///< `master`, `backup`, `fault`, `stop`, or empty for all
   std::string command;
@@ -94,75 +99,77 @@ struct Notify {
   Place at;
 };
 
+/// A `vrrp_instance` block.
 struct Instance {
   std::string name;
   Place at;
   std::string interface;
-  int router_id = 0;
+  int router_id = 0;  ///< virtual_router_id; 0 if missing or invalid
   int priority = 100;
   bool nopreempt = false;
-  bool watches_interface = true;
+  bool watches_interface = true;  ///< false with dont_track_primary
   Seconds preempt_delay{0};
-  Seconds advert = std::chrono::seconds(1);
-  bool follows_advert = false;  ///< VRRP 3: a backup takes the advert_int of the server with the address
-  std::string source;           ///< the server's own address, where it is said
+  Seconds advert = std::chrono::seconds(1);  ///< advert_int
+  bool follows_advert = false;               ///< VRRP version 3: a backup adopts the master's advert_int
+  std::string source;                        ///< unicast_src_ip or mcast_src_ip; may be empty
   bool is_unicast = false;
   /// Set by use_vmac and use_ipvlan: the name of the interface that keepalived creates, or empty for the default name.
   std::optional<std::string> virtual_interface;
-  std::string password;
-  int announcements = 5;  ///< that tell the neighbours, after the address has come
-  int reminders = 0;      ///< the same, now and then
-  bool sends_mail = false;
+  std::string password;     ///< auth_pass; used only to detect differences between the files
+  int announcements = 5;    ///< the number of gratuitous ARP packets when an address starts
+  int reminders = 0;        ///< the number at each monitor operation; 1 with garp_master_refresh
+  bool sends_mail = false;  ///< smtp_alert
   std::vector<VirtualAddress> addresses;
   std::vector<Route> routes;
   std::vector<Use> uses;
   std::vector<Notify> scripts;
 };
 
+/// A `vrrp_sync_group` block, whose instances fail over together.
 struct SyncGroup {
   std::string name;
   Place at;
   std::vector<std::string> members;
-  bool has_own_weights = false;  ///< the members' weighted checks count, too
+  bool has_own_weights = false;  ///< the weighted checks of the members also count
   std::vector<Use> uses;
   std::vector<Notify> scripts;
   bool sends_mail = false;
 };
 
-/// Where mail about events goes.
+/// The SMTP settings for mail notifications.
 struct Mail {
   std::vector<std::string> to;
   std::string from, server = "127.0.0.1", port = "25", helo;
   std::optional<Place> at;
 };
 
-/// A named pipe that events are written to, and the program that reads there.
+/// A notification FIFO, and the program that reads from it.
 struct Pipe {
   std::string path, reader;
 };
 
-/// So long an interface must be down or up before it counts.
+/// Debounce delays: how long an interface must stay down or up before the change takes effect.
 struct Patience {
   Seconds down{0}, up{0};
 };
 
-/// All files of one server.
+/// The keepalived configuration of one node, including all included files.
 struct Configuration {
   std::string file;
   std::string router_id;
   std::string script_user;
   std::optional<Place> script_security;  ///< enable_script_security
   Mail mail;
-  bool sends_mail = false;                   ///< of instances that say nothing else
-  std::map<std::string, Pipe> pipes;         ///< by their keywords
+  bool sends_mail = false;                   ///< the default smtp_alert for instances
+  std::map<std::string, Pipe> pipes;         ///< by keyword: `notify_fifo` or `vrrp_notify_fifo`
   std::map<std::string, Patience> patience;  ///< by interface
   std::string default_interface;
   std::string vmac_prefix = "vrrp";
   std::optional<Place> missing_include;  ///< the first include of a file that does not exist
-  int version = 2;
-  int announcements = 5, reminders = 0;  ///< of instances that say nothing else
-  std::optional<Place> load_balancing;   ///< the first virtual_server
-  std::string balancing;                 ///< all that is about it, as a keepalived.conf
+  int version = 2;                       ///< the default VRRP version
+  int announcements = 5, reminders = 0;  ///< the defaults for instances
+  std::optional<Place> load_balancing;   ///< the first virtual_server, virtual_server_group or SSL block
+  std::string balancing;                 ///< the result of balancing_part()
   std::map<CheckId, Check> checks;
   std::vector<Instance> instances;
   std::vector<SyncGroup> groups;
@@ -170,6 +177,7 @@ struct Configuration {
   Findings findings;
 };
 
+/// Interprets the parsed statements of `file`. The result's findings include those of the parser.
 [[nodiscard]] Configuration read_values(const std::string& file, Text text);
 
 }  // namespace relevo::cli::keepalived

@@ -1,4 +1,4 @@
-// The words of keepalived.conf that carry nothing over, and what there is to say about some of them.
+// Tables of the keepalived.conf keywords that the import does not convert, with notes on those that change behavior.
 // Source: keepalived.conf(5).
 #include <algorithm>
 #include <array>
@@ -10,6 +10,7 @@
 namespace relevo::cli::keepalived {
 namespace {
 
+/// Returns the keywords for which Relevo behaves differently, each with the text of its note.
 const std::map<std::string_view, std::string_view, std::less<>>& told_words() {
   static constexpr std::string_view mac =
       "the address has the server's own MAC address now; neighbours are told when it moves";
@@ -56,6 +57,7 @@ const std::map<std::string_view, std::string_view, std::less<>>& told_words() {
   return all;
 }
 
+/// Global keywords that have no effect on the virtual IPs.
 constexpr std::array silent_globals = {"smtp_connect_timeout",
                                        "smtp_alert_checker",
                                        "no_checker_emails",
@@ -100,8 +102,10 @@ constexpr std::array silent_globals = {"smtp_connect_timeout",
                                        "iproute_usr_dir",
                                        "process_monitor_rcv_bufs",
                                        "process_monitor_rcv_bufs_force"};
+/// Prefixes of further global keywords that have no effect on the virtual IPs.
 constexpr std::array silent_families = {"vrrp_", "lvs_", "enable_snmp_", "checker_", "bfd_", "nftables_"};
 
+/// Keywords of instances and sync groups that have no effect on the virtual IPs.
 constexpr std::array silent_in_instance = {"authentication",
                                            "auth_hmac",
                                            "vmac_xmit_base",
@@ -131,7 +135,7 @@ constexpr std::array silent_in_instance = {"authentication",
                                            "lvs_sync_daemon",
                                            "thread_timer_expired"};
 
-/// Words that carry something over: a typo is likely to mean one of these.
+/// Returns common keywords that the import reads. They are the suggestions for a misspelled keyword.
 const std::vector<std::string>& carrying_words() {
   static const std::vector<std::string> all = {"global_defs",
                                                "vrrp_instance",
@@ -191,7 +195,7 @@ Meaning meaning_in_globals(std::string_view word) {
   return is_of_family || has_word(silent_globals, word) ? Meaning::silent : Meaning::unknown;
 }
 
-/// Whole families of options are for global_defs only: vrrp_instanc is none.
+/// The prefixes in silent_families apply only in global_defs, so that a typo such as `vrrp_instanc` is reported.
 Meaning meaning_outside(std::string_view word) {
   if (told_words().contains(word)) return Meaning::told;
   return has_word(silent_globals, word) ? Meaning::silent : Meaning::unknown;
