@@ -1,5 +1,5 @@
-// One tracker looks after all of them (see docs/internals/agents.md, "The tracker"); a rule takes its word as the
-// score.
+// Edits the health checks in the trackers' parameters. One tracker runs all checks of `relevo vip check`, and a
+// location rule uses its node attribute as the score. See docs/internals/agents.md, "The tracker".
 #include "cli/vip/checks.hpp"
 
 #include <algorithm>
@@ -18,6 +18,7 @@ namespace {
 
 using Parameters = std::map<std::string, std::string>;
 
+/// Returns a tracker's parameters, merged from all its sets regardless of their rules.
 Parameters parameters_of(const cib::Document& document, const char* tracker) {
   Parameters out;
   for (const auto& set : xml::find(document.section("resources"), "primitive", tracker).children("instance_attributes"))
@@ -26,7 +27,7 @@ Parameters parameters_of(const cib::Document& document, const char* tracker) {
   return out;
 }
 
-/// `checks=a:-10,b:-10` of an instance.
+/// Returns the check names from the `checks=a:-10,b:-10` part of an `instance-NAME` parameter value.
 std::vector<std::string> names_in(const std::string& instance) {
   std::vector<std::string> out;
   for (const auto& word : words(instance))
@@ -35,7 +36,7 @@ std::vector<std::string> names_in(const std::string& instance) {
   return out;
 }
 
-/// The name of the check that runs this script; a new one where there is none.
+/// Returns the name of the check that runs this script, or a new unique name if there is no such check.
 std::string name_for(const std::string& script, const Parameters& all) {
   constexpr std::size_t longest = 40;
   for (const auto& [name, value] : all)
@@ -46,6 +47,7 @@ std::string name_for(const std::string& script, const Parameters& all) {
   return name;
 }
 
+/// Removes the parameters of the checks that no instance uses.
 void forget_unused(Parameters& all) {
   std::vector<std::string> used;
   for (const auto& [name, value] : all)
@@ -58,7 +60,8 @@ void forget_unused(Parameters& all) {
   });
 }
 
-/// The IP addresses of a resource or group, as the kernel writes them: a server looks whether it has them.
+/// Returns the IP addresses of a primitive or group, in canonical form and separated by commas.
+/// The tracker compares them with the addresses in the kernel to find out whether its node holds them.
 std::string addresses_of(const cib::Document& document, const std::string& id) {
   std::vector<std::string> out;
   const auto add = [&out](const pugi::xml_node& primitive) {
@@ -74,7 +77,7 @@ std::string addresses_of(const cib::Document& document, const std::string& id) {
   return join(verbs::each_once(out), ",");
 }
 
-/// Parameters of the import's tracker that are about an instance, or about those in it.
+/// Returns whether a parameter of the import's tracker belongs to one of these instances.
 bool is_about(const std::string& parameter, const std::vector<std::string>& names) {
   return std::any_of(names.begin(), names.end(), [&](const std::string& name) {
     for (const auto* kind : {"instance-", "members-", "mail-"})
@@ -97,6 +100,7 @@ bool has_checked_resource_with(const cib::Document& document, const Parameters& 
   });
 }
 
+/// Returns the ID of the location constraint that applies the checks to a resource.
 std::string rule_of(const std::string& id) { return id + "-checks"; }
 
 }  // namespace
@@ -137,7 +141,7 @@ std::string instance_of(const cib::Document& document, const std::string& id) {
   const auto instance = id.substr(0, id.rfind('-'));
   const bool is_later_group = id == later_group_of(instance) && all.contains("instance-" + instance);
   const auto place = xml::find(document.section("constraints"), "rsc_location", instance + "-priority");
-  // Somebody's own group may have such a name.
+  // The constraint distinguishes the import's group from a user's group that has the same name.
   return is_later_group && xml::attribute_or(place, "rsc") == id ? instance : std::string();
 }
 
@@ -146,6 +150,7 @@ bool is_imported(const cib::Document& document, const std::string& id) { return 
 void forget_address(verbs::Draft& draft, const std::string& instance, const std::string& id) {
   const auto going = xml::find(draft.section("resources"), "primitive", id);
   const auto address = parameter_of(going, "ip");
+  // Only one member of an imported group has a stickiness. If that member is removed, another address must get it.
   const auto stays = going.child("meta_attributes").find_child_by_attribute("nvpair", "name", "resource-stickiness");
   const auto next = going.parent().find_child(
       [&](const pugi::xml_node& one) { return one != going && !parameter_of(one, "ip").empty(); });
@@ -171,7 +176,7 @@ void forget_address(verbs::Draft& draft, const std::string& instance, const std:
 
 void forget_import(verbs::Draft& draft, const std::string& id) {
   auto resources = draft.section("resources"), constraints = draft.section("constraints");
-  // What is the same on all servers stands in one set, the rest in one for each of them.
+  // The tracker has one set for the common parameters and one for each node. `drop` edits all of them.
   const auto tracker = xml::find(resources, "primitive", worth::import_tracker);
   auto names = words(parameters_of(draft.document(), worth::import_tracker)["members-" + id]);
   names.push_back(id);
@@ -185,6 +190,7 @@ void forget_import(verbs::Draft& draft, const std::string& id) {
       for (const auto& pair : gone) set.remove_child(pair);
     }
   };
+  // Remove the parameters of this instance, and collect the checks that other instances use.
   drop([&](const std::string& name, const pugi::xml_node& pair) {
     if (is_about(name, names)) return true;
     if (!name.starts_with("instance-")) return false;
@@ -192,11 +198,13 @@ void forget_import(verbs::Draft& draft, const std::string& id) {
     for (auto& check : names_in(std::string(xml::attribute_or(pair, "value")))) used.push_back(std::move(check));
     return false;
   });
+  // Remove the checks that are now unused.
   drop([&](const std::string& name, const pugi::xml_node&) {
     const bool is_of_check = name.starts_with("check-") || name.starts_with("script-") || name.starts_with("init-");
     return is_of_check && std::find(used.begin(), used.end(), name.substr(name.find('-') + 1)) == used.end();
   });
   if (!is_last) return;
+  // No imported instance is left, so remove the tracker, the load balancer and the static routes.
   std::vector<std::string> gone;
   for (const auto& clone : resources.children("clone"))
     if (const auto name = id_of(clone); name == clone_of(worth::import_tracker) || name == clone_of(worth::balancer) ||
@@ -217,7 +225,7 @@ void set_checks(verbs::Draft& draft, const std::string& id, const std::vector<st
   for (const auto& script : verbs::each_once(scripts)) {
     const auto name = name_for(script, all);
     all["script-" + name] = script;
-    // A service that is started anew is away for a moment.
+    // A restarting service is briefly unavailable, so process and command checks must fail twice in a row.
     all["check-" + name] =
         fmt::format("interval=1 timeout=5 fall={} user=root", script.starts_with("test -e ") ? 1 : 2);
     uses.push_back(name + ":-10");
@@ -244,7 +252,7 @@ void obey_checks(verbs::Draft& draft, const std::string& id) {
   auto rule = element(place, "rule", rule_of(id) + "-rule");
   xml::set_attribute(rule, "score-attribute", worth::attribute_of(id));
   auto expression = element(rule, "expression", rule_of(id) + "-rule-expr");
-  // A server that has not looked yet may have the address, if no other one can.
+  // A node that has not published a result yet gets no score from the rule. It remains eligible as a last resort.
   xml::set_attribute(expression, "attribute", worth::attribute_of(id));
   xml::set_attribute(expression, "operation", "defined");
 }

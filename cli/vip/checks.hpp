@@ -1,5 +1,5 @@
-// What must be well on a server that has an address: each server looks for itself, and an address goes to one where all
-// is well. Where no server is well it stays where it is.
+// Health checks for virtual IPs. Each node runs the checks, and an address moves to a node on which all of them pass.
+// If no node passes, the address stays where it is. Also has helpers for addresses from the keepalived import.
 #pragma once
 
 #include <string>
@@ -10,28 +10,32 @@
 
 namespace relevo::cli::vip {
 
-/// `process nginx`, `file /run/ready` or `command LINE` as a script. Errors: invalid, with what can be said.
+/// Converts `process nginx`, `file /run/ready` or `command LINE` to the command that the tracker runs.
+/// Errors: invalid. The message lists the valid forms.
 [[nodiscard]] Result<std::string> script_for(const std::string& typed);
-/// The way back, for people: a command stands for itself.
+/// Converts a tracker command back to `process NAME` or `file PATH` for display. Other commands are unchanged.
 [[nodiscard]] std::string spoken(const std::string& script);
 
-/// The scripts for an address, by the id of what moves.
+/// Returns the commands that `relevo vip check` configured for a resource. `id` is the result of moving_id().
 [[nodiscard]] std::vector<std::string> checks_of(const cib::Document& document, const std::string& id);
-/// The script of a check, by the name that trackers use.
+/// Returns the command of the check that has this name in the tracker of `relevo vip`.
 [[nodiscard]] std::string script_named(const cib::Document& document, const std::string& check);
-/// The instance of a keepalived.conf that a resource or group stands for; empty: no import has made it.
+/// Returns the name of the keepalived instance that a primitive or group represents.
+/// Returns an empty string if the resource was not imported.
 [[nodiscard]] std::string instance_of(const cib::Document& document, const std::string& id);
-/// Whether its checks come from the files of an import.
+/// Returns whether the primitive or group represents an imported keepalived instance.
 [[nodiscard]] bool is_imported(const cib::Document& document, const std::string& id);
-/// One of several addresses of an instance is about to go, by its id: the scripts wait for it no more, and another one
-/// keeps them in their place.
+/// Prepares the removal of the primitive `id` from an imported instance that has other addresses.
+/// The tracker no longer waits for this address before it calls the notify scripts. Another address of the group
+/// receives its stickiness.
 void forget_address(verbs::Draft& draft, const std::string& instance, const std::string& id);
-/// The last address of an instance is gone. Its checks and scripts go, and with the last such address all else that
-/// came from them.
+/// Removes the checks and notify scripts of the imported instance `id`, after its last address has been removed.
+/// If it was the last instance, also removes the import's tracker, the load balancer and the static routes.
 void forget_import(verbs::Draft& draft, const std::string& id);
-/// The servers look at these from now on; none: at nothing for this address.
+/// Replaces the health checks of a primitive or group. An empty list removes the checks and their location rule.
 void set_checks(verbs::Draft& draft, const std::string& id, const std::vector<std::string>& scripts);
-/// The address follows what they find. To be set when they have found something, else it would move without a reason.
+/// Adds the location rule that places the resource by the results of its checks.
+/// Call it after all nodes have published a result. Otherwise the address would move to the first node that does.
 void obey_checks(verbs::Draft& draft, const std::string& id);
 
 }  // namespace relevo::cli::vip

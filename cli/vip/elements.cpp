@@ -1,4 +1,4 @@
-// See elements.hpp.
+// Creates and updates the CIB elements of virtual IPs and trackers.
 #include "cli/vip/elements.hpp"
 
 #include <algorithm>
@@ -11,6 +11,7 @@
 namespace relevo::cli::vip {
 namespace {
 
+/// Returns the first value of `name` in the resource's sets with the tag `block`, or an empty string.
 std::string pair_value(const pugi::xml_node& resource, const char* block, std::string_view name) {
   for (const auto& set : resource.children(block))
     for (const auto& pair : set.children("nvpair"))
@@ -99,6 +100,7 @@ void set_parameters(verbs::Draft& draft, pugi::xml_node primitive,
     for (const auto& pair : pairs) ++count[pair];
   const auto is_common = [&](const auto& pair) { return count[pair] == by_server.size(); };
 
+  // The common parameters go into the set without a rule. An empty value removes each other parameter from that set.
   verbs::Pairs common;
   std::set<std::string> names;
   for (const auto& [pair, times] : count)
@@ -110,6 +112,7 @@ void set_parameters(verbs::Draft& draft, pugi::xml_node primitive,
           common.emplace_back(name, "");
   verbs::update_block(draft, primitive, "instance_attributes", common);
 
+  // Rebuild the node-specific sets.
   std::vector<pugi::xml_node> old;
   for (const auto& set : primitive.children("instance_attributes"))
     if (set.child("rule")) old.push_back(set);

@@ -1,5 +1,5 @@
-// Parts of the configuration that an import and `relevo vip` write: each is changed where it is there, and made where
-// it is missing.
+// Helpers that write the CIB elements for `relevo vip` and the keepalived import. They update an existing element and
+// create a missing one, so repeating a call changes nothing.
 #pragma once
 
 #include <map>
@@ -10,29 +10,34 @@
 namespace relevo::cli::vip {
 
 [[nodiscard]] std::string id_of(const pugi::xml_node& element);
-/// The child of that id; made when it is missing, or is another kind of element.
+/// Returns the child with this ID, and appends it if it is missing. A child with this ID but another tag is replaced.
 pugi::xml_node element(pugi::xml_node parent, const char* tag, const std::string& id);
+/// Removes the direct child with this ID, if there is one.
 void remove_by_id(pugi::xml_node parent, const std::string& id);
 
-/// The name as ids and parameters may have it.
+/// Converts a name to a valid ID or parameter name. Invalid characters become `-`.
+/// A name that does not start with a letter or `_` gets the prefix `vip-`.
 [[nodiscard]] std::string plain_name(const std::string& name);
-/// The clone of checks with its process, on every server.
+/// Creates or updates a clone of ocf:relevo:tracker, with the given parameters for each node. Returns its primitive.
 pugi::xml_node set_tracker(verbs::Draft& draft, const std::string& id,
                            const std::map<std::string, verbs::Pairs>& by_server);
+/// Returns the ID of the clone that contains the primitive with this ID.
 [[nodiscard]] std::string clone_of(const std::string& tracker);
-/// The group of an instance that began with one address. That one bears the instance's name, and would go and come
-/// back if it got another.
+/// Returns the group ID for an instance that was first imported with a single address.
+/// The primitive of that address keeps the instance name as its ID, because renaming it would restart it.
 [[nodiscard]] std::string later_group_of(const std::string& instance);
-/// The address of an IPaddr2, or another parameter of which all servers have the same; empty: it has none.
+/// Returns the first value of an instance attribute, or an empty string. Rules are ignored, so use this only for
+/// parameters that are the same on all nodes, such as `ip`.
 [[nodiscard]] std::string parameter_of(const pugi::xml_node& resource, std::string_view name);
 /// Returns a meta attribute that is set on the resource itself, or an empty string.
 [[nodiscard]] std::string meta_of(const pugi::xml_node& resource, std::string_view name);
 
-/// Its agent, and a look at it every 10 s where it has no operations yet.
+/// Sets the OCF agent of a primitive. Adds a monitor with an interval of 10 s if the primitive has no operations.
 void set_primitive(pugi::xml_node primitive, const char* provider, const char* type);
-/// An expression of a rule becomes true on this server alone.
+/// Sets a rule expression to match only the node `server`.
 void set_server(pugi::xml_node expression, const std::string& server);
-/// Parameters of a resource, by server: what is the same everywhere once, the rest for each.
+/// Replaces the instance attributes of a primitive by the given parameters for each node.
+/// Parameters that are equal on all nodes go into one set. The others go into one set for each node, with a rule.
 void set_parameters(verbs::Draft& draft, pugi::xml_node primitive,
                     const std::map<std::string, verbs::Pairs>& by_server);
 

@@ -1,4 +1,5 @@
-// By relevo-hostd, as `pcs cluster setup` and `node add` do it; see first_server.hpp.
+// Creates the first node of a cluster and joins further nodes. The work is done by relevo-hostd, as it is for
+// `pcs cluster setup` and `pcs cluster node add`.
 #include "cli/vip/first_server.hpp"
 
 #include <arpa/inet.h>
@@ -24,7 +25,8 @@ namespace {
 
 using resmgr::text_of;
 
-/// This server's own address on the network that the other one belongs to; the other one when it is this server's own.
+/// Returns the first local IP address whose subnet contains `wanted`, or an empty string.
+/// The result can be `wanted` itself.
 std::string own_address(const Address& wanted) {
   ifaddrs* first = nullptr;
   if (::getifaddrs(&first) != 0) return {};

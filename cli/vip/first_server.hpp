@@ -1,4 +1,5 @@
-// The servers themselves: the first one begins alone, others join by one line.
+// Cluster setup for `relevo vip` and the keepalived import. The first node creates a one-node cluster, and each
+// further node joins with one command.
 #pragma once
 
 #include <string>
@@ -8,22 +9,25 @@
 
 namespace relevo::cli::vip {
 
-/// What `hostname` prints.
+/// Returns the local host name, as `hostname` prints it.
 [[nodiscard]] std::string host_name();
-/// Whether this server shares addresses with others already, or is about to.
+/// Returns whether this host has a cluster configuration. A file with only loopback addresses, such as the default
+/// from the Corosync package, does not count.
 [[nodiscard]] bool has_begun();
-/// Returns whether this server has no cluster yet, or an earlier begin() was interrupted.
+/// Returns whether this host has no cluster yet, or an earlier begin() was interrupted.
 [[nodiscard]] bool needs_setup();
-/// Returns this server's own IP address on the network of the virtual IP. Errors: not_found, invalid.
+/// Returns this host's own IP address on the network of the virtual IP.
+/// Errors: not_found (no local subnet contains the address), invalid (the address is the host's own).
 Result<std::string> node_address_for(const Address& address);
 /// Creates and starts a one-node cluster on the network of `address`, or completes an interrupted attempt.
-/// Errors: not_found (no such network here), relevo-hostd's.
+/// Errors: those of node_address_for() and of relevo-hostd.
 Status begin(const Address& address);
-/// Ends what `begin` made, when the address cannot be shared after all.
+/// Destroys the cluster that begin() created. Used if the first virtual IP cannot be added. Errors are ignored.
 void undo();
-/// The line that another server is to type: `relevo vip join ...`. Each is good for one.
+/// Returns a `relevo vip join ...` command to run on another host. Each command can be used once.
 Result<std::string> invitation();
-/// Typed there. Gives the name of the server that invited, once this one is a member of its cluster.
+/// Joins this host to a cluster. `line` is the argument of the join command.
+/// Returns the name of the inviting node once this host is a cluster member. After a failure, tries to undo the join.
 Result<std::string> join(const std::string& line);
 
 }  // namespace relevo::cli::vip

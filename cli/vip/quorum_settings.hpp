@@ -8,9 +8,10 @@
 
 namespace relevo::cli::vip {
 
+/// When a resource requires quorum.
 enum class QuorumNeed {
   from_three_nodes,  ///< a single node of a two-node cluster without fencing may start it; otherwise it needs quorum
-  never,             ///< the last node standing runs it, as with keepalived
+  never,             ///< it runs without quorum, even on the last remaining node, as with keepalived
 };
 
 /// Returns the meta attribute for that need.

@@ -1,4 +1,4 @@
-// See shown.hpp.
+// Collects the status of the virtual IPs and formats it as text or JSON.
 #include "cli/vip/shown.hpp"
 
 #include <algorithm>
@@ -16,13 +16,15 @@
 namespace relevo::cli::vip {
 namespace {
 
+/// Formats an age in the largest unit of which it has at least two, such as `90 s` or `3 min`.
 std::string span_of(std::int64_t seconds) {
   if (seconds < 120) return fmt::format("{} s", std::max<std::int64_t>(seconds, 0));
   if (seconds < 7200) return fmt::format("{} min", seconds / 60);
   return seconds < 172'800 ? fmt::format("{} h", seconds / 3600) : fmt::format("{} days", seconds / 86'400);
 }
 
-/// `+100 chk_http`, `-20 chk_http fails for 12 s`, `interface eth0 fails for 3 min`. A number in a file does not fail.
+/// Describes the effect of one check: `+100 chk_http`, `-20 chk_http fails for 12 s`, `interface eth0 fails for 3 min`.
+/// A weighted tracked file has a value instead of a result, so its text omits "fails".
 std::string part_text(const worth::Part& part, std::int64_t now) {
   const auto points = part.points.value_or(0) == 0 ? "" : fmt::format("{:+} ", *part.points);
   if (part.failed_since == 0) return points + part.check;
@@ -30,7 +32,8 @@ std::string part_text(const worth::Part& part, std::int64_t now) {
   return fmt::format("{}{}{} for {}", points, part.check, is_number ? "" : " fails", span_of(now - part.failed_since));
 }
 
-/// `3, +100 chk_releasevip`
+/// Explains a node's priority, such as `3, +100 chk_releasevip`. The configured priority is shown first if any check
+/// changes it.
 std::string why_text(const Standing& one, std::int64_t now) {
   std::vector<std::string> why;
   if (one.reasons) {
@@ -43,7 +46,8 @@ std::string why_text(const Standing& one, std::int64_t now) {
   return relevo::join(why, ", ");
 }
 
-/// `priorities: nodo1 150, nodo2 140`, and a line for each server where there is more to tell.
+/// Returns the single line `priorities: node1 150, node2 140`.
+/// If any priority has an explanation, returns one line for each node instead.
 std::vector<std::string> priority_lines(const std::vector<Standing>& standings, std::int64_t now) {
   std::vector<std::string> plain, explained;
   for (const auto& one : standings) {
@@ -55,6 +59,7 @@ std::vector<std::string> priority_lines(const std::vector<Standing>& standings, 
   return {"priorities: " + relevo::join(plain, ", ")};
 }
 
+/// Returns the lines below an address: its `relevo vip check` checks and their failures, or else its priorities.
 std::vector<std::string> standing_lines(const Shared& shared, std::int64_t now) {
   if (shared.checks.empty()) return priority_lines(shared.standings, now);
   std::vector<std::string> out = {"checked: " + relevo::join(shared.checks, ", ")};
@@ -79,6 +84,7 @@ std::vector<Shared> addresses_in(access::Session& session) {
     const auto resource = verbs::find_resource(document, row.id);
     if (!resource) continue;
     const bool is_address = xml::attribute_or(*resource, "type") == "IPaddr2";
+    // An imported instance without addresses is a Dummy resource, and is listed by its name.
     if (!is_address && !(xml::attribute_or(*resource, "type") == "Dummy" && is_imported(document, row.id))) continue;
     Shared one{is_address ? parameter_of(*resource, "ip") : row.id, row.id, row.node, row.state, row.since};
     one.together = moving_id(document, row.id);
@@ -108,6 +114,7 @@ std::vector<std::string> lines_of(const std::vector<Shared>& all, std::int64_t n
                         : one.since > 0    ? fmt::format("{}, for {}", one.server, span_of(now - one.since))
                                            : one.server;
     out.push_back(fmt::format("{:<18} {}", one.address, holder));
+    // The addresses of a group share their checks and priorities, so show those only for the first address.
     if (one.together == told) continue;
     for (const auto& line : standing_lines(one, now)) out.push_back(fmt::format("{:<18} {}", "", line));
     told = one.together;

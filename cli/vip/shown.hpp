@@ -1,4 +1,4 @@
-// The addresses that servers share, as `relevo vip` tells of them.
+// The status of the virtual IPs, as `relevo vip` shows it.
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>
@@ -10,20 +10,25 @@
 
 namespace relevo::cli::vip {
 
+/// The status of one virtual IP.
 struct Shared {
-  std::string address;  ///< or a name, where scripts bring one that the servers do not have themselves
-  std::string id, server, state;
-  std::int64_t since = 0;
-  std::string together{};             ///< the same for addresses that move together
-  std::vector<std::string> checks{};  ///< that 'relevo vip' was told, as they were typed
+  std::string address;                ///< the IP address, or the name of an imported instance that has only scripts
+  std::string id, server, state;      ///< the resource ID, the active node (or empty), and the state
+  std::int64_t since = 0;             ///< the time of the last start, in Unix seconds; 0 if unknown
+  std::string together{};             ///< the result of moving_id(); equal for addresses that move together
+  std::vector<std::string> checks{};  ///< the checks from `relevo vip check`, in display form
   std::vector<Standing> standings{};
 };
+/// Returns the status of all IPaddr2 resources and of the imported instances without an address.
 [[nodiscard]] std::vector<Shared> addresses_in(access::Session& session);
-/// The one that somebody has typed, with or without its length and in any spelling; null: it is not shared.
+/// Finds an address from the command line, which may have a prefix length and any valid notation.
+/// Returns null if it is not a configured virtual IP.
 [[nodiscard]] const Shared* find_address(const std::vector<Shared>& all, const std::string& typed);
 
-/// For people: who has it, then what there is to say about that. `now`: seconds since 1970.
+/// Returns the text output: each address with its node, followed by its checks or priorities.
+/// `now` is in Unix seconds.
 [[nodiscard]] std::vector<std::string> lines_of(const std::vector<Shared>& all, std::int64_t now);
+/// Returns one element of the output of `relevo vip --json`.
 [[nodiscard]] nlohmann::json to_json(const Shared& shared);
 
 }  // namespace relevo::cli::vip

@@ -1,4 +1,4 @@
-// See standing.hpp.
+// Decodes the node attributes in which the trackers publish priorities and check results.
 #include "cli/vip/standing.hpp"
 
 #include "cli/verbs/lookup.hpp"
@@ -9,7 +9,8 @@
 namespace relevo::cli::vip {
 namespace {
 
-/// An import names its checks by what they look at, unless they have a name in the file.
+/// Converts the tracker's name for an imported check to display form: `interface-eth0` becomes `interface eth0`.
+/// The names of scripts have no such prefix and are unchanged.
 std::string imported_name(std::string check) {
   for (const auto* kind : {"interface-", "process-", "file-"})
     if (check.starts_with(kind)) check[std::string_view(kind).size() - 1] = ' ';

@@ -1,4 +1,4 @@
-// What the checks of each server have said of an address, read from the servers' common state.
+// Reads each node's priority and check results for a virtual IP from the transient node attributes in the CIB.
 #pragma once
 
 #include <map>
@@ -11,21 +11,22 @@
 
 namespace relevo::cli::vip {
 
-/// What each server has published under a name, by server.
+/// Returns the values of the transient node attribute `name`, by node name.
 [[nodiscard]] std::map<std::string, std::string> published(const cib::Document& document, std::string_view name);
 
+/// The priority of one node for a virtual IP.
 struct Standing {
   std::string server;
-  std::optional<std::int64_t> priority;  ///< none: it must not have the address
-  bool is_waiting = false;               ///< before it asks for an address that another has
-  /// Why: its priority without checks, and what each check has to do with it, in people's words: `interface eth0`.
-  /// None: there is nothing to tell.
+  std::optional<std::int64_t> priority;  ///< empty if the node is ineligible or has published no score
+  bool is_waiting = false;               ///< the node waits for preempt_delay before it can preempt
+  /// The configured priority and the effect of each check, with display names such as `interface eth0`.
+  /// Empty if the tracker has published no details.
   std::optional<worth::Reasons> reasons{};
 };
-/// Of every server that has checks for this address; empty when its checks decide nothing.
+/// Returns one entry for each cluster node. Returns an empty list if the resource has no checks and was not imported.
 [[nodiscard]] std::vector<Standing> standings(const cib::Document& document, const std::string& resource);
 
-/// What moves together with it, itself included: the id of its group, or its own.
+/// Returns the ID of the unit that fails over: the parent of the resource, normally a group, or else the resource.
 [[nodiscard]] std::string moving_id(const cib::Document& document, const std::string& resource);
 
 }  // namespace relevo::cli::vip

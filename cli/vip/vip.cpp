@@ -1,4 +1,4 @@
-// The words of `relevo vip`; see vip.hpp. What each does is a verb that pcs and the page use, too.
+// The subcommands of `relevo vip`. They change the CIB through cli/verbs, which pcs and the web UI also use.
 #include "cli/vip/vip.hpp"
 
 #include <unistd.h>
@@ -40,6 +40,7 @@ namespace {
 using Words = std::vector<std::string>;
 constexpr const char* only_root = "only root may do that here";
 
+/// Connects to the local cluster, and replaces the usual connection errors by advice for users of `relevo vip`.
 Result<access::Session> open_servers() {
   auto session = access::Session::open({});
   if (!session && session.error().kind == ErrorKind::not_connected)
@@ -71,7 +72,7 @@ int show(const Words& args) {
   return exit_ok;
 }
 
-/// Sends a change that a verb has made. Gives the exit code.
+/// Commits a change and waits up to 30 s for the cluster to become idle. Prints any errors. Returns the exit code.
 int send(access::Session& session, verbs::Change change) {
   for (const auto& refusal : change.refusals) (void)print_error({refusal, ErrorKind::invalid});
   if (!change.refusals.empty()) return exit_failed;
@@ -91,6 +92,7 @@ int send(access::Session& session, const verbs::Draft& draft) {
   return send(session, std::move(change));
 }
 
+/// Returns the names of the online nodes.
 Words servers_there(access::Session& session) {
   Words out;
   if (const auto cluster = view::build(session.document(), session.snapshot(), io::local_now()))
@@ -110,7 +112,8 @@ int invite(const Words& args) {
   return exit_ok;
 }
 
-/// The first of these servers that lives has the address; with `stays` it keeps it when a better one comes back.
+/// Returns the change that prefers the nodes in the comma-separated `list`, in that order. Other nodes get the score 0.
+/// With `stays`, the stickiness exceeds every preference, so the address does not fail back.
 verbs::Change prefer_servers(access::Session& session, const std::string& id, const std::string& list, bool stays) {
   constexpr int step = 100;
   const verbs::Asked asked{session.document(), false, true};
@@ -147,7 +150,7 @@ Result<Words> scripts_for(const Words& typed) {
   return out;
 }
 
-/// Until every server that is there has looked, at most some seconds.
+/// Waits until every online node has published a score for the resource, or for about 13 s at most.
 void wait_for_answers(access::Session& session, const std::string& id) {
   constexpr int tries = 120;
   constexpr auto moment = std::chrono::milliseconds(100), until_told = std::chrono::milliseconds(1500);
@@ -159,7 +162,8 @@ void wait_for_answers(access::Session& session, const std::string& id) {
   }
 }
 
-/// First the servers look, then the address follows. Gives the exit code.
+/// Replaces the checks of a resource. Returns the exit code.
+/// The location rule is added after the nodes have published their results, to avoid a needless failover.
 int begin_checks(access::Session& session, const std::string& id, const Words& scripts) {
   verbs::Draft first(session.document());
   set_checks(first, id, scripts);
@@ -210,6 +214,7 @@ int plan_address(access::Session& session, verbs::Change creation, const std::st
   return shown ? exit_ok : print_error(shown.error());
 }
 
+/// Runs `relevo vip add`. Creates a one-node cluster first if this host has none.
 int add(const Words& args) {
   bool plan = false, force = false, stays = false, without_quorum = false;
   std::string servers;
@@ -264,6 +269,7 @@ int add(const Words& args) {
   if (plan) return plan_address(*session, std::move(creation), servers, checks);
   const int code = send(*session, std::move(creation));
   if (code != exit_ok) {
+    // Destroy the cluster that this command created, so that the host can still join another one.
     if (is_first) undo();
     if (is_first && !force) print_warning("when another of your servers shares it, type 'relevo vip invite' there");
     return code;
@@ -317,7 +323,8 @@ int join_others(const Words& args) {
   Options options("relevo vip join LINE", "This server shares the addresses of the one that printed the line.");
   Words words;
   if (const auto ended = options.words(1, 1).parse_or_end(args, words)) return *ended;
-  constexpr std::size_t secret = 64;  // is the line's last part
+  // The argument has five comma-separated fields. Checking its shape detects an incomplete copy and paste.
+  constexpr std::size_t secret = 64;  // the length of the last field
   if (std::count(words[0].begin(), words[0].end(), ',') != 4 || words[0].size() - words[0].rfind(',') - 1 != secret)
     return print_error({"that is not the line: paste all of what 'relevo vip add' has printed on the other server",
                         ErrorKind::invalid});
@@ -340,7 +347,8 @@ int join_others(const Words& args) {
   return show({});
 }
 
-/// `words` may name an address, else it is about all, and a server, else about this one.
+/// Commits the change that `what` returns for each selected address, and prints the status. Returns the exit code.
+/// `words` can name an address and a node, in any order. The defaults are all addresses and the local node.
 int for_each(const Words& words,
              const std::function<verbs::Change(access::Session&, const Shared&, const std::string& server)>& what) {
   auto session = open_servers();
@@ -369,6 +377,7 @@ int for_each(const Words& words,
   return show({});
 }
 
+/// Runs `relevo vip release`, which bans addresses from a node. Refuses if no other online node could take over.
 int release(const Words& args) {
   Options options("relevo vip release [ADDRESS] [SERVER]",
                   "Another server than this one, or the named one, takes the address, or all; 'relevo vip return' ends "
@@ -387,6 +396,7 @@ int release(const Words& args) {
   });
 }
 
+/// Runs `relevo vip take`, which moves addresses to a node by a location constraint.
 int take(const Words& args) {
   Options options("relevo vip take [ADDRESS] [SERVER]",
                   "This server, or the named one, takes the address, or all, as long as it lives; 'relevo vip return' "
@@ -429,7 +439,7 @@ int check(const Words& args) {
   Words words;
   if (const auto ended = options.words(2, 20).parse_or_end(args, words)) return *ended;
   Words typed(words.begin() + 1, words.end());
-  // Without quotes it is one check.
+  // Treat an unquoted `process nginx` as one check.
   for (const auto* kind : {"process", "file", "command"})
     if (typed[0] == kind) typed = {relevo::join(typed, " ")};
   const auto scripts = typed == Words{"none"} ? Result<Words>(Words{}) : scripts_for(typed);
@@ -447,6 +457,7 @@ int check(const Words& args) {
   return show({});
 }
 
+/// Runs `relevo vip return`, which removes the constraints of `release` and `take`.
 int give_back(const Words& args) {
   Options options("relevo vip return [ADDRESS]", "Ends what 'release' and 'take' began.");
   Words words;
@@ -456,10 +467,10 @@ int give_back(const Words& args) {
   });
 }
 
-/// `is_last`: no other address moves with it. Gives the exit code.
+/// Stops and deletes a virtual IP. `is_last` means that its group has no other address. Returns the exit code.
 int take_away(access::Session& session, const Shared& shared, bool is_last) {
   const auto instance = instance_of(session.document(), shared.together);
-  // With the last address of an import the routes go that moved with it.
+  // Removing the last address of an imported instance removes its whole group, including the routes.
   const auto id = !instance.empty() && is_last ? shared.together : shared.id;
   const auto step = [&session](const std::function<int()>& work) {
     if (const int code = work(); code != exit_ok) return code;
@@ -472,8 +483,8 @@ int take_away(access::Session& session, const Shared& shared, bool is_last) {
     return send(session, draft);
   };
   int code = exit_ok;
-  // While it is known how the address was made it can still be taken down. In a group that would take along those
-  // behind it, and the cluster stops by itself what it does not know any more.
+  // Stop the resource while its definition still exists. A single group member is not disabled, because that would
+  // also stop the later members. The cluster stops it as an orphan after it is deleted.
   if (id == shared.together)
     code = step([&] { return send(session, verbs::disable({session.document(), false, true}, {id})); });
   else if (!instance.empty())

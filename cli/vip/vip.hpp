@@ -1,5 +1,5 @@
-// `relevo vip`: addresses that servers share, for people who want nothing else. No word of clusters in any sentence;
-// what it makes is an ordinary one, so every other command works on it, too.
+// The command `relevo vip`, for users who need only virtual IPs. Its messages avoid cluster terms where possible.
+// It creates an ordinary cluster, so all other commands also work on it.
 #pragma once
 
 #include <string>
@@ -9,6 +9,7 @@
 
 namespace relevo::cli::vip {
 
+/// Runs `relevo vip` with the arguments that follow `vip`. Returns the exit code.
 int run(const std::vector<std::string>& args);
 
 /// Prints a warning if fencing is enabled without a fence device.
