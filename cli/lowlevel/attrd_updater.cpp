@@ -1,5 +1,5 @@
-// attrd_updater: node attributes that last until the node leaves, as agents publish what they measure; see
-// lowlevel.hpp.
+// attrd_updater: sets, queries and deletes transient node attributes, which last until the node leaves the cluster.
+// Resource agents use it to publish measurements. This file also defines the functions of transient.hpp.
 #include <cstdlib>
 #include <map>
 
@@ -42,6 +42,7 @@ const std::vector<Option>& attrd_options() {
   return all;
 }
 
+/// Prints the attribute's value on `only_node`, or on all nodes if that is empty. Returns the exit code.
 int print_values(const Source& source, const std::string& name, const std::string& only_node) {
   std::map<std::string, std::string> values;  // by node
   for (const auto& state : source.document().section("status").children("node_state")) {
@@ -96,6 +97,7 @@ int attrd_updater(const std::vector<std::string>& args) {
   if (const auto ended = CommandLine{"attrd_updater", attrd_usage, attrd_options, exit_usage}.begin(args, arguments))
     return *ended;
   const bool updates = arguments.has("update") || arguments.has("update-both");
+  // --refresh and --update-delay are accepted for compatibility and have no effect.
   if (arguments.has("refresh") || (arguments.has("update-delay") && !updates)) return exit_ok;
   if (arguments.value("name").empty() || updates + arguments.has("query") + arguments.has("delete") != 1) {
     fmt::print(stderr, "attrd_updater: -n and exactly one of -U, -Q, -D are needed\n{}", attrd_usage);

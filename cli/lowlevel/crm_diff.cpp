@@ -1,4 +1,4 @@
-// crm_diff: two CIBs compared, and what was found carried out on a third; see lowlevel.hpp.
+// crm_diff: prints the differences between two CIBs as a patch, or applies such a patch to a CIB.
 #include "cli/lowlevel/command_line.hpp"
 #include "cli/lowlevel/exit.hpp"
 #include "cli/lowlevel/lowlevel.hpp"
@@ -40,7 +40,8 @@ const std::vector<Option>& diff_options() {
 
 using Tree = std::unique_ptr<pugi::xml_document>;
 
-/// From the text of one option or the file of the other. Null when there is none that can be read: that was said then.
+/// Parses the XML that is given as text in `text_option`, or as a file name in `file_option`.
+/// On failure, prints an error that names the input as `which`, and returns null.
 Tree read_tree(const Arguments& arguments, const std::string& file_option, const std::string& text_option,
                const char* which) {
   const auto file = arguments.value(file_option);

@@ -1,4 +1,4 @@
-// crm_report: the words of the field for `relevo cluster report`; see lowlevel.hpp.
+// crm_report: translates the options of Pacemaker's tool to a call of `relevo cluster report`.
 #include <fmt/chrono.h>
 
 #include <ctime>
@@ -51,6 +51,7 @@ int crm_report(const std::vector<std::string>& args) {
     fmt::print("{}\n", archive);
     return exit_ok;
   }
+  // `relevo cluster report` always writes an archive, so unpack it for --as-directory.
   const auto folder = dest.find('/') == std::string::npos ? "." : dest.substr(0, dest.rfind('/') + 1);
   const auto opened = run_tool("tar", {"--extract", "--file", archive, "--directory", folder});
   ::remove(archive.c_str());

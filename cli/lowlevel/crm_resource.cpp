@@ -1,4 +1,4 @@
-// crm_resource: everything about single resources; this reads its words. See lowlevel.hpp.
+// crm_resource: parses the command line and calls one of the commands that crm_resource.hpp declares.
 #include "cli/lowlevel/crm_resource.hpp"
 
 #include "cli/lowlevel/command_line.hpp"
@@ -106,6 +106,7 @@ const std::vector<Option>& resource_options() {
   return all;
 }
 
+/// A command that only inspects the installed agents and needs no CIB.
 struct AgentTask {
   const char* option;
   int (*run)(const Arguments&);
@@ -116,12 +117,14 @@ constexpr AgentTask agent_tasks[] = {{"list-standards", resource::list_standards
                                      {"list-agents", resource::list_agents},
                                      {"show-metadata", resource::show_metadata}};
 
+/// What a command requires of --resource.
 enum class Needs : std::uint8_t {
   nothing,
-  resource,  ///< one that is configured
-  instance,  ///< one that is configured, or an instance of it: agents of unique clones pass `NAME:0`
-  name,      ///< one that may be forgotten by the configuration and not by the nodes, if any is named
+  resource,  ///< a configured resource
+  instance,  ///< a configured resource or an instance of it; agents of unique clones pass `NAME:0`
+  name,      ///< optional; a configured resource, or an orphan that is still in the status section
 };
+/// A command that reads or changes the CIB.
 struct CibTask {
   const char* option;
   int (*run)(resource::Call&);
@@ -154,12 +157,13 @@ constexpr CibTask cib_tasks[] = {{"list-raw", resource::list_raw},
                                  {"force-check", resource::run_agent, Needs::resource},
                                  {"validate", resource::run_agent, Needs::resource}};
 
-/// The program cannot do these; each has something that does the same.
+/// Unsupported options, each with an error message that suggests an alternative.
 constexpr std::pair<const char*, const char*> missing[] = {
     {"fail", "--fail is not available in this version; 'crm_resource --restart' stops and starts the resource"},
     {"digests",
      "--digests is not available in this version; 'cibadmin --query --scope status' shows those of each operation"}};
 
+/// Opens the CIB, validates --resource and runs the command. Returns the exit code.
 int run_with_cib(const CibTask& task, const Arguments& arguments) {
   auto id = arguments.value("resource");
   if (task.needs == Needs::instance) id = id.substr(0, id.find(':'));

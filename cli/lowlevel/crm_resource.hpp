@@ -1,5 +1,5 @@
-// The commands of crm_resource, one function each. The words of the command line are read in crm_resource.cpp.
-// Source of texts and exit codes: crm_resource 2.1.5, run on CIB files.
+// The commands of crm_resource. Each function implements one command and returns the exit code.
+// crm_resource.cpp parses the command line. Texts and exit codes follow crm_resource 2.1.5, run on CIB files.
 #pragma once
 
 #include <string>
@@ -10,62 +10,78 @@
 
 namespace relevo::cli::lowlevel::resource {
 
-/// One call that needs a CIB.
+/// The context of a command that needs a CIB.
 struct Call {
   Source& source;
   const Arguments& arguments;
-  std::string id;  ///< of --resource; for a command that needs one it is there
+  std::string id;  ///< the value of --resource; already validated if the command requires it
 };
 
-// Agents on this machine: no CIB is read.
+// Commands that inspect the agents on this host. They do not read the CIB.
 int list_standards(const Arguments& arguments);
+/// Implements --list-ocf-providers and --list-ocf-alternatives.
 int list_providers(const Arguments& arguments);
 int list_agents(const Arguments& arguments);
 int show_metadata(const Arguments& arguments);
 
-// What the CIB says.
+// Commands that display information from the CIB.
 int list(Call& call);
+/// Prints the names of all primitives and clone instances.
 int list_raw(Call& call);
+/// Implements --list-operations and --list-all-operations.
 int list_operations(Call& call);
+/// Implements --query-xml and --query-xml-raw. Both print the resource's element without expanding its template.
 int show_xml(Call& call);
+/// Implements --constraints and --stack, which list location and colocation constraints.
 int show_constraints(Call& call);
+/// Prints whether resources are running. For the reason, it refers to `relevo explain`.
 int why(Call& call);
 
-// Parameters, meta attributes, utilization.
+// Commands for instance attributes, meta attributes (--meta) and utilization (--utilization).
 int get_parameter(Call& call);
 int set_parameter(Call& call);
 int delete_parameter(Call& call);
 
-// Where it runs and where it shall run.
+// Commands that show or change the location of a resource.
 int locate(Call& call);
+/// Adds a constraint that prefers the node. Without --node, bans the resource from its current node.
 int move(Call& call);
+/// Adds a constraint that bans the resource from the node, by default from its current node.
 int ban(Call& call);
+/// Removes the constraints that move() and ban() created.
 int clear(Call& call);
 
-// What needs a running cluster.
+// Commands that need a running cluster.
+
+/// Waits until the cluster is idle.
 int wait(Call& call);
+/// Clears failures.
 int cleanup(Call& call);
+/// Clears the whole operation history, so that the resource is probed again.
 int refresh(Call& call);
+/// Stops the resource by setting its target-role, and then restores the previous target-role.
 int restart(Call& call);
 
-/// Takes the resource out of the configuration.
+/// Deletes the resource from the configuration. --resource-type must name its element type.
 int remove(Call& call);
 
-/// The agent itself is run, on this node and behind the cluster's back.
+/// Implements --validate and the --force-* actions. Runs the agent directly on this node, without notifying the
+/// cluster. Returns the agent's exit code.
 int run_agent(Call& call);
 
-/// --timeout, or what counts without it. Errors: invalid.
+/// Returns the value of --timeout, or `otherwise` if the option is missing. Errors: invalid.
 Result<Duration> time_limit(const Call& call, Duration otherwise);
 
-/// Where a resource is active.
+/// A node on which a resource is active.
 struct ActiveAt {
   std::string node;
   bool promoted = false;
 };
-/// Of a collection: each of its parts; each node is named once for each copy.
+/// Returns the nodes on which a resource is active.
+/// For a group, clone or bundle, the list has one entry for each active member instance, so a node can repeat.
 [[nodiscard]] std::vector<ActiveAt> active_places(const Source& source, const std::string& resource);
 
-/// `crm_resource: Resource 'x' not found`.
+/// Prints an error such as `crm_resource: Resource 'x' not found`. Returns the exit code for a missing object.
 int no_such(const char* what, const std::string& name);
 
 }  // namespace relevo::cli::lowlevel::resource

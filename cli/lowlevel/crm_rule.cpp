@@ -1,4 +1,4 @@
-// crm_rule: whether a rule with dates holds now, not yet, or no more; see lowlevel.hpp.
+// crm_rule: checks whether a date-based rule is in effect, has expired, or has not yet taken effect.
 #include <algorithm>
 
 #include "cli/lowlevel/command_line.hpp"
@@ -32,12 +32,14 @@ const std::vector<Option>& rule_options() {
   return all;
 }
 
+/// Prints why the rule cannot be evaluated, and returns `code`.
 int undecided(const std::string& rule, const std::string& why, int code) {
   fmt::print(stderr, "Could not determine whether rule {} is in effect: {}\n", rule, why);
   return code;
 }
 
-/// Only dates count: whether the rest of a rule holds depends on a node.
+/// Evaluates the rule's single date expression, prints the result and returns the exit code.
+/// Other expressions are ignored, because their result depends on the node.
 int check_rule(const pugi::xml_node& top, const std::string& id, LocalTime now) {
   const auto rule = xml::find(top, "rule", id);
   if (!rule) return undecided(id, "Rule not found", exit_no_such_object);
@@ -55,7 +57,7 @@ int check_rule(const pugi::xml_node& top, const std::string& id, LocalTime now) 
     fmt::print("Rule {} does not satisfy conditions\n", id);
     return exit_indeterminate;
   }
-  // It will hold one day, or it never will again.
+  // The expression is false now. If its result changes later, it has not yet taken effect. Otherwise it has expired.
   fmt::print("Rule {} {}\n", id, answer->changes_at ? "has not yet taken effect" : "is expired");
   return answer->changes_at ? exit_not_yet : exit_expired;
 }
@@ -80,7 +82,7 @@ int crm_rule(const std::vector<std::string>& args) {
   std::unique_ptr<pugi::xml_document> given;
   std::optional<Source> source;
   if (arguments.has("xml-text")) {
-    // Read to its end in any case: who writes into a closed pipe is killed.
+    // Always read standard input to its end. Otherwise the writing process could be killed by SIGPIPE.
     const auto text =
         arguments.value("xml-text") == "-" ? read_input() : Result<std::string>(arguments.value("xml-text"));
     auto tree = text ? xml::parse(*text) : Result<std::unique_ptr<pugi::xml_document>>(pass(text.error()));
@@ -92,7 +94,7 @@ int crm_rule(const std::vector<std::string>& args) {
     source.emplace(std::move(*opened));
   }
   const auto top = given ? given->document_element() : source->document().root();
-  int code = exit_ok;  // of several rules that of the last one, as crm_rule 2.1.5 has it
+  int code = exit_ok;  // as in crm_rule 2.1.5, the last rule determines the exit code
   for (const auto& rule : arguments.values("rule")) code = check_rule(top, rule, now);
   return code;
 }

@@ -1,5 +1,5 @@
-// crm_shadow: copies of the configuration to try changes on. While CIB_shadow names one, every program works on that
-// copy instead of the cluster. See lowlevel.hpp.
+// crm_shadow: manages shadow CIBs, which are copies of the CIB for testing changes.
+// While the environment variable CIB_shadow names a shadow CIB, all tools use that file instead of the cluster.
 #include <unistd.h>
 
 #include <cerrno>
@@ -47,17 +47,19 @@ const std::vector<Option>& shadow_options() {
   return all;
 }
 
-/// The cluster itself, whatever copy is in use; or the file that somebody named in its place.
+/// Opens the live CIB even if a shadow CIB is active. A CIB_file that names any other file is still honored.
 Result<Source> open_cluster(const Arguments& arguments) {
   if (environment("CIB_file") == shadow_file(environment("CIB_shadow"))) ::unsetenv("CIB_file");
   return Source::open(arguments.value("root"));
 }
 
+/// Prints the shell command that activates the shadow CIB. No subshell is started.
 int tell_use(const std::string& name) {
   fmt::print("To work on the copy instead of the cluster:\n  CIB_shadow={} ; export CIB_shadow\n", name);
   return exit_ok;
 }
 
+/// Creates a shadow CIB. With `replaces` (--reset), it overwrites one that must already exist.
 int make_copy(const Arguments& arguments, const std::string& name, bool replaces) {
   const auto path = shadow_file(name);
   const bool there = io::file_exists(path);
@@ -86,7 +88,7 @@ int commit_copy(const Arguments& arguments, const std::string& name) {
   if (!cluster) return report("crm_shadow", cluster.error());
   const auto copy = cib::Document::parse(*text);
   if (!copy) return report("crm_shadow", copy.error());
-  // Its versions went on apart from the cluster's: only the configuration counts.
+  // The version numbers of the shadow CIB have diverged from the cluster's, so replace only the configuration section.
   const auto done = cluster->apply(
       {{cib::Verb::replace, "configuration", xml::print(copy->configuration(), xml::Style::compact)}}, "crm_shadow");
   return done ? exit_ok : report("crm_shadow", done.error());
@@ -103,7 +105,7 @@ int show_difference(const Arguments& arguments, const std::string& text) {
   return difference->empty() ? exit_ok : exit_error;
 }
 
-/// What is asked of the copy in use.
+/// Implements --which, --file, --display and --diff for the active shadow CIB.
 int show_copy(const Arguments& arguments) {
   const auto name = environment("CIB_shadow");
   if (name.empty()) {

@@ -1,4 +1,4 @@
-// crm_standby and crm_failcount: two attributes of nodes that have programs of their own; see lowlevel.hpp.
+// crm_standby and crm_failcount: the tools for a node's standby attribute and for a resource's fail count.
 #include "cli/lowlevel/command_line.hpp"
 #include "cli/lowlevel/exit.hpp"
 #include "cli/lowlevel/lowlevel.hpp"
@@ -61,14 +61,15 @@ int print_value(bool quiet, const char* scope, const std::string& name, const st
   return exit_ok;
 }
 
-/// The node that is meant. Errors: not_found.
+/// Returns the element of the node that --node names, by default the local node.
+/// Errors: not_found; invalid if no node is named for a CIB file.
 Result<pugi::xml_node> chosen_node(const Source& source, const Arguments& arguments) {
   const auto name = arguments.value("node", arguments.value("uname", source.snapshot().local_node));
   if (name.empty()) return fail(ErrorKind::invalid, "a CIB file does not know this node: name one with -N");
   return verbs::find_node(source.document(), name);
 }
 
-/// What was said for ever counts before what ends with the node's membership.
+/// Prints the node's standby attribute. A permanent value takes precedence over a transient one.
 int query_standby(const Source& source, const pugi::xml_node& node, bool quiet) {
   const auto& document = source.document();
   const auto pairs = cib::edit::node_pairs(document, xml::attribute_or(node, "id"), "instance_attributes");
@@ -77,6 +78,7 @@ int query_standby(const Source& source, const pugi::xml_node& node, bool quiet) 
   return print_value(quiet, "status", "standby", passing && *passing ? **passing : "off");
 }
 
+/// Prints the sum of the resource's fail counts on the node, or the fail count of the operation that was named.
 int query_failures(const Source& source, const Arguments& arguments, std::string_view node) {
   const auto resource = arguments.value("resource"), operation = arguments.value("operation");
   const auto interval = parse_duration(arguments.value("interval", "0"));

@@ -1,4 +1,4 @@
-// crm_ticket: which tickets this site has been given, and giving and taking them by hand; see lowlevel.hpp.
+// crm_ticket: shows, grants and revokes the tickets of this site in a multi-site cluster.
 #include <ctime>
 
 #include "cli/lowlevel/command_line.hpp"
@@ -62,6 +62,7 @@ bool is_granted(const pugi::xml_node& ticket) {
   return parse_bool(xml::attribute_or(ticket, "granted")).value_or(false);
 }
 
+/// Formats a ticket attribute for display. Timestamps are shown as dates.
 std::string shown_value(const pugi::xml_attribute& attribute) {
   const auto seconds = parse_int(attribute.value());
   const bool is_date =
@@ -82,7 +83,7 @@ void print_ticket(const pugi::xml_node& ticket, bool details) {
              standby ? "[standby]" : "", details ? "(" + text + ")" : text);
 }
 
-/// Only a look. Nothing: it is no such command.
+/// Runs a listing command and returns its exit code. Returns nothing if the arguments contain no such command.
 std::optional<int> show(const Source& source, const Arguments& arguments, const std::string& id) {
   const auto tickets = tickets_of(source);
   const bool lists =
@@ -117,6 +118,7 @@ std::optional<int> show(const Source& source, const Arguments& arguments, const 
   return exit_no_such_object;
 }
 
+/// Prints why granting or revoking the ticket requires --force. Returns the exit code.
 int refuse(const std::string& id, bool grants) {
   fmt::print(stderr, "crm_ticket: Ticket modification not allowed\n");
   if (grants)
@@ -130,7 +132,8 @@ int refuse(const std::string& id, bool grants) {
   return exit_permission;
 }
 
-/// What becomes of the ticket. Nothing: no command was given.
+/// Returns the operations that change the ticket, or nothing if no command was given.
+/// `now` is the current ticket_state element, and is null for a new ticket.
 std::optional<std::vector<cib::Operation>> change_of(const pugi::xml_node& now, const Arguments& arguments,
                                                      const std::string& id) {
   pugi::xml_document document;
@@ -150,6 +153,7 @@ std::optional<std::vector<cib::Operation>> change_of(const pugi::xml_node& now, 
   const auto names = arguments.values("set-attr"), values = arguments.values("attr-value");
   for (std::size_t i = 0; i < names.size(); ++i) xml::set_attribute(ticket, names[i], values[i]);
   for (const auto& name : arguments.values("delete-attr")) ticket.remove_attribute(name.c_str());
+  // Remove the old element first, because `modify` merges attributes and would keep the deleted ones.
   std::vector<cib::Operation> operations;
   if (now) operations.push_back({cib::Verb::remove, xml::path_of(now), ""});
   if (arguments.has("cleanup")) return operations;
@@ -166,8 +170,10 @@ bool names_attribute(const Arguments& arguments, std::string_view attribute) {
   return false;
 }
 
+/// Runs a command that changes the ticket. Returns the exit code.
 int change(Source& source, const Arguments& arguments, const std::string& id) {
   const auto now = xml::child(tickets_of(source), "ticket_state", id);
+  // Cleaning up a granted ticket or editing `granted` can also revoke it, so these require --force as well.
   const bool takes =
       arguments.has("revoke") || (arguments.has("cleanup") && is_granted(now)) || names_attribute(arguments, "granted");
   if (!arguments.has("force") && (takes || arguments.has("grant"))) return refuse(id, arguments.has("grant"));

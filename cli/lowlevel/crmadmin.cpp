@@ -1,4 +1,4 @@
-// crmadmin: who leads, and whether a node has something to do; see lowlevel.hpp.
+// crmadmin: shows the DC, the state of a node's controller, or the list of nodes.
 #include <algorithm>
 
 #include "cli/lowlevel/command_line.hpp"
@@ -35,7 +35,7 @@ const std::vector<Option>& admin_options() {
   return all;
 }
 
-/// The words are those of the original's states: scripts wait for S_IDLE.
+/// Prints the controller state of a node. It uses Pacemaker's state names, because scripts wait for S_IDLE.
 int print_state(const Source& source, const std::string& asked) {
   const auto& snapshot = source.snapshot();
   const auto found = verbs::find_node(source.document(), asked);

@@ -1,5 +1,5 @@
-// The options of the cluster and of fence devices as XML: what pcs and crmsh ask Pacemaker's daemons for. The daemons
-// themselves are not here; see lowlevel.hpp.
+// Implements the `metadata` and `version` commands of Pacemaker's daemons. pcs and crmsh call them to discover the
+// cluster properties and fence device options. Relevo provides these program names for that purpose only.
 #include <algorithm>
 
 #include "cli/lowlevel/exit.hpp"
@@ -15,7 +15,8 @@ namespace {
 using model::ClusterOption;
 using model::OptionType;
 
-/// Whose answers these are in 2.1.5; the clients put them together again.
+/// The options that pacemaker-based and pacemaker-controld report in Pacemaker 2.1.5. pacemaker-schedulerd reports
+/// the remaining ones. Clients merge the three lists.
 constexpr std::string_view cib_options[] = {"enable-acl", "cluster-ipc-limit"};
 constexpr std::string_view controller_options[] = {"cluster-name",
                                                    "dc-deadtime",
@@ -72,6 +73,7 @@ void put_parameter(pugi::xml_node parameters, const ClusterOption& option) {
     if (!choice.empty()) xml::set_attribute(content.append_child("option"), "value", choice);
 }
 
+/// Prints the options whose names `wanted` accepts, as OCF metadata. Aliases are omitted.
 template <class Wanted>
 int describe(const std::string& program, const std::string& about, const std::vector<ClusterOption>& options,
              Wanted wanted) {
@@ -88,6 +90,7 @@ int describe(const std::string& program, const std::string& about, const std::ve
   return exit_ok;
 }
 
+/// Runs the `metadata` or `version` command for the daemon name `program`. Returns the exit code.
 int answer(const std::string& program, const std::vector<std::string>& args) {
   const std::string word = args.empty() ? "" : args[0];
   if (word == "version" || word == "--version" || word == "-$") {

@@ -1,4 +1,4 @@
-// See fence_agents.hpp.
+// Reads the metadata of a fence agent, and adds the options that every fence device accepts.
 #include "cli/lowlevel/fence_agents.hpp"
 
 #include "cli/catalogue/catalogue.hpp"
@@ -16,7 +16,7 @@ Result<verbs::AgentFacts> ask_fence_agent(const verbs::Agent& agent) {
   for (const auto& option : model::fence_device_options())
     facts->parameters.push_back(
         {std::string(option.name), "string", std::string(option.fallback), std::string(option.about), ""});
-  // The cluster says which node and what to do with it.
+  // The cluster passes the action and the target node itself, so the configuration need not contain them.
   for (auto& parameter : facts->parameters)
     if (parameter.name == "action" || parameter.name == "port" || parameter.name == "plug") parameter.required = false;
   return facts;

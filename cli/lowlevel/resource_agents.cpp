@@ -1,4 +1,4 @@
-// crm_resource: the agents on this machine, in lists and in their own words; see crm_resource.hpp.
+// The crm_resource commands that list the installed standards, providers and agents, and print an agent's metadata.
 #include "cli/catalogue/catalogue.hpp"
 #include "cli/lowlevel/crm_resource.hpp"
 #include "cli/lowlevel/exit.hpp"

@@ -1,4 +1,4 @@
-// crm_resource: what the CIB says of resources, as lists; see crm_resource.hpp.
+// The crm_resource commands that list resources, their operation history, their XML and their constraints.
 #include <algorithm>
 
 #include "cli/lowlevel/crm_resource.hpp"
@@ -23,7 +23,7 @@ Facts facts_of(const Call& call) {
   return scheduler::read_facts(call.source.document(), now.at, now.utc_offset);
 }
 
-/// The nodes behind a state are left out: `Started n1 (disabled)` is `Started (disabled)`.
+/// Removes the node names from a status line: `Started n1 (disabled)` becomes `Started (disabled)`.
 std::string without_nodes(const std::string& line, const Facts& facts) {
   const auto state = line.find(":\t ");
   if (state == std::string::npos) return line;
@@ -35,7 +35,7 @@ std::string without_nodes(const std::string& line, const Facts& facts) {
   return text;
 }
 
-/// How the resource is on any node, for lists of what was done with it.
+/// Returns one state for all instances of a resource. FAILED takes precedence, followed by Promoted.
 std::string state_word(const Facts& facts, ResourceIndex resource) {
   std::string word = "Stopped";
   for (const auto instance : facts.resources[resource].instances) {
@@ -46,7 +46,8 @@ std::string state_word(const Facts& facts, ResourceIndex resource) {
   return word;
 }
 
-/// Operations that led to what is there now: from the last start on, and none when a stop came after it.
+/// Returns the index of the first operation that is relevant to the current state.
+/// This is the last start or pending stop, or the operation after the last completed stop, whichever is later.
 std::size_t first_that_counts(const std::vector<const scheduler::Event*>& events) {
   std::size_t first = 0;
   for (std::size_t i = 0; i < events.size(); ++i) {
@@ -56,6 +57,7 @@ std::size_t first_that_counts(const std::vector<const scheduler::Event*>& events
   return first;
 }
 
+/// Prints the location and colocation constraints of a resource as nested lists.
 class ConstraintList {
  public:
   ConstraintList(const Facts& facts, bool recursive) : facts_(facts), recursive_(recursive) {}
@@ -71,7 +73,7 @@ class ConstraintList {
     fmt::print("{}{}\n", std::string(2 * depth, ' '), text);
   }
 
-  /// A heading within another list is one of its points.
+  /// Prints a heading. In a nested list, the heading is itself a list item.
   static void put_heading(std::size_t depth, const std::string& text) { put(depth, (depth > 0 ? "* " : "") + text); }
 
   void show_locations(ResourceIndex resource, std::size_t depth) {
@@ -86,9 +88,10 @@ class ConstraintList {
       }
   }
 
-  /// Those that follow it and so on, or those that it follows, with where they may run.
+  /// Prints the colocations of a resource. With `followers`, lists its dependent resources.
+  /// Otherwise lists its primary resources, each with its location constraints.
   void show_others(ResourceIndex resource, std::size_t depth, bool followers) {
-    if (std::find(around_.begin(), around_.end(), resource) != around_.end()) return;  // a circle
+    if (std::find(around_.begin(), around_.end(), resource) != around_.end()) return;  // a cycle
     around_.push_back(resource);
     const auto id = facts_.resources[resource].id;
     bool first = true;
@@ -110,7 +113,7 @@ class ConstraintList {
 
   const Facts& facts_;
   bool recursive_;
-  std::vector<ResourceIndex> around_;
+  std::vector<ResourceIndex> around_;  ///< the current recursion path, for detecting cycles
 };
 
 }  // namespace
@@ -171,7 +174,7 @@ int show_xml(Call& call) {
   if (const auto at = scheduler::find_resource(facts, call.id)) {
     auto lines = pacemaker::resource_lines(facts, *at, false);
     if (lines.empty()) lines = pacemaker::resource_lines(facts, *at, true);
-    if (lines.size() > 1) lines.erase(lines.begin());  // the heading of a collection
+    if (lines.size() > 1) lines.erase(lines.begin());  // the heading of a group, clone or bundle
     for (const auto& line : lines) fmt::print("{}\n", line.substr(std::min(line.find_first_not_of(" *"), line.size())));
   }
   fmt::print("Resource XML:\n{}", xml::print(*element));
@@ -183,6 +186,7 @@ int show_constraints(Call& call) {
   const auto at = scheduler::find_resource(facts, call.id);
   if (!at) return no_such("Resource", call.id);
   const bool recursive = call.arguments.has("stack") || call.arguments.has("recursive");
+  // Without --force, show the constraints of the outermost group, clone or bundle that contains the resource.
   ConstraintList(facts, recursive).show(call.arguments.has("force") ? *at : scheduler::top_of(facts, *at));
   return exit_ok;
 }

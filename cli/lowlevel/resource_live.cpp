@@ -1,4 +1,4 @@
-// crm_resource: what needs a running cluster; see crm_resource.hpp.
+// The crm_resource commands that need a running cluster (--wait, --cleanup, --refresh and --restart), and --delete.
 #include "cli/lowlevel/crm_resource.hpp"
 #include "cli/lowlevel/exit.hpp"
 #include "cli/verbs/lookup.hpp"
@@ -9,16 +9,17 @@
 namespace relevo::cli::lowlevel::resource {
 namespace {
 
-/// Null for a CIB file; that was said then.
+/// Returns the connection to the cluster. For a CIB file, prints that the option `what` needs one and returns null.
 resmgr::Client* cluster_of(Call& call, const char* what) {
   auto* client = call.source.client();
   if (client == nullptr) fmt::print(stderr, "crm_resource: {} needs a running cluster: unset CIB_file\n", what);
   return client;
 }
 
-/// As long as a cluster can take.
+/// The default timeout for --wait and --restart.
 constexpr Duration patience = std::chrono::hours(1);
 
+/// Implements --cleanup, or with `whole_history` --refresh.
 int forget(Call& call, bool whole_history) {
   if (call.arguments.has("operation")) return refuse_one_operation("crm_resource");
   auto* client = cluster_of(call, whole_history ? "--refresh" : "--cleanup");
@@ -32,7 +33,7 @@ int forget(Call& call, bool whole_history) {
   }
   if (auto cleaned = client->cleanup(call.id, node, whole_history); !cleaned)
     return report("crm_resource", cleaned.error());
-  // Nodes without a failure have nothing to forget: they are named all the same, as people know it.
+  // Like Pacemaker, list every node, including those that had no failure to clear.
   if (call.id.empty())
     fmt::print("Cleaned up all resources on {}\n", node.empty() ? "all nodes" : node);
   else
@@ -41,7 +42,7 @@ int forget(Call& call, bool whole_history) {
   return exit_ok;
 }
 
-/// Changes target-role and waits until the cluster has done what follows.
+/// Sets target-role, or removes it if `role` is empty, and waits until the cluster is idle.
 Status switch_role(Call& call, const std::optional<std::string>& role, Duration limit) {
   const auto& document = call.source.document();
   auto operations = role ? cib::edit::set_meta_attribute(document, call.id, "target-role", *role)
@@ -82,7 +83,7 @@ int restart(Call& call) {
   const auto before = cib::edit::pair_value(
       cib::edit::resource_pairs(call.source.document(), call.id, "meta_attributes"), "target-role");
   const auto stopped = switch_role(call, "Stopped", *limit);
-  // Also after a stop that failed or took too long: nobody asked to leave it stopped.
+  // Restore target-role even if the stop failed or timed out, so that the resource does not remain disabled.
   if (auto read = call.source.refresh(); !read) return report("crm_resource", read.error());
   const auto started = switch_role(call, before, *limit);
   if (!stopped) return report("crm_resource", stopped.error());

@@ -1,4 +1,4 @@
-// crm_resource: parameters, meta attributes and utilization of a resource; see crm_resource.hpp.
+// The crm_resource commands that get, set and delete instance attributes, meta attributes and utilization.
 #include "cli/lowlevel/crm_resource.hpp"
 #include "cli/lowlevel/exit.hpp"
 #include "cli/lowlevel/transient.hpp"
@@ -11,6 +11,7 @@
 namespace relevo::cli::lowlevel::resource {
 namespace {
 
+/// Returns the resource's attribute sets that --meta, --utilization and --set-name select.
 cib::edit::PairOwner owner_of(const Call& call, std::string_view resource) {
   const auto* block = call.arguments.has("meta")          ? "meta_attributes"
                       : call.arguments.has("utilization") ? "utilization"
@@ -65,7 +66,7 @@ struct PairIds {
   std::string pair, set;
 };
 
-/// As they stand in the CIB, or as they will be made there.
+/// Returns the IDs of the nvpair `name` and of its set. If the pair does not exist, returns the IDs that it will get.
 PairIds ids_of(const cib::edit::PairOwner& owner, const std::string& name) {
   const auto first = owner.node.child(owner.block.c_str());
   const std::string set(first ? xml::attribute_or(first, "id") : std::string_view(owner.new_block_id));
@@ -76,7 +77,7 @@ PairIds ids_of(const cib::edit::PairOwner& owner, const std::string& name) {
   return {set + "-" + name, set};
 }
 
-/// What is said of it stands in `text`.
+/// Applies the operations, and prints `text` unless --quiet is given. Returns the exit code.
 int carry_out(Call& call, std::vector<cib::Operation> operations, const std::string& text) {
   if (operations.empty()) return exit_ok;
   if (auto done = call.source.apply(std::move(operations), "crm_resource"); !done)

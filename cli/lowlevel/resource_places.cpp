@@ -1,4 +1,4 @@
-// crm_resource: where a resource runs, and sending it elsewhere; see crm_resource.hpp.
+// The crm_resource commands that show or change where a resource runs: --locate, --move, --ban and --clear.
 #include <algorithm>
 #include <ctime>
 #include <set>
@@ -28,7 +28,8 @@ bool is_promotable(const Call& call) {
   return at && facts.resources[*at].copies.promotable;
 }
 
-/// What -M and -B have in common. A number is the exit code of a call that ends with it.
+/// Reads the options that --move, --ban and --clear share into `placing`.
+/// Returns an exit code if the command must stop, and nothing on success.
 std::optional<int> read_placing(const Call& call, verbs::Placing& placing) {
   const auto& arguments = call.arguments;
   placing.resource = call.id;
@@ -53,7 +54,8 @@ std::optional<int> read_placing(const Call& call, verbs::Placing& placing) {
   return std::nullopt;
 }
 
-/// The one node that -M or -B without a node means. Nothing when there is no such; that was said then.
+/// Returns the node that --move or --ban refers to without --node: the only active node, or the only promoted one.
+/// If there is no such node, prints an error and returns nothing.
 std::optional<std::string> only_place(const std::vector<ActiveAt>& places, const std::string& id) {
   if (places.size() == 1) return places[0].node;
   const auto is_promoted = [](const ActiveAt& at) { return at.promoted; };
@@ -66,6 +68,7 @@ std::optional<std::string> only_place(const std::vector<ActiveAt>& places, const
   return std::nullopt;
 }
 
+/// Prints the warnings of a move or ban and applies it. Returns the exit code.
 int carry_out(Call& call, const verbs::Placing& placing, verbs::Change change) {
   const bool quiet = call.arguments.has("quiet");
   if (!placing.until.empty() && !quiet) fmt::print("Migration will take effect until: {}\n", placing.until);
@@ -134,7 +137,7 @@ int move(Call& call) {
     return exit_exists;
   }
   auto change = verbs::prefer(asked_by(call), placing);
-  // With --force it must leave, too, where the other node cannot take it.
+  // With --force, also ban the current node, so that the resource leaves even if the target node cannot run it.
   if (force && !is_there && places.size() == 1) {
     auto away = placing;
     away.node = places[0].node;
@@ -149,6 +152,7 @@ int clear(Call& call) {
   verbs::Placing placing;
   if (const auto ended = read_placing(call, placing)) return *ended;
   std::set<std::string> resources{call.id};
+  // Only --clear --expired can omit the resource. It then applies to all resources that have location constraints.
   if (call.id.empty())
     for (const auto& location : call.source.document().section("constraints").children("rsc_location"))
       resources.emplace(xml::attribute_or(location, "rsc"));

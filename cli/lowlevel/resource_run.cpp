@@ -1,4 +1,4 @@
-// crm_resource: a resource's agent run by hand on this node; see crm_resource.hpp.
+// The crm_resource commands that run an agent directly on this node: --validate and the --force-* actions.
 #include "cli/catalogue/catalogue.hpp"
 #include "cli/lowlevel/crm_resource.hpp"
 #include "cli/lowlevel/exit.hpp"
@@ -10,11 +10,13 @@
 namespace relevo::cli::lowlevel::resource {
 namespace {
 
+/// Maps each option to the agent action that it runs.
 constexpr std::pair<const char*, const char*> agent_actions[] = {
     {"force-start", "start"},   {"force-stop", "stop"},     {"force-promote", "promote"},
     {"force-demote", "demote"}, {"force-check", "monitor"}, {"validate", "validate-all"}};
 
-/// What the agent gets on this node; for a file, which knows no node of its own, on the first one.
+/// Prepares the agent call with the resource's parameters for the local node.
+/// A CIB file has no local node, so the first node is used.
 catalogue::Run run_of(const Call& call, const scheduler::Facts& facts, const scheduler::Resource& resource) {
   catalogue::Run run;
   run.agent = {std::string(resource.agent_class), std::string(resource.provider), std::string(resource.type)};
@@ -43,6 +45,7 @@ int run_agent(Call& call) {
       option = name;
       run.action = action;
     }
+  // The optional argument of --force-check and --validate is the check level.
   if (const auto level = call.arguments.value(option); !level.empty()) run.parameters["OCF_CHECK_LEVEL"] = level;
   const auto limit = time_limit(call, run.timeout);
   if (!limit) return report("crm_resource", limit.error());

@@ -1,5 +1,5 @@
-// stonith_admin: its words, the commands that switch nodes and those that change levels; see lowlevel.hpp. What only
-// looks is in stonith_queries.cpp.
+// stonith_admin: parses the command line, and implements the commands that fence nodes or change fencing levels.
+// The query commands are in stonith_queries.cpp.
 #include "cli/lowlevel/stonith_admin.hpp"
 
 #include <array>
@@ -94,7 +94,7 @@ const std::vector<Option>& fence_options() {
   return all;
 }
 
-/// Zero when it was not given.
+/// Parses a duration option. Returns 0 if it is missing. `--delay -1`, which disables all fencing delays, gives -1 ms.
 Result<std::chrono::milliseconds> time_of(const Arguments& arguments, const std::string& name) {
   if (!arguments.has(name)) return std::chrono::milliseconds(0);
   const auto text = arguments.value(name);
@@ -103,6 +103,7 @@ Result<std::chrono::milliseconds> time_of(const Arguments& arguments, const std:
   return fail(ErrorKind::invalid, "--{}: '{}' is no time: use seconds, as in --{} 60", name, text, name);
 }
 
+/// Completes a fencing request from the options, sends it to the cluster and waits for the result.
 Status carry_out(const Arguments& arguments, resmgr::FenceOrder order) {
   for (const auto& [name, member] : {std::pair("timeout", &resmgr::FenceOrder::timeout),
                                      {"delay", &resmgr::FenceOrder::delay},
@@ -118,7 +119,7 @@ Status carry_out(const Arguments& arguments, resmgr::FenceOrder order) {
   if (source->is_file())
     return fail(ErrorKind::unsupported, "{} was not touched: CIB_file names a file, and a file has no nodes to switch",
                 order.node);
-  // A short name is enough where only one fits; what no node is called is the cluster's to refuse.
+  // Expand a short name if it is unambiguous. An unknown name is passed on, and the cluster decides about it.
   if (const auto node = verbs::find_node(source->document(), order.node))
     order.node = xml::attribute_or(*node, "uname");
   const auto done = source->client()->fence(order);
@@ -139,6 +140,7 @@ Status confirm(const Arguments& arguments, const std::string& node, Answer&) {
   return carry_out(arguments, {.node = node, .action = "off", .confirm = true});
 }
 
+/// Rejects --register and --deregister. In Relevo, fence devices exist only as resources in the CIB.
 Status refuse_registration(const Arguments&, const std::string& device, Answer&) {
   return fail(ErrorKind::unsupported,
               "devices stand in the configuration: 'pcs stonith create {0} AGENT OPTION=VALUE...' makes one, 'pcs "
@@ -146,7 +148,7 @@ Status refuse_registration(const Arguments&, const std::string& device, Answer&)
               device);
 }
 
-/// `NODE`, `@PATTERN`, `NAME=VALUE`.
+/// Parses the target of a fencing level: `NODE`, `@PATTERN` or `NAME=VALUE`.
 verbs::FenceTarget target_of(const std::string& word) {
   using Kind = verbs::FenceTarget::Kind;
   if (word.starts_with('@')) return {Kind::pattern, word.substr(1), ""};
@@ -155,13 +157,15 @@ verbs::FenceTarget target_of(const std::string& word) {
   return {Kind::attribute, word.substr(0, equals), word.substr(equals + 1)};
 }
 
+/// Adds or removes a fencing level in the CIB. `word` is its target.
 Status change_level(const Arguments& arguments, const std::string& word, bool adds) {
   const auto devices = arguments.values("device");
   if (!arguments.has("index") || (adds && devices.empty()))
     return fail(ErrorKind::invalid, "a level needs its number{}", adds ? " and its devices: -i 1 -v DEVICE" : ": -i 1");
   auto source = Source::open(arguments.value("root"));
   if (!source) return pass(source.error());
-  const verbs::Asked asked{source->document(), true, !source->is_file()};  // each objection as it stands
+  // With force, objections become warnings that do not suggest --force. They are turned back into errors below.
+  const verbs::Asked asked{source->document(), true, !source->is_file()};
   const auto target = target_of(word);
   auto change = adds ? verbs::add_fencing_level(asked, arguments.value("index"), target, devices)
                      : verbs::remove_fencing_levels(asked, arguments.value("index"), &target, devices);
@@ -196,7 +200,7 @@ constexpr std::array<std::pair<const char*, fencing::Command>, 17> fence_command
     {"last", fencing::last_fenced},
 }};
 
-/// The element with which every such document ends.
+/// Appends the `status` element that ends every XML result.
 void put_status(pugi::xml_node root, int code, const std::string& error) {
   auto status = root.append_child("status");
   xml::set_attribute(status, "code", std::to_string(code));
@@ -205,6 +209,7 @@ void put_status(pugi::xml_node root, int code, const std::string& error) {
     status.append_child("errors").append_child("error").text().set(("stonith_admin: " + error).c_str());
 }
 
+/// Runs a command and prints its result as text or XML. `request` is the command line. Returns the exit code.
 int run_command(fencing::Command command, const Arguments& arguments, const std::string& value, bool as_xml,
                 const std::string& request) {
   pugi::xml_document document;

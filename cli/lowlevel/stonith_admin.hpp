@@ -1,4 +1,4 @@
-// The commands of stonith_admin that only look. Internal to that program.
+// The query commands of stonith_admin, for devices, agents and the fencing history. Internal to that program.
 #pragma once
 
 #include <string>
@@ -10,24 +10,33 @@
 
 namespace relevo::cli::lowlevel::fencing {
 
-/// What a command says, in both forms that it may be asked for.
+/// The output of a command. A command fills in both formats, and the caller prints the requested one.
 struct Answer {
   std::string text;
-  pugi::xml_node xml;  ///< the root, for the command's own element
-  int code = 0;
+  pugi::xml_node xml;  ///< the root element, to which the command appends its own
+  int code = 0;        ///< the exit code, if the command returns no error
 };
 
-/// Carries out one command. `value` is what stood behind its option.
+/// Runs one command. `value` is the argument of the command's option.
 using Command = Status (*)(const Arguments& arguments, const std::string& value, Answer& answer);
 
+/// --list-registered: lists the configured fence devices.
 Status list_devices(const Arguments& arguments, const std::string& value, Answer& answer);
+/// --list: lists the devices that may be able to fence a node, according to the configuration.
 Status list_devices_for(const Arguments& arguments, const std::string& node, Answer& answer);
+/// --list-targets: lists the nodes that a device may be able to fence, according to the configuration.
 Status list_targets(const Arguments& arguments, const std::string& device, Answer& answer);
+/// --list-installed: lists the fence agents on this host.
 Status list_agents(const Arguments& arguments, const std::string& value, Answer& answer);
+/// --metadata: prints the metadata of the agent that --agent names.
 Status show_metadata(const Arguments& arguments, const std::string& value, Answer& answer);
+/// --validate: checks device options against the agent's metadata.
 Status validate(const Arguments& arguments, const std::string& value, Answer& answer);
+/// --query: succeeds if the device is active and has not failed, according to the CIB. It does not run the agent.
 Status query(const Arguments& arguments, const std::string& device, Answer& answer);
+/// --history: prints the fencing history of a node, or of all nodes for `*`. With --cleanup, clears failed entries.
 Status history(const Arguments& arguments, const std::string& node, Answer& answer);
+/// --last: prints when a node was last fenced successfully.
 Status last_fenced(const Arguments& arguments, const std::string& node, Answer& answer);
 
 }  // namespace relevo::cli::lowlevel::fencing

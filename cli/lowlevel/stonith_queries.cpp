@@ -1,4 +1,4 @@
-// stonith_admin: devices, agents and the history of fencing, looked at; see stonith_admin.hpp.
+// The stonith_admin commands that list and validate fence devices and agents, and show the fencing history.
 #include <algorithm>
 
 #include "cli/catalogue/catalogue.hpp"
@@ -19,7 +19,7 @@
 namespace relevo::cli::lowlevel::fencing {
 namespace {
 
-/// What lists are called, in XML and in the last line of the text.
+/// The labels of a list: its XML name, the singular and plural for the count in the text, and the XML name of an item.
 struct ListNames {
   const char *xml, *one, *many, *item;
 };
@@ -50,7 +50,7 @@ void put_list(Answer& answer, const ListNames& names, const std::vector<std::str
   close_list(answer, names, items.size());
 }
 
-/// The configuration's devices and nodes. Lifetime: that of the source.
+/// The fence devices and nodes in the CIB. It refers to the source's document, so it must not outlive the source.
 struct Scene {
   explicit Scene(const Source& source)
       : now(io::local_now()), facts(scheduler::read_facts(source.document(), now.at, now.utc_offset)) {
@@ -77,19 +77,20 @@ Result<scheduler::ResourceIndex> find_device(const Scene& scene, const std::stri
   return fail(ErrorKind::not_found, "there is no fence device '{}': 'stonith_admin -L' lists them", id);
 }
 
+/// Returns the name of the node with this ID.
 Result<std::string> name_of(const Source& source, const std::string& id) {
   const auto node = xml::child(source.document().section("nodes"), "node", id);
   if (!node) return fail(ErrorKind::not_found, "no node has the number {}", id);
   return std::string(xml::attribute_or(node, "uname"));
 }
 
-/// A short name is enough where only one fits. One that no node has may be that of a former one.
+/// Expands a short node name if it is unambiguous. An unknown name is unchanged, because it may be a former node's.
 std::string full_name(const Source& source, const std::string& word) {
   const auto node = verbs::find_node(source.document(), word);
   return node ? std::string(xml::attribute_or(*node, "uname")) : word;
 }
 
-/// The newest first.
+/// Returns the fencing history of the node `word`, or of all nodes if it is empty. The newest entry is first.
 std::vector<resmgr::Fence> fences_of(const Source& source, const std::string& word) {
   auto fences = source.snapshot().fences;
   const auto node = full_name(source, word);
@@ -98,7 +99,7 @@ std::vector<resmgr::Fence> fences_of(const Source& source, const std::string& wo
   return fences;
 }
 
-/// What a device would be told.
+/// Returns the device parameters from --option and --env-option.
 Result<verbs::Pairs> options_of(const Arguments& arguments) {
   verbs::Pairs pairs;
   for (const auto& word : arguments.values("option")) {
@@ -180,8 +181,9 @@ Status validate(const Arguments& arguments, const std::string&, Answer& answer) 
   if (!facts) return pass(facts.error());
   const cib::Document none;
   verbs::Change change;
+  // With force, problems are reported as warnings that do not suggest --force. Each of them fails the validation.
   verbs::check_parameters({none, true}, arguments.value("device", *type), agent, *facts, *options, true, change);
-  auto faults = std::move(change.warnings);  // forced, so that each is told as it stands
+  auto faults = std::move(change.warnings);
   faults.insert(faults.end(), change.refusals.begin(), change.refusals.end());
   answer.code = faults.empty() ? exit_ok : exit_error;
   auto element = answer.xml.append_child("validate");
@@ -229,7 +231,7 @@ Status history(const Arguments& arguments, const std::string& word, Answer& answ
   auto fences = fences_of(*source, node);
   const bool all = arguments.has("verbose");
   if (!all) {
-    // Of each node the last time that it worked.
+    // Without --verbose, show only the last successful action for each node.
     std::erase_if(fences, [](const resmgr::Fence& fence) { return fence.state != resmgr::FenceState::success; });
     std::vector<resmgr::Fence> last;
     for (const auto& fence : fences)

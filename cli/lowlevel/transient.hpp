@@ -1,4 +1,4 @@
-// Node attributes that last until the node leaves the cluster, as they stand in the CIB's status.
+// Helpers for the tools that agents call: transient node attributes, node names and environment variables.
 #pragma once
 
 #include <optional>
@@ -10,12 +10,13 @@
 
 namespace relevo::cli::lowlevel {
 
-/// Nothing when the node has no such attribute. Errors: not_found, the cluster has no such node.
+/// Returns a transient attribute from the status section, or nothing if the node does not have it.
+/// Errors: not_found, if the node has no status entry.
 Result<std::optional<std::string>> transient_value(const cib::Document& document, const std::string& node,
                                                    const std::string& name);
 /// Returns the node that `--node` names, spelled as in the CIB: case does not matter. The default is the local node.
 [[nodiscard]] std::string node_name(const Source& source, const std::string& given);
-/// A variable of the environment, or nothing: an agent is told its resource that way.
+/// Returns an environment variable, or an empty string if it is not set. Agents get their context in such variables.
 [[nodiscard]] std::string environment(const char* name);
 
 }  // namespace relevo::cli::lowlevel

@@ -1,5 +1,5 @@
-// crm_error, and what pacemakerd and corosync answer when they are asked for their version: installers and agents go by
-// that. The cluster itself is started by `relevo cluster start`. See lowlevel.hpp.
+// crm_error, and the version output of `pacemakerd` and `corosync`, on which installers and agents rely.
+// These two names do not start any daemon. `relevo cluster start` does that.
 #include <algorithm>
 #include <cstring>
 
@@ -25,6 +25,7 @@ const std::vector<Option>& error_options() {
   return all;
 }
 
+/// Returns the description of a Pacemaker exit code, or else of an errno value of either sign.
 std::string meaning(std::int64_t code, bool is_exit_code) {
   if (!is_exit_code) return std::strerror(static_cast<int>(code < 0 ? -code : code));
   return exit_text(static_cast<int>(code));
