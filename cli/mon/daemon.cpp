@@ -1,4 +1,4 @@
-// See daemon.hpp.
+// Runs crm_mon as a daemon that rewrites its output file after each change in the cluster and at each interval.
 #include "cli/mon/daemon.hpp"
 
 #include <fcntl.h>
@@ -23,10 +23,12 @@ Result<std::string> text_of_file(const Options& options) {
   return text_of(*cluster, options);
 }
 
+/// Keeps the output file up to date.
 class Page {
  public:
   Page(const Options& options, const Wake& wake) : options_(options), wake_(wake) {}
 
+  /// Runs until a termination signal arrives. While the cluster is down, tries to connect once per second.
   void keep() {
     if (!options_.cib_file.empty()) return keep_file();
     while (!ends_) {
@@ -48,7 +50,7 @@ class Page {
   }
 
  private:
-  /// Nobody tells of a change in a file: it is read again each time.
+  /// A CIB file sends no change notifications, so it is read again at each interval.
   void keep_file() {
     while (!ends_) {
       const auto text = text_of_file(options_);
@@ -59,7 +61,8 @@ class Page {
     }
   }
 
-  /// A signal, or the clock: the page says when it was written.
+  /// Handles a signal or the timer. Returns false if the daemon must exit.
+  /// The file is rewritten even without a change, because it contains the time of the last update.
   bool on_wake() {
     bool resized = false;
     ends_ = wake_.drain(resized);
@@ -67,7 +70,7 @@ class Page {
     return !ends_;
   }
 
-  /// A full disk may have room again the next time.
+  /// Writes the output file. Errors are ignored, because a full disk may have space again at the next update.
   void write() const {
     const auto cluster = view_of(snapshot_, options_);
     (void)write_page(options_.output, cluster ? text_of(*cluster, options_) : cluster.error().message + "\n");
@@ -79,7 +82,8 @@ class Page {
   bool ends_ = false;
 };
 
-/// Nothing of the caller's session stays: not its terminal, and no pipe that it waits on.
+/// Detaches from the caller's terminal, and closes the inherited standard streams so that the caller does not wait
+/// on a pipe.
 void leave_session() {
   ::setsid();
   const int null = ::open("/dev/null", O_RDWR);
@@ -90,7 +94,7 @@ void leave_session() {
 }  // namespace
 
 int run_in_background(const Options& options) {
-  // Tried here, where somebody reads the error.
+  // Write the file once before the fork, while an error can still be reported. The exit codes are from sysexits.h.
   const auto first = options.cib_file.empty() ? "Waiting for the cluster.\n" : text_of_file(options);
   if (!first) {
     fmt::print(stderr, "crm_mon: {}\n", first.error().message);

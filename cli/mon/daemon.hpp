@@ -1,12 +1,12 @@
-// crm_mon in the background: a file with the cluster's state that is always up to date. ocf:pacemaker:ClusterMon lives
-// on it.
+// `crm_mon --daemonize`, which keeps a file with the cluster status up to date. ocf:pacemaker:ClusterMon depends on it.
 #pragma once
 
 #include "cli/mon/options.hpp"
 
 namespace relevo::cli::mon {
 
-/// Returns when the first page and the process id are written; the rest goes on in a process of its own until TERM.
+/// Starts the daemon, which runs until it receives SIGTERM, SIGINT or SIGHUP.
+/// Returns the exit code after the initial output file and the PID file have been written.
 int run_in_background(const Options& options);
 
 }  // namespace relevo::cli::mon

@@ -1,4 +1,4 @@
-// See output.hpp.
+// Reads the cluster status for crm_mon, renders it in the selected format, and writes the output file.
 #include "cli/mon/output.hpp"
 
 #include <cerrno>
@@ -34,7 +34,7 @@ Result<view::ClusterView> view_of(const resmgr::Snapshot& snapshot, const Option
   if (options.one_shot) view::announce_safe_mode(*document);
   auto cluster = view::build(*document, snapshot, io::local_now());
   if (cluster) view::select_only(*cluster, options.node, options.resource);
-  // XML has the whole history, unless nobody wants any of it.
+  // The XML output always has the whole fencing history, unless all fencing sections are excluded.
   const auto& text = options.text;
   if (cluster && !text.fences_failed && !text.fences_pending && !text.fences_succeeded) cluster->fences.clear();
   return cluster;
@@ -58,7 +58,7 @@ std::string text_of(const view::ClusterView& cluster, const Options& options) {
 }
 
 Status write_page(const std::string& path, const std::string& text) {
-  // Only a file may be replaced: a device such as /dev/null, a pipe or a link stays what it is.
+  // Replace only regular files. A device such as /dev/null, a pipe or a symbolic link is written in place.
   std::error_code error;
   const auto there = std::filesystem::symlink_status(path, error);
   if (std::filesystem::exists(there) && !std::filesystem::is_regular_file(there))

@@ -1,4 +1,4 @@
-// The cluster's state in the form that was asked for, and into the file that was asked for.
+// The steps that produce crm_mon's output: read the status, build the view, render it and write it.
 #pragma once
 
 #include <string>
@@ -8,12 +8,13 @@
 
 namespace relevo::cli::mon {
 
-/// The cluster's state, or the saved one of `cib_file`.
+/// Returns the state of the running cluster, or the CIB in `options.cib_file` if that is set.
 Result<resmgr::Snapshot> read_snapshot(const Options& options);
-/// Errors: invalid, the CIB cannot be read.
+/// Builds the status view, filtered by --node and --resource. Errors: invalid, if the CIB cannot be parsed.
 Result<view::ClusterView> view_of(const resmgr::Snapshot& snapshot, const Options& options);
+/// Renders the view as text, XML, JSON or HTML, according to `options.format`.
 [[nodiscard]] std::string text_of(const view::ClusterView& cluster, const Options& options);
-/// Whoever reads the file meanwhile sees the old text or the new one, never a part.
+/// Writes `text` to `path`. A regular file is replaced atomically, so a reader never sees partial content.
 Status write_page(const std::string& path, const std::string& text);
 
 }  // namespace relevo::cli::mon
