@@ -1,4 +1,4 @@
-// The transition graph of a plan as XML and as dot; see plan_text.hpp.
+// Writes a plan as a transition graph, in Pacemaker's XML format and in Graphviz dot format.
 #include <iterator>
 
 #include <fmt/format.h>
@@ -11,7 +11,8 @@ namespace {
 
 using namespace scheduler;
 
-/// A guest is fenced by restarting what it lives in: nobody is asked for it.
+/// Returns whether the action is a pseudo-action. Fencing a guest node is one, because it is done by restarting the
+/// guest's container resource and not by a fence device.
 bool is_pseudo(const Action& action) {
   return action.task == Task::milestone || (action.task == Task::fence && action.because.why == Why::guest_unclean);
 }
@@ -29,13 +30,15 @@ std::string_view element_name(const Action& action) {
   }
 }
 
-/// Parameters of old agents are called `1` and `2`: no XML has such attributes, and nobody reads them here.
+/// Returns whether a parameter name can be written as an XML attribute.
+/// Legacy agents have positional parameters named `1` and `2`, which are omitted from the graph.
 bool is_name(std::string_view name) {
   const auto first = name.empty() ? '1' : name.front();
   return !(first >= '0' && first <= '9') && first != '-' && first != '.' &&
          name.find_first_of(" \t\n<>&\"'=/") == std::string_view::npos;
 }
 
+/// Writes the XML graph, with one synapse for each runnable action.
 class GraphWriter {
  public:
   explicit GraphWriter(const Plan& plan) : plan_(plan) {}
@@ -76,6 +79,7 @@ class GraphWriter {
     out_.close();
   }
 
+  /// Writes an action. `whole` adds its resource and attributes, which a trigger does not have.
   void put_action(ActionId id, bool whole) {
     const auto& action = plan_.actions[id];
     out_.open(element_name(action));
@@ -119,6 +123,7 @@ class GraphWriter {
   xml::Writer out_;
 };
 
+/// Returns the name of an action's vertex in the dot graph.
 std::string dot_name(const Plan& plan, const Action& action) {
   const auto node = action.node == no_entry ? std::string("<none>") : plan.nodes[action.node].name;
   if (action.task == Task::fence || action.task == Task::unfence)

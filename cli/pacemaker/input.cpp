@@ -1,4 +1,4 @@
-// Files, archives, standard input and the running cluster; see input.hpp.
+// Reads a CIB from a file, a bzip2 file, standard input or the running cluster, and writes output files.
 #include "cli/pacemaker/input.hpp"
 
 #include <fcntl.h>
@@ -25,6 +25,7 @@
 namespace relevo::cli::pacemaker {
 namespace {
 
+/// The maximum size of the input, in bytes. It also applies after decompression.
 constexpr std::size_t most = 256U << 20;
 
 Result<std::string> unpack(const std::string& packed, const std::string& path) {
@@ -42,7 +43,7 @@ Result<std::string> unpack(const std::string& packed, const std::string& path) {
     state = BZ2_bzDecompress(&stream);
     const auto got = buffer.size() - stream.avail_out;
     text.append(buffer.data(), got);
-    if (state == BZ_OK && stream.avail_in == 0 && got == 0) break;  // cut off
+    if (state == BZ_OK && stream.avail_in == 0 && got == 0) break;  // truncated input
   }
   BZ2_bzDecompressEnd(&stream);
   if (text.size() > most) return fail(ErrorKind::invalid, "{}: larger than a CIB may be", path);
@@ -99,6 +100,8 @@ Status write_output(const std::string& path, std::string_view text) {
 }
 
 std::string text_with_comments(const cib::Document& document, const std::string& original) {
+  // A Document has no comments. If the configuration is unchanged, parse the original text again with its comments,
+  // and copy the new root attributes and status section into that tree.
   const auto before = original.find("<!--") == std::string::npos ? Result<cib::Document>(fail("no comments"))
                                                                  : cib::Document::parse(original);
   if (!before || xml::print(before->configuration()) != xml::print(document.configuration())) return document.text();

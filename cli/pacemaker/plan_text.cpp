@@ -1,4 +1,4 @@
-// Summary, executed actions and scores as text; see plan_text.hpp.
+// Formats the transition summary, the executed actions and the allocation scores for crm_simulate.
 #include "cli/pacemaker/plan_text.hpp"
 
 #include <algorithm>
@@ -94,6 +94,8 @@ std::string executed_text(const Plan& plan, const advice::Enacted& enacted) {
 
 namespace {
 
+/// Builds the output of --show-scores and --show-utilization. The lines start with Pacemaker's function names,
+/// because scripts search for them.
 class ScoreText {
  public:
   ScoreText(const Facts& facts, const Places& places, const ScoreOptions& options)
@@ -119,6 +121,7 @@ class ScoreText {
     if (options_.scores) lines(function, resource.id, at, 0);
   }
 
+  /// Writes the allocation scores, the utilization and the promotion score of one instance.
   void put_copy(ResourceIndex at, InstanceIndex instance) {
     const auto& copy = facts_.instances[instance];
     if (options_.scores) lines("pcmk__primitive_assign", copy.name, at, copy.copy);
@@ -139,6 +142,7 @@ class ScoreText {
                      to_string(places_.ledger.total(at, copy.copy, *place.wanted, Question::promotion)));
   }
 
+  /// Writes one allocation score line for each node on which the instance has a score.
   void lines(std::string_view function, std::string_view name, ResourceIndex at, std::uint32_t copy) {
     for (std::uint32_t n = 0; n < facts_.nodes.size(); ++n)
       if (has_score(facts_, places_, at, copy, NodeIndex(n)))
@@ -146,7 +150,7 @@ class ScoreText {
                        facts_.nodes[NodeIndex(n)].name, to_string(places_.ledger.total(at, copy, NodeIndex(n))));
   }
 
-  /// What a node has, or what is left of it when everything is where it shall be.
+  /// Writes each node's capacity: in full if `when` is "Original", and otherwise what remains after placement.
   void capacities(std::string_view when) {
     if (!options_.utilization) return;
     for (std::uint32_t n = 0; n < facts_.nodes.size(); ++n) {

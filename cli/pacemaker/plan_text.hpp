@@ -1,5 +1,5 @@
-// A plan as crm_simulate's users and their scripts read it: summary, executed actions, scores, the transition graph as
-// XML and as dot. Source of each form: crm_simulate(8) of 2.1.5 as a program.
+// Renders a plan in the formats of crm_simulate: summary, executed actions, scores, and the transition graph as XML
+// and dot. The formats follow the output of crm_simulate 2.1.5.
 #pragma once
 
 #include <string>
@@ -12,8 +12,8 @@ namespace relevo::cli::pacemaker {
 
 /// The lines of `Transition Summary:`.
 [[nodiscard]] std::string summary_text(const scheduler::Plan& plan);
-/// What stands behind `due to`: only where something ends, begins anew or cannot be done. Why a thing is where it is
-/// tells `relevo explain`.
+/// Returns the text after `due to`. It is empty unless the resource is stopped, restarted or blocked.
+/// `relevo explain` gives the reasons for a placement.
 [[nodiscard]] std::string reason_of(const scheduler::Plan& plan, const scheduler::Placement& placement);
 /// The lines of `Executing Cluster Transition:`.
 [[nodiscard]] std::string executed_text(const scheduler::Plan& plan, const relevo::advice::Enacted& enacted);
@@ -22,20 +22,22 @@ struct ScoreOptions {
   bool scores = false;       ///< -s
   bool utilization = false;  ///< -U
 };
-/// Whether the resource may know that node at all: an opt-in cluster opens some, a bundle's nodes take its content
-/// only.
+/// Returns whether a score is shown for this instance on this node. There is none if no constraint enables the node
+/// in an opt-in cluster, or if the node is a bundle node that cannot run this resource.
 [[nodiscard]] bool has_score(const scheduler::Facts& facts, const scheduler::Places& places,
                              scheduler::ResourceIndex resource, std::uint32_t copy, scheduler::NodeIndex node);
-/// `pcmk__primitive_assign: A allocation score on n1: 10` and its kin: words that scripts look for.
+/// Returns score and utilization lines such as `pcmk__primitive_assign: A allocation score on n1: 10`.
+/// Scripts depend on their wording.
 [[nodiscard]] std::string scores_text(const scheduler::Facts& facts, const scheduler::Places& places,
                                       const ScoreOptions& options);
 
-/// -G
+/// Returns the transition graph as XML, for --save-graph.
 [[nodiscard]] std::string graph_xml(const scheduler::Plan& plan);
-/// -D; `all`: also what is not done (-a).
+/// Returns the transition graph in dot format, for --save-dotfile.
+/// `all` (--all-actions) also includes the pseudo-actions that are not runnable.
 [[nodiscard]] std::string graph_dot(const scheduler::Plan& plan, bool all);
 
-/// `reboot`, `off` or `on`.
+/// Returns the fencing operation of a fence or unfence action: `reboot`, `off` or `on`.
 [[nodiscard]] std::string fence_action(const scheduler::Plan& plan, const scheduler::Action& action);
 
 }  // namespace relevo::cli::pacemaker

@@ -1,4 +1,4 @@
-// The parts of the XML report; see report_xml.hpp.
+// Writes the sections of crm_simulate's XML output: status, scores, planned actions and executed actions.
 #include "cli/pacemaker/report_xml.hpp"
 
 #include <algorithm>
@@ -15,6 +15,7 @@ using namespace scheduler;
 
 const char* yes(bool value) { return value ? "true" : "false"; }
 
+/// Writes the `nodes` and `resources` elements of the status.
 class StatusWriter {
  public:
   StatusWriter(xml::Writer& out, const Facts& facts) : out_(out), facts_(facts) {}
@@ -72,6 +73,7 @@ class StatusWriter {
     }
   }
 
+  /// Writes the `resource` element for one instance of a primitive.
   void put_copy(InstanceIndex instance) {
     const auto& resource = facts_.resources[facts_.instances[instance].resource];
     const auto state = state_of(facts_, instance);
@@ -106,6 +108,7 @@ class StatusWriter {
                                       : "Started";
   }
 
+  /// Writes a group. `copy` is the instance number if the group is cloned, and otherwise 0.
   void put_group(ResourceIndex at, std::uint32_t copy, std::string_view id) {
     const auto& group = facts_.resources[at];
     out_.open("group");
@@ -174,6 +177,7 @@ class StatusWriter {
   const Facts& facts_;
 };
 
+/// Writes `node_history`, which contains only the fail counts.
 void put_history(xml::Writer& out, const Facts& facts) {
   out.open("node_history");
   for (std::uint32_t n = 0; n < facts.nodes.size(); ++n) {

@@ -1,4 +1,4 @@
-// Resources of the status; see resource_lines.hpp.
+// Formats primitives, groups, clones and bundles as the nested lists of Pacemaker's status text.
 #include "cli/pacemaker/resource_lines.hpp"
 
 #include <algorithm>
@@ -19,7 +19,7 @@ using namespace scheduler;
 
 namespace {
 
-/// As people count: n2 before n10, and capitals are no matter.
+/// Compares names in natural order, ignoring case: `n2` sorts before `n10`.
 bool comes_before(std::string_view a, std::string_view b) {
   const auto is_digit = [](char c) { return c >= '0' && c <= '9'; };
   std::size_t i = 0, j = 0;
@@ -43,11 +43,13 @@ bool comes_before(std::string_view a, std::string_view b) {
   return a.size() - i < b.size() - j;
 }
 
+/// Formats the non-empty words as ` (a, b)`. Returns an empty string if there are none.
 std::string flags(std::vector<std::string_view> words) {
   std::erase(words, std::string_view{});
   return words.empty() ? std::string() : fmt::format(" ({})", fmt::join(words, ", "));
 }
 
+/// Returns the status line of one instance: its name, agent, state, nodes and flags.
 std::string copy_line(const Facts& facts, std::string_view name, const Resource& resource, const CopyState& copy) {
   auto state = copy.orphan ? std::string("ORPHANED ") : std::string();
   if (copy.failed)
@@ -68,6 +70,7 @@ std::string copy_line(const Facts& facts, std::string_view name, const Resource&
   return fmt::format("{}\t({}):\t {}", name, agent_name(resource), state);
 }
 
+/// Appends the lines of a resource to a string. Inactive instances are included only with `inactive`.
 class ResourceList {
  public:
   ResourceList(const Facts& facts, std::string& out, bool inactive) : facts_(facts), out_(out), inactive_(inactive) {}
@@ -99,6 +102,7 @@ class ResourceList {
     line(depth, copy_line(facts_, shown_name(facts_, instance), resource, state_of(facts_, instance)));
   }
 
+  /// Returns the flags `maintenance`, `unmanaged` and `disabled` for the heading of a group.
   [[nodiscard]] static std::string care(const Resource& resource) {
     return flags({resource.options.maintenance ? "maintenance"
                   : resource.options.managed   ? ""
@@ -117,6 +121,7 @@ class ResourceList {
     for (const auto member : group.children) put_copy(facts_.resources[member].instances[copy], depth + 1);
   }
 
+  /// Returns the primitive instances that form one clone instance. A cloned group has one for each member.
   [[nodiscard]] std::vector<InstanceIndex> copies_in(const Resource& inner, std::uint32_t copy) const {
     std::vector<InstanceIndex> all;
     if (inner.kind == ResourceKind::primitive)
@@ -126,11 +131,13 @@ class ResourceList {
     return all;
   }
 
-  /// Where a copy runs, when nothing else has to be said of it; else nothing.
+  /// The role and node of a clone instance that can be listed in a summary line such as `Started: [ n1 n2 ]`.
   struct Plain {
     std::string_view role;
-    std::optional<NodeIndex> node;
+    std::optional<NodeIndex> node;  ///< empty if the instance is stopped
   };
+  /// Returns the common role and node of the parts of a clone instance. Returns nothing if the instance needs its own
+  /// lines, for example because it has failed or because its parts differ.
   [[nodiscard]] std::optional<Plain> plain(const std::vector<InstanceIndex>& parts) const {
     std::optional<Plain> all;
     for (const auto part : parts) {
@@ -162,7 +169,7 @@ class ResourceList {
                                    clone.options.target_role == Role::stopped ? "disabled" : ""})));
     std::vector<std::vector<std::string>> lists(3);
     static constexpr std::string_view titles[] = {"Promoted", "Unpromoted", "Started"};
-    std::vector<bool> taken(facts_.nodes.size());
+    std::vector<bool> taken(facts_.nodes.size());  // the nodes that have an active instance
     std::uint32_t listed = 0;
     for (std::uint32_t copy = 0; copy < first.instances.count; ++copy) {
       const auto parts = copies_in(inner, copy);
@@ -187,6 +194,8 @@ class ResourceList {
     if (inactive_ && listed < clone.copies.max && !clone.copies.unique) put_stopped(clone, inner, taken, depth + 1);
   }
 
+  /// Writes the `Stopped` lines of an anonymous clone, which list the nodes without an active instance.
+  /// Nodes on which the agent cannot run get a separate line with the reason.
   void put_stopped(const Resource& clone, const Resource& inner, const std::vector<bool>& taken, std::size_t depth) {
     std::vector<std::string> names, broken;
     std::string_view problem;
@@ -236,6 +245,7 @@ class ResourceList {
       auto name = std::string(facts_.instances[container->instances[copy]].name);
       const Resource* shown = container;
       auto state = outer;
+      // If the bundle has a primitive, show its state together with the node of the container.
       if (content != nullptr && copy < content->instances.count) {
         shown = content;
         state = state_of(facts_, content->instances[copy]);
@@ -250,7 +260,7 @@ class ResourceList {
     }
   }
 
-  /// `httpd-bundle-ip-192.168.20.188` names it.
+  /// Returns a replica's IP address, taken from an instance name such as `httpd-bundle-ip-192.168.20.188`.
   [[nodiscard]] std::string_view address_of(const Resource& address, std::uint32_t copy) const {
     const auto name = facts_.instances[address.instances[copy]].name;
     const auto mark = name.rfind("-ip-");
@@ -266,6 +276,7 @@ class ResourceList {
 
 std::string_view problem_of(const Facts& facts, const Record& record) {
   if (record.events.empty() || (!record.cannot_run_here && !record.cannot_run)) return {};
+  // The cases are OCF exit codes, from OCF_ERR_ARGS to OCF_ERR_CONFIGURED.
   switch (facts.events[record.failure.value_or(record.events[record.events.count - 1])].result) {
     case 2:
       return "invalid parameter";

@@ -1,4 +1,4 @@
-// The lines of one resource in the status, and what they share with the list of nodes.
+// Formats the status lines of one resource. Also has the helpers that status_text.cpp shares with this code.
 #pragma once
 
 #include <cstddef>
@@ -10,13 +10,14 @@
 
 namespace relevo::cli::pacemaker {
 
-/// Writes a resource with all that is in it. `inactive`: also copies that do not run.
+/// Appends the lines of a resource and its members, indented by `depth` levels.
+/// With `inactive`, instances that are not running are included.
 void put_resource(std::string& out, const scheduler::Facts& facts, scheduler::ResourceIndex resource, std::size_t depth,
                   bool inactive);
 
-/// `[ n1 n2 n10 ]`.
+/// Formats names as a list in natural order, such as `[ n1 n2 n10 ]`.
 [[nodiscard]] std::string list_of(std::vector<std::string> names);
-/// Why a resource cannot run where it was asked: `not installed`; else nothing.
+/// Returns why the resource cannot run on the record's node, such as `not installed`, or an empty string.
 [[nodiscard]] std::string_view problem_of(const scheduler::Facts& facts, const scheduler::Record& record);
 
 }  // namespace relevo::cli::pacemaker

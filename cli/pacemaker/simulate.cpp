@@ -1,4 +1,4 @@
-// The course of one simulation: read, suppose, plan, carry out on paper, show; see simulate.hpp.
+// Runs crm_simulate: reads the CIB, injects events, computes the plan, simulates its execution and prints the result.
 #include "cli/pacemaker/simulate.hpp"
 
 #include <chrono>
@@ -32,17 +32,20 @@ namespace {
 
 constexpr int exit_usage = 64, exit_data = 65, exit_no_input = 66, exit_cannot_write = 73;
 
+/// Prints an error and returns `code`.
 int complain(int code, std::string_view what) {
   fmt::print(stderr, "crm_simulate: {}\n", what);
   return code;
 }
 
-/// The text as it is told: in sections, or where scores are shown as bare lines that scripts take apart.
+/// Collects the text output, normally as sections with headings and bullets.
+/// When scores or utilization are shown, it writes bare lines instead, because scripts parse that format.
 class TextReport {
  public:
   explicit TextReport(bool bare) : bare_(bare) {}
 
   void line(std::string_view text) { fmt::format_to(std::back_inserter(text_), "{}\n", text); }
+  /// Appends an empty line, unless the text is empty or already ends with one.
   void gap() {
     if (!text_.empty() && !text_.ends_with("\n\n")) text_ += '\n';
   }
@@ -67,6 +70,7 @@ class TextReport {
   std::string text_;
 };
 
+/// One run of crm_simulate. A step that returns std::optional<int> returns an exit code if the run must stop.
 class Simulation {
  public:
   Simulation(SimulateOptions options, const std::string& request)
@@ -94,6 +98,7 @@ class Simulation {
   std::optional<int> load() {
     auto text = options_.live || options_.file.empty() ? running_cib(options_.root) : read_input(options_.file);
     if (!text) return complain(exit_no_input, text.error().message);
+    // take() consumes the text. It must be kept if the result is saved, so that its comments can be restored.
     const bool is_needed = options_.in_place || !options_.save_output.empty();
     auto document = is_needed ? cib::Document::parse(*text) : cib::Document::take(std::move(*text));
     if (!document)
@@ -109,6 +114,7 @@ class Simulation {
     return find_time();
   }
 
+  /// Sets the effective time: from --set-datetime, else from the CIB's execution-date, else from the clock.
   std::optional<int> find_time() {
     now_ = WallTime{
         std::chrono::duration_cast<std::chrono::seconds>(std::chrono::system_clock::now().time_since_epoch()).count()};
@@ -126,12 +132,13 @@ class Simulation {
     return {};
   }
 
-  /// Of the document as it is now. Who changes the document forgets them.
+  /// Returns the cached cluster state of the document. Code that changes the document must reset `facts_`.
   [[nodiscard]] const scheduler::Facts& facts() {
     if (!facts_) facts_.emplace(scheduler::read_facts(document_, now_, io::utc_offset(now_)));
     return *facts_;
   }
 
+  /// Prints the status before the simulation, or with `revised` the status after it.
   void show_status(bool revised) {
     if (options_.quiet && !is_xml_) return;
     const auto& facts = this->facts();
@@ -149,6 +156,7 @@ class Simulation {
       text_.section(revised ? "Revised Cluster Status" : "Current cluster status", status_text(facts, wanted));
   }
 
+  /// Injects the requested events into the document.
   std::optional<int> suppose() {
     if (options_.events.empty() && options_.watchdog.empty()) return {};
     facts_.reset();
@@ -176,6 +184,7 @@ class Simulation {
     return {};
   }
 
+  /// Injects one event. `kind` is its option letter and `what` is its argument. Appends a description to `told`.
   Status suppose(char kind, const std::string& what, std::string& told) {
     const auto tell = [&](std::string_view before, std::string_view after) {
       fmt::format_to(std::back_inserter(told), "  * {} {}{}\n", before, what, after);
@@ -218,6 +227,7 @@ class Simulation {
     return advice::suppose_result(document_, *spec, now_);
   }
 
+  /// Writes the XML element for an injected event, with one or two attributes. Does nothing for text output.
   void modified(std::string_view element, std::string_view name, std::string_view value, std::string_view other = {},
                 std::string_view other_value = {}) {
     if (!is_xml_) return;
@@ -263,6 +273,7 @@ class Simulation {
     text_.section(title, lines);
   }
 
+  /// Simulates the execution of the plan, prints the revised status, and saves the resulting CIB if requested.
   std::optional<int> enact(const scheduler::Plan& plan) {
     advice::EnactOptions how;
     for (const auto& text : options_.failures) {
@@ -272,7 +283,7 @@ class Simulation {
     }
     facts_.reset();
     const auto enacted = advice::enact(document_, plan, now_, how);
-    // What was under way before has ended well by now.
+    // The revised status assumes that all operations that were pending in the input have succeeded.
     (void)this->facts();
     for (auto& record : facts_->records) {
       if (record.pending == scheduler::AgentTask::start) record.role = std::max(record.role, scheduler::Role::started);
@@ -290,7 +301,7 @@ class Simulation {
     return written ? std::nullopt : std::optional(complain(exit_cannot_write, written.error().message));
   }
 
-  /// The text is made only when somebody wants it.
+  /// Writes the result of `make` to `path`. If `path` is empty, `make` is not called. Returns false after an error.
   template <class Make>
   static bool save(const std::string& path, const Make& make) {
     if (path.empty()) return true;
@@ -315,12 +326,13 @@ class Simulation {
   xml::Writer xml_;
   cib::Document document_;
   std::optional<scheduler::Facts> facts_;
-  std::string original_;  ///< what it was read from, if the result is saved
+  std::string original_;  ///< the input text, kept only if the resulting CIB is saved
   WallTime now_;
   std::string original_date_;
 };
 
-/// -P: how much processor time planning takes, file by file, so that a busy machine tells the same.
+/// Implements --profile, which measures the scheduling time for each XML file in a directory.
+/// It reports processor time, so that other load on the machine does not distort the result.
 int profile(const SimulateOptions& options) {
   std::error_code unreadable;
   std::vector<std::string> files;

@@ -1,4 +1,5 @@
-// getopt_long reads them, since users write `-sSQ` and shorten long names; see simulate_options.hpp.
+// Parses the command line of crm_simulate. It uses getopt_long, because users combine short options (`-sSQ`) and
+// abbreviate long ones.
 #include "cli/pacemaker/simulate_options.hpp"
 
 #include <getopt.h>
@@ -11,6 +12,7 @@
 namespace relevo::cli::pacemaker {
 namespace {
 
+/// The getopt_long values of the options that have no short form.
 constexpr int output_as = 1000, output_to = 1001, fancy = 1002, ignored = 1003, root = 1004;
 
 constexpr option long_options[] = {{"help", no_argument, nullptr, 'h'},
@@ -61,6 +63,7 @@ constexpr option long_options[] = {{"help", no_argument, nullptr, 'h'},
                                    {nullptr, 0, nullptr, 0}};
 constexpr const char* short_options = "+:h$VjQRSXAcsUP:N:u:d:f:i:F:t:q:w:g:r:b:e:I:O:G:D:aLx:p";
 
+/// Stores one option. `letter` is the value that getopt_long returned.
 Status take(SimulateOptions& options, int letter, const std::string& value) {
   switch (letter) {
     case 'h':
@@ -70,7 +73,7 @@ Status take(SimulateOptions& options, int letter, const std::string& value) {
       options.version = true;
       break;
     case 'V':
-    case 'j':  // what is under way is always shown
+    case 'j':  // pending operations are always shown
     case ignored:
       break;
     case root:
@@ -178,7 +181,7 @@ Result<SimulateOptions> parse_simulate_options(const std::vector<std::string>& a
   raw.push_back(nullptr);
   const int count = static_cast<int>(words.size());
   SimulateOptions options;
-  optind = 0;  // glibc: begin anew
+  optind = 0;  // makes glibc reinitialize getopt
   for (int letter = 0; (letter = getopt_long(count, raw.data(), short_options, long_options, nullptr)) != -1;) {
     if (letter == '?')
       return fail(ErrorKind::invalid, "Unknown option {}", words[static_cast<std::size_t>(std::max(optind - 1, 0))]);
@@ -192,7 +195,7 @@ Result<SimulateOptions> parse_simulate_options(const std::vector<std::string>& a
                 words[static_cast<std::size_t>(optind)]);
   if (options.output_as != "text" && options.output_as != "xml")
     return fail(ErrorKind::invalid, "Error creating output format {}: Unknown output format", options.output_as);
-  // Events happen in this order, whatever the order of the words.
+  // Events are applied in this order of option letters, regardless of their order on the command line.
   const std::string_view order = "udfgrbei";
   std::stable_sort(options.events.begin(), options.events.end(),
                    [&](const auto& a, const auto& b) { return order.find(a.first) < order.find(b.first); });

@@ -1,4 +1,4 @@
-// Status as nested lists; see status_text.hpp.
+// Derives the displayed state of nodes and resource instances, and formats the cluster status as nested lists.
 #include "cli/pacemaker/status_text.hpp"
 
 #include <algorithm>
@@ -51,7 +51,8 @@ std::string_view word(AgentTask pending) {
 
 bool is_promotable(const Facts& facts, ResourceIndex resource) { return facts.resources[resource].has_roles(); }
 
-/// Nobody can ask it any more, or its cluster process.
+/// Returns whether the node is unclean because it or its cluster process is unreachable.
+/// The FenceCause values from `gone` to `never_seen` are the membership failures.
 bool is_lost(const Node& node) {
   return node.unclean &&
          (!node.online || (node.fence_cause != FenceCause::none && node.fence_cause <= FenceCause::never_seen));
@@ -59,16 +60,18 @@ bool is_lost(const Node& node) {
 
 // ---- nodes
 
+/// Returns the state of a node as Pacemaker displays it, such as `online` or `UNCLEAN (offline)`.
 std::string node_state(const Facts& facts, NodeIndex at, bool has_resources) {
   const auto& node = facts.nodes[at];
-  // A node that a lost ticket will have fenced is as well as before.
+  // A node that will be fenced only because of a lost ticket keeps its normal state.
   if (is_unclean(node) && node.fence_cause != FenceCause::ticket_lost)
     return node.pending ? "UNCLEAN (pending)" : node.online ? "UNCLEAN (online)" : "UNCLEAN (offline)";
-  // With fencing off nobody ends what its lost cluster process has left behind.
+  // With fencing disabled, nothing stops the resources that a lost cluster process has left running.
   if (!node.online && node.fence_cause == FenceCause::process_gone) return "UNCLEAN (offline)";
   if (node.pending) return "pending";
   if (node.standby_by_failure && node.online) return "standby (on-fail)";
-  if (!node.online && !node.seen) return "OFFLINE";  // whatever it may be told, it has not heard it
+  // A node without a status entry is shown as plain OFFLINE, even if it is set to standby or maintenance.
+  if (!node.online && !node.seen) return "OFFLINE";
   if (node.standby)
     return !node.online ? "OFFLINE (standby)" : has_resources ? "standby (with active resources)" : "standby";
   if (node.maintenance) return node.online ? "maintenance" : "OFFLINE (maintenance)";
@@ -79,6 +82,7 @@ std::string_view kind_word(NodeKind kind) {
   return kind == NodeKind::member ? "" : kind == NodeKind::remote ? "Remote" : "Guest";
 }
 
+/// Returns the display name of a node. A guest or bundle node with an active connection is shown as `NAME@HOST`.
 std::string node_name(const Facts& facts, const Node& node) {
   if (node.kind == NodeKind::member || node.kind == NodeKind::remote || !node.connection) return std::string(node.name);
   const auto& connection = facts.instances[*node.connection];
@@ -86,6 +90,7 @@ std::string node_name(const Facts& facts, const Node& node) {
   return fmt::format("{}@{}", node.name, facts.nodes[facts.records[connection.active.front()].node].name);
 }
 
+/// Appends the node list. Nodes that are simply online or offline are summarized in one line for each kind and state.
 void put_nodes(std::string& out, const Facts& facts, const std::vector<std::size_t>& running) {
   out += "  * Node List:\n";
   std::array<std::array<std::vector<std::string>, 2>, 3> plain;  // by kind, online first
@@ -104,12 +109,14 @@ void put_nodes(std::string& out, const Facts& facts, const std::vector<std::size
   for (const auto& [kind, name] : {std::pair{0U, ""}, std::pair{1U, "Remote"}, std::pair{2U, "Guest"}})
     for (const auto online : {true, false}) {
       const auto& names = plain[kind][online ? 0 : 1];
-      if (!names.empty() && (online || kind != 2))  // guests that are down are no news: their container says it
+      // Offline guest nodes are omitted, because the state of their container resource already shows that.
+      if (!names.empty() && (online || kind != 2))
         fmt::format_to(to, "    * {}{}: {}\n", name, online ? "Online" : "OFFLINE", list_of(names));
     }
 }
 
-/// Each line without its end, and one step further left: crm_simulate has one heading more above them.
+/// Splits the text into lines and removes one level of indentation, because crm_mon has one heading fewer than
+/// crm_simulate. Each line of `text` must end with a newline.
 std::vector<std::string> lines_of(std::string_view text) {
   std::vector<std::string> lines;
   for (std::size_t begin = 0, end; begin < text.size(); begin = end + 1) {
@@ -119,6 +126,7 @@ std::vector<std::string> lines_of(std::string_view text) {
   return lines;
 }
 
+/// Returns the number of active instances on each node.
 std::vector<std::size_t> running_on(const Facts& facts) {
   std::vector<std::size_t> running(facts.nodes.size());
   for (const auto& instance : facts.instances)
@@ -184,7 +192,8 @@ std::string_view shown_name(const Facts& facts, InstanceIndex instance) {
 
 namespace {
 
-/// A virtual machine or container that makes a node dies with its host, whatever its own agent said last.
+/// Returns whether the instance is the virtual machine or container of a guest node.
+/// Such an instance fails together with its host, regardless of its last operation result.
 bool makes_node(const Facts& facts, InstanceIndex at) {
   return std::any_of(facts.nodes.begin(), facts.nodes.end(), [&](const Node& node) { return node.container == at; });
 }
@@ -209,7 +218,7 @@ CopyState state_of(const Facts& facts, InstanceIndex at) {
     state.nodes.push_back(record.node);
     best = std::max(best, record.role);
     const auto& node = facts.nodes[record.node];
-    // What failed on a node before it was lost is no matter: the fence ends it.
+    // Earlier failures on a lost node are not shown, because fencing the node recovers the resource.
     const bool failed = is_lost(node) ? !node.online && makes_node(facts, at) : record.failed();
     if (failed) state.failed = true;
     if (record.failure && !record.failed()) state.failure_ignored = true;
@@ -220,6 +229,7 @@ CopyState state_of(const Facts& facts, InstanceIndex at) {
   }
   if (!state.nodes.empty()) state.role = word(best, promotable);
   if (state.nodes.size() > 1 && resource.options.multiple_active == MultipleActive::block) state.blocked = true;
+  // For a stopped top-level primitive, the history may show why it cannot run, or that a failure was ignored.
   if (!state.nodes.empty() || resource.parent) return state;
   for (const auto index : resource.records) {
     const auto& record = facts.records[index];

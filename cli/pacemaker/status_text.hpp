@@ -1,5 +1,5 @@
-// The cluster's status as crm_simulate shows it, from the facts alone: nodes, then every resource with what is in it.
-// Source of each form: crm_simulate(8) of 2.1.5 as a program, and the expected texts of the public regression data.
+// The cluster status as crm_simulate prints it: the nodes, then each resource with its members. It uses only the CIB.
+// The format follows the output of crm_simulate 2.1.5 and the expected texts in the public regression data.
 #pragma once
 
 #include <optional>
@@ -16,42 +16,44 @@ struct StatusOptions {
   bool failcounts = false;  ///< -c
 };
 
-/// How one copy of a primitive is: what the text and the XML report both say of it.
+/// The displayed state of one instance of a primitive. The text and the XML output both use it.
 struct CopyState {
-  std::vector<scheduler::NodeIndex> nodes;  ///< where it is active
-  std::string_view role;                    ///< Started, Stopped, Promoted, Unpromoted
-  std::string_view pending;                 ///< Starting, Stopping ...
-  std::string_view problem;                 ///< why it cannot run where it was asked: `not installed`
-  std::optional<scheduler::NodeIndex> lock;
-  bool orphan = false;  ///< not configured, or one copy too many
+  std::vector<scheduler::NodeIndex> nodes;   ///< the nodes on which it is active
+  std::string_view role;                     ///< Started, Stopped, Promoted, Unpromoted
+  std::string_view pending;                  ///< Starting, Stopping ...
+  std::string_view problem;                  ///< why a stopped resource cannot run, such as `not installed`
+  std::optional<scheduler::NodeIndex> lock;  ///< the node to which a shutdown lock ties it
+  bool orphan = false;                       ///< not configured, or a surplus clone instance
   bool failed = false, failure_ignored = false, blocked = false, managed = true, maintenance = false, disabled = false;
-  bool unclean = false;  ///< a node where it is active is lost
+  bool unclean = false;  ///< it is active on a node that is offline and unclean
 };
+/// Derives the displayed state of an instance from its operation history and its options.
 [[nodiscard]] CopyState state_of(const scheduler::Facts& facts, scheduler::InstanceIndex instance);
 
-/// Something may run there that nobody can see: also on a remote node whose connection may yet come back.
+/// Returns whether resources may be running on the node outside the cluster's control.
+/// This includes a remote node that is down with active resources, even if its connection may still recover.
 [[nodiscard]] bool is_unclean(const scheduler::Node& node);
-/// `RED`, `YELLOW`, or nothing for a healthy node and where nobody asks for health.
+/// Returns `RED` or `YELLOW`. Returns an empty string for a healthy node, or if node-health-strategy is `none`.
 [[nodiscard]] std::string_view health_word(const scheduler::Facts& facts, const scheduler::Node& node);
-/// `ocf:heartbeat:IPaddr2`, `systemd:httpd`.
+/// Returns the full agent name, such as `ocf:heartbeat:IPaddr2` or `systemd:httpd`.
 [[nodiscard]] std::string agent_name(const scheduler::Resource& resource);
-/// The name that people see: copies of an anonymous clone have no number.
+/// Returns the display name of an instance. Instances of an anonymous clone are shown without a number.
 [[nodiscard]] std::string_view shown_name(const scheduler::Facts& facts, scheduler::InstanceIndex instance);
 
-/// Instances that are disabled, that a failure blocks, and all that are configured.
+/// The numbers of disabled, blocked and configured instances. Orphans are not counted.
 struct Counts {
   std::size_t disabled = 0, blocked = 0, all = 0;
 };
 [[nodiscard]] Counts count_instances(const scheduler::Facts& facts);
 
-/// One node or list of nodes a line, as crm_mon has them: `  * Online: [ n1 n2 ]`.
+/// Returns the node list in crm_mon's format, such as `  * Online: [ n1 n2 ]`, without a heading.
 [[nodiscard]] std::vector<std::string> node_lines(const scheduler::Facts& facts);
-/// A resource that stands in no other, with what is in it. `inactive`: also what does not run; without it a resource
-/// that runs nowhere has no line.
+/// Returns the lines of a top-level resource and its members, in crm_mon's format.
+/// `inactive` includes instances that are not running. Without it, a resource that is entirely stopped has no lines.
 [[nodiscard]] std::vector<std::string> resource_lines(const scheduler::Facts& facts, scheduler::ResourceIndex resource,
                                                       bool inactive);
 
-/// The lists below a heading such as `Current cluster status:`, each line ended.
+/// Returns the text below a heading such as `Current cluster status:`. Each line ends with a newline.
 [[nodiscard]] std::string status_text(const scheduler::Facts& facts, const StatusOptions& options = {});
 
 }  // namespace relevo::cli::pacemaker
