@@ -1,4 +1,5 @@
-// What happened, in crm_mon's text: attributes, fail counts, operations, failures, tickets, bans; see text_parts.hpp.
+// Formats these sections of crm_mon's text output: node attributes, fail counts, operations, failed actions, tickets
+// and bans.
 #include <iterator>
 
 #include <fmt/format.h>
@@ -12,7 +13,7 @@ namespace {
 
 std::string last_failure_text(const std::string& at) { return at.empty() ? "" : fmt::format(" last-failure='{}'", at); }
 
-/// An agent that answered returned something; one that did not could not be executed.
+/// Describes a failure: "returned ..." if the agent completed, and otherwise "could not be executed ...".
 std::string outcome(const FailedAction& f) {
   if (f.status == 0)
     return fmt::format("returned '{}'{}", model::agent_result(f.rc),
@@ -21,6 +22,7 @@ std::string outcome(const FailedAction& f) {
                      f.exit_reason.empty() ? "" : ": " + f.exit_reason);
 }
 
+/// Formats a failed action as a sentence, which is the default.
 std::string failure_sentence(const FailedAction& f) {
   const auto task = f.interval_ms > 0     ? readable_ms(f.interval_ms) + "-interval " + f.task
                     : f.task == "monitor" ? std::string("probe")
@@ -29,6 +31,7 @@ std::string failure_sentence(const FailedAction& f) {
                      f.at > 0 ? " at " + date_text(f.at) : "", f.exec_ms > 0 ? " after " + readable_ms(f.exec_ms) : "");
 }
 
+/// Formats a failed action with all its fields, for --show-detail.
 std::string failure_numbers(const FailedAction& f) {
   return fmt::format("{}_{}_{} on {} '{}' ({}): call={}, status='{}', {}last-rc-change='{}', queued={}ms, exec={}ms",
                      f.resource, f.task, f.interval_ms, f.node, model::agent_result(f.rc), f.rc, f.call,

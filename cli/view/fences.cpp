@@ -1,4 +1,4 @@
-// The history of fencing in words; see fences.hpp.
+// Formats and filters the entries of the fencing history.
 #include "cli/view/fences.hpp"
 
 #include <algorithm>
@@ -26,16 +26,17 @@ const char* state_of(const Fence& fence) {
   return fence.state == FenceState::pending ? "pending" : fence.state == FenceState::failed ? "failed" : "successful";
 }
 
-/// A success without a device is a person's word.
+/// Returns the node that executed the action. A successful entry without one is a manual confirmation.
 std::string delegate_of(const Fence& fence) {
   return fence.delegate.empty() && fence.state == FenceState::success ? "a human" : fence.delegate;
 }
 
-/// Why it was wanted is told elsewhere.
+/// Returns the reason for a failure in parentheses, or an empty string. The cause of the fencing is not shown here.
 std::string why_not(const Fence& fence) {
   return fence.state == FenceState::failed && !fence.reason.empty() ? fmt::format(" ({})", fence.reason) : "";
 }
 
+/// Returns whether the options select entries that have the state of this one.
 bool is_chosen(const Fence& fence, const TextOptions& options) {
   return fence.state == FenceState::pending  ? options.fences_pending
          : fence.state == FenceState::failed ? options.fences_failed
@@ -83,6 +84,7 @@ std::vector<Fence> newest_of_each(const std::vector<Fence>& fences) {
   std::vector<Fence> newest;
   for (const auto& fence : fences) {
     if (was_switched_off(fence)) fenced.insert(fence.target);
+    // The input is sorted newest first, so `fenced` holds the nodes that were fenced successfully after this entry.
     if (fence.state == FenceState::failed && fence.action != "on" && fenced.contains(fence.target)) continue;
     if (seen.emplace(fence.target, fence.action, fence.state).second) newest.push_back(fence);
   }

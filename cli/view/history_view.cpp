@@ -1,4 +1,4 @@
-// What each resource did on each node, as crm_mon's XML lists it; see resource_view.hpp.
+// Reads the operation history of each resource on each node into the cluster view. See resource_view.hpp.
 #include <algorithm>
 
 #include "cli/view/resource_view.hpp"
@@ -28,15 +28,15 @@ HistoryLine history_line(const std::string& node, const pugi::xml_node& resource
   history.resource = xml::attribute_or(resource, "id");
   for (const auto& entry : resource.children("lrm_rsc_op")) {
     auto line = operation_line(entry);
-    if (line.task != "probe" || line.rc != 7)
-      history.operations.push_back(std::move(line));  // nothing was there: no history
+    // Omit probes that found the resource stopped (7 is OCF_NOT_RUNNING).
+    if (line.task != "probe" || line.rc != 7) history.operations.push_back(std::move(line));
   }
   std::stable_sort(history.operations.begin(), history.operations.end(),
                    [](const OperationLine& a, const OperationLine& b) { return a.call < b.call; });
   return history;
 }
 
-/// The copies of a unique clone have histories of their own: `web:1`.
+/// Removes the instance number from a history name. Each instance of a unique clone has its own history, as `web:1`.
 std::string_view configured_id(std::string_view name) { return name.substr(0, name.find(':')); }
 
 }  // namespace

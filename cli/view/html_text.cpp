@@ -1,4 +1,4 @@
-// crm_mon's text as a page for browsers; see text.hpp.
+// Converts crm_mon's text output to an HTML page. render_html() is declared in text.hpp.
 #include <fmt/format.h>
 
 #include "cli/view/text.hpp"
@@ -8,7 +8,7 @@
 namespace relevo::cli::view {
 namespace {
 
-/// The colour that a line has on a terminal, too.
+/// Returns the CSS class attribute that colors a line as on a terminal. It depends on the wording of the line.
 const char* class_of(std::string_view line) {
   const auto has = [&](std::string_view word) { return line.find(word) != std::string_view::npos; };
   if (has("FAILED") || has("UNCLEAN") || has("WITHOUT quorum") || has("OFFLINE") || has(" returned '") ||
@@ -19,7 +19,7 @@ const char* class_of(std::string_view line) {
   return has("Online:") || has(" successful ") || has("Started") || has("Promoted") ? " class=\"good\"" : "";
 }
 
-/// Points stand two blanks deeper than what they belong to.
+/// Returns the nesting depth of a list item, at two spaces for each level. Returns 0 if the line is not a list item.
 std::size_t depth_of(std::string_view line) {
   const auto star = line.find("* ");
   return star == std::string_view::npos || line.find_first_not_of(' ') != star ? 0 : star / 2;

@@ -1,4 +1,4 @@
-// Adds up the votes of cluster.conf.
+// Reads the expected votes and the failure detection grace time from cluster.conf, or else from corosync.conf.
 #include "cli/view/membership_settings.hpp"
 
 #include <algorithm>
@@ -16,6 +16,7 @@ std::optional<relevo::advice::MembershipSettings> read_membership_settings(const
   if (!config) return std::nullopt;
   std::uint32_t votes = 0;
   for (const auto& node : config->nodes) votes += node.votes;
+  // By default, a quorum device has one vote. With the lms algorithm, it has one fewer than all nodes together.
   if (const auto& device = config->quorum.device; device.configured)
     votes += device.votes.value_or(device.algorithm == "lms" ? std::max(votes, 1U) - 1 : 1);
   return relevo::advice::MembershipSettings{std::max(votes, config->quorum.expected_votes),

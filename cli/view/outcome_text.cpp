@@ -1,4 +1,4 @@
-// See outcome_text.hpp.
+// Formats durations and timestamps as Pacemaker's tools do.
 #include "cli/view/outcome_text.hpp"
 
 #include <fmt/chrono.h>

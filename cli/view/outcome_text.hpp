@@ -1,4 +1,4 @@
-// How Pacemaker's programs write what became of an operation, how long it took, and when.
+// Formats the status, the duration and the time of an operation as Pacemaker's tools do.
 #pragma once
 
 #include <cstdint>
@@ -11,10 +11,11 @@ namespace relevo::cli::view {
 
 using model::status_text;
 
-/// `20.001s`, `1m1.500s`, `999ms`; a unit is used only above one of it, so a second is `1000ms`.
+/// Formats a duration as `20.001s`, `1m1.500s` or `999ms`.
+/// A unit is used only if the value exceeds it, so exactly one second is `1000ms`.
 [[nodiscard]] std::string readable_ms(std::int64_t ms);
 
-/// `2026-12-21 05:00:00 +01:00`, or with a Z behind it for UTC. Local time.
+/// Formats Unix seconds in local time, such as `2026-12-21 05:00:00 +01:00`. An offset of zero is written as `Z`.
 [[nodiscard]] std::string stamp_text(std::int64_t seconds);
 
 }  // namespace relevo::cli::view

@@ -1,4 +1,4 @@
-// Resources in crm_mon's text: as a list, below their nodes, or only counted; see text_parts.hpp.
+// Formats the resources in crm_mon's text output: as a list, grouped by node, or as counts for --brief.
 #include <algorithm>
 #include <iterator>
 #include <map>
@@ -28,14 +28,14 @@ std::string state_text(const ResourceLine& r) {
   return r.role == "Promoted" || r.role == "Unpromoted" ? "FAILED " + r.role : "FAILED";
 }
 
-/// A copy of a clone in a line of its own.
+/// Returns the line for one clone instance.
 std::string copy_line(const ResourceLine& r) {
   return fmt::format("    * {}\t({}):\t {}{}{}", r.id, r.agent, state_text(r),
                      r.nodes.empty() ? "" : " " + join(r.nodes, " "), state_suffix(r));
 }
 
-/// What crm_mon has for a resource, with each copy of a clone where all are asked for. What is cloned as a group keeps
-/// its lines.
+/// Returns the lines of the top-level resource with the index `at`.
+/// With --show-detail, each instance of a cloned primitive gets its own line. A cloned group keeps its usual lines.
 std::vector<std::string> lines_of_one(const ClusterView& cluster, std::size_t at, const TextOptions& options) {
   const auto& text = cluster.resource_texts[at];
   const auto& lines = options.inactive ? text.lines : text.active_lines;
@@ -50,7 +50,7 @@ std::vector<std::string> lines_of_one(const ClusterView& cluster, std::size_t at
   return all;
 }
 
-/// Primitives that stand in the same place, by agent and by where they run.
+/// The total and active numbers of the primitives that use one agent, within one group or at the top level.
 struct AgentCount {
   std::size_t all = 0;
   std::map<std::string, std::size_t> active;  ///< by node
@@ -66,9 +66,11 @@ void put_counts(std::string& out, const std::map<std::string, AgentCount>& count
   }
 }
 
+/// Appends the list for --brief. Top-level primitives and group members are counted by agent.
+/// Clones and bundles keep their usual lines.
 void put_brief(std::string& out, const ClusterView& cluster, const TextOptions& options) {
   std::map<std::string, AgentCount> alone;
-  std::map<std::size_t, std::map<std::string, AgentCount>> groups;  // by place in collections
+  std::map<std::size_t, std::map<std::string, AgentCount>> groups;  // by index in cluster.collections
   for (const auto& r : cluster.resources) {
     const bool in_group = r.inside.size() == 1 && cluster.collections[r.inside[0]].kind == "group";
     if (!r.inside.empty() && !in_group) continue;

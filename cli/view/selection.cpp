@@ -1,4 +1,5 @@
-// A part of the cluster's view: what concerns one node or one resource; see text.hpp.
+// Filters the cluster view for crm_mon's --node and --resource options. select_only() is declared in text.hpp.
+// The node and resource lines are already rendered, so the filters depend on their text format.
 #include <algorithm>
 
 #include "cli/view/text.hpp"
@@ -7,8 +8,8 @@
 namespace relevo::cli::view {
 namespace {
 
-/// `  * Online: [ n1 n2 ]` with only that node in it; empty when it is not there. `text` has lines with single nodes,
-/// too.
+/// Reduces a line with a node list, such as `  * Online: [ n1 n2 ]`, to `node`. A line without a list is unchanged.
+/// Returns an empty string if the line does not name the node.
 std::string with_only(const std::string& line, const std::string& node) {
   const auto open = line.find("[ "), close = line.rfind(" ]");
   if (open == std::string::npos || close == std::string::npos)
@@ -38,6 +39,7 @@ void keep_node(ClusterView& cluster, const std::string& node) {
   });
   for (auto& resource : cluster.resource_texts) {
     std::vector<std::string> lines;
+    // Keep the headings, which have neither a tab nor a node list. Drop the resource if only headings remain.
     for (const auto& line : resource.active_lines)
       if (const bool is_heading = line.find('\t') == std::string::npos && line.find("[ ") == std::string::npos;
           is_heading)
@@ -52,7 +54,7 @@ void keep_node(ClusterView& cluster, const std::string& node) {
   }
 }
 
-/// The name stands in the line as the resource itself or as the collection around it.
+/// Returns whether the lines name `id` as a primitive, or as a group, clone or bundle.
 bool names_resource(const ResourceText& text, const std::string& id) {
   return std::any_of(text.lines.begin(), text.lines.end(), [&](const std::string& line) {
     return line.find("* " + id + "\t") != std::string::npos || line.find(": " + id + " [") != std::string::npos ||
