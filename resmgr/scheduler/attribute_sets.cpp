@@ -1,4 +1,4 @@
-// Rules and sets; see attribute_sets.hpp.
+// Evaluates CIB rules (node attribute, date, resource and operation expressions) and merges attribute sets.
 #include "resmgr/scheduler/attribute_sets.hpp"
 
 #include <algorithm>
@@ -13,7 +13,8 @@
 namespace relevo::scheduler {
 namespace {
 
-/// What an expression compares with: its value, or what the resource has under that name.
+/// Returns the value that an expression compares with. Depending on `value-source`, `value` is a literal or the name of
+/// a parameter or meta attribute of the resource.
 std::optional<std::string_view> reference_value(const pugi::xml_node& part, const Subject& subject) {
   const auto value = xml::attribute(part, "value");
   const auto source = xml::attribute_or(part, "value-source");
@@ -22,6 +23,7 @@ std::optional<std::string_view> reference_value(const pugi::xml_node& part, cons
   return from ? value_of(*from, *value) : std::nullopt;
 }
 
+/// Evaluates a node attribute expression.
 bool holds_expression(const pugi::xml_node& part, const Subject& subject) {
   if (!subject.node) return false;
   const auto operation = xml::attribute_or(part, "operation");
@@ -31,6 +33,7 @@ bool holds_expression(const pugi::xml_node& part, const Subject& subject) {
   if (operation == "defined") return have.has_value();
   if (operation == "not_defined") return !have;
   const auto want = reference_value(part, subject);
+  // If a value is missing, only `ne` can be true, and only if the other value exists.
   if (!have || !want) return operation == "ne" && have != want;
   const bool equality = operation == "eq" || operation == "ne";
   const auto order = rules::compare(xml::attribute_or(part, "type"), !equality, *have, *want);
@@ -42,20 +45,23 @@ bool holds_expression(const pugi::xml_node& part, const Subject& subject) {
   return operation == "gte" && order >= 0;
 }
 
+/// Evaluates one field of an `rsc_expression`. A field that is not specified matches anything.
 bool matches(const pugi::xml_node& part, const char* name, std::string_view value) {
   const auto wanted = xml::attribute(part, name);
   return !wanted || (!value.empty() && *wanted == value);
 }
 
+/// Evaluates an `op_expression`.
 bool holds_operation(const pugi::xml_node& part, const Subject& subject) {
   if (subject.operation.empty() || xml::attribute_or(part, "name") != subject.operation) return false;
   const auto interval = xml::attribute(part, "interval");
   return !interval || (subject.interval && parse_duration(*interval) == subject.interval);
 }
 
+/// Returns the precedence of an attribute set. The set with the higher value wins.
 int rank_of(const pugi::xml_node& set) {
   if (xml::attribute_or(set, "id") == "cib-bootstrap-options")
-    return Score::infinity + 1;  // the one that tools write to
+    return Score::infinity + 1;  // The command line tools write to this set, so it overrides all others.
   return model::parse_score(xml::attribute_or(set, "score", "0")).value_or(Score(0)).value;
 }
 
@@ -147,12 +153,13 @@ bool AttributeSets::evaluate(const pugi::xml_node& part, const Subject& subject,
     return matches(part, "class", subject.agent_class) && matches(part, "provider", subject.provider) &&
            matches(part, "type", subject.type);
   if (kind != "rule") return false;
+  // An id-ref can form a cycle. Exceeding the depth limit is reported through the element count.
   if (depth > model::max_rule_depth) visited = model::max_rule_elements + 1;
   const auto rule = resolve(part);
   const bool any = equals_ignoring_case(xml::attribute_or(rule, "boolean-op", "and"), "or");
   bool result = !any;
   bool empty = true;
-  // All parts are asked: each may know a time at which the answer changes.
+  // Do not short-circuit: each date expression must report the time at which its result changes.
   for (auto inner = xml::first_element(rule); inner; inner = xml::next_element(inner)) {
     if (++visited > model::max_rule_elements) return false;
     const bool one = evaluate(inner, subject, depth + 1, visited);
@@ -177,7 +184,7 @@ void AttributeSets::collect(std::initializer_list<pugi::xml_node> owners, const 
       const auto pair = resolve(child);
       const auto name = xml::attribute(child, "name") ? xml::attribute(child, "name") : xml::attribute(pair, "name");
       const auto value = xml::attribute(pair, "value");
-      // `#default` means "as if it were not written"
+      // The value `#default` is equivalent to omitting the pair.
       if (name && value && *value != "#default" && !value_of(into, *name)) into.push_back({*name, *value});
     }
   }

@@ -1,4 +1,5 @@
-// The tables as a whole, cluster options, and questions about the tables.
+// Implements read_facts(), which calls the readers for each part of the CIB. Also contains the reader for cluster
+// options, the value parsers and the queries on the tables.
 #include "resmgr/scheduler/facts.hpp"
 
 #include <algorithm>
@@ -13,7 +14,8 @@
 namespace relevo::scheduler {
 namespace {
 
-/// The words are those of the table.
+/// Maps the value of an enumerated option to its enumerator. `meanings` must list every value that the option's
+/// definition in `model::cluster_options()` allows.
 template <class Value, std::size_t n>
 Value meaning_of(std::string_view word, const std::pair<std::string_view, Value> (&meanings)[n]) {
   const auto found =
@@ -22,6 +24,7 @@ Value meaning_of(std::string_view word, const std::pair<std::string_view, Value>
   return found->second;
 }
 
+/// Returns true if `validate-with` names schema pacemaker-4.0 or later, which Pacemaker 3 introduced.
 bool has_pacemaker_3_schema(const pugi::xml_node& root) {
   constexpr std::string_view prefix = "pacemaker-";
   const std::string_view schema = xml::attribute_or(root, "validate-with");
@@ -50,6 +53,7 @@ void read_options(Reading& in) {
       if (const auto ok = model::check_written(*option, value); !ok) in.warn("{}", ok.error().message);
   options.fencing = options.is_on("stonith-enabled");
   options.pacemaker_3 = has_pacemaker_3_schema(in.root);
+  // Pacemaker 3 changed some defaults. A CIB with its schema gets the new ones.
   const auto is_on_by_schema = [&](std::string_view name, bool default_in_pacemaker_3) {
     return options.pacemaker_3 && !options.configured(name) ? default_in_pacemaker_3 : options.is_on(name);
   };
@@ -86,6 +90,8 @@ Facts read_facts(const cib::Document& document, WallTime now, std::chrono::secon
   facts.configuration = document.configuration();
   AttributeSets sets(facts.configuration, now, utc_offset, &facts.notes);
   Reading in{facts, sets, document.root(), facts.configuration, document.section("status")};
+  // The order matters. Resources define remote, guest and bundle nodes. The number of nodes is the default of
+  // clone-max, which determines the instances that histories are assigned to.
   read_options(in);
   read_resources(in);
   read_nodes(in);
@@ -97,7 +103,7 @@ Facts read_facts(const cib::Document& document, WallTime now, std::chrono::secon
   return facts;
 }
 
-// ---- values
+// ---- value parsers
 
 namespace {
 
@@ -159,7 +165,7 @@ std::vector<std::pair<std::string_view, int>> read_utilization(Reading& in,
   return result;
 }
 
-// ---- questions
+// ---- queries
 
 ResourceIndex top_of(const Facts& facts, ResourceIndex resource) {
   while (const auto parent = facts.resources[resource].parent) resource = *parent;
@@ -219,7 +225,7 @@ std::vector<Attribute> sorted(std::vector<Attribute> attributes) {
   return attributes;
 }
 
-/// Where the container behind a connection is; before it is anywhere, the node at hand.
+/// Returns the name of the node on which the container of a connection is active, or that of `node` if it is stopped.
 std::string_view host_of(const Facts& facts, InstanceIndex connection, NodeIndex node) {
   const auto made = facts.instances[connection].makes;
   const auto container = made ? facts.nodes[*made].container : std::nullopt;
@@ -227,16 +233,19 @@ std::string_view host_of(const Facts& facts, InstanceIndex connection, NodeIndex
   return facts.nodes[runs ? facts.records[facts.instances[*container].active.front()].node : node].name;
 }
 
+/// Appends the instance attributes that `into` does not have yet. The resource takes precedence over its parents.
 void add_parameters(const Facts& facts, InstanceIndex instance, NodeIndex node, std::vector<Attribute>& into) {
   const auto& row = facts.instances[instance];
   const auto& resource = facts.resources[row.resource];
   AttributeSets sets(facts);
   Subject subject;
   subject.node = &facts.nodes[node];
+  // The implicit parts of a bundle do not inherit the bundle's instance attributes.
   for (std::optional at = row.resource; at; at = facts.resources[*at].parent)
     if (at == row.resource || resource.part == Part::none || resource.part == Part::content)
       sets.collect({facts.resources[*at].element, facts.resources[*at].template_element}, "instance_attributes",
                    subject, into);
+  // A generated value of `#uname` is a placeholder for the host of the container.
   for (const auto& a : row.implied)
     if (!value_of(into, a.name))
       into.push_back(a.value == "#uname" ? Attribute{a.name, host_of(facts, instance, node)} : a);

@@ -1,5 +1,5 @@
-// What the document says, as tables: nodes, resources and their instances, relations, histories, failures, options.
-// Read once, never changed. Nothing is decided here that depends on a resource's place.
+// The input of the scheduler: the CIB parsed into tables of nodes, resources, instances, constraints, operation
+// histories and options. The tables are built once and never change. Nothing in them depends on placement.
 #pragma once
 
 #include <cstdint>
@@ -19,7 +19,7 @@
 
 namespace relevo::scheduler {
 
-/// Places in the tables below. Nodes are sorted by name, so the order of their indexes is the order that breaks ties.
+/// Indexes into the tables of `Facts`. Nodes are sorted by name, so the lower NodeIndex wins a tie.
 using NodeIndex = StrongId<struct NodeIndexTag, std::uint32_t>;
 using ResourceIndex = StrongId<struct ResourceIndexTag, std::uint32_t>;
 using InstanceIndex = StrongId<struct InstanceIndexTag, std::uint32_t>;
@@ -32,126 +32,133 @@ using TicketNeedIndex = StrongId<struct TicketNeedIndexTag, std::uint32_t>;
 
 // ---- nodes
 
-/// `inside`: the node that one replica of a bundle makes.
+/// `member` is a full cluster node. `inside` is a bundle node, which is the node that one bundle replica provides.
+/// The order matters: a node can be hosted only by a node of an earlier kind.
 enum class NodeKind : std::uint8_t { member, remote, guest, inside };
 
-/// Why a node is unclean. The words for it are made by whoever prints them.
+/// The reason why a node is unclean. The text for users is in plan_text.cpp.
 enum class FenceCause : std::uint8_t {
   none,
-  gone,              ///< was expected in the membership and is not there
-  process_gone,      ///< in the membership, but its cluster process is not
-  banned,            ///< refused to join
-  pending_too_long,  ///< node-pending-timeout has passed
-  never_seen,        ///< startup-fencing, and nothing is known of it
-  thought_active,    ///< cleanly down, but its history shows `fence_subject` running. A remote node is unclean for it
-                     ///< only when it has no connection (any more): else its place decides
-  failed_there,      ///< a failure of `fence_subject` calls for it (on-fail=fence, failed stop)
-  asked_for,         ///< node attribute `terminate`
-  ticket_lost,       ///< loss-policy=fence, `fence_subject` ran there
-  no_quorum,         ///< no-quorum-policy=fence after quorum was lost
-  connection_lost,   ///< remote node: its connection failed or has no place, `fence_subject` is the connection
-  guest_unclean,     ///< guest or bundle node: its container failed
+  gone,              ///< The node is expected to be a member but has left the membership.
+  process_gone,      ///< The node is in the membership, but its controller is not running.
+  banned,            ///< The DC has refused the node's request to join.
+  pending_too_long,  ///< The node has not joined within node-pending-timeout.
+  never_seen,        ///< The node has never been seen, and startup-fencing is on.
+  /// The node is offline, but its history shows `fence_subject` as active. For a remote node that has a connection
+  /// resource, fencing depends on whether the connection can be recovered.
+  thought_active,
+  failed_there,     ///< `fence_subject` failed on the node with on-fail=fence, or its stop failed.
+  asked_for,        ///< The node attribute `terminate` is set.
+  ticket_lost,      ///< `fence_subject` is active on the node without its ticket, and loss-policy=fence.
+  no_quorum,        ///< The partition has lost quorum, and no-quorum-policy=fence.
+  connection_lost,  ///< The connection `fence_subject` to this remote node has failed or cannot be placed.
+  guest_unclean,    ///< The container of this guest or bundle node has failed.
 };
 
-/// A node of any kind.
+/// A cluster node, remote node, guest node or bundle node.
 struct Node {
   std::string_view name;
-  std::string_view id;  ///< as in `node_state`: the number of a member, the name of others
+  std::string_view id;  ///< The ID in `node_state`: the node ID of a cluster node, or the name of any other node.
   NodeKind kind = NodeKind::member;
-  std::uint32_t position = 0;                 ///< in the document's order (members, then those that resources make)
-  std::optional<InstanceIndex> connection{};  ///< remote, guest, inside: the connection that makes it a node
-  std::optional<InstanceIndex> container{};   ///< guest, inside: the virtual machine or container around it
-  /// It answers now, though perhaps without its cluster process (`process_gone`, `banned`: then it is unclean too).
-  /// Remote, guest, inside: the connection runs on a node that answers.
+  /// The position before sorting: configured nodes first, then the nodes that resources define.
+  std::uint32_t position = 0;
+  std::optional<InstanceIndex> connection{};  ///< The connection resource of a remote, guest or bundle node.
+  std::optional<InstanceIndex> container{};   ///< The virtual machine or container of a guest or bundle node.
+  /// The node is reachable. A cluster node can be both online and unclean (`process_gone`, `banned`).
+  /// Any other node is online while its connection is active and has not failed. The connection of a guest or bundle
+  /// node must also be on an online node.
   bool online = false;
-  bool pending = false;  ///< in the membership, not yet joined: takes nothing, nothing there can be touched
-  bool unclean = false;  ///< what it ran may still run, until it is fenced. Without fencing only a word in the status
-  bool seen = false;     ///< status knows it
-  /// Remote: fenced since its connection was lost (`node_fenced`). Nothing: the status does not say.
+  bool pending = false;  ///< The node is in the membership but has not joined. No action can run on it.
+  bool unclean = false;  ///< Its resources may be active until it is fenced. Without fencing, this is only displayed.
+  bool seen = false;     ///< The status section has an entry for the node.
+  /// Whether a remote node has been fenced since it lost its connection (`node_fenced`). Empty if not recorded.
   std::optional<bool> fenced{};
-  bool standby = false;  ///< by attribute, or by on-fail=standby (`standby_by_failure`)
+  bool standby = false;  ///< Set by the node attribute, or by on-fail=standby (`standby_by_failure`).
   bool standby_by_failure = false;
-  bool maintenance = false;  ///< by attribute; all that runs there is unmanaged
-  bool shutdown = false;     ///< has asked to shut down
-  bool probes = true;        ///< false: node attribute resource-discovery-enabled=false (remote nodes)
-  bool coordinator = false;  ///< dc-uuid
+  bool maintenance = false;  ///< All resources that are active on the node are unmanaged.
+  bool shutdown = false;     ///< The node has requested a shutdown.
+  bool probes = true;        ///< False if resource-discovery-enabled=false. Cluster nodes are probed regardless.
+  bool coordinator = false;  ///< The node is the DC (`dc-uuid`).
   FenceCause fence_cause = FenceCause::none;
-  std::optional<InstanceIndex> fence_subject{};
-  Score base_score{};  ///< `score` of the node element
-  Score health{};      ///< by node-health-strategy; what allow-unhealthy-nodes switches off
-  std::vector<Attribute>
-      attributes;  ///< permanent, then transient ones over them, `#uname` and the like; sorted by name
-  std::vector<std::pair<std::string_view, int>> capacity;  ///< utilization, sorted by name
+  std::optional<InstanceIndex> fence_subject{};  ///< The instance that `fence_cause` refers to.
+  Score base_score{};                            ///< The `score` attribute of the node element.
+  Score health{};                                ///< The health score under node-health-strategy.
+  /// Built-in, transient and permanent attributes, sorted by name. A transient value overrides a permanent one.
+  std::vector<Attribute> attributes;
+  std::vector<std::pair<std::string_view, int>> capacity;  ///< Utilization attributes, sorted by name.
 };
 
 // ---- resources
 
 enum class ResourceKind : std::uint8_t { primitive, group, clone, bundle };
 
-/// What a primitive is in a bundle (each has one instance a replica) or beside a virtual machine.
+/// The function of a primitive in a bundle or for a guest node. Each part of a bundle has one instance per replica.
 enum class Part : std::uint8_t {
-  none,        ///< not made by anything else
-  content,     ///< the configured primitive in a bundle
-  address,     ///< of a bundle's replica
-  container,   ///< of a bundle's replica
-  connection,  ///< to a guest node or into a replica's container
+  none,        ///< An ordinary primitive.
+  content,     ///< The configured primitive inside a bundle.
+  address,     ///< The implicit IP address of a replica.
+  container,   ///< The implicit container of a replica.
+  connection,  ///< The implicit connection to a guest node or bundle node.
 };
 
-/// An element of the configuration, or something it implies. Rows are in the document's order, parents before their
-/// children; orphans (in a history, not configured) stand at the end.
+/// A configured or implicit resource. Rows are in configuration order, with each parent before its children.
+/// Guest node connections follow. Orphans, which have a history but are not configured, come last.
 struct Resource {
   std::string_view id;
   ResourceKind kind = ResourceKind::primitive;
   Part part = Part::none;
   bool orphan = false;
   std::optional<ResourceIndex> parent{};
-  Range<ResourceIndex> children{};   ///< direct ones. Clone: the one thing cloned. Bundle: content, address, container,
-                                     ///< connection, as far as there are
-  Range<InstanceIndex> instances{};  ///< primitives only: copy 0 first
-  Range<OperationIndex> operations{};  ///< primitives only
-  Range<RecordIndex> records{};        ///< primitives only: by node, then by copy
+  /// The direct children. A clone has one. A bundle has those that exist of content, address, container and
+  /// connection, in that order.
+  Range<ResourceIndex> children{};
+  Range<InstanceIndex> instances{};    ///< Primitives only, ordered by instance number.
+  Range<OperationIndex> operations{};  ///< Primitives only.
+  Range<RecordIndex> records{};        ///< Primitives only, ordered by node and then by instance number.
   std::string_view agent_class, provider, type;
   ResourceOptions options;
-  CopyOptions copies;                      ///< of the clone or bundle itself; a member of a clone has the clone's
-  bool ordered = true, collocated = true;  ///< groups
-  std::vector<std::pair<std::string_view, int>> utilization;  ///< sorted by name
-  pugi::xml_node element{};                                   ///< empty for orphans and implied ones
+  CopyOptions copies;                      ///< Clone or bundle options. Children have the values of their parent.
+  bool ordered = true, collocated = true;  ///< Groups only.
+  std::vector<std::pair<std::string_view, int>> utilization;  ///< Sorted by name.
+  pugi::xml_node element{};                                   ///< Empty for orphans and implicit resources.
   pugi::xml_node template_element{};
 
   [[nodiscard]] bool is_fence_device() const { return agent_class == "stonith"; }
-  /// To a remote or guest node, or into a bundle's container: what makes it a node.
+  /// Returns whether this is the connection resource of a remote, guest or bundle node.
   [[nodiscard]] bool is_connection() const { return type == "remote" && provider == "pacemaker"; }
-  /// Its instances are promoted or unpromoted. In a bundle that is true only of the resource inside the container.
+  /// Returns whether the instances can be promoted. In a bundle, only the resource inside the container can.
   [[nodiscard]] bool has_roles() const { return copies.promotable && (part == Part::none || part == Part::content); }
 };
 
-/// A live migration that its history shows half-way.
+/// A live migration that the history shows as unfinished.
 struct Migration {
   NodeIndex source, target;
-  /// Left the source and not yet taken over: it has to be finished, or stopped on both. Else it runs on the target, and
-  /// only the rest on the source has to be stopped.
+  /// True if migrate_to has succeeded but migrate_from has not. The migration must then be completed, or the resource
+  /// must be stopped on both nodes. If false, the resource runs on the target, and only the stop on the source remains.
   bool half_way = false;
 };
 
-/// One copy of a primitive: what an agent starts and stops. A primitive outside of clones and bundles has one, also
-/// when it is disabled; a clone has clone-max, and further ones while more than that are active. Copies of an anonymous
-/// clone have no past of their own: they are numbered so that what is active comes first.
+/// One instance of a primitive, which is the unit that an agent starts and stops.
+///
+/// A primitive outside clones and bundles has exactly one, even if it is disabled. A clone has clone-max instances, and
+/// more while more are active. For an anonymous clone, clone-max is limited to the number of nodes. Its instances have
+/// no history of their own, so the active ones get the lowest numbers.
 struct Instance {
   ResourceIndex resource;
-  std::uint32_t copy = 0;
-  std::string_view name;          ///< `A`, `A:0`, `httpd-bundle-docker-0`
-  std::string_view history_name;  ///< as executor and history know it: `A` for each copy of an anonymous clone
-  /// An orphan, or a unique copy beyond clone-max: has no place. Which copies of an anonymous clone are too many
-  /// depends on scores, so it has more than clone-max instances while more are active.
+  std::uint32_t copy = 0;         ///< The instance number.
+  std::string_view name;          ///< For example `A`, `A:0` or `httpd-bundle-docker-0`.
+  std::string_view history_name;  ///< The name in the executor and the history. Anonymous instances all use `A`.
+  /// An orphan, or an instance of a unique clone beyond clone-max. It is never placed. This is not set for anonymous
+  /// clones, because the scores decide which of their instances stop.
   bool surplus = false;
-  std::vector<RecordIndex> active;       ///< where it runs, by node; failed, starting and half-stopped included
-  std::optional<Migration> migration{};  ///< both nodes are in `active` then, as far as it may run there
-  std::optional<NodeIndex> lock{};       ///< shutdown lock: may start on this node only
-  std::optional<NodeIndex> makes{};      ///< a connection: the remote, guest or inner node behind it
-  std::vector<Attribute> implied{};      ///< parameters of what a bundle or a virtual machine implies; see parameters()
+  std::vector<RecordIndex> active;       ///< Where it is active, by node. Includes failed, starting and stopping.
+  std::optional<Migration> migration{};  ///< If set, `active` has each of the two nodes on which it may be active.
+  std::optional<NodeIndex> lock{};       ///< The only node on which it may start, because of shutdown-lock.
+  std::optional<NodeIndex> makes{};      ///< For a connection: the remote, guest or bundle node that it connects to.
+  std::vector<Attribute> implied{};      ///< The generated parameters of a bundle part. See parameters().
 };
 
-/// What an operation does. `cancel` and the like are not operations of an agent and stand elsewhere.
+/// The action of a resource agent. Actions that run no agent, such as `cancel`, exist only in `Task`.
 enum class AgentTask : std::uint8_t {
   none,
   start,
@@ -166,16 +173,16 @@ enum class AgentTask : std::uint8_t {
   other
 };
 
-/// What a failure calls for.
+/// The response to a failed operation (`on-fail`).
 enum class OnFail : std::uint8_t { restart, ignore, block, stop, demote, standby, fence, restart_container };
 
-/// The most instances that a unique clone or a bundle gets, whatever clone-max or replicas says.
+/// The maximum number of instances of a unique clone or a bundle. It overrides clone-max and replicas.
 constexpr std::uint32_t most_instances = 1'000;
 
-/// Of an operation that names none.
+/// The timeout of an operation for which none is configured.
 constexpr std::chrono::seconds usual_timeout{20};
 
-/// An `op` of a resource, defaults and template included. Switched-off ones are here too.
+/// An `op` element of a resource or its template, with op_defaults applied. Disabled operations are included.
 struct Operation {
   std::string_view id, name;
   AgentTask task = AgentTask::other;
@@ -183,90 +190,104 @@ struct Operation {
   Milliseconds timeout = usual_timeout;
   Milliseconds start_delay{0};
   std::optional<WallTime> interval_origin{};
-  std::optional<Role> role{};        ///< as written: where a recurring one runs
-  OnFail on_fail = OnFail::restart;  ///< effective
+  std::optional<Role> role{};        ///< The configured role in which a recurring operation runs.
+  OnFail on_fail = OnFail::restart;  ///< The result of effective_on_fail().
   bool enabled = true;
-  bool blocks = false;  ///< on-fail=block is written, not only the default of a stop: failures never expire
+  bool blocks = false;  ///< on-fail=block is configured explicitly, so failures do not expire.
   pugi::xml_node element{};
 };
 
-// ---- the past
+// ---- operation history
 
-/// One entry of a history (`lrm_rsc_op`). Rows of a record stand in the order of their call-id. There are as many as
-/// resources times nodes, so only what is asked of every one is read; the rest stays in the document.
+/// One history entry (`lrm_rsc_op`). The entries of a record are sorted by call ID.
+///
+/// There is at least one entry per resource and node, so only the fields that are always needed are parsed. Use text()
+/// for the others.
+///
+/// `result` and `expected` are OCF exit codes. The common ones are 0 (success), 7 (not running) and 8 (promoted).
+/// `Code` in past.cpp lists all of them. `status` is the execution status, as in `executor::OpStatus`:
+///
+///     -1 pending        2 timed out        5 hard error       8 not connected      11 secrets not available
+///      0 done           3 not supported    6 fatal error      9 invalid request
+///      1 cancelled      4 error            7 not installed   10 no fence device
 struct Event {
   pugi::xml_node element{};
-  std::string_view operation;  ///< start, monitor, ...
+  std::string_view operation;  ///< The action name, such as `start` or `monitor`.
   Milliseconds interval{0};
   std::int64_t call_id = 0;
-  WallTime changed_at{};  ///< last-rc-change; 0 = not given
-  int result = 0;         ///< rc-code
-  int expected = 0;       ///< from the transition key
-  int status = 0;         ///< op-status: -1 in progress, 0 done, 1 cancelled, 2 timeout, ...
+  WallTime changed_at{};  ///< `last-rc-change`, or 0 if it is absent.
+  int result = 0;         ///< `rc-code`.
+  int expected = 0;       ///< The expected exit code, from the transition key.
+  int status = 0;         ///< `op-status`.
   AgentTask task = AgentTask::other;
-  bool expired = false;  ///< a failure older than failure-timeout: as if it had not happened
+  bool expired = false;  ///< The entry is a failure that is older than failure-timeout, and needs no recovery.
 
-  /// Any attribute of the element, such as `op-digest`; empty when it is not there.
+  /// Returns an XML attribute of the entry, such as `op-digest`, or an empty string if it is absent.
   [[nodiscard]] std::string_view text(const char* name) const { return element.attribute(name).value(); }
 };
 
-/// What the history of one node says of one instance: `lrm_resource`, read to its end.
+/// The history of one instance on one node (`lrm_resource`), and the state that results from it.
 struct Record {
   ResourceIndex resource;
   NodeIndex node;
-  /// Whose it is. An anonymous clone: set only where a copy is active; otherwise any copy may take it for its own.
+  /// The instance that the history belongs to. For an anonymous clone, this is set only where an instance is active.
+  /// Otherwise the history applies to all instances.
   std::optional<InstanceIndex> instance{};
-  std::string_view name;  ///< id of the lrm_resource
+  std::string_view name;  ///< The ID of the `lrm_resource` element.
   Range<EventIndex> events{};
-  /// What is there by now; `unknown`: nobody has asked yet, or the answer does not count (expired, cancelled): probe.
+  /// The current role. `unknown` requires a probe: there is no result yet, or it has expired or was cancelled.
   Role role = Role::unknown;
-  AgentTask pending = AgentTask::none;  ///< in progress; `role` is what it was before
-  /// The failure in force (not healed, not expired), and what it calls for. Of several, the one that calls for most. An
-  /// ignored one is here too.
+  /// The operation that has no result yet. `role` is the higher of the roles before and after it, except that a pending
+  /// start does not make the role active. See may_run().
+  AgentTask pending = AgentTask::none;
+  /// The failure that is neither resolved nor expired, and the response to it. If there are several, this is the one
+  /// with the most severe response. A failure with on-fail=ignore is recorded too.
   std::optional<EventIndex> failure{};
   OnFail response = OnFail::ignore;
-  /// What failures call for until somebody cleans up, even when the resource runs well again: no start anywhere, its
-  /// node fenced, its node in standby.
+  /// Set by failures with on-fail=stop, fence and standby. They apply until cleanup, even if the resource recovers.
   bool stay_down = false, fence = false, standby = false;
-  std::optional<EventIndex> sent{};  ///< the last live migration away from here, if it was not started here again since
-  bool cannot_run_here = false;      ///< agent missing, not installed, not configured for this node
-  bool cannot_run = false;           ///< its configuration is wrong on every node
-  bool other_agent = false;  ///< its class, provider or type is not the configured one: the history means another thing
+  std::optional<EventIndex> sent{};  ///< The last migrate_to from this node, unless the resource started here later.
+  bool cannot_run_here = false;      ///< A hard error (such as "not installed") or a failed stop bans this node.
+  bool cannot_run = false;           ///< A fatal error ("not configured") bans all nodes.
+  bool other_agent = false;          ///< The history is of another class, provider or type than the configured one.
   /// A demote has failed and no stop has succeeded since. It is recovered like an unpromoted instance, by a stop.
   bool demote_failed = false;
-  WallTime locked_at{};  ///< shutdown lock, 0 = none (see Instance::lock for whether it counts)
+  WallTime locked_at{};  ///< The time of the shutdown lock, or 0. Instance::lock says whether it still applies.
 
+  /// Returns whether a failure needs recovery. Failures with on-fail=ignore do not.
   [[nodiscard]] bool failed() const { return failure.has_value() && response != OnFail::ignore; }
-  /// It counts against promoted-max and promoted-node-max.
+  /// Returns whether the instance counts against promoted-max and promoted-node-max.
   [[nodiscard]] bool may_be_promoted() const { return role == Role::promoted || (demote_failed && is_active(role)); }
 };
 
-/// Fail counts of one operation on one node, from the node's transient attributes.
+/// The fail count of one operation on one node, read from the node's transient attributes.
 struct FailCount {
   ResourceIndex resource;
-  std::optional<std::uint32_t> copy{};  ///< of a unique clone or a bundle; nothing: the resource, or all its copies
+  std::optional<std::uint32_t> copy{};  ///< The instance number in a unique clone or bundle. Otherwise empty.
   NodeIndex node;
-  std::string_view attribute;  ///< `fail-count-A#monitor_10000`
-  std::string_view operation;  ///< monitor; empty in the old form without an operation
+  std::string_view attribute;  ///< The attribute name, such as `fail-count-A#monitor_10000`.
+  std::string_view operation;  ///< The action name. It is empty in the legacy form, `fail-count-A`.
   Milliseconds interval{0};
   Score count{};
-  WallTime last{};       ///< last-failure; 0 = not given
-  bool expired = false;  ///< void by failure-timeout: shall be cleared
+  WallTime last{};       ///< The value of `last-failure`, or 0 if it is absent.
+  bool expired = false;  ///< failure-timeout has passed, so the count is ignored and is due to be cleared.
 };
 
-// ---- relations
+// ---- constraints
 
-/// "Follower is where leader is" (positive) or "is not". Sets are taken apart into such pairs.
+/// A colocation of a dependent resource (`follower`, `rsc`) with a primary resource (`leader`, `with-rsc`).
+/// A negative score keeps them apart. Resource sets are expanded into such pairs.
 struct Colocation {
-  std::string_view id;  ///< empty: no constraint, but implied by meta-attribute `container` or a guest's connection
+  std::string_view id;  ///< Empty for the implicit colocation of a resource with its `container`.
   ResourceIndex follower, leader;
-  /// `promoted`, `unpromoted`, or `started` for any.
+  /// `promoted`, `unpromoted`, or `started` for any role.
   Role follower_role = Role::started, leader_role = Role::started;
   Score score{};
-  std::string_view node_attribute;  ///< empty: the same node
-  bool influence = true;            ///< the follower's wishes count although the leader runs
+  std::string_view node_attribute;  ///< Nodes with the same value count as one location. Empty compares node names.
+  bool influence = true;            ///< The dependent's preferences count even while the primary is active.
 };
 
+/// The `resource-discovery` setting of a location constraint.
 enum class Discovery : std::uint8_t { always, never, exclusive };
 
 struct NodeScore {
@@ -274,26 +295,27 @@ struct NodeScore {
   Score score;
 };
 
-/// A location constraint for one resource; those with sets, patterns, tags and templates are taken apart, rules are
-/// applied.
+/// A location constraint for one resource. Sets, patterns, tags and templates are expanded, and rules are evaluated.
 struct Location {
   std::string_view id;
   ResourceIndex resource;
-  Role role = Role::started;  ///< `started` for all instances, or `promoted`
+  Role role = Role::started;  ///< `promoted` affects only promotion, `stopped` nothing, others all instances.
   Discovery discovery = Discovery::always;
-  std::vector<NodeScore> scores;  ///< by node. A score of 0 is a statement too: in an opt-in cluster it opens the node
+  std::vector<NodeScore> scores;  ///< By node. In an opt-in cluster, even a score of 0 enables the node.
 };
 
+/// The `kind` of an order constraint.
 enum class OrderKind : std::uint8_t { mandatory, optional, serialize };
 
+/// One resource set of an order constraint.
 struct OrderSet {
   std::vector<ResourceIndex> members;
-  AgentTask task = AgentTask::start;  ///< start, stop, promote, demote
-  bool sequential = true;             ///< each member after the one before it
-  bool require_all = true;            ///< false: one running member is enough for the next set
+  AgentTask task = AgentTask::start;  ///< start, stop, promote or demote.
+  bool sequential = true;             ///< Each member is ordered after the previous one.
+  bool require_all = true;            ///< If false, the next set needs only one active member.
 };
 
-/// Each set before the next one. `first` and `then` make two sets with one member each.
+/// An order constraint, in which each set precedes the next. The attributes `first` and `then` become two sets.
 struct Order {
   std::string_view id;
   OrderKind kind = OrderKind::mandatory;
@@ -301,34 +323,37 @@ struct Order {
   std::vector<OrderSet> sets;
 };
 
+/// The state of a ticket. A ticket that the status section does not list is not granted.
 struct Ticket {
   std::string_view id;
   bool granted = false, standby = false;
   std::vector<Attribute> attributes;
 };
 
+/// The `loss-policy` of a ticket constraint.
 enum class LossPolicy : std::uint8_t { stop, demote, fence, freeze };
 
-/// "Resource (in that role) needs this ticket."
+/// A ticket constraint (`rsc_ticket`) for one resource.
 struct TicketNeed {
   std::string_view id;
-  std::uint32_t ticket = 0;  ///< place in Facts::tickets
+  std::uint32_t ticket = 0;  ///< An index into Facts::tickets.
   ResourceIndex resource;
-  Role role = Role::started;  ///< `promoted`, or `started` for any
+  Role role = Role::started;  ///< `promoted`, or `started` for any role.
   LossPolicy loss = LossPolicy::stop;
-  bool loss_given = false;
+  bool loss_given = false;  ///< loss-policy is configured explicitly.
 };
 
-// ---- all of it
+// ---- the cluster state
 
-/// The tables. Lifetime: views point into the document, which must outlive them unchanged, and into `words`.
-/// Relations are sorted by their ids.
+/// The complete cluster state. Constraints are sorted by ID.
+///
+/// String views point into `words` and into the CIB document. The document must outlive the tables and must not change.
 struct Facts {
   WallTime now{};
   std::chrono::seconds utc_offset{};
-  bool quorum = false;      ///< have-quorum
-  bool had_quorum = false;  ///< no-quorum-panic: this partition had quorum before
-  bool can_fence = false;   ///< fencing is enabled and there is a device (or a watchdog) for it
+  bool quorum = false;      ///< `have-quorum`.
+  bool had_quorum = false;  ///< `no-quorum-panic`: this partition has had quorum before.
+  bool can_fence = false;   ///< Fencing is enabled, and a fence device or a watchdog is configured.
   ClusterOptions options;
 
   Table<NodeIndex, Node> nodes;
@@ -337,7 +362,7 @@ struct Facts {
   Table<OperationIndex, Operation> operations;
   Table<RecordIndex, Record> records;
   Table<EventIndex, Event> events;
-  std::vector<FailCount> fail_counts;  ///< by resource, then node
+  std::vector<FailCount> fail_counts;  ///< Sorted by resource, then by node.
 
   Table<ColocationIndex, Colocation> colocations;
   Table<LocationIndex, Location> locations;
@@ -345,42 +370,43 @@ struct Facts {
   std::vector<Ticket> tickets;
   Table<TicketNeedIndex, TicketNeed> ticket_needs;
 
-  /// When a rule, a failure-timeout or a lock limit may change the answer by itself.
+  /// The next time at which a date rule or a timeout can change the plan without any change to the CIB.
   std::optional<WallTime> changes_at{};
-  Notes notes;                    ///< values that cannot be read and were left out, with the element's id
-  std::deque<std::string> words;  ///< names that no document holds (`A:0`)
+  Notes notes;                    ///< Warnings about invalid values that were ignored.
+  std::deque<std::string> words;  ///< Storage for generated strings, such as `A:0`.
   pugi::xml_node configuration{};
 };
 
-/// Never fails: what cannot be read is left out and told in `notes`. `utc_offset`: how far local time, in which rules
-/// are written, is ahead of UTC.
+/// Parses the CIB. This never fails: an invalid value is ignored and reported in `Facts::notes`.
+/// `utc_offset` is the offset of local time from UTC. Date rules are evaluated in local time.
 [[nodiscard]] Facts read_facts(const cib::Document& document, WallTime now, std::chrono::seconds utc_offset = {});
 
-// ---- questions
+// ---- queries
 
-/// The topmost resource around it, or itself: what constraints mean when they name it as a whole.
+/// Returns the outermost group, clone or bundle that contains the resource, or the resource itself.
 [[nodiscard]] ResourceIndex top_of(const Facts& facts, ResourceIndex resource);
-/// The clone or bundle around it, or itself if it is one.
+/// Returns the clone or bundle that is or contains the resource.
 [[nodiscard]] std::optional<ResourceIndex> copied_by(const Facts& facts, ResourceIndex resource);
-/// The primitives in it, in order; a bundle's implied ones included.
+/// Returns the primitives in the resource in configuration order, including the implicit ones of a bundle.
 [[nodiscard]] std::vector<ResourceIndex> primitives_of(const Facts& facts, ResourceIndex resource);
-/// What the history of that node says of the instance: its own record, or for a copy of an anonymous clone the one that
-/// the copies share. Nothing: never asked.
+/// Returns the history of the instance on the node, or null if there is none.
+/// The instances of an anonymous clone share one history per node.
 [[nodiscard]] const Record* record_at(const Facts& facts, InstanceIndex instance, NodeIndex node);
-/// Not unmanaged or in maintenance where it runs: by itself, its node, or the cluster.
+/// Returns false if the resource is unmanaged or in maintenance mode, or is active on a node in maintenance mode.
 [[nodiscard]] bool is_managed(const Facts& facts, InstanceIndex instance);
-[[nodiscard]] std::optional<NodeIndex> find_node(const Facts& facts, std::string_view name);  ///< any case
+[[nodiscard]] std::optional<NodeIndex> find_node(const Facts& facts, std::string_view name);  ///< Ignores case.
 [[nodiscard]] std::optional<ResourceIndex> find_resource(const Facts& facts, std::string_view id);
 
-/// Instance attributes of an instance on a node (rules about the node are applied), sorted by name: what its agent gets
-/// and what the digest is made of. For a bundle's parts they are made from the bundle.
+/// Returns the instance attributes of an instance on a node, sorted by name, with rules evaluated for that node.
+/// They are passed to the agent and hashed for the digest. Those of a bundle part are generated from the bundle.
 [[nodiscard]] std::vector<Attribute> parameters(const Facts& facts, InstanceIndex instance, NodeIndex node);
-/// The same for one operation: its own attributes win.
+/// Returns the instance attributes for one operation. The operation's own attributes take precedence.
 [[nodiscard]] std::vector<Attribute> parameters(const Facts& facts, InstanceIndex instance, NodeIndex node,
                                                 OperationIndex operation);
-/// What an operation of that name has when the resource does not list it.
+/// Returns the settings of an operation that the resource does not configure, with op_defaults applied.
 [[nodiscard]] Operation default_operation(const Facts& facts, ResourceIndex resource, std::string_view name);
-/// Meta-attributes as written, defaults and parents included, sorted by name: what the agent gets as CRM_meta_*.
+/// Returns the meta attributes of a resource, sorted by name. Those of its template, its parents and rsc_defaults are
+/// included.
 [[nodiscard]] std::vector<Attribute> meta_attributes(const Facts& facts, ResourceIndex resource);
 
 }  // namespace relevo::scheduler

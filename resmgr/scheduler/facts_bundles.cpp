@@ -1,6 +1,6 @@
-// What a bundle gives to the agents of its containers, addresses and connections. Nobody writes these parameters, but
-// histories hold digests of them, so they are made as Pacemaker makes them. Source: Pacemaker Explained, "Bundles";
-// graphs that crm_simulate prints.
+// Generates the agent parameters for the implicit containers, IP addresses and connections of a bundle.
+// Histories hold digests of these parameters, so they must match Pacemaker's exactly or the bundle would restart.
+// Sources: Pacemaker Explained, "Bundles", and the graphs that crm_simulate prints.
 #include "common/base/address.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/scheduler/reading.hpp"
@@ -11,15 +11,17 @@ namespace {
 constexpr std::string_view logs = "/var/log/pacemaker/bundles/";
 
 struct Replica {
-  std::string name;     ///< `httpd-bundle-0`, which is the host name inside too
-  std::string address;  ///< empty: it shares its host's network
+  std::string name;     ///< For example `httpd-bundle-0`. It is also the host name inside the container.
+  std::string address;  ///< Empty if the replica has no IP address of its own.
 };
 
+/// Returns the TCP port of the connection to a replica. 3121 is the standard port of Pacemaker Remote.
 std::string port_of(const pugi::xml_node& network) {
   return std::string(xml::attribute_or(network, "control-port", "3121"));
 }
 
-/// Which folders are mounted, and how the container is started.
+/// Adds `run_opts`, the command line options of the container, and `mount_points`, the host directories that belong to
+/// this replica alone. The order and the spacing of the options are part of the digest.
 void add_run_options(Reading& in, const pugi::xml_node& bundle, const pugi::xml_node& container,
                      const std::vector<Replica>& replicas, std::size_t copy, std::vector<Attribute>& into) {
   const auto network = bundle.child("network");
@@ -44,6 +46,7 @@ void add_run_options(Reading& in, const pugi::xml_node& bundle, const pugi::xml_
     run += fmt::format(" -v /etc/pacemaker/authkey:/etc/pacemaker/authkey -v {0}{1}:/var/log", logs, replica.name);
     mount(std::string(logs) + replica.name);
   }
+  // A container that uses the host's network and has no address of its own needs no published ports.
   if (xml::attribute_or(container, "network") != "host" || !replica.address.empty()) {
     const std::string address = replica.address.empty() ? "" : replica.address + ":";
     for (auto p = network.child("port-mapping"); p; p = p.next_sibling("port-mapping")) {
@@ -60,6 +63,7 @@ void add_run_options(Reading& in, const pugi::xml_node& bundle, const pugi::xml_
   into.push_back({"run_opts", in.keep(std::move(run))});
 }
 
+/// Returns the generated parameters for one part of one replica. The configured primitive has none.
 std::vector<Attribute> of_part(Reading& in, const pugi::xml_node& bundle, const pugi::xml_node& container, Part part,
                                const std::vector<Replica>& replicas, std::size_t copy) {
   const auto network = bundle.child("network");
@@ -68,6 +72,7 @@ std::vector<Attribute> of_part(Reading& in, const pugi::xml_node& bundle, const 
     all = {{"ip", in.keep(replicas[copy].address)}, {"cidr_netmask", xml::attribute_or(network, "host-netmask", "32")}};
     if (const auto interface = xml::attribute(network, "host-interface")) all.push_back({"nic", *interface});
   } else if (part == Part::connection) {
+    // Without an address, the connection goes to the container's host. parameters() replaces the placeholder.
     const auto& address = replicas[copy].address;
     all = {{"addr", address.empty() ? std::string_view("#uname") : in.keep(address)},
            {"port", in.keep(port_of(network))}};

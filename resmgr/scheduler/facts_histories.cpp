@@ -1,5 +1,5 @@
-// Histories as tables: which resource each entry belongs to, the instances, fail counts, locks. What an entry means is
-// said in past.cpp.
+// Reads operation histories, fail counts and shutdown locks from the status section, and creates the instances that
+// they belong to. past.cpp interprets the history entries.
 #include <algorithm>
 #include <charconv>
 #include <cstring>
@@ -15,6 +15,7 @@
 namespace relevo::scheduler {
 namespace {
 
+/// Parses the number at the start of the text. Returns 0 if there is none.
 template <class Number>
 Number number_of(std::string_view text) {
   Number value{};
@@ -22,8 +23,8 @@ Number number_of(std::string_view text) {
   return value;
 }
 
-/// The second and the third part of `action:plan:code:who`: which plan the action belongs to, what it was expected to
-/// give.
+/// Returns a numeric field of a transition key, which has the form `action:transition:expected-code:DC-UUID`.
+/// Field 1 is the transition number, and field 2 is the expected exit code. Returns 0 if the field is missing.
 int part_of(std::string_view transition_key, int part) {
   for (; part > 0; --part) {
     const auto colon = transition_key.find(':');
@@ -33,8 +34,8 @@ int part_of(std::string_view transition_key, int part) {
   return number_of<int>(transition_key);
 }
 
-/// The attributes of an element by name. They mostly stand in the order in which they are asked for, so each is looked
-/// for behind the last.
+/// Looks up the XML attributes of an element. They are usually requested in document order, so each search starts after
+/// the previous match.
 class Fields {
  public:
   explicit Fields(const pugi::xml_node& element) : element_(element), behind_(element.first_attribute()) {}
@@ -68,19 +69,22 @@ Event read_event(const pugi::xml_node& element) {
   return event;
 }
 
-/// Whose plan it was: one that coordinates numbers its plans anew.
+/// Returns the UUID of the DC in a transition key. Transition numbers are comparable only if this UUID is the same.
 std::string_view planner_of(std::string_view transition_key) {
   return transition_key.substr(transition_key.rfind(':') + 1);
 }
 
-/// By call-id. What is in progress may have none yet: then it is the newest, unless the same planner has made a later
-/// plan since. The entry that keeps the last failure shares the call-id with the monitor that failed.
+/// Orders history entries by call ID.
+///
+/// A pending entry (op-status -1) may not have a call ID yet. It is the newest entry, unless the other one belongs to a
+/// later transition of the same DC. A `last_failure` entry has the same call ID as the monitor that failed, so equal
+/// call IDs are ordered by time, and then with the success first.
 bool happened_before(const Event& a, const Event& b) {
   const bool a_runs = a.status == -1 && a.call_id <= 0, b_runs = b.status == -1 && b.call_id <= 0;
   if (a_runs != b_runs) {
     const auto key_a = a.text("transition-key"), key_b = b.text("transition-key");
     if (planner_of(key_a) != planner_of(key_b)) return b_runs;
-    // A simulation has plan -1, which comes after all others.
+    // A simulation uses transition number -1. The conversion to unsigned sorts it after all others.
     const auto plan_a = static_cast<unsigned>(part_of(key_a, 1)), plan_b = static_cast<unsigned>(part_of(key_b, 1));
     return a_runs ? plan_a < plan_b : plan_a <= plan_b;
   }
@@ -89,7 +93,8 @@ bool happened_before(const Event& a, const Event& b) {
   return a.result == a.expected && b.result != b.expected;
 }
 
-/// `A:3` is copy 3 of A. Nothing when there is no number at the end.
+/// Splits an instance name such as `A:3` into the resource ID and the instance number.
+/// Returns nothing if the name does not end in a valid instance number.
 std::optional<std::pair<std::string_view, std::uint32_t>> split_copy(std::string_view name) {
   const auto colon = name.rfind(':');
   if (colon == std::string_view::npos) return std::nullopt;
@@ -98,21 +103,24 @@ std::optional<std::pair<std::string_view, std::uint32_t>> split_copy(std::string
   return std::pair(name.substr(0, colon), static_cast<std::uint32_t>(*copy));
 }
 
-/// An `lrm_resource`, and which copy it tells of.
+/// A parsed `lrm_resource` element and the instance number that its name specifies.
 struct History {
   std::optional<std::uint32_t> copy{};
   Record record{};
 };
 
+/// Builds the tables of records, events, fail counts and instances.
 class Histories {
  public:
   explicit Histories(Reading& in) : in_(in), facts_(in.facts) {}
 
   void read() {
-    facts_.events.reserve((facts_.nodes.size() + 2) * facts_.resources.size());  // about a probe each
+    // There is roughly one probe per resource and node.
+    facts_.events.reserve((facts_.nodes.size() + 2) * facts_.resources.size());
     for (const auto node : facts_.nodes.indexes()) find_histories(node);
     read_records();
     read_fail_counts();
+    // Instances are created after the roles are known, because an anonymous clone numbers its active instances first.
     for (const auto r : facts_.records.indexes()) conclude(facts_, r);
     forget_disconnected(facts_);
     complete_migrations(facts_);
@@ -139,11 +147,13 @@ class Histories {
 
   Reading& in_;
   Facts& facts_;
-  std::vector<std::vector<History>> histories_;       ///< of each resource
-  std::vector<std::optional<std::uint32_t>> copies_;  ///< of each record
+  std::vector<std::vector<History>> histories_;       ///< By ResourceIndex.
+  std::vector<std::optional<std::uint32_t>> copies_;  ///< Instance numbers by RecordIndex.
   std::unordered_map<std::string_view, ResourceIndex> orphans_;
 };
 
+/// Returns the orphan with this name, and creates it from its history on first use.
+/// With stop-orphan-resources=false, an orphan is unmanaged and therefore keeps running.
 Named Histories::orphan(std::string_view name, const pugi::xml_node& element) {
   if (const auto found = orphans_.find(name); found != orphans_.end()) return {found->second, std::nullopt};
   Resource row;
@@ -162,6 +172,7 @@ Named Histories::orphan(std::string_view name, const pugi::xml_node& element) {
   return {at, std::nullopt};
 }
 
+/// Returns the resource that a name in the status section refers to. A name that matches nothing becomes an orphan.
 Named Histories::find(std::string_view name, NodeIndex node, const pugi::xml_node& element) {
   const auto as_configured = [&](std::string_view id, std::optional<std::uint32_t> copy) -> std::optional<Named> {
     const auto found = in_.resources.find(id);
@@ -169,8 +180,10 @@ Named Histories::find(std::string_view name, NodeIndex node, const pugi::xml_nod
       return std::nullopt;
     const auto& resource = facts_.resources[found->second];
     const bool copied = copied_by(facts_, found->second).has_value();
+    // A unique instance must have a number, and a primitive that is not cloned must not. An anonymous clone accepts
+    // both forms. A mismatch means that the history is from an earlier configuration.
     if (resource.copies.unique != copy.has_value() && (resource.copies.unique || !copied)) return std::nullopt;
-    if (resource.part == Part::content) {  // the replica is the one whose node this is
+    if (resource.part == Part::content) {  // The bundle node identifies the replica.
       const auto here = in_.parts.find(facts_.nodes[node].name);
       return Named{found->second, here == in_.parts.end() ? copy : here->second.copy};
     }
@@ -183,8 +196,9 @@ Named Histories::find(std::string_view name, NodeIndex node, const pugi::xml_nod
   return orphan(name, element);
 }
 
+/// Reads all `lrm_resource` elements of a node. One without entries and without a shutdown lock is skipped.
 void Histories::find_histories(NodeIndex node) {
-  // Nothing but resources may stand in the list, and nothing but operations in a resource.
+  // Element names are not checked: the list contains only resources, and a resource contains only operations.
   const auto list = in_.states[node.value].child("lrm").child("lrm_resources");
   for (auto element = list.first_child(); element; element = element.next_sibling()) {
     const std::string_view name = element.attribute("id").value();
@@ -193,12 +207,12 @@ void Histories::find_histories(NodeIndex node) {
     const auto named = find(name, node, element);
     if (histories_.size() <= named.resource.value) histories_.resize(facts_.resources.size());
     auto& found = histories_[named.resource.value];
-    if (found.empty()) found.reserve(facts_.nodes.size());  // most were looked for everywhere
+    if (found.empty()) found.reserve(facts_.nodes.size());  // Most resources have been probed on every node.
     found.push_back({named.copy, read_record(named.resource, node, element)});
   }
 }
 
-/// Those of one resource stand together, by node and copy.
+/// Fills the table of records. Those of one resource are consecutive, sorted by node and then by instance number.
 void Histories::read_records() {
   histories_.resize(facts_.resources.size());
   std::size_t count = 0;
@@ -220,7 +234,8 @@ void Histories::read_records() {
   }
 }
 
-/// In the order of the document: it is too large to jump about in.
+/// Parses one `lrm_resource` element. Elements are parsed in document order, because random access to a large status
+/// section is slow.
 Record Histories::read_record(ResourceIndex of, NodeIndex node, const pugi::xml_node& element) {
   const auto& resource = facts_.resources[of];
   Record record;
@@ -242,6 +257,7 @@ Record Histories::read_record(ResourceIndex of, NodeIndex node, const pugi::xml_
   return record;
 }
 
+/// Reads the node attributes `fail-count-RESOURCE#OPERATION_INTERVAL` and the matching `last-failure-...` attributes.
 void Histories::read_fail_counts() {
   constexpr std::string_view count_prefix = "fail-count-", time_prefix = "last-failure-";
   for (const auto node : facts_.nodes.indexes()) {
@@ -268,6 +284,7 @@ void Histories::read_fail_counts() {
       const auto known = [&](std::string_view name_of) {
         return in_.resources.contains(name_of) || in_.parts.contains(name_of);
       };
+      // A fail count without a history does not create an orphan.
       if (!known(id) && !(parts && known(parts->first)) && !orphans_.contains(id)) continue;
       const auto named = find(id, node, {});
       count.resource = named.resource;
@@ -281,7 +298,8 @@ void Histories::read_fail_counts() {
   expire_fail_counts();
 }
 
-/// All counts of a resource on a node are void when the newest failure is older than failure-timeout.
+/// Marks all fail counts of a resource on a node as expired once the newest failure there is older than
+/// failure-timeout. They never expire if any operation of the resource has on-fail=block.
 void Histories::expire_fail_counts() {
   auto& counts = facts_.fail_counts;
   for (auto first = counts.begin(); first != counts.end();) {
@@ -307,6 +325,7 @@ void Histories::expire_fail_counts() {
 
 // ---- instances
 
+/// Creates `count` instances of a primitive. Unique instances numbered `wanted` or higher are surplus.
 void Histories::add_instances(ResourceIndex primitive, std::uint32_t count, std::uint32_t wanted) {
   auto& resource = facts_.resources[primitive];
   resource.instances = {facts_.instances.next().value, count};
@@ -325,12 +344,15 @@ void Histories::add_instances(ResourceIndex primitive, std::uint32_t count, std:
   }
 }
 
-/// Instances of everything in a clone or bundle; which copy each active record belongs to.
+/// Creates the instances of all primitives in a clone or bundle, and assigns the records to them.
+///
+/// Unique clones and bundles take the instance number from the history. An anonymous clone numbers the nodes on which
+/// it is active in the order of the status section. The members of a cloned group get the same number on one node.
 void Histories::make_copies(ResourceIndex top) {
   const auto copies = facts_.resources[top].copies;
   const auto primitives = primitives_of(facts_, top);
   const bool by_number = copies.unique || facts_.resources[top].kind == ResourceKind::bundle;
-  std::map<NodeIndex, std::uint32_t> copy_at;  // anonymous: the copy is the node's
+  std::map<NodeIndex, std::uint32_t> copy_at;  // The instance number on each node, for an anonymous clone.
   std::uint32_t extra = 0;
   std::vector<std::pair<RecordIndex, std::uint32_t>> owners;
   if (!by_number)
@@ -348,8 +370,8 @@ void Histories::make_copies(ResourceIndex top) {
       if (!by_number) {
         if (!is_active(record)) continue;
         copy = copy_at.at(record.node);
-        if (!taken.emplace(p, copy).second)
-          copy = static_cast<std::uint32_t>(copy_at.size()) + extra++;  // twice on one node
+        // A second active history on one node, such as `A:1` beside `A`, needs an instance of its own.
+        if (!taken.emplace(p, copy).second) copy = static_cast<std::uint32_t>(copy_at.size()) + extra++;
       }
       owners.emplace_back(r, copy);
       count = std::max(count, copy + 1);
@@ -363,6 +385,7 @@ void Histories::make_copies(ResourceIndex top) {
   }
 }
 
+/// Creates all instances, and links each remote, guest and bundle node to its connection and container.
 void Histories::make_instances() {
   for (const auto r : facts_.resources.indexes()) {
     const auto& resource = facts_.resources[r];
@@ -377,6 +400,7 @@ void Histories::make_instances() {
         facts_.records[record].instance = facts_.resources[p].instances[0];
     }
   }
+  // Implicit resources have generated names, such as `httpd-bundle-docker-0`.
   for (const auto& [name, named] : in_.parts) {
     auto& instance = facts_.instances[facts_.resources[named.resource].instances[named.copy.value_or(0)]];
     instance.name = instance.history_name = name;
@@ -394,7 +418,7 @@ void Histories::make_instances() {
     if (node == in_.nodes.end()) continue;
     instance.makes = node->second;
     facts_.nodes[node->second].connection = i;
-    // Its machine is not configured any more either
+    // The virtual machine of an orphaned guest connection can be an orphan too.
     if (const auto around = orphans_.find(resource.options.container); resource.orphan && around != orphans_.end())
       facts_.nodes[node->second].container = facts_.resources[around->second].instances[0];
   }
@@ -413,10 +437,11 @@ void Histories::make_instances() {
   }
 }
 
+/// Applies shutdown-lock. Clone instances, bundle replicas, fence devices and connections get no new locks.
 void Histories::read_locks() {
   if (!facts_.options.is_on("shutdown-lock")) return;
   const auto limit = facts_.options.duration("shutdown-lock-limit");
-  // What runs on a node that is asked to shut down gets its lock now
+  // A resource that is active on a node that is shutting down cleanly is locked to that node.
   for (auto& instance : facts_.instances) {
     const auto& resource = facts_.resources[instance.resource];
     if (copied_by(facts_, instance.resource) || resource.is_fence_device() || resource.is_connection() ||
@@ -425,6 +450,7 @@ void Histories::read_locks() {
     const auto& node = facts_.nodes[facts_.records[instance.active.front()].node];
     if (node.shutdown && !node.unclean) instance.lock = facts_.records[instance.active.front()].node;
   }
+  // A lock in the history applies while the resource is stopped, until shutdown-lock-limit has passed.
   for (const auto& record : facts_.records) {
     if (record.locked_at.seconds <= 0 || !record.instance || !facts_.instances[*record.instance].active.empty())
       continue;

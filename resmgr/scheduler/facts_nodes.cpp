@@ -1,4 +1,4 @@
-// Nodes of all kinds: their names, attributes, and what the membership says of them.
+// Reads cluster, remote, guest and bundle nodes with their attributes, health scores and membership state.
 #include <algorithm>
 
 #include "common/base/text.hpp"
@@ -8,14 +8,16 @@
 namespace relevo::scheduler {
 namespace {
 
-/// A node before the table is sorted.
+/// A node and its XML elements, before the nodes are sorted into the table.
 struct Candidate {
   Node node;
   pugi::xml_node element{}, state{};
 };
 
+/// The nodes found so far. Names are compared without regard to case.
 class Candidates {
  public:
+  /// Returns the node with this name, and adds it if it does not exist.
   Candidate& at(std::string_view name) {
     for (auto& c : all_)
       if (equals_ignoring_case(c.node.name, name)) return c;
@@ -24,6 +26,7 @@ class Candidates {
     added.node.position = static_cast<std::uint32_t>(all_.size() - 1);
     return added;
   }
+  /// Returns the node with this ID, or else the one with this name, or null.
   Candidate* find(std::string_view id, std::string_view name) {
     for (auto& c : all_)
       if (c.node.id == id) return &c;
@@ -37,6 +40,7 @@ class Candidates {
   std::vector<Candidate> all_;
 };
 
+/// Adds the nodes of the `nodes` section. Nodes of the legacy type `ping` cannot run resources and are skipped.
 void add_members(Reading& in, Candidates& candidates) {
   for (auto node = in.configuration.child("nodes").child("node"); node; node = node.next_sibling("node")) {
     const auto type = xml::attribute_or(node, "type", "member");
@@ -48,7 +52,8 @@ void add_members(Reading& in, Candidates& candidates) {
   }
 }
 
-/// Remote nodes, guests and replicas exist because of a resource, whether `nodes` names them or not.
+/// Adds the remote, guest and bundle nodes. A connection resource defines such a node even if the `nodes` section does
+/// not list it.
 void add_made_ones(Reading& in, Candidates& candidates) {
   const auto add = [&](std::string_view name, NodeKind kind) {
     auto& c = candidates.at(name);
@@ -60,6 +65,8 @@ void add_made_ones(Reading& in, Candidates& candidates) {
     if (resource.part == Part::none) add(resource.id, NodeKind::remote);
     if (resource.part == Part::connection && !resource.parent) add(resource.id, NodeKind::guest);
   }
+  // `in.parts` is unordered, so the bundle nodes are sorted by bundle and replica number. The key is unique because a
+  // bundle has fewer than 10,000 replicas.
   std::vector<std::pair<std::uint32_t, std::string_view>> replicas;
   for (const auto& [name, named] : in.parts)
     if (named.copy && in.facts.resources[named.resource].part == Part::connection)
@@ -68,7 +75,8 @@ void add_made_ones(Reading& in, Candidates& candidates) {
   for (const auto& [order, name] : replicas) add(name, NodeKind::inside);
 }
 
-/// A remote node or guest that is no longer configured is there as long as histories know its connection.
+/// Returns the kind of an unconfigured remote or guest node if any history still has its connection resource.
+/// Such a node is kept so that its resources can be stopped.
 std::optional<NodeKind> kind_in_histories(const Reading& in, std::string_view name) {
   std::optional<NodeKind> kind;
   for (auto state = in.status.child("node_state"); state; state = state.next_sibling("node_state"))
@@ -80,7 +88,7 @@ std::optional<NodeKind> kind_in_histories(const Reading& in, std::string_view na
   return kind;
 }
 
-/// Who is neither configured nor made by a resource was removed from the cluster, whatever the status still says.
+/// Assigns each `node_state` element to its node. The entries of nodes that were removed from the cluster are ignored.
 void add_states(Reading& in, Candidates& candidates) {
   for (auto state = in.status.child("node_state"); state; state = state.next_sibling("node_state")) {
     const auto id = xml::attribute_or(state, "id"), name = xml::attribute_or(state, "uname");
@@ -96,17 +104,20 @@ void add_states(Reading& in, Candidates& candidates) {
   }
 }
 
-/// The membership's true/false, online/offline, or since when (0 = not).
+/// Parses `in_ccm` or `crmd`. The value is a boolean, `online` or `offline`, or a timestamp for which 0 means false.
 bool is_yes(std::string_view text) {
   if (const auto time = parse_int(text)) return *time > 0;
   return text == "online" || parse_bool(text).value_or(false);
 }
 
+/// Returns the value of the built-in node attribute `#kind`.
 std::string_view kind_name(NodeKind kind) {
   if (kind == NodeKind::member) return "cluster";
   return kind == NodeKind::remote ? "remote" : "container";
 }
 
+/// Reads the attributes and the capacity of a node. The first value of a name wins, so the precedence is built-in,
+/// transient, permanent.
 void read_attributes(Reading& in, Candidate& c, std::string_view cluster_name) {
   auto& node = c.node;
   const auto transient = c.state.child("transient_attributes");
@@ -126,7 +137,7 @@ void read_attributes(Reading& in, Candidate& c, std::string_view cluster_name) {
   node.capacity = read_utilization(in, {transient, c.element}, subject);
 }
 
-/// What each colour counts.
+/// The base health score and the scores of the health values red, yellow and green.
 struct HealthScores {
   Score base{}, red{}, yellow{}, green{};
 };
@@ -139,6 +150,7 @@ HealthScores health_scores(const ClusterOptions& options) {
           options.score("node-health-green")};
 }
 
+/// Returns the sum of the base score and all `#health*` attributes. Each attribute is a color or a score.
 Score health_of(const Node& node, const HealthScores& options) {
   Sum sum;
   sum.add(options.base);
@@ -156,12 +168,17 @@ Score health_of(const Node& node, const HealthScores& options) {
   return sum.score();
 }
 
+/// Marks a cluster node as unclean. `answers` is true if the node is still in the membership.
 void lose(Node& node, FenceCause cause, bool answers = false) {
   node.online = answers;
   accuse(node, cause);
 }
 
-/// Members only: the other kinds follow their connections. What the node itself has asked for is known already.
+/// Determines whether a cluster node is online, pending, offline or unclean. `node.shutdown` must be set already.
+/// The state of other nodes depends on their connections; see judge_nodes().
+///
+/// `in_ccm` is the membership, `crmd` is the controller process, `join` is the result of joining the DC, and `expected`
+/// is the state that the node should be in.
 void read_membership(Reading& in, Node& node, const pugi::xml_node& state) {
   const bool fencing = in.facts.options.fencing;
   const auto here = xml::attribute(state, "in_ccm");
@@ -171,10 +188,10 @@ void read_membership(Reading& in, Node& node, const pugi::xml_node& state) {
   node.seen = here.has_value();
   if (!fencing) {
     node.online = member && process && join == "member";
-    // Nobody will fence it, and nobody can say that it is well
+    // The controller has exited unexpectedly. The node cannot be fenced, but it is shown as unclean.
     if (member && !process && expected && !node.shutdown) lose(node, FenceCause::process_gone);
   } else if (node.shutdown) {
-    node.online = process;  // it goes, or has gone, as it was asked to
+    node.online = process;  // The node has requested a shutdown, so leaving is no reason to fence it.
   } else if (!here) {
     if (in.facts.options.is_on("startup-fencing")) lose(node, FenceCause::never_seen);
   } else if (join == "banned") {
@@ -188,6 +205,7 @@ void read_membership(Reading& in, Node& node, const pugi::xml_node& state) {
     node.pending = !node.online && (member || process);
   }
   if (!here) return;
+  // node-pending-timeout needs the time at which the node became a member. An `in_ccm` of 1 is a boolean, not a time.
   const auto since = model::told_time(parse_int(*here).value_or(0)).seconds;
   const auto timeout = in.facts.options.duration("node-pending-timeout");
   if (node.pending && since > 1 && timeout > Milliseconds(0)) {
@@ -200,7 +218,8 @@ void read_membership(Reading& in, Node& node, const pugi::xml_node& state) {
   }
 }
 
-/// Whether it shall be fenced.
+/// Applies the node attributes `standby`, `maintenance`, `shutdown` and `resource-discovery-enabled`.
+/// Returns true if the attribute `terminate` requests fencing.
 bool read_wishes_of(Node& node) {
   const auto is_on = [&](std::string_view name) {
     return parse_bool(value_of(node.attributes, name).value_or("false")).value_or(false);
@@ -224,6 +243,7 @@ void read_nodes(Reading& in) {
   add_states(in, candidates);
   const auto& options = in.facts.options;
   const auto cluster_name = options.text("cluster-name");
+  // With node-health-strategy=custom, the administrator's own rules evaluate the health attributes.
   const bool has_health = options.health != Health::none && options.health != Health::custom;
   const auto health = health_scores(options);
   auto& all = candidates.all();

@@ -1,4 +1,5 @@
-// Constraints and tickets as tables: sets, patterns, tags and templates are taken apart.
+// Reads location, colocation, order and ticket constraints, and the ticket states. Resource sets, patterns, tags and
+// templates are expanded into the resources that they refer to.
 #include <algorithm>
 
 #include "common/base/text.hpp"
@@ -9,20 +10,22 @@
 namespace relevo::scheduler {
 namespace {
 
+/// Parses the action of an order constraint. Returns `otherwise` if it is absent or unknown.
 AgentTask order_task(std::string_view text, AgentTask otherwise) {
   const auto task = task_of(text);
   return task == AgentTask::other ? otherwise : task;
 }
 
-/// One set of a constraint, or the one resource that it names.
+/// A `resource_set` element and the resources in it.
 struct Members {
   std::vector<ResourceIndex> resources;
-  pugi::xml_node set{};  ///< empty: not a set
+  pugi::xml_node set{};
   [[nodiscard]] bool flag(const char* name, bool otherwise) const {
     return parse_bool(xml::attribute_or(set, name)).value_or(otherwise);
   }
 };
 
+/// Parses the `constraints` section into the tables.
 class Relations {
  public:
   explicit Relations(Reading& in) : in_(in), facts_(in.facts) {}
@@ -59,7 +62,7 @@ class Relations {
   std::optional<Role> role_of(const pugi::xml_node& element, const char* name, std::string_view id);
 
   void read_location(const pugi::xml_node& constraint);
-  /// `scored`: the element that has the score, the constraint or one of its sets.
+  /// `scored` is the element that has the score: the constraint or one of its sets.
   void add_location(const pugi::xml_node& constraint, ResourceIndex resource, const pugi::xml_node& scored,
                     const Groups* match);
   void by_rule(const pugi::xml_node& rule, const Location& base, const Groups* match);
@@ -76,6 +79,7 @@ class Relations {
   std::unordered_map<std::string_view, std::vector<ResourceIndex>> from_template_;
 };
 
+/// Evaluates the legacy `lifetime` element. A constraint that has one applies only while one of its rules is true.
 bool Relations::applies(const pugi::xml_node& constraint) {
   const auto lifetime = constraint.child("lifetime");
   if (!lifetime) return true;
@@ -84,6 +88,8 @@ bool Relations::applies(const pugi::xml_node& constraint) {
   return false;
 }
 
+/// Returns the resources that an ID refers to. It can name a resource, a template or a tag.
+/// An unknown ID adds a warning that names the constraint.
 std::vector<ResourceIndex> Relations::named(std::string_view id, std::string_view constraint) {
   if (const auto found = in_.resources.find(id); found != in_.resources.end()) return {found->second};
   if (const auto found = from_template_.find(id); found != from_template_.end()) return found->second;
@@ -92,7 +98,7 @@ std::vector<ResourceIndex> Relations::named(std::string_view id, std::string_vie
   if (const auto tag = tags_.find(id); tag != tags_.end()) {
     for (auto r = tag->second.child("obj_ref"); r; r = r.next_sibling("obj_ref")) {
       const auto member = xml::attribute_or(r, "id");
-      if (tags_.contains(member)) continue;  // tags of tags mean nothing
+      if (tags_.contains(member)) continue;  // Nested tags are ignored.
       for (const auto one : named(member, constraint)) all.push_back(one);
     }
     return all;
@@ -106,6 +112,7 @@ std::vector<ResourceIndex> Relations::named_by(const pugi::xml_node& constraint,
   return id ? named(*id, xml::attribute_or(constraint, "id")) : std::vector<ResourceIndex>{};
 }
 
+/// Returns the resource sets of a constraint, without the empty ones.
 std::vector<Members> Relations::sets_of(const pugi::xml_node& constraint) {
   std::vector<Members> sets;
   for (auto child = constraint.child("resource_set"); child; child = child.next_sibling("resource_set")) {
@@ -137,6 +144,7 @@ std::optional<Role> Relations::role_of(const pugi::xml_node& element, const char
 
 // ---- location
 
+/// Adds a location that scores each node for which the rule is true.
 void Relations::by_rule(const pugi::xml_node& reference, const Location& base, const Groups* match) {
   const auto rule = in_.sets.resolve(reference);
   if (!rule) return;
@@ -152,6 +160,7 @@ void Relations::by_rule(const pugi::xml_node& reference, const Location& base, c
       if (set.child("rule")) return true;
     return false;
   };
+  // value-source=param reads the resource's parameters, which can themselves depend on the node through rules.
   const bool parameters_vary = by_node(resource.element) || by_node(resource.template_element);
   in_.sets.collect({resource.element, resource.template_element}, "instance_attributes", {}, parameters);
   in_.sets.collect({resource.element, resource.template_element}, "meta_attributes", {}, meta);
@@ -171,6 +180,7 @@ void Relations::by_rule(const pugi::xml_node& reference, const Location& base, c
       location.scores.push_back({n, score});
       continue;
     }
+    // With score-attribute, a matching node without that attribute is banned. A value that is not a score counts as 0.
     const auto value = value_of(subject.node->attributes, from);
     location.scores.push_back({n, value ? model::parse_score(*value).value_or(Score(0)) : Score(-Score::infinity)});
   }
@@ -189,6 +199,8 @@ void Relations::add_location(const pugi::xml_node& constraint, ResourceIndex res
                                                   : Discovery::always;
   if (const auto name = xml::attribute(constraint, "node")) {
     const auto score = score_of(scored, location.id, Score(0));
+    // The index also contains node IDs and is case-sensitive, so anything but an exact name needs the slow search.
+    // A constraint for an unknown node scores nothing.
     const auto node = in_.nodes.find(*name);
     const auto index = node != in_.nodes.end() && facts_.nodes[node->second].name == *name ? std::optional(node->second)
                                                                                            : find_node(facts_, *name);
@@ -215,6 +227,7 @@ void Relations::read_location(const pugi::xml_node& constraint) {
     in_.warn("{}: rsc-pattern=\"{}\" is no regular expression, it is left out", id, pattern.substr(0, shown_bytes));
     return;
   }
+  // A pattern matches only configured top-level resources, not group members or the child of a clone.
   for (const auto r : facts_.resources.indexes()) {
     const auto& resource = facts_.resources[r];
     if (resource.parent || resource.orphan || resource.part != Part::none) continue;
@@ -225,10 +238,12 @@ void Relations::read_location(const pugi::xml_node& constraint) {
 
 // ---- colocation
 
+/// Adds a colocation between two resources, unless it can have no effect.
 void Relations::colocate(const pugi::xml_node& constraint, ResourceIndex follower, std::optional<Role> follower_role,
                          ResourceIndex leader, std::optional<Role> leader_role, Score score) {
   if (score.value == 0 || follower == leader || follower_role == Role::stopped || leader_role == Role::stopped) return;
-  // Roles mean nothing for what has none, and nobody is beside a leader that never has the role
+  // A role is ignored for a resource that is not promotable. A colocation with the promoted role of such a primary is
+  // dropped, unless the primary is cloned and the dependent is not an interleaved clone.
   const auto& first = facts_.resources[top_of(facts_, follower)];
   if (!first.copies.promotable) follower_role = Role::started;
   if (!facts_.resources[top_of(facts_, leader)].copies.promotable) {
@@ -245,6 +260,7 @@ void Relations::colocate(const pugi::xml_node& constraint, ResourceIndex followe
   row.score = score;
   row.node_attribute = xml::attribute_or(constraint, "node-attribute");
   if (row.node_attribute == "#uname") row.node_attribute = {};
+  // `influence` defaults to the dependent's meta attribute `critical`.
   row.influence =
       parse_bool(xml::attribute_or(constraint, "influence")).value_or(facts_.resources[follower].options.critical);
   facts_.colocations.add(row);
@@ -264,11 +280,15 @@ void Relations::read_colocation(const pugi::xml_node& constraint) {
     const auto own_score = score_of(here.set, id, score);
     const bool sequential = here.flag("sequential", true);
     const auto& members = here.resources;
+    // Within a sequential set, each member depends on the previous one. With a negative score, it avoids all earlier
+    // members, because keeping only neighbors apart would allow the first and third to share a node.
     if (sequential)
       for (std::size_t i = 1; i < members.size(); ++i)
         for (std::size_t before = own_score < Score(0) ? 0 : i - 1; before < i; ++before)
           colocate(constraint, members[i], own_role, members[before], own_role, own_score);
     if (s + 1 == sets.size()) continue;
+    // Between sets, the earlier set depends on the later one. A sequential set takes part with one member only: the
+    // first if it is the dependent, and the last if it is the primary.
     const auto& next = sets[s + 1];
     const auto next_role = role_of(next.set, "role", id);
     const bool next_sequential = next.flag("sequential", true);
@@ -285,6 +305,7 @@ void Relations::read_order(const pugi::xml_node& constraint) {
   order.id = xml::attribute_or(constraint, "id");
   const auto kind = xml::attribute(constraint, "kind");
   const auto old_score = xml::attribute(constraint, "score");
+  // Without `kind`, the legacy `score` applies: 0 means Optional, and any other value means Mandatory.
   if (kind)
     order.kind = equals_ignoring_case(*kind, "Optional")    ? OrderKind::optional
                  : equals_ignoring_case(*kind, "Serialize") ? OrderKind::serialize
@@ -311,6 +332,7 @@ void Relations::read_order(const pugi::xml_node& constraint) {
 
 // ---- tickets
 
+/// Returns the index of a ticket. An unknown ticket is added as not granted.
 std::uint32_t Relations::ticket(std::string_view id) {
   for (std::uint32_t i = 0; i < facts_.tickets.size(); ++i)
     if (facts_.tickets[i].id == id) return i;
@@ -332,6 +354,7 @@ void Relations::read_ticket(const pugi::xml_node& constraint) {
                 : policy == "fence"  ? LossPolicy::fence
                 : policy == "freeze" ? LossPolicy::freeze
                                      : LossPolicy::stop;
+    // The default policy for the promoted role is demote. Without fencing, loss-policy=fence becomes stop.
     if (!need.loss_given && need.role == Role::promoted) need.loss = LossPolicy::demote;
     if (need.loss == LossPolicy::fence && !facts_.options.fencing) need.loss = LossPolicy::stop;
     facts_.ticket_needs.add(need);
@@ -351,7 +374,7 @@ void Relations::read_ticket_states() {
   }
 }
 
-/// loss-policy=fence: whoever runs it without the ticket is fenced.
+/// Applies loss-policy=fence: marks each node as unclean on which a managed resource has the role without the ticket.
 void fence_for_tickets(Facts& facts) {
   for (const auto& need : facts.ticket_needs) {
     const auto& ticket = facts.tickets[need.ticket];
@@ -375,7 +398,7 @@ void sort_by_id(auto& rows) {
 
 }  // namespace
 
-/// What lives in a virtual machine is where the machine is.
+/// Adds a mandatory colocation of each primitive with the resource that its meta attribute `container` names.
 void add_containers(Reading& in) {
   auto& facts = in.facts;
   for (const auto r : facts.resources.indexes()) {
@@ -383,7 +406,7 @@ void add_containers(Reading& in) {
     if (name.empty() || facts.resources[r].kind != ResourceKind::primitive) continue;
     const auto container = in.resources.find(name);
     if (container == in.resources.end() || container->second == r) continue;
-    // What runs on the guest node itself is inside anyway
+    // If the container provides a guest node, only the connection runs on its host. Other resources run in the guest.
     const bool makes_node = !facts.resources[container->second].options.remote_node.empty();
     if (makes_node && facts.resources[r].part != Part::connection) continue;
     Colocation row;

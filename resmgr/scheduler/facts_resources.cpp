@@ -1,4 +1,5 @@
-// The resources section as tables: the tree, what bundles and virtual machines imply, options, operations.
+// Reads the `resources` section: the resource tree, meta attributes and operations. Also creates the implicit resources
+// of bundles and guest nodes.
 #include <algorithm>
 #include <utility>
 
@@ -12,9 +13,9 @@
 namespace relevo::scheduler {
 namespace {
 
-using Inherited = std::vector<Attribute>;  ///< meta-attributes written at a parent
+using Inherited = std::vector<Attribute>;  ///< The meta attributes that are set on a parent.
 
-/// What is written at the resource, its template and its parents, then the defaults.
+/// Returns `written` (the meta attributes of the resource, its template and its parents) completed from rsc_defaults.
 std::vector<Attribute> effective(Reading& in, const Resource& resource, const Inherited& written) {
   auto all = written;
   const auto defaults = in.configuration.child("rsc_defaults");
@@ -27,6 +28,7 @@ std::vector<Attribute> effective(Reading& in, const Resource& resource, const In
   return all;
 }
 
+/// Counts the cluster nodes. It reads the XML because the node table is built after the resources.
 std::size_t count_members(const Reading& in) {
   std::size_t count = 0;
   for (const auto node : in.configuration.child("nodes").children("node")) {
@@ -36,6 +38,8 @@ std::size_t count_members(const Reading& in) {
   return count;
 }
 
+/// Returns the effective `requires`. The default is `fencing`. It is lowered to `quorum` for fence devices and when
+/// fencing is disabled.
 Requires read_requires(Reading& in, const Resource& resource, const std::vector<Attribute>& meta) {
   const bool fencing = in.facts.options.fencing;
   const auto text = value_of(meta, "requires").value_or("");
@@ -57,6 +61,7 @@ std::optional<MultipleActive> parse_multiple_active(std::string_view text) {
   return std::nullopt;
 }
 
+/// Parses the meta attributes that apply to all kinds of resources.
 ResourceOptions read_options_of(Reading& in, const Resource& resource, const std::vector<Attribute>& meta) {
   const auto id = resource.id;
   ResourceOptions options = in.usual;
@@ -75,6 +80,7 @@ ResourceOptions read_options_of(Reading& in, const Resource& resource, const std
   read_value(in, meta, "is-managed", options.managed, id);
   options.managed &= !options.maintenance;
   read_value(in, meta, "critical", options.critical, id);
+  // allow-migrate defaults to true for connections, so that moving one does not restart the resources on its node.
   options.allow_migrate |= resource.is_connection();
   read_value(in, meta, "allow-migrate", options.allow_migrate, id);
   read_value(in, meta, "allow-unhealthy-nodes", options.allow_unhealthy, id);
@@ -92,12 +98,15 @@ ResourceOptions read_options_of(Reading& in, const Resource& resource, const std
   return options;
 }
 
-constexpr std::uint32_t by_nodes = ~0U;  // clone-max is not given: complete_copies() fills it in
+/// Marks a clone-max that is not configured. complete_copies() replaces it with the number of nodes.
+constexpr std::uint32_t by_nodes = ~0U;
 
+/// Parses the meta attributes of a clone. A current name overrides its legacy `master-*` name.
 CopyOptions read_copies(Reading& in, const Resource& clone, const std::vector<Attribute>& meta) {
   const auto id = clone.id;
   CopyOptions copies = in.usual_copies;
   read_value(in, meta, "clone-node-max", copies.node_max, id);
+  // Since Pacemaker 3, globally-unique defaults to true if clone-node-max is above 1.
   copies.unique = in.facts.options.pacemaker_3 && copies.node_max > 1;
   read_value(in, meta, "globally-unique", copies.unique, id);
   if (!copies.unique) copies.node_max = 1;
@@ -118,13 +127,13 @@ CopyOptions read_copies(Reading& in, const Resource& clone, const std::vector<At
   return copies;
 }
 
-/// What resources have that say nothing.
+/// Parses the built-in defaults of all meta attributes.
 void read_usual(Reading& in) {
   std::vector<Attribute> defaults;
   for (const auto& attribute : model::meta_attributes())
     if (!attribute.fallback.empty()) defaults.push_back({attribute.name, attribute.fallback});
   in.usual = read_options_of(in, {}, defaults);
-  in.usual.target_role.reset();  // Started keeps nothing from being promoted
+  in.usual.target_role.reset();  // The default, Started, restricts nothing, so it is stored as unset.
   in.usual_copies = read_copies(in, {}, defaults);
   in.usual_copies.max = by_nodes;
 }
@@ -147,13 +156,17 @@ OnFail effective_on_fail(const Facts& facts, const Resource& resource, const Ope
                          std::optional<OnFail> written) {
   const bool fencing = facts.options.fencing;
   if (written == OnFail::fence && !fencing) return OnFail::stop;
+  // After a failed stop, the resource may still be active. on-fail=stop, standby and demote cannot ensure that it has
+  // stopped, so the default applies instead.
   if (operation.task == AgentTask::stop) {
     const bool as_written =
         written == OnFail::restart || written == OnFail::ignore || written == OnFail::block || written == OnFail::fence;
     if (as_written) return *written;
     if (!resource.options.container.empty()) return OnFail::restart_container;
-    return fencing ? OnFail::fence : resource.is_connection() ? OnFail::restart : OnFail::block;  // leaves nothing
+    // Without fencing, a connection is stopped again rather than blocked, because it leaves nothing running.
+    return fencing ? OnFail::fence : resource.is_connection() ? OnFail::restart : OnFail::block;
   }
+  // on-fail=demote applies only to a promote and to a monitor of the promoted role.
   const bool of_promoted = operation.task == AgentTask::promote ||
                            (operation.task == AgentTask::monitor && operation.role == Role::promoted);
   if (written == OnFail::demote && !of_promoted) written = std::nullopt;
@@ -163,6 +176,7 @@ OnFail effective_on_fail(const Facts& facts, const Resource& resource, const Ope
 
 namespace {
 
+/// Returns an operation that has no `op` element. It takes its timeout and on-fail from op_defaults.
 Operation unwritten_operation(const Facts& facts, const Resource& resource, std::string_view name,
                               Milliseconds interval) {
   Operation op;
@@ -188,6 +202,7 @@ Operation default_operation(const Facts& facts, ResourceIndex resource, std::str
 
 namespace {
 
+/// Parses one `op` element. The precedence is: its XML attributes, its meta attributes, op_defaults.
 void read_operation(Reading& in, const Resource& resource, const pugi::xml_node& element,
                     std::vector<Operation>& into) {
   std::vector<Attribute> all;
@@ -216,6 +231,8 @@ void read_operation(Reading& in, const Resource& resource, const pugi::xml_node&
   into.push_back(op);
 }
 
+/// Reads the operations of a primitive and its template. An operation of the primitive overrides those of the template
+/// that have the same name and role.
 void read_operations(Reading& in, Resource& resource) {
   std::vector<Operation> found;
   for (const auto& owner : {resource.element, resource.template_element}) {
@@ -236,8 +253,9 @@ void read_operations(Reading& in, Resource& resource) {
   for (auto& op : found) in.facts.operations.add(op);
 }
 
-// ---- the tree
+// ---- the resource tree
 
+/// Adds a resource with its ID and agent. read_row() fills in the rest.
 ResourceIndex add_row(Reading& in, const pugi::xml_node& element, ResourceKind kind,
                       std::optional<ResourceIndex> parent) {
   Resource row;
@@ -274,6 +292,7 @@ bool is_resource(std::string_view name) {
 
 void read_row(Reading& in, ResourceIndex at, const Inherited& from_parent);
 
+/// Reads the children of a resource. All of them are added before any is read, so that their indexes are consecutive.
 void read_children(Reading& in, ResourceIndex at, const Inherited& written) {
   auto& table = in.facts.resources;
   const auto first = table.next().value;
@@ -294,6 +313,7 @@ void read_children(Reading& in, ResourceIndex at, const Inherited& written) {
 std::string address_after(std::string_view first, std::uint32_t steps) {
   auto address = parse_ip(first);
   if (!address) return std::string(first);
+  // Add to the 4 bytes of an IPv4 address or the 16 bytes of an IPv6 address, starting with the last.
   std::uint64_t carry = steps;
   for (auto i = address->family == Address::Family::v4 ? 4U : 16U; i-- > 0 && carry > 0;) {
     carry += address->bytes[i];
@@ -311,6 +331,7 @@ pugi::xml_node container_of(const pugi::xml_node& bundle) {
   return {};
 }
 
+/// Adds the recurring monitor of an implicit resource: every 30 seconds for a connection, otherwise every 60 seconds.
 void add_monitor(Reading& in, Resource& of) {
   const bool is_connection = of.part == Part::connection;
   auto op = unwritten_operation(in.facts, of, "monitor", std::chrono::seconds(is_connection ? 30 : 60));
@@ -318,8 +339,10 @@ void add_monitor(Reading& in, Resource& of) {
   of.operations = {in.facts.operations.add(op).value, 1};
 }
 
+/// Adds one implicit primitive to a bundle, and registers the names that its instances have in histories.
+/// `type` is the container technology, such as `docker`.
 void add_part(Reading& in, ResourceIndex bundle, Part part, std::string_view type) {
-  const auto whole = in.facts.resources[bundle];  // a copy: the table grows
+  const auto whole = in.facts.resources[bundle];  // Copied, because adding a row invalidates references.
   Resource row;
   const auto word = part == Part::container ? std::string(type) : part == Part::address ? "ip" : "remote";
   row.id = in.keep(fmt::format("{}-{}", whole.id, word));
@@ -344,6 +367,8 @@ void add_part(Reading& in, ResourceIndex bundle, Part part, std::string_view typ
   }
 }
 
+/// Parses the replica settings of a bundle, which are XML attributes of its container element.
+/// `replicas` defaults to promoted-max, or to 1.
 CopyOptions read_replicas(Reading& in, const Resource& bundle) {
   const auto container = container_of(bundle.element);
   std::vector<Attribute> all;
@@ -362,6 +387,8 @@ CopyOptions read_replicas(Reading& in, const Resource& bundle) {
   return copies;
 }
 
+/// Reads a bundle and adds its implicit primitives. It gets an address only with `ip-range-start`, and a connection
+/// only if it contains a primitive.
 void read_bundle(Reading& in, ResourceIndex at, const std::vector<Attribute>& meta, const Inherited& written) {
   auto& table = in.facts.resources;
   table[at].copies = read_replicas(in, table[at]);
@@ -389,6 +416,7 @@ void read_bundle(Reading& in, ResourceIndex at, const std::vector<Attribute>& me
   table[at].children.count = table.next().value - table[at].children.first;
 }
 
+/// Reads the meta attributes and the contents of a resource that add_row() has added.
 void read_row(Reading& in, ResourceIndex at, const Inherited& from_parent) {
   auto& table = in.facts.resources;
   Inherited written;
@@ -418,7 +446,8 @@ void read_row(Reading& in, ResourceIndex at, const Inherited& from_parent) {
   }
 }
 
-/// The connection to the guest node that a virtual machine makes.
+/// Adds the implicit connection for each primitive that defines a guest node with `remote-node`.
+/// The connection has the name of the guest node and inherits the meta attributes of the virtual machine.
 void add_guest_connections(Reading& in) {
   auto& table = in.facts.resources;
   for (std::uint32_t i = 0, end = table.next().value; i < end; ++i) {
@@ -474,7 +503,7 @@ void read_resources(Reading& in) {
 }
 
 void complete_copies(Reading& in) {
-  // Agents of these classes have no parameters, so nothing tells their copies apart
+  // Agents of these classes take no parameters and cannot distinguish instances, so their clones must be anonymous.
   for (const auto r : in.facts.resources.indexes()) {
     const auto& resource = in.facts.resources[r];
     const bool plain = resource.agent_class == "lsb" || resource.agent_class == "systemd" ||
@@ -488,6 +517,7 @@ void complete_copies(Reading& in) {
     for (const auto p : primitives_of(in.facts, top)) in.facts.resources[p].copies.unique = false;
     in.facts.resources[top].copies.node_max = 1;
   }
+  // The default clone-max counts cluster, remote and guest nodes, whether or not they are online.
   std::uint32_t nodes = 0;
   for (const auto& node : in.facts.nodes) nodes += node.kind != NodeKind::inside;
   for (auto& resource : in.facts.resources)

@@ -1,4 +1,4 @@
-// Sums of contributions.
+// Sorts the score contributions, and looks up and sums those of one instance on one node.
 #include "resmgr/scheduler/ledger.hpp"
 
 #include <algorithm>
@@ -9,6 +9,7 @@ namespace {
 
 auto key(const Contribution& c) { return std::tuple(c.resource, c.question, c.node); }
 
+/// Calls `action` for each contribution that applies to this instance or to all instances. `all` must be sorted.
 template <class Action>
 void for_each(const std::vector<Contribution>& all, ResourceIndex resource, std::uint32_t copy, NodeIndex node,
               Question question, const Action& action) {

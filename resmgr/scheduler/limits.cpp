@@ -1,4 +1,5 @@
-// See limits.hpp.
+// Blocks the starts and promotions that would exceed a clone limit or a node's capacity, or break a mandatory
+// colocation, given the instances that stay in place. Repeats settle() until nothing more is blocked.
 #include "resmgr/scheduler/limits.hpp"
 
 #include <algorithm>
@@ -41,6 +42,7 @@ class LimitCheck {
       colocations_[colocation.leader].push_back(&colocation);
     }
     for (const InstanceIndex i : facts_.instances.indexes()) add_remaining(i);
+    // A dependent can be admitted before its primary, so positive colocations are checked in a second loop.
     std::vector<std::pair<Occupant, Role>> admitted;
     for (const InstanceIndex i : facts_.instances.indexes())
       for (const Role role : {Role::started, Role::promoted})
@@ -48,6 +50,7 @@ class LimitCheck {
           admitted.emplace_back(*arrival, role);
     for (const auto& [arrival, role] : admitted)
       if (const auto primary = missing_primary(arrival, role))
+        // In Plan::resources, the resources follow the instances.
         block(arrival.instance, role, Why::together_with,
               static_cast<std::uint32_t>(facts_.instances.size()) + primary->value);
     repeat_awaited_operations();
@@ -62,6 +65,7 @@ class LimitCheck {
     return role == Role::promoted ? promoted_[primitive] : active_[primitive];
   }
 
+  /// Counts an instance as present on a node.
   void add(Occupant occupant, Role role) {
     (role == Role::promoted ? promoted_ : active_)[primitive_of(occupant.instance)].push_back(occupant);
     if (role != Role::promoted) on_node_[occupant.node].push_back(occupant.instance);
@@ -94,6 +98,7 @@ class LimitCheck {
     return Occupant{i, node};
   }
 
+  /// Counts the arrival if no limit prevents it, and blocks it otherwise. Returns true if it was admitted.
   bool admit(Occupant arrival, Role role) {
     std::optional<InstanceIndex> obstacle = fills_clone(arrival, role);
     if (!obstacle && role == Role::started) obstacle = fills_node(arrival);
@@ -105,6 +110,7 @@ class LimitCheck {
     return !obstacle;
   }
 
+  /// Prevents the instance from entering the role. `subject` is the index in Plan::resources that the reason names.
   void block(InstanceIndex i, Role role, Why why, std::uint32_t subject) {
     State& state = rules_.states[role == Role::promoted ? promoted_state(i) : running_state(i)];
     changed_ |= !state.barred;
@@ -127,7 +133,8 @@ class LimitCheck {
     return found != instances.end() ? *found : instances.empty() ? otherwise : instances.front();
   }
 
-  /// Checks clone-max and clone-node-max, or promoted-max and promoted-node-max.
+  /// Checks clone-max and clone-node-max, or promoted-max and promoted-node-max. Like the following checks, it returns
+  /// an instance that is in the way, or nothing if the arrival is allowed.
   [[nodiscard]] std::optional<InstanceIndex> fills_clone(Occupant arrival, Role role) const {
     const ResourceIndex primitive = primitive_of(arrival.instance);
     const Resource& resource = facts_.resources[primitive];
@@ -166,6 +173,7 @@ class LimitCheck {
     return std::nullopt;
   }
 
+  /// Returns true if the nodes are the same, or have the same value of the colocation's `node-attribute`.
   [[nodiscard]] bool is_same_place(NodeIndex a, NodeIndex b, const Colocation& colocation) const {
     const auto site = [&](NodeIndex n) {
       return value_of(facts_.nodes[n].attributes, colocation.node_attribute).value_or("");
@@ -207,6 +215,7 @@ class LimitCheck {
     };
     const ResourceIndex primitive = primitive_of(arrival.instance);
     if (is_bundled(primitive)) return std::nullopt;
+    // A group member needs the previous member. The children of a group have consecutive indexes.
     if (const auto parent = facts_.resources[primitive].parent; parent && role == Role::started) {
       const Resource& group = facts_.resources[*parent];
       const ResourceIndex previous(primitive.value - 1);
@@ -259,6 +268,7 @@ class LimitCheck {
       if (whole.enough == 0 || !courses_[index].stuck) continue;
       std::vector<StateIndex> running = whole.members;
       std::erase_if(running, [&](StateIndex member) { return !rules_.states[member].now; });
+      // Keep the members that stay anyway before any that would otherwise stop.
       std::stable_partition(running.begin(), running.end(), [&](StateIndex member) { return !courses_[member].ends; });
       running.resize(std::min<std::size_t>(running.size(), whole.enough));
       for (const StateIndex member : running) changed_ |= !std::exchange(rules_.states[member].fixed, true);
@@ -301,9 +311,9 @@ class LimitCheck {
   const Needs& needs_;
   const Table<StateIndex, Course>& courses_;
   Rules& rules_;
-  Table<ResourceIndex, Occupants> active_, promoted_;  ///< by primitive: what remains, and what was admitted so far
+  Table<ResourceIndex, Occupants> active_, promoted_;  ///< By primitive: what remains or has been admitted.
   Table<NodeIndex, std::vector<InstanceIndex>> on_node_;
-  Table<ResourceIndex, std::vector<const Colocation*>> colocations_;  ///< the mandatory ones that name each resource
+  Table<ResourceIndex, std::vector<const Colocation*>> colocations_;  ///< By resource: its mandatory colocations.
   bool changed_ = false;
 };
 

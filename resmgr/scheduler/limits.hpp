@@ -1,4 +1,4 @@
-// The last decision before steps are made: no start or promotion may exceed a limit.
+// The last check before actions are created: no start or promotion may exceed a limit.
 //
 // Placement assumes that every instance reaches its assigned node and role. That is false for an instance that is
 // blocked or unmanaged, or that cannot stop because something depends on it. Such an instance stays where it may be

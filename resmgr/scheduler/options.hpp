@@ -1,5 +1,5 @@
-// What the cluster and its resources are told, as values. Names, types and defaults stand in `model::cluster_options()`
-// and `model::meta_attributes()`.
+// Parsed cluster options and resource meta attributes. Their names, types and defaults are defined in
+// `model::cluster_options()` and `model::meta_attributes()`.
 #pragma once
 
 #include <chrono>
@@ -15,21 +15,26 @@ namespace relevo::scheduler {
 using model::Score;
 using Milliseconds = std::chrono::milliseconds;
 
-enum class QuorumPolicy : std::uint8_t { stop, freeze, ignore, demote, fence };  ///< `suicide` is fence
-enum class Strategy : std::uint8_t { plain, utilization, balanced, minimal };    ///< plain is called `default`
+/// `no-quorum-policy`. The value `suicide` is read as `fence`.
+enum class QuorumPolicy : std::uint8_t { stop, freeze, ignore, demote, fence };
+/// `placement-strategy`. The value `default` is read as `plain`.
+enum class Strategy : std::uint8_t { plain, utilization, balanced, minimal };
+/// `node-health-strategy`.
 enum class Health : std::uint8_t { none, migrate_on_red, only_green, progressive, custom };
 
+/// A name-value pair. It does not own its strings.
 struct Attribute {
   std::string_view name, value;
 };
 
-/// The options of the whole cluster. What is asked for each resource or node stands here as a value. Everything else is
-/// asked for by its name, once, where it is obeyed: a new option needs nothing here.
+/// The cluster options. Options that are needed for every resource or node are cached in fields. Any other option is
+/// looked up by name where it is used, so a new option needs no change here.
 struct ClusterOptions {
-  std::vector<Attribute> written;
+  std::vector<Attribute> written;  ///< The options that are set in `crm_config`.
 
   /// Returns the value that is set under the option's old name or its Pacemaker 3 name.
   [[nodiscard]] std::optional<std::string_view> configured(std::string_view name) const;
+  /// These functions return the configured value or the default. Each call is a linear search.
   [[nodiscard]] std::string_view text(std::string_view name) const;
   [[nodiscard]] bool is_on(std::string_view name) const;
   [[nodiscard]] Score score(std::string_view name) const;
@@ -50,44 +55,45 @@ struct ClusterOptions {
   Health health{};
 };
 
-/// What a resource is, or shall be, at one place. `started` and `unpromoted` are the same for orders and places: a copy
-/// of a promotable clone or bundle is unpromoted, everything else is started.
+/// The role of an instance on a node. An active instance of a promotable clone or bundle is `unpromoted` or `promoted`.
+/// Any other active instance is `started`. Ordering and placement treat `started` and `unpromoted` alike.
 enum class Role : std::uint8_t { unknown, stopped, started, unpromoted, promoted };
 [[nodiscard]] constexpr bool is_active(Role role) { return role >= Role::started; }
 
+/// The meta attribute `requires`. Each value includes the requirements of the earlier ones.
 enum class Requires : std::uint8_t { nothing, quorum, fencing, unfencing };
+/// The meta attribute `multiple-active`.
 enum class MultipleActive : std::uint8_t { stop_start, stop_only, block, stop_unexpected };
 
-/// Meta-attributes of one primitive, group, clone or bundle; what its parent says is already in it where it is
-/// inherited.
+/// The meta attributes of a primitive, group, clone or bundle, including inherited values and defaults.
 struct ResourceOptions {
   int priority{};
-  Score stickiness{};       ///< resource-stickiness, never negative
-  bool stickiness_given{};  ///< by the resource, its template, its parent or rsc_defaults
-  /// target-role: the highest role it may have; nothing = as high as it can.
+  Score stickiness{};       ///< resource-stickiness. A negative value is read as 0.
+  bool stickiness_given{};  ///< It is set on the resource, its template or a parent, or in rsc_defaults.
+  /// target-role. `stopped` disables the resource, and `unpromoted` prevents promotion. Empty if it is not set.
   std::optional<Role> target_role{};
-  bool managed{};      ///< is-managed, and no maintenance of resource or cluster
-  bool maintenance{};  ///< `maintenance` of the resource or its parents, or maintenance-mode of the cluster
+  bool managed{};      ///< is-managed is true and `maintenance` is false.
+  bool maintenance{};  ///< The resource, one of its parents or the cluster is in maintenance mode.
   bool critical{};
   bool allow_migrate{};
   bool allow_unhealthy{};  ///< allow-unhealthy-nodes
   Requires requires_{};
   MultipleActive multiple_active{};
-  Score migration_threshold{};     ///< 0 = never
-  Milliseconds failure_timeout{};  ///< 0 = failures never expire
-  std::string_view container{};    ///< `container`: the resource that this one lives in (monitors of a virtual machine)
-  std::string_view remote_node{};  ///< `remote-node`: the guest node that this resource makes
+  Score migration_threshold{};     ///< 0 means that failures never ban a node.
+  Milliseconds failure_timeout{};  ///< 0 means that failures never expire.
+  std::string_view container{};    ///< `container`: the resource in which this one runs, such as a virtual machine.
+  std::string_view remote_node{};  ///< `remote-node`: the name of the guest node that this resource provides.
 
   bool operator==(const ResourceOptions&) const = default;
 };
 
-/// How a clone or a bundle copies what is in it. For everything else one copy, and all of this as it stands here.
+/// The options of a clone or bundle. All other resources have the defaults below, which describe a single instance.
 struct CopyOptions {
-  std::uint32_t max = 1;           ///< clone-max, or a bundle's replicas
-  std::uint32_t node_max = 1;      ///< copies a node: clone-node-max (1 for anonymous clones), replicas-per-host
-  std::uint32_t promoted_max = 0;  ///< 0 unless promotable
+  std::uint32_t max = 1;           ///< clone-max, or the `replicas` of a bundle.
+  std::uint32_t node_max = 1;      ///< clone-node-max (always 1 for anonymous clones), or replicas-per-host.
+  std::uint32_t promoted_max = 0;  ///< 0 unless the resource is promotable.
   std::uint32_t promoted_node_max = 1;
-  std::uint32_t min = 0;  ///< clone-min: what an order "clone, then X" needs; 0 = not given
+  std::uint32_t min = 0;  ///< clone-min: the instances that a resource ordered after the clone needs. 0 if unset.
   bool promotable = false;
   bool unique = false;  ///< globally-unique
   bool interleave = false;

@@ -1,25 +1,29 @@
-// What histories mean: where something runs, what failed, which migration is half-way, which node has to be fenced for
-// it. Internal to facts*.cpp and places.cpp.
+// Interprets operation histories: the role of each resource on each node, unresolved failures, unfinished live
+// migrations, and the nodes that must be fenced as a result. Internal to facts*.cpp and places.cpp.
 #pragma once
 
 #include "resmgr/scheduler/facts.hpp"
 
 namespace relevo::scheduler {
 
-/// Reads the events of one record and sets its role, failure and bans.
+/// Replays the entries of one record, and sets its role, pending operation, failure and bans.
 void conclude(Facts& facts, RecordIndex record);
-/// Without fencing: what ran on remote nodes that nothing is connected to. Needs all records concluded.
+/// If fencing is disabled, discards the state of resources on remote nodes that have no active connection.
+/// conclude() must have run for all records.
 void forget_disconnected(Facts& facts);
-/// A live migration shows in two histories: sets roles at its target, adding a record where there is none.
+/// Compares the histories of the source and the target of each live migration, and corrects the role and the failure
+/// in both records.
 void complete_migrations(Facts& facts);
-/// Sets Instance::migration; needs instances with their active records.
+/// Sets Instance::migration. Instance::active must be filled in.
 void find_migrations(Facts& facts);
-/// With `reconnect_interval`: when a remote connection may be tried again after its monitor has failed.
+/// Returns when a remote connection may be retried after its monitor has failed.
+/// Returns nothing if no monitor has failed or `reconnect_interval` is not set.
 [[nodiscard]] std::optional<WallTime> reconnects_at(const Facts& facts, InstanceIndex connection);
 /// Returns true if this record of a remote connection failed in its start or probe. The connection was never up there,
 /// so the failure says nothing about the remote node and is no reason to fence it.
 [[nodiscard]] bool never_connected(const Facts& facts, RecordIndex connection);
-/// Nodes that histories make unclean or standby, and which remote, guest and inner nodes answer.
+/// Marks nodes as unclean or in standby where the histories or no-quorum-policy require it. Also derives the state of
+/// remote, guest and bundle nodes from their connections.
 void judge_nodes(Facts& facts);
 
 }  // namespace relevo::scheduler

@@ -1,4 +1,5 @@
-// Who is served first, what needs no score, and what becomes of nodes. See places.hpp and docs/internals/scheduling.md.
+// The main loop of placement: the order in which resources are placed, the decisions that need no scores, and the
+// choice of nodes to fence. See docs/internals/scheduling.md.
 #include "resmgr/scheduler/places.hpp"
 
 #include <algorithm>
@@ -12,6 +13,7 @@
 namespace relevo::scheduler {
 namespace {
 
+/// Returns true if the resource contains the connection of a remote or guest node. Bundle connections do not count.
 bool makes_nodes(const Facts& facts, ResourceIndex top) {
   const auto primitives = primitives_of(facts, top);
   return std::any_of(primitives.begin(), primitives.end(), [&](ResourceIndex p) {
@@ -20,6 +22,7 @@ bool makes_nodes(const Facts& facts, ResourceIndex top) {
   });
 }
 
+/// Returns true if a cluster node is available for resources.
 bool is_free(const Node& node) {
   return node.online && !node.pending && !node.unclean && !node.standby && !node.maintenance && !node.shutdown;
 }
@@ -38,6 +41,8 @@ Choosing::Choosing(const Facts& facts, const Wishes& wishes)
       reserved_(facts.nodes.size()),
       journal_(wishes.contributions),
       by_capacity_(facts.options.strategy != Strategy::plain) {
+  // If dependents conflict, the last-node rule ignores the later ones. Colocations therefore apply in this order:
+  // higher priority of the dependent, mandatory before optional, constraint ID.
   std::vector<ColocationIndex> order;
   for (const auto c : facts.colocations.indexes()) order.push_back(c);
   const auto key = [&](ColocationIndex c) {
@@ -54,6 +59,7 @@ Choosing::Choosing(const Facts& facts, const Wishes& wishes)
 }
 
 Places Choosing::choose_all() {
+  // Record the current state, and fix the held instances first because other placements must work around them.
   for (const auto i : facts_.instances.indexes()) {
     const auto& instance = facts_.instances[i];
     auto& place = places_[i];
@@ -77,7 +83,7 @@ Places Choosing::choose_all() {
   Places result;
   for (const auto i : facts_.instances.indexes()) {
     auto& place = places_[i];
-    // Active on several nodes: where it shall stay counts
+    // If the instance is active on several nodes and is assigned to one of them, that one is its current node.
     for (const auto r : facts_.instances[i].active)
       if (place.wanted == facts_.records[r].node && !facts_.instances[i].migration) {
         place.now = place.wanted;
@@ -93,12 +99,13 @@ Places Choosing::choose_all() {
 }
 
 std::vector<ResourceIndex> Choosing::in_order_of_service() const {
+  // The sort key of one top-level resource. It is unrelated to guest nodes.
   struct Guest {
     ResourceIndex top;
     bool makes_nodes = false, runs = false;
     int priority = 0;
-    Score here{};               ///< total on the node where it runs, if it can stay there
-    std::vector<Score> totals;  ///< by node, free ones first, of these the one with most free capacity
+    Score here{};               ///< The total on the current node, or -INFINITY if the resource is stopped.
+    std::vector<Score> totals;  ///< By node: available nodes first, and with `balanced` by most free capacity.
   };
   std::vector<NodeIndex> nodes;
   for (const auto n : Range<NodeIndex>{0, facts_.nodes.next().value})
@@ -112,6 +119,7 @@ std::vector<ResourceIndex> Choosing::in_order_of_service() const {
   for (const auto r : facts_.resources.indexes()) {
     if (facts_.resources[r].parent) continue;
     Guest guest{r, makes_nodes(facts_, r), false, facts_.resources[r].options.priority, Score(-Score::infinity), {}};
+    // Scores affect the order only if resources compete for capacity.
     if (by_capacity_ && !nodes.empty()) {
       const auto& line = claim(r, claims);
       for (const auto n : nodes) guest.totals.push_back(line[n.value].score());
@@ -122,10 +130,12 @@ std::vector<ResourceIndex> Choosing::in_order_of_service() const {
           guest.here =
               std::max({guest.here, line[node.value].score(), Score(places_[i].is_held() ? 0 : -Score::infinity)});
         }
-      guest.runs = !guest.here.is_minus_infinity();  // what has to leave is as good as stopped
+      guest.runs = !guest.here.is_minus_infinity();  // A resource that is banned from its node counts as stopped.
     }
     guests.push_back(std::move(guest));
   }
+  // Connections come first, because their nodes are unavailable until they are placed. The configuration order breaks
+  // any remaining tie.
   std::stable_sort(guests.begin(), guests.end(), [](const Guest& a, const Guest& b) {
     if (a.makes_nodes != b.makes_nodes) return a.makes_nodes;
     if (a.priority != b.priority) return a.priority > b.priority;
@@ -140,7 +150,7 @@ std::vector<ResourceIndex> Choosing::in_order_of_service() const {
 }
 
 const Line& Choosing::claim(ResourceIndex resource, std::vector<Line>& claims) const {
-  auto& line = claims[resource.value];  // set before leaders are asked, so that a loop ends
+  auto& line = claims[resource.value];  // Filled in before the recursion, so that a colocation cycle ends.
   if (!line.empty()) return line;
   const auto& row = facts_.resources[resource];
   const bool has_copies = row.kind == ResourceKind::clone || copied_by(facts_, resource);
@@ -158,6 +168,7 @@ const Line& Choosing::claim(ResourceIndex resource, std::vector<Line>& claims) c
   };
   for (const auto c : leaders_[resource.value]) confine(facts_.colocations[c]);
   if (row.kind == ResourceKind::bundle) return line;
+  // Without a clone, `line` already has the children's scores, so only the bans from their primaries are added.
   for (const auto child : row.children) {
     const auto& more = claim(child, claims);
     for (std::size_t n = 0; n < line.size(); ++n)
@@ -168,7 +179,7 @@ const Line& Choosing::claim(ResourceIndex resource, std::vector<Line>& claims) c
 
 /// Appends the top-level resources that `resource` or its members are colocated with.
 void Choosing::collect_leaders(ResourceIndex resource, std::vector<ResourceIndex>& leaders) const {
-  for (const bool runs : {true, false})  // who runs already says where the others go
+  for (const bool runs : {true, false})  // Active primaries come first, so that stopped ones can follow them.
     for (const auto c : leaders_[resource.value]) {
       const auto leader = top_of(facts_, facts_.colocations[c].leader);
       if (stages_[leader] == Stage::waiting && is_running(leader) == runs) leaders.push_back(leader);
@@ -186,6 +197,7 @@ void Choosing::place(ResourceIndex top) {
   };
   std::vector<Visit> stack;
   const auto enter = [&](ResourceIndex resource) {
+    // In a colocation cycle, the primary is already on the stack. The dependent is then placed first.
     if (stages_[resource] != Stage::waiting) return;
     stages_[resource] = Stage::being_placed;
     stack.push_back({resource});
@@ -232,7 +244,7 @@ bool Choosing::is_disabled(ResourceIndex resource) const {
   return facts_.options.stop_all || facts_.resources[resource].options.target_role == Role::stopped;
 }
 
-// ---- what needs no score
+// ---- decisions that need no scores
 
 std::optional<Outcome> Choosing::held(InstanceIndex instance) const {
   const auto& row = facts_.instances[instance];
@@ -244,10 +256,11 @@ std::optional<Outcome> Choosing::held(InstanceIndex instance) const {
   if (!is_managed(facts_, instance) || is_frozen(row.resource)) return Outcome::stays_unmanaged;
   const auto runs_twice = [](const Instance& i) { return i.active.size() > 1 && !i.migration; };
   bool several = runs_twice(row);
-  // A group of which one member runs twice is left alone as a whole
+  // With multiple-active=block, all members of a group are blocked if one of them is active on several nodes.
   if (const auto whole = facts_.resources[row.resource].parent)
     for (const auto member : facts_.resources[*whole].children)
       for (const auto i : facts_.resources[member].instances) several |= runs_twice(facts_.instances[i]);
+  // Fencing the node ends a block, because it proves that the resource has stopped.
   const auto is_freed = [&](const Record& r) { return facts_.nodes[r.node].unclean && can_be_fenced(r.node); };
   if (any([&](const Record& r) { return r.failed() && r.response == OnFail::block && !is_freed(r); }) ||
       (several && options.multiple_active == MultipleActive::block))
@@ -256,7 +269,7 @@ std::optional<Outcome> Choosing::held(InstanceIndex instance) const {
   return std::nullopt;
 }
 
-/// Its ticket is lost, and its constraint says that it then stays as it is.
+/// Returns true if the resource or a parent has lost a ticket with loss-policy=freeze.
 bool Choosing::is_frozen(ResourceIndex resource) const {
   return std::any_of(facts_.ticket_needs.begin(), facts_.ticket_needs.end(), [&](const TicketNeed& need) {
     if (need.loss != LossPolicy::freeze || need.role != Role::started || facts_.tickets[need.ticket].granted)
@@ -269,15 +282,17 @@ bool Choosing::is_frozen(ResourceIndex resource) const {
 
 bool Choosing::is_out_of_reach(NodeIndex node) const {
   const auto& row = facts_.nodes[node];
+  // A remote node that may have active resources and gets no connection can be recovered only by fencing.
   const bool is_cut_off =
       row.fence_cause == FenceCause::thought_active && row.connection && !places_[*row.connection].wanted;
   if (row.unclean || is_cut_off ? !can_be_fenced(node) : row.pending) return true;
   if (row.kind == NodeKind::member || !row.container) return false;
+  // A guest or bundle node is out of reach if its host is. Comparing the kinds ends the recursion even if the history
+  // shows a container as active inside itself.
   const auto& active = facts_.instances[*row.container].active;
-  return std::any_of(
-      active.begin(), active.end(), [&](RecordIndex r) {  // no machine runs inside itself, whatever is said
-        return facts_.nodes[facts_.records[r].node].kind < row.kind && is_out_of_reach(facts_.records[r].node);
-      });
+  return std::any_of(active.begin(), active.end(), [&](RecordIndex r) {
+    return facts_.nodes[facts_.records[r].node].kind < row.kind && is_out_of_reach(facts_.records[r].node);
+  });
 }
 
 bool Choosing::can_be_fenced(NodeIndex node) const {
@@ -311,6 +326,7 @@ void Choosing::refuse(InstanceIndex instance, Outcome outcome, std::optional<Res
   place.outcome = outcome;
   place.because_of = because_of;
   const auto& row = facts_.instances[instance];
+  // If the scores do not explain why the instance has no node, the ledger gets a ban on all nodes with the reason.
   const bool whatever_its_scores = outcome == Outcome::surplus || outcome == Outcome::leader_stopped ||
                                    outcome == Outcome::member_stopped || outcome == Outcome::failed ||
                                    is_disabled(row.resource);
@@ -322,6 +338,7 @@ Hold Choosing::hold_of(InstanceIndex instance) const {
   const auto& options = facts_.resources[row.resource].options;
   if (facts_.options.fencing && !facts_.can_fence) return Hold::no_fence_device;
   if (may_run_unseen(instance)) return Hold::node_pending;
+  // Without quorum, an active resource that no-quorum-policy leaves running may still move or be recovered.
   return lacks_quorum(options) && row.active.empty() ? Hold::no_quorum : Hold::none;
 }
 
@@ -345,10 +362,13 @@ bool Choosing::settle(InstanceIndex instance) {
   const auto& resource = facts_.resources[row.resource];
   const bool active = !row.active.empty();
   if (places_[instance].is_held() && places_[instance].wanted) {
+    // The capacity that choose_all() has reserved becomes ordinary utilization.
     reserve(row.resource, *places_[instance].wanted, -1);
     occupy(row.resource, *places_[instance].wanted);
     return true;
   }
+  // Without quorum, no-quorum-policy=freeze continues with placement, and hold_of() prevents new starts.
+  // no-quorum-policy=demote keeps only the active instances of promotable clones.
   const auto policy = facts_.options.no_quorum;
   const bool is_one_too_many =
       row.active.size() > 1 && !row.migration && resource.options.multiple_active == MultipleActive::stop_only;
@@ -369,7 +389,8 @@ bool Choosing::settle(InstanceIndex instance) {
   return true;
 }
 
-/// A remote connection with reconnect_interval that has failed: its node gets time to come back first.
+/// Returns true if a failed remote connection must stay stopped because of `reconnect_interval`.
+/// It starts in a later plan, after its node has been fenced and the interval has passed.
 bool Choosing::waits_to_reconnect(InstanceIndex instance) const {
   const auto& row = facts_.instances[instance];
   if (!row.makes || facts_.nodes[*row.makes].kind != NodeKind::remote || !facts_.options.fencing) return false;
@@ -392,7 +413,8 @@ void Choosing::judge_fates(Places& result) const {
     fate.fence = node.unclean && can_be_fenced(n);
     fate.cause = node.fence_cause;
     fate.subject = node.fence_subject;
-    // A remote node that cannot be reached again: nobody can stop what runs there
+    // A remote node is also fenced if resources may be active on it and its connection cannot be started, because
+    // nothing else can stop them.
     if (node.kind != NodeKind::remote || !facts_.can_fence || !node.connection) continue;
     const auto& place = places_[*node.connection];
     const auto& connection = facts_.instances[*node.connection];
@@ -400,7 +422,8 @@ void Choosing::judge_fates(Places& result) const {
         !connection.surplus && !is_disabled(connection.resource) && is_managed(facts_, *node.connection);
     const bool comes = place.wanted && (place.hold == Hold::none || !connection.active.empty());
     const bool may_run_something = runs_something[n.value] || (!is_known[n.value] && !connection.active.empty());
-    // Who disables a connection that runs gets everything off the node first; when it is down, it is too late for that
+    // Disabling an active connection stops the node's resources first, so it needs no fencing. That is impossible if
+    // the connection is already down.
     const bool is_cut_off = fate.cause == FenceCause::thought_active;
     if (fate.fence || comes || !(wanted || is_cut_off) || !may_run_something) continue;
     fate.fence = facts_.quorum || facts_.options.no_quorum == QuorumPolicy::ignore;

@@ -1,4 +1,4 @@
-// The best node for a sum: score, then the plain rule for equals, within capacities. See choosing.hpp.
+// Chooses the best node for a set of totals, breaks ties, and tracks the load and free capacity of the nodes.
 #include <algorithm>
 
 #include "resmgr/scheduler/choosing.hpp"
@@ -11,6 +11,7 @@ int amount_of(const Amounts& amounts, std::string_view name) {
   return at != amounts.end() ? at->second : 0;
 }
 
+/// Adds `more` multiplied by `times`, and saturates at the limits of int. Subtracting never creates an entry.
 void add(Amounts& to, const Amounts& more, int times = 1) {
   for (const auto& [name, amount] : more) {
     const auto at = std::find_if(to.begin(), to.end(), [&](const auto& a) { return a.first == name; });
@@ -29,7 +30,9 @@ std::vector<bool> Choosing::present(InstanceIndex instance) const {
   std::vector<bool> found(facts_.nodes.size());
   for (const auto r : row.active) found[facts_.records[r].node.value] = true;
   if (row.active.size() < 2 || (row.migration && row.migration->half_way)) return found;
-  // Active twice, it is at home where a migration has sent it, on the last node if it did not arrive, else on the first
+  // An instance that is active on several nodes counts on only one. That is the target of a completed migration or of a
+  // failed migrate_to, the last node if migrate_to succeeded (exit code 0) but the migration did not, or else the
+  // first.
   auto home = row.migration ? row.migration->target : facts_.records[row.active.front()].node;
   for (const auto r : row.active)
     if (const auto sent = facts_.records[r].sent; sent && !row.migration)
@@ -58,6 +61,9 @@ int Choosing::compare_free(NodeIndex a, NodeIndex b) const {
 std::optional<Decision> Choosing::is_better(NodeIndex a, Score score_a, NodeIndex b, Score score_b,
                                             const std::vector<bool>& present, Equals equals) const {
   const auto says = [](bool better, Decision why) { return better ? std::optional(why) : std::nullopt; };
+  // The criteria in order: higher total, current node if the total is positive, more free capacity (balanced), fewer
+  // resources, current node, node name. With totals of 0, an active resource can therefore move to balance the load.
+  // placement-strategy=minimal skips the load and the second check of the current node.
   if (score_a != score_b) return says(score_a > score_b, Decision::score);
   const bool here_a = present[a.value], here_b = present[b.value];
   if (score_a > Score(0) && here_a != here_b) return says(here_a, Decision::runs_there);
@@ -77,6 +83,7 @@ std::optional<Choosing::Choice> Choosing::best(const Line& line, const std::vect
     NodeIndex node;
     Score score;
   };
+  // The runner-up is kept only to report which criterion decided.
   std::optional<Candidate> first, second;
   for (std::uint32_t n = 0; n < line.size(); ++n) {
     const Candidate next{NodeIndex(n), line[n].score()};

@@ -1,5 +1,5 @@
-// Why copies have the scores that they have. What a copy wishes for is a matter of its clone; here it is told copy by
-// copy, as people and scripts read it. See choosing.hpp.
+// Computes the scores of single clone instances. Placement decides for a clone as a whole, but users and scripts read
+// scores per instance, so this file records them in the ledger afterwards.
 #include <algorithm>
 #include <numeric>
 
@@ -41,6 +41,7 @@ void Choosing::tell_scores_of_copies(ResourceIndex clone, const std::vector<Reso
                         std::optional<std::uint32_t> copy, ResourceIndex other) {
     if (score.value != 0) journal_.push_back({whose, node, Question::place, because, score, copy, other, 0});
   };
+  // The first primitive gets the scores of its parents, and each group member gets those of the later members.
   for (const auto n : facts_.nodes.indexes()) {
     for (std::optional at = facts_.resources[first].parent; at; at = facts_.resources[*at].parent)
       tell(first, n, ScoreCause::whole, wishes_.lines[*at][n.value].score(), std::nullopt, *at);
@@ -49,7 +50,9 @@ void Choosing::tell_scores_of_copies(ResourceIndex clone, const std::vector<Reso
         tell(primitives[before], n, ScoreCause::member, wishes_.lines[primitives[p]][n.value].score(), std::nullopt,
              primitives[p]);
   }
-  std::vector<InstanceIndex> order;  // those with a place, as they are served: the best copy first
+  // Record the instances as if they had been placed one by one, highest score first. Each has -INFINITY on the nodes
+  // that earlier ones have filled.
+  std::vector<InstanceIndex> order;
   for (const auto i : facts_.resources[first].instances)
     if (places_[i].wanted) order.push_back(i);
   std::stable_sort(order.begin(), order.end(),

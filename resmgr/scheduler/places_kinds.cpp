@@ -1,4 +1,4 @@
-// How each kind of resource gets its places: primitives, groups, clones, bundles. See choosing.hpp.
+// Places each kind of resource: primitives, groups, anonymous and unique clones, and bundles.
 #include <algorithm>
 #include <numeric>
 
@@ -8,19 +8,20 @@ namespace relevo::scheduler {
 
 void Choosing::place_primitive(ResourceIndex primitive) {
   const auto instance = facts_.resources[primitive].instances[0];
-  // What cannot be reached stays, but room is kept where it will go
+  // A resource on an unreachable node stays there, but it already counts towards the node that it will move to.
   const bool goes_later = places_[instance].outcome == Outcome::stays_pending && !is_disabled(primitive);
   if (settle(instance) && !goes_later) return;
   Counted counted(facts_.resources.size()), asked(facts_.resources.size());
   const auto line = total(primitive, counted, goes_later ? nullptr : &journal_);
   const auto here = present(instance);
+  // Prefer a node that also has capacity for the mandatory dependents. If there is none, the primitive alone must fit.
   auto node = best(line, here, needs_of(primitive, asked));
   if (!node && by_capacity_) node = best(line, here, facts_.resources[primitive].utilization, {false, true});
   if (goes_later) {
     if (node) occupy(primitive, node->node);
     return;
   }
-  // A live migration that is half-way is finished unless another node is really better
+  // A half-finished live migration is completed unless another node has a strictly higher total.
   if (const auto& migration = facts_.instances[instance].migration; node && migration && migration->half_way) {
     const auto target = migration->target;
     if (takes(target) && line[target.value].score() >= line[node->node.value].score())
@@ -32,12 +33,15 @@ void Choosing::place_primitive(ResourceIndex primitive) {
     refuse(instance, has_place(line) ? Outcome::no_capacity : Outcome::no_node);
 }
 
+/// Places the members in order. The first one chooses the node, and the others follow it. If a member cannot run there,
+/// it and all later members get no node. With collocated=false, each member chooses for itself.
 void Choosing::place_group(ResourceIndex group) {
   const auto& row = facts_.resources[group];
   Counted counted(facts_.resources.size()), asked(facts_.resources.size());
   auto lines = chain(group, counted, &journal_);
   if (lines.empty()) return;
   const auto first = row.children[0];
+  // The group's own scores and colocations count once, for each member that chooses a node.
   auto whole = wishes_.lines[group];
   among(whole, lines[0], [&] { add_relations(whole, group, counted, &journal_); });
   for (std::uint32_t n = 0; n < whole.size(); ++n) {
@@ -45,8 +49,8 @@ void Choosing::place_group(ResourceIndex group) {
     if (const auto score = whole[n].score(); score.value != 0)
       journal_.push_back({first, NodeIndex(n), Question::place, ScoreCause::whole, score, std::nullopt, group, 0});
   }
-  std::optional<ResourceIndex> stopped;  // the member that the later ones miss
-  std::optional<NodeIndex> together;
+  std::optional<ResourceIndex> stopped;  // The member without a node that keeps the later ones stopped.
+  std::optional<NodeIndex> together;     // The node of the last placed member.
   for (std::uint32_t i = 0; i < row.children.count; ++i) {
     const auto member = row.children[i];
     const auto instance = facts_.resources[member].instances[0];
@@ -73,6 +77,7 @@ void Choosing::place_group(ResourceIndex group) {
         if (n != together->value) line[n].add(Score(-Score::infinity));
       node = best(line, here, facts_.resources[member].utilization);
     } else {
+      // Prefer a node that has capacity for the whole group. If there is none, this member alone must fit.
       node = i == 0 ? best(lines[i], here, needs_of(group, asked)) : std::nullopt;
       if (!node) node = best(lines[i], here, facts_.resources[member].utilization, {false, true});
     }
@@ -91,7 +96,7 @@ void Choosing::place_group(ResourceIndex group) {
 
 // ---- clones
 
-/// A node whose agent would like to be promoted is a good one for a copy.
+/// Adds the positive promotion scores to the allocation scores, so that instances go where they can be promoted.
 void Choosing::add_agent_scores(ResourceIndex clone, Line& line) {
   for (const auto p : primitives_of(facts_, clone)) {
     const auto& instances = facts_.resources[p].instances;
@@ -113,7 +118,8 @@ void Choosing::place_clone(ResourceIndex clone) {
     add_agent_scores(clone, line);
   auto own = without_followers(clone);
   const auto primitives = primitives_of(facts_, clone);
-  // Copies are sticky, but not where the clone itself would rather not be
+  // `care` is the stickiness of the active instances. A node on which the clone's base score is negative is banned, so
+  // that stickiness cannot keep an instance there. Unique clones get their stickiness in choose_slots().
   Line care(line.size()), by_itself = around(primitives.front());
   for (std::uint32_t n = 0; n < line.size(); ++n) {
     for (const auto p : primitives) by_itself[n].add(wishes_.lines[p][n]);
@@ -135,19 +141,21 @@ void Choosing::place_clone(ResourceIndex clone) {
   if (facts_.resources[clone].copies.promotable) promote(clone);
 }
 
-/// Which node gets a copy is all that matters: what runs on a chosen node stays, the rest is filled up.
+/// Places an anonymous clone. Its instances are interchangeable, so it chooses a set of nodes. An instance that is
+/// active on a chosen node stays there, and the other chosen nodes get the remaining instances.
 void Choosing::place_alike(ResourceIndex clone, Line line, Line own) {
   const auto primitives = primitives_of(facts_, clone);
   const auto copies = facts_.resources[primitives.front()].instances.count;
-  std::vector<std::optional<std::uint32_t>> copy_at(line.size());
-  std::vector<std::optional<NodeIndex>> node_of(copies);
-  std::vector<bool> here(line.size()),
-      alone(copies);  // held where the clone would rather not be, or nothing starts: no other member joins
+  std::vector<std::optional<std::uint32_t>> copy_at(line.size());  // By node: the instance that is active there.
+  std::vector<std::optional<NodeIndex>> node_of(copies);           // By instance: the assigned node.
+  // `alone` marks an instance that is held on a banned or unavailable node. No other group member may join it there.
+  std::vector<bool> here(line.size()), alone(copies);
   std::uint32_t left = facts_.resources[clone].copies.max;
   const auto close = [&](NodeIndex node) {
     line[node.value].add(Score(-Score::infinity));
     own[node.value].add(Score(-Score::infinity));
   };
+  // Held instances keep their nodes and count against clone-max.
   for (const auto p : primitives)
     for (const auto i : facts_.resources[p].instances) {
       const auto& place = places_[i];
@@ -167,11 +175,13 @@ void Choosing::place_alike(ResourceIndex clone, Line line, Line own) {
   const auto with_followers = needs_of(clone, asked), needed = needs_of(clone, itself);
   std::vector<NodeIndex> fresh;
   std::vector<Decision> decisions(line.size());
+  // Choose one node per remaining instance. The requirements are relaxed step by step, because dependents must never
+  // reduce the number of instances: first their capacity is ignored, then their preferences.
   for (; left > 0; --left) {
     auto choice = best(line, here, with_followers, {true, false});
     if (!choice) choice = best(line, here, needed, {true, by_capacity_});
     if (!choice) choice = best(own, here, needed, {true, by_capacity_});
-    // Where not all of a group has room, its first members run
+    // If no node has capacity for a whole cloned group, its first members still run.
     if (!choice && by_capacity_)
       choice = best(own, here, facts_.resources[primitives.front()].utilization, {true, by_capacity_});
     if (!choice) break;
@@ -184,6 +194,7 @@ void Choosing::place_alike(ResourceIndex clone, Line line, Line own) {
     else
       fresh.push_back(node);
   }
+  // Each chosen node without an instance gets the lowest number that is neither assigned nor active.
   std::sort(fresh.begin(), fresh.end());
   std::uint32_t next = 0;
   for (const auto node : fresh) {
@@ -192,10 +203,11 @@ void Choosing::place_alike(ResourceIndex clone, Line line, Line own) {
     };
     while (next < copies && !is_free(next)) ++next;
     std::uint32_t copy = next;
-    if (copy >= copies)  // all others run somewhere and have to leave: one of them moves
+    if (copy >= copies)  // All unassigned instances are active on nodes that were not chosen. One of them moves.
       for (copy = 0; copy < copies && node_of[copy];) ++copy;
     if (copy < copies) node_of[copy] = node;
   }
+  // Assign the primitives of each instance. In a cloned group, a member that cannot run stops all later members.
   for (std::uint32_t copy = 0; copy < copies; ++copy) {
     std::optional<ResourceIndex> stopped;
     for (const auto p : primitives) {
@@ -223,6 +235,7 @@ void Choosing::place_alike(ResourceIndex clone, Line line, Line own) {
 std::vector<Choosing::Choice> Choosing::choose_slots(ResourceIndex clone, const std::vector<ResourceIndex>& primitives,
                                                      const Line& line, const Line& own) {
   const auto& row = facts_.resources[clone];
+  // The slots are occupied temporarily, so that each choice sees the earlier ones. put() occupies them permanently.
   const auto load = load_;
   const auto free = free_;
   std::vector<std::uint32_t> running(line.size()), taken(line.size());
@@ -274,7 +287,9 @@ std::vector<Choosing::Choice> Choosing::choose_slots(ResourceIndex clone, const 
   return slots;
 }
 
-/// Each copy is a resource of its own: how many go where is decided first, then which. Copies that run well stay.
+/// Places a globally unique clone or the containers of a bundle. It first decides how many instances each node gets
+/// (the slots), and then which instances. An active instance takes a slot on its current node unless it is banned
+/// there.
 void Choosing::place_unique(ResourceIndex clone, const Line& line, const Line& own) {
   const auto& row = facts_.resources[clone];
   auto primitives = primitives_of(facts_, clone);
@@ -282,6 +297,7 @@ void Choosing::place_unique(ResourceIndex clone, const Line& line, const Line& o
     std::erase_if(primitives, [&](ResourceIndex p) { return facts_.resources[p].part != Part::container; });
   auto slots = choose_slots(clone, primitives, line, own);
   const auto count = facts_.resources[primitives.front()].instances.count;
+  // The score of one instance on a node: its own stickiness and bans, plus a positive promotion score.
   const auto wish = [&](std::uint32_t copy, NodeIndex node) {
     Sum sum;
     for (const auto p : primitives) {
@@ -301,7 +317,7 @@ void Choosing::place_unique(ResourceIndex clone, const Line& line, const Line& o
     const auto instance = facts_.resources[primitives.front()].instances[copy];
     return !chosen[copy] && !places_[instance].is_held() && !facts_.instances[instance].surplus;
   };
-  std::vector<std::uint32_t> order(count);  // what runs somewhere comes before what is new
+  std::vector<std::uint32_t> order(count);  // Active instances choose before stopped ones.
   std::iota(order.begin(), order.end(), 0U);
   std::stable_partition(order.begin(), order.end(), [&](std::uint32_t copy) {
     return !facts_.instances[facts_.resources[primitives.front()].instances[copy]].active.empty();
@@ -359,15 +375,16 @@ void Choosing::place_unique(ResourceIndex clone, const Line& line, const Line& o
   }
 }
 
+/// Places the containers like a unique clone. The address, the connection and the bundled primitive follow them.
 void Choosing::place_bundle(ResourceIndex bundle) {
   const auto& row = facts_.resources[bundle];
-  std::optional<ResourceIndex> parts[5];  // in the order of Part
+  std::optional<ResourceIndex> parts[5];  // Indexed by Part.
   for (const auto part : row.children) parts[static_cast<std::size_t>(facts_.resources[part].part)] = part;
   const auto& [none, content, address, container, connection] = parts;
   if (!container) return;
   Counted counted(facts_.resources.size());
   auto line = total(bundle, counted, &journal_);
-  // A connection runs on cluster nodes only, so a container that has one is better off there too
+  // A connection can run only on a cluster node, so a container that has one prefers cluster nodes by 10,000.
   for (const auto n : Range<NodeIndex>{0, connection ? facts_.nodes.next().value : 0})
     if (facts_.nodes[n].kind != NodeKind::member) line[n.value].add(Score(-10'000));
   place_unique(bundle, line, without_followers(bundle));
@@ -379,7 +396,7 @@ void Choosing::place_bundle(ResourceIndex bundle) {
       if (!part) continue;
       const auto instance = facts_.resources[*part].instances[copy];
       if (settle(instance)) continue;
-      // A remote or guest node is reached from the host of its own connection, and so is what runs in containers there
+      // If the container is on a remote or guest node, its connection runs beside the connection of that node.
       if (const auto link = host && part == connection ? facts_.nodes[*host].connection : std::nullopt) {
         put(instance, {places_[*link].wanted.value_or(*host)}, *part);
         continue;
@@ -392,7 +409,8 @@ void Choosing::place_bundle(ResourceIndex bundle) {
         continue;
       }
       refuse(instance, Outcome::leader_stopped, container);
-      // A connection is counted where it would go: as in Pacemaker, or the next ones would find other equals
+      // The unplaced connection still adds to the load of its best node. Pacemaker counts it too, and later ties would
+      // otherwise be broken differently.
       if (part == connection)
         if (const auto near = best(wishes_.lines[*part], present(instance), {})) ++load_[near->node.value];
     }

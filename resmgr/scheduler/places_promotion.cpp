@@ -1,4 +1,4 @@
-// Who is promoted: a second choice among the nodes that got a copy, with scores of its own. See choosing.hpp.
+// Selects the instances to promote. This is a second choice among the placed instances, by promotion score.
 #include <algorithm>
 #include <set>
 
@@ -13,7 +13,8 @@ bool Choosing::lacks_ticket(ResourceIndex clone) const {
   });
 }
 
-/// Whether promoted copies may stay so although no new one may be made: no-quorum-policy=freeze, loss-policy=freeze.
+/// Returns true if promoted instances keep their role while new promotions are forbidden.
+/// That requires no-quorum-policy=freeze if quorum is missing, and loss-policy=freeze for each missing ticket.
 bool Choosing::keeps_promoted(ResourceIndex clone) const {
   if (lacks_quorum(facts_.resources[clone].options) && facts_.options.no_quorum != QuorumPolicy::freeze) return false;
   return std::none_of(facts_.ticket_needs.begin(), facts_.ticket_needs.end(), [&](const TicketNeed& need) {
@@ -39,11 +40,14 @@ Choosing::RoleWishes Choosing::wishes_for_role(ResourceIndex clone, ResourceInde
       if (colocation.leader_role == Role::unpromoted || follower == clone || stages_[follower] == Stage::placed)
         continue;
       if (!colocation.influence && is_running(clone)) continue;
-      Line wish(nodes);  // each by itself: where not all can be served, who leads now goes on
+      // Each dependent is evaluated separately, so the last-node rule does not favor the first. If their preferences
+      // cancel out, the tie-break keeps the promoted instance.
+      Line wish(nodes);
       add_follower(wish, colocation, c, counted, &told);
       for (std::size_t n = 0; n < nodes; ++n) wishes.of_followers[n].add(wish[n]);
     }
   }
+  // add_follower() has recorded allocation scores of the primary. Relabel them as promotion scores.
   for (auto& one : told) {
     one.resource = content;
     one.question = Question::promotion;
@@ -59,7 +63,8 @@ void Choosing::add_role_leader(Line& line, ColocationIndex c) const {
   const auto& colocation = facts_.colocations[c];
   if (stages_[top_of(facts_, colocation.leader)] != Stage::placed) return;
   if (colocation.follower_role == Role::promoted) add_leader(line, colocation, c, nullptr);
-  // Who must be promoted there needs no other reason; who must be unpromoted there is not promoted there
+  // A mandatory colocation of the promoted role adds INFINITY beside the primary, so that instance needs no score from
+  // its agent. A colocation of the unpromoted role counts against promotion there.
   const bool must = colocation.follower_role == Role::promoted && colocation.score.is_plus_infinity();
   if (!must && colocation.follower_role != Role::unpromoted) return;
   const auto there = whereabouts(colocation);
@@ -82,31 +87,34 @@ std::optional<Choosing::Candidate> Choosing::candidate(InstanceIndex i, const st
   };
   Sum sum;
   bool has_agent_score = false, fails = false;
+  // A cloned group can be promoted only if all its members are placed. Their promotion scores add up.
   for (const auto p : primitives) {
     const auto instance = facts_.resources[p].instances[copy];
     if (!places_[instance].wanted) return std::nullopt;
     for (const auto r : facts_.instances[instance].active) {
       const auto& record = facts_.records[r];
       fails |= record.failed() && record.response != OnFail::demote;
-      // Another copy leads, if there is one, while this one recovers
+      // After a failed promote, the instance is no candidate until it has been recovered.
       if (!record.failed() || facts_.events[*record.failure].task != AgentTask::promote) continue;
       tell(ScoreCause::not_promoted, Score(-Score::infinity), first);
       return std::nullopt;
     }
     auto score = agent_score(facts_, instance, node);
-    // container-attribute-target=host; what a host says is said of the replica that it has now
+    // With container-attribute-target=host, the score is an attribute of the host. It applies only to a replica that
+    // is already active.
     if (!score && host != node && place.now == node) score = agent_score(facts_, instance, host);
     if (score) sum.add(*score);
     tell(ScoreCause::agent, score.value_or(Score(0)), p);
     has_agent_score |= score.has_value();
   }
+  // An unset score counts as -1, so the instance is promoted only if a constraint for the role raises it.
   if (!has_agent_score) {
     sum.add(Score(-1));
     tell(ScoreCause::no_agent_score, Score(-1), first);
   }
   Sum roles = wishes.of_role[host.value];
-  if (host != node) roles.add(wishes.of_role[node.value]);  // a constraint may also name the replica's own node
-  // What names the copied resource itself has been told by the wishes
+  if (host != node) roles.add(wishes.of_role[node.value]);  // A constraint can also name the bundle node.
+  // find_wishes() has recorded the constraints that name the primitive itself. Record only the remainder.
   const auto& own = wishes_.promotion[first];
   const auto told = own.empty() ? Score(0) : own[host.value].score(), all = roles.score();
   if (!told.is_plus_infinity() && !told.is_minus_infinity())
@@ -114,6 +122,8 @@ std::optional<Choosing::Candidate> Choosing::candidate(InstanceIndex i, const st
          clone);
   tell(ScoreCause::whole, wishes.of_clone[host.value].score(), clone);
   sum.add(roles);
+  // Only the agent and constraints for a role decide eligibility. Other location scores and the preferences of
+  // dependents only rank the eligible instances, so the result is at least 1.
   if (sum.score() < Score(0)) return std::nullopt;
   sum.add(wishes.of_clone[host.value]);
   sum.add(wishes.of_followers[host.value]);
@@ -121,6 +131,7 @@ std::optional<Choosing::Candidate> Choosing::candidate(InstanceIndex i, const st
 }
 
 void Choosing::promote(ResourceIndex clone) {
+  // In a bundle, only the bundled primitive has roles.
   auto primitives = primitives_of(facts_, clone);
   std::erase_if(primitives, [&](ResourceIndex p) {
     return facts_.resources[p].part != Part::none && facts_.resources[p].part != Part::content;
@@ -134,7 +145,7 @@ void Choosing::promote(ResourceIndex clone) {
     if (a.score != b.score) return a.score > b.score;
     if (a.fails != b.fails) return b.fails;
     if (a.is_promoted != b.is_promoted) return a.is_promoted;
-    return a.copy < b.copy;  // copies are numbered as the status section lists their nodes
+    return a.copy < b.copy;  // Instances are numbered in the order of their nodes in the status section.
   });
   const auto& row = facts_.resources[clone];
   const auto role = row.options.target_role;

@@ -1,4 +1,5 @@
-// Sums: what a resource, its parts and those that follow it wish for. See choosing.hpp.
+// Computes the totals of a resource from its base scores, its children and its colocations. Preferences flow from a
+// dependent to its primary, and the primary's placement flows back to the dependent.
 #include <algorithm>
 #include <utility>
 
@@ -8,17 +9,18 @@
 namespace relevo::scheduler {
 namespace {
 
-/// A wish seen through a constraint of that score: rounded to the nearest, halves away from 0, and never rounded to
-/// nothing.
+/// Returns a dependent's preference weighted by a colocation score: wish * score / INFINITY.
+/// The result is rounded to the nearest integer, with halves away from 0. A nonzero product never becomes 0.
 Score share(Score wish, Score score) {
-  if (wish.value == 0 || (score < Score(0) && wish < Score(0))) return Score(0);  // "not there" recommends nothing
+  // In an anti-colocation, a node that the dependent avoids does not attract the primary.
+  if (wish.value == 0 || (score < Score(0) && wish < Score(0))) return Score(0);
   const auto product = static_cast<std::int64_t>(wish.value) * score.value;
   const std::int64_t half = product < 0 ? -Score::infinity / 2 : Score::infinity / 2;
   const auto rounded = (product + half) / Score::infinity;
   return Score(static_cast<int>(rounded != 0 ? rounded : product < 0 ? -1 : 1));
 }
 
-/// Both have the same value of a node attribute, or none.
+/// Returns true if two nodes have the same value of a node attribute, or both lack it.
 bool are_alike(const Facts& facts, std::uint32_t a, std::uint32_t b, std::string_view attribute) {
   const auto value = [&](std::uint32_t n) { return value_of(facts.nodes[NodeIndex(n)].attributes, attribute); };
   return value(a).value_or("") == value(b).value_or("");
@@ -59,15 +61,15 @@ std::vector<bool> Choosing::nodes_of(ResourceIndex resource, Role role, bool com
   if (row.kind == ResourceKind::primitive) {
     for (const auto i : row.instances) {
       const auto& place = places_[i];
-      if (place.outcome == Outcome::stays_blocked && row.instances.count > 1)
-        continue;  // another copy is a better company
+      // Dependents should use another instance rather than a blocked one.
+      if (place.outcome == Outcome::stays_blocked && row.instances.count > 1) continue;
       const bool fits_role = role == Role::started || (role == Role::promoted) == (place.role_wanted == Role::promoted);
       if (place.wanted && fits_role) found[place.wanted->value] = true;
     }
     return found;
   }
   if (row.kind == ResourceKind::bundle) {
-    // Inside is where the container is
+    // A colocation with a bundle refers to the hosts of its containers. The role is that of the bundled primitive.
     for (const auto part : row.children) {
       if (facts_.resources[part].part != Part::container) continue;
       for (const auto i : facts_.resources[part].instances) {
@@ -94,6 +96,7 @@ std::vector<bool> Choosing::nodes_of(ResourceIndex resource, Role role, bool com
 }
 
 std::vector<bool> Choosing::whereabouts(const Colocation& colocation) const {
+  // A mandatory dependent of a group needs all its members. For any other score, a partly active group counts.
   const bool mandatory = colocation.score.is_plus_infinity();
   auto there = nodes_of(colocation.leader, colocation.leader_role, mandatory);
   // An instance that cannot be touched keeps anti-colocated resources off every node where it may have the role.
@@ -117,12 +120,14 @@ void Choosing::add_leader(Line& line, const Colocation& colocation, ColocationIn
   const bool somewhere = std::find(there.begin(), there.end(), true) != there.end();
   const auto score = colocation.score;
   std::vector<Score> effects(line.size());
-  // Where only one role counts, the better copy is the better company
+  // In a mandatory colocation with one role, the dependent prefers the node of the instance with the higher score.
   if (score.is_plus_infinity() && colocation.leader_role != Role::started && colocation.node_attribute.empty())
     for (const auto p : primitives_of(facts_, colocation.leader))
       for (const auto i : facts_.resources[p].instances)
         if (const auto at = places_[i].wanted; at && facts_.nodes[*at].kind != NodeKind::inside)
           effects[at->value] = std::max(effects[at->value], standing(i));
+  // INFINITY bans every node without the primary. Any other score is added on the primary's nodes. If the primary has
+  // no node, a positive score is subtracted everywhere.
   for (std::size_t n = 0; n < line.size(); ++n) {
     if (score.is_plus_infinity())
       effects[n] = there[n] ? effects[n] : Score(-Score::infinity);
@@ -133,6 +138,7 @@ void Choosing::add_leader(Line& line, const Colocation& colocation, ColocationIn
   }
   const bool optional = !score.is_plus_infinity() && !score.is_minus_infinity();
   const auto& needed = facts_.resources[colocation.follower].utilization;
+  // Applies the effects on a range of nodes, or clears them if the last-node rule prevents it.
   const auto add = [&](std::size_t first, std::size_t end) {
     auto with = line;
     for (auto n = first; n < end; ++n) with[n].add(effects[n]);
@@ -142,7 +148,7 @@ void Choosing::add_leader(Line& line, const Colocation& colocation, ColocationIn
     else
       line = std::move(with);
   };
-  // To keep away from some copies is better than from none
+  // A negative score is applied node by node, so that the dependent avoids as many instances of a clone as it can.
   for (std::size_t n = 0; n < line.size() && score < Score(0); ++n)
     if (there[n]) add(n, n + 1);
   if (score > Score(0)) add(0, line.size());
@@ -156,7 +162,8 @@ void Choosing::add_leader(Line& line, const Colocation& colocation, ColocationIn
 void Choosing::add_follower(Line& line, const Colocation& colocation, ColocationIndex cause, Counted& counted,
                             Journal* journal) const {
   const auto follower = top_of(facts_, colocation.follower);
-  if (lacks_quorum(facts_.resources[follower].options) && !is_running(follower)) return;  // it does not start
+  // A dependent that cannot start without quorum has no influence.
+  if (lacks_quorum(facts_.resources[follower].options) && !is_running(follower)) return;
   const Descent descent(depth_);
   if (descent.is_too_deep()) return;
   const bool optional = !colocation.score.is_plus_infinity() && !colocation.score.is_minus_infinity();
@@ -164,7 +171,7 @@ void Choosing::add_follower(Line& line, const Colocation& colocation, Colocation
   auto wish = total(follower, counted, nullptr);
   is_only_liked_ = before;
   if (!colocation.node_attribute.empty()) {
-    const auto original = wish;  // all nodes of one value get the best wish among them
+    const auto original = wish;  // Nodes with the same attribute value all get the best score among them.
     for (std::uint32_t n = 0; n < wish.size(); ++n)
       for (std::uint32_t m = 0; m < wish.size(); ++m)
         if (original[m].score() > wish[n].score() && are_alike(facts_, n, m, colocation.node_attribute))
@@ -195,9 +202,9 @@ void Choosing::add_relations(Line& line, ResourceIndex resource, Counted& counte
     const auto& colocation = facts_.colocations[c];
     const auto leader = top_of(facts_, colocation.leader);
     const bool optional = !colocation.score.is_plus_infinity() && !colocation.score.is_minus_infinity();
-    if (optional && counted[leader.value]) continue;  // see without_followers()
-    // What a follower would only like does not reach across to its next leader, nor does what a less important one
-    // needs
+    if (optional && counted[leader.value]) continue;  // See without_followers(), which marks all as counted.
+    // A resource that is still waiting is being evaluated as the dependent of another primary. Its other primaries
+    // affect that placement only through mandatory colocations, and only if its priority is not lower.
     const bool is_asked = stages_[top] == Stage::waiting;
     if (is_asked && (optional || is_only_liked_ || facts_.resources[top].options.priority < served_priority_)) continue;
     if (leader != top && stages_[leader] == Stage::placed && colocation.follower_role == Role::started)
@@ -208,8 +215,9 @@ void Choosing::add_relations(Line& line, ResourceIndex resource, Counted& counte
     const auto& colocation = facts_.colocations[c];
     const auto follower = top_of(facts_, colocation.follower);
     if (follower == top || stages_[follower] == Stage::placed || counted[follower.value]) continue;
+    // With influence=false, a dependent cannot move a primary that is already active.
     if (!colocation.influence && is_running(resource)) continue;
-    counted[follower.value] = true;  // before anybody else reaches it on a longer way
+    counted[follower.value] = true;  // Marked first, so that a direct colocation wins over a longer chain.
     direct.push_back(c);
   }
   for (const auto c : direct) add_follower(line, facts_.colocations[c], c, counted, journal);
@@ -218,10 +226,12 @@ void Choosing::add_relations(Line& line, ResourceIndex resource, Counted& counte
 std::vector<Line> Choosing::chain(ResourceIndex group, Counted& counted, Journal* journal) const {
   const auto& members = facts_.resources[group].children;
   std::vector<Line> lines(members.count);
+  // Each member is a mandatory dependent of the previous one, so the preferences accumulate from the last to the first.
   for (auto i = members.count; i-- > 0;) {
     const auto member = members[i];
     lines[i] = total(member, counted, journal);
     if (i + 1 == members.count) continue;
+    // A member with critical=false cannot move an active group.
     const bool counts = facts_.resources[members[i + 1]].options.critical || !is_running(members[i]);
     if (!counts || !facts_.resources[group].collocated || is_disabled(members[i + 1])) continue;
     among(lines[i], around(member), [&] {
@@ -234,7 +244,7 @@ std::vector<Line> Choosing::chain(ResourceIndex group, Counted& counted, Journal
 }
 
 Line Choosing::without_followers(ResourceIndex resource) const {
-  // Nor does a leader count that it would only like to be near to, or away from
+  // Marking every resource as counted skips all dependents and all optional colocations with primaries.
   Counted everybody(facts_.resources.size(), true);
   return total(resource, everybody, nullptr);
 }
@@ -243,7 +253,8 @@ Line Choosing::total(ResourceIndex resource, Counted& counted, Journal* journal)
   const auto& row = facts_.resources[resource];
   counted[resource.value] = true;
   Line line = wishes_.lines[resource];
-  const auto stays = [&](InstanceIndex i) { return places_[i].is_held(); };  // it runs on, whatever it should do
+  // A disabled resource has no preferences, unless it is held and therefore keeps running.
+  const auto stays = [&](InstanceIndex i) { return places_[i].is_held(); };
   if (is_disabled(resource) && std::none_of(row.instances.begin(), row.instances.end(), stays))
     return Line(line.size());
   const auto add = [&](const Line& part, ResourceIndex of) {
@@ -255,6 +266,7 @@ Line Choosing::total(ResourceIndex resource, Counted& counted, Journal* journal)
     }
   };
   if (row.kind == ResourceKind::primitive) {
+    // A held instance cannot move, so INFINITY on its nodes draws its group and its primaries there.
     for (const auto i : row.instances)
       if (places_[i].is_held() && places_[i].wanted)
         for (const auto r : facts_.instances[i].active) line[facts_.records[r].node.value].add(Score(Score::infinity));
@@ -263,6 +275,7 @@ Line Choosing::total(ResourceIndex resource, Counted& counted, Journal* journal)
   } else if (row.kind == ResourceKind::clone) {
     if (!row.children.empty()) add(total(row.children[0], counted, nullptr), row.children[0]);
   } else {
+    // Only the containers determine where a bundle runs.
     for (const auto part : row.children)
       if (facts_.resources[part].part == Part::container) add(total(part, counted, nullptr), part);
   }

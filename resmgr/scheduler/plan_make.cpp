@@ -1,5 +1,5 @@
-// From steps and waits to the plan: loops opened, everything behind what it waits for, parameters looked up, verdicts
-// given.
+// Builds the final Plan: sorts the actions topologically, breaks dependency cycles, looks up parameters and timeouts,
+// and creates the summary entry of each instance.
 #include <algorithm>
 #include <map>
 
@@ -13,16 +13,17 @@
 namespace relevo::scheduler {
 namespace {
 
-// ---- the order
+// ---- sorting
 
-/// Sorts the actions; each comes behind what it waits for. Of a loop the weakest wait is dropped.
+/// Sorts the actions so that each follows those that it waits for (Kahn's algorithm).
+/// If no action is ready, there is a cycle, and its weakest dependency is dropped.
 class Sorting {
  public:
   Sorting(const Steps& steps, const Plan& plan, std::vector<std::string>& warnings)
       : steps_(steps), plan_(plan), warnings_(warnings) {}
-  /// New places of the actions, and what remains of the waits.
+  /// Returns the action IDs in sorted order.
   std::vector<ActionId> run();
-  std::vector<Wait> waits;
+  std::vector<Wait> waits;  ///< After run(): the dependencies that were not dropped.
 
  private:
   void take(ActionId id);
@@ -34,12 +35,14 @@ class Sorting {
   const Steps& steps_;
   const Plan& plan_;
   std::vector<std::string>& warnings_;
-  std::vector<std::uint32_t> starts_, open_;  ///< waits by their first action; how many each still has before it
-  std::vector<bool> dropped_, taken_;
-  std::vector<ActionId> sorted_;
-  int rounds_ = 0;  ///< calls of open_loops()
+  /// By action: the index of its first outgoing dependency in `waits`, and the number of its unsorted prerequisites.
+  std::vector<std::uint32_t> starts_, open_;
+  std::vector<bool> dropped_, taken_;  ///< By dependency, and by action.
+  std::vector<ActionId> sorted_;       ///< The result, which also serves as the queue of ready actions.
+  int rounds_ = 0;                     ///< The number of calls of open_loops().
 };
 
+/// Marks an action as sorted, and queues the actions that were waiting only for it.
 void Sorting::take(ActionId id) {
   taken_[id] = true;
   for (std::uint32_t w = starts_[id]; w < starts_[id + 1]; ++w)
@@ -83,14 +86,15 @@ std::vector<std::uint32_t> Sorting::components() const {
   return component;
 }
 
-/// Drops the weakest wait of every loop.
+/// Drops the weakest dependency in each strongly connected component.
 void Sorting::open_loops() {
   const std::vector<std::uint32_t> component = components();
-  // Of equal ones, what is configured last does not wait.
+  // Among equally weak dependencies, that of the action with the highest ID is dropped. IDs follow the configuration
+  // order.
   const auto is_weaker = [&](std::uint32_t a, std::uint32_t b) {
     return std::tuple(waits[a].strength, waits[b].then, a) < std::tuple(waits[b].strength, waits[a].then, b);
   };
-  std::map<std::uint32_t, std::uint32_t> weakest;  // by component
+  std::map<std::uint32_t, std::uint32_t> weakest;  // By component.
   for (std::uint32_t w = 0; w < waits.size(); ++w) {
     if (dropped_[w] || taken_[waits[w].first] || component[waits[w].first] != component[waits[w].then]) continue;
     std::uint32_t& known = weakest.try_emplace(component[waits[w].first], w).first->second;
@@ -111,10 +115,12 @@ void Sorting::open_loops() {
   }
 }
 
+/// Drops one dependency, and warns if it probably comes from an order constraint.
 void Sorting::drop(std::uint32_t weakest) {
   dropped_[weakest] = true;
   if (--open_[waits[weakest].then] == 0) sorted_.push_back(waits[weakest].then);
-  // A guest ends with its container: no order says so.
+  // No warning is given for a dependency on a fence action. Such a cycle comes from a guest that stops with its
+  // container, not from a constraint.
   if (waits[weakest].strength == Strength::soft || steps_.actions[waits[weakest].first].task == Task::fence) return;
   const std::string first = name_of(waits[weakest].first), then = name_of(waits[weakest].then);
   std::string text = first.empty() || then.empty() || first == then
@@ -134,6 +140,7 @@ std::string Sorting::name_of(ActionId id) const {
 std::vector<ActionId> Sorting::run() {
   const std::size_t count = steps_.actions.size();
   waits = steps_.waits;
+  // Of duplicate dependencies, keep the strongest.
   std::sort(waits.begin(), waits.end(), [](const Wait& a, const Wait& b) {
     return std::tuple(a.first, a.then, b.strength) < std::tuple(b.first, b.then, a.strength);
   });
@@ -159,13 +166,15 @@ std::vector<ActionId> Sorting::run() {
   return sorted_;
 }
 
-// ---- what agents get
+// ---- agent parameters
 
+/// Fills in the parameters, timeouts and routing of actions. Actions with the same parameters share one attribute set.
 class Parameters {
  public:
   Parameters(const Facts& facts, Plan& plan) : facts_(facts), plan_(plan) {}
+  /// Sets the parameters, the operation's meta attributes, the timeout and the start delay.
   void fill(Action& action);
-  /// The cluster node that reaches the action's node.
+  /// For an action on a remote, guest or bundle node, sets the hosts of the connection and the container.
   void route(Action& action, const Places& places) const;
 
  private:
@@ -180,15 +189,18 @@ class Parameters {
 
   const Facts& facts_;
   Plan& plan_;
+  /// The cache, by instance, node and operation. The node is `no_entry` if the parameters do not depend on it.
   std::map<std::tuple<std::uint32_t, std::uint32_t, std::uint32_t>, Known> known_;
   std::map<std::uint32_t, bool> varies_;
-  std::optional<std::pair<Action, Known>> last_;  ///< probes of one resource follow each other
+  std::optional<std::pair<Action, Known>> last_;  ///< The last lookup. A resource's probes are consecutive.
 };
 
 bool has_rules(const pugi::xml_node& element) {
   return !element.find_node([](const pugi::xml_node& e) { return std::string_view(e.name()) == "rule"; }).empty();
 }
 
+/// Returns true if the parameters are looked up per node: the primitive belongs to a bundle or guest node, or it or its
+/// template contains a rule.
 bool Parameters::varies(ResourceIndex resource) {
   const auto [it, is_new] = varies_.try_emplace(resource.value, false);
   if (is_new) {
@@ -198,7 +210,8 @@ bool Parameters::varies(ResourceIndex resource) {
   return it->second;
 }
 
-/// Of an operation that nobody has written. A probe has the time that is written for the monitor that runs most often.
+/// Returns the timeout of an operation that is not configured. A probe uses the timeout of the monitor with the
+/// shortest interval, if that monitor sets one.
 Milliseconds Parameters::timeout_of(ResourceIndex resource, Task task) {
   const Operation* often = nullptr;
   for (const OperationIndex o : facts_.resources[resource].operations) {
@@ -210,7 +223,8 @@ Milliseconds Parameters::timeout_of(ResourceIndex resource, Task task) {
   return default_operation(facts_, resource, operation_name(task)).timeout;
 }
 
-/// With `interval-origin` it runs at multiples of the interval from that time on.
+/// Returns the start delay. With `interval-origin`, it is the time until the next multiple of the interval after the
+/// origin.
 Milliseconds Parameters::delay_of(const Operation& operation) const {
   if (!operation.interval_origin || operation.interval.count() == 0) return operation.start_delay;
   const std::int64_t interval = operation.interval.count();
@@ -260,6 +274,7 @@ void Parameters::fill(Action& action) {
   const auto name = action.task == Task::reload ? "reload-agent" : operation_name(action.task);
   const auto operation = find_operation(facts_, resource, name, action.interval);
   const std::uint32_t node = varies(resource) ? action.node : no_entry;
+  // An operation that is not configured has no index. Its key counts down from `no_entry`, so it matches no real one.
   const std::uint32_t unwritten = no_entry - static_cast<std::uint32_t>(action.task);
   const auto [it, is_new] = known_.try_emplace({action.resource, node, operation ? operation->value : unwritten});
   if (is_new) it->second = look_up(action, operation);
@@ -272,6 +287,7 @@ void Parameters::route(Action& action, const Places& places) const {
   if (action.node == no_entry || action.resource == no_entry || action.task == Task::milestone) return;
   const Node& node = facts_.nodes[NodeIndex(action.node)];
   if (!node.connection) return;
+  // An action that vacates the node uses the current host. Any other action uses the assigned host.
   const bool leaves = action.task == Task::stop || action.task == Task::demote || action.task == Task::migrate_to;
   const auto host_of = [&](InstanceIndex i) {
     const Place& place = places.places[i];
@@ -282,8 +298,10 @@ void Parameters::route(Action& action, const Places& places) const {
   if (node.container) action.host = host_of(*node.container);
 }
 
-// ---- tables
+// ---- names and summary
 
+/// Fills Plan::nodes and Plan::resources. The latter lists all instances in the order of InstanceIndex, followed by all
+/// resources in the order of ResourceIndex.
 void add_names(const Facts& facts, Plan& plan) {
   for (const Node& node : facts.nodes) plan.nodes.push_back({std::string(node.name), std::string(node.id)});
   const auto around = [&](std::optional<ResourceIndex> parent) {
@@ -291,7 +309,7 @@ void add_names(const Facts& facts, Plan& plan) {
     for (; parent; parent = facts.resources[*parent].parent) inside.emplace_back(facts.resources[*parent].id);
     return inside;
   };
-  // Copies of an anonymous clone that share a node are told apart by the names that the node has for them.
+  // If several instances of an anonymous clone are active on one node, each keeps the name of its own history.
   std::map<std::pair<ResourceIndex, NodeIndex>, int> together;
   for (const Instance& instance : facts.instances)
     for (const RecordIndex r : instance.active) ++together[{instance.resource, facts.records[r].node}];
@@ -300,7 +318,7 @@ void add_names(const Facts& facts, Plan& plan) {
     const Record& record = facts.records[instance.active.front()];
     return together[{instance.resource, record.node}] > 1 ? record.name : instance.history_name;
   };
-  std::optional<std::pair<ResourceIndex, bool>> told;  // copies of one resource follow each other
+  std::optional<std::pair<ResourceIndex, bool>> told;  // Caches notices_for() across consecutive instances.
   plan.resources.reserve(facts.instances.size() + facts.resources.size());
   for (const Instance& instance : facts.instances) {
     const Resource& resource = facts.resources[instance.resource];
@@ -343,12 +361,15 @@ void add_names(const Facts& facts, Plan& plan) {
         {std::string(resource.id), std::string(resource.id), "", "", "", {}, around(resource.parent)});
 }
 
+/// Returns the word for the instance in the transition summary. A blocked action is reported as if it were executed,
+/// and add_placements() marks it as blocked.
 Verdict verdict_of(const Decided& d, InstanceIndex i) {
   const Course &run = d.courses[running_state(i)], &lead = d.courses[promoted_state(i)];
   const Instance& instance = d.facts.instances[i];
   const Need& need = d.needs[i];
   if (run.moves) return Verdict::migrate;
   if (run.begins && !instance.active.empty() && (run.ends || need.again)) {
+    // Repeating a pending start is not reported.
     if (!run.ends) return Verdict::leave;
     if (need.failed) return Verdict::recover;
     const bool same = std::any_of(instance.active.begin(), instance.active.end(),
@@ -365,8 +386,10 @@ Verdict verdict_of(const Decided& d, InstanceIndex i) {
   return need.reload && run.holds ? Verdict::reload : Verdict::leave;
 }
 
+/// Adds the summary entry of each instance.
 void add_placements(const Decided& d, Plan& plan) {
-  std::vector<Because> held_back(d.facts.instances.size());  // by a guard, which knows nothing of states
+  // The guard time blocks actions after the rules are settled, so its effect is visible only in the actions.
+  std::vector<Because> held_back(d.facts.instances.size());
   for (const Action& action : plan.actions)
     if (!action.runnable && action.because.why == Why::guarded && action.resource < held_back.size())
       held_back[action.resource] = action.because;
@@ -385,11 +408,11 @@ void add_placements(const Decided& d, Plan& plan) {
       for (const RecordIndex r : d.facts.instances[i].active)
         if (d.facts.records[r].node != place.wanted) placement.from = d.facts.records[r].node.value;
     const Because& held = held_back[i.value];
-    // What stops for good is not blocked by a start that it could not have anyway.
+    // An instance that only stops is not reported as blocked, even if it should also start and cannot.
     const bool only_stops = placement.verdict == Verdict::stop && run.ends;
     placement.blocked =
         held.why != Why::none || (!only_stops && (run.stuck || run.lacking || lead.stuck || lead.lacking));
-    // What starts because it is wanted, and cannot be promoted then, is blocked by what the promotion lacks.
+    // If the instance starts normally but cannot be promoted, the reason is that of the promotion.
     const bool only_starts = run.begins && run.because.why == Why::wanted && lead.lacking;
     const bool runs_on = !run.ends && !run.begins && !run.stuck && !run.lacking;
     if (placement.verdict != Verdict::leave)
@@ -398,7 +421,7 @@ void add_placements(const Decided& d, Plan& plan) {
   }
 }
 
-/// What nobody but an administrator can change.
+/// Adds warnings about conditions that need an administrator.
 void warn(const Decided& d, Plan& plan) {
   const auto say = [&plan](std::string text) { plan.warnings.push_back(std::move(text)); };
   if (d.facts.options.fencing && !d.facts.can_fence)
@@ -438,6 +461,7 @@ Plan make_plan(const Decided& d, Steps steps) {
     Action& then = plan.actions[place[wait.then]];
     then.after.push_back(place[wait.first]);
   }
+  // Prerequisites come first in the list, so one pass propagates "not runnable" to all dependent actions.
   for (Action& action : plan.actions) {
     std::sort(action.after.begin(), action.after.end());
     for (const ActionId first : action.after) action.runnable &= plan.actions[first].runnable;

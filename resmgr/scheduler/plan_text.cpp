@@ -1,4 +1,5 @@
-// The words of a plan, made when somebody asks for them. See plan.hpp.
+// Formats the parts of a plan on demand: operation names and keys, agent attributes, summary lines and reasons.
+// The formats follow the output of Pacemaker's crm_simulate.
 #include <algorithm>
 #include <iterator>
 
@@ -18,6 +19,7 @@ std::string resource_name(const Plan& plan, std::uint32_t resource) {
   return resource < plan.resources.size() ? plan.resources[resource].instance : "another resource";
 }
 
+/// Returns the fence action, such as `reboot`, `off` or `on`.
 std::string fencing_word(const Plan& plan, const Action& action) {
   if (action.meta < plan.attributes.size())
     for (const auto& [name, value] : plan.attributes[action.meta])
@@ -25,12 +27,14 @@ std::string fencing_word(const Plan& plan, const Action& action) {
   return action.task == Task::unfence ? "on" : "reboot";
 }
 
+/// Appends the attribute set with the index `set`, and adds `prefix` to each name. `no_entry` appends nothing.
 void add(const Plan& plan, std::uint32_t set, std::string_view prefix, Attributes& to) {
   if (set >= plan.attributes.size()) return;
   for (const auto& [name, value] : plan.attributes[set]) to.emplace_back(std::string(prefix).append(name), value);
 }
 
-/// What a step of something needed is called in a reason.
+/// Returns the word for a required action in a reason such as "required A start". A milestone stands for a group, clone
+/// or bundle as a whole.
 std::string_view step_word(Task task) {
   return task == Task::stop        ? "stop"
          : task == Task::promote   ? "promoted"
@@ -60,7 +64,7 @@ std::string operation_key(const Plan& plan, const Action& action) {
     default:
       break;
   }
-  // A graph names an action as often as others wait for it: no formatting here.
+  // This runs once per dependency when a graph is written, so it avoids the cost of fmt::format.
   std::string key = action.resource < plan.resources.size() ? plan.resources[action.resource].name : "plan";
   if (action.task == Task::notify && action.meta < plan.attributes.size()) {
     std::string_view type, operation;
@@ -101,7 +105,7 @@ Attributes attributes_of(const Plan& plan, const Action& action) {
   add(plan, action.meta, "CRM_meta_", all);
   add(plan, action.told, "CRM_meta_", all);
   add(plan, action.parameters, "", all);
-  // What is said first counts.
+  // If a name occurs twice, the value that was added first wins.
   std::stable_sort(all.begin(), all.end(), [](const auto& a, const auto& b) { return a.first < b.first; });
   all.erase(std::unique(all.begin(), all.end(), [](const auto& a, const auto& b) { return a.first == b.first; }),
             all.end());

@@ -1,4 +1,4 @@
-// How the tables of facts are filled, one part after the other. Internal to facts*.cpp.
+// The state and the helpers that the CIB readers share while read_facts() fills the tables. Internal to the scheduler.
 #pragma once
 
 #include <string>
@@ -12,28 +12,29 @@
 
 namespace relevo::scheduler {
 
-/// A primitive as histories name it, and which copy of it when the name says so.
+/// The primitive that a name in the history refers to, and the instance number if the name identifies one.
 struct Named {
   ResourceIndex resource;
   std::optional<std::uint32_t> copy{};
 };
 
+/// The context of one read_facts() call: the tables under construction and lookup indexes for them.
 struct Reading {
   Facts& facts;
   AttributeSets& sets;
   pugi::xml_node root, configuration, status;
-  std::unordered_map<std::string_view, ResourceIndex> resources{};  ///< configured ones by id
-  std::unordered_map<std::string_view, Named> parts{};      ///< what bundles and virtual machines imply, by name
-  std::unordered_map<std::string_view, NodeIndex> nodes{};  ///< by name and by id
-  std::vector<pugi::xml_node> states{};                     ///< node_state of each row of nodes
-  std::vector<NodeIndex> status_order{};                    ///< nodes as the status section lists them
+  std::unordered_map<std::string_view, ResourceIndex> resources{};  ///< Configured resources by ID.
+  std::unordered_map<std::string_view, Named> parts{};              ///< Bundle parts and guest connections by name.
+  std::unordered_map<std::string_view, NodeIndex> nodes{};          ///< Nodes by name and by ID.
+  std::vector<pugi::xml_node> states{};                             ///< The `node_state` elements by NodeIndex.
+  std::vector<NodeIndex> status_order{};                            ///< Nodes in the order of the status section.
   std::unordered_map<std::string_view, pugi::xml_node> templates{};
-  ResourceOptions usual{};                     ///< where nothing is written: the defaults of `model::meta_attributes()`
-  CopyOptions usual_copies{};                  ///< the same for clones
-  std::vector<Attribute> resource_defaults{};  ///< valid when no rule depends on the resource
-  bool defaults_vary = false;
+  ResourceOptions usual{};                     ///< The built-in defaults from `model::meta_attributes()`.
+  CopyOptions usual_copies{};                  ///< The built-in defaults for clones.
+  std::vector<Attribute> resource_defaults{};  ///< The cached rsc_defaults. Valid only if `defaults_vary` is false.
+  bool defaults_vary = false;                  ///< rsc_defaults has rules, so it is evaluated for each resource.
 
-  /// Text that no document holds; kept as long as the facts.
+  /// Stores a generated string, and returns a view that stays valid for the lifetime of the facts.
   std::string_view keep(std::string text) { return facts.words.emplace_back(std::move(text)); }
   template <class... Args>
   void warn(fmt::format_string<Args...> format, Args&&... args) {
@@ -41,40 +42,45 @@ struct Reading {
   }
 };
 
-/// Nobody knows any more what runs there: it has to be fenced.
+/// Marks a node as unclean. Placement decides later whether it can be fenced.
 inline void accuse(Node& node, FenceCause cause, std::optional<InstanceIndex> subject = std::nullopt) {
   node.unclean = true;
   node.fence_cause = cause;
   node.fence_subject = subject;
 }
 
+/// Reads the cluster options and the quorum state.
 void read_options(Reading& in);
-/// Resources with their options and operations, without instances.
+/// Reads the resources with their meta attributes and operations. It creates no instances.
 void read_resources(Reading& in);
-/// Nodes of all kinds, sorted, with what the membership says of them.
+/// Reads nodes of all kinds with their attributes and membership state, and sorts them by name.
 void read_nodes(Reading& in);
-/// The default of clone-max is the number of nodes.
+/// Sets the default clone-max, which is the number of nodes. Also disables globally-unique for agent classes that take
+/// no parameters.
 void complete_copies(Reading& in);
-/// Records, instances, and what they say about nodes.
+/// Reads the operation histories and fail counts, creates the instances, and applies the results to the nodes.
 void read_histories(Reading& in);
+/// Reads the constraints and the ticket states.
 void read_relations(Reading& in);
-/// Parameters of what bundles imply; needs instances.
+/// Generates the parameters of the implicit resources of bundles. The instances must exist.
 void imply_parameters(Reading& in);
-/// The address that many steps behind the first; the text itself when it is no address.
+/// Returns the IP address `steps` addresses after `first`. Returns `first` unchanged if it is not an IP address.
 [[nodiscard]] std::string address_after(std::string_view first, std::uint32_t steps);
 
-/// A boolean, score, duration or count as documents write them. Where nothing is written `into` stays as it is; so it
-/// does where that cannot be read, with a note that names `of`.
+/// Parses the attribute `name` as a boolean, score, duration or count. `into` keeps its value if the attribute is
+/// absent or invalid. An invalid value also adds a warning that names the element `of`.
 template <class Value>
 void read_value(Reading& in, const std::vector<Attribute>& from, std::string_view name, Value& into,
                 std::string_view of);
-/// Master and Slave are the old names. Nothing for other text.
+/// Parses a role, including the legacy names Master and Slave. Returns nothing for any other text.
 [[nodiscard]] std::optional<Role> parse_role(std::string_view text);
+/// Returns the task for an action name, or AgentTask::other for a custom action.
 [[nodiscard]] AgentTask task_of(std::string_view operation);
-/// What a failure of the operation calls for, given what is written (or nothing).
+/// Returns the response to a failure of the operation. `written` is the configured on-fail, if any. The default applies
+/// if that value is absent or does not apply to the operation.
 [[nodiscard]] OnFail effective_on_fail(const Facts& facts, const Resource& resource, const Operation& operation,
                                        std::optional<OnFail> written);
-/// Utilization sets of an element, sorted by name. `2G` is 2.
+/// Returns the utilization attributes of the elements, sorted by name. A unit suffix is ignored, so `2G` is read as 2.
 [[nodiscard]] std::vector<std::pair<std::string_view, int>> read_utilization(
     Reading& in, std::initializer_list<pugi::xml_node> owners, const Subject& subject);
 

@@ -1,6 +1,6 @@
-// What follows from what. A state (a copy runs, a copy is promoted) holds now and shall hold later or not; it can begin
-// and it can end. Rules tie these events together, and settle() carries "must" and "cannot" along them until nothing
-// changes. Nothing here knows a resource, a node or a constraint.
+// The dependency model of the scheduler. A state, such as "this instance runs" or "this instance is promoted", can
+// begin and end. Rules connect these events, and settle() propagates which of them must happen and which cannot.
+// The model knows nothing about resources, nodes or constraints.
 #pragma once
 
 #include <cstdint>
@@ -13,33 +13,37 @@ namespace relevo::scheduler {
 
 using StateIndex = StrongId<struct StateIndexTag, std::uint32_t>;
 
-/// A state that holds and shall hold may have to end and begin again all the same.
+/// Whether a state that holds both now and later must end and begin again, as in a restart or a move.
 enum class Renewal : std::uint8_t {
   none,
-  wished,  ///< only if it can begin again: a better place, other parameters
-  needed,  ///< in any case: it failed, or its place is lost
+  wished,  ///< Only if it can begin again. The causes are a preferred node and changed parameters.
+  needed,  ///< Even if it cannot begin again. The causes include a failure and the loss of the node.
 };
 
+/// The input for one state. A running state begins with a start and ends with a stop. A promoted state begins with a
+/// promote and ends with a demote. Fencing ends both.
 struct State {
-  bool now = false;        ///< holds
-  bool later = false;      ///< shall hold
-  bool fixed = false;      ///< cannot end
-  bool barred = false;     ///< cannot begin
-  bool again = false;      ///< begins once more without an end: nobody knows whether the last attempt has worked
-  bool live = false;       ///< can go to its new place without an end
-  bool broken = false;     ///< holds in name only: nothing that needs it may begin, or go on
-  bool disturbed = false;  ///< holds throughout, but what needs it restarts as if it had ended and begun again
+  bool now = false;        ///< The state holds now.
+  bool later = false;      ///< The state should hold after the plan.
+  bool fixed = false;      ///< The state cannot end.
+  bool barred = false;     ///< The state cannot begin.
+  bool again = false;      ///< It begins again without ending, because the result of the last attempt is unknown.
+  bool live = false;       ///< It can move without ending, by live migration.
+  bool broken = false;     ///< It holds but does not satisfy dependencies, like a resource that failed and is blocked.
+  bool disturbed = false;  ///< It holds throughout, but its dependents restart as if it had ended and begun again.
   Renewal renewal = Renewal::none;
-  Because because;                   ///< of its renewal, or of the missing wish
-  std::uint32_t subject = no_entry;  ///< who is named when others follow from it: a place in Plan::resources
-  Task task = Task::start;           ///< how its beginning is called then
-  /// A state of several: it holds while at least so many members hold. 0 = a state of its own.
+  Because because;                   ///< The reason for the renewal, or why it should not hold or cannot begin.
+  std::uint32_t subject = no_entry;  ///< The index in Plan::resources that the reasons of dependents name.
+  Task task = Task::start;           ///< The action that those reasons name.
+  /// A compound state holds while at least this many of its members hold. 0 for a simple state.
   std::uint32_t enough = 0;
   std::vector<StateIndex> members;
 };
 
+/// One of the two events of a state.
 enum class Turn : std::uint8_t { begins, ends };
 
+/// The beginning or the end of one state.
 struct Moment {
   StateIndex state;
   Turn turn = Turn::begins;
@@ -47,35 +51,42 @@ struct Moment {
 };
 
 enum class RuleKind : std::uint8_t {
-  before,  ///< if both happen, `first` comes first
-  /// `then` cannot happen unless the state of `first` holds in the end; implies `before`. With an end as `first` it is
-  /// a need without an order: what holds already ends too when that state cannot hold, and nothing waits.
+  before,  ///< If both events happen, `first` precedes `then`.
+  /// `then` cannot begin unless the state of `first` holds after the plan. The meaning depends on the events:
+  ///
+  /// - Both begin: this is a mandatory order, and implies `before`.
+  /// - `first` ends and `then` begins: this is a mandatory colocation. It implies no order. `then` also ends if `first`
+  ///   cannot hold.
+  /// - Both end: `then` cannot end while `first` cannot end. It implies no order.
   needs,
-  entails,  ///< because `first` happens, `then` must. No order is meant
+  entails,  ///< If `first` happens, the state of `then` must end. This implies no order.
 };
 
+/// A relation between two events.
 struct Rule {
   RuleKind kind = RuleKind::before;
   Moment first, then;
-  bool weak = false;  ///< dropped before others when orders make a loop
+  bool weak = false;  ///< The order is dropped before mandatory ones if orders form a cycle.
 };
 
+/// The input of settle().
 struct Rules {
   Table<StateIndex, State> states;
   std::vector<Rule> rules;
 };
 
-/// What becomes of a state.
+/// The result for one state: what happens to it in this plan.
 struct Course {
   bool ends = false, begins = false;
-  bool holds = false;      ///< in the end
-  bool moves = false;      ///< goes to its new place alive
-  bool stuck = false;      ///< should end, and cannot
-  bool lacking = false;    ///< should begin, and cannot
-  bool disturbed = false;  ///< see State::disturbed
-  Because because;         ///< of the end, or of what it lacks
+  bool holds = false;      ///< It holds after the plan.
+  bool moves = false;      ///< It moves by live migration, and neither ends nor begins.
+  bool stuck = false;      ///< It should end but cannot.
+  bool lacking = false;    ///< It should begin but cannot.
+  bool disturbed = false;  ///< See State::disturbed.
+  Because because;         ///< The reason why it ends, or why it is stuck or lacking.
 };
 
+/// Evaluates the rules until nothing changes, and returns the result for each state. Cycles are allowed.
 [[nodiscard]] Table<StateIndex, Course> settle(const Rules& rules);
 
 }  // namespace relevo::scheduler

@@ -1,4 +1,5 @@
-// From what the configuration ties together to rules between states. One function for each thing that ties.
+// Builds the states of all instances, and translates groups, bundles, remote nodes, order constraints and mandatory
+// colocations into rules between them. rules.hpp describes the model.
 #include <algorithm>
 #include <map>
 
@@ -10,12 +11,14 @@ namespace {
 
 using MaybeNode = std::optional<NodeIndex>;
 
-/// One copy of a resource, or the resource itself where there is one only: the states of its primitives.
+/// One instance of a resource as a constraint sees it, with its current and assigned node. `leaves` has the state of
+/// each primitive in it, so a group has several. A resource that is not cloned has one Copy.
 struct Copy {
   MaybeNode now, wanted;
   std::vector<StateIndex> leaves;
 };
 
+/// Builds the rules. Each `tie_*` method handles one source of dependencies.
 class Maker {
  public:
   Maker(const Facts& facts, const Places& places, const Needs& needs) : facts_(facts), places_(places), needs_(needs) {}
@@ -36,43 +39,53 @@ class Maker {
   void rule(RuleKind kind, StateIndex a, Turn at, StateIndex b, Turn bt, bool weak = false) {
     rules_.rules.push_back({kind, {a, at}, {b, bt}, weak});
   }
-  /// `then` needs `first`: it begins after it, ends before it, and ends with it.
+  /// Makes `then` depend on `first`. It can begin only after `first` has begun. It ends if `first` ends, and before it.
+  /// If `first` begins while `then` holds, `then` restarts.
   void lean(StateIndex first, StateIndex then) {
     rule(RuleKind::needs, first, Turn::begins, then, Turn::begins);
     hang(first, then);
     rule(RuleKind::entails, first, Turn::begins, then, Turn::ends);
   }
-  /// `then` ends before `first` ends, and because of it.
+  /// Makes `then` end if `first` ends, and before it.
   void hang(StateIndex first, StateIndex then) {
     rule(RuleKind::entails, first, Turn::ends, then, Turn::ends);
     rule(RuleKind::before, then, Turn::ends, first, Turn::ends);
   }
+  /// Orders the beginnings if both happen. With `reverse`, it also orders the ends in the opposite direction.
   void order(StateIndex first, StateIndex then, bool reverse, bool weak) {
     rule(RuleKind::before, first, Turn::begins, then, Turn::begins, weak);
     if (reverse) rule(RuleKind::before, then, Turn::ends, first, Turn::ends, weak);
   }
 
+  /// Returns the highest number of instances of any primitive in the resource.
   [[nodiscard]] std::uint32_t copies_of(ResourceIndex resource) const;
+  /// Returns the instances of a resource. `promotion` selects the promoted states instead of the running ones.
+  /// `as_first` is true if the resource is the one that is depended on, which matters only for bundles.
   [[nodiscard]] std::vector<Copy> copies(ResourceIndex resource, bool promotion, bool as_first) const;
   void collect(ResourceIndex resource, std::uint32_t copy, bool promotion, bool as_first, Copy& to) const;
-  /// The state "enough of these hold". One for each set of members is enough.
+  /// Returns a compound state that holds while `enough` of the members hold. Equal requests share one state.
   StateIndex many(std::vector<StateIndex> members, std::size_t enough, ResourceIndex subject);
   StateIndex whole(ResourceIndex resource, bool promotion, const std::vector<Copy>& copies);
   StateIndex never(ResourceIndex subject);
-  /// The old meta-attribute `restart-type=restart`: an optional order restarts it too.
+  /// Returns true if the resource has the legacy meta attribute `restart-type=restart`. An optional order then restarts
+  /// it too.
   [[nodiscard]] bool restarts_with_it(ResourceIndex resource) const;
 
   const Facts& facts_;
   const Places& places_;
   const Needs& needs_;
   Rules rules_;
-  std::multimap<ResourceIndex, ResourceIndex> chained_;       ///< interleaved clones, and what they follow node by node
-  std::vector<std::pair<ResourceIndex, StateIndex>> behind_;  ///< clones, and who follows all their copies
+  /// Maps an interleaved clone to the clones that it has a mandatory order after.
+  std::multimap<ResourceIndex, ResourceIndex> chained_;
+  /// Pairs of a resource and the state of an uncloned resource that has a mandatory order after it.
+  std::vector<std::pair<ResourceIndex, StateIndex>> behind_;
+  /// The cache of many() and never().
   std::map<std::pair<std::vector<std::uint32_t>, std::size_t>, StateIndex> known_;
 };
 
 // ---- states
 
+/// Translates the result of placement into the reason that the plan reports.
 Because because_of(const Facts& facts, const Place& place) {
   if (place.wanted) {
     const Why why = place.hold == Hold::no_quorum         ? Why::no_quorum
@@ -92,10 +105,12 @@ Because because_of(const Facts& facts, const Place& place) {
     if (node.standby) return {Why::node_standby, Task::start, place.now->value, no_entry};
     if (node.shutdown) return {Why::node_leaves, Task::start, place.now->value, no_entry};
   }
-  const auto whole = static_cast<std::uint32_t>(facts.instances.size());  // resources follow their copies in a plan
+  // Plan::resources lists all instances first and then all resources, so a ResourceIndex needs this offset.
+  const auto whole = static_cast<std::uint32_t>(facts.instances.size());
   return {why, Task::start, place.because_of ? whole + place.because_of->value : no_entry, no_entry};
 }
 
+/// Creates the running and the promoted state of each instance. The promoted state depends on the running state.
 void Maker::add_states() {
   rules_.states = Table<StateIndex, State>(facts_.instances.size() * 2);
   for (const InstanceIndex i : facts_.instances.indexes()) {
@@ -106,7 +121,8 @@ void Maker::add_states() {
     run.later = place.wanted.has_value();
     run.fixed = place.is_held();
     run.barred = place.is_held() || place.hold != Hold::none;
-    // What nobody may touch ends with its node all the same, and nobody starts it again
+    // A blocked instance does not satisfy its dependents. Nor does a held instance whose node is fenced, because it
+    // stops with the node and is not restarted.
     run.broken = place.outcome == Outcome::stays_blocked || (run.fixed && place.now && places_.fates[*place.now].fence);
     run.renewal = need.running;
     run.again = need.again;
@@ -145,7 +161,7 @@ StateIndex Maker::many(std::vector<StateIndex> members, std::size_t enough, Reso
   return it->second = rules_.states.add(std::move(state));
 }
 
-/// No copy of it is where one is needed.
+/// Returns a state that never holds. It stands for a required instance of `subject` that does not exist.
 StateIndex Maker::never(ResourceIndex subject) {
   const auto [it, is_new] = known_.try_emplace(std::pair(std::vector<std::uint32_t>(), std::size_t{subject.value}));
   if (!is_new) return it->second;
@@ -160,7 +176,7 @@ bool Maker::restarts_with_it(ResourceIndex resource) const {
                      [](const Attribute& a) { return a.name == "restart-type" && a.value == "restart"; });
 }
 
-// ---- copies
+// ---- instances
 
 std::uint32_t Maker::copies_of(ResourceIndex resource) const {
   const Resource& row = facts_.resources[resource];
@@ -170,8 +186,10 @@ std::uint32_t Maker::copies_of(ResourceIndex resource) const {
   return most;
 }
 
-/// The states of one copy. A bundle's replica is there when its content is, and is held back by holding back its
-/// container.
+/// Adds the states of one instance to `to`.
+///
+/// A bundle replica is located where its container is. Its dependents wait for the bundled primitive if there is one.
+/// If the bundle is itself the dependent, the container waits. Only the bundled primitive has a promoted state.
 void Maker::collect(ResourceIndex resource, std::uint32_t copy, bool promotion, bool as_first, Copy& to) const {
   const Resource& row = facts_.resources[resource];
   if (row.kind == ResourceKind::primitive) {
@@ -187,7 +205,7 @@ void Maker::collect(ResourceIndex resource, std::uint32_t copy, bool promotion, 
     for (const ResourceIndex child : row.children) collect(child, copy, promotion, as_first, to);
     return;
   }
-  std::optional<ResourceIndex> parts[5];  // in the order of Part
+  std::optional<ResourceIndex> parts[5];  // Indexed by Part.
   for (const ResourceIndex child : row.children) parts[static_cast<std::size_t>(facts_.resources[child].part)] = child;
   const auto& [none, content, address, container, connection] = parts;
   if (container) {
@@ -207,7 +225,8 @@ std::vector<Copy> Maker::copies(ResourceIndex resource, bool promotion, bool as_
   return all;
 }
 
-/// A group is there when all its members are; a clone when one copy is, or as many as clone-min says.
+/// Returns the state of a resource as a whole. A group needs all its members. A clone needs one instance, or clone-min
+/// instances if that is set. The promoted role needs one instance.
 StateIndex Maker::whole(ResourceIndex resource, bool promotion, const std::vector<Copy>& all) {
   std::vector<StateIndex> each;
   each.reserve(all.size());
@@ -217,8 +236,10 @@ StateIndex Maker::whole(ResourceIndex resource, bool promotion, const std::vecto
   return many(std::move(each), least, resource);
 }
 
-// ---- what ties
+// ---- dependencies
 
+/// Makes each group member depend on the previous one, separately for each instance of a cloned group.
+/// In a promotable group, the promoted roles depend on each other in the same way.
 void Maker::tie_groups() {
   for (const ResourceIndex r : facts_.resources.indexes()) {
     const Resource& group = facts_.resources[r];
@@ -238,13 +259,14 @@ void Maker::tie_groups() {
   }
 }
 
-/// The parts of a bundle's replicas.
+/// Makes the container of each replica depend on its IP address, and stops the bundled primitive before the container.
+/// tie_nodes() orders the connection and the start of the bundled primitive.
 void Maker::tie_replicas() {
   for (const ResourceIndex r : facts_.resources.indexes()) {
     const Resource& row = facts_.resources[r];
     if (row.kind != ResourceKind::bundle) continue;
     for (std::uint32_t k = 0; k < copies_of(r); ++k) {
-      std::optional<InstanceIndex> parts[5];  // in the order of Part
+      std::optional<InstanceIndex> parts[5];  // Indexed by Part.
       for (const ResourceIndex child : row.children)
         if (const Resource& c = facts_.resources[child]; k < c.instances.count)
           parts[static_cast<std::size_t>(c.part)] = c.instances[k];
@@ -255,7 +277,9 @@ void Maker::tie_replicas() {
   }
 }
 
-/// What runs on a remote or guest node needs its connection; a guest's connection needs the machine around it.
+/// Makes resources on a remote, guest or bundle node depend on its connection, and the connection on its container.
+///
+/// A restart of the connection alone does not restart the resources. A stop of the container stops them.
 void Maker::tie_nodes() {
   for (const NodeIndex n : facts_.nodes.indexes()) {
     const Node& node = facts_.nodes[n];
@@ -272,8 +296,10 @@ void Maker::tie_nodes() {
         lean(running_state(facts_.resources[*around].instances[0]), running_state(i));
     for (const RecordIndex r : facts_.instances[i].active) {
       const Node& node = facts_.nodes[facts_.records[r].node];
-      if (node.container && node.connection && needs_[*node.connection].lost) continue;  // has ended with it
-      // What ends with its container, or by a fence, does not hold back a connection that is lost for good.
+      // If the guest is fenced by stopping its container, the resource stops with it and needs no order.
+      if (node.container && node.connection && needs_[*node.connection].lost) continue;
+      // The resource stops before the connection does. If the node is unreachable, the connection waits for that only
+      // if it is a remote connection that will be started again.
       const bool ends_there = node.online && !places_.fates[facts_.records[r].node].fence;
       if (node.connection && (ends_there || (!node.container && places_.places[*node.connection].wanted)))
         rule(RuleKind::before, running_state(i), Turn::ends, running_state(*node.connection), Turn::ends);
@@ -282,7 +308,8 @@ void Maker::tie_nodes() {
   }
 }
 
-/// A mandatory follower does not run without its leader.
+/// Prevents a mandatory dependent from running while its primary cannot run. Placement has handled the nodes, but the
+/// primary's start can still be blocked. A colocation implies no order.
 void Maker::tie_colocations() {
   for (const Colocation& c : facts_.colocations) {
     if (!c.score.is_plus_infinity()) continue;
@@ -304,7 +331,8 @@ void Maker::tie_orders() {
       if (s > 0) tie_sets(order, order.sets[s - 1], set);
     }
   }
-  // Who follows a clone as a whole follows what that one follows as a whole, too.
+  // Interleaving orders instances only node by node. A resource that starts after an interleaved clone as a whole
+  // therefore also gets an optional order after each clone that precedes it, directly or through a chain.
   if (!chained_.empty())
     for (const auto& [clone, leaf] : behind_) {
       std::vector<ResourceIndex> chain{clone};
@@ -319,6 +347,7 @@ void Maker::tie_orders() {
     }
 }
 
+/// Adds the rules between two consecutive sets of an order constraint.
 void Maker::tie_sets(const Order& order, const OrderSet& first, const OrderSet& then) {
   if (first.members.empty() || then.members.empty()) return;
   const bool leads = first.task == AgentTask::promote;
@@ -332,15 +361,18 @@ void Maker::tie_sets(const Order& order, const OrderSet& first, const OrderSet& 
   for (const ResourceIndex b : then.members)
     for (const Copy& copy : copies(b, then.task == AgentTask::promote, false))
       for (const StateIndex leaf : copy.leaves) {
-        // All of one set comes before all of the next, also where those between them do nothing.
+        // The whole first set precedes the whole next set. The chain through sequential members is not enough, because
+        // it breaks at a member that has no action.
         if (several) this->order(any, leaf, reverse, order.kind != OrderKind::mandatory);
         if (first.require_all || order.kind != OrderKind::mandatory) continue;
         if (then.sequential && b != then.members.front()) continue;
-        // One of them is enough. What starts is waited for; who restarts disturbs nobody.
+        // With require-all=false, one active member is enough. The next set waits for all members that are starting,
+        // and stops only if no member keeps running.
         rule(RuleKind::needs, any, Turn::begins, leaf, Turn::begins);
         if (order.symmetrical) hang(any, leaf);
       }
   if (!first.require_all) return;
+  // A sequential set is linked through its last or first member. Any other set is linked through all its members.
   std::vector<ResourceIndex> last = first.members, next = then.members;
   if (first.sequential) last = {first.members.back()};
   if (then.sequential) next = {then.members.front()};
@@ -348,7 +380,15 @@ void Maker::tie_sets(const Order& order, const OrderSet& first, const OrderSet& 
     for (const ResourceIndex b : next) tie(order, a, first.task, b, then.task);
 }
 
-/// "Task of `first`, then task of `then`" for two resources of any kind.
+/// Adds the rules for "action `does` of `first`, then action `follows` of `then`". The resources can be of any kind.
+///
+/// tie_other() handles orders with a stop or demote. For starts and promotions, there are four cases:
+///
+/// - Serialize: the actions are only ordered.
+/// - Interleaved clones: each instance depends on the instance of `first` on its own node. The `interleave` setting of
+///   `then` decides.
+/// - Optional: the actions are ordered if both happen.
+/// - Mandatory: `then` needs `first` as a whole. If the order is symmetrical, `then` also stops and restarts with it.
 void Maker::tie(const Order& constraint, ResourceIndex first, AgentTask does, ResourceIndex then, AgentTask follows) {
   const bool leads = does == AgentTask::promote || does == AgentTask::demote;
   const bool led = follows == AgentTask::promote || follows == AgentTask::demote;
@@ -361,7 +401,7 @@ void Maker::tie(const Order& constraint, ResourceIndex first, AgentTask does, Re
   const bool mandatory = constraint.kind == OrderKind::mandatory, serial = constraint.kind == OrderKind::serialize;
   const bool reverse = constraint.symmetrical;
   const auto copied = [&](ResourceIndex r) { return copied_by(facts_, r).has_value(); };
-  const bool enough = facts_.resources[first].copies.min > 0;  // clone-min: which copies they are does not matter
+  const bool enough = facts_.resources[first].copies.min > 0;  // With clone-min, only the number of instances matters.
   const bool by_node =
       copied(first) && copied(then) && !enough && facts_.resources[*copied_by(facts_, then)].copies.interleave;
   const bool shared = facts_.resources[first].copies.node_max > 1;
@@ -370,7 +410,7 @@ void Maker::tie(const Order& constraint, ResourceIndex first, AgentTask does, Re
   const bool is_new_bundle = facts_.resources[first].kind == ResourceKind::bundle && !rules_.states[all].now;
   if (by_node && mandatory) chained_.emplace(then, first);
   for (const Copy& copy : to) {
-    std::optional<StateIndex> here, there;  // the copy beside it now, and where it shall be
+    std::optional<StateIndex> here, there;  // The instance of `first` on the current and on the assigned node.
     if (copied(first))
       for (const Copy& other : from) {
         const auto state = [&] { return many(other.leaves, other.leaves.size(), first); };
@@ -378,9 +418,11 @@ void Maker::tie(const Order& constraint, ResourceIndex first, AgentTask does, Re
         if (copy.wanted && other.wanted == copy.wanted) there = state();
       }
     const bool stays = copy.now && (copy.now == copy.wanted || (by_node && !here && !there));
-    if (stays && !here) here = there || !by_node ? there : never(first);  // it cannot stay without one
+    if (stays && !here) here = there || !by_node ? there : never(first);  // An interleaved instance needs a peer.
+    // An interleaved bundle replica without a peer on its assigned node depends on `first` as a whole instead.
     const bool beside = by_node && (there || !copy.wanted || facts_.resources[then].kind != ResourceKind::bundle);
-    // What stays where a copy ends goes down around it. What goes elsewhere only leaves first.
+    // The dependent stops before the instance on its current node does. If it stays on that node, it also restarts
+    // whenever that instance stops or starts.
     const auto follow = [&](StateIndex leaf) {
       rule(RuleKind::before, leaf, Turn::ends, *here, Turn::ends);
       if (!stays) return;
@@ -394,7 +436,7 @@ void Maker::tie(const Order& constraint, ResourceIndex first, AgentTask does, Re
       } else if (beside) {
         if (mandatory && copy.wanted)
           rule(RuleKind::needs, there ? *there : never(first), Turn::begins, leaf, Turn::begins);
-        // Where several copies share a node, none of them is the one that belongs to it.
+        // If several instances can share a node, none of them is the peer, so the dependent waits for all of them.
         if (!mandatory && there) order(shared ? all : *there, leaf, false, true);
         if (!here || !reverse) continue;
         if (mandatory)
@@ -409,7 +451,9 @@ void Maker::tie(const Order& constraint, ResourceIndex first, AgentTask does, Re
         if (!copied(then)) behind_.emplace_back(first, leaf);
         if (!reverse) continue;
         hang(all, leaf);
-        // A single resource follows the copy on its own node; copies that meet anywhere follow every copy.
+        // With clone-min, a starting instance restarts nothing. Otherwise an uncloned dependent of a clone restarts
+        // only with the instance on its own node. A dependent that is a non-interleaved clone restarts with any
+        // instance.
         if (enough) continue;
         if (!copied(first) || copied(then) || is_new_bundle)
           rule(RuleKind::entails, all, Turn::begins, leaf, Turn::ends);
@@ -420,8 +464,9 @@ void Maker::tie(const Order& constraint, ResourceIndex first, AgentTask does, Re
   }
 }
 
-/// Orders that begin or end with a stop or a demotion: "if both are in the plan", and the reverse with the opposite
-/// steps.
+/// Adds the rules for an order in which at least one action is a stop or demote. The actions are ordered if both are in
+/// the plan. A symmetrical order also orders the opposite actions in reverse. Such orders can contradict each other, so
+/// they are weak.
 void Maker::tie_other(const Order& constraint, const std::vector<Copy>& first, Turn turn, const std::vector<Copy>& then,
                       Turn reply, bool clings) {
   const auto opposite = [](Turn t) { return t == Turn::begins ? Turn::ends : Turn::begins; };
@@ -433,7 +478,7 @@ void Maker::tie_other(const Order& constraint, const std::vector<Copy>& first, T
           rule(RuleKind::before, x, turn, y, reply, true);
           if (clings && constraint.kind == OrderKind::optional && reply == Turn::ends)
             rule(RuleKind::entails, x, turn, y, reply);
-          // "Stop A, then stop B": while A cannot be stopped, B is not.
+          // With a mandatory "stop A, then stop B", B cannot stop while A cannot.
           if (constraint.kind == OrderKind::mandatory && turn == Turn::ends && reply == Turn::ends)
             rule(RuleKind::needs, x, turn, y, reply);
           if (constraint.symmetrical) rule(RuleKind::before, y, opposite(reply), x, opposite(turn), true);

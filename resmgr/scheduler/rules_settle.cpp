@@ -1,4 +1,5 @@
-// The worklist. Every flag that it sets stays set, so it ends; what a flag says about others is told once.
+// Evaluates the rules with a worklist. Marks are only set and never cleared, so the evaluation terminates, and each
+// mark is propagated only once.
 #include <algorithm>
 #include <deque>
 
@@ -7,20 +8,21 @@
 namespace relevo::scheduler {
 namespace {
 
+/// One evaluation of the rules. run() lists the phases.
 class Settling {
  public:
   explicit Settling(const Rules& rules);
   Table<StateIndex, Course> run();
 
  private:
-  /// What others have made of a state so far.
+  /// The effects that the rules have had on one state so far.
   struct Mark {
-    bool fixed = false, barred = false;
-    bool lacks = false;    ///< something that it needs does not hold in the end
-    bool pulled = false;   ///< has to end with another one
-    bool renewed = false;  ///< has to end, since what it needs begins
+    bool fixed = false, barred = false;  ///< As in State. `fixed` also spreads along the rules.
+    bool lacks = false;                  ///< A state that it needs does not hold after the plan.
+    bool pulled = false;                 ///< It must end because another state ends or does not hold.
+    bool renewed = false;                ///< It must restart because a state that it needs begins.
     bool queued = false;
-    Because because;
+    Because because;  ///< The reason for the first mark.
   };
 
   void carry_fixed();
@@ -30,7 +32,8 @@ class Settling {
   [[nodiscard]] Course course_of(StateIndex index) const;
   [[nodiscard]] Course course_of_many(const State& state) const;
   void tell(StateIndex index);
-  /// It comes up; a start that is only done once more disturbs nobody.
+  /// Returns true if the state really begins. Repeating a pending operation does not count, so it restarts no
+  /// dependent.
   [[nodiscard]] bool comes_up(StateIndex index) const {
     return courses_[index].begins && (courses_[index].ends || !rules_.states[index].again);
   }
@@ -39,7 +42,7 @@ class Settling {
     return {why, rules_.states[index].task, rules_.states[index].subject, no_entry};
   }
 
-  /// Lists by state, in one array.
+  /// One list per state, stored in a single array. The list of state i is items[starts[i]] to items[starts[i + 1] - 1].
   struct Lists {
     std::vector<std::uint32_t> starts, items;
     template <class Visit>
@@ -51,19 +54,20 @@ class Settling {
   Lists list(const Items& items, Key key, Value value) const;
 
   const Rules& rules_;
-  Lists outgoing_;  ///< rules by their first state
-  Lists wholes_;    ///< states of several by their members
+  Lists outgoing_;  ///< By state: the rules in which it is `first`.
+  Lists wholes_;    ///< By state: the compound states that it is a member of.
   Table<StateIndex, Mark> marks_;
   Table<StateIndex, Course> courses_;
-  std::vector<bool> dropped_;  ///< wished renewals that could not begin again
+  std::vector<bool> dropped_;  ///< Optional renewals that are dropped because the state could not begin again.
   std::deque<StateIndex> queue_;
-  bool looking_ahead_ = true;  ///< first pass: only what cannot hold in the end
+  bool looking_ahead_ = true;  ///< True in the first pass, which finds only the states that cannot hold.
 };
 
 struct Membership {
   StateIndex member, whole;
 };
 
+/// Groups the values of the items by state, with a counting sort.
 template <class Items, class Key, class Value>
 Settling::Lists Settling::list(const Items& items, Key key, Value value) const {
   Lists lists;
@@ -93,10 +97,12 @@ void Settling::push(StateIndex state) {
   queue_.push_back(state);
 }
 
-/// What cannot end holds everything that it would have to end with.
+/// Propagates "cannot end" from dependents to the states that they depend on.
+/// For example, a resource cannot stop while an unmanaged resource that is ordered after it is active.
 void Settling::carry_fixed() {
+  // By state: the rules that would force it to end, and the states that may not end before it does.
   std::vector<std::vector<const Rule*>> pulls(rules_.states.size());
-  std::vector<std::vector<StateIndex>> holds(rules_.states.size());  // may not end while the other cannot
+  std::vector<std::vector<StateIndex>> holds(rules_.states.size());
   for (const Rule& rule : rules_.rules) {
     if (rule.kind == RuleKind::entails && rule.then.turn == Turn::ends) pulls[rule.then.state.value].push_back(&rule);
     if (rule.kind == RuleKind::needs && rule.then.turn == Turn::ends)
@@ -123,7 +129,7 @@ void Settling::carry_fixed() {
       const State& first = rules_.states[rule->first.state];
       if (rule->first.turn == Turn::ends && (first.now || !first.members.empty())) fix(rule->first.state, because);
     }
-    // A state of several that may not end: none of them may, unless enough others remain.
+    // If a compound state cannot end and has no spare members, none of its members can end.
     const State& state = rules_.states[index];
     std::size_t holding = 0;
     for (const StateIndex member : state.members) holding += rules_.states[member].now ? 1U : 0U;
@@ -133,6 +139,7 @@ void Settling::carry_fixed() {
   }
 }
 
+/// Computes the result for a simple state from its input and its current marks.
 Course Settling::course_of(StateIndex index) const {
   const State& state = rules_.states[index];
   const Mark& mark = marks_[index];
@@ -140,6 +147,8 @@ Course Settling::course_of(StateIndex index) const {
   const bool can_begin = state.later && !mark.barred && !mark.lacks;
   const Renewal renewal =
       dropped_[index.value] || (looking_ahead_ && state.renewal == Renewal::wished) ? Renewal::none : state.renewal;
+  // `leaves`: the state must end regardless of any renewal. `alive`: a live migration can replace the end and the
+  // beginning. A state that is pulled by another one therefore stops and starts instead of migrating.
   const bool leaves = state.now && (!state.later || mark.pulled);
   const bool alive = state.live && state.now && can_begin && !leaves;
   const bool should_end = leaves || (state.now && !alive && (renewal != Renewal::none || mark.renewed));
@@ -151,12 +160,15 @@ Course Settling::course_of(StateIndex index) const {
   course.lacking = wants_to_begin && !course.begins;
   course.holds = (state.now && !course.ends) || course.begins;
   course.disturbed = state.disturbed && !mark.fixed;
+  // Report the state's own reason if it would end anyway. If it is blocked, report the reason from the rules.
   const bool own = !state.later || renewal != Renewal::none;
   course.because =
       mark.because.why == Why::none || (own && !course.stuck && !course.lacking) ? state.because : mark.because;
   return course;
 }
 
+/// Computes the result for a compound state. It begins if any member begins. It ends if a member ends and too few
+/// members hold without interruption.
 Course Settling::course_of_many(const State& state) const {
   Course course;
   std::uint32_t stay = 0, hold = 0, undisturbed = 0;
@@ -175,6 +187,7 @@ Course Settling::course_of_many(const State& state) const {
   return course;
 }
 
+/// Sets one flag of a state and queues the state, unless the flag is already set.
 void Settling::mark(StateIndex index, bool Mark::* flag, Because because) {
   Mark& mark = marks_[index];
   if (std::exchange(mark.*flag, true)) return;
@@ -182,15 +195,16 @@ void Settling::mark(StateIndex index, bool Mark::* flag, Because because) {
   push(index);
 }
 
-/// Tells those whose rules begin here.
+/// Propagates the result of a state along the rules in which it is `first`.
 void Settling::tell(StateIndex index) {
   const Course& course = courses_[index];
   outgoing_.each(index, [&](std::uint32_t at) {
     const Rule& rule = rules_.rules[at];
     const StateIndex then = rule.then.state;
+    // `together` identifies a mandatory colocation. A broken primary still satisfies one.
     const bool together = rule.kind == RuleKind::needs && rule.first.turn == Turn::ends;
     const bool is_missing = !course.holds || (rules_.states[index].broken && !together && !marks_[then].fixed);
-    // What should have gone down, and cannot, is nothing to build on
+    // A state that has lost its own prerequisite but cannot end keeps its active dependents. No new dependent begins.
     const bool is_stale = course.stuck && marks_[index].lacks;
     if (rule.kind == RuleKind::needs && rule.then.turn == Turn::begins && (is_missing || is_stale)) {
       mark(then, &Mark::lacks, because_of(index, together ? Why::together_with : Why::needs_missing));
@@ -210,6 +224,7 @@ void Settling::tell(StateIndex index) {
   });
 }
 
+/// Recomputes the result for a state, and propagates it if it has changed.
 void Settling::consider(StateIndex index) {
   const State& state = rules_.states[index];
   const Course course = state.enough > 0 ? course_of_many(state) : course_of(index);
@@ -222,6 +237,7 @@ void Settling::consider(StateIndex index) {
   wholes_.each(index, [&](std::uint32_t whole) { push(StateIndex(whole)); });
 }
 
+/// Processes all states until no result changes.
 void Settling::finish() {
   for (const StateIndex i : rules_.states.indexes()) push(i);
   while (!queue_.empty()) {
@@ -233,18 +249,23 @@ void Settling::finish() {
 }
 
 Table<StateIndex, Course> Settling::run() {
+  // Phase 1: find the states that cannot end.
   carry_fixed();
-  // Until the opposite is known, everything that is wanted holds in the end.
+  // Phase 2: find the states that cannot hold. Each is assumed to hold until a rule shows otherwise, so that a cycle of
+  // dependencies does not block itself.
   for (Course& course : courses_) course.holds = true;
   finish();
+  // Phase 3: drop each optional restart or move whose resource could not start again.
   for (const StateIndex i : rules_.states.indexes()) {
     const State& state = rules_.states[i];
     dropped_[i.value] = state.renewal == Renewal::wished && (marks_[i].barred || marks_[i].lacks);
   }
+  // Phase 4: propagate the stops and restarts.
   looking_ahead_ = false;
   for (const StateIndex i : rules_.states.indexes()) tell(i);
   finish();
-  // A state of several that may not end can still lose all its members, one by one. The caller decides which stay.
+  // A compound state that cannot end can still lose too many members, because each looked spare. It is reported as
+  // stuck, and limits.cpp decides which members stay.
   for (const StateIndex i : rules_.states.indexes())
     if (rules_.states[i].enough > 0) courses_[i].stuck = marks_[i].fixed && courses_[i].ends;
   return std::move(courses_);

@@ -1,4 +1,4 @@
-// Nodes that are fenced, and nodes that a fence device lets in.
+// Creates the fence and unfence actions for cluster nodes and remote nodes, and applies priority-fencing-delay.
 #include <algorithm>
 #include <array>
 #include <set>
@@ -11,6 +11,7 @@
 namespace relevo::scheduler {
 namespace {
 
+/// Translates a FenceCause into the reason that the plan reports. The array is indexed by FenceCause.
 Because why_fenced(const Fate& fate) {
   constexpr std::array in_order_of_causes{
       Why::peer_gone,    Why::peer_gone,       Why::process_gone, Why::join_refused,       Why::never_seen,
@@ -21,7 +22,7 @@ Because why_fenced(const Fate& fate) {
           fate.subject ? fate.subject->value : no_entry, no_entry};
 }
 
-/// A fence device reaches it; guests are fenced by restarting what is around them.
+/// Returns true if a fence device fences this node. Guest and bundle nodes are fenced by stopping their container.
 bool is_fenced_by_device(const Node& node) { return node.kind == NodeKind::member || node.kind == NodeKind::remote; }
 
 /// Returns true if the node's history shows the device with other parameters than the configuration has now.
@@ -36,6 +37,7 @@ bool has_old_parameters(const Decided& d, InstanceIndex device, const Record& re
   const Event* last = nullptr;
   for (const EventIndex e : record.events)
     if (d.facts.events[e].interval.count() == 0) last = &d.facts.events[e];
+  // Only a completed operation (op-status 0) counts.
   if (last == nullptr || last->status != 0 || last->text("op-digest").empty()) return false;
   if (last->task != AgentTask::monitor && last->task != AgentTask::stop) return false;
   const auto operation = find_operation(d.facts, record.resource, last->operation, Milliseconds{0});
@@ -46,7 +48,7 @@ bool has_old_parameters(const Decided& d, InstanceIndex device, const Record& re
 std::optional<Because> why_unfenced_again(const Decided& d, const std::vector<ResourceIndex>& devices,
                                           const Discoveries& discoveries, NodeIndex n, Steps& steps) {
   std::optional<Because> because;
-  if (d.facts.nodes[n].kind != NodeKind::member) return because;  // remote nodes keep no history of fence devices
+  if (d.facts.nodes[n].kind != NodeKind::member) return because;  // Remote nodes have no history of fence devices.
   for (const ResourceIndex device : devices) {
     const InstanceIndex first = d.facts.resources[device].instances[0];
     const Record* record = record_at(d.facts, first, n);
@@ -131,7 +133,7 @@ std::vector<std::string> delays_of(const Facts& facts) {
 
 void add_fences(const Decided& d, Steps& steps) {
   std::vector<ActionId> all;
-  ActionId last = no_entry;  // the coordinator's
+  ActionId last = no_entry;  // The fence action for the DC.
   const std::string_view word = d.facts.options.text("stonith-action");
   const Attributes how{{"stonith_action", word == "poweroff" ? "off" : std::string(word)}};
   const std::vector<std::string> delays = delays_of(d.facts);
@@ -147,6 +149,7 @@ void add_fences(const Decided& d, Steps& steps) {
     else
       all.push_back(fence);
   }
+  // Without concurrent-fencing, nodes are fenced one at a time. The DC is always last, because it executes the plan.
   if (!d.facts.options.concurrent_fencing)
     for (std::size_t i = 1; i < all.size(); ++i) steps.wait(all[i - 1], all[i]);
   if (last != no_entry)

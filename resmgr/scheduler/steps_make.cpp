@@ -1,4 +1,5 @@
-// The steps of each instance, of each node, and of the record.
+// Implements make_steps(). Creates the resource operations, probes, history cleanups and node shutdowns, and blocks
+// starts during the guard time.
 #include <algorithm>
 #include <set>
 
@@ -13,13 +14,15 @@ namespace relevo::scheduler {
 
 namespace {
 
+/// Creates the operations of one instance and orders them among themselves.
 class PathMaker {
  public:
   PathMaker(const Decided& d, Steps& steps) : d_(d), steps_(steps) {}
   void make(InstanceIndex i);
 
  private:
-  /// What ends it there: a stop, the fence of the node, or of the host of the guest node.
+  /// Returns the action that stops or demotes the instance on a node. On a node that is fenced, that is the fence
+  /// action. Returns `no_entry` for an offline guest or bundle node, where no operation can run.
   ActionId end(Task task, InstanceIndex i, NodeIndex n, const Because& because);
   void migrate(InstanceIndex i, Path& path);
   void stop_arriving(InstanceIndex i, const Record& record, ActionId source_stop, Path& path);
@@ -35,6 +38,8 @@ ActionId PathMaker::end(Task task, InstanceIndex i, NodeIndex n, const Because& 
   return steps_.add(action(task, i, n, because));
 }
 
+/// Adds a live migration: migrate_to on the source, migrate_from on the target, then a stop on the source.
+/// If the history shows that migrate_to has succeeded, it is not repeated.
 void PathMaker::migrate(InstanceIndex i, Path& path) {
   const Instance& instance = d_.facts.instances[i];
   const NodeIndex target = *d_.places.places[i].wanted;
@@ -93,6 +98,7 @@ void PathMaker::take_down(InstanceIndex i, Path& path) {
     if (steps_.actions[stop].task != Task::fence)
       for (const ActionId demote : path.demotes) steps_.wait(demote, stop);
     path.stops.push_back(stop);
+    // After a change to an unfencing device, the resource stops before the node is unfenced again.
     if (need.because.why == Why::device_changed) steps_.wait(stop, steps_.unfences[record.node]);
     stop_arriving(i, record, stop, path);
   }
@@ -108,7 +114,8 @@ void PathMaker::make(InstanceIndex i) {
   take_down(i, path);
   if (run.begins) {
     path.start = steps_.add(action(Task::start, i, *place.wanted, run.because));
-    // Another host can connect to a remote node, and to a fence device, while the lost one is still to be fenced.
+    // A start waits for all stops of the instance. Three kinds of resources need not wait for the fencing of their old
+    // node: fence devices, anonymous clones that do not require fencing, and connections to remote nodes.
     const Resource& resource = d_.facts.resources[instance.resource];
     const bool is_copy = copied_by(d_.facts, instance.resource) && !resource.copies.unique &&
                          resource.options.requires_ < Requires::fencing;
@@ -116,6 +123,7 @@ void PathMaker::make(InstanceIndex i) {
         resource.is_fence_device() || is_copy || (instance.makes && !d_.facts.nodes[*instance.makes].container);
     for (const ActionId stop : path.stops)
       if (!may_run_twice || steps_.actions[stop].task != Task::fence) steps_.wait(stop, path.start);
+    // A connection starts only after the node that it connects to has been fenced.
     if (instance.makes) steps_.wait(steps_.fences[*instance.makes], path.start);
     steps_.wait(steps_.unfences[*place.wanted], path.start);
   } else if (need.reload && run.holds && !run.ends) {
@@ -138,7 +146,8 @@ void add_paths(const Decided& d, Steps& steps) {
     if (!made[i.value]) maker.make(i);
     made[i.value] = true;
   };
-  // What is around a guest node first: when the guest is lost, its end stands for every end inside.
+  // Containers and connections come first. If a guest is lost, it gets a fence action between the stop and the start of
+  // its container. That action replaces all stops and demotes inside the guest, so it must exist before they are made.
   for (const NodeIndex n : d.facts.nodes.indexes()) {
     const Node& node = d.facts.nodes[n];
     if (!node.container || !node.connection) continue;
@@ -159,18 +168,19 @@ void add_paths(const Decided& d, Steps& steps) {
 
 namespace {
 
+/// Returns true if probes can run on the node in this plan.
 bool can_be_asked(const Decided& d, NodeIndex n) {
   const Node& node = d.facts.nodes[n];
   if (node.pending || d.places.fates[n].fence) return false;
   if (node.kind == NodeKind::member) return node.online && !node.unclean;
-  // A remote node is asked as soon as it is connected; a guest that this plan creates can have nothing.
+  // A remote node is probed as soon as it is connected. A guest that this plan creates cannot have active resources.
   if (!node.probes || !is_reachable(d, n)) return false;
-  if (d.places.places[*node.connection].outcome == Outcome::no_quorum) return false;  // nothing is done there any more
+  if (d.places.places[*node.connection].outcome == Outcome::no_quorum) return false;  // It is being disconnected.
   const Course& connection = d.courses[running_state(*node.connection)];
   if (!node.container) return true;
   if (node.kind == NodeKind::guest && d.needs[*node.connection].lost) return false;
-  // After a restart of the container in its place only what was never connected is asked; the inside of a bundle always
-  // is.
+  // The container must be active before and after the plan. If it restarts or moves, a guest node is probed only if it
+  // stays on its host and was not connected before. A bundle node is probed in either case.
   const Course& around = d.courses[running_state(*node.container)];
   if (!around.holds || connection.moves || d.facts.instances[*node.container].active.empty()) return false;
   const Place& place = d.places.places[*node.container];
@@ -178,7 +188,8 @@ bool can_be_asked(const Decided& d, NodeIndex n) {
   return node.kind == NodeKind::inside || is_new || !(around.begins || around.moves);
 }
 
-/// What a bundle or a virtual machine implies can be somewhere only while its container runs.
+/// Returns false if the instance needs no probe because of its container. A configured resource with the meta attribute
+/// `container` is never probed. The connection of a replica is probed only if the container is active after the plan.
 bool can_be_found(const Decided& d, const Resource& resource, InstanceIndex i) {
   if (resource.part == Part::none && !resource.options.container.empty()) return false;
   if (resource.part != Part::connection) return true;
@@ -193,17 +204,19 @@ bool has_expired_failure(const Facts& facts, const Record* record) {
                                           [&](EventIndex e) { return facts.events[e].expired; });
 }
 
+/// Returns true if the instance could be active on this kind of node, so that a probe makes sense.
 bool belongs_there(const Decided& d, const Resource& resource, InstanceIndex i, const Node& node) {
   if (node.kind == NodeKind::member) return resource.part != Part::content;
   if (resource.is_fence_device() || resource.is_connection()) return false;
   if (!resource.options.remote_node.empty() && node.kind != NodeKind::remote) return false;
-  // Containers with a connection run on guests only by exception, and are not looked for there.
+  // The container and the address of a bundle with a primitive run on guest nodes only in rare cases, and are not
+  // probed there.
   if (resource.part != Part::none && resource.part != Part::content)
     return node.kind == NodeKind::remote ||
            (node.kind == NodeKind::guest &&
             d.facts.resources[d.facts.resources[*resource.parent].children[0]].part != Part::content);
   if (node.kind != NodeKind::inside) return resource.part == Part::none;
-  // Only its own replica's node.
+  // A bundled primitive is probed only on the node of its own replica.
   return resource.part == Part::content && node.container &&
          d.facts.instances[*node.container].copy == d.facts.instances[i].copy &&
          top_of(d.facts, d.facts.instances[*node.container].resource) == top_of(d.facts, d.facts.instances[i].resource);
@@ -219,6 +232,7 @@ void add_probes(const Decided& d, Steps& steps) {
   for (const ResourceIndex r : d.facts.resources.indexes()) {
     const Resource& resource = d.facts.resources[r];
     if (resource.kind != ResourceKind::primitive || resource.orphan || resource.instances.empty()) continue;
+    // An anonymous clone needs only one probe per node.
     const bool one_for_all = resource.instances.count > 1 && !resource.copies.unique && resource.part == Part::none;
     for (std::uint32_t k = 0; k < (one_for_all ? 1 : resource.instances.count); ++k) {
       const InstanceIndex copy = resource.instances[k];
@@ -226,7 +240,7 @@ void add_probes(const Decided& d, Steps& steps) {
       for (const NodeIndex n : nodes) {
         const Node& node = d.facts.nodes[n];
         if (!belongs_there(d, resource, copy, node)) continue;
-        // A connection can be on any node, wherever its bundle may be.
+        // resource-discovery restricts neither implicit connections nor probes on bundle nodes.
         const bool anywhere = node.kind == NodeKind::inside || resource.part == Part::connection;
         const Record* record = record_at(d.facts, copy, n);
         const bool is_unknown = record == nullptr || record->role == Role::unknown;
@@ -234,15 +248,17 @@ void add_probes(const Decided& d, Steps& steps) {
         const bool is_required =
             (is_unknown && has_expired_failure(d.facts, record)) || steps.outdated_devices.contains({r, n});
         if (!(is_unknown && may_discover) && !is_required) continue;
-        // An anonymous copy is asked for under the name of the one that shall be there.
+        // The probe of an anonymous clone is attributed to the instance that is assigned to the node.
         InstanceIndex asked = copy;
         if (one_for_all)
           for (const InstanceIndex each : resource.instances)
             if (d.places.places[each].wanted == n) asked = each;
         Action probe = action(Task::probe, asked, n, {Why::unknown_state, Task::probe, n.value, no_entry});
-        probe.expected_rc = 7;
+        probe.expected_rc = 7;  // "Not running". Any other result leads to a new plan.
         const ActionId id = steps.add(std::move(probe));
         steps.paths[asked].probes.push_back(id);
+        // A probe waits for the unfencing of its node and for the node's connection. The probe of a replica's
+        // connection also waits for the container.
         steps.wait(steps.unfences[n], id);
         if (node.connection) steps.wait(steps.paths[*node.connection].start, id);
         const auto& makes = d.facts.instances[copy].makes;
@@ -253,7 +269,7 @@ void add_probes(const Decided& d, Steps& steps) {
   }
 }
 
-// ---- the record
+// ---- fail counts and histories
 
 namespace {
 
@@ -272,7 +288,8 @@ bool runs_with_old_definition(const Decided& d, InstanceIndex i, const Record& r
   });
 }
 
-/// What a connection with `reconnect_interval` has failed is forgotten after that time, so that it is tried again.
+/// Returns true if `reconnect_interval` has passed since a connection failed. Its fail count is then cleared, so that
+/// the connection is tried again.
 bool may_reconnect(const Decided& d, InstanceIndex i, const FailCount& count) {
   if (!d.facts.instances[i].makes || count.last.seconds == 0) return false;
   const auto text = value_of(parameters(d.facts, i, count.node), "reconnect_interval");
@@ -288,23 +305,25 @@ void add_clean_up(const Decided& d, Steps& steps) {
   const auto clear = [&](InstanceIndex i, NodeIndex n, Why why) {
     if (!can_act || d.places.places[i].is_held() || !cleared.emplace(i, n).second) return;
     const ActionId id = steps.add(action(Task::clear_failures, i, n, {why, Task::start, i.value, no_entry}));
-    // The fence that a failed connection calls for comes before the failure is forgotten.
+    // If a failed connection requires fencing, the failure is cleared only after the fencing.
     if (const auto& makes = d.facts.instances[i].makes) steps.wait(steps.fences[*makes], id);
+    // The fail count of an orphan is cleared before its stop.
     if (d.facts.resources[d.facts.instances[i].resource].orphan)
       for (const ActionId stop : steps.paths[i].stops) steps.wait(id, stop);
   };
+  // First, handle expired shutdown locks, and histories whose agent or parameters have changed.
   for (const Record& record : d.facts.records) {
     const Resource& resource = d.facts.resources[record.resource];
     if (resource.instances.empty()) continue;
     const InstanceIndex i = record.instance.value_or(resource.instances[0]);
-    // A shutdown lock that has run out while its node is away: others may forget it.
+    // Delete a history whose shutdown lock no longer applies while its node is still offline.
     if (!d.facts.nodes[record.node].online && record.locked_at.seconds != 0 && !d.facts.instances[i].lock)
       steps.add(action(Task::forget, i, record.node, {Why::locked, Task::start, record.node.value, no_entry}));
     if (resource.orphan || !d.facts.nodes[record.node].online) continue;
     const Path& path = steps.paths[i];
     const bool is_down = !is_active(record.role) || (path.start != no_entry && !d.places.fates[record.node].fence);
     if (record.other_agent && is_down) {
-      // What stands there was said by another agent: forgotten before this one starts.
+      // The history belongs to another agent. It is deleted after the old agent stops and before the new one starts.
       const ActionId forget =
           steps.add(action(Task::forget, i, record.node, {Why::definition_changed, Task::start, i.value, no_entry}));
       for (const ActionId stop : path.stops) steps.wait(stop, forget);
@@ -318,6 +337,7 @@ void add_clean_up(const Decided& d, Steps& steps) {
     if (record.other_agent ? is_down && has_failed() : is_outdated(d.facts, i, record, d.options.is_saved))
       clear(i, record.node, Why::definition_changed);
   }
+  // Second, clear the fail counts that have expired, belong to an orphan or an old definition, or delay a reconnection.
   for (const FailCount& count : d.facts.fail_counts) {
     const Resource& resource = d.facts.resources[count.resource];
     if (resource.instances.empty() || !d.facts.nodes[count.node].online) continue;
@@ -331,12 +351,14 @@ void add_clean_up(const Decided& d, Steps& steps) {
     const bool changed =
         (path.start != no_entry && d.courses[running_state(i)].because.why == Why::definition_changed) ||
         (record != nullptr && runs_with_old_definition(d, i, *record));
+    // An expired count is cleared only if the history has timestamps.
     const bool is_dated =
         record != nullptr && std::any_of(record->events.begin(), record->events.end(),
                                          [&](EventIndex e) { return d.facts.events[e].changed_at.seconds != 0; });
     if (!(count.expired && is_dated) && !resource.orphan && !changed && !may_reconnect(d, i, count)) continue;
     clear(i, count.node, changed ? Why::definition_changed : resource.orphan ? Why::removed : Why::expired_failure);
   }
+  // Third, delete the histories of orphans once they have stopped.
   for (const ResourceIndex r : d.facts.resources.indexes()) {
     const Resource& resource = d.facts.resources[r];
     if (!resource.orphan || resource.kind != ResourceKind::primitive || !d.facts.options.stop_orphans) continue;
@@ -358,7 +380,8 @@ void add_clean_up(const Decided& d, Steps& steps) {
 
 namespace {
 
-/// Something there could not be stopped: leaving would hide it. Resources in maintenance never delay a shutdown.
+/// Returns true if a resource on the node cannot be stopped, so that a shutdown would leave it running unnoticed.
+/// Resources in maintenance mode never delay a shutdown. Nor do unmanaged ones, unless a failure has blocked them.
 bool is_held_back(const Decided& d, NodeIndex n) {
   if (d.facts.nodes[n].maintenance) return false;
   for (const InstanceIndex i : d.facts.instances.indexes())
@@ -389,6 +412,7 @@ void add_shutdowns(const Decided& d, Steps& steps) {
     else
       all.push_back(shutdown);
   }
+  // The DC executes the plan, so it shuts down after all other shutdowns and all fencing.
   if (last == no_entry) return;
   for (const ActionId shutdown : all) steps.wait(shutdown, last);
   for (const ActionId fence : steps.fences) steps.wait(fence, last);
@@ -407,7 +431,7 @@ void hold_guarded(const Decided& d, Steps& steps) {
     };
     for (const InstanceIndex i : d.facts.instances.indexes()) {
       if (is_known_stopped(d.facts, record_at(d.facts, i, *guarded))) continue;
-      // Copies of a clone may run side by side if each node may have one; more than one leader may not.
+      // An anonymous clone that may run on all cluster nodes at once can start without waiting. Promotions always wait.
       const Resource& resource = d.facts.resources[d.facts.instances[i].resource];
       const bool is_copy = copied_by(d.facts, d.facts.instances[i].resource).has_value() && !resource.copies.unique &&
                            static_cast<std::ptrdiff_t>(resource.copies.max) >= members;
@@ -423,6 +447,7 @@ Steps make_steps(const Decided& d) {
   steps.paths = Table<InstanceIndex, Path>(d.facts.instances.size());
   steps.gates = Table<ResourceIndex, Gates>(d.facts.resources.size());
   steps.fences = steps.unfences = steps.shutdowns = Table<NodeIndex, ActionId>(d.facts.nodes.size(), no_entry);
+  // The order matters, because each function adds dependencies on the actions of the earlier ones.
   add_fences(d, steps);
   add_paths(d, steps);
   add_probes(d, steps);

@@ -1,4 +1,4 @@
-// Recurring monitors: which run, which end, and what they expect.
+// Starts and cancels recurring monitors, so that each instance has the monitors that are configured for its role.
 #include <algorithm>
 #include <limits>
 #include <set>
@@ -10,16 +10,17 @@
 namespace relevo::scheduler {
 namespace {
 
-/// What has just begun has no call-id yet: it is the newest.
+/// The call ID that stands for a pending entry (op-status -1) that has none yet. It sorts after all real ones.
 constexpr std::int64_t latest_call = std::numeric_limits<std::int64_t>::max();
 std::int64_t call_of(const Event& event) {
   return event.status == -1 && event.call_id <= 0 ? latest_call : event.call_id;
 }
 
-/// How long after an answer a change of the role may end that was planned without knowing of it: as long as an
-/// operation takes at most that has the usual timeout.
+/// The time in seconds after a monitor's first result within which a promote or demote counts as concurrent with it.
+/// This is the default operation timeout. See last_turn().
 constexpr std::int64_t longest_change = usual_timeout.count();
 
+/// Builds the monitor and cancel actions, one instance at a time.
 class Watching {
  public:
   Watching(const Decided& d, Steps& steps)
@@ -27,9 +28,11 @@ class Watching {
   void watch(InstanceIndex i);
 
  private:
+  /// Returns true if the operation is an enabled recurring monitor for the role. `leads` means promoted.
+  /// A monitor without a role does not run on a promoted instance.
   [[nodiscard]] bool applies(const Resource& resource, const Operation& operation, bool leads) const {
     if (!operation.enabled || operation.interval.count() == 0 || operation.task != AgentTask::monitor) return false;
-    // Two with one interval cannot be told apart in a history: neither runs.
+    // The history cannot distinguish two monitors with the same interval, so neither runs.
     for (const OperationIndex o : resource.operations) {
       const Operation& other = d_.facts.operations[o];
       if (&other != &operation && other.interval == operation.interval && other.name == operation.name) return false;
@@ -51,13 +54,15 @@ class Watching {
 
   const Decided& d_;
   Steps& steps_;
-  const bool ends_unknown_ones_;
-  std::set<std::pair<NodeIndex, Milliseconds>> cancelled_;  ///< by cancel_before_demote(), for the current instance
+  const bool ends_unknown_ones_;                            ///< The cluster option stop-orphan-actions.
+  std::set<std::pair<NodeIndex, Milliseconds>> cancelled_;  ///< By cancel_before_demote(), for the current instance.
 };
 
-/// The entry of a failure outlives the monitor that failed.
+/// Returns true for a `last_failure` entry. It outlives the failed monitor, so it does not show that one is running.
 bool is_of_failure(const Event& event) { return event.text("id").find("_last_failure_") != std::string_view::npos; }
 
+/// Returns the newest entry of the monitor with this interval, or null. A `last_failure` entry is used only if there is
+/// no other.
 const Event* Watching::last_run(const Record* record, Milliseconds interval) const {
   const Event* last = nullptr;
   if (record != nullptr)
@@ -67,8 +72,11 @@ const Event* Watching::last_run(const Record* record, Milliseconds interval) con
   return last;
 }
 
-/// The call from which on its monitors belong to what it is now: older ones ended with the role that they watched. Not
-/// one that first answered while the role changed: whoever planned that did not know of it, and it goes on.
+/// Returns the call ID of the last start, migrate_from, promote or demote. Older monitors ended with the previous role.
+///
+/// `answered` is the time of a monitor's first result. A promote or demote that completed (op-status 0) no more than
+/// `longest_change` later is skipped. It may have been planned before the monitor was known, so the monitor may still
+/// run.
 std::int64_t Watching::last_turn(const Record& record, WallTime answered) const {
   std::int64_t last = 0;
   for (const EventIndex e : record.events) {
@@ -82,6 +90,7 @@ std::int64_t Watching::last_turn(const Record& record, WallTime answered) const 
   return last;
 }
 
+/// Adds a recurring monitor that expects the exit code `expected` and starts after the actions in `after`.
 void Watching::begin(InstanceIndex i, NodeIndex n, OperationIndex o, int expected, const std::vector<ActionId>& after) {
   const Operation& operation = d_.facts.operations[o];
   Action monitor = action(Task::monitor, i, n);
@@ -94,14 +103,16 @@ void Watching::begin(InstanceIndex i, NodeIndex n, OperationIndex o, int expecte
   for (const ActionId first : after) steps_.wait(first, id);
 }
 
-/// Monitors that run and are not configured (any more), or belong to the role that it leaves.
+/// Cancels the running monitors that are no longer configured or do not apply to the new role. In maintenance mode, it
+/// cancels all of them. `restarts` means that the instance leaves or restarts on this node. `leads` means promoted.
 void Watching::cancel_old(InstanceIndex i, const Record& record, bool restarts, bool leads) {
   const Resource& resource = d_.facts.resources[record.resource];
   if (resource.orphan || !ends_unknown_ones_ || !d_.facts.nodes[record.node].online) return;
   const Node& node = d_.facts.nodes[record.node];
   const bool pause = resource.options.maintenance || node.maintenance;
-  if ((node.standby || node.shutdown) && !node.maintenance) return;  // what runs there leaves
-  if (pause && record.failure && d_.facts.events[*record.failure].task == AgentTask::stop) return;  // ended by the stop
+  // A stop ends all monitors, so no cancel is needed on a node that is being vacated, or after a failed stop.
+  if ((node.standby || node.shutdown) && !node.maintenance) return;
+  if (pause && record.failure && d_.facts.events[*record.failure].task == AgentTask::stop) return;
   std::vector<Milliseconds> seen;
   for (const EventIndex e : record.events) {
     const Event& event = d_.facts.events[e];
@@ -112,13 +123,15 @@ void Watching::cancel_old(InstanceIndex i, const Record& record, bool restarts, 
       continue;
     seen.push_back(event.interval);
     const Path& path = steps_.paths[i];
-    // After a restart only what is not configured at all is left over.
+    // `known` counts the enabled operations with this interval, and `wanted` those that need no cancel. If the instance
+    // restarts, the stop ends its monitors, so only one that is no longer configured is cancelled.
     std::uint32_t wanted = 0, known = 0;
     for (const OperationIndex o : resource.operations) {
       const Operation& operation = d_.facts.operations[o];
       if (operation.interval != event.interval || !operation.enabled) continue;
       ++known;
-      // Absence of copies is never watched; and what was asked for in other words is left alone while the role stays.
+      // A monitor of a clone with role=Stopped is never started, so it needs no cancel. While the role stays the same,
+      // neither does a monitor whose parameters have changed.
       const bool stays = applies(resource, operation, leads) ||
                          (operation.role == Role::stopped && copied_by(d_.facts, record.resource)) ||
                          (path.promote == no_entry && path.demotes.empty() &&
@@ -130,6 +143,8 @@ void Watching::cancel_old(InstanceIndex i, const Record& record, bool restarts, 
     Action cancel = action(Task::cancel, i, record.node);
     cancel.interval = event.interval;
     const ActionId id = steps_.add(std::move(cancel));
+    // The cancel follows a stop. Without one, it precedes the role change, so that the monitor does not see the new
+    // role.
     for (const ActionId stop : path.stops) steps_.wait(stop, id);
     if (!path.stops.empty()) continue;
     steps_.wait(id, path.promote);
@@ -140,7 +155,7 @@ void Watching::cancel_old(InstanceIndex i, const Record& record, bool restarts, 
 /// A monitor that expects the promoted role fails if it runs after the demote, even if a stop follows at once. That
 /// failure would count against the node, or with on-fail=fence have it fenced.
 void Watching::cancel_before_demote(InstanceIndex i, const Record& record) {
-  constexpr int expects_promoted = 8;
+  constexpr int expects_promoted = 8;  // The OCF exit code for "running, promoted".
   for (const ActionId demote : steps_.paths[i].demotes) {
     if (steps_.actions[demote].task != Task::demote || steps_.actions[demote].node != record.node.value) continue;
     for (const EventIndex e : record.events) {
@@ -154,6 +169,7 @@ void Watching::cancel_before_demote(InstanceIndex i, const Record& record) {
   }
 }
 
+/// Cancels the configured monitors of the promoted role that have a history entry, before the instance is demoted.
 void Watching::cancel_role(InstanceIndex i, const Record& record) {
   for (const OperationIndex o : d_.facts.resources[record.resource].operations) {
     const Operation& operation = d_.facts.operations[o];
@@ -166,7 +182,8 @@ void Watching::cancel_role(InstanceIndex i, const Record& record) {
   }
 }
 
-/// `role=Stopped`: where it does not run. Nothing is done any more with what a failure has blocked.
+/// Handles monitors with role=Stopped, which run on each online cluster node where the resource is not active.
+/// They are not supported for clones and bundles. A blocked resource, or one on an unreachable node, is left alone.
 void Watching::watch_absence(InstanceIndex i) {
   const Resource& resource = d_.facts.resources[d_.facts.instances[i].resource];
   if (resource.instances.count != 1 || copied_by(d_.facts, d_.facts.instances[i].resource)) return;
@@ -183,6 +200,7 @@ void Watching::watch_absence(InstanceIndex i) {
       const Path& path = steps_.paths[i];
       const bool here = d_.courses[running_state(i)].holds && d_.places.places[i].wanted == n;
       if (here) {
+        // The resource starts on this node, so the monitor is cancelled first.
         if (event == nullptr || path.start == no_entry) continue;
         Action cancel = action(Task::cancel, i, n);
         cancel.interval = operation.interval;
@@ -191,21 +209,22 @@ void Watching::watch_absence(InstanceIndex i) {
       }
       const bool stops_here = std::any_of(path.stops.begin(), path.stops.end(),
                                           [&](ActionId s) { return steps_.actions[s].node == n.value; });
-      // Where another copy stays, it would only fail, and be cancelled again. In maintenance none begins.
+      // Where the resource remains active, the monitor would only fail. No monitor starts in maintenance mode.
       if (!stops_here && record != nullptr && may_run(*record)) continue;
       if (resource.options.maintenance || node.maintenance) continue;
+      // With op-status 0 (done), the monitor is already running.
       if (event != nullptr && event->status == 0 && !stops_here) continue;
       std::vector<ActionId> after;
       for (const ActionId stop : path.stops)
         if (steps_.actions[stop].node == n.value) after.push_back(stop);
       for (const ActionId probe : path.probes)
         if (steps_.actions[probe].node == n.value) after.push_back(probe);
-      begin(i, n, o, 7, after);
+      begin(i, n, o, 7, after);  // Expect exit code 7, "not running".
     }
   }
 }
 
-/// It shall run, though perhaps elsewhere or not yet: what is no longer configured is cleared away.
+/// Returns true if the instance is meant to run, even if elsewhere or later. Its obsolete monitors are then cancelled.
 bool Watching::goes_on(InstanceIndex i) const {
   if (d_.places.places[i].wanted) return true;
   const Resource& resource = d_.facts.resources[d_.facts.instances[i].resource];
@@ -228,11 +247,12 @@ void Watching::watch(InstanceIndex i) {
     if (d_.options.cancel_before_every_demote) cancel_before_demote(i, record);
     if (goes_on(i) && (run.holds || run.ends) && steps_.fences[record.node] == no_entry)
       cancel_old(i, record, run.ends || record.node != d_.places.places[i].wanted, leads);
-    // Where no copy belongs, the monitors of the promoted role end with it.
+    // A bundled primitive that is stopped for good has the monitors of its promoted role cancelled before the demote.
     else if (resource.part == Part::content && d_.places.places[i].outcome != Outcome::no_quorum &&
              !path.demotes.empty() && steps_.actions[path.demotes.front()].task == Task::demote)
       cancel_role(i, record);
   }
+  // The rest starts the missing monitors. An instance whose promotion is blocked gets none in this plan.
   const bool waits_for_role = d_.places.places[i].role_wanted == Role::promoted && !leads;
   const Place& place = d_.places.places[i];
   const std::optional<NodeIndex> node = !run.holds || waits_for_role ? std::nullopt
@@ -241,24 +261,26 @@ void Watching::watch(InstanceIndex i) {
   if (!node || pause || place.outcome == Outcome::stays_blocked || !is_reachable(d_, *node)) return;
   const Node& home = d_.facts.nodes[*node];
   if (home.maintenance || home.shutdown || (home.kind == NodeKind::member && home.unclean)) return;
-  // Who answers over a new connection knows nothing of the monitors that were asked for over the old one.
+  // Monitors on a remote or guest node do not survive a new connection, so they are started again after it.
   const ActionId connected = home.connection ? steps_.paths[*home.connection].start : no_entry;
   std::vector<ActionId> after{connected, path.start, path.promote, path.reload, path.migrate_from};
-  const bool alone_again = d_.needs[i].extra && !instance.migration;  // it was disturbed by the other one
+  const bool alone_again = d_.needs[i].extra && !instance.migration;  // multiple-active=stop_unexpected applies.
   if (run.moves || alone_again) after.insert(after.end(), path.stops.begin(), path.stops.end());
   if (alone_again) after.insert(after.end(), path.probes.begin(), path.probes.end());
   after.insert(after.end(), path.demotes.begin(), path.demotes.end());
   const Record* record = record_at(d_.facts, i, *node);
   for (const OperationIndex o : resource.operations) {
     const Operation& operation = d_.facts.operations[o];
-    // What a failure has blocked is left alone until somebody cleans up
+    // A resource that a failure has blocked is not monitored until cleanup.
     if (!applies(resource, operation, leads) || (record != nullptr && record->response == OnFail::block)) continue;
     const bool anew = moved || alone_again || connected != no_entry || is_cancelled(*node, operation.interval);
     const Event* event = anew ? nullptr : last_run(record, operation.interval);
+    // The monitor is running if its entry is newer than the last role change, has the current parameters, and is
+    // neither cancelled (op-status 1), pending (op-status -1) nor expired. A reload restarts it.
     const bool runs = event != nullptr && event->call_id >= last_turn(*record) && event->status != 1 &&
                       !event->expired && event->status != -1 && path.reload == no_entry &&
                       change_of(d_.facts, *event, i, *node, o, d_.options.is_saved) == Change::none;
-    if (!runs) begin(i, *node, o, leads ? 8 : 0, after);
+    if (!runs) begin(i, *node, o, leads ? 8 : 0, after);  // Expect exit code 8 (promoted) or 0 (running).
   }
 }
 

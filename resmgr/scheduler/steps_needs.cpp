@@ -1,4 +1,5 @@
-// Each instance by itself: what differs between what runs and what shall run.
+// Compares each instance with its placement and its configured parameters, and decides whether it needs a recovery,
+// restart, reload or move. Also defines the history queries of steps_past.hpp.
 #include <algorithm>
 #include <array>
 #include <map>
@@ -12,6 +13,8 @@
 namespace relevo::scheduler {
 namespace {
 
+/// Returns the digest of the parameters. A non-empty `list` selects the parameters that it names, or all others if
+/// `listed` is false.
 std::string digest_of(const std::vector<Attribute>& parameters, Milliseconds interval, Milliseconds timeout,
                       std::string_view list = {}, bool listed = true) {
   std::map<std::string, std::string> chosen;
@@ -42,7 +45,7 @@ bool has_word(std::string_view list, std::string_view word) {
 
 Change change_of(const Facts& facts, const Event& event, InstanceIndex instance, NodeIndex node,
                  std::optional<OperationIndex> operation, bool is_saved) {
-  // Nobody wrote down what the parts of a bundle were made of, unless it can be worked out.
+  // An implicit resource whose parameters cannot be generated has nothing to compare, and counts as unchanged.
   const Part part = facts.resources[facts.instances[instance].resource].part;
   const std::vector<Attribute> now =
       operation ? parameters(facts, instance, node, *operation) : parameters(facts, instance, node);
@@ -52,7 +55,8 @@ Change change_of(const Facts& facts, const Event& event, InstanceIndex instance,
   if (digest == digest_of(now, event.interval, timeout)) return Change::none;
   const std::string_view secure_digest = event.text("op-secure-digest");
   if (is_saved && !secure_digest.empty()) {
-    // Fence agents do not say which of theirs are private, and what is meant for the fencer does not count.
+    // op-secure-digest covers the parameters that are not private. If the entry does not list the private ones, the
+    // usual password names are assumed. The pcmk_* parameters are meant for the fencer and do not count.
     std::vector<Attribute> open = now;
     const Resource& resource = facts.resources[facts.instances[instance].resource];
     if (resource.is_fence_device()) std::erase_if(open, [](const Attribute& a) { return a.name.starts_with("pcmk_"); });
@@ -60,6 +64,8 @@ Change change_of(const Facts& facts, const Event& event, InstanceIndex instance,
     const std::string_view hidden = given.empty() ? "passwd password" : given;
     if (secure_digest == digest_of(open, Milliseconds{0}, timeout, hidden, false)) return Change::none;
   }
+  // op-force-restart lists the parameters that cannot be reloaded, and op-restart-digest covers only those. A reload is
+  // enough if that digest still matches.
   const std::string_view listed = event.text("op-force-restart"), of_listed = event.text("op-restart-digest");
   if (digest.empty() || of_listed.empty()) return Change::restart;
   // A reload passes only the resource's parameters to the agent, so it cannot apply those of the start operation.
@@ -76,6 +82,7 @@ bool is_known_stopped(const Facts& facts, const Record* record) {
     for (const EventIndex e : record->events) {
       const Event& event = facts.events[e];
       if (event.interval.count() != 0 || event.task == AgentTask::notify) continue;
+      // op-status 0 is "done". Exit code 0 is success, and 7 is "not running".
       const bool done = event.status == 0;
       stopped = done && ((event.task == AgentTask::stop && event.result == 0) ||
                          (event.task == AgentTask::monitor && event.result == 7));
@@ -87,7 +94,7 @@ bool is_outdated(const Facts& facts, InstanceIndex i, const Record& record, bool
   if (facts.resources[record.resource].part != Part::none || record.response == OnFail::block) return false;
   for (const EventIndex e : record.events) {
     const Event& event = facts.events[e];
-    if (event.result == event.expected && event.status == 0) continue;
+    if (event.result == event.expected && event.status == 0) continue;  // op-status 0 is "done".
     if (event.text("id").find("_last_failure_") == std::string_view::npos || event.text("op-digest").empty()) continue;
     if (event.operation != "monitor" && event.operation != "start") continue;
     const auto operation = find_operation(facts, record.resource, event.operation, event.interval);
@@ -100,6 +107,7 @@ const Event* last_definition(const Facts& facts, const Record& record) {
   const Event* last = nullptr;
   for (const EventIndex e : record.events) {
     const Event& event = facts.events[e];
+    // Skip recurring and cancelled (op-status 1) entries. A probe counts if it returned 0 (running) or 8 (promoted).
     if (event.interval.count() != 0 || event.status == 1) continue;
     const bool begins = event.task == AgentTask::start || event.task == AgentTask::promote ||
                         event.task == AgentTask::migrate_from || event.task == AgentTask::reload ||
@@ -118,6 +126,7 @@ Change change_since_start(const Facts& facts, InstanceIndex instance, const Reco
 
 std::optional<NodeIndex> pending_migration_target(const Facts& facts, const Record& record) {
   if (record.pending != AgentTask::migrate_to) return std::nullopt;
+  // op-status -1 marks the pending entry.
   for (const EventIndex e : record.events)
     if (const Event& event = facts.events[e]; event.task == AgentTask::migrate_to && event.status == -1)
       return find_node(facts, event.text("migrate_target"));
@@ -126,6 +135,7 @@ std::optional<NodeIndex> pending_migration_target(const Facts& facts, const Reco
 
 namespace {
 
+/// Computes the Need of single instances.
 class Comparing {
  public:
   Comparing(const Facts& facts, const Places& places, bool is_saved)
@@ -141,18 +151,20 @@ class Comparing {
   bool is_saved_;
 };
 
+/// Returns true if the instance can leave the record's node by live migration instead of a stop and a start.
 bool Comparing::may_move_alive(InstanceIndex i, const Record& record) const {
   const Resource& resource = facts_.resources[facts_.instances[i].resource];
   const Node& node = facts_.nodes[record.node];
   // A pending migration can be repeated, but not redirected. A pending stop leaves nothing to migrate.
   const auto target = pending_migration_target(facts_, record);
   if ((target && target != places_.places[i].wanted) || record.pending == AgentTask::stop) return false;
-  // It may have arrived there by a migration that nobody has finished.
+  // Only a healthy instance on a reachable node can migrate. Its own history must show it as active: the role can also
+  // come from an unfinished migration to this node.
   return resource.options.allow_migrate && !record.failed() && node.online && !places_.fates[record.node].fence &&
          record.pending != AgentTask::start && is_active(record.role) && !is_known_stopped(facts_, &record);
 }
 
-/// What failed, and where.
+/// Returns the reason for a recovery, with the failed operation and its node.
 Because failure_of(const Facts& facts, const Record& record, InstanceIndex i) {
   constexpr std::array in_order_of_agent_tasks{Task::milestone, Task::start,     Task::stop,       Task::promote,
                                                Task::demote,    Task::monitor,   Task::migrate_to, Task::migrate_from,
@@ -162,7 +174,8 @@ Because failure_of(const Facts& facts, const Record& record, InstanceIndex i) {
   return {Why::failed, in_order_of_agent_tasks[task], i.value, no_entry, record.node.value};
 }
 
-/// It runs where it shall. Is it what it shall be?
+/// Handles an instance that is active only on its assigned node. In order of precedence, it checks for a failure, a
+/// changed agent, a pending operation and changed parameters.
 void Comparing::compare_here(InstanceIndex i, const Record& record, Need& need) const {
   if (record.failed()) {
     need.failed = true;
@@ -183,10 +196,11 @@ void Comparing::compare_here(InstanceIndex i, const Record& record, Need& need) 
   if (record.pending == AgentTask::demote) need.promoted = Renewal::needed;
   const Change change = change_since_start(facts_, i, record, is_saved_);
   if (change == Change::none) return;
-  // With policy freeze it could not start again before there is quorum.
+  // With no-quorum-policy=freeze, the change is deferred, because the resource could not start again without quorum.
   const bool frozen = !facts_.quorum && facts_.options.no_quorum == QuorumPolicy::freeze;
   if (frozen && facts_.resources[facts_.instances[i].resource].options.requires_ != Requires::nothing) return;
   need.because = {Why::definition_changed, Task::start, i.value, no_entry};
+  // A resource whose start is still pending cannot be reloaded.
   if (change == Change::reload && !need.again)
     need.reload = true;
   else
@@ -200,12 +214,14 @@ Need Comparing::need(InstanceIndex i) const {
   for (const RecordIndex r : instance.active) need.failed |= facts_.records[r].failed();
   const bool runs = std::any_of(instance.active.begin(), instance.active.end(),
                                 [&](RecordIndex r) { return may_run(facts_.records[r]); });
+  // Plain starts and stops need nothing here. They follow from State::now and State::later.
   if (!runs || !place.wanted || place.is_held()) return need;
   const Record* here = nullptr;
   for (const RecordIndex r : instance.active)
     if (facts_.records[r].node == *place.wanted) here = &facts_.records[r];
   if (instance.migration) {
-    // Finished but for the rest on the source, or half-way and still wanted there: carried on. Else everything stops.
+    // An unfinished live migration continues if the target is still the assigned node and nothing has failed.
+    // Otherwise the resource is stopped on both nodes.
     const bool carried_on = place.wanted == instance.migration->target && !need.failed;
     if (!carried_on) {
       need.running = Renewal::needed;
@@ -221,7 +237,8 @@ Need Comparing::need(InstanceIndex i) const {
   if (instance.active.size() > 1) {
     const Resource& resource = facts_.resources[instance.resource];
     const bool is_extra = resource.options.multiple_active == MultipleActive::stop_unexpected;
-    // Nothing is wrong with a fence device in the right place when the node of the other one is fenced.
+    // With stop_unexpected, the instance on the assigned node keeps running. So does a fence device if another node on
+    // which it is active is being fenced. In all other cases, the resource is stopped everywhere and started again.
     const bool keeps = is_extra || (resource.is_fence_device() &&
                                     std::any_of(instance.active.begin(), instance.active.end(), [&](RecordIndex r) {
                                       return places_.fates[facts_.records[r].node].fence;
@@ -240,6 +257,7 @@ Need Comparing::need(InstanceIndex i) const {
     compare_here(i, *here, need);
     return need;
   }
+  // The instance moves. If it only prefers the other node, the move is dropped when it could not start there.
   const Record& there = facts_.records[instance.active.front()];
   need.live = may_move_alive(i, there);
   const Node& node = facts_.nodes[there.node];
@@ -254,11 +272,11 @@ Need Comparing::need(InstanceIndex i) const {
   return need;
 }
 
-/// Guests that nobody can answer for. What ran in them is ended by restarting what is around them, so all of it starts
-/// anew.
+/// Finds the guest and bundle nodes whose state is unknown, and schedules a restart of their containers.
+/// Stopping the container counts as fencing the node, so all resources in it must start again.
 void find_lost_guests(const Facts& facts, const Places& places, Needs& needs) {
   std::vector<bool> inhabited(facts.nodes.size(), false);
-  std::vector<bool> must_fence(facts.nodes.size(), false);  // after a failed stop inside, or with on-fail=fence
+  std::vector<bool> must_fence(facts.nodes.size(), false);  // After a failed stop in the guest, or on-fail=fence.
   for (const InstanceIndex i : facts.instances.indexes())
     for (const RecordIndex r : facts.instances[i].active) {
       const Record& record = facts.records[r];
@@ -324,7 +342,7 @@ Needs find_needs(const Facts& facts, const Places& places, bool is_saved) {
   find_lost_guests(facts, places, needs);
   for (const ResourceIndex device : unfencing_devices(facts))
     for (const InstanceIndex i : facts.resources[device].instances) restart_for_unfencing(facts, places, i, needs);
-  // A resource whose failure calls for it takes along what it lives in.
+  // Apply on-fail=restart-container.
   for (const Record& record : facts.records) {
     if (!record.failed() || record.response != OnFail::restart_container || !record.instance) continue;
     const auto container = find_resource(facts, facts.resources[record.resource].options.container);

@@ -1,4 +1,5 @@
-// Copies of a clone that want to know are told before and after each kind of step that happens to any of them.
+// Creates the notifications of clones with notify=true. If any instance is demoted, stopped, started or promoted, all
+// active instances are notified before and after that kind of action.
 #include <algorithm>
 #include <array>
 #include <map>
@@ -9,8 +10,9 @@
 namespace relevo::scheduler {
 namespace {
 
-constexpr std::array kinds{Task::demote, Task::stop, Task::start, Task::promote};  // as in ToldStep
+constexpr std::array kinds{Task::demote, Task::stop, Task::start, Task::promote};  // Same order as ToldStep.
 
+/// Builds the notifications of one clone or bundle.
 class Telling {
  public:
   Telling(const Decided& d, Steps& steps, std::vector<InstanceIndex> copies, bool of_losses)
@@ -26,11 +28,12 @@ class Telling {
 
   const Decided& d_;
   Steps& steps_;
-  std::vector<InstanceIndex> copies_;  ///< of every primitive in the clone: they are told of each other
-  bool of_losses_;                     ///< only of copies that a fence has ended, afterwards
-  std::uint32_t lists_ = no_entry;
+  std::vector<InstanceIndex> copies_;  ///< The instances of all primitives in the clone that receive notifications.
+  bool of_losses_;                     ///< Send only post-stop notifications, for instances stopped by fencing.
+  std::uint32_t lists_ = no_entry;     ///< The index of the result of lists() in Steps::attributes.
 };
 
+/// Returns the actions of this kind of one instance that cause notifications.
 Telling::Ids Telling::steps_of(Task kind, InstanceIndex i) const {
   const Path& path = steps_.paths[i];
   if (of_losses_) {
@@ -43,14 +46,15 @@ Telling::Ids Telling::steps_of(Task kind, InstanceIndex i) const {
     case Task::stop:
       return path.stops;
     case Task::start:
-      // Nobody is told of a start that is only done again.
+      // Repeating a pending start causes no notification.
       return path.start == no_entry || (d_.needs[i].again && path.stops.empty()) ? Ids{} : Ids{path.start};
     default:
       return path.promote == no_entry ? Ids{} : Ids{path.promote};
   }
 }
 
-/// Whether a copy is active at that moment, on a node that can hear it.
+/// Returns true if the instance receives the pre-notification (`before`) or the post-notification. It must be active on
+/// a reachable node at that time, so it gets none before its own start or after its own stop.
 bool Telling::is_told(Task kind, bool before, InstanceIndex i) const {
   const Instance& instance = d_.facts.instances[i];
   const Course& run = d_.courses[running_state(i)];
@@ -70,7 +74,8 @@ bool Telling::is_told(Task kind, bool before, InstanceIndex i) const {
   }
 }
 
-/// What is the same in every notice of the plan: how things are, and everything that it does.
+/// Returns the `notify_*` meta attributes. They are the same in all notifications of the plan, and describe the state
+/// before the plan and all planned actions. In each pair of lists, the n-th resource belongs to the n-th node.
 Attributes Telling::lists() const {
   struct List {
     std::string resources, nodes;
@@ -103,6 +108,7 @@ Attributes Telling::lists() const {
   for (const NodeIndex n : d_.facts.nodes.indexes()) {
     const Node& node = d_.facts.nodes[n];
     all.append(all.empty() ? "" : " ").append(node.name);
+    // The nodes of other bundles are never available to this resource.
     const bool foreign =
         node.kind == NodeKind::inside && top_of(d_.facts, d_.facts.instances[*node.container].resource) !=
                                              top_of(d_.facts, d_.facts.instances[copies_.front()].resource);
@@ -110,6 +116,7 @@ Attributes Telling::lists() const {
     if (answers) available.append(available.empty() ? "" : " ").append(node.name);
   }
   Attributes set{{"notify_all_uname", all}, {"notify_available_uname", available}};
+  // As in Pacemaker, an empty list is a single space, and the roles also appear under their legacy names.
   const auto or_blank = [](const std::string& text) { return text.empty() ? std::string(" ") : text; };
   for (const auto& [name, list] : lists) {
     set.emplace_back("notify_" + name + "_resource", or_blank(list.resources));
@@ -123,18 +130,21 @@ Attributes Telling::lists() const {
   return set;
 }
 
+/// Adds the pre- or post-notifications for one kind of action, between the milestones `gate` and `done`.
 ActionId Telling::tell(Task kind, bool before, ActionId gate, ActionId done) {
   const std::uint32_t meta = steps_.add(
       Attributes{{"notify_operation", std::string(operation_name(kind))}, {"notify_type", before ? "pre" : "post"}});
   for (const InstanceIndex i : copies_) {
     if (!is_told(kind, before, i)) continue;
     const Instance& instance = d_.facts.instances[i];
+    // Until the starts have run, an instance is notified on its current node. Afterwards, on its assigned node.
     const bool old_place = kind == Task::demote || kind == Task::stop || (kind == Task::start && before);
     const NodeIndex node = old_place ? d_.facts.records[instance.active.front()].node : *d_.places.places[i].wanted;
     Action notice;
     notice.task = Task::notify;
     notice.resource = i.value;
     notice.node = node.value;
+    // A post-notification reports what has happened, so it is sent even if the action fails or the plan is replaced.
     notice.urgent = !before;
     notice.meta = meta;
     notice.told = lists_;
@@ -145,6 +155,8 @@ ActionId Telling::tell(Task kind, bool before, ActionId gate, ActionId done) {
   return done;
 }
 
+/// Builds one phase per kind of action, in the order demote, stop, start, promote. Each phase runs the
+/// pre-notifications, the actions and the post-notifications, and waits for the previous phase.
 void Telling::run() {
   lists_ = steps_.add(lists());
   Gates gates;
@@ -165,10 +177,11 @@ void Telling::run() {
     const ActionId done = gate.done = steps_.add(Action{});
     steps_.wait(told, done);
     for (const ActionId id : all) {
+      // Fencing never waits for notifications.
       if (steps_.actions[id].task != Task::fence) steps_.wait(told, id);
       steps_.wait(id, done);
     }
-    // A start that is done again is none to tell of, but it is done with the others
+    // A repeated start causes no notification, but it runs in the same phase as the other starts.
     for (const InstanceIndex i : copies_)
       if (kind == Task::start && !of_losses_) {
         steps_.wait(told, steps_.paths[i].start);
@@ -180,6 +193,7 @@ void Telling::run() {
   }
   for (const InstanceIndex i : copies_) steps_.gates[d_.facts.instances[i].resource] = gates;
   if (last == no_entry) return;
+  // The actions themselves get the notify_* attributes too. Recurring monitors start after the last notification.
   for (const InstanceIndex i : copies_)
     for (const Task kind : kinds)
       for (const ActionId id : steps_of(kind, i))

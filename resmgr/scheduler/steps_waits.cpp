@@ -1,5 +1,5 @@
-// Who waits for whom. Rules become waits between the steps that carry them out; what comes from nodes, probes, fences
-// and room is added here. Where many would wait for many, a milestone stands between them.
+// Adds the dependencies between actions. It translates the rules into dependencies, and adds those for probes, fencing,
+// clones, utilization, anti-colocations, remote connections and shutdowns.
 #include <algorithm>
 #include <map>
 
@@ -11,18 +11,20 @@ namespace {
 
 using Ids = std::vector<ActionId>;
 
+/// Builds the dependencies. Each method that run() calls handles one reason for waiting.
 class Waiting {
  public:
   Waiting(const Decided& d, Steps& steps) : d_(d), steps_(steps) {}
   void run();
 
  private:
-  /// From which side a rule looks at a step: a live migration has two ends.
+  /// The context in which a rule refers to an event. It selects the actions that represent the event, because a live
+  /// migration or an action with notifications consists of several.
   struct Look {
-    bool as_first = false;
-    bool other_moves = false;               ///< the other one moves alive too
-    bool weak = false;                      ///< no more than an order for what happens anyway
-    std::optional<ResourceIndex> inside{};  ///< a clone that both belong to: its copies need not be told first
+    bool as_first = false;                  ///< The event is the one that is waited for.
+    bool other_moves = false;               ///< The other state of the rule moves by live migration.
+    bool weak = false;                      ///< The rule is optional.
+    std::optional<ResourceIndex> inside{};  ///< The clone that contains both states, if there is one.
   };
 
   void follow_rules();
@@ -46,9 +48,10 @@ class Waiting {
   [[nodiscard]] Ids probes_of(StateIndex state) const;
   [[nodiscard]] const Ids& ends_of_promotion(InstanceIndex i) const;
   [[nodiscard]] bool waits_for(InstanceIndex i, NodeIndex n) const;
-  /// One action that is done when all of them are.
+  /// Returns an action that completes when all of `ids` have. For several, it is a milestone that equal lists share.
   ActionId after_all(const Ids& ids);
-  /// Each of `then` after all of `first`.
+  /// Makes each action of `then` wait for all of `first`, except that a fence action never waits. A milestone between
+  /// larger lists keeps the number of dependencies linear.
   void all_wait(const Ids& first, const Ids& then, Strength strength = Strength::ours);
   [[nodiscard]] bool is_fence(ActionId id) const { return steps_.actions[id].task == Task::fence; }
 
@@ -57,7 +60,11 @@ class Waiting {
   std::map<Ids, ActionId> milestones_;
 };
 
-/// Copies that want to be told: others wait until all of them know, and what a fence has ended is still told.
+/// Adds the notification milestone that represents an event of a clone with notify=true.
+/// Returns true if the milestone replaces the instance's own actions.
+///
+/// Resources outside the clone wait for the post-notifications. If fencing stops or demotes the instance, the fence
+/// action cannot wait, so the post-notifications wait in its place. Rules within one clone ignore notifications.
 bool Waiting::collect_gate(InstanceIndex i, bool leads, Turn turn, Look look, Ids& to) const {
   const ResourceIndex resource = d_.facts.instances[i].resource;
   const Gates& gates = steps_.gates[resource];
@@ -86,10 +93,13 @@ const Ids& Waiting::ends_of_promotion(InstanceIndex i) const {
   return needs_stop ? steps_.paths[i].stops : steps_.paths[i].demotes;
 }
 
+/// Appends the actions that represent the beginning or the end of a state.
 void Waiting::collect(StateIndex state, Turn turn, Look look, Ids& to) const {
   const auto add = [&](ActionId id) {
     if (id != no_entry) to.push_back(id);
   };
+  // A compound state is represented by the actions of its members. The lower indexes are 2i for the running state and
+  // 2i + 1 for the promoted state of instance i.
   if (state.value >= d_.facts.instances.size() * 2) {
     for (const StateIndex member : d_.rules.states[state].members) collect(member, turn, look, to);
     return;
@@ -106,7 +116,7 @@ void Waiting::collect(StateIndex state, Turn turn, Look look, Ids& to) const {
     return;
   }
   if (!moves(state)) {
-    // A disturbed instance is usable again when its unexpected twin has stopped.
+    // With multiple-active=stop_unexpected, dependents can start again once the unexpected instance has stopped.
     const bool recovers_by_stops = look.as_first && d_.courses[state].disturbed && path.start == no_entry;
     if (turn == Turn::begins && !recovers_by_stops)
       add(path.start);
@@ -114,6 +124,12 @@ void Waiting::collect(StateIndex state, Turn turn, Look look, Ids& to) const {
       to.insert(to.end(), path.stops.begin(), path.stops.end());
     return;
   }
+  // A live migration has no start, and its stop comes last.
+  // - Its beginning, if it waits, is the first migration action.
+  // - Its beginning, if it is waited for, is the final stop. A dependent that also migrates waits only for
+  // migrate_from.
+  // - Its end is the final stop if both resources migrate, or if a mandatory rule waits for it.
+  // - Otherwise its end, if it waits, is the first migration action.
   const ActionId arrives = path.migrate_to != no_entry ? path.migrate_to : path.migrate_from;
   if (turn == Turn::begins) {
     if (!look.as_first)
@@ -130,6 +146,7 @@ void Waiting::collect(StateIndex state, Turn turn, Look look, Ids& to) const {
   }
 }
 
+/// Returns the actions that represent an event, sorted and without duplicates.
 Ids Waiting::steps_of(Moment moment, Look look) const {
   Ids ids;
   collect(moment.state, moment.turn, look, ids);
@@ -138,6 +155,7 @@ Ids Waiting::steps_of(Moment moment, Look look) const {
   return ids;
 }
 
+/// Returns the clone or bundle that a state belongs to. For a compound state, the first member decides.
 std::optional<ResourceIndex> Waiting::clone_of(StateIndex state) const {
   while (state.value >= d_.facts.instances.size() * 2) {
     if (d_.rules.states[state].members.empty()) return std::nullopt;
@@ -146,7 +164,8 @@ std::optional<ResourceIndex> Waiting::clone_of(StateIndex state) const {
   return copied_by(d_.facts, d_.facts.instances[InstanceIndex(state.value / 2)].resource);
 }
 
-/// Nobody is found promoted by a probe that is still to come, as far as a plan can say.
+/// Returns the probes that could find the state to hold. There are none for connections and for promoted states (odd
+/// indexes), because the plan does not expect a probe to find a promoted instance.
 Ids Waiting::probes_of(StateIndex state) const {
   if (state.value < d_.facts.instances.size() * 2) {
     const InstanceIndex i(state.value / 2);
@@ -179,7 +198,8 @@ void Waiting::all_wait(const Ids& first, const Ids& then, Strength strength) {
       if (!is_fence(y)) steps_.wait(x, y, strength);
 }
 
-/// What stops on a remote node does not hold back a connection that only changes its host: it waits for it instead.
+/// Returns true if the rule would order a stop on a remote node before the migration of that node's connection.
+/// Such a rule is skipped, and wait_for_connections() makes the stop wait for the connection instead.
 /// A live migration off the node is the exception. It keeps using the old connection until it has finished.
 bool Waiting::is_behind(const Rule& rule) const {
   const std::size_t own = d_.facts.instances.size() * 2;
@@ -191,6 +211,7 @@ bool Waiting::is_behind(const Rule& rule) const {
   return std::any_of(active.begin(), active.end(), [&](RecordIndex r) { return d_.facts.records[r].node == *makes; });
 }
 
+/// Translates each rule that implies an order into dependencies between actions.
 void Waiting::follow_rules() {
   const auto is_bundle = [&](StateIndex state) {
     const auto clone = clone_of(state);
@@ -200,7 +221,8 @@ void Waiting::follow_rules() {
     if (rule.kind == RuleKind::entails || (rule.kind == RuleKind::needs && rule.first.turn == Turn::ends)) continue;
     if (is_behind(rule)) continue;
     if (rule.first.turn == Turn::ends && rule.then.turn == Turn::ends) {
-      // Where they may run is not known before it was asked for: until then neither is taken from the other.
+      // A resource does not stop until its dependent has been probed, because the dependent may turn out to be active.
+      // In a mandatory order, a dependent that will run again also waits for the probes of the resource.
       all_wait(probes_of(rule.first.state), steps_of(rule.then, {}), Strength::soft);
       const bool returns = d_.rules.states[rule.first.state].later;
       if (!rule.weak && returns && !is_bundle(rule.then.state))
@@ -213,21 +235,24 @@ void Waiting::follow_rules() {
     if (first.empty()) continue;
     const Ids then = steps_of(rule.then, {false, first_moves, rule.weak, inside});
     if (then.empty()) continue;
+    // Many rules can refer to one compound state. A shared milestone keeps the number of dependencies linear.
     const bool shared = first.size() > 2 && rule.first.state.value >= d_.facts.instances.size() * 2;
     const auto is_link = [&](StateIndex state) {
       return state.value < d_.facts.instances.size() * 2 && d_.facts.instances[InstanceIndex(state.value / 2)].makes;
     };
-    // Whatever orders say, nothing runs on a node that nobody is connected to.
+    // A dependency on a connection must survive any cycle, because no action can run on a disconnected node.
     const Strength strength = rule.weak                                               ? Strength::wish
                               : is_link(rule.first.state) || is_link(rule.then.state) ? Strength::ours
                                                                                       : Strength::rule;
     all_wait(shared ? Ids{after_all(first)} : first, then, strength);
-    // What a fence ends cannot be kept up for those who need it: it begins anew when they are down.
+    // Fencing cannot wait for the dependents to stop. The fenced resource's next start waits for them instead.
     if (rule.then.turn == Turn::ends && is_fence(then.front()) && !is_fence(first.front()))
       all_wait(first, steps_of({rule.then.state, Turn::begins}, {}), strength);
   }
 }
 
+/// Makes each start, promotion, live migration and reload wait for all probes of the primitive, on all nodes.
+/// Otherwise the resource could become active twice.
 void Waiting::wait_for_probes() {
   for (const ResourceIndex r : d_.facts.resources.indexes()) {
     const Resource& resource = d_.facts.resources[r];
@@ -243,24 +268,24 @@ void Waiting::wait_for_probes() {
            {path.start, path.migrate_to, path.reload, path.start == no_entry ? path.promote : no_entry})
         if (id != no_entry) then.push_back(id);
     }
-    // Copies are told of a stop when it is known where they all are.
+    // The post-stop notifications also wait for the probes, so that all active instances are known.
     const ActionId stopped = steps_.gates[r][static_cast<std::size_t>(ToldStep::stop)].done;
     if (stopped != no_entry) then.push_back(stopped);
     all_wait(probes, then);
     const ActionId told = steps_.gates[r][static_cast<std::size_t>(ToldStep::start)].told;
     if (told != no_entry) all_wait(probes, {told}, Strength::soft);
   }
-  // A machine takes its guest along: where that is has to be known too.
+  // A virtual machine migrates only after the connection of its guest node has been probed.
   for (const Node& node : d_.facts.nodes)
     if (node.container && node.connection)
       for (const ActionId probe : steps_.paths[*node.connection].probes)
         steps_.wait(probe, steps_.paths[*node.container].migrate_to);
 }
 
-/// Whether it has to wait for the fence although it needs no more than quorum: not if the node has said that it does
-/// not run there, or if it may run twice.
+/// Returns true if an instance that does not require fencing must still wait for the fencing of the node.
+/// It waits if its state there is unknown, or if it is active there and must not be active twice.
 bool Waiting::waits_for(InstanceIndex i, NodeIndex n) const {
-  if (d_.facts.nodes[n].kind == NodeKind::inside) return false;  // nothing but its content can be there
+  if (d_.facts.nodes[n].kind == NodeKind::inside) return false;  // A bundle node runs only its own primitive.
   const Record* record = record_at(d_.facts, i, n);
   const Resource& resource = d_.facts.resources[d_.facts.instances[i].resource];
   const bool may_run_twice =
@@ -269,7 +294,8 @@ bool Waiting::waits_for(InstanceIndex i, NodeIndex n) const {
   return is_active(record->role) && !may_run_twice;
 }
 
-/// Nothing starts while a lost node may still run it, or something that it shares a disk with.
+/// Makes starts wait for fencing. A resource with requires=fencing or unfencing waits for all fence actions, even if it
+/// never ran on those nodes, because it may share storage with them. With requires=quorum, waits_for() decides.
 void Waiting::wait_for_fences() {
   Ids fences, careful;
   for (const ActionId id : steps_.fences)
@@ -278,12 +304,12 @@ void Waiting::wait_for_fences() {
   for (const InstanceIndex i : steps_.paths.indexes()) {
     const Path& path = steps_.paths[i];
     const ActionId comes = path.start != no_entry ? path.start : path.migrate_to;
-    const ActionId start = comes != no_entry ? comes : path.promote;  // a lost node may have promoted its own copy
+    const ActionId start = comes != no_entry ? comes : path.promote;  // A lost node may have a promoted instance.
     const auto& makes = d_.facts.instances[i].makes;
     const bool is_remote = makes && d_.facts.nodes[*makes].kind == NodeKind::remote;
     const Requires needed = d_.facts.resources[d_.facts.instances[i].resource].options.requires_;
     if (start == no_entry || needed == Requires::nothing || (is_remote && path.start == no_entry)) continue;
-    // A connection to a remote node may be taken over before its old host is fenced: nothing runs in it.
+    // A remote connection can be taken over before its old host is fenced, because it holds no data.
     if (needed >= Requires::fencing && !is_remote) {
       careful.push_back(start);
       continue;
@@ -294,7 +320,8 @@ void Waiting::wait_for_fences() {
   all_wait(fences, careful);
 }
 
-/// Within a clone: never more promoted copies than allowed, and never more copies. Who leaves goes first.
+/// Orders the actions within a clone, bundle or group: demotes before stops, and stops before starts and promotions.
+/// This keeps a clone within clone-max and promoted-max at all times.
 void Waiting::hand_over() {
   for (const Resource& resource : d_.facts.resources) {
     if (resource.kind != ResourceKind::primitive || resource.instances.count < 2) continue;
@@ -312,12 +339,12 @@ void Waiting::hand_over() {
     all_wait(demotes, promotes);
     all_wait(stops, promotes);
     all_wait(stops, starts);
-    // Copies that share a node: all run before one is promoted.
+    // If instances share a node, all of them start before any is promoted there.
     for (const ActionId start : starts)
       for (const ActionId promote : promotes)
         if (steps_.actions[start].node == steps_.actions[promote].node) steps_.wait(start, promote);
   }
-  // A replica that goes takes its container along before another one is promoted.
+  // In a bundle, a promotion waits until the departing replicas have stopped, including their containers.
   for (const Resource& bundle : d_.facts.resources) {
     if (bundle.kind != ResourceKind::bundle) continue;
     Ids stops, promotes;
@@ -326,7 +353,7 @@ void Waiting::hand_over() {
         const Path& path = steps_.paths[i];
         if (d_.facts.resources[part].part != Part::address)
           stops.insert(stops.end(), path.stops.begin(), path.stops.end());
-        // Who is told of a stop hears of the promotion after it, all others after the container.
+        // With stop notifications, the promote itself waits for the stops. Otherwise its pre-notifications wait too.
         const Gates& gates = steps_.gates[part];
         const bool is_told = gates[static_cast<std::size_t>(ToldStep::stop)].opens != no_entry;
         const ActionId announced = is_told ? no_entry : gates[static_cast<std::size_t>(ToldStep::promote)].opens;
@@ -334,8 +361,8 @@ void Waiting::hand_over() {
       }
     all_wait(stops, promotes);
   }
-  // A copy of a group: all its members leave the role before one stops, it is known where they all are, and what is
-  // left of it elsewhere stops before one starts.
+  // Within one instance of a group, all demotes precede all stops, all stops precede all starts, and all starts precede
+  // all promotions. A member stops only after the earlier members have been probed.
   for (const Resource& group : d_.facts.resources) {
     if (group.kind != ResourceKind::group) continue;
     for (std::uint32_t k = 0; k < std::min(group.copies.max, most_instances); ++k) {
@@ -359,20 +386,20 @@ void Waiting::hand_over() {
   }
 }
 
-/// Copies of an ordered clone start one after the other, and stop in reverse.
+/// Makes the instances of a clone with ordered=true start one after another, and stop in reverse order.
 void Waiting::go_one_by_one() {
   for (const ResourceIndex r : d_.facts.resources.indexes()) {
     const Resource& clone = d_.facts.resources[r];
     if (clone.kind != ResourceKind::clone || !clone.copies.ordered) continue;
-    std::map<std::uint32_t, std::pair<Ids, Ids>> copies;  // starts and stops of each
-    Ids probes;                                           // which of them runs has to be known before one stops
+    std::map<std::uint32_t, std::pair<Ids, Ids>> copies;  // The starts and the stops, by instance number.
+    Ids probes;                                           // All active instances must be known before one stops.
     for (const ResourceIndex primitive : primitives_of(d_.facts, r))
       for (const InstanceIndex i : d_.facts.resources[primitive].instances) {
         const Path& path = steps_.paths[i];
         auto& [starts, stops] = copies[d_.facts.instances[i].copy];
         if (path.start != no_entry) starts.push_back(path.start);
         stops.insert(stops.end(), path.stops.begin(), path.stops.end());
-        // Not on a node that is still to be let in: nothing of it runs there.
+        // A probe that waits for unfencing is skipped, because no instance is expected to run on that node.
         for (const ActionId probe : path.probes)
           if (steps_.unfences[NodeIndex(steps_.actions[probe].node)] == no_entry) probes.push_back(probe);
       }
@@ -394,7 +421,7 @@ void Waiting::serialize() {
       if (order.kind != OrderKind::serialize || !set.sequential) continue;
       Ids previous;
       for (const ResourceIndex member : set.members) {
-        Ids first, last;  // a live migration begins with one action and ends with another
+        Ids first, last;  // These differ for a live migration, which has two actions.
         for (const ResourceIndex primitive : primitives_of(d_.facts, member))
           for (const InstanceIndex i : d_.facts.resources[primitive].instances) {
             const Path& path = steps_.paths[i];
@@ -418,9 +445,11 @@ void Waiting::serialize() {
     }
 }
 
+/// With a placement-strategy, makes resources that use capacity leave a node before others arrive there.
 void Waiting::make_room() {
   if (d_.facts.options.strategy == Strategy::plain) return;
-  // Live migrations can wait for each other in a loop. Opening it must not drop the waits for ordinary stops.
+  // Live migrations can wait for each other in a cycle. They get a separate milestone, so that breaking the cycle does
+  // not drop the dependencies on ordinary stops.
   Table<NodeIndex, Ids> stop_on(d_.facts.nodes.size()), migrate_off(d_.facts.nodes.size()),
       arrive(d_.facts.nodes.size());
   for (const InstanceIndex i : steps_.paths.indexes()) {
@@ -437,7 +466,7 @@ void Waiting::make_room() {
       if (!leave->empty() && !arrive[n].empty()) all_wait({after_all(*leave)}, arrive[n], Strength::soft);
 }
 
-/// The steps by which an instance begins, or ceases, to be in a role somewhere.
+/// Appends the actions by which an instance enters (`arrives`) or leaves a role. The result can contain `no_entry`.
 void Waiting::collect_role(InstanceIndex i, Role role, bool arrives, Ids& to) const {
   const Path& path = steps_.paths[i];
   const auto add = [&](const Ids& ids) { to.insert(to.end(), ids.begin(), ids.end()); };
@@ -448,8 +477,9 @@ void Waiting::collect_role(InstanceIndex i, Role role, bool arrives, Ids& to) co
   if (role == Role::unpromoted) add(arrives ? path.demotes : promote);
 }
 
-/// What must never meet: the one leaves before the other comes.
+/// For each mandatory anti-colocation, makes one resource leave a node before the other arrives there.
 void Waiting::keep_apart() {
+  // migrate_to runs on the source, but the resource arrives on the target.
   const auto site_of = [&](ActionId id, std::string_view attribute) {
     const Action& step = steps_.actions[id];
     const Node& node = d_.facts.nodes[NodeIndex(step.task == Task::migrate_to ? step.peer : step.node)];
@@ -473,8 +503,9 @@ void Waiting::keep_apart() {
   }
 }
 
-/// What moves to a remote node stays where it is until that node answers.
+/// Orders actions on remote, guest and bundle nodes relative to the actions of their connections.
 void Waiting::wait_for_connections() {
+  // A resource that moves to such a node stops on its old node only after the connection is up.
   for (const InstanceIndex i : steps_.paths.indexes()) {
     const auto& wanted = d_.places.places[i].wanted;
     if (steps_.paths[i].stops.empty() || !wanted || !d_.facts.nodes[*wanted].connection) continue;
@@ -485,7 +516,7 @@ void Waiting::wait_for_connections() {
       if (!is_fence(stop) && steps_.actions[stop].node != wanted->value)
         for (const ActionId first : connected) steps_.wait(first, stop, Strength::wish);
   }
-  // What is behind a connection that was lost, or changes its host, can be stopped when it is back.
+  // A stop on such a node waits until a lost connection is back, or until a remote connection has migrated.
   for (const Path& path : steps_.paths)
     for (const ActionId stop : path.stops) {
       const auto& connection = d_.facts.nodes[NodeIndex(steps_.actions[stop].node)].connection;
@@ -496,8 +527,8 @@ void Waiting::wait_for_connections() {
       if (is_remote && moves(running_state(*connection)) && path.migrate_from == no_entry)
         for (const ActionId first : link.stops) steps_.wait(first, stop);
     }
-  // Nobody is disconnected before the probes there have been answered; a connection that moves is asked over when it
-  // has.
+  // A connection stops only after the probes on its node have completed. If it migrates, the probes wait for it
+  // instead.
   for (const Path& path : steps_.paths)
     for (const ActionId probe : path.probes) {
       const auto& connection = d_.facts.nodes[NodeIndex(steps_.actions[probe].node)].connection;
@@ -508,6 +539,7 @@ void Waiting::wait_for_connections() {
     }
 }
 
+/// Makes the shutdown of a node wait for the actions on it, except monitors, probes, cancels and fail count cleanups.
 void Waiting::leave_nodes() {
   if (std::all_of(steps_.shutdowns.begin(), steps_.shutdowns.end(), [](ActionId id) { return id == no_entry; })) return;
   const std::size_t count = steps_.actions.size();

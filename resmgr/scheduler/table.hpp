@@ -1,4 +1,5 @@
-// A vector that only its own kind of index opens. The tables of the scheduler are built once and then read.
+// Containers for the scheduler's tables. Each table has its own index type, so that using an index with the wrong table
+// is a compile error.
 #pragma once
 
 #include <cstddef>
@@ -11,7 +12,7 @@
 
 namespace relevo::scheduler {
 
-/// Neighbouring rows of a table, as one row remembers them: `for (NodeIndex n : range)`.
+/// A range of consecutive row indexes: `for (NodeIndex n : range)`.
 template <class Index>
 struct Range {
   std::uint32_t first = 0;
@@ -43,6 +44,7 @@ struct Range {
   [[nodiscard]] bool contains(Index index) const { return index.value >= first && index.value - first < count; }
 };
 
+/// A vector of rows that is indexed by `Index`. Access is not bounds-checked.
 template <class Index, class Row>
 class Table {
  public:
@@ -58,9 +60,9 @@ class Table {
   [[nodiscard]] auto begin() { return rows_.begin(); }
   [[nodiscard]] auto end() { return rows_.end(); }
   void reserve(std::size_t rows) { rows_.reserve(rows); }
-  /// Those of all rows that there are now: `for (const auto n : nodes.indexes())`.
+  /// Returns the indexes of the rows that exist at the time of the call: `for (const auto n : nodes.indexes())`.
   [[nodiscard]] Range<Index> indexes() const { return {0, next().value}; }
-  /// The index that the next row will get.
+  /// Returns the index that the next added row will get.
   [[nodiscard]] Index next() const { return Index(static_cast<std::uint32_t>(rows_.size())); }
   Index add(Row row) {
     const Index at = next();

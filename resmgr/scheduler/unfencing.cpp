@@ -1,4 +1,4 @@
-// See unfencing.hpp.
+// Detects the fence devices that provide unfencing, from their meta attributes, their agent type and their probes.
 #include "resmgr/scheduler/unfencing.hpp"
 
 #include "resmgr/model/fence_agent_traits.hpp"

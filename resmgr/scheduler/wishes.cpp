@@ -1,4 +1,4 @@
-// See wishes.hpp. A method a cause.
+// Computes the base scores from location constraints, node health, stickiness, failures, shutdown locks and tickets.
 #include "resmgr/scheduler/wishes.hpp"
 
 #include <algorithm>
@@ -12,6 +12,7 @@ namespace {
 
 constexpr Score ban(-Score::infinity);
 
+/// Builds the base scores. Each `add_*` method handles one source of scores.
 class Wishing {
  public:
   explicit Wishing(const Facts& facts) : facts_(facts) {}
@@ -23,6 +24,7 @@ class Wishing {
     result_.of_copies = Table<InstanceIndex, std::vector<NodeScore>>(facts_.instances.size());
     add_locations();
     for (const auto r : facts_.resources.indexes()) {
+      // Health is added at the top level, so that it counts once for a whole group or clone.
       if (!facts_.resources[r].parent) add_health(r);
       if (facts_.resources[r].kind != ResourceKind::primitive || facts_.resources[r].orphan) continue;
       add_kind_of_node(r);
@@ -41,7 +43,8 @@ class Wishing {
     result_.contributions.push_back(
         {resource, node, Question::place, because, score, std::nullopt, std::nullopt, cause});
   }
-  /// The past of one copy: of the resource as a whole when copies are alike. Where a copy is now is always its own.
+  /// Adds a score that results from the state of one instance. Anonymous instances are interchangeable, so their bans
+  /// apply to the whole resource. Stickiness always belongs to the single instance.
   void add_of(InstanceIndex instance, NodeIndex node, ScoreCause because, Score score) {
     const auto& row = facts_.instances[instance];
     const bool own = facts_.resources[row.resource].copies.unique ||
@@ -60,7 +63,7 @@ class Wishing {
   void add_fail_counts();
   [[nodiscard]] bool is_ignored(const FailCount& count) const;
   void add_tickets();
-  /// Where any of it runs now.
+  /// Returns, by node, whether any instance in the resource is active there.
   [[nodiscard]] std::vector<bool> where(ResourceIndex resource) const;
 
   const Facts& facts_;
@@ -77,6 +80,7 @@ void Wishing::add_locations() {
   for (const auto l : facts_.locations.indexes()) {
     const auto& location = facts_.locations[l];
     for (const auto& [node, score] : location.scores) {
+      // A constraint for the promoted role affects only promotion. It does not enable a node in an opt-in cluster.
       if (location.role == Role::promoted) {
         auto& line = result_.promotion[location.resource];
         if (line.empty()) line.resize(facts_.nodes.size());
@@ -95,7 +99,11 @@ void Wishing::add_locations() {
   open_nodes(opened, exclusive);
 }
 
-/// An opt-in cluster knows only nodes that a constraint names; exclusive discovery does the same for one resource.
+/// Bans the nodes that no constraint enables.
+///
+/// With resource-discovery=exclusive, a resource may run only on the nodes of its exclusive constraints. In an opt-in
+/// cluster (symmetric-cluster=false), a primitive may run only on nodes that a constraint names for it or for a parent.
+/// Implicit connections and bundled primitives are exempt from opt-in, because they follow their container.
 void Wishing::open_nodes(const std::vector<std::vector<bool>>& opened,
                          const std::vector<std::vector<bool>>& exclusive) {
   for (const auto r : facts_.resources.indexes()) {
@@ -120,6 +128,7 @@ void Wishing::add_health(ResourceIndex top) {
   for (const auto n : nodes()) add(top, n, ScoreCause::health, facts_.nodes[n].health);
 }
 
+/// Bans the nodes of an unsuitable kind. In a symmetric cluster, also adds the `score` of each node element.
 void Wishing::add_kind_of_node(ResourceIndex primitive) {
   for (const auto n : nodes()) {
     if (!suits(facts_, primitive, n)) add(primitive, n, ScoreCause::kind_of_node, ban);
@@ -127,11 +136,14 @@ void Wishing::add_kind_of_node(ResourceIndex primitive) {
   }
 }
 
+/// Adds resource-stickiness on the node where the instance is active. An instance that is active on several nodes gets
+/// none. During a live migration, it counts on the target once migrate_from has succeeded.
 void Wishing::add_stickiness(InstanceIndex instance) {
   const auto& row = facts_.instances[instance];
   const auto& resource = facts_.resources[row.resource];
   const auto& options = resource.options;
-  const bool is_drawn = resource.part == Part::none || resource.part == Part::container;  // others go where it goes
+  // Stickiness defaults to 1 in clones and bundles. The other parts of a replica follow the container and need none.
+  const bool is_drawn = resource.part == Part::none || resource.part == Part::container;
   const auto stickiness =
       is_drawn && copied_by(facts_, row.resource) && !options.stickiness_given ? Score(1) : options.stickiness;
   if (row.migration) {
@@ -142,6 +154,7 @@ void Wishing::add_stickiness(InstanceIndex instance) {
     add_of(instance, facts_.records[row.active.front()].node, ScoreCause::stickiness, stickiness);
 }
 
+/// Adds the scores that come from the history: stickiness, shutdown locks and bans after failures.
 void Wishing::add_past(ResourceIndex primitive) {
   const auto& resource = facts_.resources[primitive];
   for (const auto i : resource.instances) {
@@ -150,11 +163,12 @@ void Wishing::add_past(ResourceIndex primitive) {
       for (const auto n : nodes())
         if (n != *lock) add_of(i, n, ScoreCause::shutdown_lock, ban);
   }
-  if (resource.instances.empty()) return;  // clone-max=0: a history may be left all the same
+  if (resource.instances.empty()) return;  // With clone-max=0, a history can exist without any instance.
   for (const auto r : resource.records) {
     const auto& record = facts_.records[r];
     const auto instance = record.instance.value_or(resource.instances[0]);
     if (record.cannot_run_here) add_of(instance, record.node, ScoreCause::cannot_run, ban);
+    // on-fail=stop bans only the failed node for an anonymous clone, and all nodes for any other instance.
     const bool alike = copied_by(facts_, primitive) && !resource.copies.unique;
     if (record.stay_down && alike) add_of(instance, record.node, ScoreCause::failures, ban);
     if (record.cannot_run || (record.stay_down && !alike))
@@ -162,7 +176,8 @@ void Wishing::add_past(ResourceIndex primitive) {
   }
 }
 
-/// Failures of what lives in a container count for the container too.
+/// Bans a node once the fail counts of all operations of an instance there add up to migration-threshold.
+/// The failures of a resource with the meta attribute `container` also count for that container.
 void Wishing::add_fail_counts() {
   std::map<std::tuple<ResourceIndex, std::uint32_t, NodeIndex>, Sum> sums;
   for (const auto& c : facts_.fail_counts) {
@@ -181,6 +196,8 @@ void Wishing::add_fail_counts() {
   }
 }
 
+/// Returns true if a fail count does not count towards migration-threshold. That is the case with on-fail=ignore, and
+/// if the agent or the parameters have changed since the failure.
 bool Wishing::is_ignored(const FailCount& count) const {
   const auto& resource = facts_.resources[count.resource];
   for (const auto r : resource.records)
@@ -202,13 +219,16 @@ std::vector<bool> Wishing::where(ResourceIndex resource) const {
   return found;
 }
 
+/// Bans the resources whose ticket is not granted or is in standby.
 void Wishing::add_tickets() {
   for (const auto t : facts_.ticket_needs.indexes()) {
     const auto& need = facts_.ticket_needs[t];
     const auto& ticket = facts_.tickets[need.ticket];
     if (ticket.granted && !ticket.standby) continue;
-    // An explicit "stop" stops all copies, also when only the promoted role needs the ticket
+    // A constraint for the promoted role only prevents promotion (see Choosing::lacks_ticket()). The exception is an
+    // explicit loss-policy=stop, which stops all instances.
     if (need.role == Role::promoted && !(need.loss_given && need.loss == LossPolicy::stop)) continue;
+    // With loss-policy=freeze, the resource may stay where it is active. A ticket in standby stops it regardless.
     const auto stays = need.loss == LossPolicy::freeze && !ticket.granted ? where(need.resource)
                                                                           : std::vector<bool>(facts_.nodes.size());
     for (const auto n : nodes())

@@ -1,5 +1,5 @@
-// What each resource wishes for by itself: its scores on every node from configuration and state, before any other
-// resource counts.
+// Base scores ("wishes"): the score of each resource on each node from the configuration and the status alone, before
+// colocations apply.
 #pragma once
 
 #include <vector>
@@ -9,24 +9,29 @@
 
 namespace relevo::scheduler {
 
-/// One sum a node, by NodeIndex.
+/// The scores of one resource on all nodes, indexed by NodeIndex.
 using Line = std::vector<Sum>;
 
+/// The base scores of all resources.
 struct Wishes {
-  /// Of each resource, groups and clones included (what is said of them counts once for all that is in them). For
-  /// copies of an anonymous clone the failures of all copies are in it.
+  /// The scores of each resource. A group, clone or bundle has its own row, which counts once for all its children.
+  /// The row of an anonymous clone's primitive includes the bans from the failures of all its instances.
   Table<ResourceIndex, Line> lines;
-  /// What is added to the line above for one copy of a clone or bundle: its stickiness, and all of its past if copies
-  /// differ from each other.
+  /// Additional scores for single instances of a clone or bundle: stickiness, and for unique instances also the bans
+  /// from failures.
   Table<InstanceIndex, std::vector<NodeScore>> of_copies;
-  /// Promotion: what the agent and constraints for the promoted role say. Empty for what cannot be promoted.
+  /// The scores of location constraints for the promoted role. A row is empty if the resource has no such constraint.
   Table<ResourceIndex, Line> promotion;
-  std::vector<Contribution> contributions;  ///< all of the above, with causes
+  std::vector<Contribution> contributions;  ///< All of the above with their causes, for the ledger.
 };
 
+/// Computes the base scores.
 [[nodiscard]] Wishes find_wishes(const Facts& facts);
 
-/// A copy may be there, as far as the kind of node goes: inner nodes take the content of their bundle only.
+/// Returns whether the primitive can run on this kind of node.
+///
+/// Bundle nodes run only primitives that are configured in bundles, and those run nowhere else. Fence devices,
+/// connections and the virtual machines of guest nodes run only on cluster nodes.
 [[nodiscard]] bool suits(const Facts& facts, ResourceIndex resource, NodeIndex node);
 
 }  // namespace relevo::scheduler
