@@ -1,4 +1,4 @@
-// See choices.hpp.
+// Translates the criterion that selected each node into a stable ID from `model::choices`.
 #include "resmgr/planner/choices.hpp"
 
 #include <set>
@@ -8,6 +8,7 @@
 namespace relevo::planner {
 namespace {
 
+/// Returns the ID for a criterion. It is empty if the resource stays on its node or no criterion is known.
 std::string_view choice_of(scheduler::Decision decision) {
   switch (decision) {
     case scheduler::Decision::only_node:
@@ -27,7 +28,7 @@ std::string_view choice_of(scheduler::Decision decision) {
   return {};
 }
 
-/// Those that another resource leaves only one node.
+/// Returns the resources whose node is determined by another one: mandatory dependents and the later members of groups.
 std::set<scheduler::ResourceIndex> followers_in(const scheduler::Facts& facts) {
   std::set<scheduler::ResourceIndex> followers;
   for (const auto& colocation : facts.colocations)
@@ -51,7 +52,7 @@ void tell_choices(const scheduler::Facts& facts, const scheduler::Plan& decided,
   std::vector<std::string_view> choices(decided.resources.size());
   for (const auto& placement : decided.placements) {
     const auto& instance = facts.instances[scheduler::InstanceIndex(placement.resource)];
-    if (instance.name.find(':') != std::string_view::npos) continue;  // copies go everywhere: nobody asks why
+    if (instance.name.find(':') != std::string_view::npos) continue;  // Clone instances (`A:0`) get no reason.
     const bool follows =
         placement.decided_by == scheduler::Decision::only_node && followers.contains(instance.resource);
     choices[placement.resource] = follows ? model::with_leader.id : choice_of(placement.decided_by);

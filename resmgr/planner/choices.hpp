@@ -1,4 +1,4 @@
-// Why each start is on its node, for whoever asks later. The scheduler has decided; here that gets a name that lasts.
+// Records in each start action why the scheduler chose its node, so that the event history can report it later.
 #pragma once
 
 #include "resmgr/planner/plan.hpp"
@@ -7,7 +7,7 @@
 
 namespace relevo::planner {
 
-/// Sets Action::choice in `plan`, which has the actions of `decided` in their order.
+/// Sets Action::choice for the starts in `plan`. `plan` must have the actions of `decided` in the same order.
 void tell_choices(const scheduler::Facts& facts, const scheduler::Plan& decided, Plan& plan);
 
 }  // namespace relevo::planner

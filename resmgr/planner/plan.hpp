@@ -1,4 +1,5 @@
-// The scheduler's answer: what becomes of each resource, actions and what they wait for. A value.
+// The plan as the transition engine, the controller and the commands read it. It has the content of scheduler::Plan,
+// with names and parameters in place of table indexes. It holds no references to the CIB.
 #pragma once
 
 #include <chrono>
@@ -12,62 +13,64 @@
 
 namespace relevo::planner {
 
-using ActionId = std::uint32_t;  ///< place in Plan::actions
+using ActionId = std::uint32_t;  ///< An index into Plan::actions.
 
-/// What becomes of a primitive, or of one instance of it.
+/// The outcome for a primitive or a clone instance: one line of the transition summary.
 struct Placement {
   std::string resource;
-  std::string from;     ///< where it runs now, or empty
-  std::string to;       ///< where it shall run, or empty
-  std::string verdict;  ///< Start, Stop, Move, Promote ..., as crm_simulate's summary names them; else Leave
-  std::string reason;   ///< one sentence
-  bool blocked = false;
-  std::string details{};  ///< as the summary has it between its brackets: `n1 -> n2`, `Unpromoted -> Promoted n1`
-  std::vector<std::string> inside{};  ///< the group, clone or bundle that it is part of, innermost first
+  std::string from;       ///< The current node, or empty.
+  std::string to;         ///< The assigned node, or empty.
+  std::string verdict;    ///< The word in crm_simulate's summary, such as Start, Move or Promote. Otherwise Leave.
+  std::string reason;     ///< The reason as a short phrase. It can be empty.
+  bool blocked = false;   ///< The change is wanted but is not executed in this plan.
+  std::string details{};  ///< The text in the summary's parentheses: `n1 -> n2`, `Unpromoted -> Promoted n1`.
+  std::vector<std::string> inside{};  ///< The groups, clones and bundles that contain it, innermost first.
 };
 
-/// What carries it out: an agent, nobody (pseudo), a fence device, the node itself, the executor (cancel), or the CIB
-/// (fail counts cleared, a history forgotten).
+/// How an action is executed. `resource` runs an agent, and `fence` uses a fence device to fence or unfence a node.
+/// `pseudo` is a milestone and runs nothing. `shutdown` lets a node leave, and `cancel` ends a recurring operation.
+/// `clear_failures` and `forget` only change the CIB: they clear fail counts and delete a history.
 enum class ActionKind : std::uint8_t { resource, pseudo, fence, shutdown, cancel, clear_failures, forget };
 
-/// One step of the transition.
+/// One action of the transition.
 struct Action {
   ActionId id = 0;
   ActionKind kind = ActionKind::resource;
-  std::string resource;  ///< as the executor and the history know it; empty for fence and shutdown
-  std::string instance;  ///< of an anonymous clone: which of those that share the name; else as `resource`
-  std::string node;      ///< where it runs
-  std::string task;      ///< start, stop, monitor, cancel, ...
+  std::string resource;  ///< The name in the executor and the history. Empty for fence and shutdown actions.
+  std::string instance;  ///< For an anonymous clone, the name with its instance number. Otherwise as `resource`.
+  std::string node;      ///< The node on which it runs, or the target of a fence action.
+  std::string task;      ///< The operation name, such as start, stop, monitor or cancel.
   std::chrono::milliseconds interval{0};
   std::chrono::milliseconds timeout{20000};
   std::chrono::milliseconds start_delay{0};
-  int expected_rc = 0;  ///< OCF code that means success (7 for a probe of what should not run)
-  std::string on_fail;  ///< effective: restart, stop, block, ignore, fence, standby
-  std::map<std::string, std::string> parameters;  ///< instance attributes
-  std::map<std::string, std::string> meta;        ///< CRM_meta_* without the prefix
-  std::string klass, provider, type;              ///< the agent
-  bool runnable = true;
-  int priority = 0;
-  std::vector<ActionId> after;  ///< these must have succeeded first (or be optional)
-  std::string reason;           ///< why it is in the plan
-  std::string choice{};         ///< of a start that is no copy's: why on this node, one of model::choices
+  int expected_rc = 0;  ///< The OCF exit code that counts as success: 0, 7 (not running) or 8 (promoted).
+  std::string on_fail;  ///< The `on-fail` attribute of the `op` element. Empty if it has none.
+  std::map<std::string, std::string> parameters;  ///< The instance attributes.
+  std::map<std::string, std::string> meta;        ///< The CRM_meta_* attributes without the prefix.
+  std::string klass, provider, type;              ///< The resource agent.
+  bool runnable = true;                           ///< If false, the action is shown but not executed.
+  int priority = 0;             ///< INFINITY for post-notifications and the milestones before them. Otherwise 0.
+  std::vector<ActionId> after;  ///< The actions that this one waits for.
+  std::string reason;           ///< Why the action is in the plan, or why it is not runnable.
+  std::string choice{};         ///< For a start outside a clone: why this node was chosen. See model::choices.
 };
 
-/// How fast the plan may be carried out, as the cluster's options say.
+/// The cluster options that limit and time the execution of a plan.
 struct Pace {
-  int batch_limit{};        ///< actions at once in the cluster; 0 or less = no limit
-  int node_action_limit{};  ///< actions at once on one node; 0 or less = the controller's choice
-  int migration_limit{};    ///< live migrations at once from or to one node; negative = no limit
+  int batch_limit{};        ///< The maximum of concurrent actions in the cluster. 0 or less means no limit.
+  int node_action_limit{};  ///< The maximum of concurrent actions per node. With 0 or less, the controller decides.
+  int migration_limit{};    ///< The maximum of concurrent live migrations from or to a node. Negative means no limit.
   std::chrono::milliseconds cluster_delay{};
   std::chrono::milliseconds recheck_interval{};
 };
 
+/// The result of one scheduler run.
 struct Plan {
-  std::vector<Placement> placements;  ///< Leave included
-  std::vector<Action> actions;        ///< in an order that respects `after`
+  std::vector<Placement> placements;  ///< One per instance, including those that do not change.
+  std::vector<Action> actions;        ///< Sorted so that each action follows those in its `after`.
   Pace pace;
   std::vector<std::string> warnings;
-  std::optional<WallTime> recheck_at;  ///< when the answer may change by itself
+  std::optional<WallTime> recheck_at;  ///< When the plan may change without any change to the CIB.
 };
 
 }  // namespace relevo::planner

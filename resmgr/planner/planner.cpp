@@ -1,4 +1,5 @@
-// The scheduler's plan in the words of whoever carries it out. Nothing is decided here but what this version cannot do.
+// Runs the scheduler and converts its result to a planner::Plan. Makes no placement decisions, but marks the actions
+// that cannot be executed now as not runnable.
 #include "resmgr/planner/planner.hpp"
 
 #include <algorithm>
@@ -43,6 +44,7 @@ ActionKind kind_of(scheduler::Task task) {
   }
 }
 
+/// Splits the attributes of an action into meta attributes and agent parameters.
 void add_attributes(const scheduler::Plan& plan, const scheduler::Action& from, Action& to) {
   for (const auto& [name, value] : scheduler::attributes_of(plan, from)) {
     if (name.starts_with(meta_prefix))
@@ -53,6 +55,7 @@ void add_attributes(const scheduler::Plan& plan, const scheduler::Action& from, 
   if (const auto on_fail = to.meta.find("on_fail"); on_fail != to.meta.end()) to.on_fail = on_fail->second;
 }
 
+/// Converts one action. An action that must be routed through a remote connection is not runnable.
 Action action_of(const scheduler::Plan& plan, const scheduler::Action& from, ActionId id) {
   Action to;
   to.id = id;
@@ -99,6 +102,7 @@ Placement placement_of(const scheduler::Plan& plan, const scheduler::Placement& 
   return to;
 }
 
+/// Returns why a fence action cannot run now, if there is a reason. Unfencing (`on`) skips the check for a device.
 std::optional<Obstacle> obstacle_to(const cib::Document& document, const Action& fence, const PlanOptions& options) {
   if (const auto known = options.not_fenced.find(fence.node); known != options.not_fenced.end()) return known->second;
   const auto how = fence.meta.find("stonith_action");
@@ -109,7 +113,8 @@ std::optional<Obstacle> obstacle_to(const cib::Document& document, const Action&
       fmt::format("Create one: pcs stonith create. If it is surely off, say so: pcs stonith confirm {}", fence.node)};
 }
 
-/// A fence that cannot be carried out becomes a warning, and what waits for it is not done.
+/// Marks a fence action as not runnable during the node's guard time, or if there is an obstacle. An obstacle also adds
+/// a warning.
 void hold_fencing(const cib::Document& document, const PlanOptions& options, Plan& plan) {
   for (Action& action : plan.actions) {
     if (action.kind != ActionKind::fence || !action.runnable) continue;
@@ -134,6 +139,8 @@ std::string name_of(const Action& action) {
                      action.node.empty() ? "" : " on ", action.node);
 }
 
+/// Marks each action that waits for a non-runnable action as not runnable. The actions are sorted, so one pass is
+/// enough.
 void drop_dependents(Plan& plan) {
   for (Action& action : plan.actions) {
     if (!action.runnable) continue;
@@ -146,7 +153,8 @@ void drop_dependents(Plan& plan) {
   }
 }
 
-/// What is told whatever else happens is told behind its milestones, too. Each action stands behind those it waits for.
+/// Gives the milestones before a post-notification its priority, so that the transition engine keeps them when the plan
+/// is replaced. The actions are sorted, so one backward pass covers chains of milestones.
 void hurry_milestones(Plan& plan) {
   for (auto action = plan.actions.rbegin(); action != plan.actions.rend(); ++action) {
     if (action->priority < model::Score::infinity) continue;
@@ -155,7 +163,7 @@ void hurry_milestones(Plan& plan) {
   }
 }
 
-/// Who reads of a resource that shall be somewhere reads as well why it is not there yet.
+/// Marks a placement as blocked if its start, promote or migrate_from is not runnable, and copies the reason.
 void tell_what_is_held(Plan& plan) {
   std::map<std::pair<std::string_view, std::string_view>, const Action*> held;
   for (const Action& action : plan.actions)

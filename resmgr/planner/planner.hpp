@@ -1,5 +1,5 @@
-// What shall be done, given the cluster as it is: the scheduler's answer in the words of whoever carries it out. A pure
-// function.
+// The entry point that the controller uses to plan a transition. It runs the scheduler and returns the result in
+// executable form. It is a pure function of its arguments.
 #pragma once
 
 #include <chrono>
@@ -17,22 +17,22 @@ namespace relevo::planner {
 /// Why a node cannot be fenced now.
 struct Obstacle {
   std::string why;
-  std::string advice{};  ///< what to do about it, a sentence
+  std::string advice{};  ///< A sentence that tells the administrator what to do. It can be empty.
 };
 
-/// What the caller knows beyond the CIB.
+/// Inputs that are not part of the CIB.
 struct PlanOptions {
-  /// Names of lost, not fenced nodes that are still waited for: what may be active there may not start elsewhere yet,
-  /// and nobody fences them.
+  /// The names of lost nodes that have not been fenced and whose guard time has not expired. They are not fenced yet,
+  /// and resources that may be active on them do not start elsewhere.
   std::set<std::string> guarded_nodes;
-  /// Nodes that cannot be fenced now.
+  /// The nodes that cannot be fenced now, by name.
   std::map<std::string, Obstacle> not_fenced{};
-  /// How far local time, in which rules have their hours, is ahead of UTC.
+  /// The offset of local time from UTC. Date rules are evaluated in local time.
   std::chrono::seconds utc_offset{0};
 };
 
-/// Plans one transition, for every kind of resource. What this version cannot carry out is in the plan as not runnable,
-/// with a warning. Errors: invalid, when the document is no CIB.
+/// Plans one transition. An action that cannot be executed is included, marked as not runnable, with the reason.
+/// The function never returns an error. Invalid values in the CIB are ignored and reported in Plan::warnings.
 Result<Plan> plan(const cib::Document& document, WallTime now, const PlanOptions& options = {});
 
 }  // namespace relevo::planner
