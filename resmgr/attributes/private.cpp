@@ -1,4 +1,5 @@
-// See private.hpp.
+// Stores private node attributes as transient attributes with the prefix `#private-`, and finds or removes them in a
+// CIB.
 #include "resmgr/attributes/private.hpp"
 
 #include <algorithm>
@@ -10,10 +11,12 @@ namespace {
 
 constexpr std::string_view private_prefix = "#private-";
 
+/// An `nvpair` element and the `node_state` element that contains it.
 struct StoredPair {
   pugi::xml_node state, pair;
 };
 
+/// Returns the transient attributes of all nodes whose names start with `prefix`.
 std::vector<StoredPair> pairs_with_prefix(const cib::Document& cib, std::string_view prefix) {
   std::vector<StoredPair> found;
   for (const auto& state : cib.section("status").children("node_state"))
