@@ -1,4 +1,4 @@
-// The arithmetic of priorities; see judge.hpp.
+// Computes scores from check results, and delays their publication where that avoids a needless failover.
 #include "agents/tracker/judge.hpp"
 
 #include <algorithm>
@@ -9,20 +9,23 @@
 namespace relevo::agents::tracker {
 namespace {
 
-constexpr auto owner = worth::highest_priority;  // such a priority is never changed by checks
-/// Servers that start together have as much time to find out which is the best one. Until then who has got the address
-/// first does not keep it.
+constexpr auto owner = worth::highest_priority;  // the VRRP address owner, whose priority weights do not change
+/// For this long after the cluster starts, holding an address gives no advantage over a higher priority. If several
+/// nodes start together, the address thus ends up on the preferred node, even with nopreempt.
 constexpr Duration young = std::chrono::seconds(3);
-constexpr Duration until_told = std::chrono::milliseconds(250);     // from a server's look to the others' knowing
-constexpr Duration until_settled = std::chrono::milliseconds(600);  // all servers get new rules at about the same time
+/// The time allowed for a node to run a check and for the result to reach the other nodes.
+constexpr Duration until_told = std::chrono::milliseconds(250);
+/// The time allowed for all nodes to publish their scores after new rules, which they receive at about the same time.
+constexpr Duration until_settled = std::chrono::milliseconds(600);
 
+/// Returns the points for a tracked file that contains `number`, or nothing if they forbid the address.
 /// Source: keepalived.conf(5), "Track files".
 Worth points_of_number(const Use& use, std::int64_t number) {
   const auto sum = std::clamp<std::int64_t>(number, -1'000'000, 1'000'000) * use.weight * (use.reverse ? -1 : 1);
   return sum <= -heaviest ? Worth() : std::min(sum, heaviest);
 }
 
-/// The next whole multiple of the interval by the clock on the wall; not one that comes at once.
+/// Returns the next multiple of the interval on the wall clock that is more than half an interval away.
 Instant next_look(Instant now, Duration interval, Duration to_wall) {
   const auto since = (now.time_since_epoch() + to_wall) % interval;
   return now - since + (2 * since < interval ? interval : 2 * interval);
@@ -31,7 +34,7 @@ Instant next_look(Instant now, Duration interval, Duration to_wall) {
 }  // namespace
 
 std::int64_t added(const Use& use, bool is_good) {
-  // A positive weight is earned while the check is well, a negative one is lost when it is not.
+  // A positive weight applies while the check passes. A negative weight applies while it fails.
   const bool counts = use.weight > 0 ? is_good : !is_good;
   if (!counts) return 0;
   return use.reverse ? -use.weight : use.weight;
@@ -72,6 +75,7 @@ std::optional<Instant> Judge::next() const {
 
 void Judge::has_news(Instant now) {
   for (auto& [name, seen] : seen_)
+    // A file that is being replaced can be missing for a moment, so a passing check for its existence runs later.
     if (!seen.is_running && !seen.due) seen.due = seen.is_good && rules_.checks.at(name).blinks ? now + glance : now;
 }
 
@@ -84,6 +88,7 @@ void Judge::has_ended(const std::string& check, bool was_good, std::int64_t numb
   seen.is_watched = is_watched;
   seen.is_awake = seen.is_awake || was_good || !rules_.checks.at(check).sleeps;
   was_good = was_good || !seen.is_awake;
+  // The first result applies at once. After that, the state changes only after `fall` or `rise` results in a row.
   const bool is_first = !std::exchange(seen.has_result, true);
   if (is_first) seen.is_good = was_good;
   seen.against = was_good == seen.is_good ? 0 : seen.against + 1;
@@ -93,6 +98,7 @@ void Judge::has_ended(const std::string& check, bool was_good, std::int64_t numb
     seen.against = 0;
     seen.turned = seen.begun;
   }
+  // A watched check needs no polling, unless it is still counting results toward `fall` or `rise`.
   if (is_watched && seen.against == 0) seen.due.reset();
 }
 
@@ -138,7 +144,7 @@ std::optional<Judge::Standing> Judge::standing(const std::string& name) const {
 }
 
 worth::AllReasons Judge::reasons(std::int64_t now) {
-  constexpr std::size_t enough = 50;  // more than people read, and than an attribute should hold
+  constexpr std::size_t enough = 50;  // limits the size of the node attribute
   worth::AllReasons out;
   for (const auto& instance : rules_.instances) {
     if (!is_known(instance) || out.size() == enough) continue;
@@ -148,7 +154,7 @@ worth::AllReasons Judge::reasons(std::int64_t now) {
       if (seen.since == 0 || seen.was_good != seen.is_good) seen.since = now;
       seen.was_good = seen.is_good;
       const auto points = points_of(use);
-      // With `reverse` it may be the check's being well that costs points: it does not fail then.
+      // With `reverse`, a passing check can lower the priority. It is then not shown as failed.
       const bool fails = is_hurt_by(use) && !seen.is_good;
       if (fails || points != 0) reasons.parts.push_back({use.check, points, fails ? seen.since : 0});
     }
@@ -157,12 +163,12 @@ worth::AllReasons Judge::reasons(std::int64_t now) {
   return out;
 }
 
-/// Nobody has to wait for the others' word on what is watched, or looked at so often.
+/// A check that is watched, or polled at least every `glance`, shows a change on all nodes almost at once.
 bool Judge::is_seen_late(const Use& use) const {
   return !seen_.at(use.check).is_watched && rules_.checks.at(use.check).interval > glance;
 }
 
-/// What all servers check may come back for all of them.
+/// A check may recover on all nodes together. The other nodes see that within one more interval.
 Instant Judge::seen_by_all(const Instance& instance) const {
   Instant out{};
   for (const auto& use : instance.uses)
@@ -176,9 +182,13 @@ bool Judge::falls_with_others(const Instance& instance) const {
                      [&](const Use& use) { return is_seen_late(use) && is_hurt_by(use); });
 }
 
-/// Who waits says what it said before. The server with the address says last that it is worth less: where a check fails
-/// for all, the others have said so by then, and nothing moves. With new rules it says first that it is worth more.
-/// After it was forbidden the address it stands behind everybody else, and still takes one that nobody has.
+/// The delays prevent a failover when the scores of all nodes change together:
+/// - The active node publishes a lower score last. If a check fails on all nodes, the others are lower by then.
+/// - A passive node publishes a higher score last. It also waits for `preempt_delay`.
+///
+/// During a delay the node keeps its previous score. A node without a previous score, for example one on which the
+/// address was forbidden, publishes a very low one. It then takes the address only if no other node holds it.
+/// The loss of the score, which forbids the address, is never delayed.
 Worth Judge::queued(const Instance& instance, Worth worth, Instant now, const IsHere& is_here) {
   auto& waiting = waiting_[instance.name];
   const bool is_settling = settled_ && now < *settled_;
@@ -214,8 +224,9 @@ Judge::Worths Judge::changes(Instant now, const IsHere& is_here) {
   for (const auto& instance : rules_.instances) {
     if (!is_known(instance)) continue;
     auto worth = queued(instance, worth_of(instance), now, is_here);
+    // The address's stickiness equals `healthy`. Removing the bonus here cancels it, so that priorities decide.
     if (worth && *worth >= worth::healthy && lets_go(instance, now, is_here))
-      *worth -= worth::healthy - worth::stays;  // among equals who has it keeps it
+      *worth -= worth::healthy - worth::stays;  // among equal priorities, the active node still wins
     const auto before = published_.find(instance.name);
     if (before != published_.end() && before->second == worth) continue;
     published_[instance.name] = out[instance.name] = worth;

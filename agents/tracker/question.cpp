@@ -1,4 +1,5 @@
-// See question.hpp.
+// Recognizes the check commands that the tracker can run as built-in checks. Any command that is not fully understood
+// is left to the shell.
 #include "agents/tracker/question.hpp"
 
 #include <algorithm>
@@ -11,11 +12,13 @@ namespace {
 
 using Words = std::vector<std::string>;
 
-constexpr std::size_t longest_comm = 15;  // the kernel keeps so much of a name
+constexpr std::size_t longest_comm = 15;  // the kernel truncates a process name to this length
 
 std::string last_part(const std::string& path) { return path.substr(path.rfind('/') + 1); }
 
+/// Parses `processes LEAST MOST MATCH NAME...`.
 std::optional<Question> read_processes(const std::vector<std::string>& typed) {
+  // The order is that of Question::Match.
   constexpr std::array matches = {"name", "exact", "partial", "initial"};
   if (typed.size() < 5) return std::nullopt;
   const auto least = parse_uint(typed[1]), most = parse_uint(typed[2]);
@@ -31,7 +34,8 @@ std::optional<Question> read_processes(const std::vector<std::string>& typed) {
 
 bool is_number(std::string_view text) { return text.find_first_not_of("0123456789") == std::string_view::npos; }
 
-/// Words as a shell cuts them; a redirection is one, with what it leads to. Nothing where a shell would do more.
+/// Splits a command into words as a shell would. A redirection and its target form one word.
+/// Returns nothing if the command needs other shell features, such as expansions, pipes or lists.
 std::optional<Words> shell_words(std::string_view text) {
   Words out;
   std::string word;
@@ -79,7 +83,8 @@ bool throws_output_away(const std::string& word) {
   return std::find(all.begin(), all.end(), word) != all.end();
 }
 
-/// What is asked in the end, without `timeout N` and the shells around it.
+/// Returns the words of the command inside any `timeout N` and `sh -c` wrappers, without redirections to /dev/null.
+/// Stores N in `patience`.
 std::optional<Words> innermost(std::string_view script, Duration& patience) {
   constexpr int deepest = 8;
   auto typed = shell_words(script);
@@ -112,7 +117,7 @@ std::optional<Question> connection_to(const std::string& host, const std::string
   return out;
 }
 
-/// `</dev/tcp/HOST/PORT`, `echo >/dev/tcp/HOST/PORT`, `exec 3<>/dev/tcp/HOST/PORT`.
+/// Parses `</dev/tcp/HOST/PORT`, `echo >/dev/tcp/HOST/PORT` and `exec 3<>/dev/tcp/HOST/PORT`.
 std::optional<Question> read_device(const Words& typed) {
   constexpr std::array harmless = {":", "true", "echo", "exec"};
   constexpr std::string_view device = "/dev/tcp/";
@@ -127,7 +132,7 @@ std::optional<Question> read_device(const Words& typed) {
   return parts.size() == 2 ? connection_to(parts[0], parts[1]) : std::nullopt;
 }
 
-/// `nc -z -w 2 HOST PORT`, `nc -vzw2 HOST PORT`.
+/// Parses `nc -z -w 2 HOST PORT` and `nc -vzw2 HOST PORT`. Without `-z`, the command does more than connect.
 std::optional<Question> read_netcat(const Words& typed) {
   Words places;
   bool only_looks = false;
@@ -153,7 +158,7 @@ std::optional<Question> read_netcat(const Words& typed) {
   return out;
 }
 
-/// `systemctl is-active --quiet nginx`. Source: systemctl(1).
+/// Parses `systemctl is-active --quiet nginx`. Source: systemctl(1).
 std::optional<Question> read_unit(Words typed) {
   constexpr std::array kinds = {".service", ".socket", ".target", ".device", ".mount", ".automount",
                                 ".swap",    ".timer",  ".path",   ".slice",  ".scope"};
@@ -167,6 +172,7 @@ std::optional<Question> read_unit(Words typed) {
   return out;
 }
 
+/// Parses the checks that need only the local kernel: `carrier`, pidof, killall, pgrep, pkill and test.
 std::optional<Question> read_own(const Words& typed) {
   if (typed.size() < 2 || typed.size() > 4 || typed.back().starts_with('-')) return std::nullopt;
   const auto program = last_part(typed.front());

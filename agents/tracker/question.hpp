@@ -1,5 +1,5 @@
-// Scripts that ask what the tracker finds out itself: whether a process runs, a file is there, a cable is in, a port
-// answers, a unit is active. These cost no process, and small systems lack the programs that people name here.
+// Built-in health checks. The tracker recognizes common check commands and tests the process, file, carrier, TCP port
+// or systemd unit itself. That saves a process per check, and works on hosts that lack the named programs.
 #pragma once
 
 #include <cstdint>
@@ -11,30 +11,34 @@
 
 namespace relevo::agents::tracker {
 
+/// The description of one built-in check.
 struct Question {
   enum class Kind { carrier, process, file, connection, unit };
   Kind kind = Kind::process;
-  std::string name;         ///< of the interface, process, host or unit; the path of the file
-  bool is_negated = false;  ///< the file must not be there
-  bool is_plain = false;    ///< a folder or a device is no answer
-  std::uint16_t port = 0;   ///< of a connection
-  Duration patience{0};     ///< that the text itself names; 0: none
+  std::string name;         ///< the name of the interface, process, host or unit, or the path of the file
+  bool is_negated = false;  ///< the check passes if the file does not exist
+  bool is_plain = false;    ///< only a regular file counts, as with `test -f`
+  std::uint16_t port = 0;   ///< the TCP port of a connection
+  Duration patience{0};     ///< the timeout that the command itself sets, or 0
 
-  /// How a process is known: by its name, or by its command line: the whole, its first words, or its beginning.
+  /// How a process is matched. `name` compares the program name. `exact`, `partial` and `initial` compare the command
+  /// line: all of it, its first words, or its first characters.
   /// The last three compare only the name that the kernel keeps: `kernel_name` as killall does, `pattern` as pgrep
   /// does, and `whole_pattern` as `pgrep -x` does.
   enum class Match { name, exact, partial, initial, kernel_name, pattern, whole_pattern };
   Match match = Match::name;
-  std::uint64_t least = 1, most = UINT64_MAX;  ///< so many of them
+  std::uint64_t least = 1, most = UINT64_MAX;  ///< the allowed number of matching processes
 };
 
-/// `killall -0 haproxy`, `pkill -0 X`, `pidof nginx`, `pgrep [-x] X`, `test [!] -e|-f FILE`, `</dev/tcp/HOST/PORT`, `nc
-/// -z HOST PORT`, `systemctl is-active X`, each also inside of `timeout N` and `bash -c`, and with its output thrown
-/// away; and words of our own: `carrier eth0`, `processes 2 5 partial haproxy -f /etc/x` (least, most, match). Nothing:
-/// the text asks something else.
+/// Returns the built-in check that is equivalent to `script`, or nothing if there is none. It recognizes:
+/// - `killall -0 X`, `pkill -0 X`, `pidof X`, `pgrep [-x] X`, `test [!] -e|-f FILE`, `</dev/tcp/HOST/PORT`,
+///   `nc -z HOST PORT` and `systemctl is-active X`. Each may be wrapped in `timeout N` or `bash -c`, and may discard
+///   its output.
+/// - Relevo's own forms `carrier INTERFACE` and `processes LEAST MOST MATCH NAME`, for example
+///   `processes 2 5 partial haproxy -f /etc/x`.
 [[nodiscard]] std::optional<Question> read_question(const std::string& script);
 
-/// Whether somebody else has to answer, who may take his time.
+/// Returns whether the check waits for another process, and must therefore run asynchronously.
 [[nodiscard]] inline bool asks_others(const Question& question) {
   return question.kind == Question::Kind::connection || question.kind == Question::Kind::unit;
 }
@@ -42,10 +46,11 @@ struct Question {
 /// Returns the number at the start of a tracked file, or 0 if there is none. Text after the number is ignored.
 [[nodiscard]] std::int64_t tracked_number(std::string_view text);
 
-/// Whether a process is meant: the name that the kernel keeps, and its command line.
+/// Returns whether a process matches the check. `comm` is its name in the kernel, and `line` is its command line.
 [[nodiscard]] bool is_meant(const Question& question, const std::string& comm, const std::vector<std::string>& line);
 
-/// What is looked at so often is seen by all servers as good as at once.
+/// With a check interval up to this length, all nodes are assumed to notice a change at the same time.
+/// It is also the time allowed for a watched file to be replaced.
 constexpr Duration glance = std::chrono::milliseconds(500);
 
 }  // namespace relevo::agents::tracker

@@ -1,4 +1,4 @@
-// The words of the agent's parameters; see rules.hpp.
+// Parses the parameters of the tracker agent. rules.hpp documents their syntax.
 #include "agents/tracker/rules.hpp"
 
 #include <algorithm>
@@ -14,13 +14,14 @@ tl::unexpected<Error> wrong(const std::string& parameter, const std::string& wor
   return fail(ErrorKind::invalid, "{}: '{}' cannot be understood", parameter, word);
 }
 
+/// Splits a word at the first `at`. The second part is empty if the word has no such character.
 std::pair<std::string, std::string> halves(const std::string& word, char at) {
   const auto place = word.find(at);
   if (place == std::string::npos) return {word, ""};
   return {word.substr(0, place), word.substr(place + 1)};
 }
 
-/// Seconds, with fractions: `0.5`.
+/// Parses seconds with up to three decimal places, such as `0.5`. The maximum is one day.
 std::optional<Duration> seconds_of(const std::string& text) {
   const auto [whole, part] = halves(text, '.');
   const auto seconds = parse_uint(whole.empty() ? "0" : whole);
@@ -93,7 +94,7 @@ Result<Instance> read_instance(const std::string& parameter, const std::string& 
   return instance;
 }
 
-/// `notify-NAME-master` is `{NAME, master}`.
+/// Splits `notify-NAME-master` into `{NAME, master}`. NAME may contain hyphens.
 std::pair<std::string, std::string> event_in(const std::string& parameter) {
   const auto begin = parameter.find('-') + 1, end = std::max(parameter.rfind('-'), begin);
   return {parameter.substr(begin, end - begin), end < parameter.size() ? parameter.substr(end + 1) : ""};
@@ -130,7 +131,7 @@ Status read_mail(Mail& mail, const std::string& text) {
   return {};
 }
 
-/// What belongs to checks and instances that are known by now.
+/// Parses the remaining parameters. Some refer to checks and instances, so those must have been read first.
 Status read_rest(Rules& rules, const std::string& name, const std::string& text) {
   const auto whose = name.substr(std::min(name.find('-'), name.size() - 1) + 1);
   if (name == "mail") return read_mail(rules.mail, text);
@@ -151,7 +152,7 @@ Status read_rest(Rules& rules, const std::string& name, const std::string& text)
   if (found == nullptr || std::find(known.begin(), known.end(), event) == known.end())
     return fail(ErrorKind::invalid, "{} belongs to nothing that is known", name);
   found->scripts[event].command = text;
-  // Earlier imports wrote the user into the command, and only root may change to one.
+  // Earlier imports put `runuser` into the command itself, and that program must be run by root.
   if (text.starts_with("runuser ")) found->scripts[event].user = "root";
   return {};
 }
@@ -184,7 +185,7 @@ Result<Rules> read_rules(const std::map<std::string, std::string>& parameters) {
   }
   for (const auto& [name, text] : parameters)
     if (const auto done = read_rest(rules, name, text); !done) return pass(done.error());
-  // Only now are all scripts known.
+  // A `user-` parameter applies to a notify script, so it is read after all scripts are known.
   for (const auto& [name, text] : parameters)
     if (name.starts_with("user-")) {
       const auto [listener, event] = event_in(name);

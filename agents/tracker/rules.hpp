@@ -1,5 +1,5 @@
-// What the tracker is told: checks of a server, and addresses whose priority they change. Read from the agent's
-// parameters.
+// The configuration of the tracker on one node: its health checks, the virtual IPs whose priority they change, and the
+// notifications. It is parsed from the agent's parameters.
 #pragma once
 
 #include <map>
@@ -11,71 +11,81 @@
 
 namespace relevo::agents::tracker {
 
-/// The greatest weight. So many points against a server forbid it the address.
+/// The largest weight. A tracked file that subtracts this many points forbids the address on the node.
 constexpr std::int64_t heaviest = 254;
 
-/// `check-NAME`: `interval=2 timeout=2 fall=1 rise=1 init-fail sleeps user=root`; `script-NAME`: the command.
+/// A health check. The parameter `script-NAME` holds the command, and `check-NAME` holds the options, such as
+/// `interval=2 timeout=2 fall=1 rise=1 init-fail sleeps user=root`.
 struct Check {
   std::string name, script;
-  std::string user;                             ///< empty: see `Script`
-  Duration interval = std::chrono::seconds(1);  ///< from start to start
-  Duration timeout{0};                          ///< 0: the interval
-  std::uint32_t fall = 1, rise = 1;             ///< so many results in a row change its mind
-  bool begins_failed = false;
-  bool sleeps = false;     ///< failures count only once it has been well
-  bool blinks = false;     ///< it asks for a file, which may be away for a moment while it is written anew
-  bool is_number = false;  ///< `number`: the script is the path of a file, and the number in it counts by the weights
-  /// `init-NAME`: `0 overwrite`: the tracker makes that file; with the second word each time that the cluster starts.
+  std::string user;                             ///< empty: the same default as for a Script
+  Duration interval = std::chrono::seconds(1);  ///< from the start of one run to the start of the next
+  Duration timeout{0};                          ///< defaults to the interval
+  std::uint32_t fall = 1, rise = 1;             ///< consecutive failures or successes that change the state
+  bool begins_failed = false;                   ///< `init-fail`: the state is "failed" when the cluster starts
+  bool sleeps = false;                          ///< failures count only after the check has passed once
+  bool blinks = false;     ///< the check requires a file, which may be missing briefly while it is replaced
+  bool is_number = false;  ///< `number`: `script` is the path of a tracked file, whose number multiplies the weight
+  /// The initial content of the tracked file, from `init-NAME`, such as `0 overwrite`. The tracker creates the file if
+  /// it is missing. With `overwrite`, it also resets the file each time the cluster starts.
   std::string first_number;
   bool is_overwritten = false;
 };
 
-/// How a check moves a priority. Weight 0: it decides alone.
+/// The effect of a check on one instance. With weight 0, a failure forbids the address on the node.
 struct Use {
   std::string check;
   std::int64_t weight = 0;
-  bool reverse = false;
+  bool reverse = false;  ///< negates the weight; with weight 0, a passing check forbids the address
 };
 
-/// A command that hears of events.
+/// A notify script.
 struct Script {
   std::string command;
-  std::string user;  ///< empty: `keepalived_script` where there is such a user, else root
+  std::string user;  ///< empty: `keepalived_script` if that user exists, else root
 };
 
-/// Who hears of an event under a name of its own: the instance, or each one of a group and the group.
+/// A name under which events are reported, with its notify scripts. An instance has one listener. A sync group has one
+/// for each member and one for the group.
 struct Listener {
   std::string name;
   bool is_group = false;
-  std::map<std::string, Script> scripts{};  ///< by `master`, `backup`, `fault`, `stop`, `any`
+  std::map<std::string, Script> scripts{};  ///< by event: `master`, `backup`, `fault`, `stop`, `any`
 };
 
-/// `instance-NAME`: `priority=150 checks=a:-20,b:0,c:+30r nopreempt checks-decide addresses=172.31.0.20`.
-/// `members-NAME`: `A B`, when it is a group of them. `notify-NAME-master`, `-backup`, `-fault`, `-stop`, `-any`:
-/// commands, of the instance or a member; `user-NAME-master` and so on: who runs them. `mail-NAME`: `yes`.
+/// A virtual IP, or a set of them that move together. It corresponds to a VRRP instance or a sync group.
+///
+/// - `instance-NAME`: options, such as `priority=150 checks=a:-20,b:0,c:+30r nopreempt checks-decide addresses=IP`.
+///   Each check has a weight, and the suffix `r` means `reverse`.
+/// - `members-NAME`: the members of a sync group, such as `A B`.
+/// - `notify-NAME-master`, `-backup`, `-fault`, `-stop`, `-any`: the notify scripts of the instance or of a member.
+/// - `user-NAME-master` and so on: the user that runs the script.
+/// - `mail-NAME`: `yes` enables mail.
 struct Instance {
   std::string name;
   std::vector<std::string> addresses{};
-  std::vector<Listener> listeners{};  ///< the members first
+  std::vector<Listener> listeners{};  ///< the members come before the group
   std::int64_t priority = 100;
   std::vector<Use> uses;
-  bool keeps = false;          ///< nopreempt: who has the address keeps it
-  Duration preempt_delay{0};   ///< `delay=30`: so long it waits before it asks for an address that another has
-  bool checks_decide = false;  ///< any failed check gives it away
+  bool keeps = false;          ///< `nopreempt`: no failback while the active node is healthy
+  Duration preempt_delay{0};   ///< `delay=30`: the wait before this node takes the address from another node
+  bool checks_decide = false;  ///< `checks-decide`: any failed check causes a failover, whatever the priorities
   bool sends_mail = false;
 };
 
-/// `pipe-N`: a path that events are written to; `reader-N`: the program that reads there, started with the path.
+/// A notify FIFO. `pipe-N` holds its path. `reader-N` holds an optional program, which is started with that path.
 struct Pipe {
   std::string path, reader;
 };
 
-/// `mail`: `to=a@x,b@x from=c@x server=127.0.0.1 port=25 helo=NAME about=NAME`. `about` begins the subject.
+/// The parameter `mail`, such as `to=a@x,b@x from=c@x server=127.0.0.1 port=25 helo=NAME about=NAME`.
+/// `about` is the prefix of the subject.
 struct Mail {
   std::vector<std::string> to;
   std::string from, server = "127.0.0.1", port = "25", helo, about;
 };
 
+/// The complete configuration.
 struct Rules {
   std::map<std::string, Check> checks;
   std::vector<Instance> instances;
@@ -83,7 +93,7 @@ struct Rules {
   Mail mail;
 };
 
-/// Parameters by their names. Errors: invalid, with the parameter and the word.
+/// Parses the agent's parameters, which are given by name. Fails with `invalid` and names the faulty parameter.
 Result<Rules> read_rules(const std::map<std::string, std::string>& parameters);
 
 }  // namespace relevo::agents::tracker

@@ -1,4 +1,4 @@
-// See teller.hpp.
+// The state machine for notify events, and the script arguments and FIFO lines for each event.
 #include "agents/tracker/teller.hpp"
 
 #include <fmt/format.h>
@@ -9,7 +9,7 @@ namespace relevo::agents::tracker {
 
 std::vector<std::string> Teller::look(const std::string& instance, bool may_have, Held held, bool has_come) {
   auto& last = told_[instance];
-  // An address that is taken out of the files does not end the service of the others.
+  // A node stays MASTER while it has any address, so removing one address from the configuration causes no event.
   const bool has_address = held == Held::all || (held == Held::some && last == "MASTER");
   std::vector<std::string> out;
   const auto tell = [&](const char* event) {
@@ -21,8 +21,9 @@ std::vector<std::string> Teller::look(const std::string& instance, bool may_have
     tell("FAULT");
     return out;
   }
-  // Everybody begins as a backup, also who gets the address at once.
+  // As in keepalived, a node starts in BACKUP, even if it gets the address at once.
   if (last.empty() || last == "STOP" || !has_address) tell("BACKUP");
+  // Changing the saved state makes MASTER be reported again, without a BACKUP event in between.
   if (has_address && has_come) last = "BACKUP";
   if (has_address) tell("MASTER");
   return out;

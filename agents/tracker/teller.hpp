@@ -1,5 +1,5 @@
-// Which events people's scripts are told of, and in which order: BACKUP, MASTER, FAULT, STOP, as keepalived calls them,
-// each once.
+// Decides which events the notify scripts receive, and in which order. The events have keepalived's names: BACKUP,
+// MASTER, FAULT and STOP.
 #pragma once
 
 #include <map>
@@ -10,34 +10,38 @@
 
 namespace relevo::agents::tracker {
 
-/// How many of an instance's addresses are on this server.
+/// How many of an instance's addresses are on this node.
 enum class Held : std::uint8_t { none, some, all };
 
+/// Remembers the last event of each instance, so that each state change is reported once.
 class Teller {
  public:
-  /// `told`: the last event of each instance, from a tracker that was here before.
+  /// `told` has the last event of each instance, as saved by the previous tracker process.
   explicit Teller(std::map<std::string, std::string> told) : told_(std::move(told)) {}
 
-  /// What the scripts are to hear now, the oldest first. `has_come`: since the last look.
+  /// Returns the events to report for the current state, oldest first. `may_have` is false if a check forbids the
+  /// address. `has_come` means that the addresses were acquired again since the last call, which repeats MASTER.
   std::vector<std::string> look(const std::string& instance, bool may_have, Held held, bool has_come = false);
-  /// The cluster is stopped here.
+  /// Returns the events to report when the cluster stops on this node: STOP, or none if it is not needed.
   std::vector<std::string> stop(const std::string& instance);
+  /// Returns the last event of each instance.
   [[nodiscard]] const std::map<std::string, std::string>& told() const { return told_; }
 
  private:
   std::map<std::string, std::string> told_;
 };
 
+/// One call of a notify script.
 struct Command {
   std::string text, user;
-  std::vector<std::string> more{};  ///< arguments behind those that it has
+  std::vector<std::string> more{};  ///< arguments to append to `text`
   bool operator==(const Command&) const = default;
 };
-/// The commands for an event: each listener's own script first, then its one for all. Source: keepalived.conf(5),
-/// "notify".
+/// Returns the scripts to run for an event. For each listener, the script for that event comes before the script for
+/// all events. Source: keepalived.conf(5), "notify".
 [[nodiscard]] std::vector<Command> commands_for(const Instance& instance, const std::string& event,
                                                 std::int64_t priority);
-/// The same for programs that read a pipe: `INSTANCE "VI_1" MASTER 150`.
+/// Returns the lines to write to the notify FIFOs for an event, such as `INSTANCE "VI_1" MASTER 150`.
 [[nodiscard]] std::vector<std::string> lines_for(const Instance& instance, const std::string& event,
                                                  std::int64_t priority);
 

@@ -1,4 +1,4 @@
-// See unit_state.hpp.
+// Encodes one D-Bus method call, Properties.Get for a unit's ActiveState, and decodes its reply.
 #include "agents/tracker/unit_state.hpp"
 
 #include <fmt/format.h>
@@ -9,9 +9,10 @@
 namespace relevo::agents::tracker {
 namespace {
 
-constexpr std::size_t fixed_head = 16;  // up to and with the length of the fields
+constexpr std::size_t fixed_head = 16;  // the message header, up to and including the length of the header fields
 constexpr char is_call = 1, is_return = 2, little_endian = 'l', big_endian = 'B';
 
+/// Encodes a 32-bit number in little-endian byte order.
 std::string number(std::uint32_t value) {
   std::string out;
   for (int i = 0; i < 4; ++i) out += static_cast<char>(value >> (8 * i) & 0xFF);
@@ -34,6 +35,7 @@ void add_string(std::string& text, const std::string& value) {
   text += number(static_cast<std::uint32_t>(value.size())) + value + '\0';
 }
 
+/// Appends a header field: its code, the signature of its variant, and the value.
 void add_field(std::string& fields, char code, char type, const std::string& value) {
   align(fields, 8);
   fields += {code, 1, type, '\0'};
@@ -43,7 +45,8 @@ void add_field(std::string& fields, char code, char type, const std::string& val
     add_string(fields, value);
 }
 
-/// As part of an object's path: what is no letter or digit becomes its number.
+/// Escapes a unit name for an object path. Each byte that is not a letter or digit becomes `_XX`, as does a leading
+/// digit.
 std::string path_part(const std::string& unit) {
   std::string out;
   for (const char c : unit) {
@@ -60,10 +63,12 @@ std::string question_about(const std::string& unit) {
   std::string body, fields;
   add_string(body, "org.freedesktop.systemd1.Unit");
   add_string(body, "ActiveState");
+  // The codes of the header fields are 1 PATH, 2 INTERFACE, 3 MEMBER and 8 SIGNATURE.
   add_field(fields, 1, 'o', "/org/freedesktop/systemd1/unit/" + path_part(unit));
   add_field(fields, 2, 's', "org.freedesktop.DBus.Properties");
   add_field(fields, 3, 's', "Get");
   add_field(fields, 8, 'g', "ss");
+  // The header: byte order, message type, flags, protocol version, body length, serial number, length of the fields.
   std::string message = {little_endian, is_call, 0, 1};
   message += number(static_cast<std::uint32_t>(body.size())) + number(1) +
              number(static_cast<std::uint32_t>(fields.size())) + fields;
@@ -76,6 +81,7 @@ std::optional<std::string> state_in(std::string_view answer) {
   if (line == std::string_view::npos) return std::nullopt;
   if (!answer.starts_with("OK")) return "";
   answer.remove_prefix(line + 2);
+  // systemd sends signals on this socket without a subscription. They are skipped until the reply arrives.
   while (answer.size() >= fixed_head) {
     const char order = answer[0];  // systemd answers in the byte order of its host
     if (order != little_endian && order != big_endian) return "";
@@ -83,11 +89,11 @@ std::optional<std::string> state_in(std::string_view answer) {
     const auto size = body + number_at(answer, 4, order);
     if (answer.size() < size) return std::nullopt;
     const auto text = answer.substr(body, size - body);
-    // The value comes with its type, `s`, and its length.
+    // The body is a variant: the signature `s` padded to 4 bytes, the length of the string, and the string.
     if (answer[1] == is_return)
       return text.size() < 8 || text.substr(0, 2) != "\1s" ? ""
                                                            : std::string(text.substr(8, number_at(text, 4, order)));
-    if (answer[1] == is_return + 1) return "";  // an error
+    if (answer[1] == is_return + 1) return "";  // an error reply
     answer.remove_prefix(size);
   }
   return std::nullopt;

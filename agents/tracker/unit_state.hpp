@@ -1,4 +1,4 @@
-// How systemd is asked for the state of a unit: the bytes to send and to read. Who sends them stands elsewhere.
+// The D-Bus messages that query the state of a systemd unit. This file does no I/O; the tracker's Inquiry sends them.
 // Source: the D-Bus specification, "Authentication Protocol" and "Message Protocol"; org.freedesktop.systemd1(5).
 #pragma once
 
@@ -8,17 +8,17 @@
 
 namespace relevo::agents::tracker {
 
-/// systemd's own socket, which root may ask without a message bus.
+/// systemd's private socket, which root can use without a D-Bus daemon.
 constexpr const char* systemd_socket = "/run/systemd/private";
 
-/// What is said first. systemd reads no further before it has answered with a line.
+/// Authenticates as root ("30" is the uid "0" in hex). Wait for systemd's reply line before sending the request.
 constexpr std::string_view greeting("\0AUTH EXTERNAL 30\r\nBEGIN\r\n", 26);
-/// What is said then. `unit`: with its kind, as in `nginx.service`.
+/// Returns the request for a unit's ActiveState. `unit` includes the suffix, as in `nginx.service`.
 [[nodiscard]] std::string question_about(const std::string& unit);
-/// From all that systemd has said: `active`, `inactive`, `failed`, `activating` ..., empty where systemd refuses to
-/// tell. Nothing: more is to come.
+/// Extracts the state from all bytes received so far: `active`, `inactive`, `failed`, `activating` and so on.
+/// Returns an empty string if systemd refuses the request, and nothing if the reply is still incomplete.
 [[nodiscard]] std::optional<std::string> state_in(std::string_view answer);
-/// Whether `systemctl is-active` would end with 0.
+/// Returns whether `systemctl is-active` would exit with status 0.
 [[nodiscard]] inline bool is_active(std::string_view state) { return state == "active" || state == "reloading"; }
 
 }  // namespace relevo::agents::tracker

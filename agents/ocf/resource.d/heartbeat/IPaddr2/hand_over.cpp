@@ -1,4 +1,4 @@
-// See hand_over.hpp.
+// Detects parameters that the built-in IPaddr2 does not support, and executes the standard agent for them.
 #include "agents/ocf/resource.d/heartbeat/IPaddr2/hand_over.hpp"
 
 #include <sys/stat.h>
@@ -12,12 +12,13 @@
 namespace relevo::agents::ipaddr2 {
 namespace {
 
+/// A parameter that only the standard agent implements.
 struct Foreign {
   const char* name;
-  const char* plain;  ///< the value that asks for nothing
+  const char* plain;  ///< the default value, which leaves the feature off
 };
 
-/// At these values they stand in configurations made for other versions of the agent, and mean nothing.
+/// Configurations for other versions of the agent often list these with their default values. That needs no delegation.
 constexpr std::array foreign{
     Foreign{"lvs_support", "false"},
     Foreign{"run_arping", "false"},
@@ -31,8 +32,10 @@ constexpr std::array foreign{
     Foreign{"proto", ""},
 };
 
-constexpr const char* guard = "RELEVO_HANDED_OVER";  // where somebody has put this program in the other one's place
+/// Environment variable that prevents an endless exec loop if this program is installed at the standard agent's path.
+constexpr const char* guard = "RELEVO_HANDED_OVER";
 
+/// Treats all spellings of a boolean as equal, such as `no` and `false`.
 bool same_value(const std::string& a, const std::string& b) {
   const auto x = parse_bool(a);
   const auto y = parse_bool(b);
@@ -46,6 +49,7 @@ std::optional<std::string> foreign_parameter(const Call& call) {
     const auto value = call.parameter(name);
     if (value && !same_value(*value, plain)) return fmt::format("{}={}", name, *value);
   }
+  // Clone instances that share one address need the standard agent's cluster IP support.
   const auto copies = parse_int(call.meta("clone_max").value_or("1")).value_or(1);
   const bool own_address = call.boolean("unique_clone_address", false).value_or(false);
   if (copies > 1 && !own_address) return fmt::format("clone-max={}", copies);

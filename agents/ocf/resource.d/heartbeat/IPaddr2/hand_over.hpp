@@ -1,4 +1,4 @@
-// What this agent does not do itself is left to the one that the distribution brings under the same name.
+// Delegates to the standard IPaddr2 (package resource-agents) when a resource uses a feature that this agent lacks.
 #pragma once
 
 #include <optional>
@@ -8,12 +8,12 @@
 
 namespace relevo::agents::ipaddr2 {
 
-/// The parameter that asks for what only the other agent can do, as NAME=VALUE: addresses shared by several nodes, LVS,
-/// arping, a protocol.
+/// Returns the first parameter that requires the standard agent, as NAME=VALUE. The features concerned are addresses
+/// shared by several nodes, LVS support, arping and `proto`.
 [[nodiscard]] std::optional<std::string> foreign_parameter(const Call& call);
 
-/// Becomes that agent where `call` asks for such a thing and it is installed; else it returns, and the action goes on
-/// here.
+/// Replaces this process with the standard agent if `call` requires it and it is installed. Otherwise returns, and the
+/// caller continues with the action.
 void hand_over(const Call& call);
 
 }  // namespace relevo::agents::ipaddr2

@@ -1,4 +1,4 @@
-// See record.hpp.
+// Writes and removes the lease record of a virtual IP, and detaches its routes before the address is removed.
 #include "agents/ocf/resource.d/heartbeat/IPaddr2/record.hpp"
 
 #include <sys/stat.h>
@@ -22,7 +22,7 @@ Answer record_lease(const Settings& s, const net::InterfaceAddress& address, con
 
 void adopt(const Settings& s, const net::InterfaceAddress& address, const std::string& interface_name) {
   if (!s.lease || net::read_lease(s.state_folder, s.resource)) return;
-  (void)record_lease(s, address, interface_name);  // the next monitor tries again
+  (void)record_lease(s, address, interface_name);  // after a failure, the next monitor tries again
 }
 
 void detach_routes(const Settings& s, const net::InterfaceAddress& address) {

@@ -1,4 +1,4 @@
-// The note about the address for whoever renews its lease (common/net/lease.hpp).
+// The lease record: the file that tells the resource manager which address to renew (common/net/lease.hpp).
 #pragma once
 
 #include "agents/ocf/resource.d/heartbeat/IPaddr2/settings.hpp"
@@ -6,12 +6,12 @@
 
 namespace relevo::agents::ipaddr2 {
 
-/// Written where a lease is asked for, else removed. Only after the address is there: a record without one looks like a
-/// loss.
+/// Writes the lease record if the settings request a lease, and removes it otherwise.
+/// Call it only after the address has been added. A record without its address is reported as a lost address.
 Answer record_lease(const Settings& settings, const net::InterfaceAddress& address, const std::string& interface_name);
 
-/// For an address that was found and not started here (Pacemaker had it, or somebody added it by hand): whoever renews
-/// leases makes it one. A record that is there already stays.
+/// Writes a lease record for an address that this agent did not start, such as one added by Pacemaker or by an
+/// administrator. The resource manager then gives the address a lease. An existing record is left unchanged.
 void adopt(const Settings& settings, const net::InterfaceAddress& address, const std::string& interface_name);
 /// Call this before a leased address is removed, so that the routes with the address as their source survive.
 void detach_routes(const Settings& s, const net::InterfaceAddress& address);

@@ -1,4 +1,5 @@
-// See route_guard.hpp.
+// The route guard process. It keeps a list of the routes that use a leased address as their source, and adds
+// replacements when the address disappears.
 #include "agents/ocf/resource.d/heartbeat/IPaddr2/route_guard.hpp"
 
 #include <fcntl.h>

@@ -1,4 +1,4 @@
-// See balancer.hpp. Source: keepalived(8), `--check` and SIGHUP.
+// Starts, stops and monitors `keepalived --check`. Source: keepalived(8), `--check` and SIGHUP.
 #include "agents/ocf/resource.d/relevo/tracker/balancer.hpp"
 
 #include <signal.h>
@@ -21,7 +21,7 @@ std::string file_of(const Call& call) { return call.state_folder() + "/keepalive
 
 bool is_gone(const std::string& file) { return keepalived_processes(Duty::balancing, file).empty(); }
 
-/// Whoever has started the others tells them what he is told.
+/// Returns the main process, whose parent is not in the list. It forwards signals to its children.
 pid_t first_of(const std::vector<pid_t>& processes) {
   for (const auto pid : processes) {
     const auto text = io::read_file(fmt::format("/proc/{}/stat", pid), 4096).value_or("");
@@ -32,8 +32,11 @@ pid_t first_of(const std::vector<pid_t>& processes) {
   return processes.front();
 }
 
-/// Whether the cluster will start it at once with another configuration. It reads that without a stop, which would
-/// leave nothing balanced until its checks have answered.
+/// Returns whether this stop is part of a restart that only changes the configuration. That is the case if the CIB
+/// still places the resource on this node, with a different value of `balancing`.
+///
+/// keepalived then keeps running, and the start reloads it. A real restart would interrupt load balancing until
+/// keepalived's health checks have passed again.
 bool is_to_go_on(const Call& call) {
   const auto node = call.meta("on_node").value_or("");
   io::ChildSpec spec;
@@ -59,17 +62,18 @@ bool is_balancer(const Call& call) { return call.instance().starts_with(worth::b
 Answer start_balancing(const Call& call) {
   const auto file = file_of(call);
   const auto own = keepalived_processes(Duty::balancing, file);
+  // A load-balancing keepalived that was started outside the cluster counts as running.
   if (own.empty() && !keepalived_processes(Duty::balancing).empty()) return {};
   if (auto made = io::make_directories(call.state_folder(), 0755); !made) return {Exit::error, made.error().message};
   if (auto written = io::write_file_durably(file, call.parameter_or("balancing", ""), 0600); !written)
     return {Exit::error, written.error().message};
   if (!own.empty()) return ::kill(first_of(own), SIGHUP) == 0 ? Answer{} : Answer{Exit::error, io::errno_text(errno)};
-  // One that has just given its addresses away takes a second more to end, and lets no other begin.
+  // keepalived exits a second after it has released its addresses, and refuses to start while it still runs.
   for (int i = 0; i < tries && !keepalived_processes(Duty::addresses).empty(); ++i) sleep_for(a_tenth);
   if (!keepalived_processes(Duty::addresses).empty())
     return {Exit::error, "the keepalived that had the addresses does not end: tried again"};
   const auto done = io::run_and_wait(shell_for("exec keepalived --check -f " + file + " > /dev/null 2>&1", "root"));
-  // It says nothing when it cannot go on, and ends.
+  // keepalived detaches, and exits silently on an error. The start succeeds only if it runs for one second in a row.
   constexpr int enough = 10;
   int seen = 0;
   for (int i = 0; i < 2 * enough && seen < enough && done.exit_code == 0; ++i, sleep_for(a_tenth))
@@ -91,7 +95,7 @@ Answer stop_balancing(const Call& call) {
 }
 
 Answer look_at_balancing(const Call& call) {
-  // Of one that is not ours nothing has to be stopped.
+  // A probe ignores a keepalived that was started outside the cluster, so that the cluster does not try to stop it.
   const bool is_here = !keepalived_processes(Duty::balancing, call.is_probe() ? file_of(call) : "").empty();
   return {is_here ? Exit::ok : Exit::not_running, ""};
 }

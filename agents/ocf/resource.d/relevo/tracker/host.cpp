@@ -1,4 +1,4 @@
-// See host.hpp.
+// Reads the state of the local host from /proc, /sys and netlink, and builds the command line for user scripts.
 #include "agents/ocf/resource.d/relevo/tracker/host.hpp"
 
 #include <net/if.h>
@@ -19,6 +19,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
+/// Returns an identifier of the network namespace of a process, which is given as `/proc/PID`.
 std::string network_of(const std::string& process) {
   std::error_code error;
   return fs::read_symlink(process + "/ns/net", error).string();
@@ -36,6 +37,8 @@ bool is_meant(const Question& question, const std::string& process) {
   return comm && is_meant(question, std::string(trim(*comm)), command_line(process)) && !is_zombie(process);
 }
 
+/// Counts the matching processes, and stops early if there is no upper limit. `known` caches the last match as
+/// `/proc/PID`, which avoids a scan of /proc in the common case that one process is enough.
 std::uint64_t count_processes(const Question& question, std::string& known) {
   const bool is_one_enough = question.least == 1 && question.most == UINT64_MAX;
   if (is_one_enough && !known.empty() && is_meant(question, known)) return 1;
@@ -82,7 +85,7 @@ std::optional<Question> question_for(const std::string& script) {
 
 bool answer(const Question& question, std::string* known) {
   std::error_code error;
-  // Such a file says that it is as large as a page.
+  // sysfs reports the page size as the size of a file, so the read limit must be at least that large.
   if (question.kind == Question::Kind::carrier)
     return trim(io::read_file("/sys/class/net/" + question.name + "/carrier", 1U << 16).value_or("")) == "1";
   if (question.kind == Question::Kind::file)
@@ -139,7 +142,7 @@ io::ChildSpec shell_for(const std::string& command, const std::string& user, con
   spec.arguments.insert(spec.arguments.end(), more.begin(), more.end());
   spec.environment = {
       {"PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"}, {"HOME", "/"}, {"LC_ALL", "C.UTF-8"}};
-  // What comes behind a command's own words is for its last program, as if it were typed there.
+  // The extra arguments go to the last program of the command, as if they had been typed at its end.
   spec.environment["RELEVO_SCRIPT"] = more.empty() ? command : command + " \"$@\"";
   return spec;
 }

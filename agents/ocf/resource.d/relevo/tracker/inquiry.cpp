@@ -1,4 +1,4 @@
-// See inquiry.hpp.
+// Runs TCP connection checks and systemd unit checks on the event loop, with non-blocking sockets.
 #include "agents/ocf/resource.d/relevo/tracker/inquiry.hpp"
 
 #include <netdb.h>
@@ -23,7 +23,7 @@ namespace {
 
 using Addresses = std::unique_ptr<addrinfo, void (*)(addrinfo*)>;
 
-/// Errors: the name is not known, or is none where only numbers are taken.
+/// Wraps getaddrinfo(3). Fails if the name does not resolve, or if `flags` require a numeric address and it is a name.
 Result<Addresses> addresses_of(const std::string& host, const std::string& port, int flags) {
   addrinfo wanted{};
   addrinfo* first = nullptr;
@@ -50,10 +50,11 @@ struct Inquiry::Impl : std::enable_shared_from_this<Inquiry::Impl> {
   io::Fd socket;
   std::unique_ptr<io::Readable> ready;
   std::unique_ptr<io::Child> child;
-  std::vector<Target> targets;  ///< that are left to try, the last one first
-  std::string to_say, heard;
+  std::vector<Target> targets;  ///< addresses that remain to be tried, starting from the back
+  std::string to_say, heard;    ///< the request that is not yet sent to systemd, and all bytes received from it
 
-  /// On a later turn: what called is part of what is taken down then.
+  /// Runs `what` on a later turn of the loop, because it may destroy the timer, socket or child that is calling.
+  /// Nothing runs once the check has finished or has been canceled.
   void later(std::function<void(Impl&)> what) {
     loop.post([weak = weak_from_this(), what = std::move(what)] {
       if (const auto self = weak.lock(); self && self->done) what(*self);
@@ -80,7 +81,7 @@ struct Inquiry::Impl : std::enable_shared_from_this<Inquiry::Impl> {
     timer.after(limit, [this] { finish(false); });
     if (question.kind == Question::Kind::unit) return ask_systemd(question.name);
     const auto port = std::to_string(question.port);
-    // This name is the same everywhere, and must not wait for a name server.
+    // `localhost` has the same addresses on every host, and its check must not depend on a name server.
     const auto hosts = question.name == "localhost" ? std::vector<std::string>{"::1", "127.0.0.1"}
                                                     : std::vector<std::string>{question.name};
     for (const auto& host : hosts)
@@ -91,6 +92,7 @@ struct Inquiry::Impl : std::enable_shared_from_this<Inquiry::Impl> {
         targets.push_back(target);
       }
     if (!targets.empty()) return connect();
+    // getaddrinfo() can block for a long time, so a child process resolves the name and connects.
     io::ChildSpec spec;
     spec.program = "/proc/self/exe";
     spec.arguments = {to_reach, question.name, port};
@@ -105,8 +107,8 @@ struct Inquiry::Impl : std::enable_shared_from_this<Inquiry::Impl> {
     if (::connect(socket.get(), reinterpret_cast<const sockaddr*>(&target.address), target.size) == 0)
       return finish(true);
     if (errno != EINPROGRESS) return connect();
-    // The loop knows of reading only. An epoll can be read when what it waits for has happened: the connection is made
-    // or refused.
+    // The loop can only wait for readability, but a finished connect makes the socket writable. An epoll descriptor
+    // that watches the socket becomes readable when the connection is established or refused.
     io::Fd poll(::epoll_create1(EPOLL_CLOEXEC));
     epoll_event event{};
     event.events = EPOLLOUT;
@@ -144,6 +146,7 @@ struct Inquiry::Impl : std::enable_shared_from_this<Inquiry::Impl> {
       if (size <= 0) return self.finish(false);
       self.heard.append(part.data(), static_cast<std::size_t>(size));
       const auto state = state_in(self.heard);
+      // The request is sent only after systemd has answered the authentication with a line.
       const bool is_greeted = self.heard.find('\n') != std::string::npos;
       if (const auto text = is_greeted ? std::exchange(self.to_say, "") : "";
           !text.empty() && !say(self.ready->fd(), text))

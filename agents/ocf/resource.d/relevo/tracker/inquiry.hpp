@@ -1,4 +1,4 @@
-// Questions that somebody else answers: a service by taking a connection, systemd about a unit. Nothing waits for them.
+// Asynchronous built-in health checks that depend on another process: TCP connections and the state of systemd units.
 #pragma once
 
 #include <functional>
@@ -12,14 +12,16 @@
 
 namespace relevo::agents::tracker {
 
-/// The tracker's own word to itself.
+/// The internal command-line argument that makes the agent run reach().
 constexpr const char* to_reach = "reach";
 
+/// One running check of the kind `connection` or `unit`.
 class Inquiry {
  public:
-  /// `done` comes on a later turn, at the latest after `limit`: who has not answered by then has said no.
+  /// Starts the check. `done` receives the result on a later turn of the loop. The check fails if there is no answer
+  /// within `limit`, or within the check's own timeout if that is shorter.
   Inquiry(io::Loop& loop, const Question& question, Duration limit, std::function<void(bool)> done);
-  /// `done` is not called any more.
+  /// Cancels the check. `done` is not called afterwards.
   ~Inquiry();
 
  private:
@@ -27,11 +29,12 @@ class Inquiry {
   std::shared_ptr<Impl> impl_;
 };
 
-/// The same for who has time.
+/// Runs the same check synchronously, and returns whether it passes.
 [[nodiscard]] bool ask_and_wait(const Question& question, Duration limit);
-/// A connection to any of a host's addresses. Errors: why there is none.
+/// Opens a blocking TCP connection to the first address of `host` that accepts it. Each attempt, and each later read or
+/// write, times out after 30 s. Fails if the name does not resolve or no address accepts the connection.
 [[nodiscard]] Result<io::Fd> connect_to(const std::string& host, const std::string& port);
-/// What the process does that looks a name up, which may take long. Gives the exit code.
+/// The main function of the child process that checks a port by host name. Returns 0 if it can connect, and 1 if not.
 [[nodiscard]] int reach(const std::string& host, const std::string& port);
 
 }  // namespace relevo::agents::tracker

@@ -1,5 +1,5 @@
-// The record is a shell script that starts keepalived: through systemd if it ran as a unit, otherwise with its
-// original command line.
+// Records how keepalived runs, and starts it again from that record. The record is a shell script that uses systemd if
+// keepalived ran as a unit, and the original command line otherwise.
 #include "agents/ocf/resource.d/relevo/tracker/keepalived_restart.hpp"
 
 #include <fmt/format.h>

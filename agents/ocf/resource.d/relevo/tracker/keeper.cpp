@@ -1,4 +1,5 @@
-// See keeper.hpp.
+// The I/O of the tracker process: it runs checks, writes node attributes with attrd_updater, and runs notify scripts.
+// Judge computes the scores, and Teller selects the events.
 #include "agents/ocf/resource.d/relevo/tracker/keeper.hpp"
 
 #include <sys/stat.h>
@@ -18,7 +19,8 @@
 namespace relevo::agents::tracker {
 namespace {
 
-/// A node that was away has lost its attributes, and nobody tells the tracker.
+/// A node that leaves the cluster loses its transient attributes, and the tracker is not notified. All attributes are
+/// therefore published again every `say_again`. A failed update is repeated after `retry`.
 constexpr Duration say_again = std::chrono::seconds(60), retry = std::chrono::seconds(1);
 constexpr Duration longest_script = std::chrono::minutes(10);
 constexpr Duration grace = std::chrono::seconds(2), reasons_later = std::chrono::seconds(1);
@@ -30,10 +32,12 @@ const std::map<std::string, std::string>& environment() {
   return all;
 }
 
-constexpr const char* of_cluster = ".";  ///< no instance's name begins so
+/// Keys that share a map or a file with instance names. No instance name begins with a dot.
+constexpr const char* of_cluster = ".";
 constexpr const char* of_mail = ".mail";
 
-/// Lines of `INSTANCE EVENT`, and one with the cluster's life in which that was told.
+/// Parses a state file with lines of the form `KEY VALUE`. The notification state has a line `INSTANCE EVENT` for each
+/// instance, and a line with the key `of_cluster` for the cluster run in which the events were reported.
 std::map<std::string, std::string> remembered(const std::string& file) {
   std::map<std::string, std::string> out;
   if (const auto text = io::read_file(file, 1U << 20))
@@ -42,11 +46,13 @@ std::map<std::string, std::string> remembered(const std::string& file) {
   return out;
 }
 
-/// What was published last by a tracker of this name: instances, and the cluster's life in which that was.
+/// Returns the lines that the previous tracker process of this resource saved: the names of its instances, and its
+/// cluster run with the prefix `of_cluster`.
 std::vector<std::string> published_before(const Keeper::Surroundings& around) {
   return split(io::read_file(around.memory + ".published").value_or(""), '\n');
 }
 
+/// Returns whether this is the first tracker process since the cluster was started on this node.
 bool is_new_life(const Keeper::Surroundings& around) {
   const auto before = published_before(around);
   return std::find(before.begin(), before.end(), of_cluster + around.life) == before.end();
@@ -54,6 +60,7 @@ bool is_new_life(const Keeper::Surroundings& around) {
 
 std::string worths_file(const Keeper::Surroundings& around) { return around.memory + ".worths"; }
 
+/// Returns the scores that the previous tracker process published.
 Judge::Worths worths_before(const Keeper::Surroundings& around) {
   Judge::Worths out;
   for (const auto& [name, value] : remembered(worths_file(around)))
@@ -61,19 +68,19 @@ Judge::Worths worths_before(const Keeper::Surroundings& around) {
   return out;
 }
 
-/// What an instance without addresses has instead.
+/// An instance without addresses is represented by a Dummy resource. Returns the path of that resource's state file.
 std::string stand_in(const Keeper::Surroundings& around, const Instance& instance) {
   return fmt::format("{}/Dummy-{}.state", around.folder, instance.name);
 }
 
-/// When it was written last; nothing: it is not there.
+/// Returns the modification time of a file, or nothing if it does not exist.
 std::optional<Birthday> written_at(const std::string& file) {
   struct stat status{};
   if (::stat(file.c_str(), &status) != 0) return std::nullopt;
   return static_cast<Birthday>(status.st_mtim.tv_sec) * 1'000'000'000 + static_cast<Birthday>(status.st_mtim.tv_nsec);
 }
 
-/// Whether anybody wants to hear of it.
+/// Returns whether the instance has a notify script or sends mail.
 bool is_told(const Instance& instance) {
   return instance.sends_mail || std::any_of(instance.listeners.begin(), instance.listeners.end(),
                                             [](const Listener& one) { return !one.scripts.empty(); });
@@ -98,7 +105,8 @@ bool Keeper::is_anybody_told() const {
   return !pipes_.empty() || std::any_of(all.begin(), all.end(), is_told);
 }
 
-/// A server that has no part in an address any more would go on to ask for it.
+/// Deletes the attributes of instances that are no longer in this node's rules. A stale score would keep attracting the
+/// virtual IP to this node. Also creates the tracked files, and saves the current instances for the next process.
 void Keeper::withdraw_old() {
   const auto& all = judge_.instances();
   for (const auto& name : published_before(around_))
@@ -111,11 +119,11 @@ void Keeper::withdraw_old() {
   (void)io::write_file_durably(around_.memory + ".published", names, 0644);
 }
 
-/// Files for a number that people want to find there.
+/// Creates the tracked files that have an initial value (`init-NAME`).
 void Keeper::make_numbers(bool is_new_life) {
   for (const auto& [name, check] : judge_.checks())
     if (!check.first_number.empty() && (!io::file_exists(check.script) || (check.is_overwritten && is_new_life))) {
-      // After a boot nothing is in /run.
+      // The directory may be in /run, which is empty after a boot.
       (void)io::make_directories(check.script.substr(0, check.script.rfind('/')), 0755);
       (void)io::write_file_durably(check.script, check.first_number + "\n", 0644);
     }
@@ -125,7 +133,7 @@ void Keeper::begin() {
   withdraw_old();
   pipes_.begin();
   const auto& all = judge_.instances();
-  // The cluster was stopped and started so quickly that nobody was told.
+  // The cluster was restarted so quickly that the previous process did not report STOP. Report it now.
   if (const auto told = teller_.told().find(of_cluster); told != teller_.told().end() && told->second != around_.life)
     for (const auto& instance : all) tell(instance, teller_.stop(instance.name));
   for (const auto& instance : all) {
@@ -138,11 +146,12 @@ void Keeper::begin() {
   repeat();
 }
 
-/// From within a child's own handler: it must outlive that.
+/// Destroys a child on a later turn of the loop, because the caller is that child's own completion handler.
 void Keeper::end_later(std::unique_ptr<io::Child>& child) {
   loop_.post([kept = std::make_shared<std::unique_ptr<io::Child>>(std::move(child))] {});
 }
 
+/// Starts one check. Tracked files and carrier, file and process checks finish at once. The others call step() later.
 void Keeper::run(const Check& check) {
   if (check.is_number) {
     const bool is_watched = watcher_->hears_of_file(check.script);
@@ -173,7 +182,8 @@ void Keeper::run(const Check& check) {
   });
 }
 
-/// Asked of the kernel: whoever has brought the addresses here. One without addresses has a stand-in, with a file.
+/// The addresses come from the kernel, so it does not matter which program added them. An instance without addresses
+/// is present if the state file of its Dummy resource exists.
 std::optional<Birthday> Keeper::birthday(const Instance& instance,
                                          const std::map<std::string, Birthday>& addresses) const {
   if (instance.addresses.empty()) return written_at(stand_in(around_, instance));
@@ -186,6 +196,7 @@ std::optional<Birthday> Keeper::birthday(const Instance& instance,
   return out;
 }
 
+/// Runs the checks that are due, publishes changed scores, reports state changes, and sets the timer for the next step.
 void Keeper::step() {
   const auto wall = std::chrono::system_clock::now().time_since_epoch();
   for (const auto* check : judge_.due(loop_.now(), wall - loop_.now().time_since_epoch())) run(*check);
@@ -196,7 +207,7 @@ void Keeper::step() {
   for (const auto& [instance, worth] : changes)
     send(worth::attribute_of(instance), worth ? std::optional(std::to_string(*worth)) : std::nullopt);
   if (!changes.empty()) remember_worths();
-  // The reasons are for people: they must not stand in the way of an address that moves.
+  // The reasons are only for display. They are published later, so that their update does not delay a failover.
   const auto now = loop_.wall().seconds;
   if (told_reasons_ != judge_.reasons(now) && !std::exchange(is_to_tell_, true))
     tell_timer_.after(reasons_later, [this, now] {
@@ -206,11 +217,11 @@ void Keeper::step() {
            told_reasons_->empty() ? std::nullopt : std::optional(worth::to_text(*told_reasons_)));
     });
   look();
-  // What was answered at once may be due again before anything else happens.
+  // A check that finished at once may already be due again.
   if (const auto next = judge_.next()) timer_.at(std::max(*next, loop_.now()), [this] { step(); });
 }
 
-/// For the tracker that gets other rules.
+/// Saves the published scores for the process that replaces this one when the rules change.
 void Keeper::remember_worths() const {
   std::string text;
   for (const auto& [instance, worth] : judge_.published())
@@ -223,11 +234,12 @@ void Keeper::on_news() {
   step();
 }
 
+/// Publishes all attributes again and repeats all watched checks, once every `say_again`.
 void Keeper::repeat() {
   again_.after(say_again, [this] {
     judge_.forget_published();
     told_reasons_.reset();
-    on_news();  // another file system in the place of a folder is no news to the kernel
+    on_news();  // inotify does not report a file system that is mounted over a watched directory
     repeat();
   });
 }
@@ -237,6 +249,7 @@ void Keeper::send(const std::string& name, std::optional<std::string> value) {
   send(name);
 }
 
+/// Runs at most one attrd_updater for each attribute, so that an older value cannot overwrite a newer one.
 void Keeper::send(const std::string& name) {
   auto& sending = sending_[name];
   if (sending.child) {
@@ -258,13 +271,14 @@ void Keeper::send(const std::string& name) {
     const bool has_arrived = result.exit_code == 0;
     if (has_arrived && !std::exchange(done.is_waiting, false)) return;
     if (has_arrived) return send(name);
-    // The cluster is changing its members, or is not there yet.
+    // The update fails during a membership change, and before the cluster is ready.
     auto timer = std::make_shared<io::Timer>(loop_);
     timer->after(retry, [this, name, timer] { send(name); });
   });
 }
 
-/// Since the last look another server has given up the last of its addresses.
+/// Returns whether, since the last call, another node has released all addresses of the instance while this node held
+/// them too. The resource manager writes a claim file for each such address after a split-brain.
 bool Keeper::was_contested(const Instance& instance) {
   std::vector<Birthday> claims;
   claims.reserve(instance.addresses.size());
@@ -278,6 +292,7 @@ bool Keeper::was_contested(const Instance& instance) {
   return true;
 }
 
+/// Determines the state of each instance on this node, and reports the changes.
 void Keeper::look() {
   if (!is_anybody_told()) return;
   const auto addresses = own_addresses(judge_.instances());
@@ -286,7 +301,8 @@ void Keeper::look() {
     if (!standing || (pipes_.empty() && !is_told(instance))) continue;
     const auto here = birthday(instance, addresses);
     const auto [seen, is_first] = seen_here_.try_emplace(instance.name, here.value_or(0));
-    // Another server had it, too, or meanwhile, and may have taken along what scripts bring somewhere.
+    // Another node held the addresses at the same time, or in between. Its notify scripts may have moved external
+    // state to that node, so MASTER is reported again.
     const bool is_new = was_contested(instance) || (here && !is_first && *here != seen->second);
     if (here) seen->second = *here;
     const bool has_some = std::any_of(instance.addresses.begin(), instance.addresses.end(),
@@ -296,6 +312,7 @@ void Keeper::look() {
   }
 }
 
+/// Queues the scripts and mails for `events`, writes the events to the FIFOs, and saves the notification state.
 void Keeper::tell(const Instance& instance, const std::vector<std::string>& events) {
   if (events.empty()) return;
   const auto standing = judge_.standing(instance.name);
@@ -320,7 +337,7 @@ void Keeper::tell(const Instance& instance, const std::vector<std::string>& even
   if (is_first_mail) run_next(of_mail);
 }
 
-/// One at a time, so that scripts of quick changes cannot overtake each other.
+/// The scripts of one queue run one at a time, so that rapid state changes are reported in order.
 void Keeper::run_next(const std::string& name) {
   auto& queue = scripts_[name];
   if (queue.empty()) {
@@ -348,7 +365,7 @@ void Keeper::pause() {
 }
 
 void Keeper::end(bool is_stopped, std::function<void()> done) {
-  if (is_stopped) ::unlink(worths_file(around_).c_str());  // whoever comes later has nothing to go on from
+  if (is_stopped) ::unlink(worths_file(around_).c_str());  // these scores must not carry over to the next start
   if (is_stopped)
     for (const auto& instance : judge_.instances())
       if (!pipes_.empty() || is_told(instance)) tell(instance, teller_.stop(instance.name));

@@ -1,4 +1,4 @@
-// See mail.hpp.
+// Composes the notification mails and sends them with a minimal SMTP client.
 #include "agents/ocf/resource.d/relevo/tracker/mail.hpp"
 
 #include <fmt/format.h>
@@ -24,7 +24,8 @@ std::string variable(const char* name) {
   return value == nullptr ? "" : value;
 }
 
-/// The last line of an answer has a blank behind its number. Errors: another number than `code`.
+/// Reads one SMTP reply, and fails unless its code begins with `code`. In a multi-line reply, all lines but the last
+/// have a hyphen after the code.
 Status hear(const io::Fd& socket, std::string_view code) {
   std::string line;
   char c = 0;
@@ -42,6 +43,7 @@ Status hear(const io::Fd& socket, std::string_view code) {
   return fail("it ended in the middle");
 }
 
+/// Waits for the server's greeting, then sends each command and checks its reply against the expected code.
 Status speak(const io::Fd& socket, const std::vector<std::pair<std::string, const char*>>& lines) {
   if (const auto greeted = hear(socket, "220"); !greeted) return greeted;
   for (const auto& [line, code] : lines) {
@@ -89,6 +91,7 @@ int send_mail() {
   const auto from = variable("FROM").empty() ? "relevo@" + host_name() : variable("FROM");
   std::vector<std::pair<std::string, const char*>> lines = {{"HELO " + (helo.empty() ? host_name() : helo), "250"},
                                                             {"MAIL FROM:<" + from + ">", "250"}};
+  // Both 250 and 251 accept a recipient.
   for (const auto& one : split(to, ',')) lines.emplace_back("RCPT TO:<" + one + ">", "25");
   lines.emplace_back("DATA", "354");
   lines.emplace_back(fmt::format("From: {}\r\nTo: {}\r\nSubject: {}\r\nDate: {}\r\n\r\n{}\r\n.", from, to,

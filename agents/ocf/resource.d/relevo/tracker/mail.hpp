@@ -1,4 +1,4 @@
-// One mail about an event, sent by a process of its own: a mail server may take its time.
+// Mail notifications for state changes. A child process sends each mail, so a slow server cannot block the tracker.
 #pragma once
 
 #include <string>
@@ -8,13 +8,13 @@
 
 namespace relevo::agents::tracker {
 
-/// The tracker's own word to itself.
+/// The internal command-line argument that makes the agent run send_mail().
 constexpr const char* to_mail = "mail";
 
-/// This program, about to send it.
+/// Returns the child process that sends the mail about `event`. The message is passed in its environment.
 [[nodiscard]] io::ChildSpec mail_about(const Mail& mail, const Instance& instance, const std::string& event);
-/// What that program does. Speaks plain SMTP (RFC 5321), without a password. Gives the exit code; a failure is in the
-/// system's log.
+/// The main function of that process. It uses plain SMTP (RFC 5321) without authentication, and logs a failure to
+/// syslog. Returns the exit code.
 int send_mail();
 
 }  // namespace relevo::agents::tracker

@@ -1,5 +1,6 @@
-// ocf:relevo:tracker: runs checks on every node and turns their results into priorities of addresses. The agent starts,
-// looks after and ends the process that does it (keeper.cpp).
+// ocf:relevo:tracker runs health checks on every node and computes the node's priority for each virtual IP.
+// The agent starts, monitors and stops the process that does this (keeper.cpp). It also has modes for the keepalived
+// import (scout.hpp, balancer.hpp).
 #include <fcntl.h>
 #include <signal.h>
 #include <sys/file.h>
@@ -23,9 +24,10 @@ namespace {
 using namespace relevo;
 using namespace relevo::agents;
 
-constexpr const char* to_stay = "keep";  // the agent's own word to itself
+constexpr const char* to_stay = "keep";  // the internal command-line argument that selects stay()
 constexpr std::string_view prefix = "OCF_RESKEY_";
-constexpr const char* caller = "RELEVO_TRACKER_CALLER";  // the process that runs agents: another one after each start
+/// Environment variable with the pid of the daemon that ran the agent. The pid identifies one run of the cluster.
+constexpr const char* caller = "RELEVO_TRACKER_CALLER";
 
 Metadata metadata() {
   Metadata m{"tracker",
@@ -51,13 +53,13 @@ Result<tracker::Rules> rules_of(const Call& call) {
   return tracker::read_rules(parameters);
 }
 
-/// Held by the process that stays, as long as it lives.
+/// Returns the path of the pid file. The tracker process holds a lock on this file while the resource is running.
 std::string lock_path(const Call& call) {
   const auto instance = call.instance();
   return call.state_folder() + "/tracker-" + instance.substr(0, instance.find(':')) + ".pid";
 }
 
-/// Whoever gets it is alone.
+/// Returns the file with an exclusive lock, or an invalid descriptor if it cannot be opened or locked.
 io::Fd try_lock(const std::string& path) {
   io::Fd file(::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0644));
   if (!file.valid() || ::flock(file.get(), LOCK_EX | LOCK_NB) != 0) return {};
@@ -122,8 +124,11 @@ Answer validate(const Call& call) {
   return rules ? Answer{} : Answer{Exit::not_configured, rules.error().message};
 }
 
-/// Whoever was asked to end gives its place free at once, so that nothing waits for people's scripts. When another
-/// takes the place, the rules have changed and nothing else; else the cluster is stopped here.
+/// The main function of the tracker process.
+///
+/// On SIGTERM it releases the lock at once, so that the stop action does not wait for notify scripts. If a new tracker
+/// process holds the lock a moment later, the resource was restarted with new rules. Otherwise the cluster is stopping
+/// on this node, and the scripts get the event STOP.
 int stay() {
   constexpr Duration moment = std::chrono::milliseconds(1500), longest_goodbye = std::chrono::minutes(2);
   const auto call = Call::from_environment(to_stay);

@@ -1,4 +1,4 @@
-// See pipes.hpp.
+// Creates the notify FIFOs, writes events to them, and keeps their reader programs running.
 #include "agents/ocf/resource.d/relevo/tracker/pipes.hpp"
 
 #include <fcntl.h>
@@ -14,7 +14,7 @@ void Pipes::begin() {
     (void)::mkfifo(pipe.path.c_str(), 0600);
     struct stat status{};
     if (::stat(pipe.path.c_str(), &status) != 0 || !S_ISFIFO(status.st_mode)) continue;
-    // For reading, too: so it opens without a reader, and the lines wait for one.
+    // With O_RDWR the FIFO opens without a reader, and it keeps the lines until a reader arrives.
     open_[name] = io::Fd(::open(pipe.path.c_str(), O_RDWR | O_NONBLOCK | O_CLOEXEC));
     if (!pipe.reader.empty()) start(name);
   }
@@ -31,7 +31,7 @@ void Pipes::start(const std::string& name) {
 void Pipes::tell(const std::string& line) {
   const auto text = line + "\n";
   for (const auto& [name, file] : open_)
-    // A pipe that is full has a reader who has stopped reading.
+    // A FIFO is full only if it is not being read. The line is then dropped.
     if (file.valid() && ::write(file.get(), text.data(), text.size()) < 0) continue;
 }
 

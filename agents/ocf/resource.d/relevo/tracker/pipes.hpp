@@ -1,4 +1,4 @@
-// Named pipes by which people's own programs hear of events, and these programs where the tracker starts them.
+// Notify FIFOs: named pipes that pass state changes to the administrator's programs, like keepalived's notify_fifo.
 #pragma once
 
 #include <map>
@@ -12,12 +12,13 @@
 
 namespace relevo::agents::tracker {
 
+/// The FIFOs of one tracker, and the reader programs that the tracker starts for them.
 class Pipes {
  public:
   Pipes(io::Loop& loop, std::map<std::string, Pipe> pipes) : loop_(loop), pipes_(std::move(pipes)) {}
-  /// Makes the pipes that are missing, and starts the readers. A reader that ends is started again.
+  /// Creates the missing FIFOs and starts the readers. A reader that exits is started again after one second.
   void begin();
-  /// A line that nobody reads is kept while there is room in the pipe.
+  /// Writes a line to every FIFO without blocking. Unread lines are kept until the FIFO is full.
   void tell(const std::string& line);
   [[nodiscard]] bool empty() const { return pipes_.empty(); }
 
@@ -28,7 +29,7 @@ class Pipes {
   std::map<std::string, Pipe> pipes_;
   std::map<std::string, io::Fd> open_;
   std::map<std::string, std::unique_ptr<io::Child>> readers_;
-  std::map<std::string, io::Timer> again_;
+  std::map<std::string, io::Timer> again_;  ///< restart timers of the readers
 };
 
 }  // namespace relevo::agents::tracker

@@ -1,4 +1,4 @@
-// See scout.hpp.
+// Builds a node's preflight report for the keepalived import, and stops keepalived during the takeover.
 #include "agents/ocf/resource.d/relevo/tracker/scout.hpp"
 
 #include <arpa/inet.h>
@@ -27,9 +27,9 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr Duration longest_check = std::chrono::seconds(10), longest_look = std::chrono::seconds(30);
-constexpr int not_found = 127, not_executable = 126;  // what a shell answers
+constexpr int not_found = 127, not_executable = 126;  // exit codes of the shell
 
-/// With `--check` it would only balance load.
+/// Returns whether keepalived starts at boot with VRRP. With `--check` it would only balance load.
 bool starts_at_boot() {
   std::error_code error;
   const auto options = io::read_file("/etc/default/keepalived", 1U << 16).value_or("");
@@ -44,8 +44,9 @@ io::ChildResult run_shell(const std::string& script, const std::string& user, Du
   return io::run_and_wait(spec);
 }
 
-/// What others than root may change though root runs it: the program, or a folder on the way to it. Where a folder is
-/// sticky, only owners replace what is in it.
+/// For a command that runs as root, returns the first path that another user can modify: the program or one of its
+/// parent directories. Returns an empty string if there is none. A sticky directory may be writable by others, because
+/// they cannot replace its entries.
 std::string open_to_others(const std::string& command, const std::string& user) {
   const auto typed = words(command);
   const auto who = user_for(user);
@@ -59,7 +60,7 @@ std::string open_to_others(const std::string& command, const std::string& user) 
   }
 }
 
-/// What is wrong with a script before it is run; empty: nothing.
+/// Checks a script without running it. Returns `no-user`, `missing`, `barred` (not executable) or an empty string.
 std::string look_at_script(const std::string& command, const std::string& user) {
   const auto who = user_for(user);
   const auto colon = who.find(':');
@@ -71,7 +72,8 @@ std::string look_at_script(const std::string& command, const std::string& user) 
   return ::access(typed[0].c_str(), X_OK) == 0 ? "" : "barred";
 }
 
-/// What is wrong with a check; empty: nothing.
+/// Runs a check once, and returns its problem as a RESULT of the report, or an empty string if it passes.
+/// Without `may_run`, a script is only inspected.
 std::string try_check(const Check& check, bool may_run) {
   if (const auto question = question_for(check.script)) {
     const auto limit = std::min(check.timeout, longest_check);
@@ -85,7 +87,7 @@ std::string try_check(const Check& check, bool may_run) {
   return done.exit_code == 0 ? "" : "fails";
 }
 
-/// The interface whose network an IPv4 address belongs to.
+/// Returns the first interface whose IPv4 subnet contains one of the addresses, or an empty string.
 std::string interface_for(const std::vector<std::string>& addresses) {
   ifaddrs* first = nullptr;
   if (::getifaddrs(&first) != 0) return {};
@@ -96,7 +98,7 @@ std::string interface_for(const std::vector<std::string>& addresses) {
     const auto mask = reinterpret_cast<const sockaddr_in*>(one->ifa_netmask)->sin_addr.s_addr;
     for (const auto& text : addresses) {
       in_addr wanted{};
-      // An address of its own with all bits is no network.
+      // A /32 address does not define a subnet.
       if (::inet_pton(AF_INET, without_interface(text).c_str(), &wanted) == 1 && mask != ~0U &&
           ((own ^ wanted.s_addr) & mask) == 0)
         return one->ifa_name;
@@ -105,12 +107,14 @@ std::string interface_for(const std::vector<std::string>& addresses) {
   return {};
 }
 
+/// Returns whether this node has at least one address of the instance.
 bool has_address(const Instance& instance) {
   const auto here = own_addresses({instance});
   return std::any_of(instance.addresses.begin(), instance.addresses.end(),
                      [&here](const std::string& address) { return here.contains(address); });
 }
 
+/// Returns the value of `vip-scout`. Checks are skipped after `longest_look`, so that the probe does not time out.
 std::string report(const Call& call, const Rules& rules) {
   std::string out = call.parameter_or("scout", "");
   const auto add = [&out](const std::string& what, const std::string& name, const std::string& result) {
@@ -167,7 +171,7 @@ Answer end_keepalived(const Call& call, const Rules& rules) {
   constexpr int longest = 1000;
   const auto has_any = [&rules] { return std::any_of(rules.instances.begin(), rules.instances.end(), has_address); };
   if (const auto saved = record_keepalived(call.state_folder()); !saved) return {Exit::error, saved.error().message};
-  // Before the moment in which nobody has the addresses.
+  // Disabling the unit takes time, so it is done before the addresses are released and the downtime begins.
   (void)run_shell("systemctl disable keepalived", "root", longest_check);
   const bool is_holder = has_any();
   if (is_holder) sleep_for(moment);
@@ -175,7 +179,7 @@ Answer end_keepalived(const Call& call, const Rules& rules) {
   if (fs::exists("/run/systemd/system", error))
     (void)run_shell("systemctl stop --no-block keepalived", "root", longest_check);
   for (const auto pid : keepalived_processes(Duty::addresses)) ::kill(pid, SIGTERM);
-  // It gives the addresses away at once, and takes a second more to end.
+  // keepalived releases the addresses at once, but exits a second later. The active node waits only for the release.
   const auto is_over = [&] { return is_holder ? !has_any() : keepalived_processes(Duty::addresses).empty(); };
   for (int i = 0; i < longest && !is_over(); ++i) sleep_for(glance);
   return is_over() ? Answer{} : Answer{Exit::error, "keepalived does not end"};

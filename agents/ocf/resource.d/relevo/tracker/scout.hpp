@@ -1,5 +1,6 @@
-// The agent's other face, which an import sets up for some seconds: each server tells what stands in the import's way
-// there. With the parameter `ends` it is keepalived as a service, which the cluster finds running and ends.
+// The preflight mode of the tracker agent. The keepalived import creates such a resource for a few seconds, and its
+// probe reports the problems on each node. With the parameter `ends`, the resource represents keepalived itself: the
+// probe finds it running, and the cluster stops it.
 #pragma once
 
 #include "agents/lib/ocf.hpp"
@@ -7,16 +8,25 @@
 
 namespace relevo::agents::tracker {
 
-/// Whether the resource is this one: its parameter `scout` is the word that its report begins with.
+/// Returns whether the call is for a preflight resource, which has the parameter `scout`.
 [[nodiscard]] bool is_scout(const Call& call);
 
-/// Publishes `vip-scout`: the word, then `check:NAME=RESULT`, `script:NAME=RESULT` and `nic:NAME=OTHER` for what is not
-/// well, `running` and `at-boot` of keepalived. RESULT: fails, slow, missing, barred, no-user. `open:NAME=PATH`: root
-/// runs it, and others may change that path; with the parameter `secure` it is not tried. Else each check runs once.
-/// Only what `ends` keepalived is ever found running: what the cluster finds and nobody wants, it stops.
+/// Implements the probe. It runs each check once, publishes the node attribute `vip-scout`, and returns "not running".
+///
+/// The attribute begins with the value of the parameter `scout`, followed by these words:
+/// - `running`, `at-boot`: keepalived is running, or starts at boot.
+/// - `holds:NAME`: this node has an address of the instance.
+/// - `check:NAME=RESULT`, `script:NAME=RESULT`: a check or a notify script has a problem. RESULT is `fails`, `slow`,
+///   `missing`, `barred` or `no-user`.
+/// - `nic:NAME=OTHER.`: a tracked interface is missing. OTHER is the interface with the instance's subnet, if any.
+/// - `open:NAME=PATH`: a script runs as root, and other users can modify PATH. With the parameter `secure`, such a
+///   check is not run.
+///
+/// With the parameter `restarts`, the probe first starts keepalived again. With `ends`, it publishes nothing and
+/// returns whether keepalived is running. The resource is disabled, so the cluster stops it where it is found running.
 [[nodiscard]] Answer look_around(const Call& call, const Rules& rules);
-/// Ends it and keeps it from starting at boot. The server that has the addresses waits until the others are done, so
-/// that none of them takes the addresses for a moment.
+/// Stops keepalived and disables it at boot, after recording how it was started. The active node waits briefly, so
+/// that keepalived has stopped on the backup nodes and none of them takes over the addresses.
 [[nodiscard]] Answer end_keepalived(const Call& call, const Rules& rules);
 
 }  // namespace relevo::agents::tracker

@@ -1,4 +1,5 @@
-// See watcher.hpp. Source: inotify(7), "Limitations and caveats"; rtnetlink(7).
+// Watches files with inotify, and interfaces and addresses with rtnetlink.
+// Source: inotify(7), "Limitations and caveats"; rtnetlink(7).
 #include "agents/ocf/resource.d/relevo/tracker/watcher.hpp"
 
 #include <linux/magic.h>
@@ -20,10 +21,10 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// Where much comes and goes, as in /tmp, this is heard of so often at the most.
+/// The pause after events that arrive in quick succession. It limits the load from a busy directory such as /tmp.
 constexpr Duration breath = std::chrono::milliseconds(50);
 
-/// Whether only this host's kernel changes what is there. Others, as NFS or GFS2, change it without a word.
+/// Returns whether the path is on a local file system. On NFS or GFS2, inotify misses the changes of other hosts.
 bool is_local(const fs::path& path) {
   constexpr long xfs = 0x58465342, zfs = 0x2fc12fc1;
   constexpr std::array<long, 8> local = {EXT4_SUPER_MAGIC, xfs,         BTRFS_SUPER_MAGIC,    F2FS_SUPER_MAGIC, zfs,
@@ -56,7 +57,7 @@ void Watcher::listen(Ear& ear, io::Fd fd) {
   wait(ear);
 }
 
-/// What has happened is not read but looked at: of many changes some may have been lost.
+/// Discards the events instead of parsing them. The kernel may drop events, so the caller must read the state anyway.
 void Watcher::wait(Ear& ear) {
   ear.ready->wait([this, &ear] {
     std::array<char, 32768> news{};
@@ -70,6 +71,7 @@ void Watcher::wait(Ear& ear) {
   });
 }
 
+/// Removes those of `watches` that no path uses any more. Several paths can share the watch of a directory.
 void Watcher::forget_unused(const std::set<int>& watches) {
   for (const int watch : watches)
     if (std::none_of(watches_.begin(), watches_.end(), [&](const auto& one) { return one.second.contains(watch); }))
@@ -78,7 +80,7 @@ void Watcher::forget_unused(const std::set<int>& watches) {
 
 bool Watcher::hears_of_file(const std::string& path) {
   if (!files_.ready) return false;
-  constexpr int longest = 1000;  // a path may lead in a circle
+  constexpr int longest = 1000;  // symbolic links can form a loop
   std::set<int> watches;
   bool hears_all = true;
   const auto watch = [&](const fs::path& place, std::uint32_t what) {
@@ -90,7 +92,8 @@ bool Watcher::hears_of_file(const std::string& path) {
   const auto whole = fs::absolute(path, error);
   std::deque<fs::path> rest(whole.begin(), whole.end());
   fs::path at;
-  // Each folder is watched before it is looked into, so nothing happens unseen between the two.
+  // Resolve the path one component at a time. Each directory is watched before its entry is examined, so no change
+  // between the two is missed.
   for (int i = 0; i < longest && !rest.empty(); ++i) {
     const auto next = rest.front() == ".." ? at.parent_path() : at / rest.front();
     rest.pop_front();

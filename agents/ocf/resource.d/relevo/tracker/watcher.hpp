@@ -1,4 +1,4 @@
-// Hears from the kernel what would else have to be looked at again and again: files, cables and addresses of this host.
+// Kernel notifications about this host's files, interface carriers and addresses, so that the tracker need not poll.
 #pragma once
 
 #include <cstdint>
@@ -14,23 +14,27 @@
 
 namespace relevo::agents::tracker {
 
+/// Calls one callback for all changes. The callback does not learn what has changed.
 class Watcher {
  public:
-  /// `tell`: something may have changed, here or beside it. `hears_addresses`: whoever has one under a lease hears of
-  /// it each time that it is renewed.
+  /// `tell` is called when a watched object may have changed. It is also called for unrelated changes.
+  /// `hears_addresses` adds address changes. It is optional because each lease renewal counts as such a change.
   Watcher(io::Loop& loop, bool hears_addresses, std::function<void()> tell);
 
-  /// From now on every change of a file is told: that it comes, goes, is replaced, and what is written to it, whichever
-  /// folders on the way there are yet. False: not all of that is heard of, as when another host writes it.
+  /// Watches a file for creation, deletion, replacement and writes, even if its parent directories do not exist yet.
+  /// Call it again after each change, to follow new directories and links.
+  /// Returns false if changes may be missed, for example on a network file system. The caller must then poll.
   bool hears_of_file(const std::string& path);
+  /// Returns whether changes of an interface's carrier are reported.
   [[nodiscard]] bool hears_of_cables() const { return network_.ready != nullptr; }
 
  private:
+  /// One source of events: the inotify descriptor or the netlink socket.
   struct Ear {
     explicit Ear(io::Loop& loop) : pause(loop) {}
     std::unique_ptr<io::Readable> ready;
     io::Timer pause;
-    Instant heard{};
+    Instant heard{};  ///< the time of the last event
   };
   void listen(Ear& ear, io::Fd fd);
   void wait(Ear& ear);
@@ -39,7 +43,7 @@ class Watcher {
   io::Loop& loop_;
   std::function<void()> tell_;
   Ear files_, network_;
-  std::map<std::string, std::set<int>> watches_;  ///< by path
+  std::map<std::string, std::set<int>> watches_;  ///< inotify watch descriptors, by watched path
 };
 
 }  // namespace relevo::agents::tracker
