@@ -1,4 +1,4 @@
-// See secrets.hpp.
+// Finds a resource's agent in the CIB or in the event history, and asks its metadata which parameters are private.
 #include "cli/access/secrets.hpp"
 
 #include <fmt/format.h>
@@ -19,9 +19,10 @@ namespace relevo::cli::access {
 namespace {
 
 using Clock = std::chrono::steady_clock;
-constexpr auto facts_hold = std::chrono::minutes(5);
+constexpr auto facts_hold = std::chrono::minutes(5);  // how long an agent's metadata is cached
 
-/// Of a resource that was made or deleted in that time: `deleted fence1 (stonith:fence_ipmilan)`.
+/// Finds the agent of a resource from the history entry for its creation or deletion, such as
+/// `deleted fence1 (stonith:fence_ipmilan)`.
 std::optional<verbs::Agent> agent_told(const std::vector<journal::Entry>& past, std::string_view resource) {
   const std::array begins{fmt::format("created {} (", resource), fmt::format("deleted {} (", resource)};
   for (const auto& entry : past)
@@ -65,6 +66,7 @@ model::IsSecret secrets_in(verbs::AskAgent ask, const cib::Document* document,
   return [ask = std::move(ask), document, &past](std::string_view thing, std::string_view parameter) {
     const auto resources = document != nullptr ? document->section("resources") : pugi::xml_node();
     auto there = xml::find(resources, "primitive", thing);
+    // The agent is named by the resource's template if it has one. `thing` may also be a template itself.
     if (const auto base = xml::child(resources, "template", xml::attribute_or(there, "template", thing))) there = base;
     const auto agent = there ? std::optional(verbs::agent_of(there)) : agent_told(past, thing);
     return agent && is_secret(ask, *agent, parameter);

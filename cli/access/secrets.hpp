@@ -1,4 +1,5 @@
-// Which values nobody may read: those of parameters with a telling name, and those that their agent calls private.
+// Decides which parameter values must be hidden in output. A value is secret if the parameter's name suggests it, or if
+// the agent's metadata marks the parameter as private.
 #pragma once
 
 #include <string_view>
@@ -12,14 +13,15 @@
 
 namespace relevo::cli::access {
 
-/// Asks each agent once in a few minutes: some take long to say what they are. For one thread.
+/// Wraps `ask` in a cache that keeps each agent's metadata for five minutes, because some agents are slow to produce
+/// it. The result is not thread-safe.
 [[nodiscard]] verbs::AskAgent remembering(verbs::AskAgent ask);
 
-/// An agent that cannot be asked has no secrets but those with a telling name.
+/// Returns whether a parameter is secret. If the agent's metadata is unavailable, only the name decides.
 [[nodiscard]] bool is_secret(const verbs::AskAgent& ask, const verbs::Agent& agent, std::string_view parameter);
 
-/// The same for what the journal tells of: resources that are there, and those that are gone. `document` may be null.
-/// Both must outlive the answer.
+/// Returns the same test for resources that the event history mentions, including deleted ones. `document` may be null.
+/// `document` and `past` must outlive the returned function.
 [[nodiscard]] model::IsSecret secrets_in(verbs::AskAgent ask, const cib::Document* document,
                                          const std::vector<journal::Entry>& past);
 

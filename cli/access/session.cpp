@@ -1,4 +1,4 @@
-// Reading and changing the CIB for one command; see session.hpp.
+// Reads and changes the CIB for one command, through the resource manager's socket or in a file.
 #include "cli/access/session.hpp"
 
 #include <ctime>
@@ -52,6 +52,8 @@ Status Session::commit(std::vector<cib::Operation> operations, const Manner& man
   if (manner.plan) return show_plan(change);
   if (client_) {
     const auto read = document_.version();
+    // Some operations rewrite whole elements, and would overwrite a concurrent change. The guard makes them fail with
+    // not_found if the configuration version has changed since it was read.
     const bool is_guarded = cib::guard(document_, change.operations);
     change.client = steps_.client_name(manner.client);
     auto version = client_->apply(change);
@@ -70,7 +72,8 @@ Status Session::commit(std::vector<cib::Operation> operations, const Manner& man
   if (!applied) return pass(applied.error());
   document_ = std::move(applied->document);
   std::error_code error;
-  // People's file: who may read it stays as it is, and a link leads to it still.
+  // The file belongs to the user. Keep its permissions, and write to the target of a symbolic link instead of replacing
+  // the link.
   const auto file = std::filesystem::canonical(file_, error);
   const auto mode = std::filesystem::status(file, error).permissions() & std::filesystem::perms::all;
   if (error) return fail("{}: {}", file_, error.message());

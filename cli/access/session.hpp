@@ -1,4 +1,4 @@
-// The one way of a command to the CIB: the running cluster's, or a file's.
+// A command's access to the CIB, either that of the running cluster or one in a file.
 #pragma once
 
 #include <optional>
@@ -13,36 +13,40 @@
 
 namespace relevo::cli::access {
 
-/// Where the CIB is.
+/// The source of the CIB.
 struct Place {
-  std::string file;  ///< a CIB file; empty = the cluster that runs on this node
-  std::string root;  ///< --root DIR
+  std::string file;  ///< a CIB file, or empty for the cluster that runs on this node
+  std::string root;  ///< the value of --root
 };
 
-/// What becomes of a change.
+/// The options of Session::commit().
 struct Manner {
-  bool plan = false;             ///< only say what would happen
-  std::optional<Duration> wait;  ///< until the cluster has carried it out, at most this long
-  std::string client = "pcs";    ///< who is named as the tool that did it
+  bool plan = false;             ///< dry run: print the effect and change nothing
+  std::optional<Duration> wait;  ///< wait at most this long for the cluster to become idle
+  std::string client = "pcs";    ///< the tool that is recorded as the author of the change
 };
 
-/// One command's view of the cluster.
+/// The CIB as one command has read it, and the connection through which the command changes it.
 class Session {
  public:
-  /// Reads the CIB. Errors: not_connected (the cluster does not run here), an unreadable or invalid file.
+  /// Reads the CIB. Fails with not_connected if the cluster is not running on this node. Also fails if the file is
+  /// unreadable or invalid.
   static Result<Session> open(const Place& place);
 
   [[nodiscard]] const cib::Document& document() const { return document_; }
   [[nodiscard]] const resmgr::Snapshot& snapshot() const { return snapshot_; }
+  /// Returns whether the session uses the running cluster instead of a file.
   [[nodiscard]] bool live() const { return client_.has_value(); }
-  /// The connection; only when live().
+  /// Returns the connection to the resource manager. Requires live().
   [[nodiscard]] resmgr::Client& client() { return *client_; }
 
-  /// Applies all operations or none: to the cluster (returns when acknowledged by every node), or to the file. Nothing
-  /// to do is done at once. Errors: also try_again, when the change would undo what somebody else did since this
-  /// session read the CIB; it has then read it again.
+  /// Applies all operations or none, to the cluster or to the file. For the cluster, it returns when every node has
+  /// acknowledged the change. An empty list succeeds at once.
+  ///
+  /// Fails with try_again if the change would overwrite a change made since this session read the CIB. The session has
+  /// then read the CIB again.
   Status commit(std::vector<cib::Operation> operations, const Manner& manner);
-  /// Reads the CIB again after a change.
+  /// Reads the CIB again. With a running cluster, document() shows a committed change only after this call.
   Status refresh();
 
  private:
@@ -57,7 +61,7 @@ class Session {
   cib::CommandSteps steps_;
 };
 
-/// Refuses -f for commands that need the running cluster.
+/// Fails if `place` is a file (-f). For commands that need the running cluster.
 Status need_live(const Place& place);
 
 }  // namespace relevo::cli::access

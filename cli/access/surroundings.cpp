@@ -1,4 +1,4 @@
-// Looking around on the network; see surroundings.hpp.
+// Checks a planned virtual IP against cluster.conf, the local interfaces and an ARP probe.
 #include "cli/access/surroundings.hpp"
 
 #include <fmt/format.h>
@@ -13,10 +13,10 @@
 namespace relevo::cli::access {
 namespace {
 
-/// A neighbour answers within a millisecond or two; a busy one gets some more.
+/// The timeout of the ARP probe. A reply normally takes a millisecond or two, and the rest allows for a busy host.
 constexpr std::chrono::milliseconds patience_with_neighbours{60};
 
-/// `node n2 itself (ring0_addr)`
+/// Returns a text such as `node n2 itself (ring0_addr)` if `ip` is the address of a node, or an empty string.
 std::string owner_among_nodes(const std::string& root_option, const Address& ip) {
   const auto root = io::find_root(root_option);
   const auto path = io::file_exists(root.cluster_conf()) ? root.cluster_conf() : root.corosync_conf();
@@ -30,6 +30,7 @@ std::string owner_among_nodes(const std::string& root_option, const Address& ip)
   return {};
 }
 
+/// Describes `ip` if it is the network or broadcast address of its subnet. Subnets of /31 and /32 have neither.
 std::string what_is_reserved(const Address& ip, std::uint8_t prefix) {
   if (ip.family != Address::Family::v4 || prefix > 30) return {};
   const auto network = net::network_of(ip, prefix);
@@ -45,7 +46,7 @@ verbs::LookAround look_around(const std::string& root) {
     verbs::AddressFacts facts;
     facts.owner = owner_among_nodes(root, wish.ip);
     if (!facts.owner.empty()) return facts;
-    // A label may follow the interface's name.
+    // The interface name may include an address label, as in `eth0:1`.
     const auto place = net::find_interface(wish.ip, wish.interface.substr(0, wish.interface.find(':')), wish.prefix);
     if (!place) {
       if (place.error().kind == ErrorKind::not_found) facts.no_place = place.error().message;

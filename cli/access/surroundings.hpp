@@ -1,4 +1,4 @@
-// The network around this host, asked about an address that a resource is to have.
+// Detects conflicts before an IP address is assigned to a resource.
 #pragma once
 
 #include <string>
@@ -7,8 +7,8 @@
 
 namespace relevo::cli::access {
 
-/// Looks at the nodes' own addresses, at this host's networks, and asks the neighbours. What cannot be looked at speaks
-/// against nothing.
+/// Returns a function that compares an address with the nodes' own addresses and this host's subnets, and then probes
+/// the network for it. A test that cannot be performed reports no conflict.
 [[nodiscard]] verbs::LookAround look_around(const std::string& root);
 
 }  // namespace relevo::cli::access

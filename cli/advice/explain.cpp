@@ -1,4 +1,4 @@
-// `relevo explain`: one question, told as text or as data; see explain.hpp.
+// `relevo explain`: parses the options and prints the explanation as text or JSON.
 #include "cli/advice/explain.hpp"
 
 #include <nlohmann/json.hpp>
@@ -20,7 +20,7 @@ using relevo::advice::NodeAnswer;
 using relevo::advice::Reason;
 using relevo::advice::Remedy;
 
-// The keys and their types are a promise to programs: new ones may come, none may go.
+// The JSON keys and their types are a stable interface. Keys may be added, but not removed.
 
 json data_of(const std::vector<Reason>& reasons) {
   auto all = json::array();
@@ -93,7 +93,7 @@ json data_of(const ActionAnswer& answer) {
           {"before", data_of(answer.before)}};
 }
 
-/// One after the other with an empty line between, or as one list.
+/// Prints the answers as text blocks separated by empty lines, or as one JSON array.
 template <class Answer, class... More>
 int print(const std::vector<Answer>& answers, bool as_json, const More&... more) {
   if (as_json) {

@@ -1,5 +1,5 @@
-// `relevo explain` and `relevo simulate`: the options and the output; the answers are made in resmgr/advice.
-// What both tell stands in docs/guide/explain.md.
+// The commands `relevo explain` and `relevo simulate`. This module has their options and output, and resmgr/advice
+// computes the results. docs/guide/explain.md describes both commands.
 #pragma once
 
 #include <string>
@@ -7,9 +7,9 @@
 
 namespace relevo::cli::advice {
 
-/// Why a resource is where it is, or why an action is planned. Gives the exit code.
+/// Explains the placement of a resource, or why an action is planned. Returns the exit code.
 int explain(const std::vector<std::string>& args);
-/// What if: where everything would be, and what the cluster would do. Gives the exit code.
+/// Shows the actions and the final placement that simulated events would cause. Returns the exit code.
 int simulate(const std::vector<std::string>& args);
 
 }  // namespace relevo::cli::advice

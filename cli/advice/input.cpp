@@ -1,4 +1,4 @@
-// Files and the running cluster; see input.hpp.
+// Reads the CIB for `relevo explain` and `relevo simulate` from a file or from the running cluster.
 #include "cli/advice/input.hpp"
 
 #include "cli/pacemaker/input.hpp"

@@ -1,4 +1,4 @@
-// The cluster that both commands speak about: the running one, or a file; and the time that they plan for.
+// The input of `relevo explain` and `relevo simulate`: the CIB, and the time for which the scheduler plans.
 #pragma once
 
 #include <string>
@@ -10,6 +10,7 @@
 
 namespace relevo::cli::advice {
 
+/// The options that both commands have.
 struct InputOptions {
   std::string file, root, at;
   bool json = false;
@@ -23,11 +24,13 @@ struct InputOptions {
   }
 };
 
+/// The parsed CIB and the time for which to plan.
 struct Input {
   cib::Document document;
   LocalTime now;
-  bool is_saved;  ///< private parameters may be masked
+  bool is_saved;  ///< the CIB comes from a file, in which private parameters may be masked
 };
+/// Reads the CIB from the file in `options`, or from the running cluster if no file is given.
 Result<Input> read_input(const InputOptions& options);
 
 }  // namespace relevo::cli::advice

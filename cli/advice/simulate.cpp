@@ -1,10 +1,10 @@
-// `relevo simulate`: suppositions on paper, where everything would be, and what the cluster would do; see explain.hpp.
+// `relevo simulate`: applies simulated events to a copy of the CIB, and prints the resulting placement and actions.
 #include <algorithm>
 #include <iterator>
 
 #include <nlohmann/json.hpp>
 
-#include "cli/pacemaker/plan_text.hpp"  // first: it calls relevo::advice by its short name
+#include "cli/pacemaker/plan_text.hpp"  // must be first: it uses `advice::` for relevo::advice
 //
 #include "cli/advice/explain.hpp"
 #include "cli/advice/input.hpp"
@@ -27,7 +27,7 @@ struct Comparison {
   [[nodiscard]] bool changes() const { return before != after; }
 };
 
-/// Resources of either side, in the order in which they are now.
+/// Returns a row for each resource in either list, in the order of `before`. A missing resource counts as stopped.
 std::vector<Comparison> compare(const std::vector<Position>& before, const std::vector<Position>& after) {
   std::vector<Comparison> all;
   all.reserve(before.size());
@@ -57,7 +57,7 @@ bool is_shutdown(const scheduler::Action& action) {
   return action.runnable && action.task == scheduler::Task::shutdown;
 }
 
-/// Each step as a line of its own, milestones too.
+/// Returns one line for each executed action, including pseudo-actions.
 std::vector<std::string> steps_of(const Round& round) {
   const relevo::advice::Enacted enacted{round.done, {}};
   auto lines = split(pacemaker::executed_text(round.plan, enacted), '\n');
@@ -65,7 +65,7 @@ std::vector<std::string> steps_of(const Round& round) {
   return lines;
 }
 
-/// What the cluster would do, in which order.
+/// Returns the summary of one transition, followed by its actions in order.
 std::string round_text(const Round& round) {
   auto text = pacemaker::summary_text(round.plan);
   for (const auto& action : round.plan.actions)
@@ -95,7 +95,7 @@ json data_of(const Round& round) {
   return {{"changes", std::move(changes)}, {"steps", steps_of(round)}};
 }
 
-/// An option that nobody knows would change nothing, and the answer would look as if it did.
+/// Rejects an unknown or invalid cluster property. It would have no effect, but the output would list it as applied.
 Status check_property(relevo::advice::Supposed what, const std::string& subject) {
   const auto equals = subject.find('=');
   if (what != relevo::advice::Supposed::property || equals == std::string::npos) return {};

@@ -1,4 +1,4 @@
-// Agents on disk; see catalogue.hpp. What services say of themselves is in services.cpp.
+// Finds the installed OCF agents and fence agents, and runs them. services.cpp handles systemd units and init scripts.
 #include "cli/catalogue/catalogue.hpp"
 
 #include <unistd.h>
@@ -29,10 +29,11 @@ using Names = std::set<std::string>;
 
 constexpr const char* path_of_agents = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
-/// Ours, then the system's own.
+/// Returns the OCF root directories in search order: Relevo's first, then the system's.
 std::vector<std::string> ocf_folders() { return {io::installation().agents, "/usr/lib/ocf"}; }
 
-/// What can be run, or looked into, in a folder. Names that begin with a dot are the agents' own helpers.
+/// Returns the executable files in a directory, or its accessible subdirectories if `folders` is set. Names that begin
+/// with a dot are skipped, because they are helper files of the agents.
 Names names_in(const std::string& folder, bool folders) {
   Names names;
   std::error_code error;
@@ -60,6 +61,7 @@ Names fence_agents() {
   return agents;
 }
 
+/// Runs a program and returns its standard output. Fails with not_found unless it succeeds and prints something.
 Result<std::string> answer_of(io::ChildSpec spec, const std::string& name) {
   spec.timeout = std::chrono::seconds(20);
   spec.output_limit = 1U << 20;
@@ -72,7 +74,7 @@ Result<std::string> answer_of(io::ChildSpec spec, const std::string& name) {
                                  : fmt::format("exit code {}", result.exit_code));
 }
 
-/// The program of an OCF agent, with what each is told of itself.
+/// Returns the call of an OCF agent, with the environment variables that identify the agent and the resource.
 Result<io::ChildSpec> ocf_program(const Agent& agent, const std::string& resource, const std::string& action) {
   for (const auto& folder : ocf_folders()) {
     const auto program = fmt::format("{}/resource.d/{}/{}", folder, agent.provider, agent.type);
@@ -94,7 +96,8 @@ Result<std::string> ocf_metadata(const Agent& agent) {
   return spec ? answer_of(std::move(*spec), agent.type) : Result<std::string>(pass(spec.error()));
 }
 
-/// The `shortdesc` as it is written in a script; nothing when the script makes it up while it runs.
+/// Extracts the agent's `shortdesc` from the source of a script. Returns nothing if the text is missing, or if it may
+/// contain substitutions or escapes.
 std::optional<std::string> written_title(const std::string& script) {
   const auto begin = script.find("<resource-agent");
   const auto end = script.find("<parameters", begin);
@@ -118,7 +121,8 @@ Result<std::string> glue_metadata(const std::string& plugin) {
   return answer_of({model::glue_program, {"-t", plugin, "-m"}, {}}, plugin);
 }
 
-/// The cluster says itself what is to be done and to whom: nobody has to configure that.
+/// Returns the metadata of a fence agent. `action`, `plug` and `port` are marked as optional, because the cluster
+/// supplies them.
 Result<std::string> fence_metadata(const Agent& agent) {
   if (model::is_glue_plugin(agent.type)) return glue_metadata(agent.type);
   std::string program;
@@ -179,7 +183,7 @@ std::vector<std::string> providers(const std::string& type) {
 
 std::vector<std::string> types(const std::string& standard, const std::string& provider) {
   Names found;
-  if (provider.starts_with('.') || provider.find('/') != std::string::npos) return {};  // it would be another folder
+  if (provider.starts_with('.') || provider.find('/') != std::string::npos) return {};  // stay inside resource.d
   if (standard == "ocf")
     for (const auto& one : provider.empty() ? providers() : std::vector{provider}) found.merge(ocf_types(one));
   if (standard == "lsb" || standard == "service") found.merge(names_in("/etc/init.d", false));

@@ -1,4 +1,4 @@
-// The agents that are installed on this machine, of every standard, and what each says of itself as XML.
+// Lists the agents of all standards (resource classes) that are installed on this host, and reads their metadata.
 #pragma once
 
 #include <chrono>
@@ -12,43 +12,46 @@
 
 namespace relevo::cli::catalogue {
 
-/// `ocf:heartbeat:IPaddr2`, `systemd:nginx`, `stonith:fence_ipmilan`.
+/// The name of an agent, such as `ocf:heartbeat:IPaddr2`, `systemd:nginx` or `stonith:fence_ipmilan`.
 struct Agent {
-  std::string standard, provider, type;  ///< only ocf has providers
+  std::string standard, provider, type;  ///< `provider` is empty unless the standard is ocf
 };
-/// Errors: invalid, it is no such name.
+/// Parses `STANDARD:[PROVIDER:]TYPE`. Fails with `invalid` if the name is malformed. The agent need not be installed.
 Result<Agent> parse_agent(std::string_view name);
 [[nodiscard]] std::string to_string(const Agent& agent);
 
-/// Those that have agents here: ocf, lsb, service, systemd, stonith.
+/// Returns those of ocf, lsb, service, systemd and stonith that have at least one agent on this host.
 [[nodiscard]] std::vector<std::string> standards();
-/// The providers of OCF agents; of those with an agent of this type, when one is given.
+/// Returns the OCF providers. If `type` is given, returns only those that have an agent of that type.
 [[nodiscard]] std::vector<std::string> providers(const std::string& type = {});
-/// Types, sorted. An empty provider means all.
+/// Returns the sorted agent types of a standard. An empty `provider` selects all providers.
 [[nodiscard]] std::vector<std::string> types(const std::string& standard, const std::string& provider = {});
 
-/// The agent's meta-data. Services have none of their own: it is made from what their files say.
-/// Errors: not_found, there is no such agent or it does not answer.
+/// Returns the agent's metadata as XML. For a service, it is generated from the unit file or init script.
+/// Fails with not_found if the agent does not exist or returns no metadata.
 Result<std::string> metadata(const Agent& agent);
-/// What the agent is, in a few words; empty when it does not say. Quick: of a script it is read, not asked.
+/// Returns the agent's short description, or an empty string. For speed, it is read from the source of an OCF script
+/// where possible, without running the script.
 [[nodiscard]] std::string title(const Agent& agent);
 
 /// Adds the variables that the resource manager gives to every agent, from the environment files below `root`.
 void add_agent_variables(std::map<std::string, std::string>& environment, const std::string& root);
 
-/// An agent run by hand: the cluster does not know of it.
+/// A manual call of an agent, outside the cluster's control.
 struct Run {
   Agent agent;
   std::string resource;
-  std::string action;                             ///< start, monitor, validate-all ...
-  std::map<std::string, std::string> parameters;  ///< OCF_CHECK_LEVEL may be among them
+  std::string action;                             ///< start, monitor, validate-all and so on
+  std::map<std::string, std::string> parameters;  ///< may include OCF_CHECK_LEVEL
   Duration timeout = std::chrono::seconds(60);
 };
+/// The exit code and the output of the agent.
 struct RunResult {
   int exit_code = 0;
   std::string out, err;
 };
-/// Errors: unsupported, the standard is not ocf; not_found; timeout.
+/// Runs an OCF agent and waits for it. Fails with `unsupported` for other standards, with not_found if the agent cannot
+/// be started, and with `timeout`. Also fails if a signal kills the agent.
 Result<RunResult> run(const Run& run);
 
 }  // namespace relevo::cli::catalogue

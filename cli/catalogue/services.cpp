@@ -1,4 +1,4 @@
-// See services.hpp.
+// Reads unit files and init scripts from disk, without contacting systemd.
 #include "cli/catalogue/services.hpp"
 
 #include <unistd.h>
@@ -16,6 +16,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
+/// systemd's unit search path, in order of precedence.
 constexpr const char* unit_folders[] = {
     "/run/systemd/transient",  "/run/systemd/generator.early", "/etc/systemd/system",
     "/run/systemd/system",     "/run/systemd/generator",       "/usr/local/lib/systemd/system",
@@ -66,9 +67,10 @@ bool is_enabled_script(const std::string& script) {
   return false;
 }
 
+/// The defaults that the generated metadata suggests, in seconds.
 struct ServiceTimes {
-  const char* change;  ///< seconds that a start or stop may take
-  const char* interval;
+  const char* change;    ///< the timeout of start, stop, status and monitor
+  const char* interval;  ///< the monitor interval
 };
 
 std::string service_xml(const std::string& name, const std::string& summary, const std::string& description,
@@ -95,7 +97,7 @@ std::string service_xml(const std::string& name, const std::string& summary, con
   return "<?xml version=\"1.0\"?>\n" + xml::print(agent);
 }
 
-/// What stands behind `Keyword:` in the block between the INIT INFO marks; a description may go on over more lines.
+/// Returns the value of `keyword` in the script's INIT INFO block. A value may continue on indented lines.
 std::string head_entry(const std::string& script, std::string_view keyword) {
   std::string text;
   bool inside = false, found = false;

@@ -1,4 +1,4 @@
-// Services of the host as agents: units of systemd and init scripts. They have no meta-data, so it is made here.
+// Presents systemd units and init scripts as agents. They have no metadata of their own, so it is generated here.
 #pragma once
 
 #include <set>
@@ -8,13 +8,14 @@
 
 namespace relevo::cli::catalogue {
 
-/// The services that systemd knows, without their ending. Empty where systemd does not run.
+/// Returns the names of the service units, without `.service`. The set is empty if systemd is not running.
 [[nodiscard]] std::set<std::string> systemd_units();
-/// Errors: not_found. So below.
+/// Returns metadata with the description from the unit file. Fails with not_found if there is no such unit.
 Result<std::string> unit_metadata(const std::string& unit);
 /// Returns a warning if this host starts the service at boot, or an empty string. `standard` may be any class.
 [[nodiscard]] std::string enabled_service_warning(const std::string& standard, const std::string& type);
-/// With the description that stands in the script's head. Source: Linux Standard Base 5.0, "Comment Conventions".
+/// Returns metadata with the description from the script's header. Fails with not_found if there is no such script.
+/// Source: Linux Standard Base 5.0, "Comment Conventions".
 Result<std::string> script_metadata(const std::string& script);
 
 }  // namespace relevo::cli::catalogue

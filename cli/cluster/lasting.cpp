@@ -21,6 +21,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
+/// Without systemd, this file marks the cluster as enabled at boot.
 std::string boot_marker(const io::Root& root) { return root.state_dir() + "/enabled"; }
 
 Status set_boot(const io::Root& root, bool enabled) {
@@ -46,8 +47,9 @@ int switch_boot(const std::vector<std::string>& args, bool enabled) {
   return done ? exit_ok : print_error(done.error());
 }
 
-/// What this node knew of the cluster goes aside instead of away: one mistake must not cost the configuration. The
-/// configuration goes last: who is killed before that is asked to begin again, and goes on with what is aside already.
+/// Moves the node's state, keys and configuration to the directory `destroyed`, so that an accidental destroy can be
+/// recovered from. The configuration files are moved last. If the command is interrupted before that, the node still
+/// counts as configured, and the next run adds to the same backup.
 Status set_aside(const io::Root& root) {
   const auto aside = root.state_dir() + "/destroyed";
   const std::vector<std::string> configs = {root.cluster_conf(), root.corosync_conf()};
@@ -55,11 +57,13 @@ Status set_aside(const io::Root& root) {
   std::error_code error;
   std::vector<std::string> all;
   for (const auto& entry : fs::directory_iterator(root.state_dir(), error))
+    // `prepared` holds the files of a pending cluster setup (hostd/staging.cpp).
     if (const auto name = entry.path().filename(); name != "prepared" && name != "destroyed")
       all.push_back(entry.path().string());
   for (const auto& file : {root.authkey(), root.corosync_authkey(), configs[0], configs[1]})
     if (fs::exists(file, error)) all.push_back(file);
   if (all.empty()) return {};
+  // A backup with a configuration file is the complete backup of an earlier destroy, and is replaced.
   const bool is_whole =
       std::any_of(configs.begin(), configs.end(), [&](const auto& file) { return fs::exists(place(file), error); });
   if (is_whole) fs::remove_all(aside, error);
@@ -68,6 +72,7 @@ Status set_aside(const io::Root& root) {
     if (!fs::exists(from, error)) return;
     fs::rename(from, place(from), error);
     if (!error) return;
+    // rename(2) fails across file systems.
     fs::copy(from, place(from), fs::copy_options::recursive | fs::copy_options::overwrite_existing, error);
     fs::remove_all(from, error);
   };
@@ -77,7 +82,7 @@ Status set_aside(const io::Root& root) {
   return {};
 }
 
-/// One after the other: relevo-hostd may ask again while the one before it still goes on.
+/// Takes a lock that serializes destroy commands. relevo-hostd may repeat its request while the first is still running.
 io::Fd wait_for_turn(const io::Root& root) {
   (void)io::make_directories(root.run_dir(), 0755);
   io::Fd lock(::open((root.run_dir() + "/destroy.lock").c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600));
@@ -110,7 +115,7 @@ int destroy_main(const std::vector<std::string>& args) {
     print_line("Shutting down the cluster on this node...");
     const auto code =
         stop_main(prefix.empty() ? std::vector<std::string>{} : std::vector<std::string>{"--root", prefix});
-    // Somebody else may have ended it in the same moment.
+    // The stop may have failed only because another command stopped the cluster at the same time.
     if (code != exit_ok && any_daemon(what_runs(root))) return code;
   }
   print_line("Removing all cluster configuration files...");

@@ -1,4 +1,4 @@
-// What outlives a reboot: whether this node starts its cluster by itself, and the end of its membership.
+// The commands that make persistent changes on this node: enabling or disabling the cluster at boot, and destroying it.
 #pragma once
 
 #include <string>
@@ -9,13 +9,14 @@
 
 namespace relevo::cli::cluster {
 
+/// Implement `relevo cluster enable`, `disable` and `destroy`. Each returns the exit code.
 int enable_main(const std::vector<std::string>& args);
 int disable_main(const std::vector<std::string>& args);
 int destroy_main(const std::vector<std::string>& args);
 
-/// Without systemd nobody starts the cluster at boot but relevo-hostd, which looks here.
+/// Returns whether relevo-hostd must start the cluster at boot. This applies to hosts without systemd.
 [[nodiscard]] bool starts_at_boot(const io::Root& root);
-/// Whoever does it: relevo-hostd or systemd.
+/// Returns whether the cluster starts at boot, through either relevo-hostd or systemd.
 [[nodiscard]] bool is_enabled(const io::Root& root);
 
 }  // namespace relevo::cli::cluster

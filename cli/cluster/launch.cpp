@@ -1,4 +1,4 @@
-// Forks twice, so that the supervisor has no terminal and no parent that waits.
+// Starts the supervisor as a daemon. The double fork leaves it without a terminal and without a waiting parent.
 #include "cli/cluster/launch.hpp"
 
 #include <fcntl.h>
@@ -34,7 +34,7 @@ Status start_supervisor(const io::Root& root, bool to_stop) {
     ::_exit(127);
   }
   while (::waitpid(child, nullptr, 0) < 0 && errno == EINTR) continue;
-  // One that only stops may have done it already.
+  // With `to_stop`, the supervisor may already have stopped the daemons and exited.
   if (wait_until([&] { return live_supervisor(root) || (to_stop && !any_daemon(what_runs(root))); },
                  std::chrono::seconds(5)))
     return {};

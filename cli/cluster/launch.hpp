@@ -1,4 +1,4 @@
-// Starting the supervisor, for `cluster start` and for a stop after the old one died.
+// Starts the supervisor process, for `cluster start`, and for `cluster stop` if the previous supervisor has died.
 #pragma once
 
 #include "common/base/result.hpp"
@@ -6,8 +6,8 @@
 
 namespace relevo::cli::cluster {
 
-/// Detached from this terminal and session: neither Ctrl-C nor a hang-up reaches it. It looks after daemons that run
-/// already. `to_stop`: only to stop those. Errors: it did not come up.
+/// Starts the supervisor in its own session, so that neither Ctrl-C nor a hangup reaches it. It takes over daemons that
+/// are already running. With `to_stop`, it only stops them. Fails if the supervisor is not running after 5 s.
 Status start_supervisor(const io::Root& root, bool to_stop = false);
 
 }  // namespace relevo::cli::cluster

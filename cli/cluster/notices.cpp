@@ -1,4 +1,4 @@
-// A datagram socket that tells who sends.
+// A Unix datagram socket with SO_PASSCRED, so that the kernel identifies the sender of each message.
 #include "cli/cluster/notices.hpp"
 
 #include <sys/socket.h>

@@ -1,5 +1,4 @@
-// What daemons say to the supervisor that started them, in the form of sd_notify(3). What follows from it is not
-// decided here.
+// Receives the sd_notify(3) messages that the daemons send to the supervisor. The supervisor interprets them.
 #pragma once
 
 #include <sys/types.h>
@@ -12,18 +11,22 @@
 
 namespace relevo::cli::cluster {
 
+/// One sd_notify message.
 struct Notice {
-  pid_t pid = 0;     ///< who said it, by the kernel's word
+  pid_t pid = 0;     ///< the sender, as reported by the kernel
   std::string text;  ///< lines of NAME=VALUE
+  /// Returns whether the message contains exactly this line, such as `READY=1`.
   [[nodiscard]] bool says(std::string_view line) const;
 };
 
+/// The supervisor's notification socket.
 class Notices {
  public:
-  /// At the same path again and again, so that daemons find a supervisor that took over from another.
+  /// Binds the socket, replacing an existing one. A new supervisor must use the same path as its predecessor, because
+  /// running daemons keep sending there.
   static Result<Notices> listen(const std::string& path);
   [[nodiscard]] int fd() const { return socket_.get(); }
-  /// The next one that waits; nothing when there is none.
+  /// Returns the next queued message, or nothing if there is none. Does not block.
   [[nodiscard]] std::optional<Notice> next() const;
 
  private:

@@ -1,5 +1,5 @@
-// See rival.hpp. Processes are looked at and not units: those may be ours under the known names, and some hosts have
-// none.
+// Searches /proc for Corosync and Pacemaker. The state of systemd units would not do: Relevo may provide units with the
+// same names, and some hosts have no systemd.
 #include "cli/cluster/rival.hpp"
 
 #include <algorithm>
@@ -15,7 +15,7 @@
 namespace relevo::cli::cluster {
 namespace {
 
-/// Not one of another host that lives in namespaces on this machine: the kernel has several numbers for those.
+/// Returns false for a process in a nested PID namespace, such as a container. Its NSpid line has several pids.
 bool is_of_this_host(const std::string& process) {
   const auto status = io::read_file(process + "/status");
   for (const auto& line : split(status.value_or(""), '\n'))
@@ -23,7 +23,7 @@ bool is_of_this_host(const std::string& process) {
   return false;
 }
 
-/// `corosync -v` may be our own tool.
+/// A process named `corosync` may be Relevo's own compatibility command, as in `corosync -v`.
 bool is_own_tool(const std::string& process) {
   std::error_code error;
   return std::filesystem::read_symlink(process + "/exe", error) == io::installation().tool;

@@ -1,4 +1,4 @@
-// Corosync and Pacemaker on the same host: two clusters would hold one address.
+// Detects a running Corosync or Pacemaker on this host. Two cluster managers would both start the same virtual IPs.
 #pragma once
 
 #include <string>
@@ -8,9 +8,9 @@
 
 namespace relevo::cli::cluster {
 
-/// Errors: exists, with who runs and the way out.
+/// Fails with `exists` if either is running. The message names the programs and says how to proceed.
 Status check_alone();
-/// For the units: they are skipped where another cluster runs.
+/// Implements `relevo cluster alone`. The units use it as ExecCondition, so they are skipped if the check fails.
 int alone_main(const std::vector<std::string>& args);
 
 }  // namespace relevo::cli::cluster

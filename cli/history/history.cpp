@@ -1,4 +1,4 @@
-// Reads the journal that the resource manager of this node writes.
+// `relevo history` and `relevo undo`. Both read the event history file that this node's resource manager writes.
 #include "cli/history/history.hpp"
 
 #include <unistd.h>
@@ -27,7 +27,7 @@
 namespace relevo::cli::history {
 namespace {
 
-constexpr std::size_t looked_at_to_undo = 3U << 20;
+constexpr std::size_t looked_at_to_undo = 3U << 20;  // undo searches this many bytes at the end of the history
 
 std::string local_text(WallTime at) {
   const std::time_t seconds = at.seconds;
@@ -40,11 +40,12 @@ std::string local_text(WallTime at) {
 
 using Entries = std::vector<journal::Entry>;
 
+/// Removes all entries except configuration changes.
 void keep_changes(Entries& entries) {
   std::erase_if(entries, [](const journal::Entry& entry) { return entry.version.empty(); });
 }
 
-/// The newest part of this node's journal: as much as `is_enough` wants.
+/// Reads this node's event history backward from its end, until `is_enough` accepts the text read so far.
 Result<Entries> read_journal(const io::Root& root, const std::function<bool(std::string_view)>& is_enough) {
   const auto path = fmt::format("{}/{}", root.state_dir(), journal::file_name);
   const auto text = journal::read_back(path, journal::no_end, is_enough);

@@ -1,4 +1,4 @@
-// See booting.hpp. What stands here about devices and targets is what systemd's "container interface" asks for.
+// Prepares a lab host for systemd and boots it. The devices and targets follow systemd's "Container Interface".
 #include "cli/lab/booting.hpp"
 
 #include <fcntl.h>
@@ -30,7 +30,7 @@ namespace fs = std::filesystem;
 constexpr const char* systemd = "/lib/systemd/systemd";
 constexpr const char* units = "/etc/systemd/system/";
 
-/// The machine's tree of cgroup v2, alone or beside the old ones.
+/// Returns the machine's cgroup v2 mount point, in the hybrid or the unified layout, or an empty string.
 std::string group_tree() {
   for (const auto* place : {"/sys/fs/cgroup/unified", "/sys/fs/cgroup"})
     if (io::file_exists(std::string(place) + "/cgroup.procs")) return place;
@@ -45,7 +45,7 @@ Status mount_at(const char* what, const char* type, const std::string& where, un
   return fail("{}: {}", where, io::errno_text(errno));
 }
 
-/// The machine's own terminals and disks are nothing for a guest.
+/// Mounts a minimal /dev, so that the lab host cannot access the machine's terminals and disks.
 Status make_devices() {
   struct Device {
     const char* name;
@@ -68,7 +68,7 @@ Status make_devices() {
   return mount_at("tmpfs", "tmpfs", "/dev/shm", MS_NOSUID | MS_NODEV, "mode=1777");
 }
 
-/// As installed, or made of the source tree's with the programs that were built there.
+/// Returns the installed unit file. In a build tree, it fills in the template from the source tree instead.
 Result<std::string> unit_text(const std::string& name) {
   const auto programs = fs::path(io::installation().daemons);
   if (auto text = io::read_file((programs.parent_path() / "lib/systemd/system" / name).string())) return text;
@@ -88,7 +88,7 @@ Status write_unit(const std::string& name, const std::string& text) {
   return io::write_file_durably(path, text, 0644);
 }
 
-/// Nothing of the machine underneath starts.
+/// Replaces the units in /etc with Relevo's units and minimal targets, so that none of the machine's services start.
 Status write_units() {
   std::error_code error;
   fs::remove_all(units, error);
@@ -112,7 +112,7 @@ Status write_units() {
     const auto text = unit_text(name);
     if (!text) return pass(text.error());
     if (auto done = write_unit(name, *text); !done) return done;
-    // A tree that somebody has built at home is to be seen, also by what is no longer root once it runs.
+    // The programs may be in a build tree in a home directory. They must stay visible, even after dropping root.
     std::string looser = "[Service]\nProtectHome=no\nPrivateTmp=no\n";
     if (unit == "relevo-hostd") {
       looser += "User=root\nCapabilityBoundingSet=CAP_SETUID CAP_SETGID CAP_CHOWN CAP_FOWNER CAP_DAC_OVERRIDE\n";
@@ -151,7 +151,7 @@ Status prepare_boot(const Host& host) {
   if (auto done = mount_at("/proc/sys", nullptr, "/proc/sys", MS_BIND, nullptr); !done) return done;
   if (auto done = mount_at(nullptr, nullptr, "/proc/sys", MS_REMOUNT | MS_BIND | MS_RDONLY, nullptr); !done)
     return done;
-  // At its first boot, and only then, the host's disk gets its units: what is enabled later stays so.
+  // The units are written only at the first boot, so that units which are enabled later stay enabled.
   if (io::file_exists(std::string(units) + "relevo-membershipd.service.d/lab.conf")) return {};
   auto number = fmt::format("{:0>32x}", host.octet);
   if (auto done = io::write_file_durably("/etc/machine-id", number + "\n", 0444); !done) return done;
@@ -159,7 +159,7 @@ Status prepare_boot(const Host& host) {
 }
 
 void boot() {
-  // What would reach the machine itself.
+  // Drop the capabilities that could affect the underlying machine.
   for (const int right : {CAP_SYS_MODULE, CAP_SYS_TIME, CAP_SYS_RAWIO, CAP_MKNOD, CAP_SYS_PTRACE})
     ::prctl(PR_CAPBSET_DROP, right);
   sigset_t none;

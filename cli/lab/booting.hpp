@@ -1,22 +1,24 @@
-// Hosts whose first process is a real systemd (`relevo lab up --systemd`): what it needs around it, and its beginning.
+// Boots a real systemd as the init process of a lab host (`relevo lab up --systemd`).
 #pragma once
 
 #include "cli/lab/topology.hpp"
 
 namespace relevo::cli::lab {
 
-/// Whether this host boots that way.
+/// Returns whether the host boots systemd. Only cluster nodes do.
 [[nodiscard]] bool boots_systemd(const Lab& lab, const Host& host);
 
-/// Inside, before the host's view is built: a group of its own in the machine's cgroup v2 tree.
+/// Moves the calling process into the host's own cgroup and a new cgroup namespace. Call it inside the host, before the
+/// host's file systems are mounted.
 Status enter_group(const Lab& lab, const Host& host);
-/// Inside, when the view is there: devices, the group's tree, and units: the cluster's and none of the machine's.
+/// Sets up /dev, the cgroup mount and the units. Call it inside the host, after its file systems are mounted.
 Status prepare_boot(const Host& host);
+/// Replaces the calling process with systemd.
 [[noreturn]] void boot();
 
-/// Outside: until its units have started. Errors: timeout.
+/// Waits until the host's units have started, and fails with `timeout` after 60 s. Call it outside the host.
 Status wait_for_boot(const Lab& lab, const Host& host);
-/// Outside, when the hosts are gone.
+/// Removes the cgroups of a lab. Call it outside the hosts, after they have stopped.
 void remove_groups(const std::string& lab);
 
 }  // namespace relevo::cli::lab

@@ -1,5 +1,4 @@
-// `fence_relevo_lab`: what a cluster on the nodes of a lab switches their power with. It only passes on what it is
-// told.
+// `fence_relevo_lab`, the fence agent for the nodes of a lab. It forwards each request to the lab's power switch.
 #include <sys/socket.h>
 
 #include <algorithm>
@@ -14,7 +13,7 @@
 namespace relevo::cli::lab {
 namespace {
 
-constexpr int exit_off = 2;  // of a status, so nothing else may end with it
+constexpr int exit_off = 2;  // the result of `status` for a node that is off; no error may use this code
 
 constexpr const char* metadata = R"(<?xml version="1.0" ?>
 <resource-agent name="fence_relevo_lab" shortdesc="The power switch of a lab">
@@ -30,7 +29,7 @@ constexpr const char* metadata = R"(<?xml version="1.0" ?>
 </resource-agent>
 )";
 
-/// Lines `action=off` and `port=nodo2`, as the cluster says it.
+/// Reads the parameters from standard input, where the cluster passes them as lines like `action=off` and `port=nodo2`.
 void hear(std::string& action, std::string& node) {
   for (const auto& line : split(read_to_end(0), '\n')) {
     const auto equals = std::min(line.find('='), line.size());
@@ -41,6 +40,7 @@ void hear(std::string& action, std::string& node) {
   }
 }
 
+/// Sends one request to the power switch. The reply is the line `ok` followed by the result, or an error message.
 Result<std::string> ask(const std::string& request) {
   const io::Fd socket(::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0));
   const auto address = io::unix_path(power_socket);

@@ -1,4 +1,4 @@
-// See interrupt.hpp.
+// Signal handlers that only set a flag, which the lab commands poll.
 #include "cli/lab/interrupt.hpp"
 
 #include <signal.h>

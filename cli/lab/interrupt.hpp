@@ -1,11 +1,11 @@
-// Ctrl-C for commands that make a lab: noted, so that they can take down what stands half made.
+// Defers Ctrl-C in the commands that create a lab, so that they can remove a partly created lab before they exit.
 #pragma once
 
 namespace relevo::cli::lab {
 
-/// From now on SIGINT, SIGTERM and SIGHUP end nothing by themselves.
+/// Makes SIGINT, SIGTERM and SIGHUP set a flag instead of terminating the process.
 void note_interrupts();
-/// Whether one has come since.
+/// Returns whether one of these signals has arrived.
 [[nodiscard]] bool interrupted();
 
 }  // namespace relevo::cli::lab

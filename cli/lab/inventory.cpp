@@ -1,4 +1,4 @@
-// See inventory.hpp. No host runs an ssh server: a small script stands in for ssh and enters the host.
+// Writes the Ansible inventory of a lab. Lab hosts run no SSH server, so a script replaces ssh and enters the host.
 #include "cli/lab/inventory.hpp"
 
 #include <nlohmann/json.hpp>
@@ -13,7 +13,7 @@
 namespace relevo::cli::lab {
 namespace {
 
-/// Ansible calls it with options of ssh, the host, and what a shell is to run there.
+/// Returns the script that replaces ssh. Ansible calls it with ssh options, the host name, and a shell command.
 std::string stand_in(const Lab& lab) {
   return fmt::format(
       "#!/bin/sh\n"

@@ -1,4 +1,4 @@
-// The switch itself. What its users say to it is in fence_agent.cpp.
+// The server side of the lab's power switch. fence_agent.cpp is the client.
 #include "cli/lab/power_switch.hpp"
 
 #include <poll.h>
@@ -20,25 +20,27 @@
 namespace relevo::cli::lab {
 namespace {
 
-/// `nodo2.example.com,nodo2,ON`: the names under which it can be switched, and how it is.
+/// Returns a line such as `nodo2.example.com,nodo2,ON`: both names of the node, and its power state.
 std::string line_about(const Lab& lab, const Host& host) {
   return fmt::format("{},{},{}\n", full_name(host), host.name, machine_of(lab, host) ? "ON" : "OFF");
 }
 
-/// Nobody else changes the lab meanwhile. `asker`: whose wish it is, nobody's when it only follows from one.
+/// Powers a host on or off while holding the lab's lock. `asker` is the node that sent the request. It is null for the
+/// second half of a reboot, which must proceed even if that node is off.
 Status turn(const Lab& lab, const Host& host, bool on, const Host* asker) {
   auto lock = Lock::take(lab.name, std::chrono::seconds(60));
   if (!lock) return pass(lock.error());
   if (!load(lab.name)) {
-    lock->remove();  // it was taken down meanwhile, and nothing may be left
+    lock->remove();  // the lab was removed in the meantime, so do not leave the lock file behind
     return fail(ErrorKind::not_found, "the lab is gone");
   }
-  // Two nodes that switch each other off: the first is heard, and the other one's wish has gone with it.
+  // If two nodes fence each other, the first request wins. The second comes from a node that is now off.
   if (asker && !machine_of(lab, *asker)) return fail("{} is off itself", asker->name);
   if (machine_of(lab, host).has_value() == on) return {};
   return on ? switch_on(lab, host) : switch_off(lab, host);
 }
 
+/// Performs a request and returns the text of the reply. For `reboot`, it only powers the node off.
 Result<std::string> obey(const Lab& lab, const Host& asker, const std::string& action, const std::string& target) {
   if (action == "list") {
     std::string all;
@@ -56,7 +58,7 @@ Result<std::string> obey(const Lab& lab, const Host& asker, const std::string& a
   return line_about(lab, *host);
 }
 
-/// In a process of its own: it outlives the host that asked, so that this one, too, can be started again.
+/// Handles one connection in a child process, which outlives the requesting host. A node can thus reboot itself.
 void answer(const Lab& lab, const Host& asker, const io::Fd& connection) {
   auto asked = words(read_to_end(connection.get()));
   asked.resize(2);
@@ -65,7 +67,7 @@ void answer(const Lab& lab, const Host& asker, const io::Fd& connection) {
   ::send(connection.get(), text.data(), text.size(), MSG_NOSIGNAL);
   ::shutdown(connection.get(), SHUT_WR);
   if (!done || (asked[0] != "on" && asked[0] != "reboot")) return;
-  // Who fences waits for the end of a node, not for its return.
+  // The reply has been sent already, because fencing waits only for the node to go down, not for it to return.
   const auto host = find_host(lab, asked[1]);
   if (host && turn(lab, *host, true, nullptr) && !lab.bare) static_cast<void>(start_cluster_on(lab, *host));
 }
@@ -98,13 +100,13 @@ Status name_power_socket(int socket) {
 
 void serve_power_switch(const Lab& lab, const Host& asker, const io::Fd& socket, pid_t init) {
   const io::Fd end(static_cast<int>(::syscall(SYS_pidfd_open, init, 0)));
-  // Nobody listens on a client's socket: that would be told without end.
+  // Only nodes listen on the socket. On other hosts, poll() would report the unconnected socket continuously.
   std::array<pollfd, 2> watched{
       {{end.get(), POLLIN, 0}, {asker.role == Host::Role::node ? socket.get() : -1, POLLIN, 0}}};
   while (end.valid()) {
     if (::poll(watched.data(), watched.size(), -1) < 0) continue;
     if (watched[0].revents != 0) return;
-    while (::waitpid(-1, nullptr, WNOHANG) > 0) continue;  // earlier answers
+    while (::waitpid(-1, nullptr, WNOHANG) > 0) continue;  // reap the processes of earlier requests
     const io::Fd connection(::accept4(socket.get(), nullptr, nullptr, SOCK_CLOEXEC));
     if (!connection.valid() || ::fork() != 0) continue;
     answer(lab, asker, connection);

@@ -1,5 +1,5 @@
-// The lab's power switch: with it a node has another one of its own lab switched off, as clusters do with fence
-// devices. Each node has a socket in its /run, which its keeper outside listens to; no other way leads to the switch.
+// The lab's fence device, with which a node can power off another node of the same lab. Each node has a socket in its
+// /run, which is the only way to reach the device. The node's keeper, its parent process outside, serves that socket.
 #pragma once
 
 #include <sys/types.h>
@@ -12,19 +12,19 @@
 
 namespace relevo::cli::lab {
 
-constexpr const char* power_socket = "/run/relevo-lab-power/socket";  ///< in each node
+constexpr const char* power_socket = "/run/relevo-lab-power/socket";  ///< the path inside each node
 
-/// A socket without a name: made by the keeper, named by the host in its own file system, heard by the keeper.
+/// Creates an unbound socket. The keeper creates it and accepts connections, and the host binds it in its file system.
 Result<io::Fd> make_power_socket();
-/// Inside the host, when its /run is there.
+/// Binds the socket to `power_socket` and listens on it. Call it inside the host, after its /run is mounted.
 Status name_power_socket(int socket);
-/// Outside: does what the host asks for until its first process has ended.
+/// Serves the requests of the host `asker` until its init process exits. Call it outside the host.
 void serve_power_switch(const Lab& lab, const Host& asker, const io::Fd& socket, pid_t init);
 
-/// All that comes until the other side has said its last.
+/// Reads from a descriptor until end of file or an error.
 [[nodiscard]] std::string read_to_end(int fd);
 
-/// Inside: the fence agent `fence_relevo_lab`, as fence agents are called.
+/// The main function of the fence agent `fence_relevo_lab`, which runs inside a node. Returns the exit code.
 int fence_agent_main(const std::vector<std::string>& args);
 
 }  // namespace relevo::cli::lab

@@ -1,4 +1,4 @@
-// See interrupt.hpp. In a signal's handler hardly anything is allowed: one write, and the signal's own end.
+// The SIGINT handler. It must be async-signal-safe, so it only writes the message and raises the signal again.
 #include "cli/support/interrupt.hpp"
 
 #include <unistd.h>

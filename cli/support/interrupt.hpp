@@ -1,9 +1,9 @@
-// Ctrl-C at a command whose work goes on without it.
+// Prints a message at Ctrl-C, for commands whose work continues in the background after they exit.
 #pragma once
 
 namespace relevo::cli {
 
-/// From now on Ctrl-C ends this command with these words on standard error. `text` must live as long as the program.
+/// Makes Ctrl-C print `text` to standard error before it terminates the process. `text` must stay valid until exit.
 void tell_when_interrupted(const char* text);
 
 }  // namespace relevo::cli

@@ -1,4 +1,4 @@
-// See private_folder.hpp.
+// Creates and removes a private temporary directory, and archives it with tar.
 #include "cli/support/private_folder.hpp"
 
 #include <cstdlib>
@@ -20,6 +20,7 @@ PrivateFolder::~PrivateFolder() {
 Status PrivateFolder::check() const { return made_ ? Status() : fail("cannot make a folder in /tmp"); }
 
 Result<std::string> PrivateFolder::packed() const {
+  // The archive gets its own directory, so that it is private too and does not include itself.
   PrivateFolder outside;
   if (auto ok = outside.check(); !ok) return pass(ok.error());
   const auto file = outside.path() + "/archive";

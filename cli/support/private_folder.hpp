@@ -1,4 +1,4 @@
-// A folder that only this user can read, gone at the end: for files that hold keys or passwords on their way.
+// A temporary directory that only the current user can read, for files that contain keys or passwords.
 #pragma once
 
 #include <string>
@@ -7,6 +7,7 @@
 
 namespace relevo::cli {
 
+/// Creates the directory in /tmp, and removes it with its contents on destruction.
 class PrivateFolder {
  public:
   PrivateFolder();
@@ -14,10 +15,10 @@ class PrivateFolder {
   PrivateFolder(const PrivateFolder&) = delete;
   PrivateFolder& operator=(const PrivateFolder&) = delete;
 
-  /// Whether it could be made.
+  /// Fails if the directory could not be created. Call it before using path().
   [[nodiscard]] Status check() const;
   [[nodiscard]] const std::string& path() const { return path_; }
-  /// All that is in it, as the content of a `.tar.bz2`.
+  /// Returns the contents of the directory as the bytes of a `.tar.bz2` archive.
   [[nodiscard]] Result<std::string> packed() const;
 
  private:
@@ -25,7 +26,7 @@ class PrivateFolder {
   bool made_;
 };
 
-/// `name` with `.tar.bz2` behind it, once.
+/// Appends `.tar.bz2` to `name`, unless it already has that suffix.
 [[nodiscard]] std::string archive_name(const std::string& name);
 
 }  // namespace relevo::cli

@@ -1,4 +1,4 @@
-// See replaced.hpp.
+// Detects a replaced program file by the suffix " (deleted)" that the kernel adds to the link /proc/PID/exe.
 #include "cli/support/replaced.hpp"
 
 #include <fmt/format.h>
