@@ -10,6 +10,7 @@ namespace relevo {
 /// Virtual machines pause and switches reconverge for less than this.
 inline constexpr Duration default_failure_grace = std::chrono::seconds(3);
 
+/// The grace period, as the membership daemon reports it to the resource manager.
 struct FailureGrace {
   /// How long a node must be silent before it is fenced, and before a minority stops its resources.
   Duration total = default_failure_grace;

@@ -1,4 +1,4 @@
-// Ring and quorum in one line, as `systemctl status` shows it of both daemons.
+// Formats the membership and quorum state as one line. `systemctl status` shows this line for both daemons.
 #pragma once
 
 #include <fmt/format.h>
@@ -10,7 +10,7 @@
 
 namespace relevo {
 
-/// "ring 1.2a of nodes 1, 2; quorate: 2 of 2 expected votes, 2 needed"
+/// Returns a line such as "ring 1.2a of nodes 1, 2; quorate: 2 of 2 expected votes, 2 needed".
 inline std::string quorum_line(const QuorumView& view) {
   std::vector<std::uint32_t> members;
   members.reserve(view.members.size());

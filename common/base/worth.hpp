@@ -1,5 +1,5 @@
-// What checks make of a server for an address: the node attributes that the tracker writes and tools read, and how much
-// a priority, health and the present place count in them.
+// The scores of nodes for virtual IPs, and the node attributes in which the tracker publishes them for the scheduler
+// and the tools. docs/internals/agents.md explains how priority, health and stickiness combine.
 #pragma once
 
 #include <cstdint>
@@ -12,57 +12,60 @@
 
 namespace relevo::worth {
 
-/// What a point of a priority counts as a score.
+/// The score for one point of priority.
 constexpr std::int64_t point = 1000;
-/// More than all priorities together: where it counts, only health takes an address from who has it.
+/// The bonus for a node whose checks all pass, with nopreempt or checks-decide. It exceeds the score of any priority.
 constexpr std::int64_t healthy = 300'000;
-/// What keeps an address where it is: more than a server that waits has, and less than a point.
+/// The stickiness with failback enabled. It outranks a waiting node, but not one point of priority.
 constexpr std::int64_t stays = 500;
+/// The highest VRRP priority.
 constexpr std::int64_t highest_priority = 255;
 
-/// The resource-stickiness of an address. `keeps`: nobody takes it from who has it and is well.
+/// Returns the resource-stickiness of a virtual IP. With `keeps` (nopreempt), a healthy active node keeps the address.
 [[nodiscard]] constexpr std::int64_t stickiness(bool keeps) { return keeps ? healthy : stays; }
 
-/// Its multiple-active: when a split has healed, the better server keeps it without a gap.
+/// The multiple-active setting of a virtual IP. After a split-brain, the preferred node keeps it without downtime.
 constexpr const char* after_a_split = "stop_unexpected";
 
-/// What a server publishes that has yet to wait before it may take the address from another: enough for one that nobody
-/// has.
+/// Returns the score of a node that waits for `preempt_delay`. It is enough only for an address that no node holds.
 [[nodiscard]] constexpr std::int64_t while_waiting(std::int64_t priority) { return priority; }
 static_assert(while_waiting(highest_priority) < stays && stays + while_waiting(highest_priority) < point);
+/// Returns whether a published score is that of a waiting node.
 [[nodiscard]] constexpr bool is_waiting(std::int64_t value) { return value < point; }
 
-/// The attribute of an address, or of addresses that move together.
+/// Returns the name of the node attribute with the score for an instance (one or more addresses that move together).
 [[nodiscard]] inline std::string attribute_of(const std::string& instance) { return "vip-" + instance; }
+/// Returns the priority that a published score contains.
 [[nodiscard]] constexpr std::int64_t priority_of(std::int64_t value) {
   return is_waiting(value) ? value : value % healthy / point;
 }
 
-/// The trackers, by the names of their resources: that of an import, and that of `relevo vip`.
+/// The resource names of the two trackers: that of the keepalived import, and that of `relevo vip check`.
 constexpr const char* import_tracker = "vip-tracker";
 constexpr const char* own_tracker = "vip-checks";
-/// The resource that is keepalived, left with load balancing alone.
+/// The name of the resource that runs keepalived for load balancing only.
 constexpr const char* balancer = "vip-balancing";
-/// What the names of routes begin with that servers always have.
+/// The name prefix of the resources for static routes, which do not move with a virtual IP.
 constexpr const char* fixed_route = "vip-route-";
-/// The attribute with the reasons of all addresses that a tracker looks after.
+/// Returns the name of the node attribute in which a tracker publishes the reasons for all its priorities.
 [[nodiscard]] inline std::string reasons_of(const std::string& tracker) { return tracker + "-reasons"; }
 
-/// What a check has to do with the priority of an address.
+/// The effect of one check on the priority of an instance.
 struct Part {
   std::string check;
-  std::optional<std::int64_t> points;  ///< none: it keeps the address from this server
-  std::int64_t failed_since = 0;       ///< seconds since 1970; 0: it is well
+  std::optional<std::int64_t> points;  ///< empty: the check forbids the address on this node
+  std::int64_t failed_since = 0;       ///< seconds since 1970, or 0 if the check is not failing
   bool operator==(const Part&) const = default;
 };
+/// The parts of one instance's priority on one node.
 struct Reasons {
   std::int64_t base = 0;  ///< the priority without checks
   std::vector<Part> parts;
   bool operator==(const Reasons&) const = default;
 };
-using AllReasons = std::map<std::string, Reasons>;
+using AllReasons = std::map<std::string, Reasons>;  ///< by instance
 
-/// `VI_1=150 chk_http:-20:1790000000 interface-eth0:never:1790000000 VI_2=100`
+/// Returns the attribute value, such as `VI_1=150 chk_http:-20:1790000000 interface-eth0:never:1790000000 VI_2=100`.
 [[nodiscard]] inline std::string to_text(const AllReasons& all) {
   std::string out;
   for (const auto& [address, reasons] : all) {
@@ -74,7 +77,7 @@ using AllReasons = std::map<std::string, Reasons>;
   return out;
 }
 
-/// What cannot be read is left out: another release may have written it.
+/// Parses the result of to_text(). Unknown words are skipped, because another release may have written the value.
 [[nodiscard]] inline AllReasons read_reasons(std::string_view text) {
   AllReasons out;
   Reasons* last = nullptr;

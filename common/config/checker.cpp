@@ -1,4 +1,4 @@
-// See checker.hpp.
+// Walks the sections of cluster.conf, validates each entry, and reports unknown keys and sections.
 #include "common/config/checker.hpp"
 
 #include <algorithm>
@@ -55,7 +55,8 @@ class Checker {
     return {};
   }
 
-  /// Interfaces are told apart by their link, as cmap_keys(7) does: `totem.interface.0.mcastport`.
+  /// Returns the prefix of the cmap keys of a section. As in cmap_keys(7), the keys of an interface include its link
+  /// number: `totem.interface.0.mcastport`.
   static std::string raw_prefix(const Section& section, const std::string& path) {
     if (path != "totem.interface") return path.empty() ? "" : path + ".";
     std::string link = "0";
@@ -64,6 +65,7 @@ class Checker {
     return fmt::format("{}.{}.", path, link);
   }
 
+  /// A likely typo, or a key that belongs in another section, is an error. Any other unknown key causes a warning.
   Status unknown_key(const Entry& entry, const std::string& path) {
     std::vector<std::string> known;
     for (const auto& row : option_table()) {
@@ -82,6 +84,7 @@ class Checker {
     return {};
   }
 
+  /// An unsupported, misplaced or misspelled section is an error. Any other unknown section causes a warning.
   Status unknown_section(const Section& child, const std::string& path) {
     const auto where = in_words(path);
     if (path == "resources")

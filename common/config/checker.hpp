@@ -1,4 +1,4 @@
-// Every line of a file against the option table.
+// Validates each line of cluster.conf against the option table.
 #pragma once
 
 #include <string_view>
@@ -8,9 +8,10 @@
 
 namespace relevo::config {
 
-/// Checks all sections below `root` and records their values in `raw` (the nodes' are left to fill_nodes). What
-/// Corosync passes over is passed over with a note, but for what looks like a mistake: there people rely on something
-/// that would not happen.
+/// Checks all sections below `root` and records their values in `config.raw`. fill_nodes() records those of the nodes.
+///
+/// Unknown keys and sections are ignored, as in Corosync, and cause a note. A likely mistake is an error instead,
+/// because the administrator would rely on a setting that has no effect.
 Status check_sections(const Section& root, ClusterConfig& config, std::string_view file);
 
 }  // namespace relevo::config

@@ -1,4 +1,4 @@
-// See merge.hpp.
+// Merges repeated sections and keys in the syntax tree of cluster.conf.
 #include "common/config/merge.hpp"
 
 #include <algorithm>
@@ -8,6 +8,7 @@
 namespace relevo::config {
 namespace {
 
+/// Returns whether a section may occur several times, each time for a different object.
 bool is_one_of_many(std::string_view section) {
   return section == "node" || section == "interface" || section == "logger_subsys" || section == "logging_daemon" ||
          section == "uidgid" || section == "service" || section == "member";
@@ -39,6 +40,7 @@ void merge_entries(Section& section, std::string_view file, Notes& notes) {
       continue;
     }
     const auto same = std::find_if(kept.begin(), kept.end(), [&](const Entry& e) { return e.key == entry.key; });
+    // A uidgid section may list several users and groups.
     if (same == kept.end() || section.name == "uidgid") {
       kept.push_back(std::move(entry));
       continue;

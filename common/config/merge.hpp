@@ -1,4 +1,4 @@
-// Lines and sections that stand twice become one: what comes last counts, as with Corosync.
+// Merges repeated sections and keys of cluster.conf. As in Corosync, the last value applies.
 #pragma once
 
 #include "common/base/note.hpp"
@@ -6,8 +6,8 @@
 
 namespace relevo::config {
 
-/// Puts sections of one name together, but for those that mean another thing each time (nodes, interfaces), keeps of
-/// the lines with one key the last, and drops lines without a value. A note for each.
+/// Merges sections with the same name, except those that describe one object each, such as nodes and interfaces.
+/// Keeps the last value of a repeated key, and drops keys without a value. Adds a warning to `notes` for each change.
 void merge_repeated(Section& section, std::string_view file, Notes& notes);
 
 }  // namespace relevo::config

@@ -1,4 +1,4 @@
-// See plain_text.hpp.
+// Converts UTF-16 to UTF-8, and replaces invisible characters and foreign line endings.
 #include "common/config/plain_text.hpp"
 
 #include <algorithm>
@@ -9,6 +9,7 @@
 namespace relevo::config {
 namespace {
 
+/// Appends a code point as UTF-8.
 void put(char32_t c, std::string& out) {
   const auto tail = [&](int shift) { out += static_cast<char>(0x80 | ((c >> shift) & 0x3f)); };
   if (c < 0x80) {
@@ -27,7 +28,7 @@ void put(char32_t c, std::string& out) {
 
 enum class Order { little, big };
 
-/// By its mark, or because every second byte of "totem" is 0.
+/// Detects UTF-16 by its byte order mark, or by the zero bytes in ASCII text such as "totem".
 std::optional<Order> utf16_order(std::string_view bytes) {
   if (bytes.size() < 4) return std::nullopt;
   if (bytes.starts_with("\xff\xfe") || (bytes[0] != 0 && bytes[1] == 0 && bytes[2] != 0 && bytes[3] == 0))
@@ -61,29 +62,32 @@ Result<std::string> from_utf16(std::string_view bytes, Order order, std::string_
   return out;
 }
 
-/// Characters that people see as a blank, or do not see, as UTF-8; with what is read instead.
+/// A character that is invisible or looks like a space, in UTF-8, and its replacement.
 struct Stand {
   std::string_view character;
-  char instead;  ///< 0: nothing
+  char instead;  ///< 0 removes the character
 };
 constexpr std::array unseen = {
-    Stand{"\xc2\xa0", ' '},      // no-break space, as web pages and word processors write it
-    Stand{"\xe2\x80\xaf", ' '},  // the narrow one
-    Stand{"\xe3\x80\x80", ' '},  // of East Asian keyboards
-    Stand{"\xe2\x80\x82", ' '},  // en, em and thin spaces
-    Stand{"\xe2\x80\x83", ' '}, Stand{"\xe2\x80\x89", ' '}, Stand{"\xe2\x80\x8b", 0},  // of no width
-    Stand{"\xe2\x81\xa0", 0}, Stand{"\xef\xbb\xbf", 0},  // a byte-order mark, at the head or where two files were put
-                                                         // together
-    Stand{"\xc2\xad", 0},                                // soft hyphen
+    Stand{"\xc2\xa0", ' '},      // no-break space, common in text from web pages and word processors
+    Stand{"\xe2\x80\xaf", ' '},  // narrow no-break space
+    Stand{"\xe3\x80\x80", ' '},  // ideographic space, from East Asian keyboards
+    Stand{"\xe2\x80\x82", ' '},  // en space
+    Stand{"\xe2\x80\x83", ' '},  // em space
+    Stand{"\xe2\x80\x89", ' '},  // thin space
+    Stand{"\xe2\x80\x8b", 0},    // zero-width space
+    Stand{"\xe2\x81\xa0", 0},    // word joiner
+    Stand{"\xef\xbb\xbf", 0},    // byte order mark, at the start or where two files were concatenated
+    Stand{"\xc2\xad", 0},        // soft hyphen
 };
 
-/// The character at the head of `text` when it is one of those.
+/// Returns the entry of `unseen` with which `text` begins, or null.
 const Stand* unseen_at(std::string_view text) {
   const auto* found =
       std::find_if(unseen.begin(), unseen.end(), [&](const Stand& s) { return text.starts_with(s.character); });
   return found == unseen.end() ? nullptr : found;
 }
 
+/// Returns whether `c` is a UTF-8 continuation byte.
 bool continues(char c) { return (static_cast<std::uint8_t>(c) & 0xc0) == 0x80; }
 
 }  // namespace
@@ -112,13 +116,13 @@ Result<std::string> plain_text(std::string_view bytes, std::string_view file) {
       if (stand->instead != 0) out += stand->instead;
       i += stand->character.size() - 1;
     } else if (c == '\xa0' && (i == 0 || static_cast<std::uint8_t>(bytes[i - 1]) < 0x80)) {
-      out += ' ';  // the no-break space of Windows' code pages
+      out += ' ';  // the no-break space in Windows code pages
     } else {
       out += c;
       while (i + 1 < bytes.size() && continues(bytes[i + 1])) out += bytes[++i];
     }
   }
-  if (out.ends_with('\x1a')) out.pop_back();  // the end of a file, to DOS
+  if (out.ends_with('\x1a')) out.pop_back();  // the DOS end-of-file character
   return out;
 }
 

@@ -1,4 +1,4 @@
-// What editors make of a text file, read as plain text: byte-order marks, UTF-16, blanks that are none, ends of lines.
+// Normalizes what editors add to a configuration file: byte order marks, UTF-16, special spaces and line endings.
 #pragma once
 
 #include <string>
@@ -8,8 +8,8 @@
 
 namespace relevo::config {
 
-/// `bytes` as UTF-8 with blanks that are blanks and lines that end in '\n'. Bytes that are no UTF-8 (an old code page
-/// in a remark) stay. Errors: UTF-16 that ends in the middle of a character, UTF-32.
+/// Returns `bytes` as UTF-8 with ASCII spaces and '\n' line endings. Invalid UTF-8 is kept, because a comment may use a
+/// legacy code page. Fails for UTF-32 and for UTF-16 with an incomplete character.
 Result<std::string> plain_text(std::string_view bytes, std::string_view file);
 
 }  // namespace relevo::config

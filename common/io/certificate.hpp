@@ -1,4 +1,4 @@
-// Certificates of our own: for a port that speaks TLS without an authority behind it.
+// Creates and inspects self-signed certificates, for TLS servers that have none from a certificate authority.
 #pragma once
 
 #include <string>
@@ -9,19 +9,20 @@
 
 namespace relevo::io {
 
-/// Both in PEM.
+/// A certificate and its private key, both in PEM format.
 struct Certificate {
   std::string certificate, key;
 };
 
-/// Signed by itself (P-256). `names`: host names and IP addresses that it is good for.
+/// Creates a self-signed certificate with a new P-256 key. `names` are the host names and IP addresses it is valid for.
 Result<Certificate> make_certificate(const std::vector<std::string>& names, int days);
 
+/// The properties of a certificate that decide whether it must be renewed.
 struct CertificateFacts {
-  WallTime until;
-  bool is_of_our_making = false;  ///< by make_certificate(), not by the site or an authority
+  WallTime until;                 ///< the expiry time
+  bool is_of_our_making = false;  ///< it comes from make_certificate(), not from the administrator or an authority
 };
-/// `certificate`: in PEM. Errors: it is none.
+/// Parses a certificate in PEM format. Fails with `invalid` if the text is not a certificate.
 Result<CertificateFacts> read_certificate(const std::string& certificate);
 
 }  // namespace relevo::io

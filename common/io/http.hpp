@@ -1,5 +1,5 @@
-// HTTP/1.1 for browsers, on the port of the TLS server: whole requests in, whole answers or one endless one out.
-// What a request means, who may ask, and which headers an answer bears is not decided here.
+// An HTTP/1.1 server on the port of the TLS server. It delivers complete requests, and sends either a complete response
+// or a streamed one. Routing, authorization and response headers are left to the handler.
 #pragma once
 
 #include <functional>
@@ -16,34 +16,39 @@ namespace relevo::io {
 
 using HttpHeaders = std::vector<std::pair<std::string, std::string>>;
 
-/// A request that has come completely and keeps the limits of HttpLimits. Header names are in lower case.
+/// A complete request that is within the HttpLimits. Header names are in lower case.
 struct HttpRequest {
   std::string method, target;
   HttpHeaders headers;
   std::string body;
   Address peer;
-  /// Empty when it is not there. Names that stand twice are refused before, except cookie.
+  /// Returns the value of a header, or an empty string if it is absent. The values of a repeated header are joined.
+  /// A request that repeats a security-relevant header, such as `host`, never reaches the handler.
   [[nodiscard]] std::string_view header(std::string_view name) const;
 };
 
 struct HttpResponse {
   unsigned status = 200;
-  HttpHeaders headers;  ///< the length is added
+  HttpHeaders headers;  ///< the server adds content-length or transfer-encoding
   std::string body;
 };
 
-/// One request that waits for its answer: now, or on a later turn of the loop. A copy is the same exchange.
+/// The handle through which a request is answered, at once or on a later turn of the loop. Copies refer to the same
+/// exchange. If the last copy is destroyed without a response, the client gets status 500.
 class HttpExchange {
  public:
-  /// Once. Nothing happens when the browser is gone.
+  /// Sends the complete response. It does nothing if a response was already begun or the client has disconnected.
   void answer(HttpResponse response) const;
-  /// Instead of answer(): the head now, then pieces of the body until end() or until the browser goes.
+  /// Begins a streamed response instead of answer(). It sends the headers, and push() sends the body until end().
   void begin(HttpResponse head) const;
-  /// False when the browser is gone or does not read (256 KiB wait): then nothing more can be sent.
+  /// Sends a piece of a streamed response. Returns false, and drops the piece, if the client has disconnected or has
+  /// more than 256 KiB waiting to be sent.
   bool push(std::string_view piece) const;
+  /// Completes a streamed response.
   void end() const;
+  /// Returns whether the connection is closed.
   [[nodiscard]] bool is_gone() const;
-  /// Called once when the browser goes before the answer has ended.
+  /// Sets a handler that is called once if the connection closes before the response is complete.
   void on_gone(std::function<void()> handler) const;
 
   struct Impl;
@@ -55,19 +60,20 @@ class HttpExchange {
 
 using HttpHandler = std::function<void(HttpRequest, HttpExchange)>;
 
+/// Size limits in bytes, the maximum number of headers, and timeouts.
 struct HttpLimits {
   std::size_t line = 4096, headers = 16384, header_count = 100;
   std::size_t body = 8U << 20;
-  /// From the first connection or byte to the last byte of a head, of a body, and between two requests. Who does not
-  /// take an answer has the last, too.
+  /// The time allowed for the request head, from the connection or from its first byte; for the body; and between two
+  /// requests. `idle_time` also limits how long a client may take to read a response.
   Duration head_time = 10s, body_time = 30s, idle_time = 75s;
-  /// How much of a body a request may have, decided when its headers are there: less for who has not logged in.
+  /// Returns a lower body limit for a request, based on its headers. For example, it can restrict anonymous clients.
   std::function<std::size_t(const HttpRequest&)> body_of;
-  /// The answer to a request that is not read any further. Without this it is the reason as plain text.
+  /// Builds the response to a rejected request. By default, the reason is sent as plain text.
   std::function<HttpResponse(unsigned status, const std::string& why)> refusal;
 };
 
-/// For TlsServer::serve_web. Whoever uses it links relevo_common_io_http.
+/// The HTTP service to pass to TlsServer::serve_web(). Callers of make_web_door() must link relevo_common_io_http.
 class WebDoor;
 [[nodiscard]] std::shared_ptr<const WebDoor> make_web_door(HttpHandler handler, HttpLimits limits);
 

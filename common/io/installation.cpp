@@ -1,4 +1,4 @@
-// Looks which of the known layouts the program stands in.
+// Detects whether a program is in an installed tree or in a build tree.
 #include "common/io/installation.hpp"
 
 #include <filesystem>
@@ -10,7 +10,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// The first that is there, else the first of all.
+/// Returns the first of `places` that exists relative to `folder`. If none exists, returns the first.
 std::string first_of(const fs::path& folder, std::initializer_list<const char*> places) {
   std::error_code error;
   for (const auto* place : places)

@@ -1,23 +1,23 @@
-// Where the parts of this installation are: found from the running program's own place, so a tree may be moved, and the
-// build tree works as it is. The paths of a node's files are another matter: root.hpp.
+// Locates Relevo's programs and agents relative to the running program, so that a relocated installation and a build
+// tree both work. root.hpp has the paths of a node's configuration and state.
 #pragma once
 
 #include <string>
 
 namespace relevo::io {
 
-/// Each path is absolute. What is missing is named where it would be installed.
+/// All paths are absolute. For a missing part, the path is the one where it would be installed.
 struct Installation {
   std::string tool;     ///< the program `relevo`
-  std::string daemons;  ///< the folder of relevo-membershipd and relevo-resmgrd
-  std::string links;    ///< the folder of the links under the field's names
-  std::string agents;   ///< the folder whose resource.d holds our agents
+  std::string daemons;  ///< the directory of relevo-membershipd and relevo-resmgrd
+  std::string links;    ///< the directory of the compatibility links, such as pcs and crm_mon
+  std::string agents;   ///< the OCF root directory, whose resource.d has Relevo's agents
 };
 
-/// PREFIX/{bin, sbin, lib/relevo/compat, lib/relevo/ocf} or, in a build tree, bin, bin, bin/compat and ocf.
-/// `program`: a program of the installation, links followed.
+/// Returns the installation that contains `program`, whose symbolic links must be resolved. The directories are
+/// PREFIX/{bin, sbin, lib/relevo/compat, lib/relevo/ocf}, or bin, bin, bin/compat and ocf in a build tree.
 [[nodiscard]] Installation installation_of(const std::string& program);
-/// Of the running program.
+/// Returns the installation of the running program.
 [[nodiscard]] const Installation& installation();
 
 }  // namespace relevo::io

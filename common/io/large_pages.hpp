@@ -1,10 +1,10 @@
-// Memory for programs that read something large, work on it once, and end.
+// Speeds up memory allocation in short-lived programs that process one large input.
 #pragma once
 
 namespace relevo::io {
 
-/// From now on the heap grows in large steps, and of large pages where the system has them: most of the time that a big
-/// CIB takes would else go into fetching memory page by page. Call it first; it costs nothing that is not used.
+/// Makes the heap grow in large steps, with huge pages if the system has them. Otherwise page faults take most of the
+/// time for a large CIB. Call it at the start of the program. Memory that is never used costs nothing.
 void expect_much_memory();
 
 }  // namespace relevo::io

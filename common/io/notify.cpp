@@ -1,4 +1,4 @@
-// One datagram a message; a manager that does not listen is no trouble of ours.
+// Sends each sd_notify message as one datagram. Errors are ignored, because the service manager may not be listening.
 #include "common/io/notify.hpp"
 
 #include <unistd.h>
@@ -46,7 +46,7 @@ void ServiceNotifier::say(const std::string& words) const {
     (void)::sendto(fd.get(), words.data(), words.size(), MSG_DONTWAIT | MSG_NOSIGNAL,
                    reinterpret_cast<const sockaddr*>(&to), static_cast<socklen_t>(size));
   };
-  if (socket_.front() == '@') {  // abstract: no file, a zero byte in front and no other behind
+  if (socket_.front() == '@') {  // an abstract socket: a leading zero byte, and no terminating one
     sockaddr_un to{};
     if (socket_.size() > sizeof to.sun_path) return;
     to.sun_family = AF_UNIX;

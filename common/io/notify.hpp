@@ -1,4 +1,4 @@
-// What a daemon tells whoever started it: systemd, or our own supervisor, which listens in the same way.
+// Reports a daemon's state to its service manager: systemd, or Relevo's supervisor, which uses the same protocol.
 #pragma once
 
 #include <optional>
@@ -8,17 +8,17 @@
 
 namespace relevo::io {
 
-/// Speaks sd_notify(3) where NOTIFY_SOCKET is set and says nothing elsewhere. Signs of life come from the loop, so they
-/// end when it hangs, and who started this process kills it and starts another.
+/// Sends sd_notify(3) messages if NOTIFY_SOCKET is set, and does nothing otherwise. The watchdog messages are sent from
+/// the event loop. If the loop hangs they stop, and the service manager restarts the daemon.
 class ServiceNotifier {
  public:
-  /// Takes its variables out of the environment: they are meant for this process only.
+  /// Reads the sd_notify variables and removes them from the environment, so that child processes do not inherit them.
   explicit ServiceNotifier(Loop& loop);
-  /// The start is over; signs of life begin, about four in each interval that WATCHDOG_USEC allows.
+  /// Reports that startup is complete, and starts the watchdog messages, about four per WATCHDOG_USEC.
   void ready();
-  /// One line for people, as `systemctl status` shows it.
+  /// Sets the status line that `systemctl status` shows.
   void status(const std::string& text);
-  /// An orderly end begins.
+  /// Reports that a clean shutdown has begun.
   void stopping();
 
  private:
@@ -27,7 +27,7 @@ class ServiceNotifier {
   Loop& loop_;
   std::string socket_;
   Duration watchdog_{};
-  std::optional<Steady> signs_;
+  std::optional<Steady> signs_;  ///< the timer for the watchdog messages
 };
 
 }  // namespace relevo::io

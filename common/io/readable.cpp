@@ -1,4 +1,4 @@
-// See readable.hpp.
+// Implements Readable with a Boost.Asio stream descriptor.
 #include "common/io/readable.hpp"
 
 #include <boost/asio/posix/stream_descriptor.hpp>

@@ -1,4 +1,4 @@
-// Tells when a descriptor has something to read. What is read, and how, is its owner's.
+// Waits on the event loop until a file descriptor is readable. The caller does the reading.
 #pragma once
 
 #include <functional>
@@ -9,13 +9,14 @@
 
 namespace relevo::io {
 
+/// Owns the descriptor and closes it on destruction.
 class Readable {
  public:
   Readable(Loop& loop, Fd fd);
-  /// Nothing is called after this.
+  /// Cancels a pending wait().
   ~Readable();
   [[nodiscard]] int fd() const;
-  /// Calls `then` once, when there is something to read or the descriptor has failed.
+  /// Calls `then` once, when the descriptor is readable or has an error.
   void wait(std::function<void()> then);
 
  private:

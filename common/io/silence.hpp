@@ -1,4 +1,4 @@
-// How long somebody has said nothing, as far as this process can know. Whoever was not running itself accuses nobody.
+// A heartbeat timeout that excludes pauses of this process. A process that was paused must not declare its peer dead.
 #pragma once
 
 #include <algorithm>
@@ -8,20 +8,22 @@
 
 namespace relevo::io {
 
-/// To be asked at steady intervals. A longer gap between two questions means that this process, perhaps the whole host,
-/// stood still: what was said meanwhile may wait to be read yet, so the gap counts as little more than one interval.
+/// Call too_long() at regular intervals. A longer gap between two calls means that this process or the whole host was
+/// paused, and heartbeats may still be waiting to be read. Such a gap counts as only one and a half intervals.
 class Silence {
  public:
-  /// `limit`: the longest silence of somebody who works. `interval`: how often too_long() is asked.
+  /// `limit` is the longest silence of a healthy peer. `interval` is the time between two calls of too_long().
   Silence(Duration limit, Duration interval) : limit_(limit), interval_(interval) {}
 
+  /// Records a heartbeat.
   void heard() { silent_ = {}; }
-  /// The same for who asks only when a word is missing: the time before it counts for nothing.
+  /// Records a heartbeat, for callers that use too_long() only when one is overdue. Time before `now` is not counted.
   void heard(Instant now) {
     silent_ = {};
     asked_ = now;
   }
   void set_limit(Duration limit) { limit_ = limit; }
+  /// Adds the time since the last call, and returns whether the silence exceeds the limit.
   [[nodiscard]] bool too_long(Instant now) {
     if (asked_) silent_ += std::min(now - *asked_, interval_ + interval_ / 2);
     asked_ = now;

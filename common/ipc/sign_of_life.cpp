@@ -1,11 +1,11 @@
-// The words with which two ends of a local socket agree to watch each other.
+// Formats and parses `silent-at-most MS`, the text with which both ends of the membership socket announce heartbeats.
 #include "common/base/text.hpp"
 #include "common/ipc/membership.hpp"
 
 namespace relevo::ipc {
 namespace {
 constexpr std::string_view first_word = "silent-at-most";
-constexpr std::uint64_t longest_ms = 3'600'000;  // no sum with it overflows
+constexpr std::uint64_t longest_ms = 3'600'000;  // small enough that adding it to a time cannot overflow
 }  // namespace
 
 std::string sign_of_life(Duration longest) { return fmt::format("{} {}", first_word, to_ms(longest)); }

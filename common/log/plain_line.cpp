@@ -1,4 +1,4 @@
-// See plain_line.hpp. UTF-8 is read as far as these characters need it.
+// Escapes control and formatting characters. Each has at most three bytes in UTF-8, so no more are decoded.
 #include "common/log/plain_line.hpp"
 
 #include <fmt/format.h>
@@ -13,7 +13,7 @@ struct Found {
   std::size_t size = 1;  ///< in bytes
 };
 
-/// The character that begins at `at`, where it is one of two or three bytes that may be unwanted.
+/// Decodes the two-byte or three-byte character at `at`. Any other byte is returned as a character of size 1.
 Found character_at(std::string_view text, std::size_t at) {
   const auto byte = [&](std::size_t i) {
     return at + i < text.size() ? static_cast<std::uint32_t>(static_cast<unsigned char>(text[at + i])) : 0U;
@@ -28,6 +28,7 @@ Found character_at(std::string_view text, std::size_t at) {
 bool is_unwanted(const Found& found) {
   const auto c = found.character;
   if (found.size == 1) return (c < 0x20 && c != '\t') || c == 0x7F;
+  // C1 controls, bidirectional controls, zero-width characters, line separators and the byte order mark.
   return (c >= 0x80 && c < 0xA0) || c == 0x61C || (c >= 0x200B && c <= 0x200F) || (c >= 0x2028 && c <= 0x202E) ||
          (c >= 0x2060 && c <= 0x2069) || c == 0xFEFF;
 }

@@ -1,4 +1,4 @@
-// Text of others in a log: it stays text, on one line.
+// Makes untrusted text safe to write as one log line.
 #pragma once
 
 #include <string>
@@ -6,9 +6,8 @@
 
 namespace relevo::log {
 
-/// Control characters, and those that hide or turn what stands around them, are shown (`<1B>`, `<202E>`) and not
-/// obeyed: nobody writes a line of his own into a log, or commands for the terminal that shows it. The end of a line is
-/// a blank.
+/// Replaces each newline with a space. Replaces control characters, and characters that hide or reorder text, with
+/// codes such as `<1B>` and `<202E>`. This prevents forged log lines and terminal escape sequences.
 [[nodiscard]] std::string plain_line(std::string_view text);
 
 }  // namespace relevo::log

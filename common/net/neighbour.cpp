@@ -1,4 +1,4 @@
-// ARP probes; see neighbour.hpp.
+// Sends an ARP probe on a packet socket and waits for a reply.
 #include "common/net/neighbour.hpp"
 
 #include <linux/if_ether.h>
@@ -23,7 +23,7 @@ constexpr std::size_t mac_size = 6;
 struct Probe {
   std::array<std::uint8_t, 8> head{0, 1, 8, 0, mac_size, 4, 0, ARPOP_REQUEST};
   std::array<std::uint8_t, mac_size> sender_mac{};
-  std::array<std::uint8_t, 4> sender_ip{};  // 0.0.0.0: a question that nobody's table takes up
+  std::array<std::uint8_t, 4> sender_ip{};  // 0.0.0.0, so that the probe does not change any ARP cache
   std::array<std::uint8_t, mac_size> target_mac{};
   std::array<std::uint8_t, 4> target_ip{};
 };

@@ -1,4 +1,4 @@
-// Whether somebody on a link has an address already.
+// Detects whether another host on the local network already uses an IPv4 address.
 #pragma once
 
 #include <chrono>
@@ -11,9 +11,10 @@
 
 namespace relevo::net {
 
-/// Asks all neighbours on the link for an IPv4 address, and waits at most `patience`. Gives the hardware address of who
-/// answers; nothing when nobody does, or the link has no neighbours. Nobody learns anything from the question.
-/// Errors: permission (a raw socket needs CAP_NET_RAW) and others, naming the interface.
+/// Broadcasts an ARP probe for `ip`, and waits at most `patience`. The probe does not change any ARP cache.
+///
+/// Returns the MAC address of the host that replies. Returns nothing if there is no reply, if the interface does not
+/// use ARP, or if `ip` is not IPv4. Fails with `permission` without CAP_NET_RAW. All errors name the interface.
 /// Source: RFC 5227, section 2.1.1.
 Result<std::optional<std::string>> who_has(const Link& link, const Address& ip, std::chrono::milliseconds patience);
 

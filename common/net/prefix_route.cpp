@@ -1,4 +1,4 @@
-// See prefix_route.hpp.
+// Looks up the route to an IPv6 prefix through rtnetlink, and sets `noprefixroute` when a lease begins.
 #include "common/net/prefix_route.hpp"
 
 #include <unistd.h>

@@ -1,4 +1,4 @@
-// See source_routes.hpp. Source: rtnetlink(7).
+// Lists, replaces, saves and restores IPv4 routes that have a preferred source address. Source: rtnetlink(7).
 #include "common/net/source_routes.hpp"
 
 #include <arpa/inet.h>

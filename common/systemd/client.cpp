@@ -1,4 +1,5 @@
-// See client.hpp. Sources: sd-bus(3), sd_bus_get_fd(3), org.freedesktop.systemd1(5).
+// Runs an sd-bus connection to systemd on the event loop, and decodes its replies and signals.
+// Sources: sd-bus(3), sd_bus_get_fd(3), org.freedesktop.systemd1(5).
 #include "common/systemd/client.hpp"
 
 #include <fcntl.h>

@@ -1,4 +1,4 @@
-// HTTP/1.1 by the library's parser, and the rules that it does not have.
+// Parses a request head with Boost.Beast, and adds the restrictions that its parser does not enforce.
 #include "common/io/http/head.hpp"
 
 #include <algorithm>
@@ -14,7 +14,7 @@ namespace {
 
 namespace http = boost::beast::http;
 
-/// The parser of the library joins folded lines and takes an unknown encoding for none, so both are looked for here.
+/// Checks the size limits and rejects folded header lines, which Beast would silently join.
 std::optional<HttpRefusal> check_text(std::string_view head, const HttpLimits& limits) {
   if (head.find("\r\n ") != std::string_view::npos || head.find("\r\n\t") != std::string_view::npos)
     return HttpRefusal{400, "folded headers"};
@@ -32,6 +32,7 @@ bool must_be_single(std::string_view name) {
          name.starts_with("content-") || name.starts_with("sec-fetch-") || name.starts_with("x-relevo-");
 }
 
+/// Copies the headers into `request`. Rejects all encodings, because Beast treats an unknown encoding as none.
 std::optional<HttpRefusal> take_headers(const http::fields& fields, HttpRequest& request) {
   for (const auto& field : fields) {
     const auto name = to_lower({field.name_string().data(), field.name_string().size()});

@@ -1,4 +1,4 @@
-// The head of a request, read and judged. Total: any text gives a head or the reason against it.
+// Parses and validates the head of an HTTP request: the request line and the headers. Any input is safe to pass.
 #pragma once
 
 #include <string_view>
@@ -8,20 +8,21 @@
 
 namespace relevo::io {
 
+/// A valid request head.
 struct HttpHead {
   HttpRequest request;       ///< without its body
-  std::uint64_t length = 0;  ///< of the body
-  bool closes = false;       ///< this is the connection's last request
-  bool waits = false;        ///< the client sends the body when it is told to go on
+  std::uint64_t length = 0;  ///< the length of the body
+  bool closes = false;       ///< this is the last request on the connection
+  bool waits = false;        ///< the client waits for `100 Continue` before it sends the body
 };
 
-/// Why a request is not read any further.
+/// The status code and the reason with which a request is rejected.
 struct HttpRefusal {
   unsigned status = 400;
   const char* why = "";
 };
 
-/// `head` ends with an empty line.
+/// Parses `head`, which must include the empty line at its end.
 [[nodiscard]] std::variant<HttpHead, HttpRefusal> read_head(std::string_view head, const HttpLimits& limits);
 
 }  // namespace relevo::io

@@ -1,4 +1,4 @@
-// One browser's connection: requests in, one after the other, and their answers out.
+// One HTTP connection. It handles requests one at a time, and sends each response before it parses the next request.
 #include "common/io/http.hpp"
 
 #include <fmt/format.h>
@@ -21,8 +21,8 @@ using Code = boost::system::error_code;
 
 namespace {
 
-constexpr Duration goodbye_time = 1s;
-constexpr std::size_t most_waiting = 256U << 10;  // of an endless answer, for a browser that does not read
+constexpr Duration goodbye_time = 1s;             // the time allowed for the TLS shutdown
+constexpr std::size_t most_waiting = 256U << 10;  // the most bytes of a streamed response to queue for a slow client
 constexpr std::string_view head_end = "\r\n\r\n";
 
 std::string head_text(const HttpResponse& response, std::string_view length) {
@@ -43,7 +43,8 @@ class Session : public std::enable_shared_from_this<Session> {
       : client_(std::move(client)), door_(std::move(door)), timer_(loop) {}
 
   void start() {
-    // A browser whose network is gone says nothing of it, and an endless answer would keep its place for long.
+    // A client that loses its network does not close the connection. Without this timeout, a streamed response would
+    // occupy a connection slot for a long time.
     constexpr unsigned unheard_ms = 10'000;
     (void)::setsockopt(client_.stream.next_layer().native_handle(), IPPROTO_TCP, TCP_USER_TIMEOUT, &unheard_ms,
                        sizeof unheard_ms);
@@ -51,7 +52,7 @@ class Session : public std::enable_shared_from_this<Session> {
     read();
   }
 
-  // ---- for the exchange
+  // ---- called by HttpExchange
   void answer(const HttpResponse& response) {
     if (dead_) return;
     write(head_text(response, fmt::format("content-length: {}\r\n", response.body.size())) +
@@ -68,7 +69,7 @@ class Session : public std::enable_shared_from_this<Session> {
     write("0\r\n\r\n");
     finish();
   }
-  /// The connection ends with it.
+  /// Sends an error response and then closes the connection.
   void refuse(const HttpRefusal& refusal) {
     busy_ = closes_ = true;
     auto told = door_->limits.refusal
@@ -95,13 +96,14 @@ class Session : public std::enable_shared_from_this<Session> {
     if (const auto told = std::exchange(gone_, nullptr)) told();
   }
 
-  /// The next head, or the body that is awaited.
+  /// Returns whether the input exceeds the largest allowed head, or the length of the expected body.
   [[nodiscard]] bool has_enough() const {
     return in_.size() > (request_ ? length_ : door_->limits.line + door_->limits.headers);
   }
   void read() {
     if (reading_ || dead_ || leaving_) return;
-    // While an answer goes out the rest waits at the client. Who sends on and on while there is none is no browser.
+    // Reading pauses while the input buffer is full and output is being sent. A client that fills the buffer while no
+    // output is pending is misbehaving, and is disconnected.
     if (has_enough()) return out_.empty() ? drop() : void();
     reading_ = true;
     client_.stream.async_read_some(asio::buffer(chunk_), [self = shared_from_this()](const Code& error, std::size_t n) {
@@ -113,7 +115,7 @@ class Session : public std::enable_shared_from_this<Session> {
     });
   }
 
-  /// Whether the next request is here.
+  /// Parses the buffered input, and passes the request to the handler once it is complete.
   void look() {
     if (busy_ || dead_ || leaving_ || in_.empty()) return;
     if (!request_) {
@@ -155,14 +157,15 @@ class Session : public std::enable_shared_from_this<Session> {
     return std::nullopt;
   }
 
-  /// The answer is complete.
+  /// Marks the response as completely queued.
   void finish() {
     gone_ = nullptr;
     is_complete_ = true;
     leaving_ = closes_;
-    limit_time(door_->limits.idle_time);  // also for who does not take it
+    limit_time(door_->limits.idle_time);  // also limits a client that does not read the response
   }
-  /// It has been taken: the next request, or the end. Who asks much and reads nothing gets one answer and not all.
+  /// Continues with the next request, or closes, once the whole response has been sent. A client that pipelines
+  /// requests without reading therefore has at most one response queued.
   void go_on() {
     if (leaving_) return leave();
     is_complete_ = busy_ = is_head_ = false;
@@ -199,7 +202,7 @@ class Session : public std::enable_shared_from_this<Session> {
   std::string in_;
   std::deque<std::string> out_;
   std::size_t queued_ = 0, length_ = 0;
-  std::optional<HttpRequest> request_;  ///< whose body is awaited
+  std::optional<HttpRequest> request_;  ///< the request whose body is being received
   std::function<void()> gone_;
   bool reading_ = false, busy_ = false, dead_ = false, leaving_ = false, closes_ = false, is_head_ = false,
        is_idle_ = false, is_complete_ = false;
@@ -212,7 +215,7 @@ struct HttpExchange::Impl {
   bool begun = false, ended = false;
 
   ~Impl() {
-    // Nobody will answer any more: the browser must not wait for it.
+    // The handler has dropped the exchange without completing it. The client must not be left waiting.
     const auto alive = session.lock();
     if (!alive || ended) return;
     if (begun)

@@ -1,4 +1,4 @@
-// X.509 by OpenSSL.
+// Creates and parses X.509 certificates with OpenSSL.
 #include "common/io/certificate.hpp"
 
 #include <openssl/bio.h>
@@ -31,7 +31,8 @@ using Memory = std::unique_ptr<BIO, Freeing<BIO_free>>;
 
 constexpr const char* own_subject = "relevo";
 
-/// Browsers look for names only here.
+/// Adds the subjectAltName extension, which is the only place where browsers look for names.
+/// Host names that would break OpenSSL's list syntax are skipped.
 bool add_names(X509* certificate, const std::vector<std::string>& names) {
   std::string text;
   for (const auto& name : names) {
@@ -68,6 +69,7 @@ Result<Certificate> make_certificate(const std::vector<std::string>& names, int 
   auto* c = made.get();
   auto* subject = X509_get_subject_name(c);
   const auto* name = reinterpret_cast<const unsigned char*>(own_subject);
+  // Version 2 means X.509 v3. The validity begins one day ago, to allow for clients whose clock is behind.
   const bool good =
       X509_set_version(c, 2) == 1 && ASN1_INTEGER_set(X509_get_serialNumber(c), static_cast<long>(number)) == 1 &&
       X509_gmtime_adj(X509_getm_notBefore(c), -86400) != nullptr &&

@@ -1,4 +1,4 @@
-// The TLS context. A server needs some certificate to speak at all, so one is made in memory at each start.
+// Creates OpenSSL contexts. A TLS server always needs a certificate, so one is generated in memory if none is given.
 #include "common/io/tls/tls_context.hpp"
 
 #include <openssl/err.h>
@@ -10,13 +10,14 @@ namespace relevo::io {
 namespace ssl = boost::asio::ssl;
 namespace {
 
-/// Names as they travel: each with its length before it.
+/// Encodes a list of ALPN protocol names, each preceded by its length.
 std::string offer(std::initializer_list<std::string_view> names) {
   std::string out;
   for (const auto name : names) out += static_cast<char>(name.size()) + std::string(name);
   return out;
 }
 
+/// The ALPN selection callback. If the client offers no known protocol, the handshake continues without one.
 int choose(SSL* /*connection*/, const unsigned char** out, unsigned char* out_size, const unsigned char* in,
            unsigned in_size, void* /*unused*/) {
   static const auto known = offer({frames_protocol, "http/1.1"});

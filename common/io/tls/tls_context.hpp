@@ -1,4 +1,4 @@
-// OpenSSL's settings for both ends, for tls.cpp only.
+// The OpenSSL settings for TLS clients and servers. This header is internal to common/io/tls.
 #pragma once
 
 #include <openssl/ssl.h>
@@ -12,16 +12,19 @@
 
 namespace relevo::io {
 
-/// TLS 1.3 only, no certificate asked for, no session kept. `shown`: a server's certificate; it makes one without that.
-/// It keeps the same one for ever: a context has a place for each kind of key, and clients choose among them.
-/// Errors: the certificate cannot be used.
+/// Returns a context for TLS 1.3 only, without certificate verification and without session resumption.
+///
+/// A server presents `shown`, or a generated certificate if `shown` is null. To change the certificate, create a new
+/// context: a context keeps one certificate for each key type, so clients could still select the old one.
+/// Fails if the certificate cannot be used.
 Result<std::shared_ptr<boost::asio::ssl::context>> make_tls_context(bool server, const Certificate* shown = nullptr);
 
-/// What one end calls the streams of frames, where a port serves browsers, too (RFC 7301). A client always offers it.
+/// The ALPN name (RFC 7301) of Relevo's framed protocol, which distinguishes it from HTTP on a shared port.
+/// Relevo's clients always offer it.
 constexpr std::string_view frames_protocol = "relevo/1";
-/// The server takes that, or HTTP, or nothing.
+/// Makes a server select `frames_protocol` if it is offered, else HTTP/1.1, else no protocol.
 void choose_protocols(boost::asio::ssl::context& context);
-/// What both ends agreed on; empty for nothing.
+/// Returns the negotiated ALPN protocol, or an empty string if there is none.
 [[nodiscard]] std::string_view chosen_protocol(const SSL* connection);
 
 }  // namespace relevo::io

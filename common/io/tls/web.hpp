@@ -1,4 +1,4 @@
-// What becomes of a TLS connection whose client speaks HTTP, for tls_server.cpp. Users include http.hpp.
+// The interface through which the TLS server passes a connection to the HTTP server. Other code uses http.hpp.
 #pragma once
 
 #include <boost/asio/ip/tcp.hpp>
@@ -14,15 +14,15 @@ namespace relevo::io {
 
 using TlsStream = boost::asio::ssl::stream<boost::asio::ip::tcp::socket>;
 
-/// A stream after its handshake, with what must live as long as it does.
+/// A TLS stream after its handshake, with the objects that must live as long as the stream.
 struct WebClient {
   TlsStream stream;
   std::shared_ptr<boost::asio::ssl::context> context;
   Address peer;
-  std::shared_ptr<void> place;  ///< freed when the connection's resources are
+  std::shared_ptr<void> place;  ///< the connection's slot in the server's limits, which is freed with this object
 };
 
-/// Where such clients go. A server without one has no HTTP in it.
+/// Receives the HTTP connections. A program that creates no WebDoor does not need to link the HTTP code.
 class WebDoor {
  public:
   virtual ~WebDoor() = default;
