@@ -1,4 +1,5 @@
-// Names that do not resolve at the start: remembered addresses serve, and are set right when a name server answers.
+// The cache of resolved node names. If a name does not resolve at startup, the daemon uses the cached address, and
+// corrects it when name resolution works again.
 #include "membership/daemon/names.hpp"
 
 #include <algorithm>
@@ -46,12 +47,12 @@ KnownNames parse_names(std::string_view text) {
 
 std::string names_path(const std::string& state_dir) { return state_dir + "/names"; }
 
-/// Writes down where the names are, or looks for them again while that is not known.
+/// Saves the resolved names. If the daemon is still using cached addresses, schedules another lookup instead.
 void Daemon::keep_names() {
   if (!setup_.remembered.empty()) return names_timer_.after(look_for_names_after, [this] { look_for_names(); });
   auto text = names_text(names_of(setup_.config, setup_.addresses));
   if (text.empty()) return;
-  // A disk that does not take them is told of by the ring numbers.
+  // A write error is ignored here. A failing disk is reported when the ring ID is stored.
   loop_.offload(
       [path = names_path(setup_.root.state_dir()), text = std::move(text)] {
         if (io::read_file(path).value_or("") != text) (void)io::write_file_durably(path, text, 0644);
@@ -59,6 +60,7 @@ void Daemon::keep_names() {
       [] {});
 }
 
+/// Resolves all names on a worker thread. The result is discarded if the configuration version has changed meanwhile.
 void Daemon::look_for_names() {
   auto found = std::make_shared<NodeAddresses>();
   const auto version = setup_.config.totem.config_version;
@@ -71,13 +73,14 @@ void Daemon::look_for_names() {
                 io::Loop::Helping::names);
 }
 
+/// Replaces the cached addresses with the resolved ones.
 void Daemon::names_are_back(NodeAddresses found) {
   setup_.remembered.clear();
   log::write(Level::notice, "the names of the node list resolve again");
   const auto moved = moved_hosts(setup_.addresses, found);
   for (const auto& line : moved) log::write(Level::notice, line);
   if (found.at(setup_.self) != setup_.addresses.at(setup_.self)) {
-    // Nobody has found this node where it listens.
+    // The daemon listens on an address that the other nodes no longer use for this node, so it must restart.
     log::write(Level::error, "this node itself is elsewhere: it has to start anew");
     failed_ = true;
     return loop_.stop();

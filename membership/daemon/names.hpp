@@ -1,4 +1,4 @@
-// Where the names of the node list were last, kept on disk: for a start while no name server answers.
+// Stores the last resolved addresses of the host names in the node list, so that the daemon can start without DNS.
 #pragma once
 
 #include <map>
@@ -10,15 +10,16 @@
 
 namespace relevo::membership {
 
-/// An address for each name, without a port.
+/// The address of each host name, without a port.
 using KnownNames = std::map<std::string, Address>;
 
-/// The names among the addresses of `config`, as they were found; `addresses` has one for each node and link.
+/// Returns the host names in the node list of `config` with their addresses. Literal IP addresses are omitted.
+/// `addresses` has the resolved address of each node and link.
 [[nodiscard]] KnownNames names_of(const config::ClusterConfig& config,
                                   const std::map<NodeId, std::vector<Address>>& addresses);
-/// A line for each: `nodo1.example.com 172.31.0.11`.
+/// Returns the content of the cache file, with lines such as `nodo1.example.com 172.31.0.11`.
 [[nodiscard]] std::string names_text(const KnownNames& names);
-/// Lines that cannot be read are passed over: what they tell is asked for again.
+/// Parses the cache file. Malformed lines are skipped, because those names can be resolved again.
 [[nodiscard]] KnownNames parse_names(std::string_view text);
 [[nodiscard]] std::string names_path(const std::string& state_dir);
 

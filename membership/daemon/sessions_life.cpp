@@ -1,5 +1,5 @@
-// Signs of life between this daemon and the programs that asked for a watch: who hangs is no member of a group any
-// more.
+// Heartbeats between the membership daemon and the local clients that request monitoring. A client that hangs is
+// disconnected, which removes it from its process groups. docs/internals/daemons.md describes the protocol.
 #include <algorithm>
 #include <utility>
 
@@ -8,11 +8,12 @@
 
 namespace relevo::membership {
 
+/// Handles a heartbeat ping. The first one starts the monitoring. `longest` is the client's limit for its own silence.
 void Sessions::on_sign_of_life(Id id, Duration longest) {
   auto& session = *sessions_.at(id);
   if (session.silence) {
     session.silence->set_limit(longest);
-    if (session.alarm.valid()) give_sign(id, true);  // it rang
+    if (session.alarm.valid()) give_sign(id, true);  // the client pings only when its timer has expired
     return;
   }
   session.silence.emplace(longest, ipc::sign_interval);
@@ -24,24 +25,28 @@ void Sessions::on_sign_of_life(Id id, Duration longest) {
   look_for_signs();
 }
 
-/// By this daemon's own clock, not in answer to each sign: where the ring takes no more requests, nothing is read from
-/// a program.
+/// Sends a heartbeat to a client: resets the client's timer, and sends a pong if one is due or `is_asked` is set.
+///
+/// The daemon's own clock drives the heartbeats. They cannot be replies to pings, because the daemon stops reading from
+/// a client while the Totem ring accepts no more requests.
 void Sessions::give_sign(Id id, bool is_asked) {
   auto& session = *sessions_.at(id);
   const auto now = loop_->now();
   const bool sleeps =
       session.alarm.valid() && io::move_alarm(session.alarm.get(), now + ipc::sign_missing(hooks_.patience()));
-  // A little earlier, or it would be one sign later.
+  // Half an interval is subtracted, because the pong would otherwise slip to the following heartbeat.
   if (sleeps && !is_asked && now - session.told < ipc::told_interval - ipc::sign_interval / 2) return;
   session.told = now;
   send(id, ipc::MembershipFrame::pong, ipc::encode(ipc::NumberedRequest{0, ipc::sign_of_life(hooks_.patience())}));
 }
 
+/// Sends a heartbeat to each monitored client, and disconnects the clients that have been silent for too long.
 void Sessions::look_for_signs() {
   std::vector<Id> watched, hanging;
   for (auto& [id, session] : sessions_) {
     if (!session->silence) continue;
-    // Who has read the last sign works, also when what it says is not read because its requests wait.
+    // A client that has read the last heartbeat is alive. So is one whose input the daemon has paused because its
+    // requests are waiting.
     if (session->connection->is_read() || !session->held.empty() || !session->postponed.empty())
       session->silence->heard();
     (session->silence->too_long(loop_->now()) ? hanging : watched).push_back(id);
@@ -50,13 +55,14 @@ void Sessions::look_for_signs() {
   for (const auto id : watched) give_sign(id);
   for (const auto id : hanging) end(id, "it hangs: no sign of life came from it for too long");
   if (watched.empty()) return life_.reset();
-  // A little later, or it would ring just before the heartbeats that could have taken the next signs along.
+  // The timer is slightly late, so that speak_along() can usually send first, together with the network heartbeats.
   life_->set(signs_given_ + sign_pace() * 9 / 8);
 }
 
-/// Two of them may be late before anybody takes the daemon for dead.
+/// Returns the heartbeat interval. Two heartbeats may be late before a client treats the daemon as dead.
 Duration Sessions::sign_pace() const { return std::min(ipc::sign_interval, hooks_.patience() * 2 / 5); }
 
+/// Sends the heartbeats early while the daemon is awake for other work, which saves a separate wake-up.
 void Sessions::speak_along() {
   if (life_ && loop_->now() - signs_given_ >= sign_pace() / 4) look_for_signs();
 }

@@ -1,4 +1,4 @@
-// The level of the ring, which nothing else works out, and what a node does that is too old for it.
+// Computes the cluster's protocol level, and makes a node leave if it is too old to decode a message.
 #include "membership/stack/level.hpp"
 
 #include <algorithm>
@@ -9,8 +9,8 @@
 
 namespace relevo::stack {
 
-/// All members do this at the same place of the order, with the same notes. Whatever depends on the level is sent after
-/// it.
+/// Sets the level to the lowest of all members. Every member does this at the same point in the total order, from the
+/// same sync notes. Messages that depend on the level are sent only afterwards.
 void Stack::Impl::settle_level(const groups::Synced& synced) {
   std::vector<std::string> older;
   level = own_level;
@@ -24,7 +24,8 @@ void Stack::Impl::settle_level(const groups::Synced& synced) {
                              join(older, ", ")));
 }
 
-/// What is ordered is done by all. Who cannot read it would be another from here on, and must not act beside them.
+/// Makes this node leave the cluster. All members must apply every ordered message. A node that cannot decode one
+/// would have a different state from then on.
 void Stack::Impl::stand_aside(NodeId newer) {
   out.reload.emplace_back(MustLeave{
       fmt::format(

@@ -1,16 +1,17 @@
-// What a node can read, as a number that each release may raise. A ring speaks the lowest level of its members.
-// What to do when a message changes: docs/internals/releases.md.
+// The protocol level, a version number that a release may raise. A cluster uses the lowest level of its members.
+// docs/internals/releases.md describes what to do when a message changes.
 #pragma once
 
 #include <cstdint>
 
 namespace relevo::stack {
 
-/// 0: release 6fc7e33, which refuses a message that is longer than it knows, and tells no level.
-/// 1: leaves alone what stands behind the fields it knows.
+/// The level of this release.
+/// - 0: release 6fc7e33. It announces no level, and rejects a message that is longer than expected.
+/// - 1: ignores any bytes after the fields that it knows.
 constexpr std::uint8_t own_level = 1;
 
-/// Whether releases of these levels may be in one cluster: each is only ever tried together with the one before it.
+/// Returns whether releases of these levels may run in one cluster. Each level is tested only with the previous one.
 constexpr bool are_neighbours(unsigned a, unsigned b) { return (a < b ? b - a : a - b) <= 1; }
 
 }  // namespace relevo::stack
