@@ -1,4 +1,4 @@
-// Actions found by their names, and what ties them together; see action.hpp.
+// Finds actions in the plan by their operation key, and lists their reasons and dependencies.
 #include "resmgr/advice/action.hpp"
 
 #include <algorithm>
@@ -15,7 +15,7 @@ namespace {
 
 using namespace scheduler;
 
-/// The step of an order that an action stands for.
+/// Returns the operation under which order constraints apply to an action.
 AgentTask step_of(Task task) {
   switch (task) {
     case Task::start:
@@ -34,6 +34,7 @@ AgentTask step_of(Task task) {
   }
 }
 
+/// Returns the inverse operation, which a symmetrical order constraint orders in reverse.
 AgentTask opposite(AgentTask task) {
   switch (task) {
     case AgentTask::start:
@@ -49,6 +50,7 @@ AgentTask opposite(AgentTask task) {
   }
 }
 
+/// Implements explain_action().
 class ActionTeller {
  public:
   explicit ActionTeller(const Situation& situation)
@@ -83,6 +85,7 @@ class ActionTeller {
     return action.node == no_entry ? std::string() : plan_.nodes[action.node].name;
   }
 
+  /// Compares two operation keys. `wanted` may omit the interval `_0`.
   static bool is_same(std::string_view key, std::string_view wanted) {
     return key == wanted || (key.ends_with("_0") && key.substr(0, key.size() - 2) == wanted);
   }
@@ -92,7 +95,7 @@ class ActionTeller {
     const auto key = operation_key(plan_, action);
     if (is_same(key, wanted)) return true;
     if (action.resource == no_entry) return false;
-    // A copy may be called by its number, and whatever it is part of stands for all of it.
+    // The key may also use the name of a clone instance, or that of an enclosing group, clone or bundle.
     const auto& resource = plan_.resources[action.resource];
     const auto step = key.substr(std::min(resource.name.size(), key.size()));
     return is_same(resource.instance + step, wanted) ||
@@ -116,13 +119,13 @@ class ActionTeller {
     return answer;
   }
 
-  // ---- why
+  // ---- reasons for an action
 
   [[nodiscard]] std::vector<ActionReason> reasons(const Action& action) const {
     std::vector<ActionReason> all;
     const auto node = node_name(action);
     const auto why = text_of(plan_, action.because);
-    // Whoever starts what was stopped needs no other reason; what it needs stands among the waits.
+    // The start of a stopped resource needs no further reason. Its prerequisites are listed as dependencies.
     if (!why.empty() && !is_plain_start(action)) all.push_back({"decided", why});
     if (action.task == Task::fence) {
       all.push_back({"state", fmt::format("{} is unclean: what it does is not known", node)});
@@ -186,9 +189,9 @@ class ActionTeller {
     return name;
   }
 
-  // ---- what it waits for
+  // ---- dependencies
 
-  /// Milestones are nobody's business: what stands before them counts.
+  /// Collects the actions that `from` waits for. A milestone (pseudo-action) is replaced by the actions before it.
   void look_back(ActionId from, ActionId origin, std::set<ActionId>& seen, std::vector<Link>& into) const {
     for (const auto before : plan_.actions[from].after) {
       if (!seen.insert(before).second) continue;
@@ -199,6 +202,7 @@ class ActionTeller {
     }
   }
 
+  /// Collects the runnable actions that wait for `from`. The plan is in dependency order, so they all come later.
   void look_ahead(ActionId from, ActionId origin, std::set<ActionId>& seen, std::vector<Link>& into) const {
     for (ActionId id = from + 1; id < plan_.actions.size(); ++id) {
       const auto& then = plan_.actions[id];
@@ -216,7 +220,7 @@ class ActionTeller {
     return {id, operation_key(plan_, action), node_name(action), std::move(constraint)};
   }
 
-  /// The constraint that puts `first` before `then`.
+  /// Returns the ID of an order constraint that puts `first` before `then`, or an empty string.
   [[nodiscard]] std::string order_between(const Action& first, const Action& then) const {
     const auto a = step_of(first.task), b = step_of(then.task);
     if (a == AgentTask::none || b == AgentTask::none || first.resource >= facts_.instances.size() ||
@@ -230,6 +234,8 @@ class ActionTeller {
     return {};
   }
 
+  /// Returns whether `order` puts the operation `a` of `first` before the operation `b` of `then`: later in the same
+  /// sequential set, or in a later set.
   [[nodiscard]] bool has_pair(const Order& order, const Action& first, AgentTask a, const Action& then,
                               AgentTask b) const {
     const auto place_in = [&](const OrderSet& set, const Action& action, AgentTask task) {
@@ -256,13 +262,13 @@ class ActionTeller {
     return at.has_value();
   }
 
-  // ---- what is not in the plan
+  // ---- actions that are not in the plan
 
   struct Named {
     std::string_view step;
     Milliseconds interval{0};
   };
-  /// What stands behind the resource's name: `_monitor_10000`.
+  /// Parses the part of an operation key after the resource name, such as `_monitor_10000`.
   static std::optional<Named> parse_step(std::string_view text) {
     if (!text.starts_with('_')) return {};
     text.remove_prefix(1);
@@ -277,6 +283,7 @@ class ActionTeller {
     return named;
   }
 
+  /// Explains why the plan has no action for `key`. Sets `elsewhere` if an instance matches on another node.
   [[nodiscard]] std::vector<ActionAnswer> not_planned(std::string_view key, std::string_view node,
                                                       bool& elsewhere) const {
     std::vector<ActionAnswer> all;
@@ -298,7 +305,7 @@ class ActionTeller {
     return all;
   }
 
-  /// Nothing: such an action makes no sense for it.
+  /// Explains why an operation of one instance is not planned. Returns nothing if the operation does not apply to it.
   [[nodiscard]] std::optional<ActionAnswer> needless(InstanceIndex at, const Named& named) const {
     const auto& instance = facts_.instances[at];
     const auto& resource = facts_.resources[instance.resource];

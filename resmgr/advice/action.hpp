@@ -1,4 +1,4 @@
-// Why an action is in the plan, or is not; what it waits for, and which constraint is behind each wait.
+// Explains why an action is or is not in the plan, which actions it waits for, and which constraint causes each wait.
 #pragma once
 
 #include <string>
@@ -10,31 +10,34 @@
 
 namespace relevo::advice {
 
-/// Another action before or behind it.
+/// An action that must run before or after the explained action.
 struct Link {
   scheduler::ActionId id = 0;
   std::string key, node;
-  std::string constraint;  ///< the order behind the wait; empty: the nature of things
+  std::string constraint;  ///< the ID of the order constraint, or empty for an implicit ordering
 };
 
+/// One reason why an action is planned, blocked or not needed.
 struct ActionReason {
-  std::string_view cause;  ///< `state`, `blocked` ...
+  std::string_view cause;  ///< a category, such as `state` or `blocked`
   std::string text;
 };
 
+/// The explanation of one action.
 struct ActionAnswer {
-  scheduler::ActionId id = scheduler::no_entry;  ///< place in the plan, if it is in it
+  scheduler::ActionId id = scheduler::no_entry;  ///< the index in the plan, or no_entry if it is not planned
   std::string key, node;
   std::string_view state;  ///< `in the plan`, `not needed`, `required, but not carried out`
   std::vector<ActionReason> reasons;
-  std::vector<Link> waits_for, before;
+  std::vector<Link> waits_for, before;  ///< the actions that it waits for, and those that wait for it
 };
 
-/// `key`: as in logs and crm_simulate, `web_start_0` or `web_start`, with `@NODE` or for all nodes. Of a group or
-/// clone: those of its parts. Errors: not_found with the near key.
+/// Explains all actions that match `key`. The key has the form used in logs and by crm_simulate, such as `web_start_0`
+/// or `web_start`. The suffix `@NODE` selects one node. The key of a group or clone selects the actions of its members.
+/// Fails with not_found, and suggests a similar key, if nothing matches.
 Result<std::vector<ActionAnswer>> explain_action(const Situation& situation, std::string_view key);
 
-/// As `relevo explain --action` prints it.
+/// Returns the text that `relevo explain --action` prints.
 [[nodiscard]] std::string text_of(const ActionAnswer& answer);
 
 }  // namespace relevo::advice

@@ -1,4 +1,4 @@
-// One action after the other, in the plan's own order; see enact.hpp.
+// Simulates the actions of a plan one at a time, in the plan's order.
 #include "resmgr/advice/enact.hpp"
 
 #include <map>
@@ -22,12 +22,13 @@ std::string digest_of(const Plan& plan, const Action& action) {
   return model::operation_digest(parameters, action.interval, action.timeout);
 }
 
+/// Writes the effect of each action into the status section.
 class Paper {
  public:
   Paper(cib::Document& document, const Plan& plan, WallTime now, const EnactOptions& options)
       : plan_(plan), options_(options), now_(now), record_(document.root(), now) {}
 
-  /// The code that it ended with, when it was told to fail.
+  /// Simulates one action. Returns the exit code if a result was injected for it, and nothing otherwise.
   std::optional<int> perform(const Action& action) {
     switch (action.task) {
       case Task::milestone:
@@ -43,6 +44,7 @@ class Paper {
         record_.clear_failures(node(action), resource(action).name);
         return {};
       case Task::fence:
+        // A guest node is fenced by restarting its container, so it loses its history but keeps its state.
         if (action.because.why == scheduler::Why::guest_unclean)
           record_.forget_all(node(action));
         else
@@ -77,7 +79,7 @@ class Paper {
 
   std::optional<int> operate(const Action& action) {
     const auto& rsc = resource(action);
-    // A reload leaves behind what a start with the new parameters would.
+    // A reload is recorded as a start with the new parameters.
     const auto operation =
         action.task == Task::reload ? std::string_view("start") : scheduler::operation_name(action.task);
     OperationResult result{rsc.name, rsc.standard, rsc.provider, rsc.type, std::string(operation), action.interval};

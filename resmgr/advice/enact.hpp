@@ -1,5 +1,5 @@
-// Carries a plan out on paper: each action succeeds (or fails, where that is asked for), and its result is written into
-// the status section as the controller would write it. What comes out can be planned for again.
+// Simulates the execution of a plan. Each action succeeds unless a failure is injected. The results are written into
+// the status section as the controller would write them, so the document can be the input of the next plan.
 #pragma once
 
 #include <chrono>
@@ -13,9 +13,9 @@
 
 namespace relevo::advice {
 
-/// An operation that shall give `rc` when it comes up.
+/// An injected result, as with `crm_simulate --op-fail`: the matching operation returns `rc`.
 struct Pretence {
-  std::string resource;  ///< with or without the number of a copy
+  std::string resource;  ///< with or without a clone instance number
   std::string operation;
   std::chrono::milliseconds interval{0};
   std::string node;
@@ -24,17 +24,19 @@ struct Pretence {
 
 struct EnactOptions {
   std::vector<Pretence> pretences;
-  /// An orderly shutdown takes the node down, and a fence is confirmed. Without it neither is, which is what
-  /// crm_simulate shows.
+  /// Marks a node as down after its shutdown, and confirms the fencing of a node (`node_fenced`). crm_simulate shows
+  /// neither, so it leaves this unset.
   bool nodes_leave = false;
 };
 
+/// The result of a simulation.
 struct Enacted {
-  std::vector<scheduler::ActionId> done;  ///< in their order; milestones included
-  /// The last one of `done` failed with this code, and nothing was done after it.
+  std::vector<scheduler::ActionId> done;  ///< the executed actions in order, including milestones
+  /// The injected exit code of the last action in `done`, if the simulation stopped there.
   std::optional<int> failed{};
 };
 
+/// Simulates the runnable actions of `plan` and updates `document`. It stops after the first injected result.
 Enacted enact(cib::Document& document, const scheduler::Plan& plan, WallTime now, const EnactOptions& options = {});
 
 }  // namespace relevo::advice

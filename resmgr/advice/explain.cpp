@@ -1,4 +1,4 @@
-// Scores told in words; see explain.hpp. Nothing is decided here: the ledger has every contribution.
+// Turns the scheduler's scores into explanations. It makes no decisions: the scheduler's ledger has every contribution.
 #include "resmgr/advice/explain.hpp"
 
 #include <algorithm>
@@ -17,6 +17,7 @@ namespace {
 
 using namespace scheduler;
 
+/// Builds the explanation of one instance. Without a plan, it omits the verdict and the blocked actions.
 class Teller {
  public:
   Teller(const Facts& facts, const Places& places, const Plan* plan) : facts_(facts), places_(places), plan_(plan) {}
@@ -55,7 +56,7 @@ class Teller {
     return resource ? std::string(facts_.resources[*resource].id) : std::string();
   }
 
-  // ---- what becomes of it
+  // ---- planned actions
 
   void look_at_plan(InstanceIndex at, Explanation& told) const {
     for (const auto& placement : plan_->placements)
@@ -65,14 +66,15 @@ class Teller {
         told.cannot_run.push_back(fmt::format("{}{}", action_name(*plan_, action), blocker(action)));
   }
 
-  /// Its own reason, or that of the first thing it waits for.
+  /// Returns `: REASON` for an action that cannot run, or an empty string if no reason is known.
   [[nodiscard]] std::string blocker(const Action& action) const {
     const auto own = text_of(*plan_, blocked_because(*plan_, action));
     return own.empty() ? "" : ": " + own;
   }
 
-  // ---- what decided
+  // ---- the deciding factor
 
+  /// Fills in `decided_by`, and `settled` with the scores of the chosen node and the runner-up.
   void settle(const Place& place, Explanation& told) const {
     told.decided_by = decision(place);
     told.settled = told.decided_by;
@@ -82,7 +84,7 @@ class Teller {
     if (place.decided_by == Decision::only_node || place.decided_by == Decision::none) return;
     const auto next = std::find_if(told.nodes.begin() + 1, told.nodes.end(),
                                    [](const auto& one) { return one.unusable.empty() && one.score.value >= 0; });
-    // The clone or group that chose for it may have other scores.
+    // An enclosing clone or group may have chosen the node by other scores. Show them only if they fit the reason.
     const bool fits = next != told.nodes.end() &&
                       (place.decided_by == Decision::score ? next->score < chosen.score : next->score == chosen.score);
     if (fits)
@@ -172,7 +174,8 @@ class Teller {
     return all;
   }
 
-  /// What holds for the whole clone is told by its own causes, where they say as much.
+  /// Returns the contributions to a score. A contribution from the enclosing clone is replaced by its own parts, if
+  /// they add up to the same score.
   [[nodiscard]] std::vector<Contribution> contributions(const Instance& instance, NodeIndex node,
                                                         Question question) const {
     std::vector<Contribution> all;
@@ -188,7 +191,7 @@ class Teller {
     return all;
   }
 
-  /// Members of a group hold together without any constraint.
+  /// Returns whether a contribution comes from the implicit colocation between the members of a group.
   [[nodiscard]] bool is_group_mate(const Contribution& one) const {
     if (!one.other) return false;
     const auto parent = facts_.resources[one.resource].parent;
@@ -196,6 +199,7 @@ class Teller {
            facts_.resources[*parent].kind == ResourceKind::group;
   }
 
+  /// Returns the ID of the constraint that causes a contribution, or an empty string.
   [[nodiscard]] std::string constraint(const Contribution& one) const {
     if (is_group_mate(one)) return {};
     switch (one.because) {
@@ -203,7 +207,7 @@ class Teller {
         return std::string(facts_.locations[LocationIndex(one.cause)].id);
       case ScoreCause::leader:
       case ScoreCause::follower:
-        // A copy that follows another one of its bundle: no constraint says so.
+        // The instances of a bundle are colocated implicitly, without a constraint.
         if (one.copy || one.cause >= facts_.colocations.size()) return {};
         return std::string(facts_.colocations[ColocationIndex(one.cause)].id);
       case ScoreCause::ticket:
@@ -217,7 +221,7 @@ class Teller {
     return std::string(facts_.tickets[facts_.ticket_needs[TicketNeedIndex(one.cause)].ticket].id);
   }
 
-  /// `db, which is on n1`, `db, which has no node`.
+  /// Describes a resource with its assigned nodes: `db, which is on n1` or `db, which has no node`.
   [[nodiscard]] std::string with(std::optional<ResourceIndex> resource) const {
     if (!resource) return "another resource";
     std::vector<std::string> nodes;
@@ -270,6 +274,7 @@ class Teller {
     }
   }
 
+  /// Describes the recorded failures of an instance. Operation status 2 and exit code 124 both mean a timeout.
   [[nodiscard]] std::vector<std::string> failures(InstanceIndex at) const {
     std::vector<std::string> all;
     const auto& resource = facts_.resources[facts_.instances[at].resource];

@@ -1,5 +1,5 @@
-// Why a resource is where it is: every node's score with each contribution and its constraint, and what decided.
-// Data first; the text of `relevo explain` is made from it (docs/guide/explain.md).
+// Explains the placement of a resource: each node's score, each contribution with its constraint, and the deciding
+// factor. The results are structured values, from which `relevo explain` builds its output (docs/guide/explain.md).
 #pragma once
 
 #include <optional>
@@ -15,42 +15,43 @@
 
 namespace relevo::advice {
 
-/// One thing that speaks for or against a node.
+/// One contribution to a node's score.
 struct Reason {
-  std::string_view cause;  ///< for programs: `colocation`, `stickiness` ...
+  std::string_view cause;  ///< a stable category, such as `colocation` or `stickiness`
   scheduler::Score score;
-  std::string constraint;  ///< its id, where it is one
-  std::string subject;     ///< the constraint, or the ticket, node or other resource that it is about
-  std::string text;        ///< `colocation web-with-db with db, which is on n1`
+  std::string constraint;  ///< the ID of the constraint, if a constraint is the cause
+  std::string subject;     ///< the constraint, ticket or other resource that the contribution refers to
+  std::string text;        ///< for example `colocation web-with-db with db, which is on n1`
 };
 
+/// The score of one node for the resource.
 struct NodeAnswer {
   std::string node;
   scheduler::Score score;
   std::vector<Reason> reasons;
-  std::string unusable;  ///< why it takes nothing at all: `is in standby`, `is offline` ...
+  std::string unusable;  ///< why the node can run no resources, such as `is in standby`; otherwise empty
   bool chosen = false, runs_here = false;
-  /// What would bring it here; nothing where nobody searched, and where it is or goes anyway.
+  /// The changes that would move the resource to this node. Empty for the chosen node, and if no search was made.
   std::optional<Remedy> remedy{};
 };
 
-/// Of one primitive, or one copy of it.
+/// The explanation for one primitive or one clone instance.
 struct Explanation {
   scheduler::InstanceIndex instance;
-  std::string resource;    ///< as it is shown: `web`, `web:0`
-  std::string verdict;     ///< `it stays on n1`, `it moves from n1 to n2`
-  std::string decided_by;  ///< `the only node that can run it`
-  std::string settled;     ///< `n1: the highest score (150; next: n2 with 0)`
+  std::string resource;    ///< the display name: `web`, `web:0`
+  std::string verdict;     ///< the planned change: `it stays on n1`, `it moves from n1 to n2`
+  std::string decided_by;  ///< the deciding factor: `the only node that can run it`
+  std::string settled;     ///< the same with node and scores: `n1: the highest score (150; next: n2 with 0)`
   std::string_view role = "Stopped", next_role = "Stopped";
   scheduler::Outcome outcome = scheduler::Outcome::not_wanted;
-  std::vector<std::string> failures;    ///< `monitor on n1 said: not running (7): process died`, the agent's own words
-  std::vector<std::string> cannot_run;  ///< `web_start_0 on n1: unrunnable db start`
-  std::optional<scheduler::Score> promotion{};  ///< of the node that it gets
+  std::vector<std::string> failures;    ///< with the exit reason: `monitor on n1 said: not running (7): process died`
+  std::vector<std::string> cannot_run;  ///< blocked actions: `web_start_0 on n1: unrunnable db start`
+  std::optional<scheduler::Score> promotion{};  ///< the promotion score on the chosen node
   std::vector<Reason> promotion_reasons;
-  std::vector<NodeAnswer> nodes;  ///< best first
+  std::vector<NodeAnswer> nodes;  ///< the chosen node first, then usable nodes by descending score
 };
 
-/// Everything that answers are made from, read and planned for once. Lifetime: the document must outlive it.
+/// The scheduler's input and results, computed once for all explanations. The document must outlive this object.
 struct Situation {
   const cib::Document& document;
   LocalTime now;
@@ -59,19 +60,21 @@ struct Situation {
   scheduler::Places places;
   scheduler::Plan plan;
 };
-/// Errors: what planning gives.
+/// Reads the CIB and computes the placement and the plan. Fails if the scheduler fails.
 Result<Situation> look_at(const cib::Document& document, LocalTime now, bool is_saved = false);
 
-/// A group, clone or bundle is told part by part, without remedies. Errors: not_found.
+/// Returns an explanation for each instance of each primitive in `resource`, without remedies. `resource` may also name
+/// one clone instance. Fails with not_found if there is no such resource.
 Result<std::vector<Explanation>> explain(const Situation& situation, std::string_view resource);
-/// The scores alone: no verdict, nothing of what the plan says.
+/// Explains only the scores, without a plan. `verdict` and `cannot_run` stay empty.
 [[nodiscard]] std::vector<Explanation> explain(const scheduler::Facts& facts, const scheduler::Places& places,
                                                scheduler::ResourceIndex resource);
 
-/// Adds what would bring it to each other node (or to that one), as far as the size of the cluster allows.
+/// Adds a remedy for each node that was not chosen, or only for `node`. In a large cluster, the number of searches is
+/// limited, and the remaining nodes get none.
 void add_remedies(const Situation& situation, std::vector<Explanation>& explanations, std::string_view node = {});
 
-/// As `relevo explain` prints it; `node`: only that one.
+/// Returns the text that `relevo explain` prints. If `node` is set, the other nodes are omitted.
 [[nodiscard]] std::string text_of(const Explanation& explanation, std::string_view node = {});
 
 }  // namespace relevo::advice

@@ -1,4 +1,4 @@
-// An explanation as `relevo explain` prints it; see explain.hpp.
+// Formats an explanation as the text that `relevo explain` prints.
 #include <iterator>
 
 #include <fmt/format.h>
@@ -8,7 +8,7 @@
 namespace relevo::advice {
 namespace {
 
-/// More of them nobody reads; as data they are all there.
+/// The number of side effects of a remedy that the text lists. The JSON output has all of them.
 constexpr std::size_t most_moves = 10;
 
 void put_reasons(std::string& out, const std::vector<Reason>& reasons) {

@@ -1,5 +1,4 @@
-// Results of operations as history entries; see record.hpp. The form of the entries is the one that Pacemaker's tools
-// write and read.
+// Writes simulated results into the status section. The entries have the format that Pacemaker's tools write and read.
 #include "resmgr/advice/record.hpp"
 
 #include <algorithm>
@@ -14,11 +13,12 @@
 namespace relevo::advice {
 namespace {
 
+/// A placeholder for the controller's UUID at the end of a transition key.
 constexpr std::string_view key_tail = "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
 
 void set(pugi::xml_node node, std::string_view name, std::string_view value) { xml::set_attribute(node, name, value); }
 
-/// An id for a name: `fail-count-A#monitor_0` becomes `fail-count-A.monitor_0`.
+/// Turns a name into a valid XML ID: `fail-count-A#monitor_0` becomes `fail-count-A.monitor_0`.
 std::string as_id(std::string text) {
   for (auto& c : text)
     if (c == '#' || c == ':' || c == ' ' || c == '/') c = '.';
@@ -32,6 +32,7 @@ std::int64_t last_call(const pugi::xml_node& history) {
   return last;
 }
 
+/// Each recurring operation and each migration step has its own entry. All other operations share `RESOURCE_last_0`.
 std::string entry_id(const OperationResult& result) {
   if (result.interval.count() > 0)
     return fmt::format("{}_{}_{}", result.resource, result.operation, result.interval.count());
@@ -59,6 +60,7 @@ void fill(pugi::xml_node entry, const OperationResult& result, std::int64_t call
     set(entry, "migrate_source", result.migrate_source);
     set(entry, "migrate_target", result.migrate_target);
   }
+  // The entry may be reused, and the digests of its previous operation no longer apply.
   for (const auto* old : {"op-force-restart", "op-restart-digest", "op-secure-params", "op-secure-digest"})
     entry.remove_attribute(old);
   if (!result.digest.empty()) set(entry, "op-digest", result.digest);
@@ -71,13 +73,13 @@ pugi::xml_node entry_of(pugi::xml_node history, const std::string& id) {
   return entry;
 }
 
-/// `A:3`, as old clusters called a copy of an anonymous clone in its history.
+/// Returns whether `id` has the form `RESOURCE:3`, which older clusters used for an anonymous clone's history.
 bool is_numbered(std::string_view id, std::string_view resource) {
   return id.size() > resource.size() + 1 && id.starts_with(resource) && id[resource.size()] == ':' &&
          parse_uint(id.substr(resource.size() + 1)).has_value();
 }
 
-/// Whether a copy runs there, as far as the last entry tells.
+/// Returns whether the newest entry shows the resource as active. Exit code 7 is "not running", and 5 "not installed".
 bool shows_active(const pugi::xml_node& history) {
   std::int64_t last = 0;
   bool active = false;
@@ -92,7 +94,7 @@ bool shows_active(const pugi::xml_node& history) {
   return active;
 }
 
-/// Of several numbered ones the one that runs.
+/// Returns the `lrm_resource` element of a resource. Among several numbered ones, it prefers one that is active.
 pugi::xml_node find_history(const pugi::xml_node& state, std::string_view resource) {
   const auto all = state.child("lrm").child("lrm_resources");
   pugi::xml_node found = xml::child(all, "lrm_resource", resource);
@@ -102,20 +104,20 @@ pugi::xml_node find_history(const pugi::xml_node& state, std::string_view resour
   return found;
 }
 
-/// The code that would be a success: the third field of the transition key.
+/// Returns the expected exit code, which is the third field of the transition key.
 std::string expected_code(const pugi::xml_node& entry) {
   const auto key = split(xml::attribute_or(entry, "transition-key"), ':');
   return key.size() > 2 && parse_int(key[2]) ? key[2] : "0";
 }
 
-/// What a failed operation has found stays true when it does not recur any more.
+/// Returns whether an entry records a failure. Such an entry is kept when its recurring operation ends.
 bool is_failure(const pugi::xml_node& entry) {
   if (xml::attribute_or(entry, "id").ends_with("_last_failure_0")) return true;
-  if (xml::attribute_or(entry, "op-status") == "-1") return false;  // nothing yet
+  if (xml::attribute_or(entry, "op-status") == "-1") return false;  // the operation is pending
   return expected_code(entry) != xml::attribute_or(entry, "rc-code");
 }
 
-/// What recurs ends with the copy that it looked after.
+/// Removes the entries of recurring operations, which end when the resource stops.
 void drop_recurring(pugi::xml_node history) {
   for (auto entry = history.child("lrm_rsc_op"); entry;) {
     const auto next = entry.next_sibling("lrm_rsc_op");
@@ -250,7 +252,8 @@ void StatusRecord::forget_failures(std::string_view node, std::string_view resou
   for (auto entry = from.child("lrm_rsc_op"); entry;) {
     const auto next = entry.next_sibling("lrm_rsc_op");
     const auto rc = xml::attribute_or(entry, "rc-code");
-    // These three say what is there: a probe may find it running where nobody expected it.
+    // These codes report a state (running, not running, promoted), not an error. For example, a probe may find a
+    // resource running where it was not expected.
     const bool is_answer = rc == "0" || rc == "7" || rc == "8";
     if (xml::attribute_or(entry, "id").ends_with("_last_failure_0") || (is_failure(entry) && !is_answer))
       from.remove_child(entry);

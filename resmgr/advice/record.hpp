@@ -1,5 +1,5 @@
-// Writes into a document's status section what the controller would write: results of operations, fail counts, nodes
-// that come and go. For simulations and for "what if"; the running cluster has its own (resmgr/controller).
+// Writes operation results, fail counts and node states into the status section of a CIB, as the controller would.
+// Only simulations use it. The running cluster has its own code in resmgr/controller.
 #pragma once
 
 #include <chrono>
@@ -15,45 +15,52 @@
 
 namespace relevo::advice {
 
-/// One operation of an agent that has ended.
+/// The result of one completed operation.
 struct OperationResult {
-  std::string resource;  ///< as the history knows it: copies of an anonymous clone share it
+  std::string resource;  ///< the name in the history, which the instances of an anonymous clone share
   std::string standard, provider, type;
-  std::string operation;  ///< start, monitor, migrate_to ...
+  std::string operation;  ///< start, monitor, migrate_to and so on
   std::chrono::milliseconds interval{0};
   int rc = 0;
-  int expected = 0;
-  std::string reason{};  ///< what the agent said of it
+  int expected = 0;      ///< the exit code that counts as success
+  std::string reason{};  ///< the exit reason
   std::string migrate_source{}, migrate_target{};
-  std::string digest{};  ///< of its parameters; empty = not recorded
+  std::string digest{};  ///< the digest of the parameters, or empty to record none
 };
 
+/// An editor for the status section of one document.
 class StatusRecord {
  public:
-  /// `root` is `<cib>`, which is changed by everything below.
+  /// `root` is the `<cib>` element, which the methods modify in place.
   StatusRecord(pugi::xml_node root, WallTime now) : root_(root), now_(now) {}
 
-  /// The node's `node_state`, made when there is none. Nothing for a node that the configuration does not know.
+  /// Returns the node's `node_state` element, and creates it if it is missing and `create` is set. A new element for a
+  /// node that is not in the configuration is marked as a remote node.
   [[nodiscard]] pugi::xml_node node_state(std::string_view node, bool create = true);
 
+  /// Adds a result to the operation history. It does not change the fail count.
   void write(std::string_view node, const OperationResult& result);
-  /// A recurring operation ends.
+  /// Removes the entry of a recurring operation, unless it records a failure.
   void cancel(std::string_view node, std::string_view resource, std::string_view operation,
               std::chrono::milliseconds interval);
-  /// The whole history of the resource on that node, as if it had never been asked about.
+  /// Deletes the resource's whole history on the node, as if it had never been probed there.
   void forget(std::string_view node, std::string_view resource);
 
-  /// `operation` as fail counts name it: `monitor_10000`.
+  /// Increments the fail count and sets the time of the last failure. `operation` has the form `monitor_10000`.
   void count_failure(std::string_view node, std::string_view resource, std::string_view operation);
+  /// Deletes the resource's fail counts and failure times on the node.
   void clear_failures(std::string_view node, std::string_view resource);
-  /// What is left is what its last operations without a failure say; with nothing left, nobody has asked yet.
+  /// Removes the failed operations from the history. If no entry remains, the resource counts as not yet probed.
   void forget_failures(std::string_view node, std::string_view resource);
+  /// Sets a transient node attribute.
   void set_transient(std::string_view node, std::string_view name, std::string_view value);
+  /// Returns a transient node attribute, or an empty string.
   [[nodiscard]] std::string transient(std::string_view node, std::string_view name);
 
-  /// The node has left and holds nothing any more (fenced, or stopped in order).
+  /// Marks the node as down after fencing or a clean shutdown, and deletes its history and transient attributes.
   void set_down(std::string_view node);
-  /// What ran there is not known any more; the node itself is as it was. For guests, whose container was restarted.
+  /// Deletes the node's history and transient attributes, but keeps its state. For a guest node whose container was
+  /// restarted.
   void forget_all(std::string_view node);
 
  private:
@@ -64,9 +71,9 @@ class StatusRecord {
   WallTime now_;
 };
 
-/// The child element of that name, made when there is none.
+/// Returns the child element with that name, and creates it if it is missing.
 pugi::xml_node child_of(pugi::xml_node parent, const char* name);
-/// The `node` element of the configuration with that name (any case); empty when there is none.
+/// Returns the configuration's `node` element with that name, ignoring case, or an empty element.
 [[nodiscard]] pugi::xml_node configured_node(const pugi::xml_node& root, std::string_view name);
 
 }  // namespace relevo::advice

@@ -1,4 +1,5 @@
-// All steps that could matter are tried together; then each is left out once. See remedy.hpp.
+// The search for a remedy. It first tries a single location preference. If that fails, it applies all candidate steps
+// together, and then omits each step that is not needed.
 #include "resmgr/advice/remedy.hpp"
 
 #include <algorithm>
@@ -20,14 +21,15 @@ using namespace scheduler;
 
 constexpr auto copy_is_there = "another instance is there, and one is as good as the other";
 
+/// Searches for remedies within a budget, and caches the result for each top-level resource and node.
 class Search {
  public:
   explicit Search(const Situation& situation) : now_(situation), facts_(situation.facts) {
-    // Each search plans the whole cluster several times, and people wait for the answer.
+    // Each search plans the whole cluster several times, and the command is interactive.
     left_ = std::max<std::size_t>(2, 12'000 / (facts_.instances.size() + 1));
   }
 
-  /// Nothing: too many searches already.
+  /// Returns the remedy that moves the instance to the node, or nothing if the budget of searches is used up.
   std::optional<Remedy> find(InstanceIndex instance, NodeIndex node) {
     const auto& row = facts_.instances[instance];
     if (const auto obstacle = fixed_obstacle(instance, node); !obstacle.empty()) return blocked(obstacle);
@@ -42,6 +44,7 @@ class Search {
       found->second = search(top, row.resource, node);
     }
     auto remedy = found->second;
+    // The move of the resource itself is not a side effect.
     std::erase_if(remedy.then_also, [&](const Moved& one) { return one.resource == row.history_name; });
     return remedy;
   }
@@ -55,7 +58,7 @@ class Search {
     return remedy;
   }
 
-  /// What no step could change.
+  /// Returns an obstacle that no step can remove, or an empty string.
   [[nodiscard]] std::string fixed_obstacle(InstanceIndex instance, NodeIndex node) const {
     const auto& row = facts_.instances[instance];
     if (facts_.resources[row.resource].orphan) return "it is not configured any more";
@@ -73,10 +76,11 @@ class Search {
     return {};
   }
 
+  /// `asked` is the primitive in question, and `top` is its outermost group, clone or bundle, or the primitive itself.
   Remedy search(ResourceIndex top, ResourceIndex asked, NodeIndex node) {
     const auto whole = count_parts(top);
     const std::string id(facts_.resources[top].id), node_name(facts_.nodes[node].name);
-    // Most often one preference does, and the smaller it is the less it stands in the way later.
+    // One preference is usually enough. The smaller score is tried first, because it restricts later placement less.
     for (const auto score : std::set<Score>{enough(facts_, now_.places, asked, node), Score(Score::infinity)}) {
       const Steps one{preference(id, node_name, score)};
       const auto document = changed(one);
@@ -85,18 +89,20 @@ class Search {
     }
     Steps steps{preference(id, node_name, Score(Score::infinity))};
     for (auto& more : possible_steps(now_, top, node)) steps.push_back(std::move(more));
+    // The steps are selected by placement alone, which is cheap. A full simulation then confirms the selection.
     const auto most = promised(changed(steps), top, node);
     if (most == 0) return blocked(obstacle(steps, asked, node));
     auto fewer = without_needless(steps, [&](const Steps& some) { return promised(changed(some), top, node) >= most; });
     lower_preference(fewer, top, asked, node, most);
     if (auto remedy = try_out(changed(fewer), fewer, top, node, most)) return *remedy;
-    // On paper something else went wrong, so every step is tried out.
+    // The simulation contradicts the placement, so select the steps by simulation. One running primitive is enough.
     if (!try_out(changed(steps), steps, top, node, 1)) return blocked(obstacle(steps, asked, node));
     const auto needed = without_needless(
         steps, [&](const Steps& some) { return try_out(changed(some), some, top, node, 1).has_value(); });
     return *try_out(changed(needed), needed, top, node, 1);
   }
 
+  /// Omits each step in turn, starting with the last, and keeps it only if `works` fails without it.
   template <class Works>
   static Steps without_needless(Steps steps, const Works& works) {
     for (std::size_t i = steps.size(); i-- > 0;) {
@@ -107,6 +113,7 @@ class Search {
     return steps;
   }
 
+  /// Returns a copy of the CIB with the steps applied, or nothing if a step fails.
   [[nodiscard]] std::optional<cib::Document> changed(const Steps& steps) const {
     auto document = now_.document.clone();
     for (const auto& step : steps)
@@ -114,7 +121,7 @@ class Search {
     return document;
   }
 
-  /// The score that makes the node better than the one that it has.
+  /// Returns the smallest preference that gives `node` a higher score than the node that is now chosen.
   [[nodiscard]] static Score enough(const Facts& facts, const Places& places, ResourceIndex resource, NodeIndex node) {
     const auto& instances = facts.resources[resource].instances;
     if (instances.empty()) return Score(Score::infinity);
@@ -125,7 +132,7 @@ class Search {
     return Score(std::max(best.value - here.value, 0) + 1);
   }
 
-  /// With all else out of the way a smaller score may do.
+  /// Replaces the preference of INFINITY with a smaller score, if that is enough once the other steps are applied.
   void lower_preference(Steps& steps, ResourceIndex top, ResourceIndex asked, NodeIndex node, std::size_t most) const {
     if (steps.size() < 2 || steps.front().supposition.what != Supposed::location) return;
     const auto document = changed({steps.begin() + 1, steps.end()});
@@ -140,14 +147,15 @@ class Search {
     if (promised(changed(smaller), top, node) >= most) steps = std::move(smaller);
   }
 
+  /// Returns the number of primitives in `top` that can be placed on a cluster node.
   [[nodiscard]] std::size_t count_parts(ResourceIndex top) const {
     const auto parts = primitives_of(facts_, top);
     return static_cast<std::size_t>(std::count_if(parts.begin(), parts.end(), [&](ResourceIndex part) {
-      return facts_.resources[part].part != Part::content;  // runs inside, not beside
+      return facts_.resources[part].part != Part::content;  // a bundle's resource runs inside the container
     }));
   }
 
-  /// How many parts would get a place there.
+  /// Returns how many primitives of `top` the scheduler would assign to the node without holding back their start.
   [[nodiscard]] std::size_t promised(const std::optional<cib::Document>& document, ResourceIndex top,
                                      NodeIndex node) const {
     if (!document) return 0;
@@ -159,6 +167,8 @@ class Search {
     });
   }
 
+  /// Counts the primitives of `top` that have an instance for which `is_there` holds. `facts` come from a modified CIB,
+  /// in which the indexes may differ, so the resource and the node are looked up by name.
   template <class IsThere>
   [[nodiscard]] std::size_t count(const Facts& facts, ResourceIndex top, NodeIndex node,
                                   const IsThere& is_there) const {
@@ -174,7 +184,8 @@ class Search {
     return found;
   }
 
-  /// Carries the plans out until the cluster rests. Nothing unless so many parts run there then.
+  /// Simulates transitions until the cluster is stable. Returns the remedy if at least `wanted` primitives of `top`
+  /// then run on the node.
   std::optional<Remedy> try_out(const std::optional<cib::Document>& document, const Steps& steps, ResourceIndex top,
                                 NodeIndex node, std::size_t wanted) {
     if (!document) return {};
@@ -197,7 +208,7 @@ class Search {
     return remedy;
   }
 
-  /// Against what the cluster comes to without any step.
+  /// Returns the resources whose position differs from the stable state that the cluster reaches without any step.
   [[nodiscard]] std::vector<Moved> moved(const std::vector<Position>& after) {
     if (before_.empty())
       if (const auto settled = settle(now_.document, now_.now, now_.is_saved))
@@ -210,7 +221,7 @@ class Search {
     return all;
   }
 
-  /// What still speaks against the node when everything that could be changed is.
+  /// Describes what still keeps the resource off the node after all steps are applied.
   [[nodiscard]] std::string obstacle(const Steps& steps, ResourceIndex asked, NodeIndex node) const {
     const auto document = changed(steps);
     const auto then = document ? look_at(*document, now_.now, now_.is_saved) : fail("");
@@ -233,9 +244,9 @@ class Search {
 
   const Situation& now_;
   const Facts& facts_;
-  std::size_t left_;  ///< searches that may still be made
-  std::map<std::pair<ResourceIndex, NodeIndex>, Remedy> known_;
-  std::map<std::string, std::string, std::less<>> before_;
+  std::size_t left_;                                             ///< the number of searches that remain
+  std::map<std::pair<ResourceIndex, NodeIndex>, Remedy> known_;  ///< by top-level resource and node
+  std::map<std::string, std::string, std::less<>> before_;       ///< the stable positions without any step
 };
 
 }  // namespace

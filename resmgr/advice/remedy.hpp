@@ -1,5 +1,4 @@
-// What would bring a resource to a node: the fewest steps that do, found by planning with them and carrying the plans
-// out on paper.
+// Finds a remedy: a minimal list of changes that would move a resource to a given node. A simulation confirms it.
 #pragma once
 
 #include <string>
@@ -11,24 +10,28 @@
 
 namespace relevo::advice {
 
+/// One change, as a simulated event and as a command or instruction for the administrator.
 struct Step {
   Supposition supposition;
   std::string text;  ///< `relevo constraint location web prefers n2=INFINITY`, `ticket T must be granted`
 };
 
+/// A resource whose position the remedy changes.
 struct Moved {
   std::string resource, before, after;
 };
 
+/// The result of a search. If `works` is false, only `in_the_way` is set.
 struct Remedy {
   bool works = false;
-  std::vector<Step> steps;              ///< all together, none that is not needed
-  std::vector<std::string> replaces;    ///< constraints that the steps take the place of
-  std::vector<Moved> then_also;         ///< what else would be somewhere else afterwards
-  std::vector<std::string> in_the_way;  ///< where no change of the configuration helps
+  std::vector<Step> steps;              ///< all of them are needed
+  std::vector<std::string> replaces;    ///< the IDs of the constraints that the steps replace
+  std::vector<Moved> then_also;         ///< side effects on other resources
+  std::vector<std::string> in_the_way;  ///< obstacles that no configuration change removes
 };
 
-/// `resource`: a primitive, group or clone. Errors: not_found; what planning gives.
+/// Searches for the remedy that moves a primitive, group or clone to `node`. Fails with not_found for an unknown
+/// resource or node, and if the scheduler fails.
 Result<Remedy> find_remedy(const cib::Document& document, LocalTime now, std::string_view resource,
                            std::string_view node);
 

@@ -1,4 +1,4 @@
-// See remedy_steps.hpp.
+// Collects the constraints, meta attributes, failures, tickets and node states that may keep a resource off a node.
 #include "resmgr/advice/remedy_steps.hpp"
 
 #include <algorithm>
@@ -13,6 +13,7 @@ namespace {
 
 using namespace scheduler;
 
+/// Implements possible_steps().
 class Possible {
  public:
   Possible(const Situation& situation, ResourceIndex resource, NodeIndex node)
@@ -44,7 +45,7 @@ class Possible {
     return std::find(together_.begin(), together_.end(), top_of(facts_, resource)) != together_.end();
   }
 
-  /// Everything that must be on one node with it, whoever follows whom.
+  /// Adds to `together_` all resources that are tied to it by mandatory colocations, in either direction.
   void gather() {
     for (bool grows = true; grows;) {
       grows = false;
@@ -56,6 +57,8 @@ class Possible {
     }
   }
 
+  /// Removes the location constraints and anti-colocations that oppose the node. In an opt-in cluster, also allows the
+  /// colocated resources on the node.
   void add_constraints() {
     const auto own = same_pair(situation_.document, facts_.resources[together_.front()].id, node_name_);
     for (const auto& location : facts_.locations) {
@@ -68,7 +71,7 @@ class Possible {
       });
       const bool forbids =
           is_listed ? here->score.value < 0 : location.discovery == Discovery::exclusive || is_elsewhere;
-      // A preference for the same pair takes its place anyway.
+      // The new preference replaces a constraint for the same resource and node, so that one needs no separate step.
       if (forbids && std::find(own.begin(), own.end(), location.id) == own.end()) remove(location.id);
     }
     for (const auto& one : facts_.colocations) {
@@ -94,6 +97,7 @@ class Possible {
     return false;
   }
 
+  /// Returns whether the resource itself sets the meta attribute to `value`. For target-role, tests for `Stopped`.
   [[nodiscard]] static bool says(const Resource& resource, std::string_view name, bool value) {
     for (const auto set : resource.element.children("meta_attributes"))
       for (const auto pair : set.children("nvpair")) {
@@ -104,7 +108,7 @@ class Possible {
     return false;
   }
 
-  /// What is said of it, or of something in it.
+  /// Adds the steps for the meta attributes and failures of a resource and of its members.
   void add_own(ResourceIndex top) {
     const auto& row = facts_.resources[top];
     const std::string id(row.id);
@@ -153,7 +157,7 @@ class Possible {
   const Facts& facts_;
   NodeIndex node_;
   std::string node_name_;
-  std::vector<ResourceIndex> together_;  ///< topmost ones; the one asked about is the first
+  std::vector<ResourceIndex> together_;  ///< top-level resources that must share a node; the requested one is first
   std::vector<Step> steps_;
 };
 

@@ -1,4 +1,4 @@
-// Which steps could matter for a resource on a node; remedy.cpp finds out which of them do.
+// Lists the candidate steps that could move a resource to a node. remedy.cpp determines which of them are needed.
 #pragma once
 
 #include <vector>
@@ -7,9 +7,10 @@
 
 namespace relevo::advice {
 
-/// `RESOURCE prefers NODE=SCORE`.
+/// Returns the step `relevo constraint location RESOURCE prefers NODE=SCORE`.
 [[nodiscard]] Step preference(std::string_view resource, std::string_view node, scheduler::Score score);
-/// Whatever keeps `resource`, or something that must be with it, from that node, taken back. Likely ones first.
+/// Returns a step for each obstacle that may keep `resource`, or a resource colocated with it, off the node.
+/// The most likely steps come first.
 [[nodiscard]] std::vector<Step> possible_steps(const Situation& situation, scheduler::ResourceIndex resource,
                                                scheduler::NodeIndex node);
 

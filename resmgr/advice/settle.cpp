@@ -1,4 +1,4 @@
-// Rounds of planning and carrying out; see settle.hpp.
+// Alternates planning and simulated execution until the cluster is stable, and summarizes where resources run.
 #include "resmgr/advice/settle.hpp"
 
 #include <algorithm>
@@ -41,7 +41,7 @@ Result<Settled> settle(const cib::Document& document, LocalTime now, bool is_sav
     options.nodes_leave = true;
     auto enacted = enact(result.document, *plan, time, options);
     result.rounds.push_back({std::move(*plan), std::move(enacted.done)});
-    ++time.seconds;  // what is written later is younger
+    ++time.seconds;  // the results of the next round must have a later timestamp
   }
   return result;
 }

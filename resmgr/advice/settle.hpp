@@ -1,5 +1,4 @@
-// "What if": plans and carries out on paper, again and again, until nothing is left to do. The document given is not
-// changed.
+// Simulates transitions on a copy of the CIB until the scheduler plans no more actions.
 #pragma once
 
 #include <string>
@@ -12,28 +11,29 @@
 
 namespace relevo::advice {
 
+/// One simulated transition: the plan, and the actions that were executed.
 struct Round {
   scheduler::Plan plan;
   std::vector<scheduler::ActionId> done;
 };
 
+/// The result of settle().
 struct Settled {
-  cib::Document document;  ///< as it is then
+  cib::Document document;  ///< the CIB after the last round
   std::vector<Round> rounds;
-  bool at_rest = false;  ///< false: after `most` rounds there was still something to do
+  bool at_rest = false;  ///< the cluster became stable before the limit of `most` rounds was reached
 };
 
-/// `is_saved`: see scheduler::PlanOptions. Errors: what planning gives.
+/// Simulates at most `most` transitions. For `is_saved`, see scheduler::PlanOptions. Fails if the scheduler fails.
 Result<Settled> settle(const cib::Document& document, LocalTime now, bool is_saved = false, std::size_t most = 12);
 
-/// What a resource is and where, for a table of before and after: `Started n1`, `Promoted n1; Unpromoted n2, n3`,
-/// `Stopped`.
+/// The role and the nodes of a resource, for a before-and-after table.
 struct Position {
-  std::string resource;  ///< a primitive, as histories call it: copies of an anonymous clone are one
-  std::string state;
+  std::string resource;  ///< the primitive's name in the history, which the instances of an anonymous clone share
+  std::string state;     ///< `Started n1`, `Promoted n1; Unpromoted n2, n3` or `Stopped`
   bool operator==(const Position&) const = default;
 };
-/// In the order of the configuration.
+/// Returns the current position of each primitive, in configuration order.
 [[nodiscard]] std::vector<Position> positions(const cib::Document& document, LocalTime now);
 [[nodiscard]] std::vector<Position> positions(const scheduler::Facts& facts);
 

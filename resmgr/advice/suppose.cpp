@@ -1,4 +1,4 @@
-// Events as changes of the status section; see suppose.hpp.
+// Writes simulated node, ticket, quorum and operation events into the CIB.
 #include "resmgr/advice/suppose.hpp"
 
 #include <algorithm>
@@ -12,7 +12,7 @@
 namespace relevo::advice {
 namespace {
 
-/// A primitive by its id, also when a copy's number stands behind it.
+/// Finds a primitive by its ID, which may be followed by a clone instance number.
 pugi::xml_node find_primitive(const cib::Document& document, std::string_view name) {
   const auto resources = document.section("resources");
   if (const auto found = xml::find(resources, "primitive", name)) return found;
@@ -21,7 +21,7 @@ pugi::xml_node find_primitive(const cib::Document& document, std::string_view na
   return xml::find(resources, "primitive", name.substr(0, colon));
 }
 
-/// Class, provider and type, which a template may have.
+/// Returns the element that has the class, provider and type: the primitive's template, or else the primitive.
 pugi::xml_node agent_of(const cib::Document& document, const pugi::xml_node& primitive) {
   const auto name = xml::attribute(primitive, "template");
   return name ? xml::find(document.section("resources"), "template", name) : primitive;
@@ -101,7 +101,7 @@ Result<OperationSpec> parse_operation_spec(std::string_view text) {
   if (!rc || *rc < 0 || *rc > 255 || last == std::string_view::npos) return wrong();
   const auto interval = parse_uint(key.substr(last + 1));
   key = key.substr(0, last);
-  // migrate_to and migrate_from have the separator in their own name.
+  // The names migrate_to and migrate_from contain the separator themselves.
   std::size_t split = key.rfind('_');
   for (const std::string_view two : {"_migrate_to", "_migrate_from"})
     if (key.ends_with(two)) split = key.size() - two.size();
@@ -124,6 +124,7 @@ Status suppose_result(cib::Document& document, const OperationSpec& spec, WallTi
                          spec.operation,
                          spec.interval,
                          spec.rc};
+  // A probe expects "not running" (7), and its result never increases the fail count.
   result.expected = spec.operation == "monitor" && spec.interval.count() == 0 ? 7 : 0;
   result.reason = "Simulated action result";
   if (result.rc != result.expected && !(spec.operation == "monitor" && spec.interval.count() == 0))

@@ -1,5 +1,5 @@
-// Things that may happen to a cluster, written into its document: a node comes, leaves or fails, an operation ends, a
-// ticket is granted. Only what nobody configures; changes of the configuration are resmgr/cib/edit.
+// Injects events into a CIB for simulation: a node joins, leaves or fails, an operation ends, or a ticket is granted.
+// Configuration changes are made with resmgr/cib/edit instead.
 #pragma once
 
 #include <chrono>
@@ -13,29 +13,32 @@
 namespace relevo::advice {
 
 enum class NodeEvent {
-  up,     ///< it joins; a node that is not configured is added
-  leave,  ///< it leaves in order: nothing runs there any more
-  fail,   ///< it is lost while something may run there
+  up,     ///< the node joins, and is added to the configuration if it is missing
+  leave,  ///< the node has shut down cleanly, and runs no resources
+  fail,   ///< the node is lost, and may still run resources
 };
-/// Errors: not_found (leave and fail: no such node).
+/// Sets the state of a node. For `leave` and `fail`, it fails with not_found if the node is unknown.
 Status suppose_node(cib::Document& document, std::string_view node, NodeEvent event, WallTime now);
 
 enum class TicketEvent { grant, revoke, standby, activate };
+/// Sets the state of a ticket, and adds the ticket to the status section if it is missing.
 void suppose_ticket(cib::Document& document, std::string_view ticket, TicketEvent event);
 
+/// Sets `have-quorum`.
 void suppose_quorum(cib::Document& document, bool quorate);
 
-/// `RESOURCE_OPERATION_INTERVAL@NODE=RC`, as crm_simulate takes it.
+/// An operation result in the syntax of crm_simulate: `RESOURCE_OPERATION_INTERVAL@NODE=RC`.
 struct OperationSpec {
   std::string resource, operation;
   std::chrono::milliseconds interval{0};
   std::string node;
   int rc = 0;
 };
-/// Errors: invalid.
+/// Parses that syntax. Fails with `invalid` if the text is malformed.
 Result<OperationSpec> parse_operation_spec(std::string_view text);
 
-/// That operation has just ended with that code. Errors: not_found (no such resource, no such node).
+/// Records the result in the history, and increments the fail count for a failure. Fails with not_found if the resource
+/// or the node is unknown.
 Status suppose_result(cib::Document& document, const OperationSpec& spec, WallTime now);
 
 }  // namespace relevo::advice

@@ -1,4 +1,4 @@
-// Suppositions as changes of the document; see supposition.hpp.
+// Applies each kind of simulated event to the CIB, and describes it in a sentence.
 #include "resmgr/advice/supposition.hpp"
 
 #include <algorithm>
@@ -19,6 +19,7 @@ namespace {
 
 using cib::edit::Operations;
 
+/// In the order of the enum Supposed, because word() uses the enum as an index.
 constexpr std::array<SupposedWord, 20> words{{
     {Supposed::fail, "fail", "RESOURCE[@NODE]", "its monitor fails"},
     {Supposed::cleanup, "cleanup", "RESOURCE", "its failures are cleaned up"},
@@ -42,7 +43,7 @@ constexpr std::array<SupposedWord, 20> words{{
     {Supposed::property, "property", "NAME=VALUE", "the cluster has that property"},
 }};
 
-/// `there is no node 'n4'; did you mean 'n1'?`
+/// Returns an error such as `there is no node 'n4'; did you mean 'n1'?`.
 tl::unexpected<Error> unknown(std::string_view kind, std::string_view name, const std::vector<std::string>& known) {
   const auto near = did_you_mean(name, known);
   return fail(ErrorKind::not_found, "there is no {} '{}'{}", kind, name,
@@ -55,6 +56,7 @@ pugi::xml_node configured_resource(const cib::Document& document, std::string_vi
   return {};
 }
 
+/// Implements suppose().
 class Change {
  public:
   Change(cib::Document& document, LocalTime now) : document_(document), now_(now) {}
@@ -119,7 +121,7 @@ class Change {
 
   [[nodiscard]] scheduler::Facts facts() const { return scheduler::read_facts(document_, now_.at, now_.utc_offset); }
 
-  /// The node as it is spelled.
+  /// Returns the node's name as the CIB spells it.
   [[nodiscard]] Result<std::string> node(std::string_view name) const {
     if (const auto found = configured_node(document_.root(), name))
       return std::string(xml::attribute_or(found, "uname"));
@@ -127,7 +129,7 @@ class Change {
     if (const auto found = find_node(facts, name)) return std::string(facts.nodes[*found].name);
     std::vector<std::string> known;
     for (const auto& one : facts.nodes) known.emplace_back(one.name);
-    // `nodo1` is nodo1.example.com where no other node begins so.
+    // A short name such as `nodo1` matches nodo1.example.com if it is unambiguous.
     const auto is_meant = [&](const std::string& one) { return one.starts_with(std::string(name) + "."); };
     if (std::count_if(known.begin(), known.end(), is_meant) == 1)
       return *std::find_if(known.begin(), known.end(), is_meant);
@@ -142,6 +144,7 @@ class Change {
     return unknown("resource", id, known);
   }
 
+  /// Records a failed monitor with exit code 1. The interval is that of a configured monitor, or 10 s if there is none.
   Result<std::string> fail_monitor(const std::string& subject) {
     const auto at = subject.rfind('@');
     const auto id = subject.substr(0, at);
@@ -174,7 +177,7 @@ class Change {
     return fmt::format("the monitor of {} fails on {}", name, where);
   }
 
-  /// The first copy of it that is active, on that node if one is named.
+  /// Returns the first active instance of the resource and its node. If `on` is set, only that node is considered.
   [[nodiscard]] Result<std::pair<scheduler::InstanceIndex, scheduler::NodeIndex>> find_active(
       const scheduler::Facts& facts, const std::string& id, const std::string& on) const {
     std::vector<scheduler::InstanceIndex> copies;
@@ -226,7 +229,8 @@ class Change {
     const auto* attribute = is_standby ? "standby" : "maintenance";
     const std::string id(xml::attribute_or(configured_node(document_.root(), *name), "id"));
     StatusRecord record(document_.root(), now_.at);
-    // A remote node may have no element of its own.
+    // A remote node may have no `node` element, so it gets a transient attribute. An existing transient attribute is
+    // updated too.
     if (!record.transient(*name, attribute).empty() || (on && id.empty()))
       record.set_transient(*name, attribute, on ? "on" : "off");
     Status status;
@@ -240,7 +244,7 @@ class Change {
     const auto name = node(subject);
     if (!name) return pass(name.error());
     if (what == Supposed::stop) {
-      // It asks the cluster to move everything away first.
+      // The attribute `shutdown` makes the scheduler move the resources away before the node leaves.
       StatusRecord(document_.root(), now_.at).set_transient(*name, "shutdown", std::to_string(now_.at.seconds));
       return fmt::format("node {} is stopped in an orderly way", *name);
     }
@@ -292,7 +296,7 @@ class Change {
     if (!score)
       return fail(ErrorKind::invalid, "'{}' is no score: a number, INFINITY or -INFINITY", place.substr(colon + 1));
     for (const auto& old : same_pair(document_, id, *name)) (void)remove_constraint(old);
-    // Searches for remedies do this very often, so nothing is copied and checked here.
+    // The search for remedies calls this very often, so the XML is edited directly, without a copy or validation.
     const auto text = to_string(*score);
     auto made = child_of(document_.configuration(), "constraints").append_child("rsc_location");
     xml::set_attribute(made, "id", cib::edit::free_id(document_, fmt::format("location-{}-{}-{}", id, *name, text)));
@@ -302,6 +306,7 @@ class Change {
     return fmt::format("a location constraint gives {} a score of {} on {}", id, text, *name);
   }
 
+  /// Sets a meta attribute, or removes it if `value` is empty. `words` completes the description of the event.
   Result<std::string> set_resource(const std::string& id, const char* name, const char* value, const char* words) {
     if (const auto known = resource(id); !known) return pass(known.error());
     return done(apply(*value != 0 ? cib::edit::set_meta_attribute(document_, id, name, value)

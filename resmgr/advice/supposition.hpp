@@ -1,5 +1,5 @@
-// What a person supposes, one by one: the options of `relevo simulate`, and the steps of a remedy. Each is written into
-// the document as the cluster or the command would write it.
+// Simulated events, which are the options of `relevo simulate` and the steps of a remedy. Each is written into the CIB
+// as the cluster or the real command would write it.
 #pragma once
 
 #include <cstdint>
@@ -14,7 +14,7 @@
 
 namespace relevo::advice {
 
-/// In the order in which they hold together: failures, nodes, tickets, the configuration.
+/// The kinds of simulated event, in the order in which they are applied: failures, nodes, tickets, configuration.
 enum class Supposed : std::uint8_t {
   fail,
   cleanup,
@@ -28,7 +28,7 @@ enum class Supposed : std::uint8_t {
   grant,
   revoke,
   activate,
-  remove,  ///< a constraint
+  remove,  ///< deletes a constraint
   location,
   disable,
   enable,
@@ -38,26 +38,29 @@ enum class Supposed : std::uint8_t {
   property,
 };
 
+/// The command-line option for one kind of event.
 struct SupposedWord {
   Supposed what;
-  std::string_view name;     ///< `--standby`, without its dashes
-  std::string_view subject;  ///< `NODE`
+  std::string_view name;     ///< the option without its dashes, such as `standby`
+  std::string_view subject;  ///< the placeholder for its argument, such as `NODE`
   std::string_view help;
 };
-/// All of them, in that order.
+/// Returns the options for all kinds of event, in the order of the enum.
 [[nodiscard]] std::span<const SupposedWord> supposed_words();
+/// Returns the option name for a kind of event.
 [[nodiscard]] std::string_view word(Supposed what);
 
+/// One simulated event.
 struct Supposition {
   Supposed what;
-  std::string subject;  ///< as it stands behind the option: `web=n2:100`
+  std::string subject;  ///< the argument of the option, such as `web=n2:100`
 };
 
-/// Changes the document, and tells what is supposed: `node n1 is put in standby`. Errors: not_found with the near name,
-/// invalid.
+/// Applies the event to `document`, and returns a description such as `node n1 is put in standby`.
+/// Fails with not_found for an unknown name, suggesting a similar one, and with `invalid` for an unusable argument.
 Result<std::string> suppose(cib::Document& document, const Supposition& supposition, LocalTime now);
 
-/// The location constraints that a new one for that resource and node takes the place of.
+/// Returns the IDs of the location constraints for this resource and node, which a new preference replaces.
 [[nodiscard]] std::vector<std::string> same_pair(const cib::Document& document, std::string_view resource,
                                                  std::string_view node);
 

@@ -1,4 +1,4 @@
-// Reads the text, and asks each part for what it finds; see verify.hpp.
+// Parses the CIB and runs all checks of verify(). verify_parts.hpp declares the individual checks.
 #include "resmgr/advice/verify.hpp"
 
 #include <algorithm>
@@ -21,8 +21,8 @@ void collect_ids(const pugi::xml_node& parent, std::set<std::string_view>& known
   }
 }
 
-/// Constraints of what does not exist make a document invalid. They are told and taken out, so that the rest can be
-/// looked at. Whether there were any.
+/// Reports and removes the constraints that refer to unknown resources. They would make the document invalid, and hide
+/// all other findings. Returns whether any were removed.
 bool drop_unknown_references(std::string_view text, const pugi::xml_node& cib, Findings& findings) {
   const auto configuration = cib.child("configuration");
   std::set<std::string_view> known;
@@ -88,7 +88,7 @@ std::vector<Finding> verify(std::string_view text, LocalTime now, const std::opt
   find_contradictions(facts, findings);
   find_order_loops(facts, findings);
   find_homeless(*document, now, findings);
-  // A configuration by itself has no cluster whose nodes could be missed.
+  // Without a status section there is no cluster state, and every node would be reported as missing.
   if ((*tree)->child("cib").child("status")) find_trouble(*document, now, facts, findings);
   std::stable_partition(findings.begin(), findings.end(), [](const Finding& one) { return one.level == Level::error; });
   return findings;

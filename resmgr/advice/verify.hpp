@@ -1,5 +1,5 @@
-// Is a configuration sound? What crm_verify tells, and what its original lets pass: contradictions, orders in a circle,
-// resources that can run nowhere. Each finding has a code: nobody has to search words.
+// Checks a configuration for crm_verify. Beyond Pacemaker's checks, it finds contradictory constraints, ordering cycles
+// and resources that cannot run on any node. Each finding has a stable code, so scripts need not parse its text.
 #pragma once
 
 #include <string>
@@ -13,31 +13,33 @@
 namespace relevo::advice {
 
 enum class FindingCode {
-  not_valid,         ///< the schema forbids it, or it cannot be read
-  doubtful,          ///< valid, and likely not meant
-  unreadable_value,  ///< a value that was left out
-  unknown_resource,  ///< a constraint names what does not exist: it is ignored
-  contradiction,     ///< two constraints that cannot both hold
-  order_loop,        ///< orders that wait for each other
-  nowhere,           ///< a resource that can run on no node, even with every node up
-  planning,          ///< planning warns of it
+  not_valid,         ///< the document cannot be parsed, or violates the schema
+  doubtful,          ///< valid, but probably not intended
+  unreadable_value,  ///< a value cannot be parsed and is ignored
+  unknown_resource,  ///< a constraint refers to a resource that does not exist, and is ignored
+  contradiction,     ///< two constraints cannot both be satisfied
+  order_loop,        ///< order constraints form a cycle
+  nowhere,           ///< a resource cannot run on any node, even with all nodes online
+  planning,          ///< a disruptive action is planned, or an option is deprecated or has no effect
   unsafe,            ///< see safety_warnings()
 };
-/// `unknown-resource`: for programs.
+/// Returns the stable name of a code, such as `unknown-resource`.
 [[nodiscard]] std::string_view word(FindingCode code);
 
+/// One problem that verify() has found.
 struct Finding {
   Level level = Level::warning;
   FindingCode code = FindingCode::doubtful;
-  std::string subject;  ///< the id of the element, if it has one
+  std::string subject;  ///< the ID of the affected element, if there is one
   std::string text;
 };
 
-/// Errors first, then warnings. Nothing for a sound configuration, also without a status section.
+/// Returns the findings for the XML text `cib`, errors first. A correct configuration has none, with or without a
+/// status section. `membership` is passed to safety_warnings().
 [[nodiscard]] std::vector<Finding> verify(std::string_view cib, LocalTime now,
                                           const std::optional<MembershipSettings>& membership = std::nullopt);
 
-/// The exit code of crm_verify: 0, or 78.
+/// Returns the exit code of crm_verify: 78 if there is an error or a `planning` finding, and 0 otherwise.
 [[nodiscard]] int exit_code(const std::vector<Finding>& findings);
 
 }  // namespace relevo::advice

@@ -1,4 +1,4 @@
-// What a cluster with this configuration could not do, or would have to do; see verify.hpp.
+// The checks of verify() that run the scheduler: resources that cannot be placed, fencing, and leftovers in the status.
 #include <algorithm>
 #include <map>
 #include <set>
@@ -20,10 +20,10 @@ using namespace scheduler;
 
 namespace {
 
-// ---- resources that can run nowhere
+// ---- resources that cannot run on any node
 
-/// The same configuration in a cluster where every node is up and nothing has happened yet. What agents say of a node
-/// (its connectivity ...) stays: rules ask for it.
+/// Returns a copy of the CIB with quorum, with all cluster nodes online, and without history or failures.
+/// Other transient attributes, such as connectivity scores, are kept because rules depend on them.
 cib::Document fresh(const cib::Document& document, LocalTime now) {
   auto made = document.clone();
   for (auto state : made.section("status").children("node_state")) {
@@ -46,7 +46,7 @@ cib::Document fresh(const cib::Document& document, LocalTime now) {
   return made;
 }
 
-/// `n1: location constraint l2, colocation c1 with B, which is on n2`
+/// Lists what bans a resource from a node: `n1: location constraint l2, colocation c1 with B, which is on n2`.
 std::string against(const NodeAnswer& node) {
   std::vector<std::string_view> reasons;
   for (const auto& reason : node.reasons)
@@ -77,18 +77,20 @@ void find_homeless(const cib::Document& document, LocalTime now, Findings& findi
   }
 }
 
-// ---- what has to be done
+// ---- disruptive actions
 
 namespace {
 
+/// Collects the `planning` findings about the current state of the cluster.
 class Trouble {
  public:
   Trouble(const Facts& facts, Findings& findings) : facts_(facts), findings_(findings) {}
 
+  /// Reports the nodes that will be fenced, and the unclean nodes that cannot be fenced.
   void look_at(const Plan& plan) {
     std::set<std::uint32_t> fenced;
     for (const auto& action : plan.actions) {
-      // A guest is fenced by restarting its container, which is nothing to worry about.
+      // A guest node is fenced by restarting its container, which is ordinary recovery and needs no warning.
       if (action.task != Task::fence || action.because.why == Why::guest_unclean) continue;
       fenced.insert(action.node);
       const auto& node = plan.nodes[action.node].name;
@@ -115,7 +117,7 @@ class Trouble {
     findings_.push_back({Level::warning, FindingCode::planning, std::string(subject), std::move(text)});
   }
 
-  /// What runs and is not configured, or oftener than it is.
+  /// Reports a running resource that is not configured (an orphan), or that has more instances than configured.
   void look_at_copies(ResourceIndex index) {
     const auto& resource = facts_.resources[index];
     std::map<std::string_view, std::size_t> nodes;
@@ -133,7 +135,7 @@ class Trouble {
     if (resource.orphan)
       add(resource.id, where + " and is not configured" +
                            (facts_.options.stop_orphans ? "" : ": stop it by hand (stop-orphan-resources=false)"));
-    // Copies of an anonymous clone cannot be told apart on one node.
+    // Two instances of an anonymous clone on one node cannot be distinguished, so that always counts as too many.
     else if (copied_by(facts_, index) && resource.part == Part::none &&
              (all > resource.copies.max || (most > 1 && !resource.copies.unique)))
       add(resource.id, where + " with more copies than are configured");
@@ -146,7 +148,7 @@ class Trouble {
     const bool is_remote = parse_bool(xml::attribute_or(state, "remote_node")).value_or(false);
     if (!at || (is_remote && !facts_.nodes[*at].connection))
       return add(name, fmt::format("the state of node {} is ignored: it is not in the configuration", name));
-    // With fencing it is unclean, and told already.
+    // With fencing enabled, such a node is unclean, and look_at() has already reported it.
     const bool is_member = parse_bool(xml::attribute_or(state, "in_ccm")).value_or(false);
     const bool lost_process =
         is_member && xml::attribute_or(state, "crmd") != "online" && xml::attribute_or(state, "expected") == "member";

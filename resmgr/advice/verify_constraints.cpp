@@ -1,4 +1,4 @@
-// Constraints that cannot all hold, and orders that wait for each other; see verify.hpp.
+// The checks of verify() for contradictory constraints and for cycles of order constraints.
 #include <algorithm>
 #include <map>
 #include <set>
@@ -32,8 +32,8 @@ void find_contradictions(const Facts& facts, Findings& findings) {
                          "other on different ones",
                          a.id, b.id, name(a.follower), name(a.leader))});
     }
-  std::map<std::pair<ResourceIndex, NodeIndex>, std::pair<std::string_view, std::string_view>>
-      bound;  // to it, banned from it
+  // For each resource and node: the first constraint with INFINITY, and the first with -INFINITY.
+  std::map<std::pair<ResourceIndex, NodeIndex>, std::pair<std::string_view, std::string_view>> bound;
   for (const auto& location : facts.locations)
     for (const auto& one : location.scores) {
       auto& [must, must_not] = bound[{location.resource, one.node}];
@@ -49,13 +49,14 @@ void find_contradictions(const Facts& facts, Findings& findings) {
                                       ids.first, ids.second, name(where.first), facts.nodes[where.second].name)});
 }
 
-// ---- orders in a circle
+// ---- ordering cycles
 
 namespace {
 
-/// What happens to each resource, in this order; what is in it lies between its begin and its end.
+/// The vertices of the graph for one resource, in order. The actions of its members lie between the begin and the end.
 enum Moment : std::uint32_t { start_begins, start_ends, promote_begins, promote_ends, moments };
 
+/// The graph of the start and promote orderings, explicit and implicit. Stop and demote orderings are not included.
 class OrderGraph {
  public:
   explicit OrderGraph(const Facts& facts) : facts_(facts), links_(facts.resources.size() * moments) {
@@ -72,7 +73,7 @@ class OrderGraph {
  private:
   struct Link {
     std::uint32_t to;
-    std::string_view constraint;  ///< empty: the nature of the resource
+    std::string_view constraint;  ///< empty for an implicit ordering
   };
   static std::uint32_t at(ResourceIndex resource, Moment moment) { return resource.value * moments + moment; }
   void link(ResourceIndex a, Moment x, ResourceIndex b, Moment y, std::string_view why = {}) {
@@ -115,7 +116,7 @@ class OrderGraph {
     }
   }
 
-  /// Depth first without recursion: a document may be long.
+  /// Searches depth-first for cycles. It uses an explicit stack, because a large CIB could overflow the call stack.
   void visit(std::uint32_t start, Findings& findings) {
     if (state_[start] != 0) return;
     std::vector<std::pair<std::uint32_t, std::size_t>> path = {{start, 0}};
@@ -140,11 +141,12 @@ class OrderGraph {
                        facts_.resources[ResourceIndex(at / moments)].id);
   }
 
+  /// Reports the cycle that consists of `path` from the vertex `back_to` onward.
   void tell(const std::vector<std::pair<std::uint32_t, std::size_t>>& path, std::uint32_t back_to, Findings& findings) {
     const auto begin = std::find_if(path.begin(), path.end(), [&](const auto& step) { return step.first == back_to; });
     std::string way;
     std::set<std::string_view> constraints;
-    // Between two constraints stands what is in a group, or around it.
+    // Implicit orderings, such as those within a group, can lie between two constraints. Only their ends are shown.
     std::string last;
     for (auto step = begin; step != path.end(); ++step) {
       const auto& link = links_[step->first][step->second - 1];
@@ -162,7 +164,7 @@ class OrderGraph {
 
   const Facts& facts_;
   std::vector<std::vector<Link>> links_;
-  std::vector<std::uint8_t> state_;  ///< 0 not seen, 1 on the way, 2 done
+  std::vector<std::uint8_t> state_;  ///< by vertex: 0 not visited, 1 on the current path, 2 finished
 };
 
 }  // namespace

@@ -1,5 +1,5 @@
-// Values that count as something else than what is written, and options that will go; see verify.hpp. Source of what is
-// deprecated: Pacemaker Explained 2.1, and what crm_verify(8) warns of.
+// The checks of verify() for options that are deprecated, or that do not have their stated effect.
+// Sources for the deprecations: Pacemaker Explained 2.1, and the warnings of crm_verify(8).
 #include <algorithm>
 
 #include <fmt/format.h>
@@ -40,7 +40,7 @@ class OptionCheck {
       for (const auto set : element.children("meta_attributes"))
         for (const auto pair : set.children("nvpair"))
           look_at_meta(resource, xml::attribute_or(pair, "name"), xml::attribute_or(pair, "value"));
-    // Said by the group or by what is around it.
+    // `ordered` is the effective value, which the group may have inherited.
     if (resource.kind == ResourceKind::group && !resource.ordered)
       deprecated(resource.id, "the meta attribute 'ordered' of groups", "a resource set");
     for (const auto at : resource.operations) look_at_operation(resource, facts_.operations[at]);

@@ -1,4 +1,4 @@
-// The parts of verify(), one kind of finding each. Internal to it.
+// The individual checks of verify(). Each appends to `findings`. This header is internal to resmgr/advice.
 #pragma once
 
 #include <vector>
@@ -11,13 +11,15 @@ namespace relevo::advice {
 
 using Findings = std::vector<Finding>;
 
+/// Finds pairs of colocation or location constraints with INFINITY and -INFINITY for the same thing.
 void find_contradictions(const scheduler::Facts& facts, Findings& findings);
+/// Finds cycles of start and promote orderings.
 void find_order_loops(const scheduler::Facts& facts, Findings& findings);
-/// Resources that no node could run, even with every node up.
+/// Finds resources that no node could run, even with all nodes online.
 void find_homeless(const cib::Document& document, LocalTime now, Findings& findings);
-/// Values that count as something else than what is written, and options that will go.
+/// Finds options that are deprecated or do not have their stated effect, and storage fence devices without unfencing.
 void find_doubtful_options(const cib::Document& document, const scheduler::Facts& facts, Findings& findings);
-/// What the cluster would have to do that nobody wishes for: fencing, clearing away what is not configured.
+/// Finds disruptive consequences of the current state, such as fencing a node or stopping an orphaned resource.
 void find_trouble(const cib::Document& document, LocalTime now, const scheduler::Facts& facts, Findings& findings);
 
 }  // namespace relevo::advice

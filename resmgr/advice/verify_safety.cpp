@@ -19,7 +19,8 @@ std::uint32_t member_node_count(const cib::Document& document) {
   return count;
 }
 
-/// Both commands give their addresses multiple-active=stop_unexpected, and an import always has its tracker.
+/// Returns whether `relevo vip` or the keepalived import created resources. Both give their addresses
+/// multiple-active=stop_unexpected, and an import always has its tracker.
 bool has_vip_resources(const cib::Document& document) {
   const auto found = document.section("resources").find_node([](const pugi::xml_node& node) {
     return xml::attribute(node, "id") == worth::import_tracker ||

@@ -1,4 +1,4 @@
-// See words.hpp.
+// The English text for roles, node states, score causes, verdicts and actions.
 #include "resmgr/advice/words.hpp"
 
 #include <fmt/format.h>
@@ -122,7 +122,7 @@ std::string verdict_text(const Plan& plan, const Placement& placement) {
       text = fmt::format("it is demoted and promoted again on {}", to);
       break;
   }
-  // What a start or a move is good for, the scores tell.
+  // The scores already explain a start or a move, so only the other changes and blocked ones get a reason.
   const bool is_news = placement.blocked || placement.verdict == Verdict::stop || placement.verdict == Verdict::restart;
   const auto why = is_news ? text_of(plan, placement.because) : std::string();
   if (!why.empty()) text += fmt::format(" (due to {})", why);
@@ -137,7 +137,7 @@ std::string action_name(const Plan& plan, const Action& action) {
 
 Because blocked_because(const Plan& plan, const Action& action) {
   const Action* at = &action;
-  // Actions stand behind those that they wait for, so this ends.
+  // An action comes after its dependencies in the plan, so this loop terminates.
   while (text_of(plan, at->because).empty()) {
     const Action* before = nullptr;
     for (const auto id : at->after)

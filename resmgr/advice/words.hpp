@@ -1,4 +1,4 @@
-// The words that several answers share: for nodes, causes of a score, verdicts, actions.
+// Text that several kinds of explanation share: names for roles, node states, score causes, verdicts and actions.
 #pragma once
 
 #include <string>
@@ -10,17 +10,17 @@
 
 namespace relevo::advice {
 
-/// `Started`, `Unpromoted` ...
+/// Returns `Started`, `Promoted`, `Unpromoted` or `Stopped`.
 [[nodiscard]] std::string_view role_word(scheduler::Role role);
-/// Why it takes no resources: `is in standby`.
+/// Returns why a node can run no resources, such as `is in standby`.
 [[nodiscard]] std::string_view unusable(const scheduler::Node& node);
-/// `colocation`, `stickiness`: programs may rely on it.
+/// Returns the category of a score contribution, such as `colocation`. Scripts may rely on these names.
 [[nodiscard]] std::string_view cause_word(scheduler::ScoreCause cause);
-/// `it moves from n1 to n2`, `it stops on n1 (due to node availability)`.
+/// Describes the planned change: `it moves from n1 to n2`, `it stops on n1 (due to node availability)`.
 [[nodiscard]] std::string verdict_text(const scheduler::Plan& plan, const scheduler::Placement& placement);
-/// `db_start_0 on n1`.
+/// Returns the operation key and the node, such as `db_start_0 on n1`.
 [[nodiscard]] std::string action_name(const scheduler::Plan& plan, const scheduler::Action& action);
-/// Of an action that cannot run: its own reason, or that of the first thing it waits for that cannot.
+/// Returns why an action cannot run: its own reason, or else the nearest reason along its unrunnable dependencies.
 [[nodiscard]] scheduler::Because blocked_because(const scheduler::Plan& plan, const scheduler::Action& action);
 
 }  // namespace relevo::advice
