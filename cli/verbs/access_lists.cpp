@@ -1,4 +1,4 @@
-// Access lists as changes; see access_lists.hpp.
+// Validates ACL edits and turns them into CIB operations.
 #include "cli/verbs/access_lists.hpp"
 
 #include <fmt/format.h>
@@ -14,6 +14,7 @@ namespace {
 const char* tag_of(Holder holder) { return holder == Holder::group ? "acl_group" : "acl_target"; }
 const char* name_of(Holder holder) { return holder == Holder::group ? "group" : "user"; }
 
+/// Validates the permissions and appends them to `role`.
 void write_permissions(const Asked& asked, const Draft& draft, Change& change, pugi::xml_node role,
                        const std::vector<Permission>& permissions) {
   for (const auto& permission : permissions) {
@@ -31,6 +32,7 @@ void write_permissions(const Asked& asked, const Draft& draft, Change& change, p
   }
 }
 
+/// Assigns `role` to a user or group. Adds an error if the role does not exist or is already assigned.
 void give_role(Change& change, const pugi::xml_node& acls, pugi::xml_node holder, const std::string& role) {
   if (!xml::child(acls, "acl_role", role)) return change.refuse(fmt::format("ACL role '{}' does not exist", role));
   if (xml::child(holder, "role", role))
@@ -38,6 +40,7 @@ void give_role(Change& change, const pugi::xml_node& acls, pugi::xml_node holder
   xml::set_attribute(holder.append_child("role"), "id", role);
 }
 
+/// Returns the acl_target or acl_group element. If there is none, adds an error and returns an empty node.
 pugi::xml_node find_holder(Change& change, const pugi::xml_node& acls, Holder holder, const std::string& name) {
   if (holder != Holder::group)
     if (auto user = xml::child(acls, "acl_target", name)) return user;
@@ -86,7 +89,7 @@ Change add_permissions(const Asked& asked, const std::string& id, const std::vec
   Draft draft(asked.document);
   auto acls = draft.section("acls");
   auto role = xml::child(acls, "acl_role", id);
-  // As people know it: a role that is not there yet begins with its first permission.
+  // As in pcs, adding a permission to an unknown role creates the role.
   if (!role) {
     check_new_id(draft, change, id);
     role = acls.append_child("acl_role");

@@ -1,4 +1,4 @@
-// Checks of virtual addresses; see addresses.hpp.
+// Lists the configured virtual IPs, and checks a new one against them and against the local network.
 #include "cli/verbs/addresses.hpp"
 
 #include <fmt/format.h>
@@ -11,7 +11,7 @@
 namespace relevo::cli::verbs {
 namespace {
 
-/// Calls `look` for each address that a resource brings up.
+/// Calls `look(resource ID, address)` for each virtual IP in the configuration.
 template <class Look>
 void each_address(const cib::Document& document, const Look& look) {
   for (const auto& resource : primitives_in(document.section("resources"))) {
@@ -23,7 +23,8 @@ void each_address(const cib::Document& document, const Look& look) {
   }
 }
 
-/// The other resource that has this address, however it is written.
+/// Returns the ID of another resource that has this address, or an empty string.
+/// Addresses are compared after parsing, because an IPv6 address has several spellings.
 std::string holder_of(const cib::Document& document, const std::string& resource, const Address& ip) {
   std::string holder;
   each_address(document, [&](const std::string& id, const std::string& address) {

@@ -1,4 +1,5 @@
-// Virtual addresses, looked at before they are taken: one that somebody has cuts him off.
+// Checks a virtual IP before it is configured. Starting an address that is already in use would disconnect the host
+// that has it.
 #pragma once
 
 #include <cstdint>
@@ -13,29 +14,29 @@
 
 namespace relevo::cli::verbs {
 
-/// Where an address is to go. What is empty is found by the agent.
+/// A requested virtual IP. The agent chooses the interface and the prefix length if they are not set.
 struct AddressWish {
   Address ip;
   std::string interface;
   std::optional<std::uint8_t> prefix;
 };
 
-/// What the network around this host says of it.
+/// The result of probing the local network for an address. Each non-empty field is a reason not to use the address.
 struct AddressFacts {
-  std::string owner{};        ///< `node n2 itself (ring0_addr)`
-  std::string no_place{};     ///< why it fits no interface
-  std::string reserved{};     ///< `the broadcast address of 172.31.0.0/16`
-  std::string answered_by{};  ///< the hardware address of somebody who has it
+  std::string owner{};        ///< the node or host that has the address: `node n2 itself (ring0_addr)`
+  std::string no_place{};     ///< why no interface matches the address
+  std::string reserved{};     ///< why no host can use it: `the broadcast address of the network 172.31.0.0/16`
+  std::string answered_by{};  ///< the MAC address of a neighbor that replied for the address
 };
 
-/// Looks at the network. Empty where there is none to look at, as for a file.
+/// Probes the local network for an address. The function is empty if no network applies, as for a CIB file.
 using LookAround = std::function<AddressFacts(const AddressWish&)>;
 
-/// Whether this parameter of the agent is an address that it brings up.
+/// Returns whether `parameter` holds a virtual IP. That is true for `ip` of ocf:heartbeat:IPaddr2 and IPaddr.
 [[nodiscard]] bool is_virtual_address(const Agent& agent, std::string_view parameter);
 
-/// Says in `change` what speaks against the address among these parameters, if there is one. `others` are those that
-/// the resource has already.
+/// Checks the virtual IP in `parameters`, if there is one. Adds a forceable error to `change` if the address is
+/// malformed, belongs to a resource other than `resource`, or fails the network probe `look`.
 void check_address(const Asked& asked, const std::string& resource, const Agent& agent, const Pairs& parameters,
                    const LookAround& look, Change& change);
 

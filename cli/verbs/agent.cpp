@@ -1,4 +1,4 @@
-// Reading agents' meta-data; see agent.hpp.
+// Parses the XML that an agent prints for the meta-data action.
 #include "cli/verbs/agent.hpp"
 
 #include <algorithm>
@@ -18,7 +18,7 @@ bool is_true(const pugi::xml_node& node, const char* name) {
   return parse_bool(xml::attribute_or(node, name, "0")).value_or(false);
 }
 
-/// Agents older than the words of today say Master and Slave.
+/// Returns the role of an action. Translates the legacy names Master and Slave, which older agents still use.
 std::string role_of(const pugi::xml_node& action) {
   const auto role = value_of(action, "role");
   return role == "Master" ? "Promoted" : role == "Slave" ? "Unpromoted" : role;
@@ -54,7 +54,7 @@ bool AgentFacts::has_action(std::string_view name) const {
 
 Result<AgentFacts> read_facts(const std::string& metadata) {
   xml::Limits limits;
-  limits.doctype = true;
+  limits.doctype = true;  // agent metadata usually has a DOCTYPE declaration
   const auto tree = xml::parse(metadata, limits);
   if (!tree) return pass(tree.error());
   const auto agent = (*tree)->document_element();

@@ -1,4 +1,4 @@
-// What an agent says of itself, as the verbs need it. Finding and asking agents is for those who call them.
+// Agent names and parsed agent metadata. This module runs no agents: the caller supplies an AskAgent function.
 #pragma once
 
 #include <functional>
@@ -9,28 +9,32 @@
 
 namespace relevo::cli::verbs {
 
-/// `ocf:heartbeat:IPaddr2` in its parts; only ocf has a provider.
+/// The parts of an agent name such as `ocf:heartbeat:IPaddr2`. Only the ocf standard has a provider.
 struct Agent {
   std::string standard, provider, type;
   bool operator==(const Agent&) const = default;
 };
+/// Returns `STANDARD:PROVIDER:TYPE`, or `STANDARD:TYPE` if there is no provider.
 [[nodiscard]] std::string to_string(const Agent& agent);
 
+/// One `<parameter>` element of the agent's metadata.
 struct AgentParameter {
   std::string name, type, default_value, shortdesc, longdesc;
   bool required = false, unique = false, deprecated = false;
-  bool secret = false;                 ///< what it holds is for the agent alone
-  std::vector<std::string> choices{};  ///< the values that it may have, where the agent names them
-  std::string obsoletes{};             ///< the older name that still means the same
+  bool secret = false;                 ///< the metadata marks the value as private
+  std::vector<std::string> choices{};  ///< the allowed values, if the metadata lists them
+  std::string obsoletes{};             ///< the deprecated name that this parameter replaces
 };
 
+/// One `<action>` element of the agent's metadata, with the suggested operation settings.
 struct AgentAction {
   std::string name, timeout{}, interval{}, role{}, depth{}, start_delay{};
   bool on_target = false, automatic = false;  ///< set by a fence agent that unfences with its action `on`
 };
 
+/// The parsed metadata of an agent.
 struct AgentFacts {
-  std::string api;  ///< version of the OCF resource agent API that it follows
+  std::string api;  ///< the version of the OCF resource agent API that the agent implements
   std::string shortdesc, longdesc;
   std::vector<AgentParameter> parameters;
   std::vector<AgentAction> actions;
@@ -38,10 +42,10 @@ struct AgentFacts {
   [[nodiscard]] bool has_action(std::string_view name) const;
 };
 
-/// Reads meta-data as the OCF resource agent API describes it. Errors: invalid.
+/// Parses metadata in the format of the OCF resource agent API. Errors: invalid.
 Result<AgentFacts> read_facts(const std::string& metadata);
 
-/// Asks an agent of this machine. Errors: not_found, with the reason.
+/// Returns the metadata of an agent that is installed on this host. Errors: not_found, with the reason.
 using AskAgent = std::function<Result<AgentFacts>(const Agent&)>;
 
 }  // namespace relevo::cli::verbs

@@ -1,4 +1,4 @@
-// Alerts as changes; see alerts.hpp.
+// Validates edits of alerts and recipients and turns them into CIB operations.
 #include "cli/verbs/alerts.hpp"
 
 #include <algorithm>
@@ -13,6 +13,7 @@
 namespace relevo::cli::verbs {
 namespace {
 
+/// Applies the settings to an alert or recipient. `target` names the attribute for wish.target: path or value.
 void write_wish(const Draft& draft, pugi::xml_node node, const char* target, const AlertWish& wish) {
   if (wish.target) xml::set_attribute(node, target, *wish.target);
   if (wish.description && wish.description->empty()) node.remove_attribute("description");
@@ -21,6 +22,7 @@ void write_wish(const Draft& draft, pugi::xml_node node, const char* target, con
   update_block(draft, node, "meta_attributes", wish.meta);
 }
 
+/// Warns about unknown meta attributes and about a timeout that cannot be parsed.
 void check_alert_meta(Change& change, const AlertWish& wish) {
   for (const auto& [name, value] : wish.meta) {
     if (name != "timeout" && name != "timestamp-format" && name != "enabled")
@@ -30,7 +32,7 @@ void check_alert_meta(Change& change, const AlertWish& wish) {
   }
 }
 
-/// Two recipients with one value get everything twice.
+/// Adds a forceable error if another recipient of the alert has the same value. Each event would be sent twice.
 void check_value(const Asked& asked, Change& change, const pugi::xml_node& alert, const AlertWish& wish) {
   for (const auto& other : alert.children("recipient"))
     if (wish.target && xml::attribute_or(other, "value") == *wish.target && xml::attribute_or(other, "id") != wish.id)
@@ -38,6 +40,7 @@ void check_value(const Asked& asked, Change& change, const pugi::xml_node& alert
                                        xml::attribute_or(alert, "id")));
 }
 
+/// Deletes the elements with the tag `element` and the given IDs. `kind` names them in error messages.
 Change remove_from_alerts(const Asked& asked, const std::vector<std::string>& ids, const char* element,
                           const char* kind) {
   Change change;

@@ -1,4 +1,4 @@
-// Alerts: programs that are told what happens in the cluster, and whom they tell.
+// Edits the alerts in the CIB and their recipients.
 #pragma once
 
 #include <optional>
@@ -10,10 +10,11 @@
 
 namespace relevo::cli::verbs {
 
-/// An alert or one of its recipients. What is not given stays; an empty text removes it.
+/// The requested settings of an alert or recipient. In an update, a setting that is not given stays unchanged.
+/// An empty string removes the description, an option or a meta attribute.
 struct AlertWish {
-  std::string id;                     ///< of something new: may be empty
-  std::optional<std::string> target;  ///< the program's path, or the recipient's value
+  std::string id;                     ///< generated if it is empty for a new alert or recipient
+  std::optional<std::string> target;  ///< the path of the alert agent, or the recipient's value
   std::optional<std::string> description;
   Pairs options, meta;
 };

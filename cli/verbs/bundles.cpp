@@ -1,4 +1,4 @@
-// Making and changing bundles; see bundles.hpp. Source: Pacemaker Explained, "Bundles".
+// Validates and writes bundle elements. Source: Pacemaker Explained, "Bundles".
 #include "cli/verbs/bundles.hpp"
 
 #include <algorithm>
@@ -16,12 +16,14 @@ namespace {
 
 using OptionNames = std::vector<std::string>;
 
+// The options that each part of a bundle accepts.
 const OptionNames of_containers{"image",        "masters",  "network",           "options",
                                 "promoted-max", "replicas", "replicas-per-host", "run-command"};
 const OptionNames of_networks{"add-host", "control-port", "host-interface", "host-netmask", "ip-range-start"};
 const OptionNames of_ports{"id", "internal-port", "port", "range"};
 const OptionNames of_storage{"id", "options", "source-dir", "source-dir-root", "target-dir"};
 
+/// Adds a forceable error for each option that is not in `known`.
 void check_names(const Asked& asked, const char* what, const Pairs& pairs, const OptionNames& known, Change& change) {
   for (const auto& [name, value] : pairs) {
     if (std::find(known.begin(), known.end(), name) != known.end()) continue;
@@ -30,6 +32,7 @@ void check_names(const Asked& asked, const char* what, const Pairs& pairs, const
   }
 }
 
+/// Adds an error unless exactly one of the options in `either` is set.
 void need_one(const char* what, const Pairs& pairs, const OptionNames& either, Change& change) {
   const auto given =
       std::count_if(either.begin(), either.end(), [&](const auto& n) { return !value_or(pairs, n).empty(); });
@@ -37,6 +40,7 @@ void need_one(const char* what, const Pairs& pairs, const OptionNames& either, C
   if (given > 1) change.refuse(fmt::format("Only one of {} options '{}' can be used", what, join(either, "' and '")));
 }
 
+/// Checks the values of numeric options and port ranges. --force overrides only the netmask and range checks.
 void check_numbers(const Asked& asked, const Pairs& pairs, Change& change) {
   struct Rule {
     std::string_view name;
@@ -83,6 +87,7 @@ void check_bundle(const Asked& asked, const BundleSpec& wanted, Change& change) 
   }
 }
 
+/// Sets the pairs as XML attributes of `node`. An empty value removes the attribute.
 void set_attributes(pugi::xml_node node, const Pairs& pairs) {
   for (const auto& [name, value] : pairs) {
     if (value.empty())
@@ -92,7 +97,8 @@ void set_attributes(pugi::xml_node node, const Pairs& pairs) {
   }
 }
 
-/// What has its place before the attribute blocks and the resource.
+/// Returns the bundle's `network` or `storage` element, and creates it if it is missing.
+/// A new element keeps the order container, network, storage, ahead of the attribute sets and the primitive.
 pugi::xml_node part_of(pugi::xml_node bundle, const char* name) {
   if (auto found = bundle.child(name)) return found;
   auto after = bundle.child("network");
@@ -100,6 +106,7 @@ pugi::xml_node part_of(pugi::xml_node bundle, const char* name) {
   return after ? bundle.insert_child_after(name, after) : bundle.append_child(name);
 }
 
+/// Appends a port or storage mapping. Its ID is based on `wanted_id`, unless `options` contains an ID.
 void add_mapping(const Draft& draft, pugi::xml_node bundle, const char* part, const char* tag,
                  const std::string& wanted_id, const Pairs& options) {
   auto mapping = part_of(bundle, part).append_child(tag);
@@ -108,6 +115,7 @@ void add_mapping(const Draft& draft, pugi::xml_node bundle, const char* part, co
   set_attributes(mapping, options);
 }
 
+/// Writes the network options and appends the new mappings.
 void write_bundle(const Draft& draft, pugi::xml_node bundle, const BundleSpec& wanted) {
   const auto id = xml::attribute_or(bundle, "id");
   if (!wanted.network.empty()) set_attributes(part_of(bundle, "network"), wanted.network);
@@ -126,7 +134,7 @@ void remove_mappings(pugi::xml_node part, const char* tag, const std::vector<std
   }
 }
 
-/// The bundle in the draft; empty when there is none: `change` says so.
+/// Returns the bundle in the draft. If there is none, adds an error and returns an empty node.
 pugi::xml_node find_bundle(const Draft& draft, const std::string& id, Change& change) {
   const auto found = find_resource(draft.document(), id);
   if (found && std::string_view(found->name()) == "bundle") return *found;

@@ -1,4 +1,4 @@
-// Bundles: containers that run on several nodes, with or without a resource in them.
+// Edits bundles. A bundle runs replicas of a container, optionally with one primitive inside.
 #pragma once
 
 #include <string>
@@ -9,17 +9,17 @@
 
 namespace relevo::cli::verbs {
 
-/// What is said of a bundle. In an update an empty value takes an option away.
+/// The requested settings of a bundle. In an update, an empty value removes an option.
 struct BundleSpec {
   std::string container{};  ///< docker or podman
   Pairs options{}, network{}, meta{};
-  std::vector<Pairs> ports{}, storage{};              ///< mappings that are added
-  std::vector<std::string> no_ports{}, no_storage{};  ///< ids of mappings that go
+  std::vector<Pairs> ports{}, storage{};              ///< the mappings to add
+  std::vector<std::string> no_ports{}, no_storage{};  ///< the IDs of the mappings to remove
 };
 
 [[nodiscard]] Change create_bundle(const Asked& asked, const std::string& id, const BundleSpec& wanted);
 [[nodiscard]] Change update_bundle(const Asked& asked, const std::string& id, const BundleSpec& wanted);
-/// As if made anew: nothing stays but its container's kind and the resource in it.
+/// Replaces all settings of a bundle. Keeps the container type and the primitive inside the bundle.
 [[nodiscard]] Change reset_bundle(const Asked& asked, const std::string& id, const BundleSpec& wanted);
 
 }  // namespace relevo::cli::verbs

@@ -1,5 +1,5 @@
-// What every verb gets and gives. A verb is a function from a document and a wish to a change and its words: it prints
-// nothing and reaches nobody, so that each grammar (pcs, crm, the page) says the same thing in its own way.
+// The input and output types of all verbs. A verb is a function that takes a CIB and a request, and returns CIB
+// operations and messages. Verbs perform no I/O, so pcs, crm and the web UI can share them.
 #pragma once
 
 #include <map>
@@ -11,32 +11,33 @@
 
 namespace relevo::cli::verbs {
 
-/// What a verb is asked about.
+/// The context of a verb: the CIB to edit and the options that apply to every command.
 struct Asked {
   const cib::Document& document;
-  bool force = false;  ///< --force: objections become warnings
-  bool live = false;   ///< it is the running cluster's document, not a file's
+  bool force = false;  ///< --force: forceable errors become warnings
+  bool live = false;   ///< the CIB comes from the running cluster, not from a file
 };
 
-/// What a verb gives.
+/// The result of a verb. If `refusals` is not empty, the caller must not apply `operations`.
 struct Change {
   std::vector<cib::Operation> operations;
-  std::vector<std::string> info;             ///< said as they stand
-  std::vector<std::string> warnings;         ///< said after "Warning: "
-  std::vector<std::string> refusals;         ///< said after "Error: "; with one of them nothing is changed
-  bool is_gone = false;                      ///< refused because what shall go is not there: scripts ask for that
-  std::map<std::string, std::string> about;  ///< of a refusal the option whose value is wrong: a form says it there
+  std::vector<std::string> info;             ///< messages that are printed without a prefix
+  std::vector<std::string> warnings;         ///< printed after "Warning: "
+  std::vector<std::string> refusals;         ///< errors, printed after "Error: "
+  bool is_gone = false;                      ///< the item to remove does not exist; scripts test the exit code
+  std::map<std::string, std::string> about;  ///< error text -> option that caused it, for the fields of a form
 
-  /// Something is wrong that --force overrides. All of it is collected, so that one try shows every mistake.
+  /// Adds a forceable error: an error that --force turns into a warning. `option` names the option that caused it.
+  /// Verbs continue after an error where they can, so that one attempt reports all mistakes.
   void object(const Asked& asked, const std::string& what, const std::string& option = {}) {
     asked.force ? warnings.push_back(what) : refuse(what + ", use --force to override", option);
   }
-  /// The same for what nothing overrides.
+  /// Adds an error that --force does not override.
   void refuse(std::string what, const std::string& option = {}) {
     if (!option.empty()) about[what] = option;
     refusals.push_back(std::move(what));
   }
-  /// More operations, after those that are there. They must not need what the earlier ones make: see Draft.
+  /// Appends operations. They must not depend on the result of the earlier ones; use a Draft for dependent edits.
   void add(std::vector<cib::Operation> more) {
     operations.insert(operations.end(), std::make_move_iterator(more.begin()), std::make_move_iterator(more.end()));
   }

@@ -1,4 +1,4 @@
-// Making and unmaking clones; see clones.hpp.
+// Wraps a primitive or group in a clone, and unwraps it again.
 #include "cli/verbs/clones.hpp"
 
 #include <fmt/format.h>
@@ -20,8 +20,8 @@ bool is_clone(const pugi::xml_node& node) {
 
 std::string id_text(const pugi::xml_node& node) { return std::string(xml::attribute_or(node, "id")); }
 
-/// An agent that cannot be promoted makes a clone that never has a promoted instance. Old ones need not name their
-/// actions.
+/// Adds a forceable error for each agent that lacks promote or demote, because no instance could be promoted.
+/// Only OCF 1.1 agents are checked. Older agents do not have to list these actions in their metadata.
 void check_promotable(const Asked& asked, const pugi::xml_node& resource, const AskAgent& ask, Change& change) {
   for (const auto& primitive : primitives_in(resource)) {
     const auto agent = agent_of(primitive);

@@ -1,4 +1,4 @@
-// Clones: a resource or group that runs on several nodes at once, promotable or not.
+// Creates and removes clones, including promotable clones.
 #pragma once
 
 #include <string>
@@ -10,19 +10,22 @@
 
 namespace relevo::cli::verbs {
 
+/// The requested settings of a new clone.
 struct CloneSpec {
-  std::string id{};  ///< empty: RESOURCE-clone
-  Pairs options{};   ///< promotable=true among them
+  std::string id{};  ///< empty: use RESOURCE-clone
+  Pairs options{};   ///< meta attributes, including promotable=true
 };
 
-/// Wraps what stands in the draft. Says in `change` what speaks against it: then it is not to be used.
+/// Moves `resource`, an element of the draft, into a new clone. If this adds an error to `change`, discard the draft.
 void wrap_in_clone(Draft& draft, const Asked& asked, pugi::xml_node resource, const CloneSpec& clone,
                    const AskAgent& ask, Change& change);
 
-/// Makes a clone of a resource or group. Constraints that named it name the clone.
+/// Clones a primitive or group. A group member is first taken out of its group.
+/// Constraints that referred to the resource then refer to the clone, except in resource sets.
 [[nodiscard]] Change make_clone(const Asked& asked, const std::string& resource, const CloneSpec& clone,
                                 const AskAgent& ask);
-/// Takes the clone away from around a resource or group: named by its own id, or by what is in it.
+/// Removes a clone and the constraints that refer to it, and keeps the primitive or group inside.
+/// `id` is the ID of the clone or of any resource in it.
 [[nodiscard]] Change unclone(const Asked& asked, const std::string& id);
 
 }  // namespace relevo::cli::verbs

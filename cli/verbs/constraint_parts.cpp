@@ -1,4 +1,4 @@
-// Checks of what constraints are made of; see constraint_parts.hpp.
+// Validates the resources, IDs, roles, scores and options of constraints.
 #include "cli/verbs/constraint_parts.hpp"
 
 #include <algorithm>

@@ -1,5 +1,5 @@
-// What the verbs for constraints share: who may be constrained, ids, roles, values that are checked. Not for other
-// verbs.
+// Validation helpers for constraints: constrained resources, IDs, roles, scores and options.
+// The verbs for tags, alerts, ACLs and fencing levels also use the ID functions.
 #pragma once
 
 #include <string>
@@ -15,24 +15,27 @@ namespace relevo::cli::verbs {
 
 using Options = Pairs;
 
-/// What may be said of a constraint or set; `choices` are separated by '/', none = any text.
+/// An option that a constraint or resource set accepts.
+/// `choices` lists the allowed values, separated by '/'. If it is empty, any value is allowed.
 struct Allowed {
   std::string_view name;
   std::string_view choices;
 };
-/// A score as people may write it: the CIB also takes `infinity`, which pcs refuses.
+/// Parses a score from the command line. Like pcs, it rejects lowercase `infinity`, although the CIB accepts that.
 [[nodiscard]] std::optional<model::Score> typed_score(std::string_view text);
-/// Refuses names and values that are not among them. Scores are checked where the name is `score`.
+/// Adds an error for each option name or value that `allowed` does not list. The option `score` must be a valid score.
 void check_options(Change& change, const Options& options, const std::vector<Allowed>& allowed);
 
-/// Refuses a resource that does not exist; objects to one that its clone or bundle has to speak for.
+/// Adds an error if the resource does not exist. Adds a forceable error if it is inside a clone or bundle, because
+/// the constraint should refer to the clone or bundle.
 void check_constrained(const Asked& asked, Change& change, const std::string& id);
-/// Refuses an id that no element may bear or that another bears.
+/// Adds an error if `id` is not a valid XML ID or is already in use.
 void check_new_id(const Draft& draft, Change& change, const std::string& id);
-/// `wanted` without the characters that no id may have, numbered when it is taken.
+/// Returns an unused ID: `wanted` without invalid characters, with a number appended if necessary.
 [[nodiscard]] std::string new_id(const Draft& draft, std::string_view wanted);
 
-/// `promoted`, `Master`, ... as today's role; empty when it is none.
+/// Returns the canonical name of a role, or an empty string if `word` is not a role.
+/// Ignores case and accepts the legacy names Master and Slave.
 [[nodiscard]] std::string role_named(std::string_view word);
 
 }  // namespace relevo::cli::verbs

@@ -1,4 +1,4 @@
-// Making resources; see create.hpp.
+// Validates a new primitive and writes it with its operations, its parent and the constraints for --with.
 #include "cli/verbs/create.hpp"
 
 #include <fmt/format.h>
@@ -13,6 +13,7 @@
 namespace relevo::cli::verbs {
 namespace {
 
+/// Checks the new ID, the bundle and the --with resource.
 void check_place(const Asked& asked, const NewResource& wanted, Change& change) {
   if (const auto bad = bad_name("resource", wanted.id); !bad.empty()) change.refuse(bad, "id");
   if (id_exists(asked.document, wanted.id) || wanted.id == wanted.group)
@@ -29,7 +30,8 @@ void check_place(const Asked& asked, const NewResource& wanted, Change& change) 
     if (const auto found = find_resource(asked.document, wanted.with); !found) change.refuse(found.error().message);
 }
 
-/// A clone is disabled as a whole.
+/// Returns `meta` with target-role=Stopped if `disabled` is set.
+/// For a cloned resource, the callers set the attribute on the clone and not on the primitive.
 Pairs with_target_role(Pairs meta, bool disabled) {
   if (!disabled) return meta;
   std::erase_if(meta, [](const auto& pair) { return pair.first == "target-role"; });
@@ -49,7 +51,8 @@ pugi::xml_node write_primitive(Draft& draft, const NewResource& wanted, const Op
   return primitive;
 }
 
-/// Where the other one is, and only once it is there. In a clone every instance has its neighbour.
+/// Adds a mandatory colocation of `resource` with `other`, and an ordering that starts `other` first.
+/// For a clone, the colocation applies to each instance.
 void run_with(Draft& draft, const std::string& resource, const std::string& other, Change& change) {
   auto constraints = draft.section("constraints");
   auto place = constraints.append_child("rsc_colocation");
@@ -65,7 +68,8 @@ void run_with(Draft& draft, const std::string& resource, const std::string& othe
   change.info.push_back(fmt::format("{0} runs where {1} runs, and starts after it", resource, other));
 }
 
-/// Constraints speak of a clone or bundle as a whole, and of any member of a group.
+/// Returns the ID that a constraint should use for a resource: that of the enclosing clone or bundle, if any.
+/// A constraint can refer to a member of an uncloned group directly.
 std::string constrained(const cib::Document& document, const std::string& id) {
   auto node = *find_resource(document, id);
   for (auto around = collection_of(node); around; around = collection_of(around))
@@ -81,6 +85,7 @@ Change create(const Asked& asked, const NewResource& wanted, const AskAgent& ask
   if (!change.refusals.empty()) return change;
   check_agent_is_supported(asked, wanted.agent, change);
   check_parameters_are_supported(asked, wanted.agent, wanted.parameters, change);
+  // With --force, an agent without metadata is accepted. The checks that need the metadata are then skipped.
   auto facts = ask(wanted.agent);
   if (!facts) change.object(asked, facts.error().message);
   auto operations = wanted.operations;

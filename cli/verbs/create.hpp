@@ -1,4 +1,4 @@
-// New resources: what they are, where they go, and with whom.
+// Creates a primitive, optionally in a group, clone or bundle.
 #pragma once
 
 #include <optional>
@@ -14,24 +14,26 @@
 
 namespace relevo::cli::verbs {
 
+/// The requested settings of a new primitive.
 struct NewResource {
   std::string id;
   Agent agent;
   Pairs parameters{}, meta{};
   OperationSpecs operations{};
   bool disabled = false;
-  bool only_monitors = false;  ///< of the operations that the agent suggests
+  bool only_monitors = false;  ///< --no-default-ops: of the agent's suggested operations, add only monitors
 
-  // Where it goes: at most one of these.
+  // The parent of the primitive. At most one of these three is set.
   std::string group{};
   std::optional<CloneSpec> clone{};
   std::string bundle{};
 
-  Beside beside{};     ///< in the group
-  std::string with{};  ///< runs where this one runs, and starts after it
+  Beside beside{};     ///< the position in `group`
+  std::string with{};  ///< --with: colocate with this resource and start after it
 };
 
-/// `look` is asked about a virtual address, where there is a network to look at.
+/// Validates the primitive against the agent's metadata and adds it to the configuration.
+/// If `look` is set, it is used to check a virtual IP against the local network.
 [[nodiscard]] Change create(const Asked& asked, const NewResource& wanted, const AskAgent& ask,
                             const LookAround& look = {});
 

@@ -1,4 +1,4 @@
-// Changing defaults; see defaults.hpp.
+// Validates and writes the sets in rsc_defaults and op_defaults.
 #include "cli/verbs/defaults.hpp"
 
 #include <algorithm>
@@ -24,7 +24,7 @@ const std::vector<std::string>& defaults_of_operations() {
   return names;
 }
 
-/// Unknown names do no harm, but what was meant does not come true either.
+/// Warns about unknown names and invalid values. They are harmless, but do not have the intended effect.
 void check_defaults(DefaultsOf whose, const Pairs& values, Change& change) {
   if (whose == DefaultsOf::resources) doubt_meta(values, change);
   const auto& known = defaults_of_operations();
@@ -38,7 +38,7 @@ void check_defaults(DefaultsOf whose, const Pairs& values, Change& change) {
   change.warnings.emplace_back("Defaults do not apply to resources which override them with their own defined values");
 }
 
-/// Pairs of one set, whatever rule it has.
+/// Adds, changes or removes nvpairs in one set. Unlike update_block(), it also edits a set that has a rule.
 void set_values(const Draft& draft, pugi::xml_node set, const Pairs& values) {
   for (const auto& [name, value] : values) {
     auto pair = set.find_child_by_attribute("nvpair", "name", name.c_str());

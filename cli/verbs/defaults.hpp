@@ -1,4 +1,5 @@
-// What holds for all resources, or all operations, that say nothing else: sets of values, with or without a rule.
+// Edits resource defaults (rsc_defaults) and operation defaults (op_defaults).
+// Each section holds sets of meta attributes. A rule can limit a set to some resources, operations or times.
 #pragma once
 
 #include <string>
@@ -9,20 +10,24 @@
 
 namespace relevo::cli::verbs {
 
-/// Whose defaults.
+/// Selects rsc_defaults or op_defaults.
 enum class DefaultsOf { resources, operations };
 
+/// The requested settings of a new set. An empty `id` is generated.
 struct DefaultsSet {
   std::string id{}, score{};
   Pairs values{};
-  std::vector<std::string> rule{};  ///< `resource ocf::Dummy and op monitor`, word by word
+  std::vector<std::string> rule{};  ///< the rule as arguments, such as `resource ocf::Dummy and op monitor`
 };
 
-/// In the only set there is, or in a first one. Refuses when there are several.
+/// Updates the only set, or creates the first one. Fails if there are several sets. An empty value removes a default.
 [[nodiscard]] Change update_defaults(const Asked& asked, DefaultsOf whose, const Pairs& values);
+/// Adds a set.
 [[nodiscard]] Change create_defaults(const Asked& asked, DefaultsOf whose, const DefaultsSet& wanted);
+/// Updates the set with this ID. An empty value removes a default.
 [[nodiscard]] Change update_defaults_set(const Asked& asked, DefaultsOf whose, const std::string& id,
                                          const Pairs& values);
+/// Deletes the sets with these IDs.
 [[nodiscard]] Change remove_defaults(const Asked& asked, DefaultsOf whose, const std::vector<std::string>& ids);
 
 }  // namespace relevo::cli::verbs

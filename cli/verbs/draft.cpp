@@ -1,4 +1,4 @@
-// The difference between a configuration and its worked copy; see draft.hpp.
+// Derives CIB operations from the difference between a CIB and its edited copy.
 #include "cli/verbs/draft.hpp"
 
 #include "common/base/assert.hpp"

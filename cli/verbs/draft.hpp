@@ -1,4 +1,5 @@
-// A copy of the configuration to work on freely, for verbs that take elements out of one another.
+// An editable copy of the CIB. A verb edits the copy, and the difference to the original gives the CIB operations.
+// This suits edits of several dependent steps, such as moving a resource between groups.
 #pragma once
 
 #include <string_view>
@@ -9,16 +10,17 @@
 
 namespace relevo::cli::verbs {
 
+/// A working copy of a CIB. The original must outlive the draft.
 class Draft {
  public:
   explicit Draft(const cib::Document& original) : original_(original), copy_(original.clone()) {}
 
-  /// The copy. Its nodes may be changed by pugixml's own means.
+  /// Returns the copy. Its elements may be modified through pugixml, although the reference is const.
   [[nodiscard]] const cib::Document& document() const { return copy_; }
-  /// A section of the copy's configuration, made when it is missing.
+  /// Returns a configuration section of the copy. Creates the section if it is missing.
   pugi::xml_node section(std::string_view name);
-  /// The operations that make the copy out of the original. They touch nothing else: what somebody changes meanwhile
-  /// stays.
+  /// Returns the operations that turn the original into the copy.
+  /// They affect only the elements that differ, so concurrent changes to other elements are preserved.
   [[nodiscard]] std::vector<cib::Operation> operations() const;
 
  private:

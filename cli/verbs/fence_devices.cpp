@@ -1,4 +1,4 @@
-// See fence_devices.hpp.
+// Validates the parameters of fence devices, and detects agents that require unfencing.
 #include "cli/verbs/fence_devices.hpp"
 
 #include <algorithm>
@@ -10,6 +10,7 @@
 namespace relevo::cli::verbs {
 namespace {
 
+/// Validates one `pcmk_*` value. Three options have a syntax of their own, in addition to the check of their type.
 Status check_device_option(const model::ClusterOption& option, const std::string& value) {
   const auto invalid = [&](const char* form) {
     return fail(ErrorKind::invalid, "'{}' is not a valid {} value, use {}", value, option.name, form);

@@ -1,4 +1,4 @@
-// Fencing levels as changes; see fencing_levels.hpp.
+// Adds, removes and verifies the fencing-level elements of the CIB.
 #include "cli/verbs/fencing_levels.hpp"
 
 #include <algorithm>
@@ -33,6 +33,7 @@ bool is_for(const pugi::xml_node& level, const FenceTarget& target) {
          xml::attribute_or(level, "target-value") == target.value;
 }
 
+/// Returns the IDs in `devices` that are not configured fence devices.
 std::vector<std::string> missing_devices(const cib::Document& document, const std::vector<std::string>& devices) {
   std::vector<std::string> missing;
   for (const auto& id : devices) {

@@ -1,4 +1,4 @@
-// Fencing levels: which devices switch a node off, and in which order they are tried.
+// Edits the fencing topology, which defines the devices that fence a node and the order in which they are tried.
 #pragma once
 
 #include <string>
@@ -8,20 +8,23 @@
 
 namespace relevo::cli::verbs {
 
-/// Whom a level is for: a node, all whose names fit a pattern, or all with an attribute of that value.
+/// The nodes to which a level applies: one node, all nodes whose names match a pattern, or all nodes on which the
+/// attribute `name` has `value`.
 struct FenceTarget {
   enum class Kind { node, pattern, attribute } kind = Kind::node;
   std::string name, value;
 };
-/// `n1`, `node%n1`, `%n1`, `regexp%n.*`, `attrib%site=a`. Errors: an attribute without a value.
+/// Parses `n1`, `node%n1`, `%n1`, `regexp%n.*` or `attrib%site=a`. Errors: invalid, if an attribute has no value.
 Result<FenceTarget> read_fence_target(const std::string& word);
 
+/// Adds a level. An unknown node or device is a forceable error. An identical level is an error.
 [[nodiscard]] Change add_fencing_level(const Asked& asked, const std::string& level, const FenceTarget& target,
                                        const std::vector<std::string>& devices);
-/// Those that fit all that is given; `level` may be empty, `target` null, `devices` empty. Refuses when there is none.
+/// Deletes the levels that match all given criteria. An empty `level`, a null `target` or an empty `devices` matches
+/// any level. It is an error if criteria are given and no level matches.
 [[nodiscard]] Change remove_fencing_levels(const Asked& asked, const std::string& level, const FenceTarget* target,
                                            const std::vector<std::string>& devices);
-/// What levels name and the configuration does not have, a sentence each.
+/// Returns error messages for the nodes and devices that levels refer to but that are not configured.
 [[nodiscard]] std::vector<std::string> verify_fencing_levels(const cib::Document& document);
 
 }  // namespace relevo::cli::verbs

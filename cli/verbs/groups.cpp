@@ -1,4 +1,4 @@
-// Changing groups; see groups.hpp.
+// Moves primitives into, within and out of groups, and deletes groups that become empty.
 #include "cli/verbs/groups.hpp"
 
 #include <algorithm>
@@ -19,6 +19,7 @@ bool is_group(const pugi::xml_node& node) { return std::string_view(node.name())
 
 std::string id_in(const pugi::xml_node& node) { return std::string(xml::attribute_or(node, "id")); }
 
+/// Checks that each resource can be added to the group. A current member is accepted only with a new position.
 void check_members(const cib::Document& document, const std::string& group, const std::vector<std::string>& resources,
                    const Beside& beside, Change& change) {
   std::set<std::string> seen, twice;
@@ -48,13 +49,14 @@ void check_members(const cib::Document& document, const std::string& group, cons
                               join({twice.begin(), twice.end()}, "', '")));
 }
 
-/// The ids of what an empty group takes along: itself and its clone.
+/// Returns the IDs that are deleted with an empty group: its own, and that of its clone.
 Ids left_with(const pugi::xml_node& group) {
   Ids ids{id_in(group)};
   if (const auto around = collection_of(group)) ids.insert(id_in(around));
   return ids;
 }
 
+/// Deletes an empty group, together with its clone if it has one.
 void drop_empty(pugi::xml_node collection) {
   const auto around = collection_of(collection);
   auto top = around ? around : collection;
@@ -103,6 +105,7 @@ Change add_to_group(const Asked& asked, const std::string& id, const std::vector
   std::vector<pugi::xml_node> members;
   members.reserve(resources.size());
   for (const auto& resource : resources) members.push_back(*find_resource(draft.document(), resource));
+  // Record the former groups before the move, so that those that become empty can be deleted.
   std::vector<pugi::xml_node> left;
   for (const auto& member : members)
     if (const auto old = collection_of(member);

@@ -1,4 +1,4 @@
-// Groups: resources that run in one place, one after the other.
+// Edits resource groups. The members of a group run on the same node and start in order.
 #pragma once
 
 #include <string>
@@ -9,27 +9,28 @@
 
 namespace relevo::cli::verbs {
 
-/// Where in a group: beside this member, or at the end.
+/// A position in a group: before or after `member`, or at the end if `member` is empty.
 struct Beside {
   std::string member{};
   bool before = false;
 };
 
-/// The group of this id in the draft, made when there is none. Empty when the id is taken, bad, or the member is not in
-/// it: `change` says so.
+/// Returns the group with this ID in the draft, and creates it if it does not exist.
+/// Adds an error if the ID is invalid or belongs to another element, or if `beside.member` is not in the group.
+/// Returns an empty node if `change` has any error, including an earlier one.
 pugi::xml_node open_group(Draft& draft, const std::string& group, const Beside& beside, Change& change);
-/// Puts what stands elsewhere in the draft into the group.
+/// Moves `members`, which are elements of the same draft, into the group. They keep the given order.
 void place(pugi::xml_node group, const std::vector<pugi::xml_node>& members, const Beside& beside);
 
-/// Puts resources into a group, made when there is none. They leave the group that they are in; one that is left empty
-/// goes, unless a constraint names it.
+/// Moves primitives into a group, and creates the group if necessary. A former group that becomes empty is deleted,
+/// together with its clone. It is an error if a constraint refers to that group or clone.
 [[nodiscard]] Change add_to_group(const Asked& asked, const std::string& group,
                                   const std::vector<std::string>& resources, const Beside& beside);
-/// Takes resources, or all, out of the group. They stay.
+/// Takes the given primitives, or all if `resources` is empty, out of a group. They remain configured.
 [[nodiscard]] Change ungroup(const Asked& asked, const std::string& group, const std::vector<std::string>& resources);
 
-/// Takes the primitive out of the collection that it is in, to the end of all resources. A collection that is left
-/// empty goes with all that names it.
+/// Moves a primitive out of its parent to the end of the resources section, and returns it.
+/// A parent that becomes empty is deleted, together with the constraints that refer to it.
 pugi::xml_node set_free(Draft& draft, pugi::xml_node primitive, Change& change);
 
 }  // namespace relevo::cli::verbs

@@ -1,4 +1,4 @@
-// Location constraints as changes; see location.hpp.
+// Validates and writes rsc_location elements, and detects duplicate rules.
 #include "cli/verbs/location.hpp"
 
 #include <map>
@@ -14,7 +14,8 @@ namespace {
 
 constexpr Allowed discovery{"resource-discovery", "always/never/exclusive"};
 
-/// The node's own name. A file need not know its nodes yet, and remote nodes have no element before they first run.
+/// Returns the full name of a node. An unknown node is an error in a running cluster. It is at most a warning for a
+/// CIB file, which may not list the nodes yet. A remote node has no node element until it first starts.
 std::string checked_node(const Asked& asked, Change& change, const std::string& name) {
   const auto node = find_node(asked.document, name);
   if (node) return std::string(xml::attribute_or(*node, "uname"));
@@ -41,6 +42,7 @@ bool is_about(const pugi::xml_node& location, const Subject& subject) {
   return xml::attribute_or(location, subject.is_pattern ? "rsc-pattern" : "rsc") == subject.name;
 }
 
+/// Returns the XML attributes of a rule or expression, except `id` and `score`.
 std::map<std::string_view, std::string_view> what_it_says(const pugi::xml_node& part) {
   std::map<std::string_view, std::string_view> said;
   for (const auto& attribute : part.attributes()) said.emplace(attribute.name(), attribute.value());
@@ -49,7 +51,7 @@ std::map<std::string_view, std::string_view> what_it_says(const pugi::xml_node& 
   return said;
 }
 
-/// The same conditions, whatever their ids and scores are.
+/// Returns whether two rules have the same conditions in the same order. IDs and scores are ignored.
 bool says_the_same(const pugi::xml_node& a, const pugi::xml_node& b) {
   if (std::string_view(a.name()) != b.name() || what_it_says(a) != what_it_says(b)) return false;
   auto other = xml::first_element(b);
@@ -135,7 +137,7 @@ Change add_rule(const Asked& asked, const std::string& constraint, const RuleWis
     change.refuse(fmt::format("Unable to find constraint: {}", constraint));
     return change;
   }
-  // What a constraint says is either a node with a score, or rules.
+  // A location constraint has either a node and a score, or rules.
   location.remove_attribute("node");
   location.remove_attribute("score");
   append_rule(draft, change, location, rule);

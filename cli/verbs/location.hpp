@@ -1,4 +1,4 @@
-// Where resources may run: location constraints and their rules.
+// Creates location constraints and their rules.
 #pragma once
 
 #include <string>
@@ -9,27 +9,29 @@
 
 namespace relevo::cli::verbs {
 
-/// Whom a location constraint is about.
+/// The resources to which a location constraint applies.
 struct Subject {
   std::string name;
-  bool is_pattern = false;  ///< all resources whose ids the regular expression fits
+  bool is_pattern = false;  ///< `name` is a regular expression for resource IDs (rsc-pattern)
 };
 
+/// A node and its score.
 struct Preference {
-  std::string node, score;  ///< a score of the constraint as it is written down, or INFINITY when it is empty
+  std::string node, score;  ///< the score as text; the caller supplies the default, INFINITY
 };
 
-/// One constraint a node; `avoids` turns the sign of the scores. The same pair of resource and node has one score: a
-/// new one takes the place of the old.
+/// Creates one constraint for each node. `avoids` negates the scores.
+/// A new constraint replaces the existing ones for the same resource and node.
 [[nodiscard]] Change prefer(const Asked& asked, const Subject& subject, const std::vector<Preference>& preferences,
                             bool avoids);
-/// A constraint with an id of one's own; it takes the place of the location constraint that has this id.
+/// Creates a constraint with the given ID. It replaces an existing location constraint with that ID.
 [[nodiscard]] Change add_location(const Asked& asked, const std::string& id, const Subject& subject,
                                   const Preference& preference, const Options& options);
-/// `options` of the constraint: constraint-id, resource-discovery.
+/// Creates a constraint with a rule. `options` may contain constraint-id and resource-discovery.
+/// An existing constraint with the same resource and rule is a forceable error.
 [[nodiscard]] Change add_location_rule(const Asked& asked, const Subject& subject, const Options& options,
                                        const RuleWish& rule);
-/// One more rule for a location constraint.
+/// Adds a rule to an existing location constraint, and removes the constraint's node and score.
 [[nodiscard]] Change add_rule(const Asked& asked, const std::string& constraint, const RuleWish& rule);
 
 }  // namespace relevo::cli::verbs

@@ -1,4 +1,4 @@
-// Finding resources and nodes in a CIB by the names people type, with pcs's words for what is missing.
+// Looks up resources and nodes in a CIB by the names that users type. The error messages follow those of pcs.
 #pragma once
 
 #include <string>
@@ -13,29 +13,31 @@
 
 namespace relevo::cli::verbs {
 
-/// ` (did you mean 'x'?)` when one of `known` is near enough, else nothing: goes behind the name that nobody knows.
+/// Returns ` (did you mean 'x'?)` if a name in `known` is similar to `word`, and otherwise an empty string.
 [[nodiscard]] std::string guess(std::string_view word, const std::vector<std::string>& known);
-/// In their order, without those that were there before: who names a thing twice means it once.
+/// Returns the names without duplicates, in the order of their first occurrence.
 [[nodiscard]] std::vector<std::string> each_once(const std::vector<std::string>& names);
-/// primitive, group, clone, bundle (master too) of that id. Errors: not_found `Resource 'x' does not exist`, with the
-/// near id.
+/// Returns the primitive, group, clone, master or bundle with this ID.
+/// Errors: not_found, `Resource 'x' does not exist`, with a suggestion if a similar ID exists.
 Result<pugi::xml_node> find_resource(const cib::Document& document, const std::string& id);
-/// The group, clone or bundle that this resource stands in directly; or nothing.
+/// Returns the parent group, clone or bundle of a resource, or an empty node for a top-level resource.
 [[nodiscard]] pugi::xml_node collection_of(const pugi::xml_node& resource);
-/// The resource itself when it is a primitive, or all primitives in it, in their order.
+/// Returns all primitives below an element, in document order. For a primitive, returns the primitive itself.
 [[nodiscard]] std::vector<pugi::xml_node> primitives_in(const pugi::xml_node& resource);
 [[nodiscard]] Agent agent_of(const pugi::xml_node& primitive);
-/// Some node's record names it, though it may have been deleted since: what is left of a resource whose stop failed.
+/// Returns whether any node has operation history for this resource.
+/// A deleted resource can still have history, for example after a failed stop.
 [[nodiscard]] bool is_recorded(const cib::Document& document, std::string_view id);
-/// The node element by uname (or id), or by the first part of a uname where only one fits: `nodo2` is
-/// `nodo2.example.com`. Errors: not_found `Node 'x' does not appear to exist in configuration`.
+/// Returns the node element with this uname or ID. An unambiguous short name also matches: `node2` finds
+/// `node2.example.com`. Errors: not_found, `Node 'x' does not appear to exist in configuration`.
 Result<pugi::xml_node> find_node(const cib::Document& document, const std::string& name);
-/// A remote node, or a guest: it has a connection or a container, and not always an element of its own.
+/// Returns whether a resource defines a remote node or guest node of this name. Such a node may have no node element.
 [[nodiscard]] bool is_remote_node(const cib::Document& document, std::string_view name);
-/// unames in document order.
+/// Returns the unames of all nodes, in document order.
 [[nodiscard]] std::vector<std::string> node_names(const cib::Document& document);
+/// Returns the IDs of all primitives, groups, clones and bundles, in document order.
 [[nodiscard]] std::vector<std::string> resource_ids(const cib::Document& document);
-/// Whether any element of the document bears this id.
+/// Returns whether any element of the configuration has this ID. The status section is not searched.
 [[nodiscard]] bool id_exists(const cib::Document& document, const std::string& id);
 
 }  // namespace relevo::cli::verbs

@@ -1,4 +1,4 @@
-// Two pictures of the cluster compared; see moves.hpp.
+// Compares the locations of resources before and after a change.
 #include "cli/verbs/moves.hpp"
 
 #include <vector>

@@ -1,4 +1,4 @@
-// What a change did to the resources that run, in one sentence.
+// Summarizes in one line which resources started, moved or stopped.
 #pragma once
 
 #include <map>
@@ -6,10 +6,11 @@
 
 namespace relevo::cli::verbs {
 
-/// Resource (an instance with its number, `web:0`) -> the node where it runs.
+/// Maps each active resource to its node. A clone instance has its number in the key: `web:0`.
 using Places = std::map<std::string, std::string>;
 
-/// `VIP moved from n1 to n2, web started on n2`; empty when all is as it was. Of many only the first are named.
+/// Returns a text such as `VIP moved from n1 to n2, web started on n2`, or an empty string if nothing differs.
+/// It lists at most five differences and counts the rest.
 [[nodiscard]] std::string moves_text(const Places& before, const Places& after);
 
 }  // namespace relevo::cli::verbs

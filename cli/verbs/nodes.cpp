@@ -1,4 +1,4 @@
-// Attributes of nodes as changes; see nodes.hpp.
+// Builds the CIB operations for node attributes and node utilization, and lists their values.
 #include "cli/verbs/nodes.hpp"
 
 #include <algorithm>
@@ -26,7 +26,7 @@ Change set_node_pairs(const Asked& asked, const std::string& node, NodeBlock blo
   }
   const std::string id(xml::attribute_or(*found, "id"));
   for (const auto& [name, value] : pairs) {
-    // Each edit is made for the document as it is now, so a block that is missing gets the same id from each of them.
+    // Every edit is computed from the unmodified document, so all edits choose the same ID for a missing set.
     const auto owner = cib::edit::node_pairs(asked.document, id, tag_of(block));
     if (!value.empty() && block == NodeBlock::utilization && !parse_int(value))
       change.refuse(fmt::format("Value of utilization attribute must be integer: '{}={}'", name, value));

@@ -1,4 +1,4 @@
-// What is said of nodes in the configuration: attributes, utilization, standby and maintenance.
+// Reads and edits permanent node attributes, including standby and maintenance, and node utilization.
 #pragma once
 
 #include <string>
@@ -9,19 +9,22 @@
 
 namespace relevo::cli::verbs {
 
+/// Selects the instance_attributes or the utilization of a node.
 enum class NodeBlock { attributes, utilization };
 
-/// An empty value removes. Refuses what is not there, and utilization that is no whole number.
+/// Sets attributes or utilization values of a node. An empty value removes the name.
+/// Errors: an unknown node, the removal of an attribute that is not set, and a utilization that is not an integer.
 [[nodiscard]] Change set_node_pairs(const Asked& asked, const std::string& node, NodeBlock block, const Pairs& pairs);
-/// Sets the attribute to `on`, or removes it.
+/// Sets an attribute such as standby or maintenance to `on` for each node, or removes the attribute if `on` is false.
 [[nodiscard]] Change switch_nodes(const Asked& asked, const std::vector<std::string>& nodes,
                                   const std::string& attribute, bool on);
 
+/// The attributes or utilization values of one node.
 struct NodePairs {
   std::string node;
   Pairs pairs;  ///< sorted by name
 };
-/// Those of all nodes that have any; of one node or of one name only, when they are given.
+/// Returns the values of all nodes that have any, sorted by node. A non-empty `node` or `name` filters the result.
 [[nodiscard]] std::vector<NodePairs> node_pairs(const cib::Document& document, NodeBlock block, const std::string& node,
                                                 const std::string& name);
 

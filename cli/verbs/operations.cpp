@@ -1,4 +1,4 @@
-// Operations of resources; see operations.hpp.
+// Validates operations, merges them with the agent's suggestions, and adds or removes op elements.
 #include "cli/verbs/operations.hpp"
 
 #include <algorithm>
@@ -37,12 +37,13 @@ bool is_among(const Words& words, const std::string& word) {
   return std::find(words.begin(), words.end(), word) != words.end();
 }
 
-/// Comparable, whatever unit it was written in. What is no time stands for itself.
+/// Returns the interval in milliseconds, so that `60s` and `1m` compare equal. Returns invalid text unchanged.
 std::string same_interval(const std::string& text) {
   const auto time = parse_duration(text);
   return time ? std::to_string(time->count()) : text;
 }
 
+/// Replaces the legacy role names Master and Slave, and reports the deprecation.
 void renew_role(std::string& role, Change& change) {
   const auto* renewed = role == "Master" ? "Promoted" : role == "Slave" ? "Unpromoted" : nullptr;
   if (renewed == nullptr) return;
@@ -80,7 +81,7 @@ std::string interval_of(const OperationSpec& operation) {
   return value_or(operation.options, "interval", operation.action == "monitor" ? "60s" : "0s");
 }
 
-/// Two of the same action and interval would be one to the cluster.
+/// Adds an error for operations with the same action and interval. The cluster could not tell them apart.
 void check_intervals(const OperationSpecs& operations, Change& change) {
   std::map<std::pair<std::string, std::string>, Words> seen;
   for (const auto& operation : operations) {
@@ -94,7 +95,7 @@ void check_intervals(const OperationSpecs& operations, Change& change) {
                       key.first, join(intervals, ", ")));
 }
 
-/// Of those that would be one to the cluster.
+/// Of several operations with the same action and interval, keeps only the last.
 void keep_last(OperationSpecs& operations) {
   for (auto one = operations.begin(); one != operations.end();) {
     const bool comes_again = std::any_of(one + 1, operations.end(), [&](const auto& other) {
@@ -104,6 +105,7 @@ void keep_last(OperationSpecs& operations) {
   }
 }
 
+/// Converts an action from the agent's metadata to an operation. Only monitor recurs. The interval is the first option.
 OperationSpec suggested(const AgentAction& action) {
   const bool recurs = action.name == "monitor";
   Pairs options{{"interval", !recurs ? "0s" : action.interval.empty() ? "60s" : action.interval}};
@@ -114,7 +116,8 @@ OperationSpec suggested(const AgentAction& action) {
   return {action.name, std::move(options)};
 }
 
-/// Agents suggest monitors of several depths at one interval: each gets its own.
+/// Increases the interval of a suggested monitor in steps of 1 s until it is not in `taken`, and then adds it there.
+/// Some agents suggest monitors of several depths with the same interval.
 void make_unique(OperationSpec& operation, std::set<std::string>& taken, Change& change) {
   auto& interval = operation.options.front().second;
   const auto wanted = interval;
@@ -142,7 +145,7 @@ Change removal_of(const pugi::xml_node& op) {
   return change;
 }
 
-/// `monitor interval=10s timeout=20s (ID)`
+/// Formats an operation as `monitor interval=10s timeout=20s (ID)`.
 std::string describe(const pugi::xml_node& op) {
   std::string text(xml::attribute_or(op, "name"));
   for (const auto& attribute : op.attributes())
@@ -151,7 +154,7 @@ std::string describe(const pugi::xml_node& op) {
   return text + fmt::format(" ({})", xml::attribute_or(op, "id"));
 }
 
-/// Whether these are all options of the operation and no more. Its id need not be said.
+/// Returns whether the operation has exactly these options, including its instance attributes. `id` may be omitted.
 bool has_exactly(const pugi::xml_node& op, const Pairs& options) {
   std::size_t found = 0;
   for (const auto& attribute : op.attributes()) {
@@ -183,7 +186,7 @@ void check_operations(const Asked& asked, const AgentFacts* agent, OperationSpec
     for (const auto& action : agent->actions)
       if (!is_among(known, action.name)) known.push_back(action.name);
   std::sort(known.begin(), known.end());
-  // What is there already may have been made for another agent.
+  // In an update, an unknown action is only a warning. Existing operations may have been written for another agent.
   const auto doubt = [&](const std::string& what) {
     updated ? change.warnings.push_back(what) : change.object(asked, what);
   };

@@ -1,4 +1,4 @@
-// The operations of a resource: what people write, what its agent suggests, and the two together in the CIB.
+// Validates and edits the operations of a primitive, and adds the default operations from the agent's metadata.
 #pragma once
 
 #include <optional>
@@ -12,30 +12,35 @@
 
 namespace relevo::cli::verbs {
 
+/// A requested operation, such as `monitor interval=10s`.
 struct OperationSpec {
   std::string action;
   Pairs options;
 };
 using OperationSpecs = std::vector<OperationSpec>;
 
-/// Says in `change` what is wrong with them, and puts the words of today in place of old ones. `agent` may be unknown.
-/// `updated`: the primitive whose operations they take the place of, and whose ids they may keep; none for a new one.
+/// Validates the operations and replaces legacy role names in them. `agent` is null if there is no metadata.
+///
+/// `updated` is the existing primitive in an update, and empty otherwise. In an update, an operation may reuse the ID
+/// of an operation with the same action, and the last of several duplicates wins. Otherwise duplicates are errors.
 void check_operations(const Asked& asked, const AgentFacts* agent, OperationSpecs& operations, Change& change,
                       const pugi::xml_node& updated = {});
-/// What was written, and what the agent suggests for each action that was not; of that only monitors, if so wanted.
-/// An agent that is unknown, or has no monitor, is monitored every minute.
+/// Returns `written` plus the agent's suggested operations for all other actions, sorted by action.
+/// With `only_monitors`, only suggested monitors are added. If no monitor results, one with a 60 s interval is added.
 [[nodiscard]] OperationSpecs with_defaults(OperationSpecs written, const AgentFacts* agent, bool only_monitors,
                                            Change& change);
-/// Of one action and interval: two such operations would be one to the cluster.
+/// Returns whether both have the same action and interval, which is how the cluster identifies an operation.
 [[nodiscard]] bool is_same(const pugi::xml_node& op, const OperationSpec& operation);
-/// Adds it to the primitive, with the ids that pcs gives it; other ones when the resource is there already.
+/// Appends the operation to the primitive, with the IDs that pcs generates.
+/// `is_new` is true for a new primitive. pcs uses other IDs for OCF_CHECK_LEVEL when the primitive already exists.
 void write_operation(const Draft& draft, pugi::xml_node primitive, const OperationSpec& operation, bool is_new);
 
-/// One more operation. Refuses a second one of the same action and interval.
+/// Adds an operation. A second one with the same action needs --force. One that also has the same interval is an error.
 [[nodiscard]] Change add_operation(const Asked& asked, const std::string& resource, OperationSpec operation,
                                    const AskAgent& ask);
-/// The one of this action that has exactly these options. Without options the only one of the action.
+/// Deletes the operations of this action that have exactly the given options, or all of them if no options are given.
 [[nodiscard]] Change remove_operation(const Asked& asked, const std::string& resource, const OperationSpec& operation);
+/// Deletes the operation with this ID.
 [[nodiscard]] Change remove_operation(const Asked& asked, const std::string& operation_id);
 
 }  // namespace relevo::cli::verbs

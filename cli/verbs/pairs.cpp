@@ -1,4 +1,4 @@
-// Pairs in the CIB's form; see pairs.hpp.
+// Writes nvpair sets with the IDs that pcs generates, and validates names.
 #include "cli/verbs/pairs.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// Blocks of name and value pairs, and the names that things may have.
+// Writes sets of nvpairs, such as instance_attributes and meta_attributes, and validates names.
 #pragma once
 
 #include <string>
@@ -11,24 +11,26 @@
 
 namespace relevo::cli::verbs {
 
+/// Names and values, in the order in which the user gave them.
 using Pairs = std::vector<std::pair<std::string, std::string>>;
 
+/// Returns the first value for `name`, or `otherwise`.
 [[nodiscard]] std::string value_or(const Pairs& pairs, std::string_view name, const std::string& otherwise = {});
-/// `<TAG id="OWNER-TAG">` with a pair for each, sorted by name. Nothing when there is none.
+/// Appends `<TAG id="OWNER-TAG">` with one nvpair for each pair, sorted by name. Does nothing if `pairs` is empty.
 void add_block(const Draft& draft, pugi::xml_node owner, const char* tag, Pairs pairs);
-/// Adds, changes and (by an empty value) removes pairs of the owner's blocks that hold always. A block that is left
-/// empty stays: others may refer to it.
+/// Adds, changes and removes nvpairs in the owner's sets with this tag. An empty value removes the name.
+/// Sets with a rule or an id-ref are not changed. A set that becomes empty is kept, because an id-ref may refer to it.
 void update_block(const Draft& draft, pugi::xml_node owner, const char* tag, const Pairs& pairs);
 
-/// Warns of meta attributes that the cluster does not understand: they do no harm, but what was meant does not come
-/// true.
+/// Warns about meta attributes that the cluster does not understand. They are harmless, but have no effect.
 void doubt_meta(const Pairs& meta, Change& change);
 
-/// The sentence for a time that cannot be read. pcs takes it all the same.
+/// Returns the message for a duration that cannot be parsed. Callers only warn, because pcs accepts such values.
 [[nodiscard]] std::string bad_time(std::string_view name, std::string_view value);
-/// `invalid KIND name 'x', ...`, or nothing. Unlike the CIB, names have no ':': it begins an instance's number.
+/// Returns an error message such as `invalid KIND name 'x', ...`, or an empty string if the name is valid.
+/// Unlike the CIB, it rejects ':', which separates the instance number in the name of a clone instance.
 [[nodiscard]] std::string bad_name(std::string_view kind, std::string_view name);
-/// So much of an option's name stands in the id of a new pair, for properties and defaults: pcs cuts it there.
+/// Returns the first 20 characters of `name`. Like pcs, new properties and defaults use only these in the nvpair ID.
 [[nodiscard]] std::string_view in_id(std::string_view name);
 
 }  // namespace relevo::cli::verbs

@@ -1,4 +1,4 @@
-// Checking parameters; see parameters.hpp.
+// Finds unknown, missing and non-unique resource parameters.
 #include "cli/verbs/parameters.hpp"
 
 #include <algorithm>
@@ -19,7 +19,7 @@ using List = std::vector<std::string>;
 
 std::string quoted(const List& names) { return "'" + join(names, "', '") + "'"; }
 
-/// What the fencer itself takes with each device.
+/// Returns whether every fence device accepts this parameter, whatever the agent's metadata lists.
 bool is_for_the_fencer(const Agent& agent, std::string_view name) {
   return agent.standard == "stonith" && (model::find_option(model::fence_device_options(), name) != nullptr ||
                                          name == "priority" || name == "provides" || name == "stonith-timeout");
@@ -29,7 +29,7 @@ void check_known(const Asked& asked, const Agent& agent, const AgentFacts& facts
                  Change& change) {
   List known, unknown;
   for (const auto& parameter : facts.parameters) known.push_back(parameter.name);
-  // The shell functions that agents are written with take these two for all of them.
+  // The OCF shell functions implement these two parameters for all agents that use them.
   for (const auto* name : {"trace_file", "trace_ra"})
     if (std::find(known.begin(), known.end(), name) == known.end()) known.emplace_back(name);
   std::sort(known.begin(), known.end());
@@ -48,7 +48,7 @@ void check_required(const Asked& asked, const AgentFacts& facts, const Pairs& pa
     const auto is_it = [&](const auto& pair) {
       return pair.first == parameter.name || (!parameter.obsoletes.empty() && pair.first == parameter.obsoletes);
     };
-    // A name that is obsolete is required under its new one.
+    // A required parameter with a deprecated name is checked once, under its new name. Either name satisfies it.
     const bool is_obsolete = std::any_of(facts.parameters.begin(), facts.parameters.end(),
                                          [&](const auto& other) { return other.obsoletes == parameter.name; });
     if (parameter.required && !is_obsolete && std::none_of(parameters.begin(), parameters.end(), is_it))
@@ -61,7 +61,7 @@ void check_required(const Asked& asked, const AgentFacts& facts, const Pairs& pa
     change.object(asked, fmt::format("required resource options {} are missing", quoted(missing)));
 }
 
-/// Other resources of the same agent that have this value.
+/// Returns the IDs of the other resources that have the same agent and the same value for this parameter.
 List holders_of(const cib::Document& document, const std::string& resource, const Agent& agent, std::string_view name,
                 std::string_view value) {
   List holders;
@@ -86,6 +86,7 @@ void check_parameters(const Asked& asked, const std::string& resource, const Age
   if (is_new) check_required(asked, facts, parameters, change);
   for (const auto& parameter : facts.parameters) {
     const auto value = value_or(parameters, parameter.name);
+    // check_address() reports a duplicate virtual IP.
     if (!parameter.unique || value.empty() || is_virtual_address(agent, parameter.name)) continue;
     const auto holders = holders_of(asked.document, resource, agent, parameter.name, value);
     if (!holders.empty())

@@ -1,4 +1,4 @@
-// The parameters of a resource, held against what its agent says of them.
+// Validates the instance attributes of a resource against the agent's metadata.
 #pragma once
 
 #include "cli/verbs/agent.hpp"
@@ -7,8 +7,8 @@
 
 namespace relevo::cli::verbs {
 
-/// Says in `change` what is wrong with the parameters of a resource: names that the agent does not know, values that
-/// must be its own. A new resource must have all that the agent requires.
+/// Adds forceable errors for unknown parameters, and for values of unique parameters that another resource with the
+/// same agent uses. If `is_new` is set, all required parameters must also be present, and no value may be empty.
 void check_parameters(const Asked& asked, const std::string& resource, const Agent& agent, const AgentFacts& facts,
                       const Pairs& parameters, bool is_new, Change& change);
 

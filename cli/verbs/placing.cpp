@@ -1,4 +1,4 @@
-// See placing.hpp. Source of the forms: crm_resource 2.1.5 run on CIB files.
+// Builds and finds cli-prefer-* and cli-ban-* constraints. Source: the output of crm_resource 2.1.5 on CIB files.
 #include "cli/verbs/placing.hpp"
 
 #include <fmt/format.h>
@@ -15,11 +15,12 @@ std::string ban_id(const std::string& resource, const std::string& node) {
   return fmt::format("cli-ban-{}-on-{}", resource, node);
 }
 
-/// The ids of what stands in a constraint that ends by itself.
+/// The IDs of the elements inside a constraint that has a lifetime.
 struct RuleIds {
   std::string rule, expression, end;
 };
 
+/// Returns the XML of the constraint. One with a lifetime has a rule that tests the node name and the date.
 std::string location_text(const Placing& placing, const std::string& id, const RuleIds& ids, const char* score) {
   pugi::xml_document document;
   auto location = document.append_child("rsc_location");
@@ -48,13 +49,14 @@ std::string location_text(const Placing& placing, const std::string& id, const R
   return xml::print(location, xml::Style::compact);
 }
 
+/// Appends an operation that deletes the location constraint, if it exists.
 void forget(Change& change, const cib::Document& document, const std::string& id) {
   if (id_exists(document, id))
     change.operations.push_back(
         {cib::Verb::remove, "constraints", fmt::format("<rsc_location id=\"{}\"/>", xml::escape(id))});
 }
 
-/// The node that a constraint of ours speaks of, in either of its forms.
+/// Returns the node of a move or ban constraint, from its `node` attribute or from its rule.
 std::string_view node_of(const pugi::xml_node& location) {
   if (const auto node = xml::attribute(location, "node")) return *node;
   return xml::attribute_or(location.child("rule").child("expression"), "value");

@@ -1,5 +1,5 @@
-// Sending a resource somewhere, or away from somewhere, by a constraint that is easily found and taken away again.
-// Ids and forms as crm_resource makes them: other programs look for them.
+// Creates and clears the cli-prefer-* and cli-ban-* location constraints of `resource move` and `resource ban`.
+// Their IDs and structure match those of crm_resource, because other programs search for them.
 #pragma once
 
 #include <chrono>
@@ -10,31 +10,32 @@
 
 namespace relevo::cli::verbs {
 
-/// Both names must be there: see lookup.hpp.
+/// A move or ban request. The caller must check that the resource and the node exist (see lookup.hpp).
 struct Placing {
   std::string resource, node;
-  bool promoted = false;  ///< only the promoted role
-  std::string until{};    ///< end_of(...); empty = until it is taken away
+  bool promoted = false;  ///< apply to the promoted role only
+  std::string until{};    ///< the expiry time from end_of(); empty: the constraint does not expire
 };
 
-/// `2026-11-21 11:49:24Z`, the form of the end in a constraint.
+/// Returns the expiry time `now + lifetime` in the format of a constraint: `2026-11-21 11:49:24Z`.
 [[nodiscard]] std::string end_of(WallTime now, std::chrono::milliseconds lifetime);
 
-/// To the node. A ban from it, and where it was sent before, are forgotten.
+/// Moves the resource to the node with a cli-prefer constraint. Removes an earlier one, and a ban from that node.
 [[nodiscard]] Change prefer(const Asked& asked, const Placing& placing);
-/// Away from the node. Says in `warnings` what that means.
+/// Bans the resource from the node with a cli-ban constraint. Adds a warning that explains the effect.
 [[nodiscard]] Change ban(const Asked& asked, const Placing& placing);
-/// Whether ban() has kept it from that node.
+/// Returns whether a cli-ban constraint exists for the resource and node, even if it has expired.
 [[nodiscard]] bool is_banned(const cib::Document& document, const Placing& placing);
 
+/// Selects the constraints that release() removes.
 struct Release {
   std::string resource;
-  std::string node{};         ///< only what concerns this node; empty = all
-  bool promoted = false;      ///< only what concerns the promoted role
-  bool only_expired = false;  ///< only what has ended by itself
+  std::string node{};         ///< only constraints for this node; empty: all nodes
+  bool promoted = false;      ///< only constraints for the promoted role
+  bool only_expired = false;  ///< only constraints that have expired at `now`
   WallTime now{};
 };
-/// Takes away what the two made. `info` names each of them.
+/// Removes constraints that prefer() and ban() created (`resource clear`). Lists each one in `info`.
 [[nodiscard]] Change release(const Asked& asked, const Release& wanted);
 
 }  // namespace relevo::cli::verbs

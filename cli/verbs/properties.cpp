@@ -1,4 +1,4 @@
-// Options of the cluster as changes; see properties.hpp.
+// Validates cluster properties and builds the CIB operations for them, including their aliases.
 #include "cli/verbs/properties.hpp"
 
 #include <algorithm>
@@ -14,6 +14,8 @@
 namespace relevo::cli::verbs {
 namespace {
 
+/// Returns the operations that set one property. A new nvpair in a set without a rule gets the shortened ID that pcs
+/// generates (see in_id()).
 std::vector<cib::Operation> set_property(const cib::Document& document, const std::string& name,
                                          const std::string& value) {
   const auto owner = cib::edit::section_pairs(document, "crm_config");

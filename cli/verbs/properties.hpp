@@ -1,4 +1,4 @@
-// Options of the cluster: set, taken back, looked at.
+// Sets, unsets and reads cluster properties.
 #pragma once
 
 #include <map>
@@ -10,11 +10,11 @@
 
 namespace relevo::cli::verbs {
 
-/// An empty value takes the option back. Objects to what is unknown or has no sense.
+/// Sets properties. An empty value unsets a property. An unknown name or an invalid value is a forceable error.
 [[nodiscard]] Change set_properties(const Asked& asked, const Pairs& pairs);
-/// Objects to an option that is not set.
+/// Unsets properties, so that their defaults apply. A property that is not set is a forceable error.
 [[nodiscard]] Change unset_properties(const Asked& asked, const std::vector<std::string>& names);
-/// Those that are set, by name.
+/// Returns the configured properties. If several sets contain a name, the first one in the document wins.
 [[nodiscard]] std::map<std::string, std::string> properties(const cib::Document& document);
 
 }  // namespace relevo::cli::verbs

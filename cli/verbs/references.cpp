@@ -1,4 +1,4 @@
-// Following and cutting references; see references.hpp.
+// Searches and edits the constraints, tags and fencing levels that refer to a resource.
 #include "cli/verbs/references.hpp"
 
 #include <algorithm>
@@ -11,17 +11,20 @@
 namespace relevo::cli::verbs {
 namespace {
 
+/// The attributes with which a constraint refers to a resource.
 constexpr const char* naming_attributes[] = {"rsc", "with-rsc", "first", "then"};
 
 std::string own_id(const pugi::xml_node& node) { return std::string(xml::attribute_or(node, "id")); }
 
+/// Returns the child elements as a list, so that the caller can remove children while it iterates.
 std::vector<pugi::xml_node> elements_of(const pugi::xml_node& parent) {
   std::vector<pugi::xml_node> list;
   for (auto e = xml::first_element(parent); e; e = xml::next_element(e)) list.push_back(e);
   return list;
 }
 
-/// False when the constraint had sets and none is left.
+/// Removes `ids` from the constraint's resource sets, and deletes empty sets.
+/// Returns false if the constraint had sets and has none left.
 bool shrink_sets(pugi::xml_node constraint, const Ids& ids, Change& change) {
   bool had_sets = false;
   for (auto set : elements_of(constraint)) {
@@ -39,6 +42,7 @@ bool shrink_sets(pugi::xml_node constraint, const Ids& ids, Change& change) {
   return !had_sets || constraint.child("resource_set");
 }
 
+/// Removes `ids` from the device lists of the fencing levels, and deletes levels that have no device left.
 void forget_devices(Draft& draft, const Ids& ids) {
   auto topology = draft.document().section("fencing-topology");
   for (auto& level : elements_of(topology)) {

@@ -1,4 +1,4 @@
-// What else in a configuration speaks of a resource: constraints, sets, tags, fencing levels.
+// Finds, renames and removes references to resources in constraints, resource sets, tags and fencing levels.
 #pragma once
 
 #include <set>
@@ -12,16 +12,17 @@ namespace relevo::cli::verbs {
 
 using Ids = std::set<std::string>;
 
-/// Takes away the constraints that name one of them, and says each in `change.info`. A set loses only what it names of
-/// them, and goes when it is empty. Levels of fencing lose the device.
+/// Removes the references to `ids` from constraints and fencing levels. Reports constraint changes in `change.info`.
+/// A constraint that refers to an ID directly is deleted. Resource sets and fencing levels lose only that ID.
+/// Sets, constraints and levels that become empty are deleted. Tags are not changed.
 void forget(Draft& draft, const Ids& ids, Change& change);
-/// Constraints that name `from` name `to`. Sets stay as they are: pcs leaves them, too.
+/// Replaces `from` by `to` in constraints. As in pcs, resource sets are not changed.
 void rename_in_constraints(Draft& draft, const std::string& from, const std::string& to);
-/// Whether the constraint itself names one of them, not a set in it.
+/// Returns whether an attribute of the constraint refers to one of `ids`. Resource sets are not searched.
 [[nodiscard]] bool names_one(const pugi::xml_node& constraint, const Ids& ids);
-/// The constraints that name one of them.
+/// Returns the IDs of the constraints that refer to one of `ids`, directly or in a resource set.
 [[nodiscard]] std::vector<std::string> constraints_of(const cib::Document& document, const Ids& ids);
-/// The tags that hold it.
+/// Returns the IDs of the tags that contain `id`.
 [[nodiscard]] std::vector<std::string> tags_of(const cib::Document& document, const std::string& id);
 
 }  // namespace relevo::cli::verbs

@@ -1,4 +1,4 @@
-// Colocation, order and tickets as changes; see relations.hpp.
+// Validates and writes colocation, ordering and ticket constraints, and detects duplicates.
 #include "cli/verbs/relations.hpp"
 
 #include <functional>
@@ -16,7 +16,7 @@ constexpr Allowed loss_policy{"loss-policy", "fence/stop/freeze/demote"};
 constexpr Allowed kinds{"kind", "Optional/Mandatory/Serialize"};
 constexpr Allowed symmetrical{"symmetrical", "true/false"};
 
-/// One constraint being made: ids and options given by hand win over what is worked out.
+/// Builds one constraint. An ID or option that the user gives overrides the generated value.
 class Relation {
  public:
   Relation(const Asked& asked, const char* element) : asked_(asked), draft_(asked.document), element_(element) {}
@@ -24,7 +24,7 @@ class Relation {
   [[nodiscard]] Change& change() { return change_; }
   [[nodiscard]] const Draft& draft() const { return draft_; }
 
-  /// Attributes that are empty are left out.
+  /// Appends the constraint to the draft and returns it. Attributes with empty values are omitted.
   pugi::xml_node make(const std::string& wanted_id, const Options& attributes, const Options& options) {
     const auto own = value_or(options, "id", "");
     if (!own.empty()) check_new_id(draft_, change_, own);
@@ -36,7 +36,7 @@ class Relation {
     return made_;
   }
 
-  /// Objects when another constraint of the kind is the same in what `key` makes of it.
+  /// Returns the finished change. Adds a forceable error if a constraint of the same type has the same `key`.
   Change finish(const std::function<std::string(const pugi::xml_node&)>& key) {
     for (const auto& other : draft_.section("constraints").children(element_))
       if (other != made_ && key(other) == key(made_))
@@ -54,6 +54,8 @@ class Relation {
   Change change_;
 };
 
+/// Returns a key for duplicate detection. `names` lists the attributes to compare, each with its default.
+/// A constraint with resource sets gets its ID as the key, so it never matches.
 std::string attributes_key(const pugi::xml_node& node, const std::vector<std::pair<const char*, const char*>>& names) {
   std::string key;
   for (const auto& [name, usual] : names) key += fmt::format("{}\n", xml::attribute_or(node, name, usual));
@@ -75,6 +77,7 @@ std::string checked_action(Change& change, const std::string& word) {
   return word;
 }
 
+/// Checks a ticket name. The check prepends a letter because a ticket name, unlike an ID, may start with a digit.
 void check_ticket(Change& change, const std::string& ticket) {
   if (ticket.empty())
     change.refuse("the ticket is missing: ticket=TICKET");
@@ -82,7 +85,7 @@ void check_ticket(Change& change, const std::string& ticket) {
     change.refuse(fmt::format("invalid ticket name '{}': use letters, digits, '-', '_' and '.'", ticket));
 }
 
-/// The first and the last letter of each resource: short, and still told apart by people.
+/// Returns the first and last character of each resource ID, for a short but recognizable constraint ID.
 std::string initials(const std::vector<ResourceSet>& sets) {
   std::string out;
   for (const auto& set : sets)
@@ -91,6 +94,8 @@ std::string initials(const std::vector<ResourceSet>& sets) {
   return out;
 }
 
+/// Returns a key for duplicate detection from the members of the sets. Options are ignored.
+/// A constraint without sets gets its ID as the key, so it never matches.
 std::string sets_key(const pugi::xml_node& constraint) {
   std::string key;
   for (const auto& set : constraint.children("resource_set")) {
@@ -110,7 +115,7 @@ Change colocate(const Asked& asked, const Party& first, const Party& second, con
   const auto value = score.empty() ? std::string("INFINITY") : score;
   check_options(change, {{"score", value}}, {{"score", ""}});
   check_options(change, options, {{"id", ""}, {"influence", "true/false"}, {"node-attribute", ""}, {"score", ""}});
-  // A role on one side only would leave the other open to be read in two ways.
+  // If only one side has a role, set the other to Started explicitly, so that the constraint is unambiguous.
   const bool has_roles = !first.as.empty() || !second.as.empty();
   const auto role = [&](const Party& party) {
     return checked_role(change, party.as.empty() && has_roles ? "Started" : party.as);
@@ -140,6 +145,7 @@ Change put_in_order(const Asked& asked, const Party& first, const Party& second,
                  {"then-action", checked_action(change, second.as)}},
                 options);
   return relation.finish([](const auto& c) {
+    // then-action defaults to first-action.
     const std::string action(xml::attribute_or(c, "first-action", "start"));
     return attributes_key(c, {{"first", ""}, {"then", ""}, {"first-action", "start"}, {"then-action", action.c_str()}});
   });

@@ -1,5 +1,5 @@
-// What resources have to do with one another: colocation, order, tickets, each for a pair or for sets; and the end of
-// constraints of every kind.
+// Creates colocation, ordering and ticket constraints, with or without resource sets.
+// Also declares the removal of constraints of all types, which relations_end.cpp implements.
 #pragma once
 
 #include <string>
@@ -9,37 +9,43 @@
 
 namespace relevo::cli::verbs {
 
-/// A resource and its role (colocation, ticket) or action (order); empty = the usual one.
+/// One side of a constraint. `as` is the role (colocation, ticket) or the action (ordering); empty means the default.
 struct Party {
   std::string id, as;
 };
 
-/// `first` runs where `second` runs. An empty score is INFINITY.
+/// Colocates `first`, the dependent resource, with `second`, the primary. An empty score means INFINITY.
 [[nodiscard]] Change colocate(const Asked& asked, const Party& first, const Party& second, const std::string& score,
                               const Options& options);
+/// Orders the action of `second` after the action of `first`. The default action is start.
 [[nodiscard]] Change put_in_order(const Asked& asked, const Party& first, const Party& second, const Options& options);
+/// Creates a ticket constraint, which makes the resource depend on the ticket.
 [[nodiscard]] Change bind_to_ticket(const Asked& asked, const std::string& ticket, const Party& party,
                                     const Options& options);
 
+/// The members and options of one resource_set.
 struct ResourceSet {
   std::vector<std::string> resources;
   Options options;
 };
+/// The type of a constraint with resource sets.
 enum class SetKind { colocation, order, ticket };
+/// Creates a constraint with resource sets. `options` apply to the constraint (`setoptions` in pcs).
 [[nodiscard]] Change relate_sets(const Asked& asked, SetKind kind, const std::vector<ResourceSet>& sets,
                                  const Options& options);
 
-/// By the ids of constraints or rules. A constraint goes with its last rule.
+/// Deletes constraints and location rules by ID. Deleting the last rule of a constraint deletes the constraint.
 [[nodiscard]] Change remove_constraints(const Asked& asked, const std::vector<std::string>& ids);
-/// Only rules.
+/// Like remove_constraints(), but accepts only the IDs of rules.
 [[nodiscard]] Change remove_rules(const Asked& asked, const std::vector<std::string>& ids);
-/// Every colocation of the two, whichever comes first.
+/// Deletes all colocations between the two resources, in either direction. Resource sets are not searched.
 [[nodiscard]] Change remove_colocation(const Asked& asked, const std::string& one, const std::string& other);
-/// Every order that names one of them; out of sets only the resource itself is taken.
+/// Deletes the ordering constraints that refer to any of the resources. A resource set loses only that resource.
 [[nodiscard]] Change remove_orders(const Asked& asked, const std::vector<std::string>& resources);
+/// Deletes the resource's constraints for this ticket. A resource set loses only that resource.
 [[nodiscard]] Change remove_ticket(const Asked& asked, const std::string& ticket, const std::string& resource);
 
-/// The ids of all constraints that name the resource: first those of its own, then those with sets.
+/// Returns the IDs of the constraints that refer to the resource: first directly, then in sets. Each part is sorted.
 [[nodiscard]] std::vector<std::string> constraints_naming(const cib::Document& document, const std::string& resource);
 
 }  // namespace relevo::cli::verbs

@@ -1,4 +1,4 @@
-// The end of constraints; see relations.hpp.
+// Deletes constraints and rules, and lists the constraints of a resource. relations.hpp declares the functions.
 #include <algorithm>
 #include <functional>
 
@@ -12,7 +12,7 @@
 namespace relevo::cli::verbs {
 namespace {
 
-/// Takes the resource out of the constraint's sets; sets that are empty then go too. True when it was there.
+/// Removes the resource from the constraint's sets and deletes empty sets. Returns whether the resource was in a set.
 bool take_out_of_sets(pugi::xml_node constraint, const std::string& resource) {
   bool found = false;
   for (auto set = constraint.child("resource_set"); set;) {
@@ -27,14 +27,14 @@ bool take_out_of_sets(pugi::xml_node constraint, const std::string& resource) {
   return found;
 }
 
-/// Takes the resources out of all constraints of a kind that `concerns` chooses.
+/// Removes the resources from the constraints with the tag `element` for which `concerns` returns true.
 Change release(const Asked& asked, const char* element, const std::vector<std::string>& resources,
                const std::function<bool(const pugi::xml_node&)>& concerns) {
   Change change;
   Draft draft(asked.document);
   auto constraints = draft.section("constraints");
   for (const auto& resource : resources) {
-    // One that went along with another of the list is no mistake.
+    // Search the original document: the removal of an earlier resource may already have deleted the constraint.
     const auto all = asked.document.section("constraints").children(element);
     if (std::none_of(all.begin(), all.end(), [&](const auto& c) {
           return concerns(c) && (names_one(c, {resource}) || xml::find(c, "resource_ref", resource));
@@ -54,6 +54,7 @@ Change release(const Asked& asked, const char* element, const std::vector<std::s
   return change;
 }
 
+/// Appends the IDs of the top-level rules to `ids`, and with `with_constraints` also those of the constraints.
 void collect_ids(const pugi::xml_node& constraints, bool with_constraints, std::vector<std::string>& ids) {
   for (auto c = xml::first_element(constraints); c; c = xml::next_element(c)) {
     if (with_constraints) ids.emplace_back(xml::attribute_or(c, "id"));
@@ -81,7 +82,7 @@ Change remove_by_id(const Asked& asked, const std::vector<std::string>& ids, boo
       if (!location.child("rule")) constraints.remove_child(location);
       continue;
     }
-    // One that went along with another of the list is no mistake.
+    // The ID is valid if an earlier argument has already deleted it, such as a rule with its constraint.
     if (std::find(known.begin(), known.end(), id) != known.end()) continue;
     change.refuse(
         fmt::format("Unable to find {} - '{}'{}", with_constraints ? "constraint" : "rule", id, guess(id, known)));

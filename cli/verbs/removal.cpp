@@ -1,4 +1,4 @@
-// Deleting resources; see removal.hpp.
+// Determines which elements a resource deletion removes, and which resources must stop first.
 #include "cli/verbs/removal.hpp"
 
 #include <algorithm>
@@ -16,7 +16,7 @@ namespace {
 
 std::string named(const pugi::xml_node& node) { return std::string(xml::attribute_or(node, "id")); }
 
-/// The resource, or the collection that would be left empty without it.
+/// Returns the element to delete: the resource, or the outermost group or clone that would be empty without it.
 pugi::xml_node whole_of(pugi::xml_node resource) {
   for (auto around = collection_of(resource); around; around = collection_of(resource)) {
     if (std::string_view(around.name()) == "bundle") break;  // a container can run without a resource in it
@@ -26,6 +26,7 @@ pugi::xml_node whole_of(pugi::xml_node resource) {
   return resource;
 }
 
+/// Adds the IDs of `top` and of all resources in it to `ids`. Also appends those of the primitives to `primitives`.
 void collect(const pugi::xml_node& top, Ids& ids, std::vector<std::string>& primitives) {
   ids.insert(named(top));
   if (std::string_view(top.name()) == "primitive") primitives.push_back(named(top));
@@ -43,7 +44,7 @@ std::vector<std::string> to_stop_first(const cib::Document& document, const std:
     const auto found = find_resource(document, id);
     if (!found) continue;
     auto top = *found;
-    // An instance cannot be stopped for itself: its clone is.
+    // If the clone is deleted with the resource, stop the whole clone. Its instances have no target-role of their own.
     for (auto around = collection_of(top); around; around = collection_of(around))
       if (std::string_view(around.name()) != "group" && whole_of(*found) == around) top = around;
     if (std::find(ids.begin(), ids.end(), named(top)) == ids.end()) ids.push_back(named(top));
@@ -57,7 +58,7 @@ Change remove(const Asked& asked, const std::vector<std::string>& resources) {
   for (const auto& id : resources) {
     const auto found = find_resource(draft.document(), id);
     if (!found) {
-      // One that went along with another of the list is no mistake.
+      // The ID is valid if an earlier argument has already deleted it, such as a member with its group.
       if (const auto missing = find_resource(asked.document, id); !missing) change.refuse(missing.error().message);
       continue;
     }

@@ -1,4 +1,4 @@
-// Deleting resources and what they are in.
+// Deletes resources from the configuration, together with empty parents and the constraints that refer to them.
 #pragma once
 
 #include <string>
@@ -8,11 +8,12 @@
 
 namespace relevo::cli::verbs {
 
-/// What must have stopped before they can go: each itself, or the clone or bundle around it. Only resources that exist.
+/// Returns the resources to stop before `resources` are deleted. Unknown IDs are skipped.
+/// If a deletion also deletes the enclosing clone, the result has the clone instead of the resource.
 [[nodiscard]] std::vector<std::string> to_stop_first(const cib::Document& document,
                                                      const std::vector<std::string>& resources);
-/// Deletes resources, and groups, clones and bundles with all that is in them; also such that are left empty.
-/// Constraints that name them go along. Refuses what a tag holds.
+/// Deletes primitives, groups, clones and bundles with their contents and constraints. A group or clone that becomes
+/// empty is also deleted. It is an error if a tag contains a deleted resource. Nothing is stopped first.
 [[nodiscard]] Change remove(const Asked& asked, const std::vector<std::string>& resources);
 
 }  // namespace relevo::cli::verbs

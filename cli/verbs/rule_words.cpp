@@ -1,4 +1,4 @@
-// A reader of typed rules; see rule_words.hpp. Source: pcs(8), "constraint location ... rule".
+// Parses a rule expression into a tree and writes the tree as XML. Source: pcs(8), "constraint location ... rule".
 #include "cli/verbs/rule_words.hpp"
 
 #include <algorithm>
@@ -14,15 +14,15 @@
 namespace relevo::cli::verbs {
 namespace {
 
-/// A condition, or several under one `and` or `or`.
+/// A node of the parse tree: one expression, or a rule that joins several with `and` or `or`.
 struct Condition {
-  std::string element;  ///< expression, date_expression, or rule
+  std::string element;  ///< the XML tag: rule, expression, date_expression, rsc_expression or op_expression
   Options attributes;
-  std::string inner;  ///< duration or date_spec, with its fields
-  Options fields;
-  std::vector<Condition> parts;  ///< of a rule
-  std::string id_end = "-expr";  ///< behind the id of the rule that it stands in
-  std::size_t depth = 0;         ///< levels of rules, this one included
+  std::string inner;             ///< the child of a date expression: duration, date_spec or empty
+  Options fields;                ///< the attributes of `inner`
+  std::vector<Condition> parts;  ///< the operands of a rule
+  std::string id_end = "-expr";  ///< appended to the parent rule's ID to form this ID
+  std::size_t depth = 0;         ///< the nesting depth of rules, including this one
 };
 
 const std::vector<std::string>& comparisons() {
@@ -34,7 +34,7 @@ bool contains(const std::vector<std::string>& words, const std::string& word) {
   return std::find(words.begin(), words.end(), word) != words.end();
 }
 
-/// Parentheses become words of their own.
+/// Splits leading and trailing parentheses off the arguments, so that each is a token.
 std::vector<std::string> parts_of(const std::vector<std::string>& typed) {
   std::vector<std::string> out;
   for (std::string_view word : typed) {
@@ -53,6 +53,7 @@ std::vector<std::string> parts_of(const std::vector<std::string>& typed) {
   return out;
 }
 
+/// A recursive-descent parser. It enforces the CIB's limits on nesting and size, which also bound its recursion.
 class RuleReader {
  public:
   RuleReader(const std::vector<std::string>& typed, RuleAbout about) : words_(parts_of(typed)), about_(about) {}
@@ -71,6 +72,7 @@ class RuleReader {
     return fail(ErrorKind::invalid, "it has more than {} levels of nesting; simplify it", model::max_rule_depth);
   }
 
+  /// Parses operands that are joined by `and` or `or`.
   Result<Condition> read_chain() {
     auto left = read_one();
     bool is_closed = is_closed_;
@@ -78,6 +80,8 @@ class RuleReader {
       const auto word = next();
       auto right = read_one();
       if (!right) return right;
+      // A repeated operator extends the current rule. A different operator, or a left operand in parentheses, starts
+      // a new rule around it: `a and b or c` is `(a and b) or c`.
       const bool goes_on = left->element == "rule" && left->attributes.front().second == word && !is_closed;
       const auto depth = std::max(left->depth + (goes_on ? 0 : 1), right->depth + 1);
       if (depth > model::max_rule_depth) return too_deep();
@@ -89,6 +93,7 @@ class RuleReader {
     return left;
   }
 
+  /// Parses one expression, or a chain in parentheses.
   Result<Condition> read_one() {
     is_closed_ = false;
     const auto word = next();
@@ -115,7 +120,7 @@ class RuleReader {
     return read_comparison(word);
   }
 
-  /// `resource ocf:pacemaker:Dummy`, of which parts may be left out, or `op monitor [interval=TIME]`.
+  /// Parses `resource ocf:pacemaker:Dummy`, in which any part may be empty, or `op monitor [interval=TIME]`.
   Result<Condition> read_subject(const std::string& word) {
     const bool is_known = word == "resource" || (word == "op" && about_ == RuleAbout::operations);
     const auto what = is_known ? next() : std::string();
@@ -146,6 +151,7 @@ class RuleReader {
     return out;
   }
 
+  /// Parses the rest of `ATTRIBUTE OPERATOR [TYPE] VALUE`.
   Result<Condition> read_comparison(const std::string& attribute) {
     const auto operation = next();
     if (!contains(comparisons(), operation))
@@ -153,6 +159,7 @@ class RuleReader {
                   attribute, operation, join(comparisons(), "|"));
     Options attributes{{"operation", operation}, {"attribute", attribute}};
     auto value = next();
+    // A type name is the value itself if no other value follows it.
     const bool is_type = contains({"string", "integer", "number", "version"}, value);
     if (is_type && at_ < words_.size() && !is_next("and") && !is_next("or") && !is_next(")")) {
       attributes.emplace_back("type", value);
@@ -172,11 +179,13 @@ class RuleReader {
     return word;
   }
 
+  /// Parses the rest of `date gt|lt DATE`, or of `date in_range DATE to` with a date or a duration.
   Result<Condition> read_date() {
     const auto operation = next();
     if (operation != "gt" && operation != "lt" && operation != "in_range")
       return fail(ErrorKind::invalid, "'date {}': use 'date gt|lt DATE' or 'date in_range DATE to DATE'", operation);
     Condition out{"date_expression", {{"operation", operation}}, "", {}, {}};
+    // Only rules in defaults may omit the start of a range.
     const bool is_open = about_ != RuleAbout::nodes && operation == "in_range" && is_next("to");
     if (!is_open) {
       auto first = read_instant();
@@ -196,7 +205,7 @@ class RuleReader {
     return out;
   }
 
-  /// `hours=9-16 weekdays=1-5`; a duration has numbers only.
+  /// Parses fields such as `hours=9-16 weekdays=1-5`. A duration accepts only positive numbers, not ranges.
   Result<Condition> read_fields(Condition out) {
     struct Field {
       std::string_view name;
@@ -231,9 +240,10 @@ class RuleReader {
   std::vector<std::string> words_;
   RuleAbout about_;
   std::size_t at_ = 0, open_parentheses_ = 0, conditions_ = 0;
-  bool is_closed_ = false;  ///< what was read last stood in parentheses: it stays a group of its own
+  bool is_closed_ = false;  ///< the last operand was in parentheses, so it must not be extended
 };
 
+/// Appends the condition and its operands to `parent`. `base` is the prefix of the generated IDs.
 void write_condition(const Draft& draft, pugi::xml_node parent, const std::string& base, const Condition& condition) {
   auto node = parent.append_child(condition.element.c_str());
   const auto id = new_id(draft, base + (condition.element == "rule" ? "-rule" : condition.id_end));
@@ -276,6 +286,7 @@ void append_rule(const Draft& draft, Change& change, pugi::xml_node parent, cons
     xml::set_attribute(rule, "score", score.empty() ? "INFINITY" : score);
   else
     xml::set_attribute(rule, "score-attribute", by_attribute);
+  // If the root of the tree is a rule, its operands go directly into the outer rule, which has its operator.
   if (condition->element != "rule") return write_condition(draft, rule, id, *condition);
   for (const auto& part : condition->parts) write_condition(draft, rule, id, part);
 }

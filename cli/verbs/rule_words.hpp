@@ -1,4 +1,5 @@
-// Rules as people type them: `#uname eq n1 or date gt 2026-01-01`. Not how they are judged (resmgr/rules).
+// Parses the pcs rule syntax, such as `#uname eq n1 or date gt 2026-01-01`, into rule elements.
+// Rules are evaluated elsewhere (resmgr/rules).
 #pragma once
 
 #include <string>
@@ -8,19 +9,20 @@
 
 namespace relevo::cli::verbs {
 
-/// What a rule may ask about, besides the date: nodes, in constraints; resources, in their defaults; resources and
-/// operations, in defaults of operations (`resource ocf::Dummy and op monitor`).
+/// The expressions that a rule may contain in addition to dates. Location constraints test node attributes.
+/// Resource defaults test the agent. Operation defaults also test the operation: `resource ocf::Dummy and op monitor`.
 enum class RuleAbout { nodes, resources, operations };
 
+/// A requested rule. `expression` holds its command-line arguments.
 struct RuleWish {
-  std::string id;   ///< empty = made from the parent's
+  std::string id;   ///< empty: derived from the parent's ID
   Options options;  ///< score, score-attribute, role
   std::vector<std::string> expression;
   RuleAbout about = RuleAbout::nodes;
 };
 
-/// Writes the rule into `parent`, which stands in the draft. `and` and `or` bind from left to right, as they are read;
-/// parentheses may touch the words. Refuses what cannot be read, with the word where reading ended.
+/// Parses the rule and appends it to `parent`, an element of the draft. A syntax error is added to `change`.
+/// `and` and `or` have equal precedence and group from left to right. Parentheses need no surrounding spaces.
 void append_rule(const Draft& draft, Change& change, pugi::xml_node parent, const RuleWish& wish);
 
 }  // namespace relevo::cli::verbs

@@ -1,4 +1,4 @@
-// Switches are meta attributes; see switches.hpp.
+// Edits the target-role and is-managed meta attributes of resources.
 #include "cli/verbs/switches.hpp"
 
 #include <fmt/format.h>
@@ -11,7 +11,7 @@
 namespace relevo::cli::verbs {
 namespace {
 
-/// The resources named, and those that a named tag holds.
+/// Returns the elements of the named resources. A tag is expanded to its members.
 std::vector<pugi::xml_node> named_resources(const Draft& draft, const Names& names, Change& change) {
   std::vector<pugi::xml_node> found;
   for (const auto& name : names) {
@@ -44,7 +44,7 @@ bool has_enabled_monitor(const pugi::xml_node& primitive) {
   return false;
 }
 
-/// A switch on what a resource is in holds for the resource, too.
+/// Calls `visit` for the resource and each of its parents, whose meta attributes the resource inherits.
 template <class Visit>
 void with_collections(pugi::xml_node resource, const Visit& visit) {
   for (; resource; resource = collection_of(resource)) visit(resource);
@@ -57,7 +57,7 @@ Change enable(const Asked& asked, const Names& resources) {
   Draft draft(asked.document);
   for (const auto& resource : named_resources(draft, resources, change)) {
     update_block(draft, resource, "meta_attributes", {{"target-role", ""}});
-    // A clone or bundle and what it is made of run together or not at all.
+    // target-role=Stopped on either a clone or bundle or on its child stops the resource, so clear it on both.
     const auto runs_one = [](const pugi::xml_node& node) {
       return std::string_view(node.name()) == "clone" || std::string_view(node.name()) == "bundle";
     };

@@ -1,4 +1,4 @@
-// Tags as changes; see tags.hpp.
+// Validates edits of tags and turns them into CIB operations.
 #include "cli/verbs/tags.hpp"
 
 #include <algorithm>
@@ -81,7 +81,7 @@ Change update_tag(const Asked& asked, const std::string& id, const TagWish& wish
   if (!change.refusals.empty()) return change;
   auto last = beside;
   for (const auto& member : wish.add) {
-    // Without a place what is there already stays where it is.
+    // Without --before or --after, an existing member keeps its position.
     const auto old = xml::child(tag, "obj_ref", member);
     if (old && place.empty()) continue;
     if (old) tag.remove_child(old);

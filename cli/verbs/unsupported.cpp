@@ -1,4 +1,4 @@
-// See unsupported.hpp.
+// Reports unsupported agents and parameters: as a forceable error in a running cluster, as a warning for a CIB file.
 #include "cli/verbs/unsupported.hpp"
 
 #include "resmgr/model/unsupported_agents.hpp"

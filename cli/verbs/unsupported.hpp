@@ -1,4 +1,4 @@
-// Objects to resources that work under Pacemaker and cannot work here. resmgr/model/unsupported_agents has the list.
+// Rejects resources that work under Pacemaker but not under Relevo. resmgr/model/unsupported_agents has the list.
 //
 // A running cluster refuses them unless --force is given. A file only gets a warning, because it may be for Pacemaker.
 #pragma once
@@ -9,9 +9,9 @@
 
 namespace relevo::cli::verbs {
 
-/// Adds an objection to `change` if no resource with this agent can work.
+/// Reports in `change` if no resource with this agent can work.
 void check_agent_is_supported(const Asked& asked, const Agent& agent, Change& change);
-/// Adds an objection to `change` for each parameter that keeps the resource from working.
+/// Reports in `change` each parameter that keeps the resource from working.
 void check_parameters_are_supported(const Asked& asked, const Agent& agent, const Pairs& parameters, Change& change);
 
 }  // namespace relevo::cli::verbs

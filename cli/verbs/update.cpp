@@ -1,4 +1,4 @@
-// Changing resources; see update.hpp.
+// Validates updates of existing resources and turns them into CIB operations.
 #include "cli/verbs/update.hpp"
 
 #include <algorithm>
@@ -15,7 +15,8 @@
 namespace relevo::cli::verbs {
 namespace {
 
-/// Each stands where an old one stood: the one that is the same to the cluster, or else the first of its action.
+/// Writes each operation at the position of the one that it replaces. That is the operation with the same action and
+/// interval, or else the first with the same action. An operation that replaces none is appended.
 void replace_operations(const Draft& draft, pugi::xml_node primitive, const OperationSpecs& operations) {
   auto list = primitive.child("operations");
   const auto children = list.children("op");
@@ -36,7 +37,7 @@ void replace_operations(const Draft& draft, pugi::xml_node primitive, const Oper
   }
 }
 
-/// A parameter that the agent cannot do without is not taken away.
+/// Adds a forceable error if the update removes a required parameter.
 void check_taken_away(const Asked& asked, const AgentFacts& facts, const Pairs& parameters, Change& change) {
   for (const auto& parameter : facts.parameters)
     for (const auto& [name, value] : parameters)
@@ -44,7 +45,7 @@ void check_taken_away(const Asked& asked, const AgentFacts& facts, const Pairs& 
         change.object(asked, fmt::format("required resource option '{}' is missing", name), name);
 }
 
-/// What it has already is its own.
+/// Returns false if the primitive already has this `ip`. The network probe would then find the resource's own address.
 bool is_new_address(const pugi::xml_node& primitive, const Pairs& parameters) {
   for (const auto& set : primitive.children("instance_attributes"))
     for (const auto& pair : set.children("nvpair"))

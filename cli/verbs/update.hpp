@@ -1,4 +1,4 @@
-// Changing what resources are given: parameters, operations, meta attributes, what they use of a node.
+// Updates the parameters, operations, meta attributes and utilization of existing resources.
 #pragma once
 
 #include <string>
@@ -11,16 +11,18 @@
 
 namespace relevo::cli::verbs {
 
+/// The requested changes to a resource.
 struct Update {
-  Pairs parameters{}, meta{};   ///< an empty value takes one away
-  OperationSpecs operations{};  ///< each takes the place of the first of its action, or is new
+  Pairs parameters{}, meta{};   ///< an empty value removes the name
+  OperationSpecs operations{};  ///< each replaces an operation with the same action, or is added
 };
 
-/// Of a resource. The parameters of a clone are its meta attributes.
+/// Updates a primitive or clone. For a clone, `parameters` are treated as meta attributes.
 [[nodiscard]] Change update(const Asked& asked, const std::string& resource, const Update& wanted, const AskAgent& ask,
                             const LookAround& look = {});
-/// Of a resource, group, clone or bundle.
+/// Updates the meta attributes of a primitive, group, clone or bundle.
 [[nodiscard]] Change update_meta(const Asked& asked, const std::string& resource, const Pairs& meta);
+/// Updates the utilization of a primitive. Each value is an integer, or empty to remove the name.
 [[nodiscard]] Change update_utilization(const Asked& asked, const std::string& resource, const Pairs& values);
 
 }  // namespace relevo::cli::verbs

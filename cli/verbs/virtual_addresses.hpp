@@ -1,4 +1,4 @@
-// What the cluster moves, for who has to name it.
+// Lists the virtual IPs of a configuration. addresses.cpp has the implementation.
 #pragma once
 
 #include <string>
@@ -8,7 +8,7 @@
 
 namespace relevo::cli::verbs {
 
-/// The addresses that resources bring up, as they are written.
+/// Returns the `ip` values of all IPaddr2 and IPaddr resources, as they are written in the CIB.
 [[nodiscard]] std::vector<std::string> virtual_addresses(const cib::Document& document);
 
 }  // namespace relevo::cli::verbs
