@@ -1,4 +1,4 @@
-// The words of `acl ...`; see tag.hpp. What they do is cli/verbs/access_lists.
+// Parses the `pcs acl` commands. cli/verbs/access_lists implements the edits, and tag.hpp declares the entry point.
 #include <fmt/format.h>
 
 #include "cli/pcs/annotation_text.hpp"
@@ -13,9 +13,10 @@
 namespace relevo::cli::pcs {
 namespace {
 
+/// Returns whether the subcommand is `delete` or its synonym `remove`.
 bool is_end(const std::string& verb) { return verb == "delete" || verb == "remove"; }
 
-/// `read xpath /cib write id VIP ...`: three words each.
+/// Parses permissions of three arguments each, such as `read xpath /cib write id VIP`.
 Result<std::vector<verbs::Permission>> read_permissions(const std::vector<std::string>& words,
                                                         std::string_view command) {
   if (words.size() % 3 != 0) return wrong_words(command);
@@ -24,7 +25,7 @@ Result<std::vector<verbs::Permission>> read_permissions(const std::vector<std::s
   return out;
 }
 
-/// `[to|from] [user|group] NAME`.
+/// Runs `acl role assign` if `gives` is set, and otherwise `unassign`. Arguments: ROLE [to|from] [user|group] NAME.
 Status give_or_take_role(Arguments arguments, bool gives) {
   const auto role = arguments.take();
   if (!arguments.empty() && arguments.words.front() == (gives ? "to" : "from")) arguments.take();
@@ -58,6 +59,7 @@ Status role(Arguments arguments) {
                    [&](const auto& asked) { return verbs::create_role(asked, id, description, *permissions); });
 }
 
+/// Runs `acl user` or `acl group`.
 Status holder(Arguments arguments, verbs::Holder kind) {
   const std::string family = kind == verbs::Holder::user ? "acl user" : "acl group";
   const auto verb = arguments.take();

@@ -1,4 +1,5 @@
-// The words of `alert ...`; see tag.hpp. What they do is cli/verbs/alerts.
+// Parses the `pcs alert` commands and runs `alert test`. cli/verbs/alerts implements the edits, and tag.hpp declares
+// the entry point.
 #include <fmt/format.h>
 
 #include "cli/catalogue/catalogue.hpp"
@@ -16,8 +17,8 @@
 namespace relevo::cli::pcs {
 namespace {
 
-/// `TARGET=... id=... description=... options A=B... meta C=D...`; `target` is what the program or the addressee is
-/// called.
+/// Parses `TARGET=... id=... description=... options A=B... meta C=D...`.
+/// `target` is `path` for an alert and `value` for a recipient. `id` is accepted only if `is_new` is set.
 Result<verbs::AlertWish> read_wish(const std::vector<std::string>& words, const std::string& target, bool is_new) {
   const Sections sections(words, {"options", "meta"});
   auto own = parse_pairs(sections.words("")), options = parse_pairs(sections.words("options")),
@@ -46,13 +47,14 @@ bool says_nothing(const verbs::AlertWish& wish) {
   return !wish.target && !wish.description && wish.options.empty() && wish.meta.empty();
 }
 
-/// Each node runs the program of its own disk; of this one it can be seen at once.
+/// Adds a warning if this node cannot run the alert agent. Each node runs its own copy, and only this one is checked.
 verbs::Change with_look_at_program(verbs::Change change, const verbs::Asked& asked, const verbs::AlertWish& wish) {
   const auto why = asked.live && wish.target ? alerts::why_unusable(*wish.target) : std::string();
   if (!why.empty()) change.warnings.push_back(why + " on this node: it must be there on every one");
   return change;
 }
 
+/// Runs the alert agent once on this node and prints its output.
 Status try_call(alerts::Call call, const io::Root& root) {
   const auto whom = call.recipient.empty() ? std::string() : " for " + call.recipient;
   auto spec = alerts::child_of(std::move(call), 0, alerts::moment_now(), root);
@@ -68,7 +70,7 @@ Status try_call(alerts::Call call, const io::Root& root) {
   return {};
 }
 
-/// Told is what is true and alarms nobody.
+/// Runs `alert test`. The test event says that this node is a cluster member, which is true and raises no alarm.
 Status test_alert(Arguments arguments) {
   const auto id = arguments.take();
   if (id.empty() || !arguments.empty()) return wrong_words("alert test");
@@ -84,6 +86,7 @@ Status test_alert(Arguments arguments) {
   auto calls =
       alerts::trial_of(id, alerts::node_event({self, xml::attribute_or(node, "id")}, true), cib, io::local_now());
   if (calls.empty()) return fail("alert '{}' or its recipients are disabled: see 'pcs alert'", id);
+  // Try every recipient, and return the first failure.
   Status outcome;
   for (auto& call : calls)
     if (auto tried = try_call(std::move(call), io::find_root(arguments.root)); !tried && outcome) outcome = tried;

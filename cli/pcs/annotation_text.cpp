@@ -1,4 +1,4 @@
-// Tags, alerts and access lists as text; see annotation_text.hpp.
+// Builds the text of `pcs tag config`, `pcs alert config` and `pcs acl config`.
 #include "cli/pcs/annotation_text.hpp"
 
 #include <algorithm>
@@ -12,7 +12,7 @@
 namespace relevo::cli::pcs {
 namespace {
 
-/// ` a=1 b="2 3"`, by name.
+/// Formats the nvpairs of a set as ` a=1 b="2 3"`, in sorted order.
 std::string quoted_pairs(const pugi::xml_node& set) {
   std::vector<std::string> out;
   for (const auto& pair : set.children("nvpair")) {
@@ -24,7 +24,7 @@ std::string quoted_pairs(const pugi::xml_node& set) {
   return join(out, "");
 }
 
-/// What an alert and a recipient have in common.
+/// Formats the description, options and meta attributes of an alert or recipient. `space` is the indentation.
 std::string details_text(const pugi::xml_node& node, const std::string& space) {
   std::string out;
   if (const auto description = xml::attribute(node, "description"))

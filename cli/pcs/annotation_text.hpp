@@ -1,4 +1,4 @@
-// Tags, alerts and access lists as pcs prints them.
+// Formats tags, alerts and ACLs as pcs prints them.
 #pragma once
 
 #include <string>
@@ -8,9 +8,11 @@
 
 namespace relevo::cli::pcs {
 
-/// All, or those of these ids. Empty when there is none.
+/// Returns all tags, or those listed in `only`, with their members. The result is empty if there are none.
 [[nodiscard]] std::string tags_text(const cib::Document& document, const std::vector<std::string>& only = {});
+/// Returns the alerts and their recipients, without a heading. The result is empty if there are none.
 [[nodiscard]] std::string alerts_text(const cib::Document& document);
+/// Returns whether ACLs are enabled, followed by the users, groups and roles.
 [[nodiscard]] std::string acls_text(const cib::Document& document);
 
 }  // namespace relevo::cli::pcs

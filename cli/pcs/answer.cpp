@@ -1,4 +1,4 @@
-// Looking before and after; see answer.hpp.
+// Compares resource locations before and after a change, and prints the summary for interactive users.
 #include "cli/pcs/answer.hpp"
 
 #include <unistd.h>
@@ -11,7 +11,7 @@
 namespace relevo::cli::pcs {
 namespace {
 
-/// Without groups and clones: their members tell the same.
+/// Returns where the primitives and instances run. Groups and clones would only repeat their members.
 verbs::Places single_places(const Session& session) {
   auto places = running_on(session);
   std::erase_if(places, [&](const auto& place) {

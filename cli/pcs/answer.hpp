@@ -1,5 +1,5 @@
-// What a person at a terminal is told after a change: what moved, how long it took, the way back. Scripts are told
-// nothing.
+// Prints a summary after an interactive change: which resources moved, how long that took, and how to undo it.
+// Scripts get no summary.
 #pragma once
 
 #include <chrono>
@@ -9,15 +9,17 @@
 
 namespace relevo::cli::pcs {
 
+/// Reports the effect of one change. Construct it before the commit and call tell() afterwards.
 class Answer {
  public:
-  /// Before the change. Looks at nothing unless somebody sits there and the cluster runs.
+  /// Records where resources run. The report is disabled for a CIB file, with --plan, --json or --wait, and if
+  /// standard output or standard error is not a terminal.
   Answer(Session& session, const Arguments& arguments);
-  /// After it: waits a few seconds for the cluster to come to rest.
+  /// Waits up to 5 s for the cluster to become idle, and prints the summary.
   void tell();
 
  private:
-  Session* session_ = nullptr;  ///< none: nobody looks
+  Session* session_ = nullptr;  ///< null if the report is disabled
   verbs::Places before_;
   std::chrono::steady_clock::time_point began_;
 };

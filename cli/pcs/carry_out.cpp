@@ -1,4 +1,4 @@
-// What all verbs have in common; see carry_out.hpp.
+// Calls a verb, prints its messages and commits its operations. Retries after a conflict with a concurrent change.
 #include "cli/pcs/carry_out.hpp"
 
 #include <fmt/format.h>
@@ -12,6 +12,7 @@
 namespace relevo::cli::pcs {
 namespace {
 
+/// Prints where the resource runs. If its state is not the expected one, returns an error with the failed action.
 Status tell_outcome(const Session& session, const std::string& id, bool should_run) {
   const auto nodes = nodes_of(session, id);
   const auto where = location_text(session, id);
@@ -23,7 +24,7 @@ Status tell_outcome(const Session& session, const std::string& id, bool should_r
   return fail("resource '{0}' is {1}{2}{3}. See 'relevo explain {0}'", id, where, failure.empty() ? "" : ": ", failure);
 }
 
-/// What the verb has to say is said the first time only.
+/// Makes one attempt. Only the first attempt prints information and warnings, so that retries do not repeat them.
 Status carry_out_once(access::Session& session, const Arguments& arguments, const Verb& verb, bool is_first) {
   auto change = verb({session.document(), arguments.force, session.live()});
   if (!change) return pass(change.error());
@@ -50,6 +51,7 @@ Status carry_out(const Arguments& arguments, const Verb& verb) {
 Status carry_out(access::Session& session, const Arguments& arguments, const Verb& verb) {
   constexpr int tries = 20;
   Status done;
+  // After try_again the session has already read the CIB again, so the next attempt sees the concurrent change.
   for (int i = 0; i < tries; ++i) {
     done = carry_out_once(session, arguments, verb, i == 0);
     if (done || done.error().kind != ErrorKind::try_again) break;

@@ -1,4 +1,4 @@
-// Going back through the journal; see checkpoint.hpp.
+// Reconstructs an earlier configuration by applying the undo patches from this node's history, newest first.
 #include "cli/pcs/checkpoint.hpp"
 
 #include <algorithm>
@@ -20,7 +20,7 @@
 namespace relevo::cli::pcs {
 namespace {
 
-/// The epoch in `admin_epoch.epoch`.
+/// Returns the checkpoint number of a change, which is the epoch in `admin_epoch.epoch`.
 std::string number_of(const journal::Entry& change) { return change.version.substr(change.version.find('.') + 1); }
 
 Result<std::vector<journal::Entry>> read_history(const Arguments& arguments) {
@@ -31,7 +31,7 @@ Result<std::vector<journal::Entry>> read_history(const Arguments& arguments) {
   return journal::decode(*text);
 }
 
-/// The document as the change of that number left it: what came later is taken back step by step.
+/// Returns the CIB as it was after the change `number`, by reverting all later changes. `live` is the current CIB.
 Result<cib::Document> configuration_at(const cib::Document& live, const std::vector<journal::Entry>& history,
                                        const std::string& number) {
   const auto changes = journal::standing_changes(history);
@@ -40,10 +40,12 @@ Result<cib::Document> configuration_at(const cib::Document& live, const std::vec
   const auto is_it = [&](const auto& change) { return number_of(change) == number; };
   if (std::none_of(changes.begin(), changes.end(), is_it))
     return fail(ErrorKind::not_found, "there is no checkpoint '{}': 'config checkpoint' lists them", number);
+  // The undo patches start from the newest recorded configuration, so the history must include the current one.
   const auto current = journal::fingerprint(live);
   if (std::none_of(history.begin(), history.end(), [&](const auto& entry) { return entry.to == current; }))
     return fail(ErrorKind::try_again, "the newest change is still being written down: try again in a moment");
   for (auto change = changes.rbegin(); !is_it(*change); ++change) {
+    // An entry that covers several changes, made while this node was offline, has no undo patch.
     if (change->undo.empty())
       return fail(ErrorKind::unsupported,
                   "checkpoint {} came together with other changes while this node was away: ask on {}",

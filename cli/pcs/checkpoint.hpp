@@ -1,4 +1,5 @@
-// `config checkpoint`: the configuration as it was, out of the journal that `relevo history` reads.
+// `pcs config checkpoint`: lists, shows, compares and restores earlier configurations.
+// They are reconstructed from the history file that `relevo history` reads.
 #pragma once
 
 #include "cli/pcs/arguments.hpp"
@@ -6,7 +7,7 @@
 
 namespace relevo::cli::pcs {
 
-/// words: nothing | view N | diff N N|live | restore N. N is the epoch that a change made.
+/// Arguments: none | view N | diff N N|live | restore N. N is the CIB epoch that a change produced.
 Status checkpoint_command(Arguments arguments);
 
 }  // namespace relevo::cli::pcs

@@ -1,4 +1,5 @@
-// The configuration as XML, in and out; see cluster_cib.hpp.
+// Exports, pushes, edits and verifies the CIB as XML. Also shows and reloads cluster.conf, and dispatches the
+// remaining `pcs cluster` commands of this module.
 #include "cli/pcs/cluster_cib.hpp"
 
 #include <fcntl.h>
@@ -31,7 +32,8 @@
 namespace relevo::cli::pcs {
 namespace {
 
-/// `scope=NAME` or --config; empty = everything. Takes the word out of the arguments.
+/// Returns the section that `scope=NAME` or --config selects, and removes `scope=` from the arguments.
+/// An empty result means the whole CIB.
 Result<std::string> take_scope(Arguments& arguments) {
   static const std::vector<std::string> scopes{"acls",       "alerts",           "configuration", "constraints",
                                                "crm_config", "fencing-topology", "nodes",         "op_defaults",
@@ -61,6 +63,7 @@ std::string text_of(const cib::Document& document, const std::string& scope) {
   return section ? xml::print(section) : fmt::format("<{}/>\n", scope);
 }
 
+/// Runs `cluster cib`, which prints the CIB or writes it to a file.
 Status get(Arguments arguments) {
   auto scope = take_scope(arguments);
   if (!scope) return pass(scope.error());
@@ -73,11 +76,13 @@ Status get(Arguments arguments) {
   return {};
 }
 
-/// What replaces the scope, or the whole document. Without a scope only a file that is not older than the cluster's.
+/// Returns the operation that replaces the section `scope`, or the whole CIB if `scope` is empty.
+/// The cluster rejects a whole CIB whose version is older than its own.
 cib::Operation replacement(const std::string& scope, std::string text) {
   return {cib::Verb::replace, scope.empty() ? "cib" : scope, std::move(text)};
 }
 
+/// Runs `cluster cib-push`. With diff-against=, only the difference between the two files is applied.
 Status push(Arguments arguments) {
   auto scope = take_scope(arguments);
   if (!scope) return pass(scope.error());
@@ -110,7 +115,7 @@ Status push(Arguments arguments) {
   return ok;
 }
 
-/// Runs the person's editor on a file, in this terminal.
+/// Runs $EDITOR on a file in this terminal. The variable is split at whitespace and is not passed to a shell.
 Status run_editor(const std::string& path) {
   const char* const chosen = std::getenv("EDITOR");
   if (chosen == nullptr || *chosen == '\0') return fail(ErrorKind::invalid, "$EDITOR environment variable is not set");
@@ -130,6 +135,7 @@ Status run_editor(const std::string& path) {
   return {};
 }
 
+/// Runs `cluster edit`. If the commit fails, the temporary file is kept so that the edits are not lost.
 Status edit(Arguments arguments) {
   auto scope = take_scope(arguments);
   if (!scope) return pass(scope.error());
@@ -166,7 +172,7 @@ Status verify(const Arguments& arguments) {
     faults = verbs::verify_fencing_levels(session->document());
   } else if (arguments.file.empty()) {
     return pass(session.error());
-  } else {  // what cannot be read as a document is what shall be told of
+  } else {  // the file may be an invalid CIB, so verify its raw text
     auto raw = io::read_file(arguments.file);
     if (!raw) return pass(raw.error());
     text = std::move(*raw);
@@ -180,6 +186,7 @@ Status verify(const Arguments& arguments) {
   return faults.empty() ? Status{} : fail(ErrorKind::invalid, "{}", join(faults, "\nError: "));
 }
 
+/// Runs `cluster corosync [NODE]`, which prints the local cluster.conf or corosync.conf. NODE must be this node.
 Status print_membership_config(const Arguments& arguments) {
   bool is_here = arguments.empty();
   if (!is_here)
@@ -198,7 +205,7 @@ Status print_membership_config(const Arguments& arguments) {
   return {};
 }
 
-/// Old forms are read as they are: what is left to raise is the name of the schema.
+/// Runs `cluster cib-upgrade`. Relevo reads legacy syntax directly, so only validate-with needs to change.
 Status upgrade(const Arguments& arguments) {
   const cib::Document newest;
   const auto schema = xml::attribute_or(newest.root(), "validate-with");
@@ -236,6 +243,7 @@ Status print_cluster_config(Arguments arguments) {
   return {};
 }
 
+/// Runs `cluster reload` and `cluster sync` as `relevo membership reload`.
 Status reload_membership(const Arguments& arguments) {
   if (auto ok = need_live(arguments); !ok) return ok;
   std::vector<std::string> words{"reload"};

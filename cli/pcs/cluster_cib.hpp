@@ -1,4 +1,5 @@
-// The configuration as XML: `cluster cib`, `cib-push`, `edit`, `verify` and their kin. Not the daemons (cli/cluster).
+// The `pcs cluster` commands that work on the configuration, such as cib, cib-push, edit and verify.
+// The commands that start and stop daemons are in cli/cluster.
 #pragma once
 
 #include <string>
@@ -8,11 +9,12 @@
 
 namespace relevo::cli::pcs {
 
-/// Whether `cluster WORD` is one of these.
+/// Returns whether cluster_command() implements `cluster WORD`.
 [[nodiscard]] bool is_cib_word(const std::string& word);
 Status cluster_command(Arguments arguments);
 
-/// What leads from one configuration to another, as operations on a third that may have changed elsewhere meanwhile.
+/// Returns the difference from `before` to `after` as operations on `target`, which may have other changes.
+/// The status sections and the version numbers are ignored.
 Result<std::vector<cib::Operation>> patch_between(const cib::Document& before, const cib::Document& after,
                                                   const cib::Document& target);
 

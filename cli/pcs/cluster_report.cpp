@@ -1,5 +1,5 @@
-// See cluster_report.hpp. What cannot be had is said in the file where it would stand: a report is made when things
-// fail.
+// Collects the files of a cluster report. Reports are made when something is broken, so a part that cannot be
+// collected does not fail the command. Its file contains the error message instead.
 #include "cli/pcs/cluster_report.hpp"
 
 #include <ctime>
@@ -25,8 +25,8 @@ namespace fs = std::filesystem;
 
 constexpr std::size_t largest_log = 256U << 20;
 
-/// As log files begin their lines: in the order of time, as text. A day without a time begins at midnight, a time
-/// without a day is today's.
+/// Returns a time in the timestamp format of the logs, which sorts chronologically as text.
+/// A date alone means midnight, a time alone means today, and an empty `typed` means `otherwise`.
 Result<std::string> moment_of(const std::string& typed, std::time_t otherwise) {
   const auto now = std::time(nullptr);
   std::tm parts{};
@@ -41,7 +41,7 @@ Result<std::string> moment_of(const std::string& typed, std::time_t otherwise) {
   return fail(ErrorKind::invalid, "'{}' is not a time: write it as in '2026-12-24 18:00:00'", typed);
 }
 
-/// The lines of a log between two moments. One without a time belongs to the one before it.
+/// Returns the log lines from `from` to `to`, inclusive. A line without a timestamp belongs to the preceding line.
 std::string lines_between(const std::string& log, const std::string& from, const std::string& to) {
   std::string out;
   bool is_wanted = false;
@@ -55,9 +55,10 @@ std::string lines_between(const std::string& log, const std::string& from, const
   return out;
 }
 
+/// A file of the report and the command whose output it contains.
 struct Part {
   std::string file;
-  std::vector<std::string> command;  ///< words for this program
+  std::vector<std::string> command;  ///< the arguments for `relevo`
 };
 
 const std::vector<Part>& parts() {
@@ -68,6 +69,7 @@ const std::vector<Part>& parts() {
   return all;
 }
 
+/// Runs this program with the given arguments and the same root directory, and returns its output.
 Result<std::string> ask_self(std::vector<std::string> words, const Arguments& arguments) {
   if (const auto root = io::find_root(arguments.root).prefix; !root.empty())
     words.insert(words.end(), {"--root", root});
@@ -76,6 +78,7 @@ Result<std::string> ask_self(std::vector<std::string> words, const Arguments& ar
 
 std::string or_reason(const Result<std::string>& text) { return text ? *text : text.error().message + "\n"; }
 
+/// Returns the CIB with its secrets replaced by a placeholder.
 Result<std::string> configuration(const Arguments& arguments) {
   auto text = ask_self({"cluster", "cib"}, arguments);
   if (!text) return text;
@@ -107,7 +110,7 @@ Status collect_report(const Arguments& arguments, const std::string& folder, con
     if (auto ok = put(entry.path().filename(), log ? lines_between(*log, from, to) : log.error().message); !ok)
       return ok;
   }
-  // Hosts without systemd have no journal.
+  // The systemd journal is optional, because some hosts do not run systemd.
   const auto journal = run_tool("journalctl", {"--no-pager", "--unit", "relevo-*", "--since", from, "--until", to});
   return journal ? put("journal.txt", *journal) : Status();
 }

@@ -1,4 +1,4 @@
-// `cluster report`: what others need to help with this node, in one archive.
+// `pcs cluster report`: collects the status, configuration and logs of this node in one archive for troubleshooting.
 #pragma once
 
 #include "cli/pcs/arguments.hpp"
@@ -6,7 +6,7 @@
 
 namespace relevo::cli::pcs {
 
-/// words: FILE, which gets `.tar.bz2` behind it when it does not end so. `--from`, `--to`: the last day when left out.
+/// Arguments: FILE. `.tar.bz2` is appended if it is missing. --from and --to default to the last 24 hours.
 Status cluster_report(const Arguments& arguments);
 
 }  // namespace relevo::cli::pcs

@@ -1,4 +1,4 @@
-// From a half-written line to candidates; see completion.hpp.
+// Matches a partial command line against the usage lines of the manual, and replaces placeholders by names.
 #include "cli/pcs/completion.hpp"
 
 #include <algorithm>
@@ -19,10 +19,11 @@
 namespace relevo::cli::pcs {
 namespace {
 
+/// The command line up to the cursor.
 struct Line {
-  std::vector<std::string> typed;  ///< finished words but the program and its options
-  std::string partial;             ///< the word at the cursor, perhaps empty
-  access::Place place;             ///< -f and --root count here, too
+  std::vector<std::string> typed;  ///< the complete words, without the program name and options
+  std::string partial;             ///< the word at the cursor; may be empty
+  access::Place place;             ///< -f and --root select the CIB that supplies the names
 };
 
 Line read_line() {
@@ -55,7 +56,7 @@ std::vector<std::string> ids_in(const cib::Document& document, const char* secti
   return ids;
 }
 
-/// What people have named so; nothing when neither a cluster nor a file can be read.
+/// Returns the values for a placeholder such as RESOURCE. Names from the CIB are omitted if it cannot be read.
 std::vector<std::string> names_for(const std::string& placeholder, const Line& line) {
   const auto family = line.typed.empty() ? std::string{} : line.typed.front();
   if (placeholder == "ROLE" && family == "constraint") return {"Promoted", "Started", "Stopped", "Unpromoted"};
@@ -88,7 +89,8 @@ std::vector<std::string> names_for(const std::string& placeholder, const Line& l
   return ids;
 }
 
-/// Placeholders become names, `node=NODE` one word for each node, `ip=ADDRESS` only `ip=`.
+/// Expands the placeholder in one choice of a usage line. `node=NODE` gives only `node=` until the user has typed
+/// that prefix, and then one candidate for each node.
 std::vector<std::string> filled_in(const std::string& choice, const Line& line) {
   const auto equals = choice.find('=');
   const auto name = equals == std::string::npos ? std::string{} : choice.substr(0, equals + 1);
@@ -115,7 +117,7 @@ int complete(const std::vector<std::string>& args, const std::vector<std::string
     candidates.insert(candidates.end(), others.begin(), others.end());
   } else {
     auto choices = next_words(all_usages(), line.typed);
-    // Commands with a help of their own speak of resources and nodes.
+    // Commands outside the pcs manual have no usage lines here. Offer resources and nodes for them.
     if (const auto known = families(); std::find(known.begin(), known.end(), line.typed.front()) == known.end())
       choices = {"RESOURCE", "NODE"};
     if (line.partial.starts_with('-'))
@@ -128,7 +130,7 @@ int complete(const std::vector<std::string>& args, const std::vector<std::string
   });
   std::sort(candidates.begin(), candidates.end());
   candidates.erase(std::unique(candidates.begin(), candidates.end()), candidates.end());
-  // A shell that cuts words at '=' or ':' wants only what comes after them.
+  // A shell that splits words at '=' or ':' expects only the part of a candidate after that character.
   const bool adds_space = !args.empty() && args.front() == "--space";
   const std::size_t cursor_word = adds_space ? 2 : 1;
   const auto at_cursor = args.size() > cursor_word ? args[cursor_word] : line.partial;

@@ -1,4 +1,4 @@
-// Completion for shells: what may stand where the cursor is, with the names that the cluster has now.
+// Shell completion for `relevo` and `pcs`, including the current names of resources and nodes.
 #pragma once
 
 #include <string>
@@ -6,11 +6,13 @@
 
 namespace relevo::cli::pcs {
 
-/// As a shell's `complete -C` calls it: args are the program, the word at the cursor, the word before it; the line is
-/// in COMP_LINE, the cursor in COMP_POINT. `others` are first words beside those of the manual. Prints one candidate a
-/// line; with --space before the args a finished word is followed by a space.
+/// Prints the completion candidates, one per line, for the shell's `complete -C`.
+///
+/// `args` are the program, the word at the cursor and the preceding word. COMP_LINE and COMP_POINT hold the line and
+/// the cursor position. If `args` starts with --space, a space follows each complete word.
+/// `others` lists the top-level commands that the pcs manual does not contain.
 int complete(const std::vector<std::string>& args, const std::vector<std::string>& others);
-/// `relevo completion bash|zsh|fish`: the lines for that shell's start-up file.
+/// Runs `relevo completion bash|zsh|fish`, which prints the lines for that shell's startup file.
 int print_completion(const std::vector<std::string>& args);
 
 }  // namespace relevo::cli::pcs

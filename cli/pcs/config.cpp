@@ -1,4 +1,4 @@
-// Everything that is configured, in the order and the words of `pcs config`; see config.hpp.
+// Prints the configuration with the headings and in the order of `pcs config`.
 #include "cli/pcs/config.hpp"
 
 #include <fmt/format.h>
@@ -22,7 +22,7 @@
 namespace relevo::cli::pcs {
 namespace {
 
-/// Each line that says something, one more `space` in.
+/// Indents each line by `space` and drops empty lines.
 std::string shifted(const std::string& text, const std::string& space) {
   std::string out;
   for (const auto& line : split(text, '\n'))
@@ -32,6 +32,7 @@ std::string shifted(const std::string& text, const std::string& space) {
 
 bool is_fence_device(const pugi::xml_node& resource) { return xml::attribute_or(resource, "class") == "stonith"; }
 
+/// Formats either the top-level fence devices or all other resources.
 std::string resources_text(const cib::Document& document, bool fence_devices) {
   std::vector<pugi::xml_node> chosen;
   const auto resources = document.section("resources");
@@ -59,7 +60,7 @@ struct MembershipConfig {
   std::string name, nodes, quorum;
 };
 
-/// The membership's own file, which may be missing where only a CIB is looked at.
+/// Reads cluster.conf or corosync.conf. A missing file gives empty fields, because a CIB file can be shown on any host.
 MembershipConfig read_membership(const Arguments& arguments) {
   const auto root = io::find_root(arguments.root);
   auto path = arguments.option("--corosync_conf");

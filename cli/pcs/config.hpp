@@ -1,4 +1,4 @@
-// `config`: the whole configuration as text.
+// `pcs config`: prints the whole configuration, and dispatches the checkpoint, backup and restore subcommands.
 #pragma once
 
 #include "cli/pcs/arguments.hpp"
@@ -6,9 +6,10 @@
 
 namespace relevo::cli::pcs {
 
-/// Everything in a configuration. The membership's own file is that of this node, or the one after --corosync_conf.
+/// Prints the whole configuration. The cluster name, the Corosync nodes and the quorum settings come from the file
+/// given with --corosync_conf, or else from this node's cluster.conf or corosync.conf.
 void print_config(const cib::Document& document, const Arguments& arguments);
-/// words after `config`: [show] | checkpoint ...
+/// Arguments after `config`: [show] | checkpoint ... | backup ... | restore ...
 Status config_command(Arguments arguments);
 
 }  // namespace relevo::cli::pcs

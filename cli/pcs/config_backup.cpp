@@ -1,4 +1,4 @@
-// Files in an archive, and out of it; see config_backup.hpp.
+// Creates the backup archive, and restores it to a running cluster or to the files of a stopped node.
 #include "cli/pcs/config_backup.hpp"
 
 #include <unistd.h>
@@ -20,8 +20,9 @@ namespace fs = std::filesystem;
 
 constexpr std::size_t largest_backup = 256U << 20;
 
+/// A file in the backup, and the permissions with which it is restored.
 struct Kept {
-  std::string path;  ///< below the root
+  std::string path;  ///< without the --root prefix
   mode_t mode;
 };
 
@@ -39,7 +40,7 @@ Status put(const std::string& path, const std::string& content, mode_t mode) {
   return io::write_file_durably(path, content, mode);
 }
 
-/// The running cluster's configuration; nothing when it does not run here.
+/// Returns a session with the cluster, or nullopt if the cluster is not running on this node.
 Result<std::optional<Session>> running_cluster(const Arguments& arguments) {
   auto session = Session::open(arguments);
   if (session) return std::optional(std::move(*session));
@@ -47,7 +48,7 @@ Result<std::optional<Session>> running_cluster(const Arguments& arguments) {
   return pass(session.error());
 }
 
-/// All files of this node in the folder; how many there were.
+/// Copies this node's files into `folder` and returns their number. The CIB of a running cluster is read live.
 Result<int> collect(const Arguments& arguments, const std::string& folder) {
   const auto root = io::find_root(arguments.root).prefix;
   auto running = running_cluster(arguments);
@@ -70,6 +71,7 @@ Result<std::string> read_archive(const Arguments& arguments) {
   return io::read_file("/dev/stdin", largest_backup);
 }
 
+/// Replaces the configuration section of the running cluster's CIB. cluster.conf and the keys are not restored.
 Status restore_in_cluster(Session& session, const Arguments& arguments, const std::string& folder) {
   const auto text = io::read_file(folder + io::Root{""}.cib_file());
   if (!text) return fail(ErrorKind::invalid, "the backup holds no configuration of resources");
@@ -98,7 +100,7 @@ Status restore_files(const Arguments& arguments, const std::string& folder) {
     ++count;
   }
   if (count == 0) return fail(ErrorKind::invalid, "this is no backup made by 'config backup'");
-  // A CIB without a signature is one that a person has placed there.
+  // The old signature does not match the restored CIB. An unsigned CIB counts as installed by the administrator.
   std::error_code ignored;
   if (io::file_exists(folder + io::Root{""}.cib_file())) fs::remove(root.cib_file() + ".sig", ignored);
   fmt::print(stderr, "{} files restored on this node. The same on the others, then 'pcs cluster start' on each\n",

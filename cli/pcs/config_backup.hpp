@@ -1,4 +1,4 @@
-// `config backup` and `config restore`: what this node needs to be itself again, in one archive.
+// `pcs config backup` and `restore`: save and restore this node's cluster.conf, cluster key and CIB in one archive.
 #pragma once
 
 #include "cli/pcs/arguments.hpp"
@@ -6,10 +6,10 @@
 
 namespace relevo::cli::pcs {
 
-/// words: nothing (standard output) | FILE, which gets `.tar.bz2` behind it when it does not end so.
+/// Arguments: [FILE]. `.tar.bz2` is appended if it is missing. Without FILE, the archive goes to standard output.
 Status config_backup(const Arguments& arguments);
-/// words: nothing (standard input) | FILE. The resources come back on all nodes of a cluster that runs; otherwise all
-/// files on this node.
+/// Arguments: [FILE]. Without FILE, the archive is read from standard input.
+/// If the cluster runs on this node, restores the CIB configuration on all nodes. Otherwise restores all local files.
 Status config_restore(const Arguments& arguments);
 
 }  // namespace relevo::cli::pcs

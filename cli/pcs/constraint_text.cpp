@@ -1,4 +1,4 @@
-// Orders, colocations and tickets as text; see constraint_text.hpp. Location constraints are in location_text.cpp.
+// Formats ordering, colocation and ticket constraints. location_text.cpp formats location constraints.
 #include "cli/pcs/constraint_text.hpp"
 
 #include <algorithm>
@@ -15,7 +15,7 @@ std::string id_of(const pugi::xml_node& node, const ConstraintListing& listing) 
   return listing.ids ? fmt::format(" (id:{})", xml::attribute_or(node, "id")) : std::string{};
 }
 
-/// ` name=value` for each attribute but the ones that are said elsewhere, by name.
+/// Returns ` name=value` for each XML attribute that is not in `without`, in sorted order.
 std::string options_of(const pugi::xml_node& node, const std::vector<std::string_view>& without) {
   std::vector<std::string> options;
   for (const auto& attribute : node.attributes())
@@ -25,6 +25,7 @@ std::string options_of(const pugi::xml_node& node, const std::vector<std::string
   return join(options, "");
 }
 
+/// Returns the attribute's value and a space, or an empty string if the attribute is not set.
 std::string word_before(const pugi::xml_node& node, const char* attribute) {
   const auto value = xml::attribute(node, attribute);
   return value ? fmt::format("{} ", *value) : std::string{};
@@ -72,6 +73,7 @@ std::string sets_line(const pugi::xml_node& c, const ConstraintListing& listing)
 
 using LineOf = std::string (*)(const pugi::xml_node&, const ConstraintListing&);
 
+/// Formats the constraints with the tag `element`. Those with resource sets come last, under their own heading.
 std::string relations_text(const char* title, const char* element, LineOf line_of, const cib::Document& document,
                            const ConstraintListing& listing) {
   std::string pairs, sets;

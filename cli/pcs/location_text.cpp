@@ -1,4 +1,4 @@
-// Location constraints and their rules as text; see constraint_text.hpp.
+// Formats location constraints and rules, and detects expired rules. constraint_text.hpp declares the functions.
 #include <algorithm>
 #include <map>
 
@@ -47,9 +47,10 @@ std::string expression_text(const pugi::xml_node& e) {
                      xml::attribute_or(e, "value"));
 }
 
-/// Whether it can never hold again.
+/// Returns whether a rule or expression has expired. Only the date expressions `lt` and `in_range` can expire.
 bool is_over(const pugi::xml_node& condition, const ConstraintListing& listing) {
   if (std::string_view(condition.name()) == "rule") {
+    // An `and` rule expires with any operand. An `or` rule expires only when all operands have expired.
     const bool any_is_enough = xml::attribute_or(condition, "boolean-op", "and") != "or";
     bool any = false, all = true;
     for (auto inner = xml::first_element(condition); inner; inner = xml::next_element(inner)) {
@@ -75,13 +76,14 @@ bool is_over(const pugi::xml_node& condition, const ConstraintListing& listing) 
   return rules::after(*start, span, listing.now.utc_offset) <= listing.now.at;
 }
 
+/// Returns whether the constraint has rules and all of them have expired.
 bool is_over_by_rules(const pugi::xml_node& constraint, const ConstraintListing& listing) {
   const auto rules = constraint.children("rule");
   return rules.begin() != rules.end() &&
          std::all_of(rules.begin(), rules.end(), [&](const auto& r) { return is_over(r, listing); });
 }
 
-/// `Resource: VIP`, `Resource pattern: web.*`, or the members of a set.
+/// Returns `Resource: VIP`, `Resource pattern: web.*`, or a list of the members of the constraint's sets.
 std::string subject_text(const pugi::xml_node& c) {
   if (const auto pattern = xml::attribute(c, "rsc-pattern")) return fmt::format("Resource pattern: {}", *pattern);
   if (const auto resource = xml::attribute(c, "rsc")) return fmt::format("Resource: {}", *resource);
@@ -98,6 +100,7 @@ std::string node_line(const pugi::xml_node& c, const std::string& what, const Co
                      discovery ? fmt::format(" (resource-discovery={})", *discovery) : "", id_suffix(c, listing));
 }
 
+/// The lines under one heading: constraints with a score of zero or more, with a negative score, and with rules.
 struct Group {
   std::string yes, no, ruled;
 };
@@ -109,7 +112,7 @@ std::string constraint_with_rules(const pugi::xml_node& c, const ConstraintListi
   return out;
 }
 
-/// Patterns come first, then names in their order.
+/// The key is (is not a pattern, heading), so patterns sort before names.
 using Groups = std::map<std::pair<bool, std::string>, Group>;
 
 std::string groups_text(const Groups& groups, const char* yes, const char* no) {
@@ -154,6 +157,7 @@ std::string locations_text(const cib::Document& document, const ConstraintListin
     const auto subject = subject_text(c);
     const std::pair key(!xml::attribute(c, "rsc-pattern"), subject);
     const bool is_ours = listing.by_node || is_wanted(xml::attribute_or(c, "rsc", xml::attribute_or(c, "rsc-pattern")));
+    // A constraint with rules has no node, so it is listed by resource even in a listing by node.
     if (c.child("rule")) {
       if (is_ours && (listing.expired || !is_over_by_rules(c, listing)))
         by_resource[key].ruled += constraint_with_rules(c, listing);

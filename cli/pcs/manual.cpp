@@ -1,4 +1,4 @@
-// Looking things up in the manual; see manual.hpp.
+// Parses the manual text (manual_text.hpp) and searches its usage lines.
 #include "cli/pcs/manual.hpp"
 
 #include <algorithm>
@@ -12,8 +12,9 @@
 namespace relevo::cli::pcs {
 namespace {
 
+/// One entry of the manual: consecutive usage lines and the indented description that follows them.
 struct Page {
-  std::vector<std::string> usages;  ///< several commands may share what is said of them
+  std::vector<std::string> usages;  ///< several commands may share one description
   std::string about;
 };
 
@@ -39,7 +40,7 @@ const std::vector<Page>& pages() {
   return all;
 }
 
-/// The words of a usage that are typed as they stand, choices apart: `prefers|avoids` is two.
+/// Splits a usage line into words. Alternatives such as `prefers|avoids` become separate words.
 std::vector<std::string> fixed_words(const std::string& usage) {
   std::vector<std::string> out;
   for (const auto& word : words(usage))
@@ -47,7 +48,7 @@ std::vector<std::string> fixed_words(const std::string& usage) {
   return out;
 }
 
-/// Whether the words stand in the usage, in their order; the first ones are the first ones.
+/// Returns whether the usage line starts with the first typed word and contains the others in order.
 bool fits(const std::string& usage, const std::vector<std::string>& typed) {
   const auto fixed = fixed_words(usage);
   auto at = fixed.begin();
@@ -70,7 +71,7 @@ std::string pages_about(const std::vector<std::string>& typed) {
   return out;
 }
 
-/// What does the same as a command that is not there; empty when it is not known either.
+/// Returns the alternative to an unimplemented pcs command, or an empty string if the manual lists none.
 std::string instead_of(const std::string& command) {
   for (const auto& line : split(manual_of_absent_commands(), '\n'))
     if (const auto colon = line.find(": "); colon != std::string::npos && line.substr(0, colon) == command)
@@ -119,6 +120,7 @@ tl::unexpected<Error> unknown_word(const std::string& family, const std::string&
   const auto command = family.empty() ? word : fmt::format("{} {}", family, word);
   if (const auto instead = instead_of(command); !instead.empty())
     return fail(ErrorKind::unsupported, "'{}' is not in this version: {}", command, instead);
+  // Collect the valid subcommands from the next word of each usage line. Skip placeholders and optional parts.
   const auto depth = words(family).size();
   std::vector<std::string> known;
   for (const auto& page : pages())

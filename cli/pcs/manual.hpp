@@ -1,4 +1,4 @@
-// How every pcs-like command goes, once: for --help, for words that do not fit, for unknown words.
+// Queries the built-in manual of the pcs commands. It is the single source for --help, usage errors and completion.
 #pragma once
 
 #include <string>
@@ -9,23 +9,24 @@
 
 namespace relevo::cli::pcs {
 
-/// The text of --help after these words: the commands that begin with them, as far as they are known. Without words the
-/// list of families.
+/// Returns the --help text for the commands that match `words`. Trailing words are dropped until a command matches.
+/// If none matches, returns the list of top-level commands.
 [[nodiscard]] std::string help_text(const std::vector<std::string>& words);
 
-/// The error of a command whose words do not fit: how it goes. `command` are words of it, in their order.
+/// Returns a usage error with the usage lines that match `command`, such as "resource op add".
 [[nodiscard]] tl::unexpected<Error> wrong_words(std::string_view command);
-/// The error for a word that `family` does not have: what pcs has and this version does not says what to do instead.
+/// Returns the error for an unknown subcommand of `family`.
+/// For a pcs command that Relevo does not implement, the message names the alternative.
 [[nodiscard]] tl::unexpected<Error> unknown_word(const std::string& family, const std::string& word);
 
-/// Whether pcs has this command and this version says only what to do instead.
+/// Returns whether this is a pcs command that Relevo does not implement and for which the manual names an alternative.
 [[nodiscard]] bool is_absent(const std::string& command);
 
-/// How every command goes, one line each.
+/// Returns all usage lines.
 [[nodiscard]] std::vector<std::string> all_usages();
-/// Every option that a usage names: `--safe`, and `--with=` when a value follows.
+/// Returns all long options in the usage lines. An option that takes a separate value ends in '=': `--safe`, `--with=`.
 [[nodiscard]] std::vector<std::string> options_in_usages();
-/// The families: property, resource, ...
+/// Returns the top-level commands, such as property and resource.
 [[nodiscard]] std::vector<std::string> families();
 
 }  // namespace relevo::cli::pcs

@@ -1,4 +1,4 @@
-// What --help says of `resource`; see manual_text.hpp.
+// The --help text of the `pcs resource` commands. manual_text.hpp describes the format.
 #include "cli/pcs/manual_text.hpp"
 
 namespace relevo::cli::pcs {

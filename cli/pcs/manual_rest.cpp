@@ -1,4 +1,5 @@
-// What --help says of everything but `resource`, and what is not there; see manual_text.hpp.
+// The --help text of all pcs commands except `resource`, and the list of unimplemented commands.
+// manual_text.hpp describes the format.
 #include "cli/pcs/manual_text.hpp"
 
 namespace relevo::cli::pcs {

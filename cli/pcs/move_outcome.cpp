@@ -1,4 +1,4 @@
-// See move_outcome.hpp.
+// Simulates moves and other changes on a copy of the CIB, and reads failed starts and stops from the operation history.
 #include "cli/pcs/move_outcome.hpp"
 
 #include <algorithm>
@@ -17,7 +17,7 @@ namespace {
 
 using Places = std::map<std::string, planner::Placement>;
 
-/// What becomes of the resource, or of the parts of it.
+/// Runs the scheduler and returns the placement of the resource, or of its members and instances.
 Result<Places> places_of(const cib::Document& document, const std::string& resource, WallTime now) {
   planner::PlanOptions options;
   options.utc_offset = io::utc_offset(now);
@@ -30,12 +30,13 @@ Result<Places> places_of(const cib::Document& document, const std::string& resou
   return places;
 }
 
+/// Returns the lrm_resources element that holds the node's operation history.
 pugi::xml_node records_on(const cib::Document& document, const std::string& node) {
   const auto is_it = [&](const pugi::xml_node& state) { return xml::attribute_or(state, "uname") == node; };
   return document.section("status").find_child(is_it).child("lrm").child("lrm_resources");
 }
 
-/// As if it had moved: what is recorded of it on both nodes changes places.
+/// Simulates a completed move by swapping the resource's operation history between the source and the target node.
 void swap_records(const cib::Document& document, const planner::Placement& p) {
   auto from = records_on(document, p.from), to = records_on(document, p.to);
   const auto id = p.resource.substr(0, p.resource.rfind(':'));
@@ -47,7 +48,8 @@ void swap_records(const cib::Document& document, const planner::Placement& p) {
   if (there) to.remove_child(there);
 }
 
-/// Any constraint but the move's own that names the resource or what it is in.
+/// Returns whether a constraint refers to the resource, its members or its parents in `rsc`, `with-rsc` or a set.
+/// `document` no longer contains the move's own constraint.
 bool is_constrained(const cib::Document& document, const Places& places, const std::string& resource) {
   const auto is_it = [&](std::string_view name) {
     if (name == resource) return true;
@@ -75,6 +77,8 @@ std::string colocation_primary(const cib::Document& document, const std::string&
   return {};
 }
 
+/// Returns the error for a resource that would not stay after the move, with the most likely cause.
+/// `to` is the node to which it would go, or empty if it would stop.
 Error goes_back(const cib::Document& document, const Places& places, const Move& move, const std::string& to) {
   const auto primary = colocation_primary(document, move.resource);
   const auto why =
@@ -91,7 +95,7 @@ Error goes_back(const cib::Document& document, const Places& places, const Move&
           ErrorKind::failed};
 }
 
-/// Instances of the resources named: `web:0` is one of web.
+/// Returns whether the placement belongs to one of `ids`, including as an instance (`web:0`) or as a member.
 bool is_one_of(const planner::Placement& placement, const std::set<std::string>& ids) {
   return ids.contains(placement.resource.substr(0, placement.resource.rfind(':'))) ||
          std::any_of(placement.inside.begin(), placement.inside.end(),
@@ -146,6 +150,7 @@ Status check_move(const cib::Document& document, const Move& move) {
           move.resource);
   }
   if (move.release.empty()) return {};
+  // Run the scheduler again on the state after the move, without the constraint. Stickiness now favors the new node.
   for (const auto& [name, p] : *moved)
     if (!p.from.empty() && p.from != p.to) swap_records(changed->document, p);
   auto released = cib::apply(changed->document, {move.release, "", "", "", now});
@@ -166,10 +171,10 @@ std::string failed_action(const cib::Document& document, const std::string& reso
     return primitive == resource || !xml::find(*element, "primitive", primitive).empty();
   };
   for (const auto& state : document.section("status").children("node_state")) {
-    if (xml::attribute_or(state, "crmd") != "online") continue;  // what it could not stop has ended with it
+    if (xml::attribute_or(state, "crmd") != "online") continue;  // ignore the history of offline nodes
     for (const auto& record : state.child("lrm").child("lrm_resources").children("lrm_resource")) {
       const std::string id(xml::attribute_or(record, "id"));
-      // After a start that failed comes a stop: the failure has a record of its own.
+      // The recovery stop overwrites the last result of a failed start, so read the separate failure entry.
       const auto last = xml::child(record, "lrm_rsc_op", id + (action == "stop" ? "_last_0" : "_last_failure_0"));
       if (!is_part(id) || xml::attribute_or(last, "operation") != action || xml::attribute_or(last, "rc-code") == "0")
         continue;

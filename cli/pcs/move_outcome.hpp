@@ -1,4 +1,5 @@
-// What a move would come to, planned before anything is changed, and what became of one. Nothing is moved here.
+// Predicts the effect of a move or another change by running the scheduler, and finds failed actions afterwards.
+// These functions do not change the cluster.
 #pragma once
 
 #include <map>
@@ -12,28 +13,30 @@
 
 namespace relevo::cli::pcs {
 
+/// A proposed `resource move`.
 struct Move {
   std::string resource;
   std::string node;
-  bool away = false;                        ///< from the node, to wherever; else to it
-  std::vector<cib::Operation> constrain{};  ///< makes the constraint
-  std::vector<cib::Operation> release{};    ///< takes it away again; empty: it stays
+  bool away = false;                        ///< true: away from `node`; false: to `node`
+  std::vector<cib::Operation> constrain{};  ///< creates the location constraint
+  std::vector<cib::Operation> release{};    ///< removes the constraint; empty if it is kept
 };
 
-/// Errors: the resource would not go there, or not stay once the constraint is gone; each says why and that nothing was
-/// changed.
+/// Simulates the move. Fails if the resource would not move, or would not stay after the constraint is removed.
+/// The error gives the reason and states that nothing was changed.
 Status check_move(const cib::Document& document, const Move& move);
 
-/// By name: what the cluster would do with each resource and instance.
+/// Runs the scheduler and returns the placement of each primitive and instance, by name.
 Result<std::map<std::string, planner::Placement>> placements(const cib::Document& document);
 
-/// What a change would do to others than the resources named: run elsewhere, in another role or not at all; or only the
-/// last.
+/// Returns the resources outside `named` whose planned node or action the operations would change.
+/// With `only_stops`, returns only those that would no longer run.
 Result<std::vector<std::string>> others_affected(const cib::Document& document,
                                                  const std::vector<cib::Operation>& operations,
                                                  const std::vector<std::string>& named, bool only_stops);
 
-/// "the stop of VIP on node 'n1' failed: reason", or empty. `action` is start or stop; parts of a collection count.
+/// Returns a text such as "the stop of VIP on node 'n1' failed: reason", or an empty string if no failure is recorded.
+/// `action` is start or stop. For a group, clone or bundle, all primitives in it are searched.
 [[nodiscard]] std::string failed_action(const cib::Document& document, const std::string& resource,
                                         std::string_view action);
 

@@ -1,4 +1,4 @@
-// Sections, operations and clones as words; see operation_words.hpp.
+// Splits pcs arguments at keywords, and parses operations and clone options.
 #include "cli/pcs/operation_words.hpp"
 
 #include <algorithm>
@@ -58,7 +58,7 @@ Result<verbs::CloneSpec> read_clone(std::vector<std::string> words, bool promota
     clone.id = words.front();
     words.erase(words.begin());
   }
-  std::erase(words, "meta");  // a clone has no other options
+  std::erase(words, "meta");  // the keyword is optional: all clone options are meta attributes
   auto options = parse_pairs(words);
   if (!options) return pass(options.error());
   if (promotable && !verbs::value_or(*options, "promotable").empty())

@@ -1,4 +1,4 @@
-// The words that several commands of resources share: sections that a keyword begins, operations, clones.
+// Parses arguments that several pcs commands share: keyword sections, operations and clone options.
 #pragma once
 
 #include <string>
@@ -11,23 +11,25 @@
 
 namespace relevo::cli::pcs {
 
-/// `a=1 op monitor interval=5s meta b=2`: what stands before the first keyword, and after each.
+/// Splits arguments into sections at keywords. `a=1 op monitor interval=5s meta b=2` has the sections "", op and meta.
 class Sections {
  public:
   Sections(const std::vector<std::string>& words, const std::vector<std::string>& keywords);
 
   [[nodiscard]] bool has(const std::string& keyword) const;
-  /// The words after all of this keyword; those before the first keyword have the name "".
+  /// Returns the arguments of all sections with this keyword. The keyword "" selects those before the first keyword.
   [[nodiscard]] std::vector<std::string> words(const std::string& keyword) const;
+  /// Returns each section with its keyword, in command-line order.
   [[nodiscard]] const std::vector<std::pair<std::string, std::vector<std::string>>>& all() const { return sections_; }
 
  private:
   std::vector<std::pair<std::string, std::vector<std::string>>> sections_;
 };
 
-/// The `op` sections: `monitor interval=5s start timeout=9s` are two. In an update one without words changes nothing.
+/// Parses the `op` sections. A section can hold several operations: `monitor interval=5s start timeout=9s`.
+/// An empty section is ignored in an update, and is an error otherwise.
 Result<verbs::OperationSpecs> read_operations(const Sections& sections, bool is_update = false);
-/// `[ID] [NAME=VALUE]...`
+/// Parses `[ID] [NAME=VALUE]...`. With `promotable`, adds promotable=true.
 Result<verbs::CloneSpec> read_clone(std::vector<std::string> words, bool promotable);
 
 }  // namespace relevo::cli::pcs

@@ -1,4 +1,4 @@
-// The agents of this machine as pcs lists them; see resource_agents.hpp.
+// Lists and describes the installed resource agents in the format of pcs.
 #include "cli/pcs/resource_agents.hpp"
 
 #include <algorithm>
@@ -13,7 +13,7 @@
 namespace relevo::cli::pcs {
 namespace {
 
-/// Full names of all agents but fence agents, which have a family of their own.
+/// Returns the full names of all agents except fence agents, which `pcs stonith list` shows.
 std::vector<std::string> full_names() {
   std::vector<std::string> names;
   for (const auto& standard : catalogue::standards()) {
@@ -29,7 +29,7 @@ std::vector<std::string> full_names() {
   return names;
 }
 
-/// Long texts of agents are set in and broken at will: one space between words is enough.
+/// Collapses whitespace. The descriptions in agent metadata have arbitrary indentation and line breaks.
 std::string one_paragraph(const std::string& text) { return join(words(text), " "); }
 
 void print_parameter(const verbs::AgentParameter& parameter) {

@@ -1,4 +1,4 @@
-// What agents there are on this machine: `resource list`, `describe`, `standards`, `providers`, `agents`.
+// `pcs resource list`, `describe`, `standards`, `providers` and `agents`: show the agents installed on this host.
 #pragma once
 
 #include "cli/pcs/arguments.hpp"
@@ -6,11 +6,11 @@
 
 namespace relevo::cli::pcs {
 
-/// words: [FILTER]; --nodesc leaves out what each is for
+/// Arguments: [FILTER]. --nodesc omits the descriptions.
 Status resource_list(Arguments arguments);
-/// words: AGENT
+/// Arguments: AGENT. --full includes deprecated parameters.
 Status resource_describe(Arguments arguments);
-/// `what` is standards, providers or agents; words: [STANDARD[:PROVIDER]] for agents
+/// Lists names. `what` is standards, providers or agents. Arguments for agents: [STANDARD[:PROVIDER]].
 Status resource_names(Arguments arguments, const std::string& what);
 
 }  // namespace relevo::cli::pcs

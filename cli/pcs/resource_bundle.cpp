@@ -1,4 +1,4 @@
-// Bundles in pcs's words; see resource_bundle.hpp.
+// Parses the `pcs resource bundle` commands. cli/verbs/bundles implements the edits.
 #include "cli/pcs/resource_bundle.hpp"
 
 #include "cli/pcs/carry_out.hpp"
@@ -11,7 +11,8 @@ namespace {
 
 using Words = std::vector<std::string>;
 
-/// `add port=80` or `remove ID...`; when a bundle is made anew every mapping is added.
+/// Parses one port-map or storage-map section. An update takes `add port=80` or `remove ID...`.
+/// Create and reset take only the options of a mapping to add.
 Status read_mapping(Words words, bool is_update, std::vector<verbs::Pairs>& added, Words& removed) {
   if (is_update) {
     const auto verb = words.empty() ? std::string() : words.front();

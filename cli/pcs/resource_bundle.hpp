@@ -1,4 +1,4 @@
-// `resource bundle create|update|reset`.
+// `pcs resource bundle create`, `update` and `reset`.
 #pragma once
 
 #include "cli/pcs/arguments.hpp"
@@ -6,8 +6,8 @@
 
 namespace relevo::cli::pcs {
 
-/// words: create|update|reset BUNDLE [container [TYPE] NAME=VALUE...] [network ...] [port-map ...] [storage-map ...]
-/// [meta ...]
+/// Arguments: create|update|reset BUNDLE [container [TYPE] NAME=VALUE...] [network ...] [port-map ...]
+/// [storage-map ...] [meta ...]
 Status resource_bundle(Arguments arguments);
 
 }  // namespace relevo::cli::pcs

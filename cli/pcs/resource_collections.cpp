@@ -1,4 +1,4 @@
-// Groups and clones in pcs's words; see resource_collections.hpp.
+// Parses the pcs commands for groups and clones. cli/verbs/groups and cli/verbs/clones implement the edits.
 #include "cli/pcs/resource_collections.hpp"
 
 #include <fmt/format.h>

@@ -1,4 +1,4 @@
-// `resource group ...`, `ungroup`, `clone`, `promotable`, `unclone`.
+// `pcs resource group`, `ungroup`, `clone`, `promotable` and `unclone`.
 #pragma once
 
 #include "cli/pcs/arguments.hpp"
@@ -6,13 +6,13 @@
 
 namespace relevo::cli::pcs {
 
-/// words: add GROUP RESOURCE... | remove GROUP [RESOURCE...] | list
+/// Arguments: add GROUP RESOURCE... | remove GROUP [RESOURCE...] | list
 Status resource_group(Arguments arguments);
-/// words: GROUP [RESOURCE...]
+/// Arguments: GROUP [RESOURCE...]
 Status resource_ungroup(Arguments arguments);
-/// words: RESOURCE [CLONE] [NAME=VALUE]...
+/// Arguments: RESOURCE [CLONE] [NAME=VALUE]...
 Status resource_clone(Arguments arguments, bool promotable);
-/// words: CLONE or what is in it
+/// Arguments: the ID of the clone, or of a resource in it.
 Status resource_unclone(Arguments arguments);
 
 }  // namespace relevo::cli::pcs

@@ -1,4 +1,4 @@
-// Resources as the pcs commands that make them; see resource_config.hpp.
+// Formats resources as the pcs commands that create them (--output-format cmd). resource_config.hpp is the header.
 #include <algorithm>
 
 #include <fmt/format.h>
@@ -16,13 +16,14 @@ using Lines = std::vector<std::string>;
 
 std::string id_word(const pugi::xml_node& node) { return shell_word(std::string(xml::attribute_or(node, "id"))); }
 
-/// Parts of a command on lines of their own.
+/// Joins the parts of a command with shell line continuations.
 std::string command(const Lines& lines) { return join(lines, " \\\n"); }
 
 void add_pairs(Lines& lines, const std::string& before, const TextPairs& pairs) {
   if (!pairs.empty()) lines.push_back(before + on_one_line(pairs, true));
 }
 
+/// Returns the `resource create` command of a primitive, and a `resource utilization` command if it needs one.
 Lines create_commands(const pugi::xml_node& primitive) {
   Lines lines{fmt::format("pcs resource create --no-default-ops --force -- {} {}", id_word(primitive),
                           shell_word(to_string(verbs::agent_of(primitive))))};
@@ -73,7 +74,7 @@ std::string clone_command(const pugi::xml_node& clone) {
   return command(lines);
 }
 
-/// Everything of one kind, whatever it stands in.
+/// Returns all elements with the tag `kind` in `resources`, at any depth.
 std::vector<pugi::xml_node> all_of(const std::vector<pugi::xml_node>& resources, std::string_view kind) {
   std::vector<pugi::xml_node> found;
   for (const auto& resource : resources) {
@@ -88,7 +89,7 @@ std::vector<pugi::xml_node> all_of(const std::vector<pugi::xml_node>& resources,
 
 std::string resource_commands(const std::vector<pugi::xml_node>& resources) {
   Lines commands;
-  // Each after what it needs: a bundle before the resource in it, a clone after what it is made of.
+  // Print the commands in dependency order: a bundle before its primitive, and a group or clone after its contents.
   for (const auto& bundle : all_of(resources, "bundle")) commands.push_back(bundle_command(bundle));
   auto primitives = all_of(resources, "primitive");
   std::stable_partition(primitives.begin(), primitives.end(), [](const auto& primitive) {

@@ -1,4 +1,4 @@
-// Deleting from a running cluster; see resource_delete.hpp.
+// Disables resources, waits for them to stop, and deletes them. cli/verbs/removal implements the deletion.
 #include "cli/pcs/resource_delete.hpp"
 
 #include <fmt/format.h>
@@ -21,7 +21,8 @@ std::vector<std::string> still_running(const Session& session, const std::vector
   return running;
 }
 
-/// While its definition is there the agent can still be asked to stop it.
+/// Disables the active resources and waits up to 2 minutes for them to stop.
+/// They are stopped before the deletion, while the configuration still has the parameters that the agent needs.
 Status stop_first(Session& session, const Arguments& arguments) {
   if (!session.live() || arguments.force || arguments.plan) return {};
   const auto running = still_running(session, verbs::to_stop_first(session.document(), arguments.words));
@@ -45,7 +46,7 @@ Status resource_delete(Arguments arguments) {
   auto session = Session::open(arguments);
   if (!session) return pass(session.error());
   const auto verb = [&](const verbs::Asked& asked) { return verbs::remove(asked, arguments.words); };
-  // Nothing is stopped for a deletion that is refused afterwards.
+  // Validate the deletion first, so that a rejected command stops nothing.
   if (const auto refusals = verb({session->document()}).refusals; !refusals.empty())
     return fail(ErrorKind::invalid, "{}", join(refusals, "\nError: "));
   if (auto ok = stop_first(*session, arguments); !ok) return ok;

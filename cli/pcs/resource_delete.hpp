@@ -1,4 +1,4 @@
-// `resource delete`: what runs is stopped first, then its definition goes.
+// `pcs resource delete`: stops active resources and then removes them from the configuration.
 #pragma once
 
 #include "cli/pcs/arguments.hpp"
@@ -6,7 +6,7 @@
 
 namespace relevo::cli::pcs {
 
-/// words: RESOURCE...
+/// Arguments: RESOURCE... With --force, the command does not stop the resources first.
 Status resource_delete(Arguments arguments);
 
 }  // namespace relevo::cli::pcs

@@ -1,4 +1,4 @@
-// Disabling with a look ahead; see resource_disable.hpp.
+// Disables resources. In safe mode, first runs the scheduler to check the effect on other resources.
 #include "cli/pcs/resource_disable.hpp"
 
 #include "cli/pcs/carry_out.hpp"

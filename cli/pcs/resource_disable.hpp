@@ -1,4 +1,4 @@
-// `resource disable`, and what else it would stop or move.
+// `pcs resource disable` and `safe-disable`.
 #pragma once
 
 #include "cli/pcs/arguments.hpp"
@@ -6,8 +6,8 @@
 
 namespace relevo::cli::pcs {
 
-/// words: RESOURCE... `safe` (or --safe) refuses what would affect others; with --no-strict only what would stop them.
-/// --simulate shows what would happen.
+/// Arguments: RESOURCE... With `safe` or --safe, the command fails if other resources would be affected.
+/// With --no-strict, it fails only if they would stop. --force skips this check. --simulate only shows the effect.
 Status resource_disable(Arguments arguments, bool safe);
 
 }  // namespace relevo::cli::pcs

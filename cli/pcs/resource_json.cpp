@@ -1,4 +1,4 @@
-// Resources in pcs's JSON; see resource_config.hpp.
+// Formats resources in the JSON format of pcs (--output-format json). resource_config.hpp is the header.
 #include <nlohmann/json.hpp>
 
 #include "cli/pcs/resource_config.hpp"
@@ -38,6 +38,7 @@ Json rule_json(const pugi::xml_node& rule) {
   return out;
 }
 
+/// Returns the owner's nvpair sets with this tag, such as meta_attributes.
 Json blocks(const pugi::xml_node& owner, const char* tag) {
   auto list = Json::array();
   for (const auto& block : owner.children(tag)) {
@@ -87,6 +88,7 @@ Json primitive_json(const pugi::xml_node& node) {
           {"utilization", blocks(node, "utilization")}};
 }
 
+/// Returns a port or storage mapping. `numbers` and `texts` list its XML attributes. The keys use '_' instead of '-'.
 Json mapping_json(const pugi::xml_node& mapping, std::initializer_list<const char*> numbers,
                   std::initializer_list<const char*> texts) {
   Json out{{"id", text_or_null(mapping, "id")}};
@@ -131,7 +133,7 @@ Json bundle_json(const pugi::xml_node& node) {
           {"instance_attributes", blocks(node, "instance_attributes")}};
 }
 
-/// What is in a group or clone is listed by itself, too.
+/// Appends the resource to the list for its type in `out`. Its members get entries of their own and are linked by ID.
 void collect(const pugi::xml_node& node, Json& out) {
   const std::string_view kind = node.name();
   auto members = Json::array();

@@ -1,4 +1,4 @@
-// Parts of resources; see resource_parts.hpp.
+// Extracts the attributes and operations of a resource in display order, and quotes words for the shell.
 #include "cli/pcs/resource_parts.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// The parts of a configured resource in the order in which every format shows them.
+// Helpers for the output formats of `pcs resource config`, so that they list the parts of a resource in the same order.
 #pragma once
 
 #include <string>
@@ -12,21 +12,21 @@ namespace relevo::cli::pcs {
 
 using TextPairs = std::vector<std::pair<std::string, std::string>>;
 
-/// Name and value of each pair, sorted by name.
+/// Returns the names and values of the nvpairs in one set, sorted by name.
 [[nodiscard]] TextPairs sorted_pairs(const pugi::xml_node& block);
-/// Those of all blocks of this tag.
+/// Returns the nvpairs of all the owner's sets with this tag. Each set is sorted separately.
 [[nodiscard]] TextPairs all_pairs(const pugi::xml_node& owner, const char* tag);
-/// Sorted by action; those of one action stay in their order.
+/// Returns the op elements, sorted by action. Operations with the same action keep their order.
 [[nodiscard]] std::vector<pugi::xml_node> sorted_operations(const pugi::xml_node& primitive);
-/// What is set of an operation besides its name and id.
+/// Returns the options of an operation except its name and ID, starting with the interval. Instance attributes follow.
 [[nodiscard]] TextPairs operation_pairs(const pugi::xml_node& operation);
-/// Attributes but the id.
+/// Returns all XML attributes except `id`.
 [[nodiscard]] TextPairs attributes_of(const pugi::xml_node& node);
-/// `a=1 b=2`; values that a shell would cut are quoted when `for_shell`.
+/// Returns `a=1 b=2`. With `for_shell`, quotes each pair that contains special characters.
 [[nodiscard]] std::string on_one_line(const TextPairs& pairs, bool for_shell = false);
-/// A word as a shell reads it back.
+/// Quotes a word for a POSIX shell, if necessary.
 [[nodiscard]] std::string shell_word(const std::string& word);
-/// `docker`, `podman` or `rkt`, whatever the bundle runs in.
+/// Returns the bundle's `docker`, `podman` or `rkt` element.
 [[nodiscard]] pugi::xml_node container_of(const pugi::xml_node& bundle);
 
 }  // namespace relevo::cli::pcs

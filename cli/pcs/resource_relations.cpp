@@ -1,4 +1,4 @@
-// The tree of relations; see resource_relations.hpp.
+// Builds and prints the tree of `pcs resource relations`. Its levels alternate between resources and relations.
 #include "cli/pcs/resource_relations.hpp"
 
 #include <algorithm>
@@ -15,17 +15,17 @@
 namespace relevo::cli::pcs {
 namespace {
 
-/// A resource, or what ties it to others.
+/// A node of the tree: a resource, or a relation (called a tie below) that links it to other resources.
 struct Branch {
   std::string title{}, key{};
-  std::vector<std::string> notes{};  ///< lines below the title
+  std::vector<std::string> notes{};  ///< lines that are printed below the title
   bool is_resource = false;
-  bool is_repeated = false;          ///< told elsewhere in the tree
-  std::vector<std::string> named{};  ///< a tie: the resources that it holds together
+  bool is_repeated = false;          ///< expanded elsewhere in the tree
+  std::vector<std::string> named{};  ///< for a relation: the resources at its other end
   std::deque<Branch> below{};
 };
 
-/// What is near the root is told there: the tree grows one level at a time.
+/// Builds the tree breadth-first, so that each resource and relation is expanded where it is closest to the root.
 class Relations {
  public:
   Relations(const cib::Document& document, bool full) : document_(document), full_(full) {}
@@ -33,6 +33,7 @@ class Relations {
   Branch tree_of(const std::string& id) {
     auto root = resource(id);
     const Branch nowhere;
+    // `origin` is the grandparent. For a resource, that is the resource from which its parent relation started.
     struct Step {
       Branch* branch;
       const Branch *parent, *origin;
@@ -59,7 +60,7 @@ class Relations {
     return {std::move(title), id, {}, true, !seen_.insert("resource " + id).second};
   }
 
-  /// Ties `branch` to the resources named, unless that is what led here.
+  /// Adds a relation from `branch` to the resources in `named`. Skips the relation through which `branch` was reached.
   void add_tie(Branch& branch, const Branch& parent, const std::string& title, const std::string& id,
                std::vector<std::string> notes, std::vector<std::string> named) {
     const auto key = fmt::format("{} {}", title, id);
@@ -69,6 +70,7 @@ class Relations {
                             !seen_.insert(key).second, std::move(named)});
   }
 
+  /// Adds all relations of a resource: its ordering constraints, its members and its parent.
   void add_ties(Branch& branch, const Branch& parent, const Branch& origin) {
     for (const auto& order : document_.section("constraints").children("rsc_order")) add_order(branch, parent, order);
     const auto node = verbs::find_resource(document_, branch.key);
@@ -85,6 +87,7 @@ class Relations {
       add_tie(branch, parent, "outer resource", outer, {}, {outer});
   }
 
+  /// Adds the ordering constraint as a relation if it refers to the resource of `branch`.
   void add_order(Branch& branch, const Branch& parent, const pugi::xml_node& order) {
     std::vector<std::string> named, notes;
     if (const auto kind = xml::attribute(order, "kind")) notes.push_back(fmt::format("kind={}", *kind));

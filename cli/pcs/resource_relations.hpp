@@ -1,4 +1,4 @@
-// `resource relations`: what a resource is tied to, as a tree.
+// `pcs resource relations`: prints a tree of a resource's ordering constraints, parents and members.
 #pragma once
 
 #include "cli/pcs/arguments.hpp"
@@ -6,7 +6,7 @@
 
 namespace relevo::cli::pcs {
 
-/// words: RESOURCE
+/// Arguments: RESOURCE. --full adds agents and IDs.
 Status resource_relations(Arguments arguments);
 
 }  // namespace relevo::cli::pcs

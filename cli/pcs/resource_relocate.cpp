@@ -1,4 +1,4 @@
-// The configuration without stickiness, planned or made true; see resource_relocate.hpp.
+// Runs the scheduler with resource-stickiness=0, and moves resources to the result with temporary location constraints.
 #include "cli/pcs/resource_relocate.hpp"
 
 #include <algorithm>
@@ -15,14 +15,14 @@
 namespace relevo::cli::pcs {
 namespace {
 
-/// What a run puts into the configuration bears this in front, so that `clear` finds what one that died has left.
+/// The ID prefix of the temporary constraints. `relocate clear` uses it to find those that an interrupted run has left.
 constexpr std::string_view mark = "pcs-relocate-";
 
 struct Relocation {
   std::string resource, node;
 };
 
-/// True when something held a resource.
+/// Sets every resource-stickiness value below `top` to 0. Returns whether any value changed.
 bool let_go(pugi::xml_node top) {
   bool held = false;
   for (auto inner = xml::first_element(top); inner; inner = xml::next_element(inner)) {
@@ -32,8 +32,8 @@ bool let_go(pugi::xml_node top) {
   return held;
 }
 
-/// Each resource or group that runs elsewhere than it would without stickiness. Instances of clones stay: a constraint
-/// would hold for all of them.
+/// Returns the top-level primitives and groups that would move without stickiness. A non-empty `named` filters them.
+/// Clones are skipped, because a location constraint would apply to all their instances.
 Result<std::vector<Relocation>> relocations(const cib::Document& document, const std::vector<std::string>& named) {
   for (const auto& id : named)
     if (const auto found = verbs::find_resource(document, id); !found) return pass(found.error());
@@ -57,6 +57,7 @@ Result<std::vector<Relocation>> relocations(const cib::Document& document, const
   return list;
 }
 
+/// Returns the operations that create a temporary INFINITY location constraint for each relocation.
 std::vector<cib::Operation> send(const cib::Document& document, const std::vector<Relocation>& list) {
   verbs::Draft draft(document);
   auto constraints = draft.section("constraints");
@@ -70,6 +71,7 @@ std::vector<cib::Operation> send(const cib::Document& document, const std::vecto
   return draft.operations();
 }
 
+/// Removes all temporary constraints.
 Status clear(Session& session) {
   verbs::Draft draft(session.document());
   auto constraints = draft.section("constraints");
@@ -81,6 +83,7 @@ Status clear(Session& session) {
   return session.commit(draft.operations(), {});
 }
 
+/// Creates the constraints and waits for the cluster to become idle. Removes them again, even after a timeout.
 Status run(Session& session, const Arguments& arguments) {
   const auto list = relocations(session.document(), arguments.words);
   if (!list) return pass(list.error());
@@ -99,7 +102,7 @@ Status run(Session& session, const Arguments& arguments) {
   return moved ? session.client().wait_idle(limit) : moved;
 }
 
-/// What would move, with the reasons of the plan.
+/// Prints which resources would move, with the scheduler's reasons. Changes nothing.
 Status show(Session& session, Arguments arguments) {
   arguments.plan = true;
   if (!arguments.empty()) return run(session, arguments);

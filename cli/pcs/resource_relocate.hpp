@@ -1,4 +1,4 @@
-// `resource relocate`: where resources would run if nothing held them where they are.
+// `pcs resource relocate`: shows or performs the moves that the scheduler would make without resource stickiness.
 #pragma once
 
 #include "cli/pcs/arguments.hpp"
@@ -6,7 +6,7 @@
 
 namespace relevo::cli::pcs {
 
-/// words: show | dry-run | run | clear.
+/// Arguments: show|dry-run|run [RESOURCE...] | clear
 Status resource_relocate(Arguments arguments);
 
 }  // namespace relevo::cli::pcs

@@ -1,4 +1,4 @@
-// Running resources; see resource_state.hpp.
+// Restarts resources, shows fail counts, clears failures, and runs agents directly for debugging.
 #include "cli/pcs/resource_state.hpp"
 
 #include <algorithm>
@@ -20,6 +20,7 @@
 namespace relevo::cli::pcs {
 namespace {
 
+/// Sets target-role, or removes it if `role` is empty, and waits for the cluster to become idle.
 Status set_role(Session& session, const std::string& id, const std::string& role, Duration limit) {
   auto ok = session.commit(verbs::update_meta({session.document()}, id, {{"target-role", role}}).operations, {});
   if (ok) ok = session.client().wait_idle(limit);
@@ -27,7 +28,7 @@ Status set_role(Session& session, const std::string& id, const std::string& role
   return ok ? read : ok;
 }
 
-/// `fail-count-VIP#monitor_10000` in its parts.
+/// A fail count, parsed from a transient node attribute such as `fail-count-VIP#monitor_10000`.
 struct Failure {
   std::string resource, node, action, interval_ms;
   model::Score count;
@@ -54,6 +55,7 @@ std::vector<Failure> read_failures(const cib::Document& document) {
   return failures;
 }
 
+/// The filter of `failcount` and `cleanup`. An empty field matches everything.
 struct Wanted {
   std::string resource, node, operation, interval;
 };
@@ -115,7 +117,7 @@ Status show_failcounts(const Arguments& arguments) {
   return {};
 }
 
-/// An instance has no switch of its own: it is banned from the node for a moment.
+/// Restarts a clone or bundle on one node. An instance has no target-role of its own, so a temporary ban stops it.
 Status restart_on(Session& session, const pugi::xml_node& resource, const std::string& typed, Duration limit) {
   const std::string id(xml::attribute_or(resource, "id"));
   if (const std::string_view kind = resource.name(); kind != "clone" && kind != "master" && kind != "bundle")
@@ -132,7 +134,7 @@ Status restart_on(Session& session, const pugi::xml_node& resource, const std::s
   const auto constraint = fmt::format("<rsc_location id=\"cli-ban-{}-on-{}\"/>", xml::escape(id), xml::escape(node));
   auto stopped = session.commit(std::move(ban), {});
   if (stopped) stopped = session.client().wait_idle(limit);
-  // Also after a stop that failed: nobody asked to keep it away.
+  // Remove the ban even if the stop failed or timed out. A restart must not leave a constraint behind.
   auto started = session.commit({{cib::Verb::remove, "constraints", constraint, false, true}}, {});
   if (started) started = session.client().wait_idle(limit);
   if (started) started = session.refresh();
@@ -161,7 +163,7 @@ Status resource_restart(Arguments arguments) {
   const auto before =
       cib::edit::pair_value(cib::edit::resource_pairs(session->document(), id, "meta_attributes"), "target-role");
   auto stopped = set_role(*session, id, "Stopped", limit);
-  // Also after a stop that failed: nobody asked to leave it disabled.
+  // Restore target-role even if the stop failed or timed out. A restart must not leave the resource disabled.
   auto started = set_role(*session, id, before.value_or(""), limit);
   if (!stopped) return stopped;
   if (!started) return started;
@@ -190,6 +192,7 @@ Status resource_cleanup(Arguments arguments, bool refresh) {
         "resource are");
   auto session = Session::open(arguments);
   if (!session) return pass(session.error());
+  // A deleted resource can be cleaned up as long as it has operation history.
   if (!id.empty() && !verbs::is_recorded(session->document(), id))
     if (auto found = verbs::find_resource(session->document(), id); !found)
       return fail(ErrorKind::not_found, "Unable to forget failed operations of resource: {}\n{}", id,
@@ -202,7 +205,7 @@ Status resource_cleanup(Arguments arguments, bool refresh) {
   auto cleaned = session->client().cleanup(id, node, refresh);
   if (!cleaned) return pass(cleaned.error());
   if (id.empty() && node.empty()) fmt::print(stderr, "Cleaned up all resources on all nodes\n");
-  // Nodes without a failure have nothing to forget: they are named all the same, as people know it.
+  // As in pcs, list every node, including those that had no failure.
   if (!id.empty() && node.empty())
     for (const auto& name : verbs::node_names(session->document()))
       fmt::print(stderr, "Cleaned up {} on {}\n", id, name);

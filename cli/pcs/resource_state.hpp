@@ -1,4 +1,4 @@
-// What concerns resources as they run: restart, failures counted and forgotten.
+// `pcs resource restart`, `failcount`, `cleanup`, `refresh` and `debug-*`, which concern the state of resources.
 #pragma once
 
 #include "cli/pcs/arguments.hpp"
@@ -6,15 +6,15 @@
 
 namespace relevo::cli::pcs {
 
-/// words: RESOURCE [NODE]
+/// Arguments: RESOURCE [NODE]. NODE is allowed only for a clone or bundle.
 Status resource_restart(Arguments arguments);
-/// words: [show [RESOURCE]] [node=NODE] [operation=ACTION [interval=TIME]] | reset [RESOURCE] [NODE]
+/// Arguments: [show [RESOURCE] [node=NODE] [operation=ACTION [interval=TIME]]] | reset [RESOURCE] [node=NODE]
 Status resource_failcount(Arguments arguments);
-/// words: [RESOURCE] [node=NODE]. With `refresh` the whole history is forgotten, else only failures.
+/// Arguments: [RESOURCE] [node=NODE]. Clears the failures, or with `refresh` the whole operation history.
 Status resource_cleanup(Arguments arguments, bool refresh);
 
-/// words: debug-start|debug-stop|debug-monitor|debug-promote|debug-demote RESOURCE. Runs the agent on this node, past
-/// the cluster, and gives its exit code.
+/// Arguments: debug-start|debug-stop|debug-monitor|debug-promote|debug-demote RESOURCE.
+/// Runs the agent on this node, bypassing the cluster, and returns the agent's exit code.
 int resource_debug(Arguments arguments);
 
 }  // namespace relevo::cli::pcs

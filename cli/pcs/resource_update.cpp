@@ -1,4 +1,4 @@
-// Changing resources in pcs's words; see resource_update.hpp.
+// Parses the pcs commands that update a resource. cli/verbs/update and cli/verbs/operations implement the edits.
 #include "cli/pcs/resource_update.hpp"
 
 #include <map>
@@ -60,7 +60,7 @@ Status show_utilization(const Arguments& arguments, const std::string& only) {
   return {};
 }
 
-/// With what it has already.
+/// Implements --agent-validation. The agent validates the existing parameters merged with the changed ones.
 void judge_by_agent(const verbs::Asked& asked, const std::string& id, const verbs::Pairs& changed,
                     verbs::Change& change) {
   const auto primitive = *verbs::find_resource(asked.document, id);

@@ -1,4 +1,4 @@
-// `resource update`, `op`, `meta` and `utilization`: what a resource is given.
+// `pcs resource update`, `op`, `meta` and `utilization`, which change the settings of an existing resource.
 #pragma once
 
 #include "cli/pcs/arguments.hpp"
@@ -6,13 +6,14 @@
 
 namespace relevo::cli::pcs {
 
-/// words: RESOURCE [NAME=VALUE]... [op ACTION NAME=VALUE...]... [meta NAME=VALUE...]
+/// Arguments: RESOURCE [NAME=VALUE]... [op ACTION NAME=VALUE...]... [meta NAME=VALUE...]
 Status resource_update(Arguments arguments);
-/// words: add RESOURCE ACTION NAME=VALUE... | remove RESOURCE ACTION [NAME=VALUE...] | remove OPERATION | defaults ...
+/// Arguments: add RESOURCE ACTION NAME=VALUE... | remove RESOURCE ACTION [NAME=VALUE...] | remove OPERATION_ID |
+/// defaults ...
 Status resource_op(Arguments arguments);
-/// words: RESOURCE NAME=VALUE...
+/// Arguments: RESOURCE NAME=VALUE...
 Status resource_meta(Arguments arguments);
-/// words: [RESOURCE [NAME=VALUE]...]
+/// Arguments: [RESOURCE [NAME=VALUE]...]. Without values, prints the utilization.
 Status resource_utilization(Arguments arguments);
 
 }  // namespace relevo::cli::pcs

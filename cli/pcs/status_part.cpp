@@ -1,4 +1,4 @@
-// Parts of the status, made of parts of the document; see status_part.hpp.
+// Removes resources, nodes and their history from a copy of the CIB, so that the status shows only the remainder.
 #include "cli/pcs/status_part.hpp"
 
 #include <algorithm>
@@ -12,7 +12,7 @@
 namespace relevo::cli::pcs {
 namespace {
 
-/// Removes primitives below `parent` that are not wanted, and collections that are then empty. Gives the ids of both.
+/// Removes the unwanted primitives below `parent`, and all parents without members. Adds the primitives' IDs to `gone`.
 void thin_out(pugi::xml_node parent, const std::function<bool(const pugi::xml_node&)>& is_wanted,
               std::set<std::string>& gone) {
   for (auto resource = xml::first_element(parent); resource;) {
@@ -29,7 +29,7 @@ void thin_out(pugi::xml_node parent, const std::function<bool(const pugi::xml_no
   }
 }
 
-/// Histories of what is gone would be taken for resources that somebody deleted.
+/// Removes the operation history of filtered resources. The status would otherwise show them as orphans.
 void forget_histories(pugi::xml_node status, const std::function<bool(std::string_view)>& is_gone) {
   for (const auto& state : status.children("node_state")) {
     auto histories = state.child("lrm").child("lrm_resources");
@@ -41,6 +41,7 @@ void forget_histories(pugi::xml_node status, const std::function<bool(std::strin
   }
 }
 
+/// Returns the name without its instance number: `web` for `web:0`.
 std::string plain_name(std::string_view instance) { return std::string(instance.substr(0, instance.find(':'))); }
 
 }  // namespace
@@ -63,7 +64,7 @@ cib::Document only_node(const cib::Document& document, const std::string& node, 
     if (!resource.nodes.empty() &&
         std::find(resource.nodes.begin(), resource.nodes.end(), node) == resource.nodes.end())
       elsewhere.insert(plain_name(resource.id));
-  // Of a clone there are copies elsewhere: only single resources can be left out.
+  // All instances of a clone share one primitive element. Keep it even if some instances run on other nodes.
   auto part = only_primitives(
       document,
       [&](const pugi::xml_node& primitive) {

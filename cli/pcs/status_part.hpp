@@ -1,4 +1,4 @@
-// A part of the cluster's status: some resources, or those of one node.
+// Filters a CIB by resource or node for `pcs status`, and formats `pcs status nodes`.
 #pragma once
 
 #include <functional>
@@ -9,16 +9,16 @@
 
 namespace relevo::cli::pcs {
 
-/// The document with only those primitives, and what they are in. `with_orphans`: also what still runs and is no longer
-/// configured.
+/// Returns a copy of the CIB with only the primitives that `is_wanted` accepts, and their parents.
+/// `with_orphans` keeps the history of resources that are no longer configured.
 [[nodiscard]] cib::Document only_primitives(const cib::Document& document,
                                             const std::function<bool(const pugi::xml_node&)>& is_wanted,
                                             bool with_orphans);
-/// The document as far as one node is concerned: what runs only elsewhere is not in it.
+/// Returns a copy of the CIB without the other nodes, and without the uncloned primitives that run only on them.
 [[nodiscard]] cib::Document only_node(const cib::Document& document, const std::string& node,
                                       const view::ClusterView& whole);
 
-/// The table of `pcs status nodes`.
+/// Returns the output of `pcs status nodes`.
 [[nodiscard]] std::string nodes_text(const view::ClusterView& cluster, const cib::Document& document);
 
 }  // namespace relevo::cli::pcs

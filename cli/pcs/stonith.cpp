@@ -1,4 +1,4 @@
-// The words of `stonith ...`; see stonith.hpp.
+// Parses the `pcs stonith` commands, and prints fence devices and fencing levels.
 #include "cli/pcs/stonith.hpp"
 
 #include <algorithm>
@@ -28,12 +28,13 @@
 namespace relevo::cli::pcs {
 namespace {
 
+/// The parsed arguments of `stonith create` and `stonith update`.
 struct DeviceWords {
   verbs::Pairs parameters, meta;
   verbs::OperationSpecs operations;
 };
 
-/// `OPTION=VALUE... op ACTION OPTION=VALUE... meta OPTION=VALUE...`.
+/// Parses `OPTION=VALUE... op ACTION OPTION=VALUE... meta OPTION=VALUE...`.
 Result<DeviceWords> read_device(const std::vector<std::string>& words) {
   const Sections sections(words, {"op", "meta"});
   auto parameters = parse_pairs(sections.words("")), meta = parse_pairs(sections.words("meta"));
@@ -44,7 +45,8 @@ Result<DeviceWords> read_device(const std::vector<std::string>& words) {
   return DeviceWords{std::move(*parameters), std::move(*meta), std::move(*operations)};
 }
 
-/// A device finds its nodes by their whole names: one that is called otherwise would never be switched off.
+/// Warns about unknown node names in pcmk_host_list and pcmk_host_map.
+/// The fencer compares full names, so the device would never fence a node that is listed by its short name.
 void doubt_hosts(const cib::Document& document, const verbs::Pairs& parameters, verbs::Change& change) {
   const auto known = verbs::node_names(document);
   for (const auto& [option, value] : parameters) {
@@ -110,11 +112,11 @@ Status change_device(Arguments arguments) {
   });
 }
 
-/// What holds for resources holds for devices: the same commands, once it is certain that a device is meant.
+/// Runs the `pcs resource` command of the same name. Fails if an argument is a primitive that is not a fence device.
 Status as_resource(const std::string& verb, Arguments arguments) {
   auto session = Session::open(arguments);
   if (!session) return pass(session.error());
-  // Several may follow these; after others stand options.
+  // These subcommands take several IDs. The others take one ID, followed by options.
   const bool takes_many = verb == "enable" || verb == "disable" || verb == "delete" || verb == "remove";
   auto at = arguments.words.begin();
   if (verb == "op" && at != arguments.words.end()) ++at;
@@ -128,6 +130,7 @@ Status as_resource(const std::string& verb, Arguments arguments) {
   return resource_command(std::move(arguments));
 }
 
+/// Runs `stonith level delete` if `needs_level` is set, and otherwise `stonith level clear`.
 Status level_removal(Arguments arguments, bool needs_level) {
   const auto level = needs_level ? arguments.take() : std::string{};
   const Sections sections(arguments.words, {"target", "stonith"});
@@ -167,14 +170,14 @@ Status level(Arguments arguments) {
   const auto index = arguments.take();
   auto target = verbs::read_fence_target(arguments.take());
   if (!target) return pass(target.error());
-  std::vector<std::string> devices;  // also with commas, as they once were written
+  std::vector<std::string> devices;  // also accept the older, comma-separated syntax
   for (const auto& word : arguments.words)
     for (auto& device : split(word, ',')) devices.push_back(std::move(device));
   return carry_out(arguments,
                    [&](const auto& asked) { return verbs::add_fencing_level(asked, index, *target, devices); });
 }
 
-/// The levels below a list of devices.
+/// Prints the fencing levels with a heading, if there are any.
 void print_levels(const cib::Document& document) {
   const auto levels = fencing_levels_text(document, " ");
   if (!levels.empty()) fmt::print("\nFencing Levels:\n{}", levels);
@@ -195,7 +198,7 @@ Status show_devices(const Arguments& arguments) {
   const auto format = arguments.option("--output-format");
   if (format == "cmd") {
     auto commands = resource_commands(chosen);
-    // The same command for a device has a name of its own, and takes the agent's without its class.
+    // Convert the `resource create` commands. `stonith create` takes the agent name without its class.
     for (const auto& [from, to] :
          {std::pair<std::string, std::string>("pcs resource create", "pcs stonith create"), {" stonith:", " "}})
       for (auto at = commands.find(from); at != std::string::npos; at = commands.find(from, at + to.size()))
@@ -221,7 +224,7 @@ Status device_status(const Arguments& arguments) {
 }  // namespace
 
 std::string fencing_levels_text(const cib::Document& document, const std::string& space) {
-  // Nodes, then patterns, then attributes; the levels of each in the order in which they are tried.
+  // Sort the targets by kind: nodes, patterns, attributes. The levels of each target are sorted by index.
   std::map<std::pair<int, std::string>, std::map<std::int64_t, std::string>> targets;
   for (const auto& level : document.section("fencing-topology").children("fencing-level")) {
     std::pair<int, std::string> key(0, fmt::format("Target: {}", xml::attribute_or(level, "target")));

@@ -1,4 +1,4 @@
-// `stonith`: fence devices and the order in which they are tried, and what goes to them by hand.
+// `pcs stonith`: manages fence devices and fencing levels, and dispatches the commands for manual fencing.
 #pragma once
 
 #include <string>
@@ -11,7 +11,8 @@ namespace relevo::cli::pcs {
 
 Status stonith_command(Arguments arguments);
 
-/// `Target: n1`, `  Level 1 - f1`, each line after `space`. Empty when there is no level.
+/// Formats the fencing levels as lines such as `Target: n1` and `  Level 1 - f1`, each indented by `space`.
+/// The result is empty if there are no levels.
 [[nodiscard]] std::string fencing_levels_text(const cib::Document& document, const std::string& space);
 
 }  // namespace relevo::cli::pcs

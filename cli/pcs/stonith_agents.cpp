@@ -1,4 +1,4 @@
-// Asking fence agents; see stonith_agents.hpp.
+// Lists the installed fence agents and prints their metadata.
 #include "cli/pcs/stonith_agents.hpp"
 
 #include <fmt/format.h>
@@ -11,7 +11,7 @@
 namespace relevo::cli::pcs {
 namespace {
 
-/// Agents break their texts where they like.
+/// Collapses whitespace. The descriptions in agent metadata have arbitrary line breaks.
 std::string in_one_line(const std::string& text) { return join(words(text), " "); }
 
 }  // namespace
@@ -39,6 +39,7 @@ Status describe_fence_agent(const Arguments& arguments) {
   fmt::print("{}{}\n", type, facts->shortdesc.empty() ? "" : " - " + in_one_line(facts->shortdesc));
   if (!facts->longdesc.empty()) fmt::print("\n{}\n", in_one_line(facts->longdesc));
   fmt::print("\nStonith options:\n");
+  // ask_fence_agent() appends the options common to all devices after the agent's own parameters.
   const auto own = facts->parameters.size() - model::fence_device_options().size();
   for (std::size_t i = 0; i < facts->parameters.size(); ++i) {
     const auto& parameter = facts->parameters[i];

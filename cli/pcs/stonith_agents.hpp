@@ -1,4 +1,4 @@
-// The fence agents of this machine: which there are, and what they take.
+// `pcs stonith list` and `describe`: show the fence agents installed on this host.
 #pragma once
 
 #include "cli/lowlevel/fence_agents.hpp"
@@ -9,9 +9,9 @@ namespace relevo::cli::pcs {
 
 using lowlevel::ask_fence_agent;
 
-/// words: [FILTER]; --nodesc leaves out what each is for.
+/// Arguments: [FILTER]. --nodesc omits the descriptions.
 Status list_fence_agents(Arguments arguments);
-/// words: AGENT; --full also what every device may be told.
+/// Arguments: AGENT. --full includes deprecated parameters and the options that all fence devices accept.
 Status describe_fence_agent(const Arguments& arguments);
 
 }  // namespace relevo::cli::pcs

@@ -1,4 +1,4 @@
-// Fencing by hand and its history; see stonith_fence.hpp.
+// Requests fencing, confirms manual fencing, and shows or clears the fencing history.
 #include "cli/pcs/stonith_fence.hpp"
 
 #include <unistd.h>
@@ -17,7 +17,7 @@
 namespace relevo::cli::pcs {
 namespace {
 
-/// Who is meant: a short name is enough where only one fits.
+/// Returns the uname of a node. Accepts a short name if it is unambiguous.
 Result<std::string> full_name(const Session& session, const std::string& word) {
   const auto node = verbs::find_node(session.document(), word);
   if (!node) return pass(node.error());
@@ -29,7 +29,7 @@ Status show_history(const Arguments& arguments, const std::string& word) {
   if (!session) return pass(session.error());
   auto fences = session->snapshot().fences;
   if (!word.empty()) {
-    const auto node = full_name(*session, word).value_or(word);  // one that has been removed has a history, too
+    const auto node = full_name(*session, word).value_or(word);  // a removed node can still have history
     std::erase_if(fences, [&](const auto& fence) { return !equals_ignoring_case(fence.target, node); });
   }
   if (arguments.json) {
@@ -43,12 +43,13 @@ Status show_history(const Arguments& arguments, const std::string& word) {
   return {};
 }
 
+/// An open session and the full name of the target node.
 struct Meant {
   Session session;
   std::string node;
 };
 
-/// The node that is the command's only word, a short name where that is enough.
+/// Connects to the running cluster and resolves the command's only argument, which is a node name.
 Result<Meant> meant_by(const Arguments& arguments, std::string_view command) {
   if (arguments.words.size() != 1) return wrong_words(command);
   if (auto ok = need_live(arguments); !ok) return pass(ok.error());
@@ -81,7 +82,7 @@ Status confirm_off(const Arguments& arguments) {
   const bool is_asked = !arguments.force && ::isatty(STDIN_FILENO) == 1;
   if (!arguments.force && !is_asked) return fail(ErrorKind::invalid, "{}, use --force to override", danger);
   fmt::print(stderr, "Warning: {}\n", danger);
-  // Its name, so that nobody vouches for another one by a slip of the hand.
+  // Ask for the name instead of yes or no, so that a mistyped argument cannot confirm the wrong node.
   if (is_asked && full_name(session, ask("Type the name of the node to confirm that it is off: ")).value_or("") != node)
     return fail("that was not '{}': nothing was confirmed", node);
   const auto done = session.client().fence({.node = node, .action = "off", .confirm = true, .client = "pcs"});

@@ -1,4 +1,4 @@
-// `stonith fence`, `confirm`, `history` and `sbd`: nodes switched off by hand, and what was switched off.
+// `pcs stonith fence`, `confirm`, `history` and `sbd`.
 #pragma once
 
 #include "cli/pcs/arguments.hpp"
@@ -6,13 +6,13 @@
 
 namespace relevo::cli::pcs {
 
-/// words: NODE; --off leaves it off.
+/// Arguments: NODE. Reboots the node, or with --off powers it off.
 Status fence_node(const Arguments& arguments);
-/// words: NODE. A person types its name, or --force stands for that.
+/// Arguments: NODE. Tells the cluster that the node is off. The user must type its name again, or give --force.
 Status confirm_off(const Arguments& arguments);
-/// words: [show [NODE] | cleanup [NODE] | update].
+/// Arguments: [show [NODE] | cleanup [NODE] | update]. `cleanup` removes the failed attempts.
 Status fence_history(Arguments arguments);
-/// words: status or config: it is not in use. Others are refused.
+/// Arguments: status | config. Both print that SBD is not in use. All other subcommands are errors.
 Status sbd_command(Arguments arguments);
 
 }  // namespace relevo::cli::pcs

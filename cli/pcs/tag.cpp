@@ -1,4 +1,4 @@
-// The words of `tag ...`; see tag.hpp. What they do is cli/verbs/tags.
+// Parses the `pcs tag` commands. cli/verbs/tags implements the edits.
 #include "cli/pcs/tag.hpp"
 
 #include <fmt/format.h>

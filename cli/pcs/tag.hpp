@@ -1,4 +1,4 @@
-// `tag`, `alert`, `acl`: what is said beside resources and nodes.
+// The entry points of `pcs tag`, `pcs alert` and `pcs acl`. tag.cpp, alert.cpp and acl.cpp implement them.
 #pragma once
 
 #include "cli/pcs/arguments.hpp"
@@ -6,11 +6,11 @@
 
 namespace relevo::cli::pcs {
 
-/// words after `tag`: [config [ID...]] | create | delete | update.
+/// Arguments after `tag`: [config [ID...]] | create | delete | update
 Status tag_command(Arguments arguments);
-/// words after `alert`: [config] | create | update | delete | recipient ... | test
+/// Arguments after `alert`: [config] | create | update | delete | recipient ... | test
 Status alert_command(Arguments arguments);
-/// words after `acl`: [config] | enable | disable | role | user | group | permission ...
+/// Arguments after `acl`: [config] | enable | disable | role | user | group | permission ...
 Status acl_command(Arguments arguments);
 
 }  // namespace relevo::cli::pcs

@@ -1,4 +1,5 @@
-// Usages as small machines: a typed word goes on from every place where it fits; see usage_match.hpp.
+// Treats each usage line as a nondeterministic finite automaton with one state for each word.
+// A typed word advances every current state that accepts it.
 #include "cli/pcs/usage_match.hpp"
 
 #include <algorithm>
@@ -9,17 +10,17 @@
 namespace relevo::cli::pcs {
 namespace {
 
-/// One place in a usage.
+/// One word of a usage line, which is one state of the automaton.
 struct Slot {
   std::vector<std::string> choices;
-  bool repeated = false;
+  bool repeated = false;  ///< the word contains `...`
   std::set<std::size_t>
-      also{};  ///< places that are as good as this one: behind what may be left out, before what may come again
+      also{};  ///< epsilon transitions: past an optional part, or back to the start of a repeatable part
 };
 
-/// `[kind=Mandatory|Optional]` is `kind=Mandatory` and `kind=Optional`; `prefers|avoids` two words.
+/// Expands the alternatives in a word. `[kind=Mandatory|Optional]` gives `kind=Mandatory` and `kind=Optional`.
 std::vector<std::string> choices_of(std::string word) {
-  // The front part of a name may be missing: [CLASS:[PROVIDER:]]AGENT.
+  // Drop an optional prefix: [CLASS:[PROVIDER:]]AGENT becomes AGENT.
   if (const auto end = word.rfind(']'); end != std::string::npos && is_placeholder(word.substr(end + 1)))
     word.erase(0, end + 1);
   std::vector<std::string> out;
@@ -39,17 +40,18 @@ std::vector<std::string> choices_of(std::string word) {
   return out;
 }
 
-/// The last slot is the end.
+/// Builds the automaton for a usage line. The last slot has no choices and marks the end of the command.
 std::vector<Slot> slots_of(const std::string& usage) {
   std::vector<Slot> slots;
-  std::vector<std::size_t> open;  // where optional parts begin that have not ended yet
+  std::vector<std::size_t> open;  // the first slot of each optional part that is still open
   for (const auto& word : words(usage)) {
     const auto leading = std::min(word.find_first_not_of('['), word.size());
     const auto all_opened = std::count(word.begin(), word.end(), '[');
+    // Brackets that open inside a word, as in NODE[=SCORE], also close there. They do not end an optional part.
     auto closed = std::count(word.begin(), word.end(), ']') - (all_opened - static_cast<std::ptrdiff_t>(leading));
     open.insert(open.end(), leading, slots.size());
     slots.push_back({choices_of(word), word.find("...") != std::string::npos});
-    if (slots.back().choices.empty()) slots.back().also.insert(slots.size());  // a bracket or a bar by itself
+    if (slots.back().choices.empty()) slots.back().also.insert(slots.size());  // skip a lone bracket or bar
     for (; closed > 0 && !open.empty(); --closed) {
       slots[open.back()].also.insert(slots.size());
       if (word.ends_with("]...")) slots.back().also.insert(open.back());
@@ -60,6 +62,7 @@ std::vector<Slot> slots_of(const std::string& usage) {
   return slots;
 }
 
+/// Returns whether a typed word matches a choice. A placeholder matches any word without '='.
 bool fits(const std::string& choice, const std::string& typed) {
   const auto equals = choice.find('=');
   if (equals == std::string::npos)
@@ -68,14 +71,16 @@ bool fits(const std::string& choice, const std::string& typed) {
   return typed.find('=') != std::string::npos && (is_placeholder(name) || typed.starts_with(name + "="));
 }
 
+/// The current states, as indexes of slots.
 using Reached = std::set<std::size_t>;
 
+/// Adds the state `at` and all states that its epsilon transitions reach.
 void add_place(const std::vector<Slot>& slots, std::size_t at, Reached& places) {
   if (!places.insert(at).second) return;
   for (const auto other : slots[at].also) add_place(slots, other, places);
 }
 
-/// Where the word leads. `exactly`: only where it stands in the usage itself.
+/// Returns the states after `word`. With `exactly`, the word must equal a choice, and placeholders do not apply.
 Reached after(const std::vector<Slot>& slots, const Reached& places, const std::string& word, bool exactly) {
   Reached next;
   for (const auto at : places) {
@@ -108,7 +113,7 @@ std::vector<std::string> next_words(const std::vector<std::string>& usages, cons
     add_place(walks.back().slots, 0, walks.back().places);
   }
   for (const auto& word : typed) {
-    // A word of a command is no name: `property set` does not ask for an option called `set`.
+    // A literal match in any usage line overrides placeholders, so `set` in `property set` is not a property name.
     const bool exactly = std::any_of(walks.begin(), walks.end(), [&](const auto& walk) {
       return !after(walk.slots, walk.places, word, true).empty();
     });

@@ -1,5 +1,5 @@
-// What may stand next in a command, read from how the manual says that commands go. Pure text; names are filled in by
-// others.
+// Computes from usage lines which words can come next in a command, for completion.
+// It performs no I/O. The caller replaces placeholders by names.
 #pragma once
 
 #include <string>
@@ -7,11 +7,11 @@
 
 namespace relevo::cli::pcs {
 
-/// After `typed`: words as they stand, `name=`, `name=value`, `--flag`, and placeholders in capitals.
+/// Returns the choices that can follow `typed`: literal words, `name=`, `name=value`, `--flag` and placeholders.
 [[nodiscard]] std::vector<std::string> next_words(const std::vector<std::string>& usages,
                                                   const std::vector<std::string>& typed);
 
-/// A word of the manual that people put a name of their own for: `RESOURCE`.
+/// Returns whether a word of a usage line is a placeholder such as `RESOURCE`: only capitals and underscores.
 [[nodiscard]] bool is_placeholder(const std::string& word);
 
 }  // namespace relevo::cli::pcs
