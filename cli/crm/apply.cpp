@@ -1,4 +1,4 @@
-// Which word begins which statement.
+// Dispatches a `crm configure` statement to a Builder method by its first word. text.hpp declares the functions.
 #include <fmt/format.h>
 
 #include <map>

@@ -1,4 +1,4 @@
-// Statements that make constraints; see builder.hpp.
+// The Builder methods for the location, colocation, order and rsc_ticket statements.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -135,6 +135,7 @@ void Builder::add_sets(pugi::xml_node element, const std::vector<std::string>& m
       continue;
     }
     const auto [resource, own_role] = split_role(word);
+    // A new set starts after each bracket, and wherever the role or action changes.
     if (!set || own_role != role) {
       set = element.append_child("resource_set");
       xml::set_attribute(set, "id", fmt::format("{}-{}", xml::attribute_or(element, "id"), number++));

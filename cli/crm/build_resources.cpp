@@ -1,4 +1,4 @@
-// Statements that make nodes, resources and tags; see builder.hpp.
+// The Builder methods for the node, primitive, rsc_template, group, clone, ms and tag statements.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -35,6 +35,7 @@ void Builder::node() {
   const bool has_id = first.ends_with(':');
   const auto uname = has_id ? words_.take() : first;
   if (has_id) first.pop_back();
+  // Find an existing node by its name and keep its ID, which the statement may omit.
   auto old = draft_.section("nodes").find_child([&](const auto& n) { return xml::attribute_or(n, "uname") == uname; });
   auto element = begin("nodes", "node", old ? std::string(xml::attribute_or(old, "id")) : first, old);
   xml::set_attribute(element, "uname", uname);
@@ -85,6 +86,7 @@ void Builder::collection(const char* tag, bool promotable) {
       element.append_move(*found);
       continue;
     }
+    // A new member passes its constraints to the group or clone. Its former parent is deleted if it becomes empty.
     element.append_move(*found);
     verbs::rename_in_constraints(draft_, member, id);
     if (std::string_view(parent.name()) != "resources" && !xml::child(parent, "primitive") &&
@@ -138,6 +140,7 @@ void Builder::blocks(pugi::xml_node element, const char* parameters) {
     else if (!pair->first.starts_with('$'))
       found[block == "attributes" ? "params" : block].push_back(*pair);
   }
+  // The ID of an operation includes its interval, which is known only after all options have been read.
   for (auto one : xml::child(element, "operations").children("op")) {
     if (!one.attribute("interval")) xml::set_attribute(one, "interval", "0s");
     xml::set_attribute(one, "id",

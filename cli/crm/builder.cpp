@@ -1,4 +1,4 @@
-// What the statements share, and those for options and for plain XML; see builder.hpp.
+// The Builder methods that create or replace an element, and those for the property, defaults and xml statements.
 #include "cli/crm/builder.hpp"
 
 #include <fmt/format.h>
@@ -18,6 +18,7 @@ pugi::xml_node Builder::begin(const char* section, const char* tag, const std::s
   if (!old)
     old = parent.find_node(
         [&](const auto& n) { return xml::attribute_or(n, "id") == id && std::string_view(n.name()) != "obj_ref"; });
+  // A node statement may always replace its element, because the cluster creates node elements itself.
   if (old && existing_ == Existing::refuse && std::string_view(tag) != "node") {
     change_.refuse(fmt::format("{} '{}': there is a {} of that name already; 'crm configure delete {}', or 'edit'",
                                name_, id, old.name(), id));
@@ -26,7 +27,7 @@ pugi::xml_node Builder::begin(const char* section, const char* tag, const std::s
   auto element = old ? old.parent().insert_child_after(tag, old) : parent.append_child(tag);
   xml::set_attribute(element, "id", id);
   if (old) {
-    for (auto child = xml::first_element(old); child;) {  // what it holds stays alive until it is placed anew
+    for (auto child = xml::first_element(old); child;) {  // keep the members; the caller decides where they go
       const auto next = xml::next_element(child);
       const std::string_view name = child.name();
       if (name == "primitive" || name == "group") element.append_move(child);

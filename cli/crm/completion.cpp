@@ -1,4 +1,4 @@
-// How the commands go, as a manual would write it, and what people have for its words in capitals; see completion.hpp.
+// Defines the usage lines of the crm commands for completion, and replaces their placeholders by names.
 #include "cli/crm/completion.hpp"
 
 #include <fmt/format.h>
@@ -53,7 +53,7 @@ std::vector<std::string> usages() {
   return all;
 }
 
-/// What has an id of its own and can be shown, edited or deleted.
+/// Returns the IDs of all resources, constraints and tags, for `show`, `edit` and `delete`.
 Words ids_of(const cib::Document& document) {
   auto ids = verbs::resource_ids(document);
   for (const auto* section : {"constraints", "tags"}) {
@@ -64,7 +64,7 @@ Words ids_of(const cib::Document& document) {
   return ids;
 }
 
-/// `Dummy`, `ocf:`; behind a colon full names of that standard.
+/// Returns OCF agent types and standards, such as `Dummy` and `ocf:`. After a colon, returns that standard's agents.
 Words agents_for(const std::string& begun) {
   Words names;
   const auto colon = begun.find(':');
@@ -80,7 +80,7 @@ Words agents_for(const std::string& begun) {
   return names;
 }
 
-/// `configure primitive NEW AGENT ...`: only that agent knows.
+/// Returns the parameter names from the metadata of the agent in `configure primitive NEW AGENT ...`.
 Words parameters_for(const Words& typed) {
   Words names;
   const auto agent = typed.size() > 3 ? pcs::resolve_agent(typed[3]) : fail("no agent");

@@ -1,4 +1,4 @@
-// What may end a line that is typed at the prompt: commands, and the names that the cluster has now.
+// Tab completion at the crm prompt: commands, and the current names of resources and nodes.
 #pragma once
 
 #include <string>
@@ -8,8 +8,8 @@
 
 namespace relevo::cli::crm {
 
-/// Whole words for the end of `begun`, also those that its last word does not begin. `level` is empty at the top;
-/// without a document nobody's names are known.
+/// Returns the words that are possible at the end of the line `begun`. The caller filters them by the typed prefix.
+/// `level` is empty at the top level. If `document` is null, no names from the CIB are offered.
 [[nodiscard]] std::vector<std::string> candidates(const std::string& begun, const std::string& level,
                                                   const cib::Document* document);
 

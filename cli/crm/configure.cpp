@@ -1,4 +1,4 @@
-// See configure.hpp.
+// Implements the commands of the `configure` level, such as show, edit, load, delete, rename and commit.
 #include "cli/crm/configure.hpp"
 
 #include <fmt/format.h>
@@ -36,14 +36,14 @@ void warn_about_new_resources(const cib::Document& before, const cib::Document& 
   }
 }
 
-/// `heartbeat` where it has the agent, else whoever has.
+/// Returns the full name of an OCF agent. The provider is heartbeat, unless only other providers have the agent.
 std::string find_agent(const std::string& type) {
   const auto providers = catalogue::providers(type);
   const bool usual = providers.empty() || std::find(providers.begin(), providers.end(), "heartbeat") != providers.end();
   return fmt::format("ocf:{}:{}", usual ? "heartbeat" : providers.front(), type);
 }
 
-/// The editor that a person has chosen, on a file of its own. Nothing when it was not saved.
+/// Opens the text in $EDITOR, or else in vi, and returns the result. Returns nullopt if it is unchanged or on an error.
 std::optional<std::string> edited(const std::string& text) {
   std::string path = "/tmp/relevo-crm-XXXXXX";
   const int file = ::mkstemp(path.data());
@@ -54,7 +54,7 @@ std::optional<std::string> edited(const std::string& text) {
   if (io::write_file_durably(path, text, 0600)) {
     const pid_t child = ::fork();
     if (child == 0) {
-      // The shell, since people write `vim -u NONE` there; the path is an argument of its own.
+      // Use a shell, because $EDITOR may have arguments (`vim -u NONE`). Passing the path as $1 needs no escaping.
       ::execlp("sh", "sh", "-c", "exec ${EDITOR:-vi} \"$1\"", chosen == nullptr ? "vi" : chosen, path.c_str(), nullptr);
       ::_exit(127);
     }
@@ -66,7 +66,7 @@ std::optional<std::string> edited(const std::string& text) {
   return result;
 }
 
-/// Tags lose it, and go when they are empty.
+/// Removes the ID from all tags, and deletes empty tags.
 void forget_in_tags(verbs::Draft& draft, const std::string& id) {
   auto tags = draft.section("tags");
   for (auto tag = xml::first_element(tags); tag;) {
@@ -77,8 +77,8 @@ void forget_in_tags(verbs::Draft& draft, const std::string& id) {
   }
 }
 
-/// Deleting a group or clone leaves what is in it, and what was said of it holds for its first member. False: it is
-/// none.
+/// Deletes a group or clone but keeps its members. Its constraints then refer to the first member.
+/// Returns false if the resource is not a group or clone.
 bool dissolve(verbs::Draft& draft, const std::string& id) {
   auto element = *verbs::find_resource(draft.document(), id);
   const std::string_view kind = element.name();
@@ -115,7 +115,7 @@ std::vector<std::string> Configure::commands() {
 
 bool Configure::open(bool complains) {
   if (changed_) return true;
-  document_.reset();  // others change it, too
+  document_.reset();  // other clients may have changed the CIB
   access::Place place;
   if (const char* file = std::getenv("CIB_file")) place.file = file;
   auto session = access::Session::open(place);
@@ -182,7 +182,7 @@ int Configure::send(const access::Manner& manner) {
   verbs::Draft draft(session_->document());
   auto root = draft.section("resources").parent();
   const auto target = document_->configuration();
-  // The sections of the draft become those that were worked on; the draft then knows what differs.
+  // Replace each section of the draft by its pending version. The draft then computes the difference.
   for (auto section = xml::first_element(target); section; section = xml::next_element(section)) {
     auto old = draft.section(section.name());
     root.insert_copy_after(section, old);
@@ -246,7 +246,7 @@ int Configure::take_over(const std::string& text, const std::vector<std::string>
   const auto statements = read_statements(text);
   if (!statements) return complain(statements.error().message);
   verbs::Draft draft(*document_);
-  // What the text does not name any more is gone. Nodes are the cluster's own.
+  // Remove the old elements first, so that those missing from the text are deleted. The cluster manages the nodes.
   for (const auto* section : {"resources", "constraints", "tags", "crm_config", "rsc_defaults", "op_defaults"}) {
     auto parent = draft.section(section);
     for (auto element = xml::first_element(parent); element;) {

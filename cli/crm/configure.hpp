@@ -1,4 +1,4 @@
-// The level `configure`: statements are collected and become one change, which is made or refused as a whole.
+// The `configure` level of crm. It collects edits in a pending copy of the CIB and commits them as one atomic change.
 #pragma once
 
 #include <optional>
@@ -10,25 +10,30 @@
 
 namespace relevo::cli::crm {
 
-/// `ERROR: ...` on standard error. Gives the exit code.
+/// Prints `ERROR: ...` on standard error and returns the exit code 1.
 int complain(const std::string& what);
 
+/// The state of the `configure` level. All methods that return an int return an exit code.
 class Configure {
  public:
-  /// One command: `show`, `primitive ...`, `commit`, ... Gives its exit code.
+  /// Runs one command, such as `show`, `primitive ...` or `commit`.
   int run(const Statement& words);
-  /// Sends what was collected. Without anything to send it does nothing.
+  /// Commits the pending changes, if there are any.
   int commit();
-  /// What the cluster would do after that.
+  /// Prints what the cluster would do after a commit (`ptest`).
   int plan();
   [[nodiscard]] bool has_changes() const { return changed_; }
-  /// The configuration with what was collected; null when there is none to be read.
+  /// Returns the CIB including the pending changes, or null if the CIB cannot be read.
   [[nodiscard]] const cib::Document* document() { return open(false) ? &*document_ : nullptr; }
+  /// Returns the names of the commands of this level.
   [[nodiscard]] static std::vector<std::string> commands();
 
  private:
+  /// Commits or previews the difference between the session's CIB and the pending copy.
   int send(const access::Manner& manner);
+  /// Reads the CIB again, unless changes are pending. Returns false on failure, and prints the error if `complains`.
   bool open(bool complains = true);
+  /// Applies all statements to the pending copy. If one fails, none is applied.
   int apply(const std::vector<Statement>& statements, Existing existing);
   int show(const Statement& words) const;
   int save(const Statement& words) const;
@@ -37,11 +42,12 @@ class Configure {
   int remove(const Statement& words);
   int rename(const Statement& words);
   int verify() const;
-  /// Puts the text in place of the elements that it was made from.
+  /// Replaces the top-level elements with the IDs in `only` by the statements in `text`.
+  /// If `only` is empty, replaces all resources, constraints, tags, properties and defaults.
   int take_over(const std::string& text, const std::vector<std::string>& only);
 
   std::optional<access::Session> session_;
-  std::optional<cib::Document> document_;  ///< with what was collected
+  std::optional<cib::Document> document_;  ///< the CIB including the pending changes
   bool changed_ = false;
 };
 

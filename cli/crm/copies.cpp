@@ -1,4 +1,4 @@
-// See copies.hpp.
+// Creates, selects, compares and commits shadow CIBs. The variables CIB_shadow and CIB_file hold the selection.
 #include "cli/crm/copies.hpp"
 
 #include <fmt/format.h>
@@ -20,20 +20,20 @@ std::string variable(const char* name) {
   return value == nullptr ? "" : value;
 }
 
-/// What `live` means: the file that CIB_file named when crm began; empty for the cluster.
+/// Returns the file that `live` stands for: the value of CIB_file when crm started. Empty means the running cluster.
 const std::string& original() {
   static const std::string file =
       variable("CIB_file") == lowlevel::shadow_file(variable("CIB_shadow")) ? "" : variable("CIB_file");
   return file;
 }
 
-/// All commands follow CIB_file.
+/// Sets CIB_file, from which all commands take their CIB.
 void point_at(const std::string& copy) {
   const auto file = copy == live ? original() : lowlevel::shadow_file(copy);
   file.empty() ? ::unsetenv("CIB_file") : ::setenv("CIB_file", file.c_str(), 1);
 }
 
-/// It compares with what is live, and copies that.
+/// Runs crm_shadow with CIB_file temporarily reset, because it must copy from and compare with the live CIB.
 int crm_shadow(const Words& words) {
   point_at(live);
   const int code = tool("crm_shadow", words);
@@ -60,7 +60,7 @@ int delete_copy(const Words& words) {
 
 int show_difference() {
   if (copy_in_use() == live) return complain("no copy is in use: 'cib use NAME'");
-  (void)crm_shadow({"--diff"});  // its exit code says whether there is one
+  (void)crm_shadow({"--diff"});  // a nonzero exit code also means that the CIBs differ
   return 0;
 }
 

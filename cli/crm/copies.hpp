@@ -1,4 +1,4 @@
-// The level `cib`: copies of the configuration to try changes on. crm_shadow makes and keeps them.
+// The `cib` level of crm, which manages shadow CIBs through crm_shadow. The code calls a shadow CIB a copy.
 #pragma once
 
 #include <string>
@@ -7,10 +7,11 @@
 
 namespace relevo::cli::crm {
 
-/// The copy that all commands mean, or `live`.
+/// Returns the name of the active shadow CIB, or `live`.
 [[nodiscard]] std::string copy_in_use();
-/// From now on all commands mean that one. Gives the exit code.
+/// Directs all later commands to this shadow CIB, or to the real CIB if `name` is `live`. Returns the exit code.
 int use_copy(const std::string& name);
+/// Returns the commands of the `cib` level.
 [[nodiscard]] Verbs cib_verbs();
 
 }  // namespace relevo::cli::crm

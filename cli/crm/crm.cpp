@@ -1,4 +1,4 @@
-// The words that crm is called with, or that are typed at its prompt, one command after the other.
+// Parses the options of crm, reads commands from the arguments, a script or the prompt, and dispatches them by level.
 #include "cli/crm/crm.hpp"
 
 #include <fmt/format.h>
@@ -49,7 +49,7 @@ int unknown(const std::string& word, const Words& known) {
   return complain(fmt::format("no such command: {}{}", word, near ? fmt::format(" (did you mean '{}'?)", *near) : ""));
 }
 
-/// A shell that remembers its level and what `configure` has collected.
+/// The command interpreter. It keeps the current level and the pending changes of `configure`.
 class Shell {
  public:
   explicit Shell(bool is_forced) : is_forced_(is_forced) {}
@@ -73,7 +73,7 @@ class Shell {
     return unknown(words[1], names_of(found->second));
   }
 
-  /// What was changed in `configure` and not committed: that is done now, unless a person says no.
+  /// Commits the pending changes of `configure`. On a terminal it asks first, and discards them unless confirmed.
   int finish() {
     if (!configure_.has_changes()) return 0;
     if (::isatty(STDIN_FILENO) == 1 && !says_yes("What you changed in 'configure' is not committed. Commit it? [y/N] "))
@@ -87,7 +87,7 @@ class Shell {
   [[nodiscard]] Words complete(const std::string& begun) { return candidates(begun, level_, configure_.document()); }
 
  private:
-  /// Of what asks before it acts, `crm -F` is the answer.
+  /// Runs a command of a level. `crm -F` skips the confirmation of `node fence`.
   int run_in(const std::string& level, const std::string& verb, Words words) {
     if (is_forced_ && level == "node" && verb == "fence" && !words.empty()) words.emplace_back("force");
     return run_verb(level, verb, words);
@@ -105,6 +105,7 @@ class Shell {
     level_.clear();
     return finish();
   }
+  /// Runs `configure COMMAND` from outside that level, and commits immediately.
   int configure_at_once(const Words& words) {
     const int code = in_configure(words);
     return code == 0 ? configure_.commit() : code;
@@ -125,7 +126,7 @@ class Shell {
 /// Limits the memory that one statement can take, including its continuation lines.
 constexpr std::size_t longest_statement = 1U << 20;
 
-/// The next line of standard input, without its end. It ends early once it exceeds `longest_statement`.
+/// Returns the next line of standard input without its line ending. Stops reading once it exceeds `longest_statement`.
 std::optional<std::string> read_line() {
   std::string line;
   int c = std::getchar();
@@ -135,7 +136,8 @@ std::optional<std::string> read_line() {
   return line;
 }
 
-/// From a pipe a failure does not end it, as with crmsh, but counts in the exit code.
+/// Runs commands from standard input. As in crmsh, a script continues after a failed command.
+/// A failed command in a script makes the exit code nonzero.
 int read_commands(Shell& shell) {
   const bool asks = ::isatty(STDIN_FILENO) == 1;
   const char* const terminal = std::getenv("TERM");
@@ -179,6 +181,7 @@ int run(const Words& args) {
     return word;
   };
   bool is_forced = false;
+  // -w, --wait and -D are accepted for compatibility and ignored.
   for (constexpr std::array others = {"-F", "--force", "-w", "--wait", "-D"}; !words.empty();) {
     const auto& option = words.front();
     const bool is_file = option == "-f", is_copy = option == "-c", takes_value = is_file || is_copy || option == "-D";
@@ -192,7 +195,7 @@ int run(const Words& args) {
   }
   Shell shell(is_forced);
   const int code = words.empty() ? 0 : shell.run(words);
-  // `crm configure < FILE`: the rest comes from there.
+  // A level without a command, as in `crm configure < FILE`, reads its commands from standard input.
   return words.empty() || shell.has_entered_level() ? read_commands(shell) : code;
 }
 

@@ -1,4 +1,4 @@
-// The commands of crmsh: one-shot (`crm resource stop VIP`), from a pipe, or at a prompt.
+// The crmsh-compatible `crm` command. It runs one command (`crm resource stop VIP`), a script, or an interactive shell.
 #pragma once
 
 #include <string>
@@ -6,7 +6,7 @@
 
 namespace relevo::cli::crm {
 
-/// `args` exclude the program's name. Exit codes: 0 done, 1 refused or failed.
+/// Runs crm. `args` excludes the program name. Returns 0 on success and 1 on failure.
 int run(const std::vector<std::string>& args);
 
 }  // namespace relevo::cli::crm

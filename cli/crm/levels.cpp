@@ -1,4 +1,4 @@
-// See levels.hpp.
+// Translates the commands of the resource, node, ra, cluster and corosync levels to pcs commands and other tools.
 #include "cli/crm/levels.hpp"
 
 #include <fmt/format.h>
@@ -22,7 +22,7 @@
 namespace relevo::cli::crm {
 namespace {
 
-/// A command of pcs, on the file that CIB_file names.
+/// Runs a pcs command. If CIB_file is set, passes it with -f.
 int pcs_command(Words words, const Words& more = {}) {
   words.insert(words.end(), more.begin(), more.end());
   if (const char* file = std::getenv("CIB_file")) words.insert(words.end(), {"-f", file});
@@ -33,7 +33,8 @@ std::string needs_value(const std::string& verb) {
   return verb == "set" ? "'set' needs a name and a value" : fmt::format("'{}' is none of set, show, delete", verb);
 }
 
-/// `crm resource meta VIP set NAME VALUE`, `show NAME`, `delete NAME`, for one kind of values.
+/// Runs `RESOURCE set NAME VALUE`, `RESOURCE show NAME` or `RESOURCE delete NAME` through crm_resource.
+/// `kind` is --meta, --utilization, or empty for instance attributes.
 int resource_value(const Words& words, const char* kind) {
   const auto& verb = words[1];
   Words call{"--resource", words[0]};
@@ -49,6 +50,7 @@ int resource_value(const Words& words, const char* kind) {
   return tool("crm_resource", call);
 }
 
+/// Runs `NODE set|show|delete NAME [VALUE]` through crm_attribute. `kind` holds the options that select the set.
 int node_value(const Words& words, const Words& kind) {
   Words call{"--node", words[0], "--name", words[2]};
   call.insert(call.end(), kind.begin(), kind.end());
@@ -63,7 +65,7 @@ int node_value(const Words& words, const Words& kind) {
   return tool("crm_attribute", call);
 }
 
-/// `RESOURCE [NODE] [LIFETIME] [force]`, for crm_resource's --move, --ban and --clear.
+/// Runs crm_resource with `how`, which is --move, --ban or --clear. Arguments: RESOURCE [NODE] [LIFETIME] [force].
 int place(const std::string& how, const Words& words) {
   Words call{how, "--resource", words[0]};
   if (words.size() > 1 && words[1] != "force") call.insert(call.end(), {"--node", words[1]});
@@ -106,13 +108,15 @@ int fence(const Words& words) {
   return tool("stonith_admin", {"--reboot", words[0], "--tag", "crm"});
 }
 
+/// Returns a command that appends its arguments to the pcs command `words`.
 Verb pcs_verb(std::string takes, Words words) {
   return {std::move(takes), [words = std::move(words)](const Words& more) { return pcs_command(words, more); }};
 }
+/// Returns a move, ban or clear command.
 Verb placing(std::string how) {
   return {"RESOURCE [NODE] [LIFETIME] [force]", [how = std::move(how)](const Words& more) { return place(how, more); }};
 }
-/// A program's call, which ends with the word that is typed if the verb takes one.
+/// Returns a command that runs a tool with `words`. If `takes` is not empty, the first argument is appended.
 Verb tool_verb(std::string takes, std::string name, Words words) {
   const bool takes_word = !takes.empty();
   return {std::move(takes), [name = std::move(name), words = std::move(words), takes_word](const Words& more) {
@@ -121,7 +125,7 @@ Verb tool_verb(std::string takes, std::string name, Words words) {
             return tool(name, call);
           }};
 }
-/// Failures are forgotten of everything, of a resource, or of that on one node.
+/// Returns the cleanup or refresh command. It applies to all resources, to one resource, or to one on one node.
 Verb forgetting(const char* how) {
   return {"[RESOURCE] [NODE]", [how](const Words& words) {
             Words call{"resource", how};
@@ -130,6 +134,7 @@ Verb forgetting(const char* how) {
             return pcs_command(std::move(call));
           }};
 }
+/// Returns a command that sets target-role.
 Verb role_verb(const char* role) {
   return {"RESOURCE", [role](const Words& w) { return resource_value({w[0], "set", "target-role", role}, "--meta"); }};
 }

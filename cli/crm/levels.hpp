@@ -1,5 +1,5 @@
-// The levels of crm but `configure`, and what their words stand for: nearly each is a command that exists under another
-// name.
+// The command tables of all crm levels except `configure`.
+// Most commands translate to a pcs command or a Pacemaker tool.
 #pragma once
 
 #include <functional>
@@ -11,17 +11,19 @@ namespace relevo::cli::crm {
 
 using Words = std::vector<std::string>;
 
+/// One command of a level. `run` gets the arguments after the command name and returns the exit code.
 struct Verb {
-  std::string takes;  ///< the words behind it, as a manual writes them: `RESOURCE [NODE]`
+  std::string takes;  ///< the usage of the arguments, such as `RESOURCE [NODE]`
   std::function<int(const Words&)> run;
 };
 using Verbs = std::map<std::string, Verb>;
+/// Returns the commands of each level, by the name of the level.
 [[nodiscard]] const std::map<std::string, Verbs>& levels();
 
-/// Carries it out, or says how it goes when words are missing. Gives the exit code.
+/// Runs a command, or prints its usage if required arguments are missing. Returns the exit code.
 int run_verb(const std::string& level, const std::string& verb, const Words& words);
 
-/// A program with Pacemaker's or Corosync's name. Exit code 0 or 1.
+/// Runs Relevo's version of a Pacemaker or Corosync tool in this process. Returns 0 on success and 1 on failure.
 int tool(const std::string& name, const Words& words);
 
 }  // namespace relevo::cli::crm

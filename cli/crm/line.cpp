@@ -1,4 +1,4 @@
-// See line.hpp.
+// Implements the key bindings, history navigation, completion and horizontal scrolling of the line editor.
 #include "cli/crm/line.hpp"
 
 #include <algorithm>
@@ -7,9 +7,9 @@ namespace relevo::cli::crm {
 namespace {
 
 constexpr char escape = '\x1b';
-/// The byte that Ctrl sends with a letter.
+/// Returns the byte that the terminal sends for Ctrl and a letter.
 constexpr char ctrl(char letter) { return static_cast<char>(letter & 0x1f); }
-/// Not the first byte of a character in UTF-8.
+/// Returns whether this is a UTF-8 continuation byte.
 bool goes_on(char byte) { return (static_cast<unsigned char>(byte) & 0xc0U) == 0x80U; }
 
 }  // namespace
@@ -79,10 +79,12 @@ Line::Wish Line::control(char byte) {
 
 bool Line::sequence(char byte) {
   escape_ += byte;
+  // A sequence is ESC, then '[' or 'O', optional parameters, and a final byte. ESC with any other byte is ignored.
   if (escape_.size() == 1) return false;
   if (escape_.size() == 2) return byte != '[' && byte != 'O';
-  if (byte < '@' || byte > '~') return false;  // its parameters
+  if (byte < '@' || byte > '~') return false;  // a parameter byte
   const auto number = escape_.substr(2, escape_.size() - 3);
+  // The keys are Up, Down, Right, Left, Home, End and Delete. Terminals differ in their codes for Home and End.
   if (byte == 'A') choose(chosen_ - 1);
   if (byte == 'B') choose(chosen_ + 1);
   if (byte == 'C') at_ = right();
@@ -94,7 +96,7 @@ bool Line::sequence(char byte) {
 }
 
 void Line::choose(std::size_t which) {
-  if (which > before_.size()) return;  // also what comes before the first one
+  if (which > before_.size()) return;  // also catches the unsigned wraparound before the first entry
   if (chosen_ == before_.size()) new_line_ = text_;
   chosen_ = which;
   text_ = which == before_.size() ? new_line_ : before_[which];
@@ -109,10 +111,11 @@ std::vector<std::string> Line::complete(std::vector<std::string> candidates) {
   std::sort(candidates.begin(), candidates.end());
   candidates.erase(std::unique(candidates.begin(), candidates.end()), candidates.end());
   if (candidates.empty()) return {};
+  // In a sorted list, the common prefix of the first and the last entry is common to all entries.
   const auto &first = candidates.front(), &last = candidates.back();
   const auto end = std::mismatch(first.begin(), first.end(), last.begin(), last.end()).first;
   auto more = std::string(first.begin(), end).substr(typed.size());
-  // A name that waits for its value, or the front part of an agent, goes on without a space.
+  // Add no space after `name=` or `ocf:`, because the word continues.
   if (candidates.size() == 1 && !first.ends_with('=') && !first.ends_with(':')) more += ' ';
   insert(more);
   return more.empty() ? candidates : std::vector<std::string>{};

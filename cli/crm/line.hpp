@@ -1,4 +1,4 @@
-// A line that is being typed: moved in, corrected, taken from before. Pure: it gets the terminal's bytes one by one.
+// A line editor with cursor movement, history and completion. It performs no I/O: the caller supplies the input bytes.
 #pragma once
 
 #include <cstdint>
@@ -7,44 +7,49 @@
 
 namespace relevo::cli::crm {
 
+/// The state of one line of UTF-8 input. It supports the arrow keys and the common Emacs control keys.
 class Line {
  public:
-  /// What a byte leads to beyond a changed line.
+  /// The action that a key requests from the caller: none, Enter, Tab, cancel (Ctrl-C) or end of input (Ctrl-D).
   enum class Wish : std::uint8_t { nothing, enter, complete, drop, end };
 
-  /// `before`: the lines typed so far, the last one behind; they outlive this.
+  /// `before` is the history, oldest line first. It must outlive this object.
   explicit Line(const std::vector<std::string>& before) : before_(before), chosen_(before.size()) {}
 
+  /// Processes one byte of terminal input.
   Wish take(char byte);
-  /// Goes on as far as all candidates agree, which are whole words. What is left to choose from; nothing when the word
-  /// grew.
+  /// Extends the word at the cursor to the longest common prefix of the matching candidates, which are whole words.
+  /// Returns the matching candidates if nothing was inserted, and otherwise an empty list.
   std::vector<std::string> complete(std::vector<std::string> candidates);
 
   [[nodiscard]] const std::string& text() const { return text_; }
   [[nodiscard]] std::string up_to_cursor() const { return text_.substr(0, at_); }
-  /// What fits into `width` characters, so that the cursor is among them; and how many of them stand before it.
+  /// The visible part of the line. `cursor` is the number of visible characters before the cursor.
   struct Window {
     std::string text;
     std::size_t cursor = 0;
   };
+  /// Returns at most `width` characters, scrolled so that the cursor is visible.
   [[nodiscard]] Window window(std::size_t width) const;
 
  private:
   Wish control(char byte);
-  /// An arrow or another key that sends more than one byte; true once it is complete.
+  /// Processes one byte of an escape sequence, such as an arrow key. Returns true when the sequence is complete.
   bool sequence(char byte);
+  /// Shows the history entry with this index.
   void choose(std::size_t which);
   void insert(const std::string& text);
   void erase(std::size_t from, std::size_t to);
+  /// Returns the byte offset one character to the left of the cursor. right() is the counterpart.
   [[nodiscard]] std::size_t left() const;
   [[nodiscard]] std::size_t right() const;
 
   const std::vector<std::string>& before_;
-  std::size_t chosen_;    ///< of `before_`; behind its end is the new line
-  std::string new_line_;  ///< set aside while an older one is shown
+  std::size_t chosen_;    ///< the index in `before_`; before_.size() means the new line
+  std::string new_line_;  ///< the new line, saved while a history entry is shown
   std::string text_;
-  std::size_t at_ = 0;  ///< in bytes, between two characters
-  std::string escape_;  ///< what has come of a sequence
+  std::size_t at_ = 0;  ///< the cursor, as a byte offset at a character boundary
+  std::string escape_;  ///< the bytes of an incomplete escape sequence
 };
 
 }  // namespace relevo::cli::crm

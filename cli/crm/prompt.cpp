@@ -1,4 +1,4 @@
-// See prompt.hpp.
+// Connects the line editor to the terminal: sets the terminal mode, reads keys and redraws the line.
 #include "cli/crm/prompt.hpp"
 
 #include <sys/ioctl.h>
@@ -16,7 +16,7 @@
 namespace relevo::cli::crm {
 namespace {
 
-/// Each key at once and unseen, for as long as this lives.
+/// Disables line buffering, echo and signal keys on the terminal for the lifetime of this object.
 class SingleKeys {
  public:
   SingleKeys() {

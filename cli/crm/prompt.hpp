@@ -1,4 +1,4 @@
-// Lines that a person types at a terminal, with TAB and the arrow keys; see line.hpp for the keys.
+// Reads lines from a terminal, with editing, history and tab completion. line.hpp has the line editor.
 #pragma once
 
 #include <functional>
@@ -8,18 +8,19 @@
 
 namespace relevo::cli::crm {
 
+/// An interactive prompt. It keeps its history in memory only.
 class Prompt {
  public:
-  /// The words that may stand at the end of a line which begins so.
+  /// Returns the completion candidates for the text before the cursor.
   using Complete = std::function<std::vector<std::string>(const std::string& begun)>;
   explicit Prompt(Complete complete) : complete_(std::move(complete)) {}
 
-  /// Nothing after Ctrl-D or when the terminal is gone; an empty line after Ctrl-C.
+  /// Reads one line. Returns nullopt after Ctrl-D on an empty line or a read error, and an empty string after Ctrl-C.
   std::optional<std::string> read(const std::string& prompt);
 
  private:
   Complete complete_;
-  std::vector<std::string> before_;
+  std::vector<std::string> before_;  ///< the history, oldest line first
 };
 
 }  // namespace relevo::cli::crm

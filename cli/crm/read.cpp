@@ -1,11 +1,11 @@
-// Lines of text to the words of statements.
+// Splits the text of a crm script into statements and words. text.hpp declares the function.
 #include "cli/crm/text.hpp"
 #include "common/base/text.hpp"
 
 namespace relevo::cli::crm {
 namespace {
 
-/// Lines that end with `\` go on in the next one.
+/// Splits the text into lines, and joins each line that ends with a backslash to the next one.
 std::vector<std::string> whole_lines(std::string_view text) {
   std::vector<std::string> lines;
   bool goes_on = false;
@@ -24,6 +24,7 @@ std::vector<std::string> whole_lines(std::string_view text) {
   return lines;
 }
 
+/// Splits a line at unquoted blanks and removes the quotes. A backslash escapes only inside double quotes.
 Result<Statement> read_words(std::string_view line) {
   Statement words;
   std::string word;
@@ -56,7 +57,7 @@ Result<std::vector<Statement>> read_statements(std::string_view text) {
   for (const auto& line : whole_lines(text)) {
     const auto bare = trim(line);
     if (bare.empty() || bare.starts_with('#')) continue;
-    if (bare.starts_with("xml ")) {  // its quotes are XML's own
+    if (bare.starts_with("xml ")) {  // keep the XML as one word, including its quotes
       statements.push_back({"xml", std::string(trim(bare.substr(4)))});
       continue;
     }

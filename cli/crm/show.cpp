@@ -1,4 +1,4 @@
-// From XML to crmsh's words.
+// Formats the configuration in crmsh syntax, for `crm configure show`, `save` and `edit`. text.hpp is the header.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -31,7 +31,7 @@ std::string agent_text(const pugi::xml_node& node) {
                      of(node, "type"));
 }
 
-/// This language has one set of each kind, without rules and references.
+/// Returns whether the syntax can express this nvpair set. It cannot express rules, scores or references.
 bool is_simple(const pugi::xml_node& set) {
   if (set.attribute("id-ref") || set.attribute("score")) return false;
   for (auto pair = xml::first_element(set); pair; pair = xml::next_element(pair))
@@ -56,7 +56,8 @@ std::string attributes(const pugi::xml_node& node, const std::vector<std::string
 
 constexpr const char* next_line = " \\\n\t";
 
-/// Blocks of a resource or node; false when one of them cannot be said.
+/// Appends the description, attributes and operations of a resource or node.
+/// Returns false if the syntax cannot express them, for example if there are two sets of the same type.
 bool add_blocks(std::string& out, const pugi::xml_node& node) {
   if (const auto text = of(node, "description"); !text.empty())
     out += fmt::format("{}description={}", next_line, quoted(text));
@@ -87,6 +88,7 @@ bool add_blocks(std::string& out, const pugi::xml_node& node) {
   return true;
 }
 
+/// Appends the IDs of the members of a group or clone.
 bool add_children(std::string& out, const pugi::xml_node& node) {
   for (auto child = xml::first_element(node); child; child = xml::next_element(child)) {
     const std::string_view name = child.name();
@@ -100,7 +102,8 @@ std::string with_role(std::string_view id, std::string_view role) {
   return role.empty() ? std::string(id) : fmt::format("{}:{}", id, role);
 }
 
-/// `a b`, `( a b )`, `[ a b ]`: the sets of an order or a colocation.
+/// Formats the resource sets of a constraint as `a b`, `( a b )` for sequential=false, or `[ a b ]` for
+/// require-all=false. `role` is the name of the set attribute that follows each ID: role or action.
 std::string sets_text(const pugi::xml_node& constraint, const char* role) {
   std::string out;
   std::size_t members = 0;
@@ -114,10 +117,12 @@ std::string sets_text(const pugi::xml_node& constraint, const char* role) {
     }
     if (one_is_enough || loose) out += one_is_enough ? " ]" : " )";
   }
+  // Without the marker, two resources would be parsed as a constraint without sets.
   const bool is_short = members <= 2 && out.find_first_of("([") == std::string::npos;
   return (is_short ? " _rsc_set_" : "") + out;
 }
 
+/// Appends a location rule. Returns false if the syntax cannot express it.
 bool add_rule(std::string& out, const pugi::xml_node& rule) {
   if (rule.attribute("id-ref") || rule.attribute("score-attribute")) return false;
   out +=
@@ -149,6 +154,7 @@ bool add_location(std::string& out, const pugi::xml_node& node) {
   return std::all_of(rules.begin(), rules.end(), [&](const auto& rule) { return add_rule(out, rule); });
 }
 
+/// Formats a colocation, ticket or ordering constraint. Returns an empty string for a colocation without a score.
 std::string relation_text(const pugi::xml_node& node) {
   const std::string_view name = node.name();
   if (name == "rsc_colocation" && !node.attribute("score")) return {};
@@ -175,7 +181,7 @@ std::string relation_text(const pugi::xml_node& node) {
                      attributes(node, {"id", "kind", "score", "first", "first-action", "then", "then-action"}));
 }
 
-/// Empty: there are no words for it.
+/// Returns the statement for an element, or an empty string if the syntax cannot express it.
 std::string statement_of(const pugi::xml_node& node) {
   const std::string_view name = node.name();
   const auto id = of(node, "id");
@@ -212,6 +218,7 @@ std::string options_text(const char* what, const pugi::xml_node& set) {
   return out;
 }
 
+/// Formats the configuration. Members come before their groups and clones, so that the text can be loaded again.
 class Writer {
  public:
   Writer(const cib::Document& document, const std::vector<std::string>& only) : document_(document), only_(only) {}
@@ -237,11 +244,12 @@ class Writer {
     for (auto e = xml::first_element(section); e; e = xml::next_element(e)) {
       if (e.name() == name) add(e, statement_of(e));
       const std::string_view own = e.name();
-      // A bundle is written as XML with all that is in it.
+      // Do not descend into a bundle. Its xml statement already contains the primitive.
       if (own == "group" || own == "clone" || own == "master") add_all(e, name);
     }
   }
 
+  /// Appends `text`, or an xml statement if `text` is empty. Skips elements that `only_` excludes.
   void add(const pugi::xml_node& element, const std::string& text) {
     const std::string id(of(element, element.attribute("uname") ? "uname" : "id"));
     if (!only_.empty() && std::find(only_.begin(), only_.end(), id) == only_.end()) return;

@@ -1,5 +1,5 @@
-// The configuration as crmsh writes it, one statement an element, in both directions. Pure. Source: crm(8) and outputs
-// of crmsh 4.4.1. What this language has no words for stands there as XML.
+// Converts between the CIB and the crmsh configuration syntax, which has one statement for each element.
+// An element that the syntax cannot express becomes an `xml` statement. Source: crm(8) and the output of crmsh 4.4.1.
 #pragma once
 
 #include <functional>
@@ -12,25 +12,27 @@
 
 namespace relevo::cli::crm {
 
+/// The words of one statement, without their quotes.
 using Statement = std::vector<std::string>;
 
-/// Everything, or the elements of these ids, each with its end of line.
+/// Returns the statements for the whole configuration, or for the IDs in `only`. Each ends with a newline.
 [[nodiscard]] std::string configuration_text(const cib::Document& document, const std::vector<std::string>& only = {});
 
-/// Words of each statement: quotes hold words together, `\` at the end of a line goes on, `#` begins a comment line.
-/// Errors: a quote without its end.
+/// Splits text into statements. Quotes group words, a trailing backslash continues a line, and `#` starts a comment
+/// line. Errors: invalid, if a quote is not closed.
 Result<std::vector<Statement>> read_statements(std::string_view text);
 
-/// What stands in the draft already: is it an error, is it replaced, or are options added to it?
+/// What a statement does if its ID already exists: fail, or replace the element.
+/// With `refuse`, properties and defaults are merged into the existing set, and nodes are replaced.
 enum class Existing { refuse, replace };
 
-/// `ocf:heartbeat:IPaddr2` for `IPaddr2`.
+/// Expands an agent type to its full name: `IPaddr2` to `ocf:heartbeat:IPaddr2`.
 using FindAgent = std::function<std::string(const std::string& type)>;
 
-/// Carries out one statement on the draft. What is wrong goes to `change.refusals`: then the draft is of no use.
+/// Applies one statement to the draft. If this adds an error to `change.refusals`, discard the draft.
 void apply(verbs::Draft& draft, const Statement& statement, Existing existing, const FindAgent& find_agent,
            verbs::Change& change);
-/// The first words that begin a statement.
+/// Returns the keywords that start a statement.
 [[nodiscard]] const std::vector<std::string>& statement_names();
 
 }  // namespace relevo::cli::crm

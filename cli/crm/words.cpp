@@ -1,4 +1,4 @@
-// See words.hpp.
+// Parses scores, NAME=VALUE pairs and RESOURCE:ROLE words in crm statements.
 #include "cli/crm/words.hpp"
 
 #include "resmgr/model/score.hpp"
