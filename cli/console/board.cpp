@@ -1,4 +1,4 @@
-// See board.hpp.
+// Converts the cluster status and the event history to dashboard rows, and rates the overall health.
 #include "cli/console/board.hpp"
 
 #include <fmt/format.h>
@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::size_t most_events = 50;
 
-/// `.example.com` where every node ends so; empty when one does not.
+/// Returns the domain suffix, such as `.example.com`, if all node names have it, and otherwise an empty string.
 std::string shared_domain(const std::vector<view::NodeLine>& nodes) {
   if (nodes.empty()) return {};
   const auto dot = nodes.front().name.find('.');
@@ -25,6 +25,7 @@ std::string shared_domain(const std::vector<view::NodeLine>& nodes) {
   return is_shared ? domain : std::string();
 }
 
+/// Removes every occurrence of `domain` from the text.
 std::string without(std::string text, const std::string& domain) {
   if (domain.empty()) return text;
   for (auto at = text.find(domain); at != std::string::npos; at = text.find(domain, at)) text.erase(at, domain.size());
@@ -46,7 +47,7 @@ NodeRow node_row(const view::NodeLine& node, const std::string& domain) {
   return row;
 }
 
-/// When the last start or promotion that worked was, by the node's own memory.
+/// Returns the time of the last successful start, promotion or migration on the resource's current nodes, or 0.
 std::int64_t since(const view::ClusterView& cluster, const view::ResourceLine& resource) {
   const auto recorded = resource.id.substr(0, resource.id.find(':'));
   std::int64_t at = 0;
@@ -61,19 +62,20 @@ std::int64_t since(const view::ClusterView& cluster, const view::ResourceLine& r
   return at;
 }
 
+/// Describes the first failed action of the resource, or of any instance of its clone. Empty if there is none.
 std::string failure_of(const view::ClusterView& cluster, const view::ResourceLine& line) {
   const auto& resource = line.id;
   for (const auto& failure : cluster.failed) {
     if (failure.resource.substr(0, failure.resource.find(':')) != resource.substr(0, resource.find(':'))) continue;
     if (failure.exit_reason.empty()) return fmt::format("{} failed on {}", failure.task, failure.node);
-    // Beside the name of another node, the reason would seem to be about that one.
+    // If the resource now runs on another node, name the node that failed. The row would otherwise blame the new one.
     const bool runs_elsewhere = !line.nodes.empty() && line.nodes.front() != failure.node;
     return fmt::format("{}{}: {}", failure.task, runs_elsewhere ? " on " + failure.node : "", failure.exit_reason);
   }
   return {};
 }
 
-/// What a person would call it by: an address rather than its agent.
+/// Returns the resource's `ip` parameter with its netmask, or else the agent type.
 std::string purpose(const view::ResourceLine& resource, const cib::Document& document) {
   const auto element =
       xml::find(document.section("resources"), "primitive", resource.id.substr(0, resource.id.find(':')));
@@ -101,6 +103,7 @@ ResourceRow resource_row(const view::ClusterView& cluster, const view::ResourceL
   if (!resource.pending.empty()) row.tone = Tone::doubtful;
   if (!resource.managed) row.what += ", unmanaged", row.tone = Tone::doubtful;
   const auto failure = failure_of(cluster, resource);
+  // A resource that is active on several nodes, or that is stopped after a failure, is also shown as failed.
   if (resource.failed || resource.blocked || resource.nodes.size() > 1 ||
       (resource.nodes.empty() && !failure.empty())) {
     row.tone = Tone::bad;
@@ -111,6 +114,7 @@ ResourceRow resource_row(const view::ClusterView& cluster, const view::ResourceL
   return row;
 }
 
+/// Sets the overall state and its tone from the most severe condition.
 void judge(const view::ClusterView& cluster, Board& board) {
   const auto is_bad = [](const auto& row) { return row.tone == Tone::bad; };
   const bool stopped = std::any_of(board.resources.begin(), board.resources.end(), [](const auto& row) {
@@ -154,6 +158,7 @@ Board make_board(const view::ClusterView& cluster, const cib::Document& document
   const auto first = past.size() > most_events ? past.size() - most_events : 0;
   for (auto i = first; i < past.size(); ++i)
     for (auto shown = journal::without_secrets(past[i]); const auto& sentence : shown.what) {
+      // Prefix an event that only one node observed with that node, and a change with its user and client.
       const auto who = journal::is_one_view(past[i]) ? past[i].origin + ": "
                        : past[i].user.empty()        ? std::string()
                                                      : fmt::format("{} by {}: ", past[i].user, past[i].client);

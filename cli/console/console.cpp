@@ -1,5 +1,5 @@
-// The loop around the picture: keys, and the commands that they stand for. What a key changes is done by the command
-// that a person would type, after its own `--plan` was shown.
+// The ncurses event loop of `relevo mon`. A key that changes the cluster runs the equivalent `relevo` command in a
+// child process. The dashboard first shows the command, with its --plan output if it has one, and asks to confirm.
 #include "cli/console/console.hpp"
 
 #include <unistd.h>
@@ -53,6 +53,7 @@ attr_t style_of(const Line& line) {
   return line.selected ? style | A_REVERSE : style;
 }
 
+/// The dashboard. It watches the local resource manager, and reconnects whenever the connection is lost.
 class Console {
  public:
   Console(std::string root, mon::Screen& screen, const mon::Wake& wake)
@@ -75,6 +76,7 @@ class Console {
   }
 
  private:
+  /// Redraws on every cluster update and handles keys, until the user quits or the connection ends.
   void follow(resmgr::Client& client) {
     const auto ended = client.watch(
         [this](const resmgr::Snapshot& snapshot) {
@@ -89,7 +91,7 @@ class Console {
     paint();
   }
 
-  /// A key, a signal or the clock. False ends the watch.
+  /// Handles keys, signals and the one-second timer. Returns false to end the watch.
   bool on_wake() {
     bool resized = false;
     if (wake_.drain(resized)) quit_ = true;
@@ -193,6 +195,7 @@ class Console {
     }
   }
 
+  /// Handles a key while the user is typing a filter.
   void type(int key) {
     if (key == escape) look_.filter.clear();
     if (key == escape || key == '\n' || key == '\r' || key == KEY_ENTER)
@@ -219,6 +222,7 @@ class Console {
     change(words, with(words, "--plan"));
   }
 
+  /// Runs the command `words` on the selected resource. For a clone instance, it passes the ID of the primitive.
   void on_resource(Words words, bool has_plan) {
     const auto at = selected(board_, look_);
     if (at.resource.empty()) return show("Choose a resource first.\n", "any key: back");
@@ -231,7 +235,7 @@ class Console {
     return words;
   }
 
-  /// What would happen, a question, and then what was said of it.
+  /// Shows the output of the command `plan`, if given. After confirmation, runs `words` and shows its output.
   void change(const Words& words, const Words& plan) {
     auto what = "relevo " + join(words, " ") + "\n\n" + (plan.empty() ? std::string() : output_of(plan));
     // The last line of a --plan would read like the result of the question that follows.
@@ -246,7 +250,7 @@ class Console {
 
   void show(const std::string& text, const std::string& keys) { (void)ask(text, keys); }
 
-  /// A text on the whole screen until a key that does not scroll it.
+  /// Shows the text on the whole screen and returns the first key that does not scroll. `keys` is the footer.
   int ask(const std::string& text, const std::string& keys) {
     for (;;) {
       screen_.draw(wrap_lines(text, static_cast<std::size_t>(std::max(1, COLS))), " " + keys + " ");
@@ -261,6 +265,7 @@ class Console {
     }
   }
 
+  /// Runs this program with the arguments `words`, for at most 60 s. Returns its standard output and standard error.
   [[nodiscard]] std::string output_of(const Words& words) const {
     std::error_code error;
     io::ChildSpec spec;

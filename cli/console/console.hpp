@@ -1,11 +1,11 @@
-// `relevo mon`: the cluster on the whole screen, to look at and to work in.
+// `relevo mon`: an interactive full-screen dashboard for monitoring and operating the cluster.
 #pragma once
 
 #include <string>
 
 namespace relevo::cli::console {
 
-/// Until somebody quits. Errors are said on standard error; gives the exit code.
+/// Runs the dashboard until the user quits. Prints errors on standard error and returns the exit code.
 int run(const std::string& root);
 
 }  // namespace relevo::cli::console

@@ -1,4 +1,4 @@
-// See past.hpp.
+// Reads and decodes the end of the history file.
 #include "cli/console/past.hpp"
 
 #include <fcntl.h>
@@ -20,6 +20,7 @@ const std::vector<journal::Entry>& Past::entries() {
   std::string text(static_cast<std::size_t>(std::min<std::int64_t>(size_, looked_at)), '\0');
   const auto got = ::pread(file.get(), text.data(), text.size(), size_ - static_cast<std::int64_t>(text.size()));
   text.resize(static_cast<std::size_t>(std::max<ssize_t>(got, 0)));
+  // The first line may be incomplete. decode() skips lines that it cannot parse.
   entries_ = journal::decode(text);
   return entries_;
 }

@@ -1,4 +1,4 @@
-// The newest part of this node's journal, read again only when it has grown.
+// Reads the most recent entries of this node's event history for the dashboard.
 #pragma once
 
 #include <string>
@@ -8,9 +8,11 @@
 
 namespace relevo::cli::console {
 
+/// A cache of the last 64 KiB of the history file.
 class Past {
  public:
   explicit Past(std::string path) : path_(std::move(path)) {}
+  /// Returns the entries, oldest first. Reads the file again only if its size has changed.
   const std::vector<journal::Entry>& entries();
 
  private:

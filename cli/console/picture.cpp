@@ -1,4 +1,4 @@
-// See picture.hpp.
+// Filters the dashboard rows, divides the screen among nodes, resources and events, and formats the lines.
 #include "cli/console/picture.hpp"
 
 #include <fmt/format.h>
@@ -41,12 +41,14 @@ std::string clock_text(std::int64_t at) {
   return text.data();
 }
 
+/// Truncates the text to `width` bytes, and marks the truncation with `..`.
 std::string cut(std::string text, std::size_t width) {
   if (text.size() <= width) return text;
   text.resize(width > 2 ? width - 2 : width);
   return width > 2 ? text + ".." : text;
 }
 
+/// Returns the width of a column: that of its longest value, between `least` and `widest_name`.
 template <class Rows, class Name>
 std::size_t name_width(const Rows& rows, Name name, std::size_t least) {
   auto width = least;
@@ -54,10 +56,11 @@ std::size_t name_width(const Rows& rows, Name name, std::size_t least) {
   return std::min(width, widest_name);
 }
 
-/// The part of a list that has room, around the cursor, and how many rows stand outside of it.
+/// The visible range of a list.
 struct Window {
   std::size_t first = 0, count = 0;
 };
+/// Returns a range of at most `room` rows, centered on the cursor where possible.
 Window window(std::size_t rows, std::size_t room, std::optional<std::size_t> cursor) {
   if (rows <= room) return {0, rows};
   const auto half = room / 2;
@@ -114,7 +117,7 @@ std::vector<Line> draw(const Board& board, const Look& look, std::size_t width, 
                                clock_text(look.now)),
                    board.tone});
 
-  // A third of the screen for nodes, some lines for the past, the rest for resources.
+  // Nodes get up to a third of the screen. Resources get the rest, except for a few lines of recent events.
   const auto node_room = std::max<std::size_t>(3, height / 3);
   const auto node_window =
       window(nodes.size(), node_room, look.cursor < nodes.size() ? std::optional(look.cursor) : std::nullopt);
@@ -127,6 +130,7 @@ std::vector<Line> draw(const Board& board, const Look& look, std::size_t width, 
   if (node_window.count < nodes.size())
     lines.back().text += fmt::format("   (and {} more)", nodes.size() - node_window.count);
 
+  // Two more lines hold the headings of the resources and the events. Events also fill any unused lines.
   const auto used = lines.size() + 2;
   const auto left = height > used ? height - used : 1;
   const auto events =

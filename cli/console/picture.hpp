@@ -1,4 +1,4 @@
-// A board on a screen of some size, as lines. Pure.
+// Lays out the dashboard as lines of text for a given screen size. It does not access the terminal.
 #pragma once
 
 #include <optional>
@@ -7,32 +7,33 @@
 
 namespace relevo::cli::console {
 
+/// One line of the screen.
 struct Line {
   std::string text;
   Tone tone = Tone::plain;
   bool selected = false;
 };
 
-/// What the person has done with the picture.
+/// The view state: the cursor, the filter and the current time.
 struct Look {
-  std::size_t cursor = 0;  ///< over nodes, then resources, as far as they are shown
-  std::string filter;      ///< only rows that contain it
-  std::int64_t now = 0;
+  std::size_t cursor = 0;  ///< an index into the filtered rows: first nodes, then resources
+  std::string filter;      ///< show only the rows that contain this text
+  std::int64_t now = 0;    ///< Unix time
 };
 
-/// What the cursor is on. One of the two is empty.
+/// The node or resource under the cursor. At most one field is set.
 struct Selection {
   std::string node, resource;
 };
 
-/// Rows that the filter leaves.
+/// Returns the number of node and resource rows that match the filter.
 [[nodiscard]] std::size_t count_rows(const Board& board, const Look& look);
 [[nodiscard]] Selection selected(const Board& board, const Look& look);
-/// `height` lines at most, none longer than `width`. What does not fit says how much it is.
+/// Returns at most `height` lines of at most `width` bytes. A node or resource list that is cut off shows a row count.
 [[nodiscard]] std::vector<Line> draw(const Board& board, const Look& look, std::size_t width, std::size_t height);
 /// Breaks long lines between words, so that none is wider than `width`. Continuation lines are indented.
 [[nodiscard]] std::string wrap_lines(const std::string& text, std::size_t width);
-/// `12 s`, `8 min`, `3 h`, `5 d`.
+/// Formats an age as `12 s`, `8 min`, `3 h` or `5 d`.
 [[nodiscard]] std::string age_text(std::int64_t seconds);
 
 }  // namespace relevo::cli::console
