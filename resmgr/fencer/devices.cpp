@@ -1,4 +1,4 @@
-// One fence device: whether it may reach a node, and who may run it. Which devices are tried is in ways.cpp.
+// Evaluates one fence device: whether it can fence a node, and which nodes may run it. ways.cpp orders the devices.
 #include "resmgr/fencer/devices.hpp"
 
 #include <algorithm>
@@ -17,6 +17,7 @@ using scheduler::Facts;
 using scheduler::NodeIndex;
 using scheduler::ResourceIndex;
 
+/// Returns the device's parameters on that node. Rules can give them different values on each node.
 Parameters parameters_at(const Facts& facts, ResourceIndex device, NodeIndex node) {
   Parameters all;
   for (const auto& [name, value] : scheduler::parameters(facts, facts.resources[device].instances[0], node))
@@ -24,8 +25,10 @@ Parameters parameters_at(const Facts& facts, ResourceIndex device, NodeIndex nod
   return all;
 }
 
-/// Constraints with a negative score take a device away from a node. In a cluster where nothing runs but where it
-/// is allowed to, one that allows it is needed.
+/// Returns whether the location constraints of the device, and of its group or clone, allow `node` to run it.
+///
+/// A negative total score forbids the node. With symmetric-cluster=false, so does the absence of a constraint.
+/// The device does not have to be started on the node.
 bool may_run(const Facts& facts, ResourceIndex device, NodeIndex node) {
   std::optional<model::Score> score;
   for (const auto& location : facts.locations) {
@@ -46,6 +49,9 @@ bool is_active_on(const Facts& facts, ResourceIndex device, NodeIndex node) {
   return false;
 }
 
+/// Returns the nodes that may run the device, in order of preference.
+///
+/// Nodes on which the device is active come first, because their monitor shows that they can reach it.
 std::vector<Runner> runners_of(const Facts& facts, ResourceIndex device, const Goal& goal, bool unfences) {
   std::vector<Runner> active, others, itself;
   for (const auto& name : goal.online) {
@@ -60,10 +66,11 @@ std::vector<Runner> runners_of(const Facts& facts, ResourceIndex device, const G
   if (goal.on && unfences && (!itself.empty() || model::unfences_on_target(facts.resources[device].type)))
     return itself;
   active.insert(active.end(), others.begin(), others.end());
+  // The target is the last resort. It may be faulty, and it cannot report a result after it has lost power.
   return active.empty() && !goal.on ? itself : active;
 }
 
-/// What the device calls the target.
+/// Returns the device's name for the target, or an empty string if the device has a fixed plug.
 std::string port_of(const Parameters& parameters, const std::string& target) {
   if (auto port = entry_for(option(parameters, "pcmk_host_map"), target)) return *port;
   // A device with a fixed plug has only that one. The value `dynamic` asks for the node's name.
@@ -76,6 +83,7 @@ std::string port_of(const Parameters& parameters, const std::string& target) {
   return (is_plug ? is_fixed("port") || is_fixed("plug") : is_fixed(argument)) ? "" : target;
 }
 
+/// Interprets `pcmk_host_check`. Returns nothing if a static list excludes the target.
 std::optional<Device::Reach> reach_of(const Parameters& parameters, const std::string& target) {
   const auto named = named_hosts(parameters);
   const bool has_names = !option(parameters, "pcmk_host_list").empty() || !option(parameters, "pcmk_host_map").empty();
@@ -108,6 +116,7 @@ Result<Device> device_for(const Facts& facts, ResourceIndex resource, const Goal
         std::clamp<std::int64_t>(parse_int(option(parameters, "priority")).value_or(0), -1'000'000, 1'000'000));
   const auto named = named_hosts(parameters);
   device.shared = named != std::set{to_lower(goal.target)};
+  // Only a static list excludes the empty name. Any other device may be asked to fence every node.
   const auto targets = reach_of(parameters, "") ? facts.nodes.size() : named.size();
   device.other_targets = std::max<std::size_t>(targets, 1) - 1;
   return device;

@@ -1,5 +1,5 @@
-// Which fence devices there are for a node, as the configuration has them: in which order, and who may run each. Nobody
-// is asked here, and nothing is run.
+// Reads from the configuration which fence devices can fence a node, in which order, and which nodes may run them.
+// No device is contacted.
 #pragma once
 
 #include <map>
@@ -16,63 +16,70 @@
 
 namespace relevo::fencer {
 
+/// The instance attributes of a fence device, by name.
 using Parameters = std::map<std::string, std::string>;
 
-/// A node that may run the device, and what its agent is told there.
+/// A node that may run a device's agent, and the device's parameters as evaluated for that node.
 struct Runner {
   std::string node;
   Parameters parameters;
 };
 
+/// A fence device, as it applies to one target.
 struct Device {
-  /// Whether it reaches the target: the configuration says so, or the device has to be asked.
+  /// How to determine whether the device can fence the target: from the configuration, by `list`, or by `status`.
   enum class Reach { known, in_its_list, by_its_status };
 
   std::string id, type;
-  int priority = 0;  ///< the highest first
+  int priority = 0;  ///< without a topology, devices with a higher priority are tried first
   Reach reach = Reach::known;
-  std::string port{};             ///< what it calls the target; empty: its parameters say that already
-  std::vector<Runner> runners{};  ///< where it is active first. The target itself only where nobody else may
+  std::string port{};  ///< the device's name for the target; empty if the parameters have a fixed plug
+  /// The nodes that may run the agent, starting with those on which the device is active.
+  /// For `off` and `reboot`, the target is listed only if no other node may run the device.
+  std::vector<Runner> runners{};
   /// The device cuts off storage or a fabric and provides unfencing. The agent's metadata can reveal more such devices.
   bool unfences = false;
   bool shared = false;            ///< the configuration does not tie the device to one node
   std::size_t other_targets = 0;  ///< how many other nodes the device may be fencing at the same time
 };
 
-/// Devices that do it together: all have to succeed.
+/// A fencing level. It succeeds only if all its devices succeed.
 using Level = std::vector<Device>;
 
-/// What is to be done, and by whom.
+/// The target for which devices are selected, and the nodes that are available to run them.
 struct Goal {
   std::string target;
-  bool on = false;                  ///< switched on or let in; else off
+  bool on = false;                  ///< true to power on or unfence the target, false to fence it
   std::vector<std::string> online;  ///< the nodes that can run an agent
 };
 
+/// The usable fencing levels of one target.
 struct Ways {
-  std::vector<Level> levels;         ///< one after the other, until one has succeeded
-  std::vector<std::string> reasons;  ///< why devices are not among them
+  std::vector<Level> levels;         ///< tried in this order until one succeeds
+  std::vector<std::string> reasons;  ///< why other levels or devices cannot be used
 };
 
-/// The levels of the topology that names the target, or else each device that may reach it.
+/// Returns the fencing levels for the target. Without a topology for it, each eligible device is a level of its own.
+/// To unfence an online node, the result is one level with all devices that provide unfencing for it, if any do.
 [[nodiscard]] Ways ways_to(const cib::Document& document, const Goal& goal, WallTime now);
 
-// ---- one device
+// ---- A single device
 
-/// Errors: why it cannot be used for that.
+/// Evaluates the fence device `resource` for the target.
+/// Fails if the device is disabled, may run on no online node, or has a static host list without the target.
 Result<Device> device_for(const scheduler::Facts& facts, scheduler::ResourceIndex resource, const Goal& goal);
 /// Returns whether the device is enabled and its `pcmk_host_*` parameters do not exclude the node.
 [[nodiscard]] bool may_reach(const scheduler::Facts& facts, scheduler::ResourceIndex resource, const std::string& node);
 
-// ---- what a device is told
+// ---- Device parameters
 
-/// The value, or the default of `model::fence_device_options()`.
+/// Returns the parameter's value, or its default from `model::fence_device_options()`.
 [[nodiscard]] std::string_view option(const Parameters& parameters, const std::string& name);
-/// The entries of a list that people separate as they like: by spaces, and by these.
+/// Splits a list at white space and at each character in `separators`.
 [[nodiscard]] std::vector<std::string> entries_of(std::string_view text, std::string_view separators);
 /// Returns the nodes that `pcmk_host_list` and `pcmk_host_map` name, in lower case and without duplicates.
 [[nodiscard]] std::set<std::string> named_hosts(const Parameters& parameters);
-/// What `node1:1;node2:2,3` says of a node.
+/// Returns the value for `node` in a map such as `node1:1;node2:2,3`. Node names are not case-sensitive.
 [[nodiscard]] std::optional<std::string> entry_for(std::string_view map, std::string_view node);
 
 }  // namespace relevo::fencer

@@ -1,4 +1,5 @@
-// The job: level by level, device by device, attempt by attempt. Which levels there are is in ways.cpp.
+// Runs a fencing job. A job consists of levels, a level of steps, and a step of attempts.
+// ways.cpp selects the levels. docs/internals/agents.md, "The job", lists the rules.
 #include "resmgr/fencer/fencer.hpp"
 
 #include <algorithm>
@@ -22,11 +23,13 @@ constexpr std::chrono::seconds transit_time{30};
 constexpr std::chrono::seconds retry_pause{1};
 /// A slower power check is of no use, because the node is being fenced by then.
 constexpr std::chrono::seconds power_check_timeout{10};
-/// Less is no attempt.
+/// The minimum timeout of a call. No retry is started if less time remains.
 constexpr std::chrono::seconds shortest_attempt{1};
-constexpr int not_running = 7;  ///< a list without the target; a status that says it is off
+constexpr int not_running = 7;  ///< `list` does not contain the target, or `status` reports it off
 
+/// Returns whether the task only queries the device.
 bool is_question(const std::string& task) { return task == "list" || task == "status"; }
+/// Returns whether the task takes power or storage away from the target.
 bool cuts_off(const std::string& task) { return task == "off" || task == "reboot"; }
 
 /// Returns whether the administrator wants a fenced node to stay off.
@@ -46,15 +49,18 @@ milliseconds time_option(const Parameters& parameters, const std::string& name, 
   return it == parameters.end() ? otherwise : parse_duration(it->second).value_or(otherwise);
 }
 
+/// Returns the maximum number of attempts, including the first one (`pcmk_TASK_retries`).
 int attempts_of(const Parameters& parameters, const std::string& task) {
   return static_cast<int>(
       std::clamp<std::int64_t>(parse_int(option(parameters, "pcmk_" + task + "_retries")).value_or(2), 1, 100));
 }
 
+/// Returns the text that describes a failed call.
 std::string words_of(const OperationResult& result) {
   return result.exit_reason.empty() ? fmt::format("result {}", result.rc) : result.exit_reason;
 }
 
+/// Removes `node` from the nodes that may run the device.
 void forget(Device& device, const std::string& node) {
   std::erase_if(device.runners, [&](const Runner& runner) { return runner.node == node; });
 }
@@ -66,6 +72,7 @@ Job::Job(const cib::Document& document, Order order, const std::vector<std::stri
     : order_(std::move(order)), key_(std::move(key)), rng_(seed) {
   const bool is_fence = order_.purpose == Purpose::fence;
   Goal goal{order_.target, is_fence && order_.action == "on", online};
+  // The target of a power check or of a power-on is unreachable, so it cannot run the agent.
   if (!is_fence)
     std::erase_if(goal.online, [&](const std::string& node) { return equals_ignoring_case(node, order_.target); });
   auto ways = ways_to(document, goal, order_.at);
@@ -82,9 +89,11 @@ std::vector<Call> Job::start(Instant now) {
 
 void Job::plan_fence(const Level& level) {
   const bool reboots = order_.action == "reboot";
-  // With redundant power supplies, all must be off before the first is on again.
+  // With redundant power supplies, all outlets must be off before the first is switched on again. A `reboot` of one
+  // outlet after the other would succeed although the node never lost power.
   const bool off_then_on = reboots && level.size() > 1;
   for (std::size_t d = 0; d < level.size(); ++d) {
+    // If the configuration does not say that the device can fence the target, the device is asked first.
     if (level[d].reach != Device::Reach::known)
       steps_.push_back({d, level[d].reach == Device::Reach::in_its_list ? "list" : "status"});
     // A node that is cut off from its storage keeps running. It is unfenced only when it has joined again.
@@ -93,6 +102,7 @@ void Job::plan_fence(const Level& level) {
     const bool only_off = reboots && level[d].unfences && !has_own_action;
     steps_.push_back({d, off_then_on || only_off ? "off" : order_.action});
   }
+  // The target is fenced once all devices are off. A failure to switch it on again therefore does not fail the level.
   for (std::size_t d = 0; off_then_on && d < level.size(); ++d)
     if (!level[d].unfences && !stays_off(level[d])) steps_.push_back({d, "on", true});
 }
@@ -113,7 +123,8 @@ std::vector<Call> Job::enter_level(Instant now) {
   done_by_.clear();
   list_failed_ = level_failed_ = false;
   while (order_.purpose != Purpose::fence && !levels_.empty()) {
-    // The levels that cannot prove a power loss are the levels that do not restore power.
+    // A storage or fabric device says nothing about power, so a level that contains one cannot prove a power loss.
+    // Such a level is not used to restore power either: its `on` would give the node its storage back.
     const auto& level = levels_.front();
     const auto storage = std::find_if(level.begin(), level.end(), [](const Device& d) { return d.unfences; });
     if (storage == level.end()) break;
@@ -140,6 +151,7 @@ std::vector<Call> Job::leave_level(Instant now) {
 std::vector<Call> Job::enter_step(Instant now) {
   call_at_.reset();
   if (steps_.empty()) {
+    // A failed `on` is harmless after a fence. When restoring power is the whole purpose, the next level is tried.
     if (order_.purpose == Purpose::restore_power && level_failed_) return leave_level(now);
     finish(!is_withdrawn_);
     return {};
@@ -148,6 +160,8 @@ std::vector<Call> Job::enter_step(Instant now) {
   const auto& device = levels_.front()[step.device];
   failures_ = 0;
   if (device.runners.empty()) return fail_step("no node is left that may run it", now);
+  // Only `off` and `reboot` are delayed, and the timeout starts after the delay. No call is issued during the delay,
+  // so the fence can still be canceled safely.
   const auto begins = cuts_off(step.task) ? std::max(now, end_of_delay(device, now)) : now;
   step_ends_ = begins + timeout_of(device.runners.front().parameters, step.task);
   if (begins == now) return call(now);
@@ -163,11 +177,14 @@ std::vector<Call> Job::next_step(Instant now) {
 /// The delays decide which of two nodes survives when each tries to fence the other.
 Instant Job::end_of_delay(const Device& device, Instant now) {
   if (order_.delay.count() < 0) return now;
+  // Each device is delayed once, even if it appears in several levels or falls back from `reboot` to `off`.
   if (const auto known = delays_.find(device.id); known != delays_.end()) return known->second;
   const auto& parameters = device.runners.front().parameters;
+  // pcmk_delay_base is either one duration or a map from node names to durations.
   const auto written = option(parameters, "pcmk_delay_base");
   auto base =
       parse_duration(entry_for(written, order_.target).value_or(std::string(written))).value_or(milliseconds(0));
+  // pcmk_delay_max limits the sum of the fixed and the random delay.
   if (const auto most = time_option(parameters, "pcmk_delay_max", milliseconds(0)); most.count() > 0)
     base = milliseconds(rng_.between(std::min(base, most).count(), most.count()));
   // The order's delay applies once. The first delay includes the time that `list` and `status` have taken.
@@ -197,7 +214,7 @@ std::vector<Call> Job::call(Instant now) {
   const auto& step = steps_.front();
   const auto& device = levels_.front()[step.device];
   if (device.runners.empty()) return fail_step("no node is left that may run it", now);
-  // The next attempt comes from another node: what one cannot reach, another may.
+  // Each retry uses the next node, because the device may be reachable from some nodes only.
   const auto& runner = device.runners[static_cast<std::size_t>(failures_) % device.runners.size()];
   executor::Operation operation;
   operation.resource = device.id;
@@ -207,16 +224,20 @@ std::vector<Call> Job::call(Instant now) {
   operation.parameters = runner.parameters;
   operation.timeout = std::chrono::ceil<milliseconds>(std::max<Duration>(step_ends_ - now, shortest_attempt));
   operation.transition_key = key_;
+  // The executing node enforces the timeout. The job's own deadline only covers a result that never arrives.
   run_ = Run{runner.node, std::to_string(++calls_),
              now + longest_queue_time(device, runner.parameters) + operation.timeout + transit_time};
   operation.meta = {{"target", order_.target}, {"port", device.port}, {"call", run_->number}};
   if (const auto purpose = purpose_of(order_, step.task); !purpose.empty()) operation.meta["purpose"] = purpose;
+  // The executor accepts the power status of a shared device only if the call selects the target by its plug.
   if (order_.purpose != Purpose::fence && device.shared) operation.meta["shared"] = "true";
   has_sent_fence_call_ = has_sent_fence_call_ || cuts_off(step.task);
   return {{runner.node, std::move(operation)}};
 }
 
 std::vector<Call> Job::on_result(const std::string& node, const OperationResult& result, Instant now) {
+  // The call number rejects a late result of a call that the job has given up on. That result would otherwise be taken
+  // for the result of the current call, which may be for another device or another action.
   const auto& meta = result.operation.meta;
   const auto number = meta.find("call");
   if (!run_ || node != run_->node || result.operation.transition_key != key_ || number == meta.end() ||
@@ -228,6 +249,7 @@ std::vector<Call> Job::on_result(const std::string& node, const OperationResult&
   auto& device = levels_.front()[step.device];
   const auto reason = fmt::format("'{}' on {}: {}", step.task, node, words_of(result));
   if (result.status == OpStatus::not_installed) {
+    // The agent is missing on that node only. The device was not contacted, so this does not count as an attempt.
     forget(device, node);
     if (device.runners.empty()) return fail_step(reason, now);
     return call(now);
@@ -236,6 +258,7 @@ std::vector<Call> Job::on_result(const std::string& node, const OperationResult&
   const bool ended = result.status == OpStatus::done;
   if (ended && order_.purpose == Purpose::check_power && step.task == "status")
     return on_power_status(node, result, now);
+  // During a fence, `status` only tests whether the device knows the target. Both "on" and "off" show that it does.
   if (ended && (result.rc == 0 || (step.task == "status" && result.rc == not_running))) {
     if (!is_question(step.task)) {
       last_node_ = node;
@@ -250,6 +273,8 @@ std::vector<Call> Job::on_result(const std::string& node, const OperationResult&
 
 std::vector<Call> Job::on_power_status(const std::string& node, const OperationResult& result, Instant now) {
   if (result.rc == 0) return fail_step("the node is powered on", now);
+  // A wrong proof would run resources twice. The result code is not enough, because an executor of an earlier release
+  // reports every exit code 2 as "off". Only the mark shows that the executor has validated the device and its output.
   if (result.rc != not_running || !result.operation.meta.contains(model::power_off_mark))
     return fail_step(fmt::format("'status' on {}: {}", node, words_of(result)), now);
   last_node_ = node;
@@ -258,15 +283,18 @@ std::vector<Call> Job::on_power_status(const std::string& node, const OperationR
 }
 
 std::vector<Call> Job::on_failure(const std::string& reason, Instant now) {
+  // A power check is not retried here. The controller repeats the whole check, and fences the node if none succeeds.
   if (order_.purpose == Purpose::check_power) return fail_step(reason, now);
   auto& step = steps_.front();
   const auto& device = levels_.front()[step.device];
   const auto& parameters = device.runners.front().parameters;
+  // All attempts of a step share one timeout.
   if (++failures_ < attempts_of(parameters, step.task) && now + retry_pause + shortest_attempt <= step_ends_) {
     call_at_ = now + retry_pause;
     return {};
   }
-  // An account may have the right to switch a machine but not to list all machines.
+  // An account may be allowed to switch a machine but not to list all machines. A failed `list` therefore falls back
+  // to `status`, unless the administrator has chosen the method with pcmk_host_check.
   if (step.task == "list" && order_.purpose == Purpose::fence && !parameters.contains("pcmk_host_check")) {
     reasons_.push_back(fmt::format("{}: {}", device.id, reason));
     list_failed_ = true;
@@ -276,11 +304,13 @@ std::vector<Call> Job::on_failure(const std::string& reason, Instant now) {
   return fail_step(reason, now);
 }
 
-/// What an agent cannot do is done in another way, where there is one.
+/// Handles an action that the agent lacks or the executor refuses, by using a substitute where one exists.
 std::vector<Call> Job::on_unsupported(const std::string& reason, Instant now) {
   auto& step = steps_.front();
   if (order_.purpose != Purpose::fence) return fail_step(reason, now);
-  // A storage device stays off. An agent that cannot say which nodes it reaches is taken to reach all of them.
+  // Two steps are skipped. A refused `on` after a reboot belongs to a storage device, which must stay off. An agent
+  // with neither `list` nor `status` is assumed to reach every node. That is safe, because its `off` or `reboot` must
+  // still succeed. The assumption does not apply to an agent that has `list` and failed to run it.
   if (step.may_fail || (step.task == "status" && !list_failed_)) return next_step(now);
   if (step.task == "list") {
     step.task = "status";
@@ -296,6 +326,7 @@ std::vector<Call> Job::fail_step(const std::string& reason, Instant now) {
   call_at_.reset();
   const auto& step = steps_.front();
   reasons_.push_back(fmt::format("{}: {}", levels_.front()[step.device].id, reason));
+  // A level fences the target only if all its devices succeed, so the remaining steps of this level are dropped.
   if (!step.may_fail) return leave_level(now);
   level_failed_ = true;
   return next_step(now);
@@ -305,6 +336,8 @@ std::vector<Call> Job::on_node_lost(const std::string& node, Instant now) {
   for (auto& level : levels_)
     for (auto& device : level) forget(device, node);
   if (!run_ || run_->node != node) return {};
+  // The lost node may or may not have reached the device. Repeating the call can reboot the target twice, but it never
+  // reports a fence that did not happen. The repeat does not count as a failed attempt.
   run_.reset();
   const auto& step = steps_.front();
   if (levels_.front()[step.device].runners.empty()) return fail_step(node + " was lost while it ran it", now);
@@ -317,6 +350,7 @@ std::vector<Call> Job::on_time(Instant now) {
     return call(now);
   }
   if (!run_ || now < run_->gives_up_at) return {};
+  // The effect of the call is unknown, so it counts as a failure.
   const auto node = std::exchange(run_, std::nullopt)->node;
   return fail_step(node + " did not answer", now);
 }
@@ -326,6 +360,7 @@ std::vector<Call> Job::withdraw(Instant now) {
   is_withdrawn_ = true;
   run_.reset();
   steps_.clear();
+  // Only the current level is restored. Outlets that an earlier, failed level has switched off stay off.
   const auto& level = levels_.front();
   for (std::size_t d = 0; d < level.size(); ++d)
     if (std::ranges::find(done_by_, level[d].id) != done_by_.end()) steps_.push_back({d, "on", true});

@@ -1,5 +1,5 @@
-// Fencing one node: which device, on which node, in which order, and what became of it. A deterministic machine that
-// runs nothing: whoever holds it has its calls carried out and hands the results in.
+// The state machine that fences one node. It decides which device is called, on which node and when.
+// It is deterministic and runs no agent: its owner executes the returned calls and passes their results back.
 #pragma once
 
 #include <chrono>
@@ -27,74 +27,94 @@ enum class Purpose {
   restore_power,
 };
 
+/// The request that a job carries out.
 struct Order {
-  std::string target;                    ///< a node's name
-  std::string action;                    ///< reboot, off, on
-  std::chrono::milliseconds delay{0};    ///< priority-fencing-delay; negative: no delay of any kind
-  std::chrono::milliseconds timeout{0};  ///< for each device; 0: stonith-timeout of the configuration
-  WallTime at{};                         ///< by which rules with dates are read
+  std::string target;                    ///< the name of the node to fence
+  std::string action;                    ///< "reboot", "off" or "on"
+  std::chrono::milliseconds delay{0};    ///< priority-fencing-delay; a negative value also disables the devices' delays
+  std::chrono::milliseconds timeout{0};  ///< for each device; 0 selects stonith-timeout
+  WallTime at{};                         ///< the time at which date rules in the configuration are evaluated
   Purpose purpose = Purpose::fence;      ///< `action` and `delay` apply to Purpose::fence only
 };
 
 /// One run of a fence agent.
 struct Call {
-  std::string node;  ///< who runs it
-  /// Class `stonith`, task list, status, off, on or reboot. Its transition key is the job's.
+  std::string node;  ///< the node that runs the agent
+  /// The class is `stonith`, and the task is list, status, off, on or reboot. The transition key is the job's key.
   executor::Operation operation;
 };
 
+/// The final result of a job.
 struct Outcome {
   bool success = false;
-  std::string devices;  ///< those that did it, separated by commas
-  std::string node;     ///< who ran the last one
-  std::string reason;   ///< why not; with a success: what went wrong on the way
+  std::string devices;  ///< the devices that succeeded, separated by commas
+  std::string node;     ///< the node that ran the last successful device
+  std::string reason;   ///< why the job failed; after a success, the errors that occurred before it
 };
 
+/// Tries the fencing levels of one target in order, until all devices of one level have succeeded.
+///
+/// A job waits for at most one call at a time. Each input function returns the call to execute next, if there is one.
+/// A job reports success only after a device has confirmed the action. A timeout or a lost node never counts as
+/// success, because the cluster starts the target's resources elsewhere as soon as the job has succeeded.
 class Job {
  public:
-  /// `online`: the nodes that can run an agent. `key` names the job: results are told apart by it.
+  /// Selects the levels and devices from `document`. Later changes of the configuration do not affect the job.
+  ///
+  /// `online` lists the nodes that can run an agent. `key` must be unique, because it identifies the job's results.
+  /// `seed` determines the random delay of `pcmk_delay_max`.
   Job(const cib::Document& document, Order order, const std::vector<std::string>& online, std::string key,
       std::uint64_t seed);
 
+  /// Starts the first level. If there is no usable device, the job fails at once.
   [[nodiscard]] std::vector<Call> start(Instant now);
-  /// Results that are not of the call that is out are ignored.
+  /// Processes the result of a call that ran on `node`. Ignores any result that is not for the outstanding call.
   [[nodiscard]] std::vector<Call> on_result(const std::string& node, const executor::OperationResult& result,
                                             Instant now);
+  /// Stops using `node` to run agents. If the outstanding call ran there, it is repeated on another node.
   [[nodiscard]] std::vector<Call> on_node_lost(const std::string& node, Instant now);
+  /// Issues a delayed call, or gives up on a call that has no result. The owner calls this at next_deadline().
   [[nodiscard]] std::vector<Call> on_time(Instant now);
-  /// Returns whether withdraw() can undo what the job has done. A node's storage is only unfenced by the node itself.
+  /// Returns whether withdraw() can undo the job. It cannot after a storage or fabric device has acted, because
+  /// unfencing is a separate operation that normally runs on the target.
   [[nodiscard]] bool can_withdraw() const { return !has_cut_off_storage_; }
-  /// Ends the job without success, after switching on again the outlets of this level that it has switched off.
+  /// Aborts the job. It switches on the outlets of the current level that it has switched off, and then fails.
   [[nodiscard]] std::vector<Call> withdraw(Instant now);
+  /// Returns when on_time() must be called next.
   [[nodiscard]] std::optional<Instant> next_deadline() const;
   /// Returns whether the job has emitted an `off` or `reboot` call. Until then, dropping the job cancels the fence.
   [[nodiscard]] bool has_sent_fence_call() const { return has_sent_fence_call_; }
-  /// Nothing until it is over.
+  /// Returns the result, or nothing while the job is running.
   [[nodiscard]] const std::optional<Outcome>& outcome() const { return outcome_; }
 
  private:
-  /// One thing to be done with one device of the level.
+  /// One action on one device of the current level.
   struct Step {
-    std::size_t device = 0;
+    std::size_t device = 0;  ///< an index into the level
     std::string task;
-    bool may_fail = false;  ///< switched on again after all are off: the target is fenced whatever comes of it
+    bool may_fail = false;  ///< true for an `on` that restores power; its failure does not abort the level
   };
-  /// The call that is out.
+  /// The outstanding call.
   struct Run {
     std::string node, number;
     Instant gives_up_at;
   };
 
+  /// Fills `steps_` for Purpose::fence.
   void plan_fence(const Level& level);
+  /// Fills `steps_` for Purpose::check_power and Purpose::restore_power.
   void plan_power_steps(const Level& level);
   std::vector<Call> enter_level(Instant now);
   std::vector<Call> leave_level(Instant now);
   std::vector<Call> enter_step(Instant now);
   std::vector<Call> next_step(Instant now);
+  /// Issues the next attempt of the current step.
   std::vector<Call> call(Instant now);
   std::vector<Call> on_power_status(const std::string& node, const executor::OperationResult& result, Instant now);
   std::vector<Call> on_unsupported(const std::string& reason, Instant now);
+  /// Handles a failed attempt: schedules a retry, falls back from `list` to `status`, or fails the step.
   std::vector<Call> on_failure(const std::string& reason, Instant now);
+  /// Records the reason and continues with the next level, or with the next step if this one may fail.
   std::vector<Call> fail_step(const std::string& reason, Instant now);
   void finish(bool success);
   /// Returns when the first attempt of an `off` or `reboot` with this device may begin.
@@ -106,26 +126,28 @@ class Job {
   Order order_;
   std::string key_;
   Rng rng_;
-  std::vector<Level> levels_;  ///< the first one is at work
-  std::vector<Step> steps_;    ///< of that level; the first one is at work
+  std::vector<Level> levels_;  ///< the remaining levels; the first is the current one
+  std::vector<Step> steps_;    ///< the remaining steps of the current level; the first is the current one
   std::optional<Run> run_;
   std::optional<Instant> call_at_;  ///< when the next call is due, during a delay or the pause before a retry
-  int calls_ = 0;                   ///< so far, by all steps
-  int failures_ = 0;                ///< of the step at work
+  int calls_ = 0;                   ///< the number of calls that the job has issued
+  int failures_ = 0;                ///< the failed attempts of the current step
   bool list_failed_ = false;        ///< the current `status` replaces a `list` that failed
   bool level_failed_ = false;       ///< a step of the current level that may fail has failed
   bool has_sent_fence_call_ = false;
   bool has_cut_off_storage_ = false;
   bool is_withdrawn_ = false;
   Instant started_;
-  Instant step_ends_;                      ///< no new attempt after that
+  Instant step_ends_;                      ///< the end of the current step's timeout
   std::map<std::string, Instant> delays_;  ///< when the delay of each device ends
+  /// The devices of the current level that have succeeded, and all errors so far.
   std::vector<std::string> done_by_, reasons_;
   std::string last_node_;
   std::optional<Outcome> outcome_;
 };
 
-/// Some device may reach it. Whether it does is known only once it is asked.
+/// Returns whether the configuration has a device that may be able to fence `target`.
+/// No device is queried, so a device with a dynamic target list counts even if it would not list the node.
 [[nodiscard]] bool can_fence(const cib::Document& document, const std::string& target);
 
 }  // namespace relevo::fencer

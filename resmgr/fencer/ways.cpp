@@ -1,4 +1,4 @@
-// Which devices are tried for a node, and in which order: the topology, or what there is.
+// Selects the fencing levels for a node: those of the fencing topology, or otherwise one level for each device.
 #include <algorithm>
 #include <map>
 
@@ -25,8 +25,9 @@ bool has_attribute(const Facts& facts, const std::string& node, std::string_view
   return std::any_of(all.begin(), all.end(), [&](const auto& a) { return a.name == name && a.value == value; });
 }
 
-/// The devices of each level, by its index. Levels that name the node win over those with a pattern, and these over
-/// those with an attribute.
+/// Returns the device names of the target's fencing levels, by level index.
+///
+/// Only the most specific kind of match is used: the node name, otherwise a pattern, otherwise a node attribute.
 std::map<std::uint64_t, std::vector<std::string>> topology_of(const Facts& facts, const std::string& target) {
   std::map<std::uint64_t, std::vector<std::string>> by_name, by_pattern, by_attribute;
   const auto section = facts.configuration.child("fencing-topology");
@@ -56,7 +57,8 @@ bool serves_other_targets(const Facts& facts, const std::string& device, const s
   return false;
 }
 
-/// All devices of a level, or why it cannot succeed.
+/// Evaluates the devices of one level. Fails if any of them is unusable, because a partial level might leave the
+/// target with a second power supply or storage path.
 Result<Level> level_of(const Facts& facts, const std::vector<std::string>& names, const Goal& goal) {
   Level level;
   for (const auto& name : names) {
@@ -64,7 +66,7 @@ Result<Level> level_of(const Facts& facts, const std::vector<std::string>& names
     if (!resource || !facts.resources[*resource].is_fence_device()) return fail("there is no fence device {}", name);
     auto device = device_for(facts, *resource, goal);
     if (!device) return pass(device.error());
-    device->reach = Device::Reach::known;  // people have said so
+    device->reach = Device::Reach::known;  // the level assigns the device to the target, so no query is needed
     if (named_hosts(device->runners.front().parameters).empty())
       device->shared = serves_other_targets(facts, name, goal.target);
     level.push_back(std::move(*device));
@@ -106,6 +108,7 @@ Ways ways_to(const cib::Document& document, const Goal& goal, WallTime now) {
     else
       ways.reasons.push_back(fmt::format("level {}: {}", index, level.error().message));
   }
+  // There is no fallback to devices outside the topology. One of them alone might not isolate the node.
   if (!topology.empty()) return ways;
 
   for (const auto resource : facts.resources.indexes()) {
@@ -117,7 +120,7 @@ Ways ways_to(const cib::Document& document, const Goal& goal, WallTime now) {
       ways.levels.push_back({std::move(*device)});
     }
   }
-  // Whoever need not be asked first is quicker.
+  // At equal priority, a device that needs no `list` or `status` query comes first, because it fences sooner.
   std::stable_sort(ways.levels.begin(), ways.levels.end(), [](const Level& a, const Level& b) {
     const auto& first = a.front();
     const auto& second = b.front();
