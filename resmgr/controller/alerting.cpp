@@ -1,4 +1,4 @@
-// See alerting.hpp.
+// Detects alert events, passes the resulting calls to the daemon, and publishes alert errors as a node attribute.
 #include "resmgr/controller/alerting.hpp"
 
 #include <algorithm>
@@ -16,7 +16,7 @@
 namespace relevo::controller {
 namespace {
 
-/// What of the new ones is not among the old ones, or is another one there.
+/// Returns the entries of `now` that are new or have a different value in `before`.
 std::map<std::string, std::string> added(const std::map<std::string, std::string>& before,
                                          const std::map<std::string, std::string>& now) {
   auto added = now;
@@ -81,13 +81,14 @@ std::vector<alerts::Event> Alerting::look(const cib::Document& cib, std::string_
 }
 
 void Controller::Impl::alert(const alerts::Event& event, Turn& turn) {
+  // Selecting the recipients evaluates rules, which safe mode forbids.
   if (in_safe_mode()) return;
   auto calls = alerts::calls_for(event, replica.cib(), {turn.wall, leader.utc_offset()});
   std::move(calls.begin(), calls.end(), std::back_inserter(turn.out.alerts));
 }
 
 void Controller::Impl::watch_alerts(Turn& turn) {
-  if (!synced) return;  // what is known of the others may be old
+  if (!synced) return;  // the state of the other nodes may be out of date
   tell_alert_trouble(turn);
   if (in_safe_mode() || !alerting.has_news(replica.cib())) return;
   for (const auto& event : alerting.look(replica.cib(), name)) alert(event, turn);
@@ -100,7 +101,7 @@ void Controller::Impl::on(AlertTrouble&& input, Turn&) {
   alert_trouble_told = false;
 }
 
-/// Every tool on every node shows it.
+/// Publishes this node's alert error as a transient attribute, so that the status tools on every node show it.
 void Controller::Impl::tell_alert_trouble(Turn& turn) {
   if (std::exchange(alert_trouble_told, true)) return;
   const auto known = attributes::transient(replica.cib(), replica.uuid_of(self), cib::alert_notice);

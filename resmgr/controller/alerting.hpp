@@ -1,4 +1,6 @@
-// What this node has to tell alert agents: each event once, by one node or by each that saw it. Whom: resmgr/alerts.
+// Detects the events for which this node sends alerts, and reports each of them once.
+// A node reports its own operations and attributes, and the membership changes that it sees. resmgr/alerts selects the
+// agents and recipients.
 #pragma once
 
 #include <map>
@@ -13,29 +15,33 @@
 
 namespace relevo::controller {
 
+/// Derives alert events from local operation results and from changes of the CIB status.
 class Alerting {
  public:
-  /// `goes_on`: see Started. `found`: what an earlier run may have left running.
+  /// Initializes the state. `goes_on` is true after a restart within the cluster (see Started), so the current members
+  /// are not reported as new. `found` lists the resources that the previous process may have left running.
   void start(bool goes_on, const std::vector<executor::Operation>& found);
-  /// An operation of this node has ended. Nothing for what is no news: a probe, and a monitor that says again that all
-  /// is well.
+  /// Returns the event for an operation that has ended on this node.
+  /// Returns nothing for a probe that has not failed, or for a monitor that repeats a success.
   std::optional<alerts::Event> ended(std::string_view node, const executor::OperationResult& result);
-  /// The CIB is another one than at the last look.
+  /// Returns whether the CIB version has changed since the last look().
   [[nodiscard]] bool has_news(const cib::Document& cib) const { return looked_at_ != cib.version(); }
-  /// What has changed since the last look, of all nodes and of the attributes of this one. Nothing is remembered while
-  /// nobody is to be told.
+  /// Returns the changes of the membership and of this node's attributes since the last call.
+  ///
+  /// Comparing states means that a sync or a resent message causes no duplicate alert. No state is kept while the
+  /// configuration has no alerts.
   std::vector<alerts::Event> look(const cib::Document& cib, std::string_view self);
 
  private:
   struct Seen {
-    std::map<std::string, std::string> members;  ///< name and id
-    std::string id;                              ///< of this node, and its attributes
-    std::map<std::string, std::string> attributes;
+    std::map<std::string, std::string> members;     ///< node IDs by node name
+    std::string id;                                 ///< this node's ID
+    std::map<std::string, std::string> attributes;  ///< this node's transient attributes, except private ones
   };
   static Seen see(const cib::Document& cib, std::string_view self);
 
-  std::set<std::string> well_;  ///< resources of which a monitor has said so, and nothing else since
-  bool is_new_ = false;         ///< this node has just come to the cluster: whom it meets is news
+  std::set<std::string> well_;  ///< resources whose next successful monitor needs no alert
+  bool is_new_ = false;         ///< this node has just joined, so all members are reported
   std::optional<cib::Version> looked_at_;
   std::optional<Seen> seen_;
 };

@@ -9,6 +9,7 @@
 namespace relevo::controller {
 namespace {
 
+/// Returns the configuration as text, without the parts that an agent may change.
 std::string text_without_attributes(const cib::Document& cib, bool by_crm_attribute) {
   std::string text(xml::attribute_or(cib.root(), "admin_epoch"));
   for (const auto& section : cib.root().child("configuration").children()) {
@@ -20,6 +21,7 @@ std::string text_without_attributes(const cib::Document& cib, bool by_crm_attrib
   for (const auto& set : cib.section("crm_config").children())
     for (const auto& entry : set.children()) {
       const auto name = xml::attribute_or(entry, "name");
+      // A cluster option never counts as an attribute, whichever set contains it.
       const bool is_agent_entry = by_crm_attribute && xml::attribute_or(set, "id") != "cib-bootstrap-options" &&
                                   !name.empty() && model::find_option(model::cluster_options(), name) == nullptr;
       if (!is_agent_entry) text += xml::print(entry, xml::Style::compact);

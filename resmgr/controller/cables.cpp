@@ -1,5 +1,5 @@
-// An address cannot run where its interface has no carrier or no network, and that bans it from this node as any failed
-// start does. When what was missing is back the failure says nothing any more: it is cleaned up as a person would.
+// Cleans up the failures that a missing carrier or network has caused. Such a failed start bans the virtual IP from
+// this node. The ban is pointless once the link is back, so the controller requests an ordinary resource cleanup.
 #include <algorithm>
 
 #include "common/base/address.hpp"
@@ -10,15 +10,15 @@
 namespace relevo::controller {
 namespace {
 
-/// The others' cables may have come back with this one, and the ring has to find them first: alone, this node would
-/// take an address that one of them has.
+/// The delay of the cleanup. The links of other nodes may have returned at the same time, and the membership layer
+/// must find those nodes first. Otherwise this node could start an address that one of them holds.
 constexpr auto settled_after = std::chrono::seconds(3);
-/// They do not come: they are down.
+/// The delay if no other node is reachable. After this time they are assumed to be down.
 constexpr auto alone_after = std::chrono::seconds(20);
-/// A failure that comes back at once is tried again no faster than this.
+/// The minimum time between cleanups, which limits the retries of a start that keeps failing.
 constexpr auto again_after = std::chrono::seconds(30);
 
-/// Whether the network of `172.31.0.11/16` contains the address.
+/// Returns whether a network, written as `172.31.0.11/16`, contains the address.
 bool contains(std::string_view network, const Address& ip) {
   const auto slash = network.find('/');
   if (slash == std::string_view::npos) return false;

@@ -1,4 +1,4 @@
-// Which interfaces and networks this host has, since when, and which failures that ends.
+// Tracks the link state of this host, to clean up virtual IP failures once the missing interface or network is back.
 #pragma once
 
 #include <map>
@@ -14,20 +14,23 @@ namespace relevo::controller {
 /// A resource that failed because an interface or a network was missing.
 struct LinkFailure {
   std::string resource;
-  std::string missing;  ///< an interface, or the address whose network it was
+  std::string missing;  ///< an interface name, or the IP address for which no network was found
   bool operator==(const LinkFailure&) const = default;
 };
 
+/// The link state: the interfaces with a carrier and the connected networks, each with the time at which it appeared.
 class Cables {
  public:
-  /// `present`: interfaces by name, networks as `172.31.0.11/16`.
+  /// Updates the link state. `present` contains interface names, and networks in the form `172.31.0.11/16`.
   void are_in(const std::set<std::string>& present, Instant now);
-  /// Whether it is time to look at the failures: not in every step.
+  /// Returns whether take_mended() should be called. This avoids reading the history in every step.
   [[nodiscard]] bool is_due(Instant now) const;
-  /// The resources that may be tried again. `alone`: no other node is in reach, who may have them.
+  /// Returns the resources whose failures can be cleaned up, because the link has been back for long enough.
+  /// `alone` means that no other node is reachable. One of them may hold the address, so the wait is longer.
   [[nodiscard]] std::vector<std::string> take_mended(const std::vector<LinkFailure>& failures, bool alone, Instant now);
 
  private:
+  /// Returns since when the interface, or a network that contains the address, has been present.
   [[nodiscard]] std::optional<Instant> since(const std::string& missing) const;
 
   std::map<std::string, Instant, std::less<>> since_;

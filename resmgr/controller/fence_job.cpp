@@ -26,12 +26,14 @@ FenceJob::FenceJob(const Replica& replica, fencer::Order order, const std::strin
 }
 
 void FenceJob::queue(std::vector<fencer::Call> calls) {
-  // The job waits for one call at a time. It has given up on an earlier one that is still held back here.
+  // The job waits for one call at a time. A new call or an outcome means that it has given up on any call that is still
+  // queued. Sending that call later could fence the target while no job waits for the result.
   if (!calls.empty() || job_.outcome()) calls_.clear();
   for (auto& call : calls) calls_.push_back({std::move(call)});
 }
 
 void FenceJob::on_request(const OpRequest& request) {
+  // The meta attributes contain the call number, so this matches exactly one attempt.
   std::erase_if(calls_, [&](const QueuedCall& queued) {
     const auto& ours = queued.call.operation;
     return queued.call.node == request.node && ours.transition_key == request.operation.transition_key &&

@@ -1,4 +1,5 @@
-// Runs one fencer::Job over the group: each call of a fence agent becomes an ordered request to the node that runs it.
+// Runs one fencer::Job in the cluster. Each fence agent call is multicast as an OpRequest, so every member sees it at
+// the same position in the total order, and the named node executes it.
 #pragma once
 
 #include <optional>
@@ -10,34 +11,40 @@
 
 namespace relevo::controller {
 
-/// The operation tells a device to power a node off, or to cut it off from its storage.
+/// Returns whether the operation is an `off` or `reboot`, which takes power or storage away from a node.
 [[nodiscard]] bool is_fencing_call(const executor::Operation& operation);
 
+/// Keeps each call of a fencer::Job until it has been ordered, so that the owner can delay it or send it again.
 class FenceJob {
  public:
-  /// `key` becomes the transition key of every call.
+  /// Starts the job. The synced members may run its agents. `key` becomes the transition key of every call.
   FenceJob(const Replica& replica, fencer::Order order, const std::string& key, std::uint64_t seed, Instant now);
 
+  /// Advances the job's delays and timeouts.
   void on_time(Instant now) { queue(job_.on_time(now)); }
-  /// A call was ordered, so its node runs it.
+  /// Records that a call was ordered and accepted. Its node executes it, so it is never sent again.
   void on_request(const OpRequest& request);
+  /// Processes the result of a call. Ignores the results of other jobs.
   void on_result(const OpResult& message, Instant now);
+  /// Drops the calls for a node that has left. The job chooses another node for them.
   void on_departure(const std::string& node, Instant now);
-  /// Gives the fence up and restores the power that it has taken. Does nothing once a storage device has acted.
+  /// Aborts the fence and restores the power that the current level has cut. Does nothing once a storage device has
+  /// acted.
   void withdraw(Instant now) {
     if (job_.can_withdraw()) queue(job_.withdraw(now));
   }
-  /// After a sync: calls that were sent but not ordered before it are lost.
+  /// Marks the unordered calls as unsent. Members discard a call that arrives during a sync or without quorum.
   void send_again();
   /// Appends the calls that have not been sent yet.
   void send(std::vector<Message>& messages, WallTime wall);
 
-  /// A fencing call is waiting to be sent.
+  /// Returns whether an `off` or `reboot` is waiting to be sent.
   [[nodiscard]] bool is_about_to_fence() const;
-  /// Some device has carried out a fencing call.
+  /// Returns whether any `off` or `reboot` has succeeded. Its level may still be incomplete.
   [[nodiscard]] bool has_fenced() const { return has_fenced_; }
-  /// Some device was called to fence, and failed.
+  /// Returns whether any `off` or `reboot` has failed. A canceled call does not count.
   [[nodiscard]] bool has_failed_call() const { return has_failed_call_; }
+  /// Returns the result, or nothing while the job is running.
   [[nodiscard]] const std::optional<fencer::Outcome>& outcome() const { return job_.outcome(); }
   [[nodiscard]] std::optional<Instant> next_deadline() const;
 
@@ -50,7 +57,7 @@ class FenceJob {
 
   std::string key_;
   fencer::Job job_;
-  std::vector<QueuedCall> calls_;  ///< not ordered yet
+  std::vector<QueuedCall> calls_;  ///< the calls that have not been ordered yet
   bool has_fenced_ = false, has_failed_call_ = false;
 };
 

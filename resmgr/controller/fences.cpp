@@ -1,4 +1,4 @@
-// See fences.hpp.
+// Maintains the replicated list of fences: numbering, lookup, cancellation and the size limit.
 #include "resmgr/controller/fences.hpp"
 
 #include <fmt/format.h>
@@ -11,9 +11,10 @@ namespace relevo::controller {
 namespace {
 
 constexpr std::size_t most_kept = 500;
-/// So many fences may begin in one ring before their numbers could meet those of the next.
+/// The range of entry numbers that is reserved for each Totem ring.
 constexpr std::uint64_t numbers_in_a_ring = 1U << 16;
 
+/// Returns whether the entry is pending.
 bool is_at_work(const FenceEntry& entry) { return entry.record.state == model::FenceState::pending; }
 
 }  // namespace
@@ -28,6 +29,8 @@ std::optional<std::uint64_t> fence_number(std::string_view key) {
 }
 
 FenceEntry& Fences::add(FenceEntry entry, std::uint64_t ring) {
+  // After a split, a sync can replace this list with one that lacks some entries. Each new ring starts a higher range,
+  // so their numbers are not reused, and an old call or outcome cannot be taken for one of the new fence.
   const auto last = std::max(last_cancelled_, entries_.empty() ? 0 : entries_.back().number);
   entry.number = std::max(last + 1, ring * numbers_in_a_ring);
   if (entries_.size() >= most_kept) {

@@ -1,4 +1,4 @@
-// Starts a job for each pending fence that is this node's to carry out, and reports its outcome.
+// Starts a job for each pending fence that this node is responsible for, and reports its outcome.
 #include "resmgr/controller/fencing.hpp"
 
 #include <utility>
@@ -27,13 +27,15 @@ Fencing::Task& Fencing::begin(const Replica& replica, const FenceEntry& entry, I
 }
 
 std::vector<Message> Fencing::perform(const Replica& replica, Instant now, WallTime wall) {
+  // A job ends when its entry has ended or another node has become responsible. Two nodes must not drive one fence.
   std::erase_if(tasks_, [&](const auto& task) {
     const auto* entry = replica.fences().find(task.first);
     return entry == nullptr || !is_mine(replica, *entry);
   });
   if (!replica.may_fence()) {
-    // The jobs stay, because a device that was called may still answer. With an arbiter, quorum goes for a moment when
-    // the fence takes effect: starting again would power the target off twice.
+    // A partition without the right to fence sends nothing, or a minority could power off the majority.
+    // The jobs are kept, because a device that was called may still answer. With an arbiter, quorum is lost briefly
+    // when the fence takes effect. Starting again would then power the target off twice.
     for (auto& [number, task] : tasks_) task.suspended = true;
     return {};
   }
@@ -42,7 +44,9 @@ std::vector<Message> Fencing::perform(const Replica& replica, Instant now, WallT
     if (!is_mine(replica, entry)) continue;
     const auto known = tasks_.find(entry.number);
     if (known == tasks_.end() && entry.returned) {
-      // The node that was carrying it out is gone, and its progress is unknown.
+      // The target has rejoined, and this node has no job for the entry. Another node may have begun the fence, but
+      // its progress is unknown. A new job could power off a healthy member, so the fence is reported as failed.
+      // That is safe, because a failed fence releases no resources.
       messages.emplace_back(Fenced{entry.number, false, "", "", target_has_returned, wall});
       continue;
     }
@@ -55,15 +59,20 @@ void Fencing::advance(Task& task, const FenceEntry& entry, Instant now, WallTime
                       std::vector<Message>& messages) const {
   auto& job = task.job;
   if (std::exchange(task.suspended, false)) {
+    // Members reject calls while the partition may not fence, and an outcome that was sent may not have been applied.
+    // Repeating an outcome is harmless, because only the first one finds the entry pending.
     task.reported = false;
     job.send_again();
   }
   if (task.reported) return;
   job.on_time(now);
   const auto& outcome = job.outcome();
-  // A node that is back is not powered off by a retry, by the next device or by the next level. If one of its power
-  // supplies is off already, that one is switched on again.
+  // A planned fence makes no further `off` or `reboot` call once its target has rejoined: no retry, no next device and
+  // no next level. The target has reported its resources in the sync, so their state is known again. If one of its
+  // power supplies is already off, that one is switched on again. An administrator's fence continues.
   if (entry.planned && entry.returned && job.has_fenced() && job.is_about_to_fence()) job.withdraw(now);
+  // A call that has already been sent may still take effect, so the entry stays pending until that call has ended.
+  // The fence then counts as canceled, unless a device has failed. That failure stays in the history.
   const bool is_needless = entry.planned && entry.returned && !job.has_fenced();
   if (is_needless && (outcome || job.is_about_to_fence())) {
     const auto reason = outcome ? outcome->reason : std::string(target_has_returned);
@@ -74,6 +83,8 @@ void Fencing::advance(Task& task, const FenceEntry& entry, Instant now, WallTime
         Fenced{entry.number, outcome->success, outcome->node, outcome->devices, outcome->reason, wall});
     task.reported = true;
   } else if (!entry.dispatched || now >= resume_at_ || !job.is_about_to_fence()) {
+    // The condition holds back one case: a further `off` or `reboot` of a dispatched fence, just after quorum has
+    // returned. The target then gets a full grace period to rejoin.
     job.send(messages, wall);
   }
 }

@@ -12,33 +12,41 @@
 
 namespace relevo::controller {
 
+/// Runs a FenceJob for each pending fence that this node is responsible for.
+///
+/// The jobs are local state. All members derive the responsible node from the replicated state, so a partition has
+/// one such node for each fence. If that node fails, the next one starts the fence from the beginning.
 class Fencing {
  public:
   /// Sets the local identity. The instance number is part of each call's key, so results match the right process.
   void set_self(const groups::Member& self, std::uint64_t instance) { self_ = self, instance_ = instance; }
-  /// How long a partition that has regained quorum waits before it continues an interrupted fence.
+  /// Sets how long a partition that has regained quorum waits before it continues a dispatched fence.
   void set_grace(Duration grace) { grace_ = grace; }
+  /// Starts that wait. The target may be about to rejoin, because the fault that cost quorum has just ended.
   void on_quorum(Instant now) { resume_at_ = now + grace_; }
 
-  /// Returns what is due in this step: calls of fence agents, and outcomes.
+  /// Starts and advances the jobs. Returns the messages to send: OpRequest for a call, and Fenced for an outcome.
   [[nodiscard]] std::vector<Message> perform(const Replica& replica, Instant now, WallTime wall);
-  /// A call was ordered, so its node runs it.
+  /// Records that a call was ordered and accepted.
   void on_request(const OpRequest& request);
+  /// Passes the result of a fence agent call to the jobs.
   void on_result(const OpResult& result, Instant now);
+  /// Informs the jobs that `node` can no longer run agents.
   void on_departure(const std::string& node, Instant now);
-  /// After a sync: what was sent but not ordered before it is lost.
+  /// Repeats the unordered calls and the outcomes after a sync, because members discard them during the sync.
   void send_again();
   /// Returns whether this node carries out a fence for which a device has been called.
   [[nodiscard]] bool has_called_device(const Replica& replica) const;
+  /// Drops all jobs. The entries stay pending in the replicated state.
   void clear() { tasks_.clear(); }
-  /// The first deadline after `last_step`.
+  /// Returns the first deadline after `last_step`.
   [[nodiscard]] std::optional<Instant> next_deadline(Instant last_step) const;
 
  private:
   struct Task {
     FenceJob job;
     bool reported = false;   ///< its outcome was sent
-    bool suspended = false;  ///< the partition has no quorum
+    bool suspended = false;  ///< the partition lost the right to fence while the job ran
   };
   [[nodiscard]] bool is_mine(const Replica& replica, const FenceEntry& entry) const;
   Task& begin(const Replica& replica, const FenceEntry& entry, Instant now, WallTime wall);
@@ -48,7 +56,7 @@ class Fencing {
   std::uint64_t instance_ = 0;
   Duration grace_ = default_failure_grace;
   Instant resume_at_;                    ///< an interrupted fence makes no fencing call before this
-  std::map<std::uint64_t, Task> tasks_;  ///< by the entry's number
+  std::map<std::uint64_t, Task> tasks_;  ///< by entry number
 };
 
 }  // namespace relevo::controller

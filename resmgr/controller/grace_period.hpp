@@ -11,22 +11,24 @@
 
 namespace relevo::controller {
 
-/// Whether a mistake about a silent node is expensive: fencing is on, or the administrator has set `token`.
+/// Returns whether the failure grace applies: fencing is enabled, or the administrator has set `token`.
 [[nodiscard]] bool grace_applies(const FailureGrace& timers, const Replica& replica);
 
+/// The failure grace on the side that is cut off. Leader implements the corresponding wait of the DC.
 class GracePeriod {
  public:
+  /// Sets the timers that the membership daemon has derived from cluster.conf.
   void configure(const FailureGrace& timers) { timers_ = timers; }
-  /// This process did not run from `since` until `now`. The other nodes began to count when it stopped.
+  /// Records that this process did not run from `since` until `now`. The other nodes began to count at `since`.
   void on_pause(Instant since, Instant now) { pause_ = Pause{since, now}; }
-  /// Called in every step, before any question is asked.
+  /// Starts or ends the grace period. Must be called in every step, before the functions below.
   void observe(const Replica& replica, bool connected, bool synced, Instant now);
 
-  /// The node has lost quorum or its membership daemon, and still keeps its resources.
+  /// Returns whether the node has lost quorum or its membership daemon, but may still keep its resources.
   [[nodiscard]] bool is_running(Instant now) const { return end_ && now < *end_; }
-  /// When the present grace period ends or ended. Nothing while the node is a full member.
+  /// Returns when the current grace period ends or ended. Returns nothing while the node is a full member.
   [[nodiscard]] std::optional<Instant> end() const { return end_; }
-  /// How much longer than usual the lease of an address must last, so that it survives a tolerated pause.
+  /// Returns the time to add to the lease of a virtual IP, so that the address survives a tolerated pause.
   [[nodiscard]] Duration lease_extension() const { return lease_extension_; }
 
  private:
@@ -35,7 +37,7 @@ class GracePeriod {
   };
 
   FailureGrace timers_;
-  Duration length_{}, lease_extension_{};  ///< as agreed while this node was last a full member
+  Duration length_{}, lease_extension_{};  ///< computed when this node was last a full member
   std::optional<Instant> end_;
   std::optional<Pause> pause_;
 };

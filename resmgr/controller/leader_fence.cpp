@@ -1,5 +1,5 @@
-// What the DC does about nodes that have to be fenced: when an attempt failed it waits a little, and after too many it
-// waits for something new.
+// Decides when the DC may request a fence. A failed fence is retried after a pause. After stonith-max-attempts
+// failures in a row, it is retried only when another event causes a plan.
 #include <fmt/format.h>
 
 #include "resmgr/controller/leader.hpp"
@@ -8,10 +8,10 @@
 namespace relevo::controller {
 namespace {
 
-/// What was in the way, a device that restarts or a network that comes back, needs a moment.
+/// Gives a transient fault time to clear, such as a device that is restarting or a network that is recovering.
 constexpr auto pause_between_attempts = std::chrono::seconds(2);
 
-/// `stonith-max-attempts`: so many in a row.
+/// Returns how many consecutive failures stop the automatic retries.
 std::int64_t most_attempts(const cib::Document& cib) { return cib::number_option(cib, "stonith-max-attempts"); }
 
 }  // namespace
@@ -21,6 +21,8 @@ Leader::Delays Leader::delayed_fences(const Replica& replica, Instant now) const
   const auto advice = [](const std::string& name) {
     return "If it is surely off, say so: pcs stonith confirm " + name;
   };
+  // A node without a node_state has not been seen since the cluster started, and may still be booting. It gets
+  // dc-deadtime before startup fencing. A delay is always safe: actions that depend on the fence stay blocked.
   const auto all_have_come = arrived_ + replica.option("dc-deadtime");
   for (const auto& [node, name] : replica.names())
     if (now < all_have_come && !has_standing(replica.cib(), replica.uuid_of(node)))
@@ -36,6 +38,7 @@ Leader::Delays Leader::delayed_fences(const Replica& replica, Instant now) const
 
 std::map<std::string, planner::Obstacle> Leader::not_fenced(const Replica& replica, const Delays& delays) {
   std::map<std::string, planner::Obstacle> all;
+  // A member of an older release does not see the fence messages, so its replica would diverge from the others.
   const auto older = replica.knows_no_fencing();
   for (const auto& [node, name] : replica.names()) {
     if (older)
@@ -49,6 +52,7 @@ std::map<std::string, planner::Obstacle> Leader::not_fenced(const Replica& repli
 }
 
 void Leader::await_fences(const planner::Plan& plan, const Delays& delays, Instant now) {
+  // No other event may occur when a delay ends, so a new plan is scheduled for that time.
   for (const auto& action : plan.actions) {
     if (action.kind != planner::ActionKind::fence || action.runnable) continue;
     const auto delay = delays.find(action.node);
@@ -58,8 +62,11 @@ void Leader::await_fences(const planner::Plan& plan, const Delays& delays, Insta
 
 void Leader::on_fenced(const Replica& replica, const FenceEntry& entry, FenceEffect effect, Instant now) {
   const auto& target = entry.record.target;
+  // An outdated fence is no success for the transition. Its target has rejoined and may be running resources, so the
+  // actions that waited for the fence must not run. The DC plans again instead.
   const bool success = effect == FenceEffect::down || effect == FenceEffect::let_in;
   const auto verdict = engine_.on_fenced(target, effect == FenceEffect::let_in, success);
+  // A fenced node runs nothing, so its guard time and grace period no longer apply.
   if (effect == FenceEffect::down)
     if (const auto node = replica.node_of(target)) absent_.erase(*node);
   if (success || effect == FenceEffect::outdated) failing_.erase(target);
@@ -67,7 +74,8 @@ void Leader::on_fenced(const Replica& replica, const FenceEntry& entry, FenceEff
     if (verdict != transition::Verdict::expected) dirty_ = true;
     return;
   }
-  // It was an administrator's fence or an older plan's. Starts on its target may have been held back for it.
+  // The fence belonged to an administrator or to an older plan, so it does not count as an attempt. A new plan is
+  // needed, because starts on its target may have been held back for it.
   if (verdict == transition::Verdict::foreign) return on_change();
   auto& failing = failing_[target];
   ++failing.times;
@@ -78,6 +86,7 @@ void Leader::on_fenced(const Replica& replica, const FenceEntry& entry, FenceEff
 }
 
 void Leader::on_fence_dropped(const std::string& target) {
+  // The transition must not continue as if the node were down. No device has failed, so no attempt is counted.
   engine_.on_fenced(target, false, false);
   dirty_ = true;
 }

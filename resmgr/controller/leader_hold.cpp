@@ -1,4 +1,4 @@
-// See leader_hold.hpp.
+// Finds resources that may still run on absent nodes, and marks the conflicting actions of a plan as not runnable.
 #include "resmgr/controller/leader_hold.hpp"
 
 #include <map>
@@ -13,13 +13,17 @@
 namespace relevo::controller {
 namespace {
 
+/// The absent node on which a resource may still be active.
 struct Left {
   std::string node;
   bool promoted = false;
   bool in_maintenance = false;
 };
 
-/// By its last single operation: what came of a stop or a probe, or that it was started and never stopped.
+/// Returns whether the last non-recurring operation shows the resource as active: a stop that has not succeeded, a
+/// probe that found it running, or another operation that has succeeded or is pending.
+///
+/// Op-status -1 is pending. The result codes are 8 for promoted, 190 for degraded, and 191 for degraded and promoted.
 bool runs_by(const pugi::xml_node& last) {
   const auto task = xml::attribute_or(last, "operation");
   const auto rc = xml::attribute_or(last, "rc-code");
@@ -34,7 +38,7 @@ bool is_promoted(const pugi::xml_node& last) {
   return xml::attribute_or(last, "operation") == "promote" || rc == "8" || rc == "191";
 }
 
-/// It came by a live migration after all that its last single operation tells.
+/// Returns whether a live migration brought the resource to the node after the operation `last`.
 bool arrived_since(const pugi::xml_node& record, const std::string& id, const pugi::xml_node& last) {
   const auto number = [](const pugi::xml_node& entry) {
     return parse_int(xml::attribute_or(entry, "call-id")).value_or(0);
@@ -43,7 +47,8 @@ bool arrived_since(const pugi::xml_node& record, const std::string& id, const pu
   return arrival && xml::attribute_or(arrival, "rc-code") == "0" && number(arrival) > number(last);
 }
 
-/// `pcs node maintenance`: whatever becomes of the node, nobody there stops anything.
+/// Returns whether the node is in maintenance mode. Its resources are then not stopped, even if it leaves or is cut
+/// off.
 bool in_maintenance(const cib::Document& cib, std::string_view id) {
   auto value = attributes::transient(cib, id, "maintenance");
   const auto node = xml::child(cib.section("nodes"), "node", id);
@@ -53,6 +58,9 @@ bool in_maintenance(const cib::Document& cib, std::string_view id) {
   return value && parse_bool(*value).value_or(false);
 }
 
+/// Returns the resources that may be active on absent nodes, by their IDs in the history.
+///
+/// A lost node is included only in maintenance mode. Otherwise fencing or the guard time covers its resources.
 std::map<std::string, Left, std::less<>> left_running(const cib::Document& cib) {
   std::map<std::string, Left, std::less<>> all;
   for (const auto& state : cib.section("status").children("node_state")) {
@@ -70,7 +78,9 @@ std::map<std::string, Left, std::less<>> left_running(const cib::Document& cib) 
   return all;
 }
 
-/// Instances of a clone run on many nodes; only one may be promoted.
+/// Returns whether the action conflicts with the copy in `left`.
+///
+/// Anonymous clone instances may run on many nodes, so only their promotion conflicts, and only with a promoted copy.
 bool must_wait(const planner::Action& action, const Left& left) {
   if (action.kind != planner::ActionKind::resource || !action.runnable || action.node == left.node) return false;
   const bool is_instance = !action.instance.empty() && action.instance != action.resource;
@@ -88,6 +98,7 @@ void hold(planner::Action& action, const std::string& why, planner::Plan& plan) 
 }
 
 void hold_starts(const std::string& why, planner::Plan& plan) {
+  // Every resource is treated as if it were active and promoted on an unknown node.
   const Left anywhere{"", true};
   for (auto& action : plan.actions)
     if (must_wait(action, anywhere)) hold(action, why, plan);

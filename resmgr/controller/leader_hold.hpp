@@ -1,5 +1,5 @@
-// Starts that wait for a reason which the scheduler does not know: what a node still had running when it left by its
-// own word, or what others may have started while this node stood still.
+// Blocks starts and promotions that are unsafe for reasons which the scheduler does not know. A resource may still run
+// on a node that has left, or other nodes may have started it while the DC was paused.
 #pragma once
 
 #include <string>
@@ -11,10 +11,13 @@ namespace relevo::controller {
 
 /// Marks one action as not runnable, and its resource as blocked for that reason.
 void hold(planner::Action& action, const std::string& why, planner::Plan& plan);
-/// Takes out of the plan what would start (or promote) elsewhere what such a node's record shows running there: until
-/// the node is back, or somebody has its record cleaned and so vouches that it is down. Says so in the plan's warnings.
+/// Blocks the start or promotion of a resource that an absent node's history still shows as active.
+///
+/// This applies to a node that left cleanly and to an absent node in maintenance mode. The scheduler assumes that
+/// such a node runs nothing, so it would start a second copy. The hold lasts until the node returns, or until an
+/// administrator confirms the stop by clearing its history. Each blocked action adds a warning to the plan.
 void hold_left_running(const cib::Document& cib, planner::Plan& plan);
-/// The same for everything that runs once; stops go on.
+/// Blocks all promotions, and all starts except those of anonymous clone instances. Stops remain runnable.
 void hold_starts(const std::string& why, planner::Plan& plan);
 
 }  // namespace relevo::controller

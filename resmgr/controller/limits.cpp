@@ -26,14 +26,14 @@ struct OtherCopy {
   bool found_by_probe = false;
 };
 
-/// `db` for `db:1`.
+/// Removes the instance number from an ID: returns `db` for `db:1`.
 std::string_view primitive_id(std::string_view instance) { return instance.substr(0, instance.find(':')); }
 
 std::int64_t history_number(const pugi::xml_node& entry, const char* name) {
   return parse_int(xml::attribute_or(entry, name)).value_or(-1);
 }
 
-/// Reads one lrm_resource. Returns nothing unless it is certain that the resource is or may be active there.
+/// Reads one lrm_resource element. Returns nothing unless the scheduler is certain to count the resource as active.
 std::optional<OtherCopy> read_copy(const pugi::xml_node& record) {
   constexpr std::int64_t pending = -1, ok = 0, generic_error = 1, not_running = 7, running_promoted = 8;
   const std::string id(xml::attribute_or(record, "id"));
@@ -44,6 +44,7 @@ std::optional<OtherCopy> read_copy(const pugi::xml_node& record) {
   const bool is_pending = history_number(last, "op-status") == pending;
   const auto failure = xml::child(record, "lrm_rsc_op", id + "_last_failure_0");
   const bool failed_since = failure && history_number(failure, "call-id") > history_number(last, "call-id");
+  // A later monitor has found the resource stopped.
   if (!is_pending && failed_since && history_number(failure, "rc-code") == not_running) return std::nullopt;
 
   OtherCopy copy;
@@ -57,10 +58,12 @@ std::optional<OtherCopy> read_copy(const pugi::xml_node& record) {
   copy.operation_failed = !is_pending && rc == generic_error;
   const bool succeeded = !is_pending && rc == ok;
   if ((!is_pending && !succeeded && !copy.operation_failed) || (task == "stop" && succeeded)) return std::nullopt;
+  // An instance may be promoted from the request of a promote until a demote has succeeded.
   copy.promoted = (task == "promote" && (is_pending || !failed_since)) || (task == "demote" && !succeeded);
   return copy;
 }
 
+/// Returns the copies of the requested resource on all other nodes.
 std::vector<OtherCopy> other_copies(const cib::Document& cib, const OpRequest& request) {
   const auto& instance = request.operation.resource;
   const bool fencing = cib::bool_option(cib, "stonith-enabled");
@@ -86,7 +89,8 @@ std::vector<OtherCopy> other_copies(const cib::Document& cib, const OpRequest& r
   return copies;
 }
 
-/// Everything that the configuration says about one resource, whether or not a rule or a precedence makes it apply.
+/// All settings that might apply to one resource. Rules and precedence are not evaluated, because that would repeat
+/// the scheduler's logic. Any value that is written somewhere is assumed to be possible.
 class ResourceSettings {
  public:
   ResourceSettings(const cib::Document& cib, const pugi::xml_node& top) {
@@ -101,7 +105,7 @@ class ResourceSettings {
       });
   }
 
-  /// The setting might have a value for which `test` holds. A reference can hide any value.
+  /// Returns whether the setting might have a value for which `test` holds. An id-ref can hide any value.
   template <class Test>
   [[nodiscard]] bool may_have(std::string_view name, Test test) const {
     return has_references_ || std::any_of(values_.begin(), values_.end(), [&](const auto& setting) {
@@ -109,7 +113,8 @@ class ResourceSettings {
            });
   }
 
-  /// The greatest value written under any of the names, or `fallback` if there is none.
+  /// Returns the greatest value under any of the names, but at least 1, or `fallback` if there is none.
+  /// An id-ref or a value that is not a number means that there is no limit.
   [[nodiscard]] std::int64_t upper_bound(std::initializer_list<std::string_view> names, std::int64_t fallback) const {
     if (has_references_) return unlimited;
     std::optional<std::int64_t> bound;
@@ -129,6 +134,7 @@ class ResourceSettings {
 std::optional<LimitViolation> find_limit_violation(const cib::Document& cib, const OpRequest& request) {
   const auto& operation = request.operation;
   const bool promotes = operation.task == "promote";
+  // Starting a fence device only monitors it, so a second copy is harmless.
   if ((!promotes && operation.task != "start") || operation.klass == "stonith") return std::nullopt;
   auto copies = other_copies(cib, request);
   if (promotes) std::erase_if(copies, [](const OtherCopy& copy) { return !copy.promoted; });
@@ -143,6 +149,8 @@ std::optional<LimitViolation> find_limit_violation(const cib::Document& cib, con
   if (kind == "bundle") return std::nullopt;
 
   ResourceSettings settings(cib, top);
+  // With on-fail=ignore, or with a `requires` that does not wait for fencing, a correct plan may disregard a copy.
+  // A template is not read here, so it might contain either setting.
   const bool ignores_failures =
       primitive.attribute("template") || settings.may_have("on-fail", [](auto value) { return value == "ignore"; });
   const bool skips_fencing = primitive.attribute("template") || settings.may_have("requires", [](auto value) {
@@ -152,6 +160,7 @@ std::optional<LimitViolation> find_limit_violation(const cib::Document& cib, con
     return (copy.operation_failed && ignores_failures) || (copy.node_lost && skips_fencing);
   });
 
+  // A primitive runs once. So does each instance of a unique clone, whose ID has an instance number.
   std::int64_t limit = 1;
   if (promotes)
     limit = settings.upper_bound({"promoted-max", "master-max"}, 1);

@@ -12,6 +12,7 @@
 
 namespace relevo::controller {
 
+/// The copies of a resource that conflict with a requested start or promote.
 struct LimitViolation {
   std::string nodes;  ///< where the resource is or may be active (or promoted), separated by commas
   /// A probe has found it there. That result may have been ordered after the plan was made, so it is not a bug.

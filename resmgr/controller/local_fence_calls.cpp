@@ -35,6 +35,8 @@ std::vector<CancelFenceCalls> LocalFenceCalls::take_unwanted(const Replica& repl
       it = calls_.erase(it);
       continue;
     }
+    // A queued call has not reached the device, so dropping it is always safe. It is dropped when its fence has ended,
+    // when the target of a planned fence has rejoined, or when this node may no longer fence.
     const bool is_wanted = is_pending && !(entry->planned && entry->returned) && is_connected && replica.may_fence();
     if (!is_wanted && !calls.is_dequeued) commands.push_back({key, false});
     calls.is_dequeued = calls.is_dequeued || !is_wanted;

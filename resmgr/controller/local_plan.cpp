@@ -1,4 +1,4 @@
-// See local_plan.hpp.
+// Runs the scheduler on a synthetic CIB in which this node is the only member and is shutting down.
 #include "resmgr/controller/local_plan.hpp"
 
 #include <algorithm>
@@ -18,7 +18,7 @@ namespace {
 using planner::Action;
 using planner::ActionKind;
 
-/// A process that starts without its membership daemon knows its name only from what it had.
+/// Returns this node's name. A process that has not reached its membership daemon takes it from the saved operations.
 std::string name_of(const LocalView& view) {
   if (!view.node.empty()) return view.node;
   for (const auto& op : view.actives)
@@ -26,8 +26,9 @@ std::string name_of(const LocalView& view) {
   return "localhost";
 }
 
-/// A cluster in which only this node is up and wants to leave. Failures are not in it: what could not be stopped before
-/// is to be stopped now.
+/// Returns a copy of the CIB in which this node is the only member and has requested a shutdown.
+///
+/// The copy contains no failures, because a failed stop would block the resource instead of being retried.
 cib::Document seen_from_here(const LocalView& view, const std::string& name, bool demote) {
   auto cib = view.cib.clone();
   auto status = cib.section("status");
@@ -36,6 +37,7 @@ cib::Document seen_from_here(const LocalView& view, const std::string& name, boo
   for (const auto& state : status.children("node_state"))
     if (xml::attribute_or(state, "id") != uuid) others.push_back(state);
   for (const auto& state : others) status.remove_child(state);
+  // The other nodes are shown as cleanly down and the partition as quorate, so that no stop waits for fencing.
   for (const auto& node : cib.section("nodes").children("node"))
     if (const auto id = xml::attribute_or(node, "id");
         id != uuid && xml::attribute_or(node, "type", "member") == "member")
@@ -47,6 +49,7 @@ cib::Document seen_from_here(const LocalView& view, const std::string& name, boo
   attributes::set_transient(cib, uuid, "shutdown", fmt::format("{}", std::max<std::int64_t>(1, view.now.seconds)));
   set_cib_attribute(cib, "have-quorum", "1");
   set_cib_attribute(cib, "dc-uuid", uuid);
+  // The replicated history may be out of date. It is replaced with one successful start or promote per active resource.
   std::vector<executor::OperationResult> history;
   for (const auto& active : view.actives) {
     auto& result = history.emplace_back();
@@ -79,7 +82,8 @@ bool has_stop(const planner::Plan& plan, const std::string& resource) {
                      [&](const Action& action) { return stops(action, resource); });
 }
 
-/// Only what takes resources down is done: probes, monitors and records are passed over.
+/// Turns every action other than a stop, demote or notify into a pseudo-action, which preserves the ordering.
+/// All actions become runnable, because other nodes may be about to start these resources.
 void keep_stops_only(planner::Plan& plan) {
   for (Action& action : plan.actions) {
     const bool wanted = action.task == "stop" || action.task == "demote" || action.task == "notify";
@@ -88,6 +92,7 @@ void keep_stops_only(planner::Plan& plan) {
   }
 }
 
+/// Returns a stop without ordering, built from the operation that made the resource active.
 Action plain_stop(const executor::Operation& active, const std::string& node) {
   Action stop;
   stop.resource = stop.instance = active.resource;
@@ -101,7 +106,8 @@ Action plain_stop(const executor::Operation& active, const std::string& node) {
   return stop;
 }
 
-/// Anything in the configuration that takes resources out of the cluster's hands. Nearly always there is nothing.
+/// Returns whether any setting in the CIB could make a resource unmanaged. This quick test is almost always false, and
+/// then saves evaluating the configuration.
 bool may_be_unmanaged(const cib::Document& cib) {
   static constexpr std::array<std::string_view, 4> by_false{"is-managed", "is-managed-default", "stop-orphan-resources",
                                                             "stop-removed-resources"};
@@ -144,6 +150,7 @@ planner::Plan plan_to_leave(const LocalView& view, const std::set<std::string>& 
   if (view.may_plan)
     if (auto made = plan_for(view, name, demote)) plan = std::move(*made);
   keep_stops_only(plan);
+  // A resource that the plan omits must not keep running on a node that is cut off.
   for (const auto& active : view.actives) {
     if (unmanaged.contains(active.resource) || has_stop(plan, active.resource)) continue;
     plan.actions.push_back(plain_stop(active, name));

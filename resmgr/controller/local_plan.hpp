@@ -1,6 +1,5 @@
-// How this node gives up what it runs when no DC can order it: the plan that a DC would make for a node that leaves,
-// made from what this node knows by itself. It tells, too, what the cluster is not to touch. Nothing is carried out
-// here.
+// Plans how this node stops its resources without a DC, and finds the resources that it must leave running.
+// The plan is the one that a DC would make for a node that shuts down. local_stop.hpp executes it.
 #pragma once
 
 #include <chrono>
@@ -14,22 +13,25 @@
 
 namespace relevo::controller {
 
-/// What this node knows without the others.
+/// The information that this node has without the other members.
 struct LocalView {
   const cib::Document& cib;
-  std::string node;                          ///< its name; empty: as the operations say
+  std::string node;                          ///< this node's name; if empty, it is taken from `actives`
   std::vector<executor::Operation> actives;  ///< LocalHistory::actives()
   WallTime now;
   std::chrono::seconds utc_offset{0};
   bool may_plan = true;  ///< false in safe mode: resources are stopped without the scheduler, in no order
 };
 
-/// Active resources that are not managed, or in maintenance: they are left as they are, whatever becomes of the node.
+/// Returns the active resources that are unmanaged or in maintenance mode. A local stop or a shutdown skips them.
 [[nodiscard]] std::set<std::string> unmanaged_of(const LocalView& view);
 
-/// Stops with all that a planned stop has, demotions and notifications before them, groups and orders in reverse. Each
-/// active resource but `unmanaged` has its stop in it, also where the CIB says nothing of it or cannot be planned for.
-/// `demote` false: what is promoted is stopped as it is, for its demotion has failed.
+/// Returns a plan that stops every active resource except those in `unmanaged`.
+///
+/// The stops have their configured timeouts and parameters. Demotions and notifications precede them, and groups and
+/// order constraints are stopped in reverse. A resource gets a stop even if the CIB lacks it or the scheduler fails.
+/// If `demote` is false, promoted instances are stopped directly. A retry uses this, because the demotion may be
+/// what failed.
 [[nodiscard]] planner::Plan plan_to_leave(const LocalView& view, const std::set<std::string>& unmanaged, bool demote);
 
 }  // namespace relevo::controller

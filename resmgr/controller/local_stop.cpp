@@ -1,4 +1,4 @@
-// See local_stop.hpp.
+// Drives a transition engine for the local stop, and enforces the deadline for virtual IPs.
 #include "resmgr/controller/local_stop.hpp"
 
 #include "resmgr/controller/orders.hpp"
@@ -6,7 +6,7 @@
 namespace relevo::controller {
 namespace {
 
-/// It is used by one host at a time, and taken away in a moment.
+/// Returns whether the action stops a virtual IP. An address must never be on two nodes, and it can be removed quickly.
 bool is_address(const planner::Action& action) {
   return action.task == "stop" && action.klass == "ocf" && action.provider == "heartbeat" &&
          action.type.starts_with("IPaddr");
@@ -31,7 +31,8 @@ std::vector<Execute> LocalStop::next(Instant now) {
   }
   std::vector<Execute> orders;
   orders.reserve(firings.size());
-  // Of notifications there may be several, and none may be lost: they take their turn.
+  // An urgent operation kills or drops the other operations of its resource, so a hung monitor cannot delay the stop.
+  // Notifications are not urgent, because a resource can have several and none may be dropped.
   for (const auto& firing : firings)
     orders.push_back({operation_of(firing, NodeId(0), 0), firing.action.task != "notify"});
   return orders;

@@ -1,4 +1,4 @@
-// Carries out the plan by which this node gives up what it runs. See local_plan.hpp for the plan itself.
+// Executes the plan with which this node stops its resources without a DC. local_plan.hpp makes that plan.
 #pragma once
 
 #include <optional>
@@ -12,17 +12,21 @@
 
 namespace relevo::controller {
 
+/// A transition that runs on the local executor only, so it needs neither quorum nor the membership daemon.
 class LocalStop {
  public:
-  /// `addresses_until`: an address stays here no longer than this, even if its agent is slow, for another node will
-  /// have it then.
+  /// Starts the plan and discards any earlier one.
+  ///
+  /// `addresses_until` is the deadline for removing the virtual IPs, because another node is about to start them.
+  /// At that time their stops run regardless of the ordering, and take_addresses_due() returns true.
   void begin(const planner::Plan& plan, std::optional<Instant> addresses_until);
-  /// What is to be done now.
+  /// Returns the operations to execute now.
   [[nodiscard]] std::vector<Execute> next(Instant now);
-  /// True once when that time has come.
+  /// Returns true once after `addresses_until` has passed. The daemon must then remove the addresses itself.
   [[nodiscard]] bool take_addresses_due() { return std::exchange(addresses_due_, false); }
+  /// Processes a result from the local executor.
   void on_result(const executor::OperationResult& result);
-  /// Nothing is on its way and nothing more can be done: all is down, or something has failed.
+  /// Returns whether no action is running or can be started: the plan is complete, or a failure blocks it.
   [[nodiscard]] bool is_over() const { return engine_.state() != transition::State::running; }
   [[nodiscard]] std::optional<Instant> next_deadline() const { return addresses_until_; }
 

@@ -8,7 +8,7 @@
 
 namespace relevo::controller {
 namespace {
-/// How long a plan waits after a private write that had to be stored in the CIB. Notifications are shorter.
+/// How long a plan waits after a private write that had to be stored in the CIB. Notifications take less time.
 constexpr auto private_write_delay = std::chrono::seconds(30);
 
 Error not_connected() {
@@ -18,10 +18,12 @@ Error not_connected() {
 
 void Controller::Impl::serve_own_attributes(Turn& turn) {
   if (!synced) return answer_without_cluster(turn);
-  // An agent that waited for more votes would delay the stop of its own resource.
+  // A change that the partition cannot accept is refused at once during a local stop. An agent that waited for it
+  // would delay the stop of its own resource.
   if (stopping_since && has_to_stop() && replica.quorum().quorate && !replica.may_change() &&
       !replica.takes_only_attributes())
     for (auto& refused : commands.refuse_changes(not_connected())) turn.out.replies.push_back(std::move(refused));
+  // Writes that were answered locally are sent now. They override the replicated values until they have been applied.
   for (auto& write : own_attributes.take_unsent(name))
     commands.add(nobody, 0, Command{instance, 0, std::move(write)}, turn.now + settings.request_limit);
   if (!commands.has_attribute_write(nobody)) own_attributes.confirm_writes();
@@ -29,6 +31,8 @@ void Controller::Impl::serve_own_attributes(Turn& turn) {
 }
 
 void Controller::Impl::answer_without_cluster(Turn& turn) {
+  // Writes of this node's own transient attributes are applied locally and acknowledged. That is safe, because they
+  // are sent to the cluster after the next sync.
   for (const auto& pending : commands.take_attribute_writes(name)) {
     const auto& write = std::get<AttributeRequest>(pending.command.what);
     own_attributes.write(write.name, write.value);
@@ -45,6 +49,7 @@ void Controller::Impl::answer_without_cluster(Turn& turn) {
 }
 
 void Controller::Impl::reconcile_attributes(const Image& image) {
+  // Other nodes can have changed this node's attributes unseen only if it has restarted or was not a member.
   const bool was_absent = std::ranges::find(image.seniority, me()) == image.seniority.end();
   if (!own_attributes.values() || (!own_attributes.is_restored() && !was_absent)) return;
   if (const auto cluster = cib::Document::parse(model::readable(image.cib)))
@@ -89,6 +94,7 @@ void Controller::Impl::add_cib(Snapshot& snapshot) const {
     // No message reaches the replica of a node that is cut off. Its agents must still see what has happened here.
     if (!connected && !why_cut_off.empty()) {
       replace_history(cib, uuid, name, local.entries());
+      // The replica still shows the quorum from before the disconnection.
       set_cib_attribute(cib, "have-quorum", "0");
     }
   }

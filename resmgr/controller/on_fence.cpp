@@ -1,4 +1,5 @@
-// Fences as they are ordered, and those who wait for what comes of them.
+// The controller's handlers for fence messages. They update the replica, inform the DC, log, send alerts, and answer
+// the clients that wait for a fence.
 #include "resmgr/controller/impl.hpp"
 
 namespace relevo::controller {
@@ -18,12 +19,14 @@ void Controller::Impl::tell_fence(std::uint64_t number, Turn& turn) {
     turn.say(Level::notice, "{} is being fenced ({}): asked for by {} on {}{}{}", target, action, client, origin,
              reason.empty() ? "" : ", ", reason);
   else if (state == model::FenceState::success && delegate.empty()) {
+    // A success without a delegate is a manual confirmation. No Fenced message follows, so the alert is sent here.
     turn.say(Level::notice, "{} counts as off: {} (by {} on {})", target, reason, client, origin);
     alert(alerts::fencing_event(entry->record), turn);
   }
 }
 
 void Controller::Impl::heard(const groups::Member& from, FencePlanned&& m, Turn& turn) {
+  // Only the current DC may request a planned fence. A former DC that was paused may be acting on an obsolete plan.
   if (!synced || !replica.follows(from) || replica.level() < fencing_level) return;
   const bool known = replica.fences().is_pending(m.request.order.node);
   const auto number = replica.begin_fence(m.request, true);
@@ -35,7 +38,7 @@ void Controller::Impl::heard(const groups::Member& from, FencePlanned&& m, Turn&
 }
 
 void Controller::Impl::heard(const groups::Member&, Fenced&& m, Turn& turn) {
-  if (!synced) return;  // it is said again after the sync
+  if (!synced) return;  // the sender repeats the outcome after the sync
   const auto effect = replica.apply(m);
   if (effect == FenceEffect::none || effect == FenceEffect::cancelled) return;
   const auto entry = *replica.fences().find(m.number);
@@ -48,6 +51,7 @@ void Controller::Impl::heard(const groups::Member&, Fenced&& m, Turn& turn) {
   alert(alerts::fencing_event(record), turn);
   leader.on_fenced(replica, entry, effect, turn.now);
   if (effect == FenceEffect::down && record.target == name) return react_to_own_fence(turn);
+  // In a two-node cluster, the acknowledgment of a change may have been waiting for this fence.
   confirm_stored(turn);
 }
 
@@ -63,12 +67,14 @@ void Controller::Impl::heard(const groups::Member& from, PoweredOff&& m, Turn& t
            record.target);
   alert(alerts::fencing_event(record), turn);
   leader.on_fenced(replica, entry, FenceEffect::down, turn.now);
+  // With stonith-action=reboot, the node is expected to come back. Only the sender powers it on, so that happens once.
   if (from == me() && record.action == "reboot" && !in_safe_mode())
     power_checks.restore_power(replica, m.node, turn.now, turn.wall);
   confirm_stored(turn);
 }
 
 void Controller::Impl::on_fence_call(OpRequest&& m, Turn& turn) {
+  // All members validate the call, including the one that executes it. A call that is not accepted stays with its job.
   if (!synced || !replica.begin_fence_call(m.operation)) return;
   fencing.on_request(m);
   power_checks.on_request(m);
@@ -78,7 +84,7 @@ void Controller::Impl::on_fence_call(OpRequest&& m, Turn& turn) {
 }
 
 void Controller::Impl::cancel_stale_fence_calls(Turn& turn) {
-  // A node that was fenced has just learned the state of the others, although it is not in sync with them.
+  // A node that was fenced is not in sync, but its replica is current: it has just received the cluster's state.
   for (auto& command : local_fence_calls.take_unwanted(replica, connected && left_out.empty(), synced || was_fenced))
     turn.out.commands.emplace_back(std::move(command));
 }
@@ -101,12 +107,13 @@ void Controller::Impl::report_cancelled_fences(Turn& turn) {
 }
 
 void Controller::Impl::react_to_own_fence(Turn& turn) {
-  // The others start what runs here at this moment.
+  // The other nodes are starting this node's resources now, so the virtual IPs are removed without waiting for agents.
   turn.out.drop_addresses = true;
   turn.out.panic = cib::text_option(replica.cib(), "fence-reaction") == "panic";
   turn.say(Level::error,
            "this node was fenced and is still running: it stops its resources and leaves the cluster. Reboot it, or "
            "run 'pcs cluster start' once you have checked it. If the fence device is a power switch, check that too");
+  // The process leaves the group, never rejoins, and shuts down. It stops its resources without a DC.
   was_fenced = true;
   synced = false;
   replica.begin_sync();
@@ -119,6 +126,7 @@ void Controller::Impl::react_to_own_fence(Turn& turn) {
 }
 
 void Controller::Impl::fence(Turn& turn) {
+  // A node that has lost the cluster drops its jobs. Another member takes over the pending fences.
   if (!connected || !left_out.empty()) fencing.clear();
   if (!connected || !left_out.empty()) power_checks.clear();
   cancel_stale_fence_calls(turn);
@@ -129,6 +137,7 @@ void Controller::Impl::fence(Turn& turn) {
       const bool is_proof = outcome != nullptr && replica.fences().find(outcome->number)->returned;
       send(message, turn, is_proof ? groups::Guarantee::safe : groups::Guarantee::agreed);
     }
+    // Only the DC queries the power status, because only its wait is shortened by the answer.
     const auto suspects = leads() ? leader.suspects(replica, turn.now) : std::map<NodeId, Instant>{};
     for (const auto& message : power_checks.perform(replica, suspects, turn.now, turn.wall)) send(message, turn);
   }
@@ -140,6 +149,7 @@ void Controller::Impl::fence(Turn& turn) {
 }
 
 std::optional<Answer> Controller::Impl::what_came_of(std::uint64_t number) const {
+  // A disconnected node cannot learn the outcome. The error says that the fence may still take effect.
   if (!connected || !left_out.empty())
     return Error{"this node is cut off from the cluster: the fencing may go on, and the history will tell",
                  ErrorKind::timeout};

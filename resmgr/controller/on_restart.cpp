@@ -1,4 +1,4 @@
-// What a process does with the state that its predecessor left, and what it saves for its successor.
+// Resumes from the state that the previous resource manager process saved, and saves that state for the next one.
 // docs/internals/daemons.md, "Restart of the resource manager", gives the reasons.
 #include "resmgr/controller/history.hpp"
 #include "resmgr/controller/impl.hpp"
@@ -39,11 +39,14 @@ void Controller::Impl::resume(Started& input, Turn& turn) {
   own_attributes.restore(std::move(input.previous.attributes));
   unmanaged = std::move(input.previous.unmanaged);
   std::set<std::string> active, promoted, interrupted;
+  // Each resource counts as active until a result shows otherwise. If the node is cut off, it then stops them all.
   for (const auto& operation : input.remembered) {
     local.assume_active(operation);
     active.insert(operation.resource);
     if (operation.task == "promote") promoted.insert(operation.resource);
   }
+  // An interrupted operation is reported as failed and is not probed. A probe would report a half-started service as
+  // "not running", and the DC would start it elsewhere without stopping it here.
   for (const auto& operation : input.previous.unsettled) {
     interrupted.insert(operation.resource);
     if (!active.contains(operation.resource)) local.assume_active(operation);

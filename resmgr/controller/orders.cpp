@@ -1,4 +1,4 @@
-// See orders.hpp.
+// Builds executor operations, with transition keys in Pacemaker's format, and fence requests from plan actions.
 #include "resmgr/controller/orders.hpp"
 
 #include <fmt/format.h>
@@ -10,7 +10,7 @@
 namespace relevo::controller {
 namespace {
 
-/// Who performs it is not an agent: the CIB changes when it is ordered, and that is all.
+/// Returns the task name. The three special tasks run no agent, and take effect when their request is ordered.
 std::string task_of(const planner::Action& action) {
   switch (action.kind) {
     case planner::ActionKind::cancel:

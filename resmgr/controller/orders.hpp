@@ -1,4 +1,4 @@
-// An action of a plan as the operation that an executor is given. Who orders it, and when, is not decided here.
+// Converts the actions of a plan into executor operations and fence requests.
 #pragma once
 
 #include <cstdint>
@@ -11,10 +11,11 @@
 
 namespace relevo::controller {
 
-/// `by` and `lineage` end the transition key: they tell the plans of different leaders apart.
+/// Returns the operation for a fired action.
+/// `by` and `lineage` form the UUID in the transition key, which distinguishes the plans of different DCs.
 [[nodiscard]] executor::Operation operation_of(const transition::Firing& firing, NodeId by, std::uint64_t lineage);
 
-/// The fence that an action of the plan asks for.
+/// Returns the request for a fence action. `by` is the name of the requesting node.
 [[nodiscard]] FenceRequest fence_of(const planner::Action& action, const std::string& by, WallTime at);
 
 }  // namespace relevo::controller

@@ -1,4 +1,4 @@
-// See own_attributes.hpp.
+// Merges the local node's transient attributes from three sources: the saved state, local writes and the cluster's CIB.
 #include "resmgr/controller/own_attributes.hpp"
 
 #include "common/xml/tree.hpp"
@@ -83,13 +83,14 @@ void OwnAttributes::reconcile(const cib::Document& cluster, std::string_view uui
   };
   const auto stands = standing(cluster, uuid);
   if (stands == Standing::lost || stands == Standing::left) {
-    // The cluster dropped the attributes when it gave the node up, so those that it has now were set for it since.
+    // The cluster dropped the attributes when the node was lost or left. Any that it has now were set since then.
     for (const auto& [name, value] : known)
       if (!values_->contains(name)) adopt(name);
     // The restored values remain true, except that the node may have been fenced from its storage.
     if (is_restored_) adopt(unfenced_attribute);
     return;
   }
+  // The cluster has kept the attributes while the process was down, so its values are newer than the saved ones.
   if (!is_restored_) return;
   auto names = known;
   names.insert(values_->begin(), values_->end());

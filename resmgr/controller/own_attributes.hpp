@@ -14,6 +14,7 @@
 
 namespace relevo::controller {
 
+/// The values of the local node's transient attributes, and the local writes that the cluster has not applied yet.
 class OwnAttributes {
  public:
   /// Takes the values that the previous process saved.

@@ -28,10 +28,11 @@ PoweredOff PowerChecks::proof_of(const Replica& replica, NodeId node, const Chec
 
 std::vector<Message> PowerChecks::perform(const Replica& replica, const std::map<NodeId, Instant>& suspects,
                                           Instant now, WallTime wall) {
-  // In another ring the node may have booted and joined since the device looked.
+  // After a membership change the node may have booted and joined, so an earlier "off" is no longer proof.
   std::erase_if(checks_, [&](const auto& entry) {
     return entry.second.ring != replica.ring().ring || !replica.is_unclean_and_silent(entry.first);
   });
+  // A power-on is abandoned once the node is back. It must not counteract a new fence either.
   std::erase_if(restores_, [&](const auto& entry) {
     return entry.second.outcome() || replica.is_in_ring(entry.first) ||
            replica.fences().is_pending(replica.name_of(entry.first));
@@ -39,9 +40,11 @@ std::vector<Message> PowerChecks::perform(const Replica& replica, const std::map
   std::vector<Message> messages;
   if (!replica.may_fence() || replica.level() < safe_fencing_level) return messages;
   for (const auto& [node, wait_ends] : suspects) {
+    // A pending fence has its own outcome, and needs the device.
     if (!replica.is_unclean_and_silent(node) || replica.fences().is_pending(replica.name_of(node))) continue;
     if (const auto known = checks_.find(node); known != checks_.end()) {
       const auto& outcome = known->second.job.outcome();
+      // A failed query is repeated, but not in the last second of the wait, where it could delay the fence.
       const bool is_due = now >= known->second.began + check_interval && now + check_interval <= wait_ends;
       if (!outcome || outcome->success || !is_due) continue;
       checks_.erase(known);

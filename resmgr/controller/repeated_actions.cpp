@@ -1,4 +1,4 @@
-// See repeated_actions.hpp.
+// Counts how often the DC has sent each action, to detect a plan that repeats without progress.
 #include "resmgr/controller/repeated_actions.hpp"
 
 #include <fmt/format.h>
@@ -13,7 +13,8 @@ void RepeatedActions::on_fired(const planner::Action& action) {
     for (const char* name : {"notify_type", "notify_operation"})
       if (const auto found = action.meta.find(name); found != action.meta.end()) key.notification += found->second;
   } else if (action.task != "monitor") {
-    // In a large clone, one instance is rightly notified for each of the others.
+    // In a large clone, an instance is legitimately notified once for each of the others. Any real action on the clone
+    // is progress, so it resets the notification counts.
     std::erase_if(counts_, [&](const auto& entry) {
       return entry.first.resource == action.resource && entry.first.task == "notify";
     });

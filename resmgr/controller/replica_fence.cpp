@@ -1,4 +1,6 @@
-// Fences in the replicated state: who may be fenced, who does it, and what is true of a node afterwards.
+// Applies fence requests, calls and outcomes to the replicated state, and implements the two-node rules.
+// These functions run at the same position in the total order on every member, so all members reach the same decision.
+// docs/internals/fencing.md gives an overview.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -12,6 +14,7 @@
 namespace relevo::controller {
 namespace {
 
+/// Returns whether the same action succeeded within the request's tolerance, so that it need not be repeated.
 bool counts_as_done(const FenceEntry& entry, const FenceRequest& request) {
   const auto age = std::chrono::seconds(request.at.seconds - entry.record.at.seconds);
   return entry.record.state == model::FenceState::success && entry.record.action == request.order.action &&
@@ -25,6 +28,8 @@ bool has_fence_device(const cib::Document& cib) {
 
 }  // namespace
 
+// With two_node, both halves of a split keep quorum, and each tries to fence the other. The loser's changes would be
+// discarded. Neither half may therefore acknowledge a change while this function returns a node.
 std::optional<NodeId> Replica::unfenced_peer() const {
   if (!quorum_.two_node || quorum_.members.size() != 1 || level() < safe_fencing_level || !is_fencing_enabled())
     return std::nullopt;
@@ -47,6 +52,10 @@ bool Replica::is_alone_with_arbiter() const {
   return level() >= safe_fencing_level && is_fencing_enabled() && may_have_device;
 }
 
+// Tracks whether a lone node with the arbiter's vote has the newest configuration.
+//
+// The arbiter gives its vote to one node at a time. If this node has held the vote without a break since it was last
+// in sync with its peer, the peer cannot have acknowledged a change. After any break, the peer may have done so.
 void Replica::track_currency() {
   if (!quorum_.quorate) {
     // While the vote is in doubt, the arbiter gives it to no other node.
@@ -56,7 +65,7 @@ void Replica::track_currency() {
   if (!in_sync_ || !established_ || quorum_.ring != ring_.ring) return;
   if (quorum_.members.size() > 1 && seniority_.size() > 1) currency_ = Currency::shared;
   if (quorum_.members.size() > 1 || !is_alone_with_arbiter()) return;
-  // Only this node can have raised the lineage in a ring of its own: its process has restarted since.
+  // If the lineage equals the number of this single-node ring, this node raised it before its process restarted.
   if (currency_ == Currency::shared || lineage_ == ring_.ring.seq) currency_ = Currency::newest;
   // The peer may still store attributes on its own, and its version must not outrank this one.
   if (currency_ == Currency::newest) lineage_ = std::max(lineage_, ring_.ring.seq);
@@ -80,6 +89,8 @@ bool Replica::is_being_fenced(const std::string& node) const {
 }
 
 bool Replica::may_fence() const {
+  // Only a partition that may act fences, so a minority cannot power off the majority. The exception is
+  // no-quorum-policy=ignore, with which the administrator accepts that every partition acts.
   return level() >= fencing_level && (may_act() || (ignores_quorum() && !quorum_.quorate));
 }
 
@@ -92,6 +103,7 @@ std::optional<std::string> Replica::knows_no_fencing() const {
 }
 
 std::optional<groups::Member> Replica::fencer_of(const std::string& target) const {
+  // The target would lose power before it could report the outcome. It is responsible only if it is the only member.
   for (const auto& member : seniority_)
     if (name_of(member.node) != target) return member;
   return leader();
@@ -114,6 +126,8 @@ Result<std::uint64_t> Replica::begin_fence(const FenceRequest& request, bool pla
                 quorum_.reason);
   auto* pending = fences_.pending(order.node);
   if (order.confirm) return confirm_fence(request, *node, pending);
+  // A node has at most one pending fence. A request for the same action joins it, so the node is not rebooted twice.
+  // A different action is refused, because concurrent `on` and `off` calls would leave the node in an unknown state.
   if (pending != nullptr && pending->record.action == order.action) {
     // An administrator who asks for the same fence wants it even if the node returns.
     if (!planned) pending->planned = false;
@@ -130,6 +144,7 @@ Result<std::uint64_t> Replica::begin_fence(const FenceRequest& request, bool pla
                   request.at, request.reason};
   entry.timeout = order.timeout;
   entry.delay = order.delay;
+  // Members of older releases cannot cancel a fence. The flag stays unset, so that all replicas remain equal.
   entry.planned = planned && level() >= safe_fencing_level;
   touch();
   return fences_.add(std::move(entry), ring_.ring.seq).number;
@@ -137,6 +152,8 @@ Result<std::uint64_t> Replica::begin_fence(const FenceRequest& request, bool pla
 
 Result<std::uint64_t> Replica::confirm_fence(const FenceRequest& request, NodeId node, FenceEntry* pending) {
   const auto& target = request.order.node;
+  // A confirmation releases the node's resources without any check by a device. A node in the Totem ring is certainly
+  // running, so the confirmation must be a mistake.
   if (is_in_ring(node))
     return fail("{0} is not off: the other nodes hear it. To switch it off: pcs stonith fence {0}", target);
   const model::Fence record{target,
@@ -147,10 +164,13 @@ Result<std::uint64_t> Replica::confirm_fence(const FenceRequest& request, NodeId
                             "",
                             request.at,
                             "a person has confirmed that it is off"};
+  // A pending entry is completed, which also answers the clients that wait for it.
   auto& entry = pending != nullptr ? *pending : fences_.add({}, ring_.ring.seq);
+  // The administrator accepts the risk that the peer has newer changes, so a lone node may accept changes again.
   if (still_fencing_peer_ == node) still_fencing_peer_.reset();
   if (peer_that_may_be_ahead()) currency_ = Currency::confirmed;
   entry.record = record;
+  // No incarnation is barred from rejoining.
   entry.victim = {};
   take_down(node);
   touch();
@@ -158,13 +178,17 @@ Result<std::uint64_t> Replica::confirm_fence(const FenceRequest& request, NodeId
 }
 
 bool Replica::begin_fence_call(const executor::Operation& call) {
-  // A part of the ring that has lost the right meanwhile does not fence the others.
+  // The right to fence is checked again when the call is ordered. The partition may have lost it since the request.
   if (!may_fence()) return false;
   const auto number = fence_number(call.transition_key);
+  // A key without an entry belongs to a power check or a power-on. Neither may take a node down.
   if (!number) return !is_fencing_call(call);
   auto* entry = fences_.find(*number);
+  // The target of a fence that was canceled or has ended may be running resources again.
   if (entry == nullptr || entry->record.state != model::FenceState::pending) return false;
   if (level() < safe_fencing_level || !is_fencing_call(call) || std::exchange(entry->dispatched, true)) return true;
+  // This is the dispatch: the first `off` or `reboot`. From now on `returned` means that the target joined after the
+  // call. The victim lets complete_fence() determine whether the target has rebooted since.
   entry->returned = false;
   if (const auto node = node_of(entry->record.target); node && incarnations_.contains(*node))
     entry->victim = incarnations_.at(*node);
@@ -172,11 +196,14 @@ bool Replica::begin_fence_call(const executor::Operation& call) {
 }
 
 std::optional<std::uint64_t> Replica::apply(const PoweredOff& proof) {
+  // The answer is proof only in the ring in which the devices were asked. A node that has booted since cannot start
+  // resources in this partition without joining, and joining changes the ring.
   if (level() < safe_fencing_level || !may_fence() || proof.ring != ring_.ring || !is_unclean_and_silent(proof.node))
     return std::nullopt;
   const auto target = name_of(proof.node);
   auto* pending = fences_.pending(target);
-  // A device that is rebooting the node reports it off for a moment. That fence brings its own outcome.
+  // The proof may replace only a planned fence that has not been dispatched. A device that is rebooting the node
+  // reports it off for a moment, and that fence has its own outcome. An administrator's action is carried out as given.
   if (pending != nullptr && (pending->dispatched || !pending->planned || !pending->threatens_target()))
     return std::nullopt;
   auto& entry = pending != nullptr ? *pending : fences_.add({}, ring_.ring.seq);
@@ -194,6 +221,7 @@ std::optional<std::uint64_t> Replica::apply(const PoweredOff& proof) {
 }
 
 bool Replica::has_rebooted(const FenceEntry& entry, NodeId node) const {
+  // An unknown boot ID is no evidence of a reboot.
   const auto known = incarnations_.find(node);
   return known != incarnations_.end() && !known->second.boot.empty() && !entry.victim.boot.empty() &&
          known->second.boot != entry.victim.boot;
@@ -204,6 +232,8 @@ void Replica::review_fences() {
   using Cause = CancelledFence::Cause;
   const bool has_lost_quorum = !quorum_.quorate && !ignores_quorum();
   bool changed = false;
+  // Before the dispatch no device has been asked to act, and begin_fence_call() rejects the calls of an entry that is
+  // no longer pending. Ending the entry here therefore guarantees that the fence never takes effect.
   for (const auto& [node, name] : names_) {
     auto* entry = fences_.pending(name);
     if (entry == nullptr || entry->dispatched || !entry->threatens_target()) continue;
@@ -214,6 +244,7 @@ void Replica::review_fences() {
       entry->record.state = model::FenceState::failed;
       entry->record.reason = "the partition lost quorum before a device was called";
     } else {
+      // A planned fence is canceled when its reason is gone. If it is needed again, a later plan requests it again.
       if (!has_lost_quorum && !entry->returned && is_fencing_enabled()) continue;
       const auto cause = entry->returned   ? Cause::target_returned
                          : has_lost_quorum ? Cause::quorum_lost
@@ -223,8 +254,9 @@ void Replica::review_fences() {
     }
     changed = true;
   }
-  // A node that returns after its device was called is about to lose power, and gets no resources. If it has rebooted
-  // it holds nothing, so its resources are recovered at once. Otherwise they wait for the fence, as before.
+  // A node that rejoins after the dispatch may lose power at any moment, so it gets no resources. If it has rebooted,
+  // it runs nothing, and it is shown as offline so that its resources are recovered at once. Otherwise it is shown as
+  // unclean, and its resources keep waiting for the fence.
   for (const auto& member : seniority_) {
     const auto name = name_of(member.node);
     const auto* entry = fences_.pending(name);
@@ -238,6 +270,7 @@ void Replica::review_fences() {
 
 FenceEffect Replica::apply(const Fenced& fenced) {
   auto* entry = fences_.find(fenced.number);
+  // An outcome can be sent again after a sync, or arrive after a confirmation. Only the first one counts.
   if (entry == nullptr || entry->record.state != model::FenceState::pending) return FenceEffect::none;
   touch();
   if (fenced.cancelled && level() >= safe_fencing_level) {
@@ -266,11 +299,19 @@ FenceEffect Replica::complete_fence(FenceEntry& entry, NodeId node) {
       attributes::set_transient(cib_, uuid_of(node), "#node-unfenced", fmt::format("{}", entry.record.at.seconds));
     return FenceEffect::let_in;
   }
+  // Below safe_fencing_level, no dispatch or boot ID is recorded. It is then unknown whether the target joined before
+  // or after the device acted, so the success must not release its resources.
   if (entry.returned && !entry.dispatched) return FenceEffect::outdated;
   if (entry.returned && was_member) {
-    // The node joined at some time between the call and the answer. If it is still in the boot that the call was aimed
-    // at, the device acted afterwards. Otherwise the delivery tells: the outcome travels as a safe message, so outside
-    // a breaking ring the node has acknowledged it, and is alive after the device has acted.
+    // The target joined between the call and its result. There are three cases:
+    // - It has the boot ID that the call was aimed at. It has not rebooted, so the device acted after it joined, and
+    //   it is down.
+    // - It has another or an unknown boot ID, and it acknowledged this outcome. It was running after the device had
+    //   acted, so it stays a member.
+    // - It has another or an unknown boot ID, and did not acknowledge the outcome. The device may have acted after it
+    //   booted and joined, so it is down.
+    // The outcome is a safe message. Delivery in a regular configuration (`together_` is empty) proves that every node
+    // acknowledged it. In a transitional configuration, it proves that only for the nodes in `together_`.
     const bool is_same_boot = !entry.victim.boot.empty() && !has_rebooted(entry, node);
     const bool is_alive = together_.empty() || std::find(together_.begin(), together_.end(), node) != together_.end();
     if (!is_same_boot && is_alive) {
@@ -280,9 +321,11 @@ FenceEffect Replica::complete_fence(FenceEntry& entry, NodeId node) {
     entry.victim = incarnations_[node];
   }
   take_down(node);
+  // The departure that follows must not mark the node as lost, or it would be fenced a second time.
   entry.unnoticed = was_member;
   if (was_member && level() >= safe_fencing_level) {
-    // It may be the DC, and after a storage fence it may take minutes to go.
+    // The target is removed without waiting for its departure. It may be the DC, and after storage fencing it may need
+    // minutes to stop its resources and leave.
     std::erase_if(seniority_, [node](const groups::Member& member) { return member.node == node; });
     refresh_rights();
   }
@@ -295,20 +338,25 @@ bool Replica::can_still_fence(NodeId peer, const Fenced& fenced) const {
   const auto own_name = name_of(quorum_.members.front()), peer_name = name_of(peer);
   const auto used = split(fenced.devices, ',');
   const auto controls_power = [](const fencer::Device& device) { return !device.unfences; };
+  // If a power device took part in the fence, the peer is off and cannot fence this node.
   for (const auto& devices : fencer::ways_to(cib_, {peer_name, false, {own_name}}, fenced.at).levels)
     for (const auto& device : devices)
       if (controls_power(device) && std::ranges::find(used, device.id) != used.end()) return false;
-  // The peer keeps running, has quorum, and does not know that it was fenced. Only its storage devices will fail.
+  // The peer keeps running, has quorum, and does not know that it was fenced. Only its storage devices will fail, so it
+  // can still fence this node if one level consists of power devices alone.
   return std::ranges::any_of(
       fencer::ways_to(cib_, {own_name, false, {peer_name}}, fenced.at).levels,
       [&](const fencer::Level& devices) { return std::ranges::all_of(devices, controls_power); });
 }
 
 void Replica::take_down(NodeId node) {
-  // Two halves share no node, so neither raises the lineage. But a peer that was in sync with this one has acknowledged
-  // nothing since (unfenced_peer()), and its fence decides the race: this configuration outranks its own.
+  // The halves of a two-node cluster have no member in common, so normally neither raises the lineage. The winner of
+  // the fence race may: a peer that was in sync has acknowledged no change since the split (see unfenced_peer()), so
+  // nothing is lost if this configuration outranks the peer's. That does not hold for a peer that was never seen,
+  // whose configuration may be newer, or for a peer that can still win the race.
   const bool wins_race = quorum_.two_node && level() >= safe_fencing_level && has_standing(cib_, uuid_of(node));
   if (wins_race && !still_fencing_peer_ && in_sync_ && !is_in_ring(node)) lineage_ = std::max(lineage_, ring_.ring.seq);
+  // The scheduler recovers the node's resources once the node is cleanly down and has no operation history.
   mark(node, Standing::left);
   attributes::node_state(cib_, uuid_of(node)).remove_child("lrm");
   orphaned_.erase(node);

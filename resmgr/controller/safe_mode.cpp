@@ -1,4 +1,4 @@
-// See safe_mode.hpp. This file also holds the controller's part: the log, the status notice and refused fences.
+// Enters and leaves safe mode, reports it in the log and the status, and refuses fences while it lasts.
 #include "resmgr/controller/safe_mode.hpp"
 
 #include "resmgr/attributes/transient.hpp"
@@ -37,6 +37,7 @@ void Controller::Impl::watch_safe_mode(Turn& turn) {
   if (safe_mode.update(configuration_version, synced)) {
     turn.say(Level::notice, "the configuration has changed: the resource manager leaves safe mode");
     turn.out.left_safe_mode = true;
+    // The search for unmanaged resources and the planning were suspended, so both are due now.
     judged.reset();
     leader.on_change();
   }
@@ -47,7 +48,8 @@ void Controller::Impl::watch_safe_mode(Turn& turn) {
   if (synced && in_safe_mode()) refuse_fences(turn);
 }
 
-/// Choosing a fence device evaluates the configuration. The requester gets an error instead of waiting.
+/// Fails the pending fences that this node is responsible for. Choosing a fence device would evaluate the
+/// configuration. A failure is safe, because it releases no resources, and the requester does not wait in vain.
 void Controller::Impl::refuse_fences(Turn& turn) {
   for (const auto& entry : replica.fences().entries()) {
     const bool is_pending = entry.record.state == model::FenceState::pending;

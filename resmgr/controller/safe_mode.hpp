@@ -12,6 +12,7 @@ namespace relevo::controller {
 /// Decides whether the process is in safe mode. The shell detects the crashes.
 class SafeMode {
  public:
+  /// Enters safe mode if `loop` has a value.
   void enter(std::optional<CrashLoop> loop) { loop_ = std::move(loop); }
 
   /// Returns true if the configuration with this version must not be evaluated.

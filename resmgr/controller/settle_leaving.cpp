@@ -1,12 +1,13 @@
-// The ways in which this node gives up what it runs: cut off, or asked to leave. What is not the cluster's to touch
-// stays as it is in all of them.
+// Stops this node's resources when the node is cut off or shuts down, and decides when the process may exit.
+// Resources that are unmanaged or in maintenance mode keep running in both cases.
 #include "resmgr/controller/history.hpp"
 #include "resmgr/controller/impl.hpp"
 
 namespace relevo::controller {
 namespace {
+/// The minimum time between two attempts of the local stop.
 constexpr auto stop_again_after = std::chrono::seconds(2);
-/// A stop that ends with an error so often in a row will not work by being called again.
+/// A shutdown gives up after this many failed attempts of the local stop.
 constexpr int enough_rounds = 3;
 }  // namespace
 
@@ -18,7 +19,7 @@ void Controller::Impl::watch_local(Turn& turn) {
   const bool changed = local.take_changed();
   if (changed) turn.out.remember = local.actives();
   const std::pair configuration(replica.lineage(), on_disk(replica.cib().version()));
-  // In safe mode the previous process's answer stays in force.
+  // Finding the unmanaged resources evaluates the configuration, so safe mode keeps the previous process's result.
   if (!in_safe_mode() && (changed || judged != configuration)) {
     judged = configuration;
     auto found = unmanaged_of(local_view(turn));
@@ -30,7 +31,8 @@ void Controller::Impl::watch_local(Turn& turn) {
 void Controller::Impl::watch_cut(Turn& turn) {
   if (!is_cut_off(turn.now)) {
     if (shutdown_since || !stopping_since) return;
-    // The others may have lost this node all the same. Then they start soon what its agents are still busy to stop.
+    // The node is back in contact during its local stop. The other nodes may still have declared it lost, and will then
+    // soon start the addresses that its agents have not removed yet.
     if (has_to_stop()) turn.out.drop_addresses = true;
     stopping_since.reset();
     return;
@@ -42,9 +44,10 @@ void Controller::Impl::stop_everything(const std::string& why, Turn& turn) {
   const bool first = !stopping_since;
   if (first) {
     stop_rounds = 0;
-    turn.out.unmanaged = unmanaged;  // before addresses are taken away
+    turn.out.unmanaged = unmanaged;  // the daemon must know which addresses to keep before it drops the others
     turn.say(Level::warning, "stopping every resource on this node: {}", why);
   }
+  // The stop is repeated for as long as a resource may be active, but never while an operation is still running.
   const bool again = !first && own_stop.is_over() && local.is_quiet() && turn.now >= *stopping_since + stop_again_after;
   if (again)
     for (const auto& active : local.actives())
@@ -52,13 +55,15 @@ void Controller::Impl::stop_everything(const std::string& why, Turn& turn) {
         turn.say(Level::warning, "{} is still not known to be down: stopping it again", active.resource);
   if (first || again) {
     stopping_since = turn.now;
-    // The others wait for the guard time; an address must not be here any more when it has passed.
+    // The other nodes start the addresses after the guard time. Removing them after half of it leaves a margin.
     const auto addresses_until =
         is_cut_off(turn.now) ? std::optional(turn.now + replica.guard_time() / 2) : std::nullopt;
+    // Only the first attempt demotes, so that a failing demotion cannot block the stop.
     own_stop.begin(plan_to_leave(local_view(turn), unmanaged, ++stop_rounds == 1), addresses_until);
   }
   for (auto& order : own_stop.next(turn.now)) {
-    // What a DC had asked for and has not ended yet serves as well: the executor hurries it.
+    // If a DC has already requested the same operation, the executor expedites that one and reports a single result.
+    // It must therefore not be recorded a second time.
     if (!local.is_in_flight(order.operation.resource, order.operation.task)) {
       local.began(order.operation, turn.wall);
       // The node may be rejoining. A DC that did not know of the stop would start a monitor, which would fail.
@@ -71,18 +76,21 @@ void Controller::Impl::stop_everything(const std::string& why, Turn& turn) {
 
 void Controller::Impl::advance_shutdown(Turn& turn) {
   if (!shutdown_since || left) return;
+  // The DC normally moves the resources, because only its plan honors constraints that involve other nodes.
   const bool can_hand_over = connected && synced && replica.may_act() && !is_dc_in_safe_mode();
   const bool asked = can_hand_over && replica.is_shutting_down(self);
   if (can_hand_over && !asked && !std::exchange(shutdown_announced, true)) send(NodeShutdown{self, turn.wall}, turn);
   const bool busy = has_to_stop();
-  // The DC has done what it can, and something is still here: its stop has failed.
+  // If the DC is idle while a resource is still active here, the stop has failed.
   const bool given_up = asked && replica.is_idle();
-  // A sync takes a moment. After it the DC moves the resources in the order of the whole cluster.
+  // A sync is short, so the node waits for it. The DC then moves the resources in the correct cluster-wide order.
   const bool is_syncing = connected && was_synced && round.is_active() && replica.quorum().quorate;
   if (busy && ((!can_hand_over && !is_syncing) || given_up || stopping_since))
     stop_everything(can_hand_over ? "the cluster could not stop them" : "nobody can take them over", turn);
+  // The node leaves only after its results have been ordered. Otherwise its history would still show them as pending.
   const bool recorded = !asked || !has_pending(replica.cib(), replica.uuid_of(self));
-  // The next node would not know what the device has done, and would call it again.
+  // The node also waits for a fence device that it has called. Its successor would not know what the device has done,
+  // and would call it again.
   const bool is_fencing = can_hand_over && (fencing.has_called_device(replica) || local_fence_calls.has_open_calls());
   const bool empty = !busy && local.is_quiet() && recorded && !is_fencing && (asked || !can_hand_over);
   const bool in_vain = busy && stop_rounds >= enough_rounds && own_stop.is_over() && local.is_quiet();
@@ -91,6 +99,7 @@ void Controller::Impl::advance_shutdown(Turn& turn) {
   left = true;
   turn.out.leave = joined;
   turn.out.exit = true;
+  // These resources stay in the node's history, so the DC does not start them elsewhere (leader_hold.hpp).
   for (const auto& active : local.actives()) {
     if (unmanaged.contains(active.resource)) continue;
     turn.out.left_running.push_back(active.resource);

@@ -1,4 +1,5 @@
-// What goes to the other members and to the disk, and when a change counts as safe.
+// Sends messages to the other members, queues the configuration for the disk, and acknowledges changes once they are
+// stored.
 #include <algorithm>
 
 #include "common/base/text.hpp"
@@ -22,6 +23,8 @@ void Controller::Impl::configuration_changed() {
 }
 
 void Controller::Impl::confirm_stored(Turn& turn) {
+  // A partition that accepts only attributes acknowledges such a write when all its members have stored it. The write
+  // may be lost in a later merge, but the agent that made it cannot wait.
   std::erase_if(attribute_writes, [&](std::uint64_t id) {
     const auto* pending = commands.find(id);
     if (pending == nullptr || !replica.takes_only_attributes()) return true;
@@ -30,9 +33,11 @@ void Controller::Impl::confirm_stored(Turn& turn) {
     if (auto done = commands.finish(id, *pending->applied)) turn.out.replies.push_back(std::move(*done));
     return true;
   });
-  // Without the right to change, the partition that has it may go on from another state: then nothing is certain.
+  // Nothing else is acknowledged without the right to change. Another partition may have that right, and its
+  // configuration would replace this one.
   if (!synced || !replica.may_change()) return;
-  // Who cannot write is not waited for, as long as the others' disks have the votes that a change needs.
+  // A member with a failed disk is not waited for. That is safe as long as the other members have the votes that a
+  // change needs, because every later majority then includes a node that has stored the change.
   auto writers = replica.seniority();
   std::erase_if(writers, [this](const auto& m) { return replica.disk_trouble(m.node).has_value(); });
   if (!replica.is_enough(writers)) {
@@ -47,6 +52,7 @@ void Controller::Impl::confirm_stored(Turn& turn) {
 }
 
 void Controller::Impl::tell_trouble(Turn& turn) {
+  // A disk failure is published as a transient attribute, so that all members stop waiting for this node's OnDisk.
   if (!synced) return;
   const auto now = disks.trouble(turn.now);
   if (!trouble_told) trouble_told = replica.disk_trouble(self).value_or("");

@@ -1,11 +1,13 @@
-// What is said of a step, for the journals: all hosts write it down, and have to recognise what another one wrote of
-// the same. So it bears the name of the input that it follows from.
+// Turns the log notes of a step into events for the event history. Every node records its own copy of an event.
+// Each event carries a hash of the ordered input that caused it, so that the copies can be matched when they are
+// merged.
 #include "resmgr/controller/digest.hpp"
 #include "resmgr/controller/impl.hpp"
 
 namespace relevo::controller {
 
 std::optional<std::uint64_t> Controller::Impl::ordered_mark(const Input& input) {
+  // All members receive these inputs with the same content, so they compute the same hash.
   if (const auto* message = std::get_if<groups::GroupMessage>(&input)) {
     const auto& from = message->from;
     const auto place = fmt::format("{} {} {}", to_string(replica.ring().ring), from.node, from.client);
@@ -19,7 +21,7 @@ std::optional<std::uint64_t> Controller::Impl::ordered_mark(const Input& input) 
   }
   if (const auto* ring = std::get_if<Configuration>(&input)) return fingerprint(to_string(ring->ring));
   if (const auto* quorum = std::get_if<QuorumView>(&input)) {
-    // An arbiter may give and take its vote more than once.
+    // An arbiter may grant and withdraw its vote several times in one ring, so the changes are counted.
     if (quorum->ring != replica.quorum().ring) quorum_turns = 0;
     if (quorum->quorate != replica.quorum().quorate) ++quorum_turns;
     return fingerprint(fmt::format("{} {}", to_string(quorum->ring), quorum_turns));
@@ -31,9 +33,11 @@ void Controller::Impl::tell(std::optional<std::uint64_t> mark, bool for_all, Tur
   for (; turn.looked_at < turn.out.notes.size(); ++turn.looked_at) {
     const auto& note = turn.out.notes[turn.looked_at];
     if (note.level < Level::notice) continue;
-    // Who is cut off takes the others for lost.
+    // A partition without quorum reports the other nodes as lost, which is only its own view. Its events are therefore
+    // not marked as true for the whole cluster. With no-quorum-policy=ignore, this applies only to the loss of quorum.
     const bool is_part =
         !replica.quorum().quorate && (!replica.ignores_quorum() || note.text.starts_with("quorum lost"));
+    // An event without an ordered cause gets a mark that no other node computes.
     const auto own = fmt::format("{} {}", instance, turn.now.time_since_epoch().count());
     auto& told = turn.out.told.emplace_back(std::exchange(turn.ended, {}));
     told.text = note.text;

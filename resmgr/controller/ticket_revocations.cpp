@@ -1,4 +1,4 @@
-// See ticket_revocations.hpp.
+// Recognizes changes that only revoke tickets, and finds the revocations that a merge of partitions has undone.
 #include "resmgr/controller/ticket_revocations.hpp"
 
 #include <algorithm>
@@ -26,10 +26,13 @@ std::string status_without_tickets(const cib::Document& cib) {
 }  // namespace
 
 TicketRevocations revoked_tickets(const cib::Document& cib, const cib::Change& change) {
+  // A revocation only withdraws permission to run resources, so it is safe without quorum. The change is applied to a
+  // copy and compared, so that no other modification can be accepted with it.
   const auto applied = cib::apply(cib, change);
   if (!applied || applied->configuration_changed) return {};
   const auto& changed = applied->document;
   if (status_without_tickets(changed) != status_without_tickets(cib)) return {};
+  // Deleting a ticket's state does not count as a revocation.
   for (const auto& ticket : ticket_states(cib).children("ticket_state"))
     if (ticket_text(changed, xml::attribute_or(ticket, "id")).empty()) return {};
   TicketRevocations revoked, already_revoked;
@@ -40,6 +43,7 @@ TicketRevocations revoked_tickets(const cib::Document& cib, const cib::Change& c
       return parse_bool(xml::attribute_or(state, name)).value_or(false);
     };
     const bool was_granted = is_set(xml::child(ticket_states(cib), "ticket_state", id), "granted");
+    // Standby counts only for a ticket that was already granted. Otherwise the change would be a grant without quorum.
     const bool is_restricted = !is_set(ticket, "granted") || (was_granted && is_set(ticket, "standby"));
     if (states.before != states.after && !is_restricted) return {};
     if (is_restricted) (states.before == states.after ? already_revoked : revoked).emplace(id, states);

@@ -1,4 +1,4 @@
-// See trail.hpp.
+// Records, compares, prints and parses the ancestry of a configuration.
 #include "resmgr/controller/trail.hpp"
 
 #include <fmt/format.h>
@@ -61,6 +61,9 @@ void Trail::changed(std::uint64_t place, const cib::Version& before, const cib::
 
 bool Trail::holds(const Trail& other) const {
   if (other.steps_.empty() || steps_.empty()) return true;
+  // The members of one partition apply the same changes in the same order, starting from the same configuration. It is
+  // therefore enough to look for the newest step of `other`. If this trail lacks that step, the step is either older
+  // than anything recorded here, or it happened in a partition that this configuration was never in.
   const auto& newest = other.steps_.back();
   const auto met =
       std::find_if(steps_.begin(), steps_.end(), [&](const auto& step) { return step.place == newest.place; });

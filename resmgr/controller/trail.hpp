@@ -1,5 +1,5 @@
-// Where a configuration has been: the rings in which it was changed, and up to which version. Of two configurations it
-// tells whether one holds all that the other was ever given. Which one is taken is decided in sync.cpp.
+// The ancestry of a configuration: the Totem rings in which it was changed, and the version that it reached in each.
+// It shows whether one configuration contains all changes of another. sync.cpp decides which configuration is kept.
 #pragma once
 
 #include <cstdint>
@@ -13,37 +13,45 @@
 
 namespace relevo::controller {
 
-/// All changes that one group of resource managers took in one ring.
+/// All changes that one partition applied in one ring.
 struct TrailStep {
-  std::uint64_t place = 0;  ///< place_of() where it was
-  cib::Version last;        ///< the configuration's version after the last of them; num_updates 0
+  std::uint64_t place = 0;  ///< identifies the partition; see place_of()
+  cib::Version last;        ///< the version after the last of these changes; num_updates is 0
   bool operator==(const TrailStep&) const = default;
 };
 
-/// A fingerprint of a ring. Members that part while messages of it are still delivered (`together`: those who go on
-/// with each other) may take different ones, so each part is a place of its own.
+/// Returns a hash that identifies a ring, or one transitional configuration of it.
+///
+/// When a ring splits, its parts may apply different changes from the remaining messages. `together` lists the members
+/// of the transitional configuration, so each part gets its own hash. It is empty in a regular configuration.
 [[nodiscard]] std::uint64_t place_of(const RingId& ring, const std::vector<NodeId>& together);
 
+/// The most recent steps of a configuration's ancestry. Versions alone cannot show a divergence, because two
+/// partitions can reach the same version with different changes.
 class Trail {
  public:
-  /// Longest trail: it has to fit into the signature beside cib.xml, of which older releases read 4 KiB.
+  /// The maximum number of steps. The trail must fit into cib.xml.sig, of which older releases read only 4 KiB.
   static constexpr std::size_t longest = 64;
 
-  /// A change was taken at `place` and made version `after` of `before`.
+  /// Records that a change at `place` turned version `before` into version `after`.
   void changed(std::uint64_t place, const cib::Version& before, const cib::Version& after);
-  /// False only when `other` was certainly given something that this one lacks. A configuration without a trail (of
-  /// release level 0, or placed by a person) tells nothing, and what lies before the first step is not known.
+  /// Returns false only if `other` certainly contains a change that this configuration lacks.
+  ///
+  /// Unknown cases return true. A configuration from a level 0 release or from an administrator has no trail, and
+  /// changes before the first step are not recorded.
   [[nodiscard]] bool holds(const Trail& other) const;
   [[nodiscard]] const std::vector<TrailStep>& steps() const { return steps_; }
   [[nodiscard]] bool is_empty() const { return steps_.empty(); }
 
-  /// `ADMIN_EPOCH.EPOCH` before the first step, then `PLACE:ADMIN_EPOCH.EPOCH` for each, the oldest first.
+  /// Returns the stored form: `ADMIN_EPOCH.EPOCH` before the first step, then `PLACE:ADMIN_EPOCH.EPOCH` for each step,
+  /// oldest first.
   [[nodiscard]] std::string text() const;
+  /// Parses the output of text().
   static Result<Trail> parse(std::string_view text);
   bool operator==(const Trail&) const = default;
 
  private:
-  cib::Version since_;  ///< before the first step
+  cib::Version since_;  ///< the version before the first step
   std::vector<TrailStep> steps_;
 };
 

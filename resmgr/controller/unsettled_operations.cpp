@@ -1,4 +1,4 @@
-// See unsettled_operations.hpp.
+// Decides when an operation becomes settled, and builds the failure that reports an interrupted one.
 #include "resmgr/controller/unsettled_operations.hpp"
 
 #include <fmt/format.h>
@@ -38,6 +38,7 @@ void UnsettledOperations::ended(const executor::OperationResult& result) {
   auto& entry = found->second;
   const bool is_change = changes_resource(operation);
   if (is_change && entry.in_flight > 0) --entry.in_flight;
+  // Only a successful result shows the state of the resource, and only if no other change is still running.
   if (entry.in_flight > 0 || result.status != executor::OpStatus::done || is_failure(result)) return;
   // After migrate_to the resource may run on the target, and only the history of this node says so. The migration
   // stays unsettled until the stop on this node, or until a cleanup has the resource probed again.

@@ -38,7 +38,8 @@ class UnsettledOperations {
   bool changed_ = false;
 };
 
-/// Returns the failure that reports an operation which the previous process left unsettled.
+/// Returns the failed result that reports an operation which the previous process left unsettled.
+/// `may_be_promoted` selects the result code "failed promoted", so that the DC demotes the instance before the stop.
 [[nodiscard]] executor::OperationResult interrupted_result(const executor::Operation& operation, bool may_be_promoted,
                                                            WallTime now);
 
