@@ -1,4 +1,4 @@
-// Lines as agents write them, most of them by ocf_log: `Dec 21 05:12:50 ERROR: the text`.
+// Parses the lines that agents write to standard error. Most come from ocf_log: `Dec 21 05:12:50 ERROR: the text`.
 #include "resmgr/executor/agent_words.hpp"
 
 #include <algorithm>
@@ -15,7 +15,8 @@ constexpr std::size_t most_lines = 40;
 
 bool is_digit(char c) { return c >= '0' && c <= '9'; }
 
-/// `0` in the form is a digit, `_` a digit or a blank, `a` anything.
+/// Returns whether the line starts with the pattern `form`. In the pattern, `0` matches a digit, `_` a digit or a
+/// space, and `a` any character. Other characters match themselves.
 bool begins_like(std::string_view line, std::string_view form) {
   if (line.size() < form.size()) return false;
   for (std::size_t i = 0; i < form.size(); ++i) {
@@ -32,7 +33,7 @@ Note note_of(const std::string& who, std::string_view line) {
                                                                      {"WARNING:", Level::warning},
                                                                      {"ERROR:", Level::warning},
                                                                      {"CRIT:", Level::warning}}};
-  // An agent's errors are warnings here: what they mean for the resource, its result says.
+  // An agent's errors are logged as warnings. Only the operation's result shows whether the resource has failed.
   if (line.starts_with(exit_reason_prefix))
     return Note{Level::warning,
                 fmt::format("{}: {}", who, fit_for_document(trim(line.substr(exit_reason_prefix.size()))))};

@@ -1,4 +1,4 @@
-// What agents write to standard error, as notes for the log under their resource's name.
+// Converts an agent's standard error into log messages that are prefixed with the resource and the operation.
 #pragma once
 
 #include <map>
@@ -10,17 +10,18 @@
 
 namespace relevo::executor {
 
-/// A line without the time that ocf_log and fence agents put in front: the log has its own.
+/// Removes the timestamp with which ocf_log and fence agents start a line. The log adds its own.
 [[nodiscard]] std::string_view without_time(std::string_view line);
 
+/// A filter for agent output. It remembers the last output of each recurring operation.
 class AgentWords {
  public:
-  /// `err`: all that a run of `task` wrote. Of a recurring operation only what its last run did not say: the same word
-  /// every ten seconds would bury the log. A long text is cut.
+  /// Returns the log messages for `err`, the complete standard error of one run. Only the first 40 lines are kept.
+  /// Returns nothing if a recurring operation repeats its previous output, which would otherwise flood the log.
   [[nodiscard]] Notes take(const std::string& resource, const std::string& task, bool recurring, std::string_view err);
 
  private:
-  std::map<std::pair<std::string, std::string>, std::string> said_;  ///< by recurring operations, last time
+  std::map<std::pair<std::string, std::string>, std::string> said_;  ///< the last output, by resource and task
 };
 
 }  // namespace relevo::executor

@@ -12,6 +12,7 @@
 namespace relevo::executor {
 namespace {
 
+/// The minimum timeout of a run. No retry is started if less time remains.
 constexpr std::chrono::seconds shortest_attempt{1};
 /// A probe's result does not depend on the metadata, so an agent that hangs must not delay it for long.
 constexpr std::chrono::seconds probe_metadata_timeout{5};
@@ -27,6 +28,7 @@ std::optional<FenceAgent> Core::known_agent(const std::string& type) const {
 }
 
 FenceAgent Core::remember_agent(const std::string& type, const ChildDone& done) {
+  // If the output is not valid metadata, the cached copy stays. Without one, the agent may be asked for any action.
   if (auto agent = read_fence_agent(done.out)) fence_agents_[type] = std::move(*agent);
   return known_agent(type).value_or(FenceAgent{});
 }
@@ -43,6 +45,7 @@ std::optional<Core::Refusal> Core::spawn_fence_agent(Run& run, Turn& turn) {
   } else {
     spawn.arguments = {"-o", "metadata"};
   }
+  // The metadata query and all attempts share the operation's timeout.
   spawn.timeout =
       std::max<milliseconds>(std::chrono::ceil<milliseconds>(run.started + time_of(op) - turn.now), shortest_attempt);
   if (is_probe(op)) spawn.timeout = std::min<milliseconds>(spawn.timeout, probe_metadata_timeout);
@@ -78,6 +81,7 @@ bool Core::continue_device(Resource& resource, Run& run, const ChildDone& done, 
   const auto& op = run.job.operation;
   const bool has_run = done.found && done.started && !done.timed_out;
   if (run.killed || (!has_run && !is_probe(op))) return false;
+  // After the metadata query, the action runs. A failed action is retried while attempts and time remain.
   if (!run.agent) {
     run.agent = remember_agent(op.type, done);
   } else if (done.exit_code == 0 || run.attempt >= attempts_of(op) ||
@@ -103,6 +107,7 @@ void Core::end_device(Resource& resource, int rc, OpStatus status, std::string r
 }
 
 void Core::note_automatic_unfencing(OperationResult& result) const {
+  // The scheduler cannot read metadata, so the flag is passed to it in the operation history.
   const auto& op = result.operation;
   const bool succeeded = result.status == OpStatus::done && (result.rc == ocf_ok || result.rc == ocf_not_running);
   if (!is_fence_device(op) || !succeeded || op.interval.count() > 0) return;

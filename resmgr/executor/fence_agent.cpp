@@ -1,4 +1,4 @@
-// See fence_agent.hpp.
+// Reads fence agent metadata, checks whether an action is allowed, builds the agent's input and interprets its output.
 #include "resmgr/executor/fence_agent.hpp"
 
 #include <algorithm>
@@ -20,12 +20,14 @@ namespace {
 
 using model::value_in;
 
-/// What the cluster is told about the device, and its agent is not.
+/// Returns whether the parameter configures the cluster's use of the device. Such parameters are not passed to the
+/// agent.
 bool is_for_cluster(const std::string& name) {
   return name.starts_with("pcmk_") || name == "priority" || name == "provides" || name == "stonith-timeout";
 }
 
-/// The first error, since others only follow from it; or else the last line: what was tried is said before.
+/// Returns the exit reason from standard error. That is the first error line, because later errors follow from it.
+/// Without one it is the last line, because earlier lines report progress.
 std::string_view reason_in(std::string_view err) {
   std::string_view last;
   while (!err.empty()) {
@@ -140,6 +142,7 @@ Status check_action(const Operation& op, const FenceAgent& agent, const std::str
   if (has_purpose(op, model::call_purpose::check_power) || has_purpose(op, model::call_purpose::restore_power))
     return check_reports_power(op, agent);
   // The `on` half of a reboot would give a hung node its storage back.
+  // A storage device is therefore never rebooted. The refusal makes the fencer fall back to `off`.
   const bool completes_reboot = has_purpose(op, model::call_purpose::complete_reboot);
   if ((completes_reboot || action == "reboot") && agent.is_storage()) return fail("{} does not control power", op.type);
   // On another node, fence_scsi would replace that node's key with the target's.
@@ -164,6 +167,7 @@ Result<std::string> input_of(const Operation& op, const FenceAgent& agent) {
   auto parameters = op.parameters;
   const auto argument = port_argument_of(op, agent);
   const auto is_plug = [](const std::string& name) { return name == "port" || name == "plug"; };
+  // The value `dynamic` is a placeholder for the target, not the name of a plug.
   std::erase_if(parameters, [&](const auto& p) {
     return is_for_cluster(p.first) || ((is_plug(p.first) || p.first == argument) && p.second == "dynamic");
   });
@@ -181,6 +185,7 @@ Result<std::string> input_of(const Operation& op, const FenceAgent& agent) {
   parameters["action"] = action_of(op);
   std::string lines;
   for (const auto& [name, value] : parameters) {
+    // A line break would let a value set another parameter, such as `action`.
     if ((name + value).find_first_of(std::string_view("\n\0", 2)) != std::string::npos)
       return fail(ErrorKind::invalid, "its parameter {} has several lines: fence agents take one",
                   fit_for_document(name));
@@ -193,7 +198,7 @@ std::vector<std::string> secrets_of(const Operation& op) {
   std::vector<std::string> secrets;
   for (const auto& [name, value] : op.parameters)
     if (model::is_secret(name) && !value.empty()) secrets.push_back(value);
-  // The longest first: one may be a part of another.
+  // The longest is replaced first, because one secret may contain another.
   std::sort(secrets.begin(), secrets.end(), [](const auto& a, const auto& b) { return a.size() > b.size(); });
   return secrets;
 }
@@ -212,7 +217,7 @@ milliseconds time_of(const Operation& op) {
 }
 
 int attempts_of(const Operation& op) {
-  if (is_about_target(op)) return 1;  // whoever asks for it tries again, perhaps from another node
+  if (is_about_target(op)) return 1;  // the fencer retries the call, possibly from another node
   const auto given = value_in(op.parameters, "pcmk_monitor_retries");
   const auto* option = model::find_option(model::fence_device_options(), "pcmk_monitor_retries");
   return static_cast<int>(parse_int(given.empty() ? option->fallback : given).value_or(1));
@@ -223,6 +228,7 @@ ChildDone as_resource_agent(ChildDone done, const Operation& op) {
   if (done.exit_code == 0) {
     if (op.task != "list" || lists(done.out, op)) return done;
     done.exit_code = ocf_not_running;
+    // Truncated output does not show that the target is absent.
     if (done.out.size() >= fence_output_limit) {
       done.exit_code = ocf_error;
       done.err = fmt::format("{}the list is longer than {} MiB", exit_reason_prefix, fence_output_limit >> 20);

@@ -1,6 +1,5 @@
-// Programs that switch nodes off (class stonith): what they are told, and what their ends mean in the words of OCF.
-// Nothing is run here, and it is not decided here who is fenced.
-// Source: the agents' own descriptions (`-o metadata`) and manuals; pacemaker-fenced(7).
+// The calling convention of fence agents (class stonith): builds their input and translates their results to OCF codes.
+// Nothing is executed here. Sources: the metadata (`-o metadata`) and manuals of the agents; pacemaker-fenced(7).
 #pragma once
 
 #include <optional>
@@ -21,38 +20,45 @@ constexpr std::size_t fence_output_limit = std::size_t{16} << 20;
 /// Returns a configured agent parameter. Agents accept `-` in place of `_` in its name.
 [[nodiscard]] std::optional<std::string_view> parameter_of(const Operation& op, std::string name);
 
+/// Returns whether the operation has the class `stonith`.
 [[nodiscard]] bool is_fence_device(const Operation& op);
-/// Not the device itself is meant (start, monitor, stop) but a node that it reaches: list, status, off, on, reboot. The
-/// meta attribute `target` is that node, `port` what the device calls it. Nothing of it belongs into the device's
-/// history.
+/// Returns whether the operation is a fence call (list, status, off, on or reboot), as opposed to an operation on the
+/// device as a resource (start, monitor or stop).
+///
+/// The meta attribute `target` names the node, and `port` is the device's name for it. Fence calls are not recorded in
+/// the device's operation history.
 [[nodiscard]] bool is_about_target(const Operation& op);
 
+/// Parses the output of `-o metadata`. Fails if it is not valid XML or lists no actions.
 Result<FenceAgent> read_fence_agent(std::string_view metadata);
 
 /// Returns the capabilities that all plugins of cluster-glue share.
 [[nodiscard]] FenceAgent glue_plugin_agent();
 
-/// Returns the name of the parameter that tells the agent its target. Empty: the agent gets none.
+/// Returns the name of the parameter that passes the target to the agent, or an empty string if there is none.
 [[nodiscard]] std::string port_argument_of(const Operation& op, const FenceAgent& agent);
-/// Checks that the agent supports the operation and may run it on `local_node`. Errors: why not.
+/// Checks that the agent supports the operation and may run it on `local_node`. The error gives the reason if not.
 Status check_action(const Operation& op, const FenceAgent& agent, const std::string& local_node);
-/// Fills in how the agent gets its action and parameters. Errors: a value that cannot be passed.
+/// Adds the action and the parameters to `spawn`. Fails if a value cannot be passed to the agent.
 Status prepare_call(const Operation& op, const FenceAgent& agent, Spawn& spawn);
 
-/// What the agent is asked for; start and monitor of a device are both its `monitor`.
+/// Returns the agent action for the operation. Both the start and the monitor of a device use the action `monitor`.
 [[nodiscard]] std::string action_of(const Operation& op);
-/// Lines `name=value` for its standard input: never its arguments, which everybody on the host can read. Errors: a
-/// value that cannot be told so.
+/// Returns the `name=value` lines for the agent's standard input. Parameters are never passed as arguments, which every
+/// user of the host can read. Fails if a name or value contains a newline or a NUL byte.
 Result<std::string> input_of(const Operation& op, const FenceAgent& agent);
-/// The values that stand in no log.
+/// Returns the values of the secret parameters, which must not appear in a log.
 [[nodiscard]] std::vector<std::string> secrets_of(const Operation& op);
+/// Returns `text` with each secret replaced by `***`.
 [[nodiscard]] std::string without(std::string text, const std::vector<std::string>& secrets);
 
-/// `pcmk_monitor_timeout` and `pcmk_monitor_retries`, where the operation is one on the device itself.
+/// Returns the timeout. For an operation on the device itself, `pcmk_monitor_timeout` overrides the operation's.
 [[nodiscard]] milliseconds time_of(const Operation& op);
+/// Returns the maximum number of attempts: `pcmk_monitor_retries` for an operation on the device itself, otherwise 1.
 [[nodiscard]] int attempts_of(const Operation& op);
 
-/// The end of a fence agent as a resource agent would have ended.
+/// Translates a fence agent's exit code and error output into an OCF code and an exit reason.
+/// "Not running" means that `list` does not contain the target, or that `status` reports it off.
 [[nodiscard]] ChildDone as_resource_agent(ChildDone done, const Operation& op);
 
 }  // namespace relevo::executor

@@ -41,6 +41,7 @@ void Core::pump(FenceCalls& calls, Turn& turn) {
     if (next == calls.queue.end()) next = std::find_if(calls.queue.begin(), calls.queue.end(), is_ready);
     if (next == calls.queue.end()) return;
     if (calls.runs.size() >= model::action_limit(next->operation.parameters)) {
+      // The device is busy. Running power checks are killed, so that they never delay another call.
       if (is_power_check(next->operation)) return;
       for (auto& run : calls.runs)
         if (is_power_check(run.job.operation) && !std::exchange(run.killed, true))
@@ -71,6 +72,7 @@ bool Core::end_fence_call(const ChildDone& done, Turn& turn) {
     if (run.killed) {
       answer(run.job, ocf_unknown, OpStatus::cancelled, "the fence call was cancelled", turn);
     } else if (!run.agent && done.found && done.started && !done.timed_out) {
+      // This run was the metadata query. The action itself follows.
       run.agent = remember_agent(op.type, done);
       run_fence_call(calls, std::move(run), turn);
     } else {

@@ -1,4 +1,4 @@
-// See power_status.hpp.
+// Rejects the devices, parameters and agent output for which "off" might not mean that the node has no power.
 #include "resmgr/executor/power_status.hpp"
 
 #include "common/base/text.hpp"
@@ -19,7 +19,8 @@ bool is_switched_on(const Operation& op, const FenceAgent& agent, const std::str
   return value && !value->empty() && parse_bool(*value).value_or(true);
 }
 
-/// A management board controls one server. It ignores the plug when its own address is configured.
+/// Returns whether the call selects the target by its plug. A management board controls one server, and ignores the
+/// plug when its own address is configured.
 bool selects_target_by_plug(const Operation& op, const FenceAgent& agent) {
   if (port_argument_of(op, agent).empty() || value_in(op.meta, "port").empty()) return false;
   return agent.actions.contains("list") || !(parameter_of(op, "ip") || parameter_of(op, "ipaddr"));
@@ -49,6 +50,7 @@ bool reports_off(const ChildDone& done) {
   if (done.timed_out || done.signal != 0 || done.exit_code != fence_status_off) return false;
   const auto out = to_lower(trim(done.out));
   const auto err = to_lower(trim(done.err));
+  // An agent may report the state by its exit code alone, but then it must print nothing at all.
   if (out.empty()) return err.empty();
   if (err.find("error") != std::string::npos) return false;
   // `Status: OFF` from the library of fence-agents, or a line of a list that ends with the state.

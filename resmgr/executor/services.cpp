@@ -1,4 +1,5 @@
-// See services.hpp. Sources: service(8); Linux Standard Base 5.0, "Init Script Actions".
+// Maps operations to init script commands, and LSB exit codes to OCF codes.
+// Sources: service(8); Linux Standard Base 5.0, "Init Script Actions".
 #include "resmgr/executor/services.hpp"
 
 #include "common/base/text.hpp"
@@ -7,23 +8,24 @@
 namespace relevo::executor {
 namespace {
 
+/// Returns whether the operation queries the state of the service.
 bool looks(const Operation& op) { return op.task == "monitor" || op.task == "status"; }
 
-/// 1 to 3 are kinds of "it does not run", 4 is "unknown"; from service(8) it comes for a unit that is not there.
+/// Translates the exit code of `status`. LSB defines 1 to 3 as kinds of "not running", and 4 as "unknown".
+/// service(8) returns 4 for a unit that does not exist.
 int state_of_script(int exit_code, bool is_script) {
   if (exit_code == 4 && !is_script) return ocf_not_installed;
   return exit_code >= 1 && exit_code <= 3 ? ocf_not_running : exit_code == 0 ? ocf_ok : ocf_error;
 }
 
-/// There is no such service, or on this host nobody who could run it.
+/// Returns whether the result shows that the service is not installed on this host.
 bool is_absent(const ChildDone& done, const Operation& op) {
-  constexpr int no_such_program = 5;  // of a start or stop, by scripts and by service(8)
+  constexpr int no_such_program = 5;  // the LSB code of a start or stop, from scripts and from service(8)
   const auto says = [&](std::string_view words) { return done.err.find(words) != std::string::npos; };
   return (!looks(op) && done.exit_code == no_such_program) || (op.klass == "service" && says("unrecognized service"));
 }
 
-/// The codes of a script's other actions are those of OCF, which took them over; 5 and 7 mean the same thing there,
-/// too.
+/// Makes the first line of standard error the exit reason of a failure, unless the script has given a reason.
 void tell_why(ChildDone& done) {
   if (done.exit_code == 0 || done.err.find(exit_reason_prefix) != std::string::npos) return;
   const auto first = trim(std::string_view(done.err).substr(0, done.err.find('\n')));
@@ -49,11 +51,12 @@ Command command_of(const Operation& op) {
 ChildDone as_agent(ChildDone done, const Operation& op) {
   if (done.is_unit_result || !done.found || !done.started || done.timed_out || done.signal != 0) return done;
   if (is_absent(done, op)) {
-    // What is not there does not run: only what would start it fails.
+    // A service that is not installed is not running, so its stop succeeds. A failed stop would get the node fenced.
     done.exit_code = op.task == "stop" ? ocf_ok : ocf_not_installed;
   } else if (looks(op)) {
     done.exit_code = state_of_script(done.exit_code, op.klass == "lsb");
   }
+  // Other exit codes are passed on unchanged. OCF adopted them from LSB, and 5 and 7 have the same meaning in both.
   tell_why(done);
   return done;
 }

@@ -1,5 +1,5 @@
-// Resources that are services of the host (classes systemd, lsb and service): which command does an operation, and what
-// its end means in the words of OCF. Nothing is run here. For units of systemd, see unit_operation.hpp.
+// Resources of the classes systemd, lsb and service: builds the command for an operation and translates its result to
+// an OCF code. Nothing is executed here. For systemd units, see unit_operation.hpp.
 #pragma once
 
 #include <string>
@@ -9,19 +9,21 @@
 
 namespace relevo::executor {
 
+/// Returns whether the operation has the class `systemd`, `lsb` or `service`.
 [[nodiscard]] bool is_service(const Operation& op);
 /// Returns false if services have no such task (promote, reload, ...), or if the service's name is a path.
 [[nodiscard]] bool is_service_task(const Operation& op);
 
+/// A program to run, and its arguments.
 struct Command {
-  std::string program;  ///< its path
+  std::string program;  ///< an absolute path
   std::vector<std::string> arguments;
 };
 /// Returns the command for an init script. The class `service` uses it only if systemd has no unit of that name.
 /// The program is empty for the class `systemd`, and if is_service_task() is false.
 [[nodiscard]] Command command_of(const Operation& op);
 
-/// The end of that command as an agent would have ended.
+/// Translates the result of that command into the exit code and exit reason of an OCF agent.
 [[nodiscard]] ChildDone as_agent(ChildDone done, const Operation& op);
 
 }  // namespace relevo::executor

@@ -1,6 +1,7 @@
-// See unit_operation.hpp. Sources: systemd.unit(5), systemd.service(5), org.freedesktop.systemd1(5).
+// Starts, stops and monitors a systemd unit, and maintains the drop-in that hands its control to the cluster.
+// Sources: systemd.unit(5), systemd.service(5), org.freedesktop.systemd1(5).
 //
-// Signals only say when to look. Every verdict comes from a query of the unit, so a lost signal changes no result.
+// Signals only trigger a query. Every verdict comes from a query of the unit, so a lost signal changes no result.
 #include "resmgr/executor/unit_operation.hpp"
 
 #include <fmt/format.h>
@@ -68,6 +69,7 @@ std::string drop_in_text(const UnitState& unit, bool is_ordered) {
       "the unit.\n";
   // systemd stops units in reverse order. At shutdown it therefore leaves this unit to the resource manager.
   if (is_ordered && can_be_ordered(unit)) text += fmt::format("[Unit]\nBefore={}\n", manager_unit);
+  // The cluster handles recovery. A restart by systemd would hide a failure, or run a second copy after a failover.
   if (unit.id.ends_with(".service")) text += "[Service]\nRestart=no\nRestartForceExitStatus=\n";
   return text;
 }
@@ -221,6 +223,7 @@ void UnitOperation::begin_start(const UnitState& state, Output& out) {
     // systemd unloads an inactive unit that nothing refers to. The next query then reads the drop-in without a reload.
     out.call = Call::query;
   } else if (!has_reloaded_ && (restarts_itself(state) || (has_drop_in(state) && lists(state.before, manager_unit)))) {
+    // systemd still has the old settings: the unit's own Restart=, or the ordering from an earlier start.
     has_reloaded_ = true;
     out.call = Call::reload;
   } else {
@@ -251,6 +254,7 @@ void UnitOperation::check_start(const UnitState& state, Instant now, Output& out
     // that job, and it would make that job wait for a stop of the resource manager.
     out.drop_in = drop_in_text(state, true);
   }
+  // A new invocation ID means that the service has exited and been started again since the last query.
   if (!is_up(state) || state.invocation_id != invocation_id_) {
     out.verdict = failed_start(state);
   } else if (!has_reloaded_ && needs_reload_for_drop_in(state)) {

@@ -18,6 +18,7 @@ namespace relevo::executor {
 /// Returns the path of the runtime drop-in for the unit with this primary name.
 [[nodiscard]] std::string drop_in_path(const std::string& unit);
 
+/// One operation on one unit. The caller passes each input to step() until an output contains a verdict.
 class UnitOperation {
  public:
   enum class Task : std::uint8_t { start, stop, probe, monitor };
@@ -28,21 +29,28 @@ class UnitOperation {
 
   /// The first input, and the input at next_deadline().
   struct Tick {};
+  /// systemd has accepted a start or stop request as this job.
   struct JobQueued {
     std::string job;
   };
+  /// systemd has reloaded its unit files.
   struct Reloaded {};
+  /// A signal: a job has ended. It may belong to another operation.
   struct JobRemoved {
     std::string job, result;
   };
+  /// A signal: the properties of a unit have changed.
   struct UnitChanged {
     std::string unit;
   };
+  /// The connection to systemd was lost, so signals may have been missed.
   struct Disconnected {};
   using Input = std::variant<Tick, systemd::UnitState, JobQueued, Reloaded, systemd::CallError, JobRemoved, UnitChanged,
                              Disconnected>;
 
+  /// A request to systemd. `reload` is a daemon-reload, not a reload of the unit.
   enum class Call : std::uint8_t { none, query, start, stop, reload, stop_unordered_at_shutdown };
+  /// The result of the operation.
   struct Verdict {
     int rc = 0;  ///< an OCF exit code
     std::string reason;
@@ -51,7 +59,7 @@ class UnitOperation {
   /// The shell performs the members from top to bottom.
   struct Output {
     std::optional<std::string> drop_in;  ///< the new content of the drop-in; empty removes the file
-    Call call = Call::none;              ///< with a verdict, nobody waits for the answer
+    Call call = Call::none;              ///< if there is also a verdict, the reply is ignored
     std::optional<Verdict> verdict;      ///< ends the operation
     std::vector<Note> notes;
   };
@@ -59,7 +67,9 @@ class UnitOperation {
   /// `unit` is a full unit name or alias. The shell ends the operation at `deadline`.
   UnitOperation(Task task, std::string unit, Instant deadline);
 
+  /// Processes one input and returns what the shell has to do.
   [[nodiscard]] Output step(const Input& input, Instant now);
+  /// Returns when the next Tick is due.
   [[nodiscard]] std::optional<Instant> next_deadline() const { return wake_at_; }
   /// Returns the unit's primary name, once systemd has reported it.
   [[nodiscard]] const std::string& unit() const { return unit_; }
