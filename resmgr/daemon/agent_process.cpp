@@ -1,4 +1,4 @@
-// See agent_process.hpp.
+// Reads the agents' environment files, and changes /proc/self/oom_score_adj for the duration of a spawn.
 #include "resmgr/daemon/agent_process.hpp"
 
 #include <fcntl.h>

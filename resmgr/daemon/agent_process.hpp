@@ -1,5 +1,5 @@
-// What every resource, fence and alert agent process needs besides its arguments: the administrator's environment
-// variables, and a normal OOM score.
+// Prepares the process of a resource, fence or alert agent: adds the administrator's environment variables and resets
+// the OOM score adjustment.
 #pragma once
 
 #include <functional>
@@ -18,6 +18,7 @@ class AgentEnvironment {
  public:
   /// `on_note` gets each warning about the files once.
   AgentEnvironment(io::Root root, std::function<void(Note)> on_note);
+  /// Reads the files and adds their variables to `environment`. See model::add_agent_variables() for the precedence.
   void add_to(model::Environment& environment);
 
  private:

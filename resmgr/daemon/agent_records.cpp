@@ -1,4 +1,5 @@
-// See agent_records.hpp.
+// Writes and parses the records of running agents. The first line of a record is `TAG SESSION RESOURCE`, and the second
+// is `PID START`.
 #include "resmgr/daemon/agent_records.hpp"
 
 #include <fcntl.h>
@@ -75,6 +76,7 @@ std::unique_ptr<io::Child> AgentRecords::run(io::Loop& loop, io::ChildSpec spec,
   });
   ::setrlimit(RLIMIT_LOCKS, &original);
 
+  // The agent's limit is restored only after its pid is in the record, so it can be identified at every moment.
   const auto process = child->pid() > 0 ? read_process(child->pid()) : std::nullopt;
   if (process && append(file, fmt::format("{} {}\n", process->pid, process->start)))
     ::prlimit(process->pid, RLIMIT_LOCKS, &original, nullptr);

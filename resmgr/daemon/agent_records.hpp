@@ -17,15 +17,16 @@ namespace relevo::resmgr {
 /// The content of one file. The first line is written before the agent starts, the second line afterwards.
 struct AgentRecord {
   std::uint64_t tag = 0;    ///< identifies the process until `pid` is known; see AgentRecords::run()
-  pid_t session = 0;        ///< of the resource manager, and so of the agent
+  pid_t session = 0;        ///< the resource manager's session, which the agent inherits
   std::string resource;     ///< empty for a fence agent
   pid_t pid = 0;            ///< 0 if the resource manager died before it wrote the second line
   std::uint64_t start = 0;  ///< see ProcessInfo
 };
 
-/// Returns nothing if the first line is incomplete. No agent was started then.
+/// Parses the content of a record. Returns nothing if the first line is incomplete, in which case no agent was started.
 [[nodiscard]] std::optional<AgentRecord> parse_agent_record(std::string_view text);
 
+/// Starts agent processes and records each one in a directory. OrphanedAgents reads that directory after a restart.
 class AgentRecords {
  public:
   explicit AgentRecords(std::string directory);

@@ -1,4 +1,4 @@
-// See alert_runner.hpp.
+// Starts the queued alert agents, logs their results, and stores the sequence number.
 #include "resmgr/daemon/alert_runner.hpp"
 
 #include <unistd.h>
@@ -11,11 +11,13 @@
 namespace relevo::resmgr {
 namespace {
 
-/// A cluster that moves many resources has many events at once, and its agents need the processors.
+/// The limit for each recipient. A large failover causes many events at once, and its resource agents need the CPU.
 constexpr std::size_t at_once = 8;
+/// How long a clean exit waits for running alert agents.
 constexpr auto patience_at_the_end = std::chrono::seconds(3);
-/// Somebody may be about to put there what is missing.
+/// The interval for checking an unusable agent again. The administrator may be about to install it.
 constexpr auto missing_again_after = std::chrono::seconds(10);
+/// The number of output lines that are logged for each call.
 constexpr std::size_t lines_to_tell = 10;
 
 void log_end(const std::string& name, Duration limit, const io::ChildResult& result) {
@@ -51,7 +53,8 @@ bool AlertRunner::goes_on() {
 }
 
 void AlertRunner::save_sequence() const {
-  // Nothing but a number that begins anew is lost without it.
+  // A failed write is ignored. After a crash, the next process then reuses sequence numbers. If the file could not
+  // be created at all, that process also assumes a clean start; see goes_on().
   (void)io::write_file_durably(file_, fmt::format("{}\n", sequence_), 0644);
 }
 
@@ -106,7 +109,7 @@ void AlertRunner::start(const std::string& name) {
     lane.running[number] =
         io::Child::run(loop_, std::move(spec), [this, name, number, limit](const io::ChildResult& result) {
           log_end(name, limit, result);
-          // The child is still inside its own call: it goes on a later turn.
+          // The Child object must not be destroyed inside its own callback, so that is deferred.
           loop_.post([this, name, number] { on_end(name, number); });
         });
   }

@@ -1,4 +1,4 @@
-// Runs the programs that are told what happens, several at a time. Whom and of what: resmgr/alerts.
+// Runs alert agents, several at a time, and checks that this host can execute them. resmgr/alerts builds the calls.
 #pragma once
 
 #include <cstdint>
@@ -19,31 +19,32 @@
 
 namespace relevo::resmgr {
 
+/// Queues alert calls by alert and recipient, and numbers them for CRM_alert_node_sequence.
 class AlertRunner {
  public:
   AlertRunner(io::Loop& loop, io::Root root);
 
-  /// An earlier run of the daemon ended without a word, and its node was in the cluster until now: what it knew has
-  /// been told. Asked once, at the start.
+  /// Restores the sequence number. Returns true if the previous process did not exit cleanly, in which case it has
+  /// already reported the current members. Call this once, at startup.
   [[nodiscard]] bool goes_on();
-  /// Which programs there are to be run, by their alerts: this host is asked whether it could.
+  /// Sets the configured agent paths, by alert ID, and checks that each is executable.
   void watch(std::map<std::string, std::string> programs);
-  /// Called when what the host cannot run has changed; an empty text: nothing.
+  /// Sets the handler for changes of that check's result. It gets the errors as text, which is empty if there are none.
   void on_trouble(std::function<void(const std::string&)> handler) { on_trouble_ = std::move(handler); }
-  /// In this order. One that does not end holds up those for the same recipient, once there are many of them, and
-  /// nobody else.
+  /// Starts the calls in the given order. Up to eight run at a time for each alert and recipient, so an agent that
+  /// hangs delays only the calls for the same recipient.
   void run(std::vector<alerts::Call> calls);
-  /// Of an orderly end: `done` when all have ended, or after a few seconds. Those that are left are ended with this
-  /// object.
+  /// Prepares a clean exit. Calls `done` when all agents have exited, or after 3 s. The destructor kills the rest.
   void finish(std::function<void()> done);
 
  private:
-  /// For one recipient of one alert, by a name that the log shows.
+  /// The calls for one recipient of one alert. The key in `lanes_` is also the name in the log.
   struct Lane {
     std::deque<io::ChildSpec> waiting;
     std::map<std::uint64_t, std::unique_ptr<io::Child>> running;
   };
 
+  /// Checks the agent paths, and schedules another check while any is unusable.
   void look();
   void say_once(const std::string& text);
   void start(const std::string& lane);
@@ -53,10 +54,10 @@ class AlertRunner {
   io::Loop& loop_;
   io::Root root_;
   AgentEnvironment environment_;
-  std::string file_;  ///< how far this host has counted, while its node is in the cluster
+  std::string file_;  ///< stores the sequence number; exists until the daemon exits cleanly
   std::uint64_t sequence_ = 0, children_ = 0;
   std::map<std::string, Lane> lanes_;
-  std::set<std::string> said_;  ///< of programs that cannot run
+  std::set<std::string> said_;  ///< the errors that have been logged
   std::map<std::string, std::string> programs_;
   std::string trouble_;
   std::function<void(const std::string&)> on_trouble_ = [](const std::string&) {};

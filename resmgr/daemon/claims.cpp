@@ -1,4 +1,4 @@
-// See claims.hpp.
+// Sends and repeats the announcements for virtual IPs that stay on this node.
 #include "resmgr/daemon/claims.hpp"
 
 #include "common/io/file.hpp"
@@ -25,14 +25,15 @@ void Claims::make(const controller::Claim& claim) {
   left_[started.resource] = repetitions;
 }
 
-/// A stop takes the record away first, and waits while it is held: nothing is announced that is another node's by now.
+/// Holds the lock of the lease record while it announces. A stop takes that lock and removes the record first, so an
+/// address that has moved to another node is never announced.
 std::string Claims::announce(const std::string& resource, bool is_silent) const {
   const auto lease = net::try_hold_lease(folder_, resource);
   if (!lease) return {};
   const auto& record = lease->record();
   const auto all = net::addresses();
   if (!all || net::find_leased(*all, record) == nullptr) return {};
-  // The next one is the answer to a failure.
+  // A send error is ignored, because the announcement is repeated.
   if (const auto link = net::find_link(record.interface_name); link && !is_silent)
     (void)net::announce(*link, record.ip);
   return ip_text(record.ip);

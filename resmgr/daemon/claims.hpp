@@ -1,5 +1,5 @@
-// Tells the neighbours again of addresses that stay here: after a split some of them talk to a host that has it no
-// more. It adds no address and removes none.
+// Announces virtual IPs again (gratuitous ARP, or neighbor advertisements) after a split-brain, when some neighbors
+// still send to a node that has released the address. It never adds or removes an address.
 #pragma once
 
 #include <map>
@@ -10,22 +10,24 @@
 
 namespace relevo::resmgr {
 
+/// Sends the announcements that the controller requests with a Claim.
 class Claims {
  public:
-  /// `folder`: where IPaddr2 keeps its records. Resources without one are ignored.
+  /// `folder` is the directory of IPaddr2's lease records. Resources without a record are ignored.
   Claims(io::Loop& loop, std::string folder) : folder_(std::move(folder)), timer_(loop) {}
 
-  /// At once, and twice more, for an announcement may be lost. One that was contested leaves a file for the tracker.
+  /// Announces the resource's address now and twice more, because a packet may be lost. `arp_count=0` disables that.
+  /// If another node also had the address, a marker file tells the tracker to run its notify scripts again.
   void make(const controller::Claim& claim);
 
  private:
-  /// Gives the address; empty: it is not here.
+  /// Sends one announcement, unless `is_silent`. Returns the address, or an empty string if this node does not have it.
   std::string announce(const std::string& resource, bool is_silent) const;
   void repeat();
 
   std::string folder_;
   io::Timer timer_;
-  std::map<std::string, int> left_;  ///< announcements, by resource
+  std::map<std::string, int> left_;  ///< the number of remaining announcements, by resource
 };
 
 }  // namespace relevo::resmgr

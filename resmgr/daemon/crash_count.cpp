@@ -1,4 +1,4 @@
-// See crash_count.hpp.
+// The rule for safe mode: three crashes on one configuration, each within five minutes of the one before.
 #include "resmgr/daemon/crash_count.hpp"
 
 #include <fmt/format.h>

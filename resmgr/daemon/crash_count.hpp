@@ -13,7 +13,7 @@ struct CrashCount {
   /// Causes other than a signal, whose number is positive.
   static constexpr std::int32_t hang = -1, exception = -2;
 
-  cib::Version configuration;   ///< the newest one on which a process crashed
+  cib::Version configuration;   ///< the newest version on which a process crashed
   std::int64_t last_time = 0;   ///< seconds of CLOCK_MONOTONIC
   std::int32_t last_cause = 0;  ///< a signal, `hang` or `exception`
   std::int32_t crashes = 0;

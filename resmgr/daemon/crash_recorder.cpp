@@ -1,4 +1,4 @@
-// See crash_recorder.hpp.
+// The signal handlers that record a crash, and the CPU timer that detects a step that hangs.
 #include "resmgr/daemon/crash_recorder.hpp"
 
 #include <fcntl.h>
@@ -33,8 +33,8 @@ constexpr long tick_nanoseconds = 100'000'000;
 /// A step counts as a hang after 2 s, if it has used about 0.5 s of processor time. No watchdog kills it earlier.
 constexpr int ticks_until_hang = 5;
 constexpr auto time_until_hang = std::chrono::seconds(2);
-/// The process does not wait for the watchdog, which may take 10 s or more. By then its addresses would have expired,
-/// and the other nodes would have given it up.
+/// The process exits without waiting for the watchdog, which may take 10 s or more. By then its addresses would have
+/// expired, and the other nodes would have declared it lost.
 constexpr auto time_until_exit = std::chrono::seconds(3);
 /// An overloaded machine stretches an ordinary step, so only one that has used 2.5 s of processor time ends the
 /// process.

@@ -15,7 +15,7 @@ namespace relevo::resmgr {
 /// It installs signal handlers, so a process can have only one.
 class CrashRecorder {
  public:
-  /// `controller` tells on which configuration a crash happens.
+  /// Loads the earlier crashes from `path` and installs the handlers. `controller` supplies the configuration version.
   CrashRecorder(const std::string& path, const controller::Controller& controller);
   ~CrashRecorder();
   CrashRecorder(const CrashRecorder&) = delete;

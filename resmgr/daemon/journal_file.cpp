@@ -1,4 +1,4 @@
-// See journal_file.hpp.
+// Turns successive configurations into history entries, and applies the retention limits to the history file.
 #include "resmgr/daemon/journal_file.hpp"
 
 #include <algorithm>
@@ -10,6 +10,7 @@
 namespace relevo::resmgr {
 namespace {
 
+/// Trimming reads the whole file. It is first tried at 4 MiB, and then after each further 512 KiB.
 constexpr std::size_t looked_at_from = 4U << 20, between_looks = 512U << 10;
 
 }  // namespace

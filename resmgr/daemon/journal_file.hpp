@@ -1,5 +1,5 @@
-// What the resource manager writes into the journal: what changed from one configuration to the next, and events.
-// What this host does not see comes from the others, by relevo-hostd.
+// Appends this node's events and configuration changes to the event history, and trims the file.
+// relevo-hostd adds the entries that this node has missed.
 #pragma once
 
 #include <cstddef>
@@ -9,20 +9,21 @@
 
 namespace relevo::resmgr {
 
-/// Used on the helper thread only.
+/// The resource manager's writer for the history file. It blocks, so it is used only on the helper thread.
 class JournalFile {
  public:
   explicit JournalFile(std::string path);
 
-  /// The configuration as it is on disk now: what changed since the last one is written down.
-  /// `is_single_change`: see journal::change_entry().
+  /// Records the difference between `cib`, which has just been stored, and the previous call's. The first call only
+  /// sets the baseline. For `is_single_change`, see journal::change_entry().
   void changed_to(std::string cib, WallTime at, bool is_single_change = false);
+  /// Appends an entry, and removes old entries if the file has grown enough.
   void add(const journal::Entry& entry);
 
  private:
   std::string path_;
-  std::string last_;       ///< empty: not known yet
-  std::size_t next_look_;  ///< how long the file is when it is looked at what of it is too old
+  std::string last_;       ///< the previous configuration; empty if it is not known yet
+  std::size_t next_look_;  ///< the file size at which old entries are next removed
 };
 
 }  // namespace relevo::resmgr

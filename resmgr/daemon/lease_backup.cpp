@@ -1,4 +1,5 @@
-// See lease_backup.hpp.
+// The thread that renews leases during a long step. It has its own event loop and its own connection to the membership
+// daemon, because the main loop is blocked.
 #include "resmgr/daemon/lease_backup.hpp"
 
 #include <sys/timerfd.h>
@@ -38,6 +39,7 @@ LeaseBackup::~LeaseBackup() {
     const std::lock_guard lock(mutex_);
     is_ending_ = true;
   }
+  // A short period wakes the thread from its read of the timer.
   set_period(timer_, 1'000'000);
   thread_.join();
 }

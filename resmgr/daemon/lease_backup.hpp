@@ -16,8 +16,8 @@
 
 namespace relevo::resmgr {
 
-/// It renews only while no other node can have taken over: the membership daemon must confirm that the ring and the
-/// quorum have not changed, and each lease must end before the other nodes can give up this process.
+/// Renews leases only while no other node can have taken over. The membership daemon must confirm that the ring and
+/// the quorum have not changed, and each lease must expire before the other nodes can declare this process lost.
 class LeaseBackup {
  public:
   /// `record_folder` is the same as for the LeaseKeeper.
@@ -26,12 +26,15 @@ class LeaseBackup {
   LeaseBackup(const LeaseBackup&) = delete;
   LeaseBackup& operator=(const LeaseBackup&) = delete;
 
+  /// Sets the active resources, whose leases are to be renewed.
   void set_resources(std::vector<std::string> resources);
   /// Sets how long after the start of a step the other nodes may take over at the earliest.
   void set_takeover_time(Duration time);
 
+  /// Arms the timer before a step of the controller, if the previous step allowed renewals.
   void begin_step();
-  /// `permit` is the membership under which the controller now allows renewals, or null if it forbids them.
+  /// Disarms the timer. `permit` is the membership under which the controller now allows renewals, or null if it
+  /// forbids them.
   void end_step(const QuorumView* permit);
 
  private:

@@ -1,4 +1,4 @@
-// See link_watch.hpp. Source: rtnetlink(7), the group of link changes.
+// Subscribes to the kernel's link notifications and polls the addresses. Source: rtnetlink(7), RTMGRP_LINK.
 #include "resmgr/daemon/link_watch.hpp"
 
 #include <linux/rtnetlink.h>
@@ -17,11 +17,11 @@
 namespace relevo::resmgr {
 namespace {
 
-/// A cable that is out for less costs no service. Where many interfaces come and go they are listed no faster than
-/// this.
+/// The delay between a notification and the query. A shorter carrier loss causes no failover. The delay also limits the
+/// rate of queries on a host where many interfaces are created and deleted.
 constexpr auto lasting = std::chrono::milliseconds(250);
-/// Networks are not heard of but looked at: each renewal of a leased address would be news. Only failures wait for
-/// them.
+/// The interval for polling the networks. Address notifications are not used, because each lease renewal would cause
+/// one. Only the cleanup of failures depends on the networks, so the delay is harmless.
 constexpr auto look_again_after = std::chrono::seconds(5);
 
 Result<controller::LinksUp> links_up() {
@@ -57,7 +57,7 @@ struct LinkWatch::Impl : std::enable_shared_from_this<LinkWatch::Impl> {
     });
   }
 
-  /// What the kernel said is not read but asked for: of many changes some may have been lost.
+  /// Discards the notifications and queries the full state, because the kernel drops notifications in a burst.
   void look() {
     std::array<char, 32768> news{};
     while (::recv(socket.fd(), news.data(), news.size(), MSG_DONTWAIT) > 0 || errno == ENOBUFS) {

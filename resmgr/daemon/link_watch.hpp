@@ -1,4 +1,4 @@
-// Which interfaces of this host have a carrier, heard from the kernel, and which networks they are in.
+// Monitors which interfaces of this host have a carrier, and which networks they are connected to.
 #pragma once
 
 #include <functional>
@@ -10,12 +10,13 @@
 
 namespace relevo::resmgr {
 
+/// Reports the link state to a handler for as long as the object exists.
 class LinkWatch {
  public:
   using Handler = std::function<void(const controller::LinksUp& up)>;
 
-  /// `handler` is called soon, and after each change that lasts.
-  /// Errors: the kernel refuses the socket.
+  /// Starts monitoring. `handler` gets the initial state on a later turn of the loop, and then each change.
+  /// A carrier loss of less than 250 ms is normally not reported. Fails if the netlink socket cannot be opened.
   static Result<std::unique_ptr<LinkWatch>> start(io::Loop& loop, Handler handler);
   ~LinkWatch();
 

@@ -1,4 +1,4 @@
-// See orphaned_agents.hpp.
+// Finds the processes of recorded agents in /proc, kills them, and polls until they are gone.
 #include "resmgr/daemon/orphaned_agents.hpp"
 
 #include <unistd.h>
@@ -45,6 +45,7 @@ bool AgentProcesses::is_member(const ProcessInfo& process) const {
     return process.group == leader.pid && process.session == leader.session && process.start >= leader.start;
   };
   if (std::ranges::any_of(leaders_, leads_it)) return true;
+  // If the previous process died before it recorded the pid, the agent is identified by its tag.
   return record_.pid == 0 && process.session == record_.session && read_lock_limit(process.pid) == record_.tag;
 }
 
@@ -87,7 +88,7 @@ void OrphanedAgents::kill_remaining() {
   std::vector<Orphan> remaining;
   for (auto& orphan : orphans_) {
     const auto found = orphan.processes.find(processes);
-    // The record stays until then, in case this process dies too.
+    // The record is removed only when all processes are gone, in case this resource manager dies too.
     if (found.empty()) {
       ::unlink(orphan.path.c_str());
       continue;

@@ -28,9 +28,10 @@ class AgentProcesses {
   [[nodiscard]] bool is_member(const ProcessInfo& process) const;
 
   AgentRecord record_;
-  std::vector<ProcessInfo> leaders_;  ///< of the agent's process groups
+  std::vector<ProcessInfo> leaders_;  ///< the leaders of the agent's process groups
 };
 
+/// Kills all recorded agents, and holds back the executor commands for their resources in the meantime.
 class OrphanedAgents {
  public:
   using Release = std::function<void(const controller::ExecutorCommand&)>;

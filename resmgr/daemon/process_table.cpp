@@ -1,4 +1,4 @@
-// See process_table.hpp. The formats are described in proc(5).
+// Parses /proc/PID/stat and /proc/PID/limits. The formats are described in proc(5).
 #include "resmgr/daemon/process_table.hpp"
 
 #include <fmt/format.h>

@@ -1,4 +1,4 @@
-// See restart_files.hpp.
+// Encodes and stores the restart state, and discards it after a reboot or a clean stop.
 #include "resmgr/daemon/restart_files.hpp"
 
 #include <unistd.h>

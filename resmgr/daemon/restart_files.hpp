@@ -10,10 +10,12 @@
 
 namespace relevo::resmgr {
 
+/// Returns the content of the state file.
 [[nodiscard]] Bytes encode(const controller::RestartState& state);
-/// Ignores fields that a newer release has appended. Errors: invalid.
+/// Parses the state file, and ignores fields that a newer release has appended. Errors: invalid.
 Result<controller::RestartState> decode_restart_state(BytesView bytes);
 
+/// The directory `resmgr-state`, with the saved state, the crash count and the records of running agents.
 class RestartFiles {
  public:
   explicit RestartFiles(const io::Root& root) : directory_(root.run_dir() + "/resmgr-state") {}
@@ -25,6 +27,7 @@ class RestartFiles {
   bool open(bool predecessor_died) const;
   /// Returns an empty state if none was saved. Errors: the file cannot be read.
   [[nodiscard]] Result<controller::RestartState> load() const;
+  /// Replaces the saved state.
   Status save(const controller::RestartState& state) const;
   /// Removes the saved state and the crash record, for a clean stop.
   void clear() const;

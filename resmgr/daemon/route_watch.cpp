@@ -1,4 +1,4 @@
-// See route_watch.hpp.
+// Collects the source addresses of new routes, and runs IPaddr2 as the route guard when one of them is leased.
 #include "resmgr/daemon/route_watch.hpp"
 
 #include <algorithm>
@@ -42,7 +42,7 @@ void RouteWatch::wait_for_events() {
 }
 
 void RouteWatch::schedule_check() {
-  // One check covers a burst of changes, and it stays out of the way of a failover.
+  // The delay lets one check cover a burst of changes, and keeps the check from slowing down a failover.
   constexpr auto delay = std::chrono::milliseconds(200);
   if (!std::exchange(is_check_scheduled_, true)) timer_.after(delay, [this] { check(); });
 }

@@ -14,9 +14,10 @@
 
 namespace relevo::resmgr {
 
+/// Listens for new routes, and starts the route guard if a leased address may be their source.
 class RouteWatch {
  public:
-  /// `agent` is the path of our IPaddr2. `record_folder` is the same as for the LeaseKeeper.
+  /// `agent` is the path of Relevo's IPaddr2. `record_folder` is the same as for the LeaseKeeper.
   RouteWatch(io::Loop& loop, std::string agent, std::string record_folder);
 
   /// Sets the active resources. A new one may have an address with routes that are older than this process.
@@ -33,7 +34,7 @@ class RouteWatch {
   std::optional<io::Readable> events_;
   io::Timer timer_;
   bool is_check_scheduled_ = false;
-  std::vector<Address> new_sources_;  ///< of the routes that were added since the last check
+  std::vector<Address> new_sources_;  ///< the sources of the routes added since the last check
   bool must_check_all_ = false;       ///< any leased address may be a source
   std::unique_ptr<io::Child> starter_;
   bool is_starter_running_ = false;

@@ -1,4 +1,4 @@
-// See unit_runner.hpp.
+// Performs the outputs of executor::UnitOperation, and passes systemd's replies and signals back to it.
 #include "resmgr/daemon/unit_runner.hpp"
 
 #include <unistd.h>
@@ -78,7 +78,8 @@ void UnitRunner::step(executor::RunToken token, const Operation::Input& input) {
   auto& run = *found->second;
   auto out = run.operation.step(input, loop_.now());
   const bool is_written = !out.drop_in || set_drop_in(run.operation.unit(), *out.drop_in);
-  // Without this exception, a full /run would cause a reload at every monitor.
+  // The final reload is skipped if the drop-in could not be written. A full /run would otherwise cause a reload at
+  // every monitor.
   if (is_written || !out.verdict) call(token, out.call, run.operation.unit());
   for (auto& note : out.notes) on_note_(std::move(note));
   if (out.verdict) return finish(token, *out.verdict);

@@ -13,6 +13,7 @@
 
 namespace relevo::resmgr {
 
+/// Runs any number of unit operations concurrently over one connection to systemd.
 class UnitRunner {
  public:
   /// `is_unit_missing` is true if this host has no such unit, or no systemd.
