@@ -1,4 +1,4 @@
-// See calls.hpp.
+// Evaluates the `alerts` section of the CIB, and formats the CRM_alert_* variables.
 #include "resmgr/alerts/calls.hpp"
 
 #include <fmt/format.h>
@@ -19,7 +19,7 @@ constexpr std::string_view usual_format = "%H:%M:%S.%06N";
 
 using Pairs = std::vector<scheduler::Attribute>;
 
-/// Scripts for the older interface of ClusterMon look for the second name.
+/// Sets CRM_alert_NAME. Also sets CRM_notify_NAME, which scripts written for ClusterMon expect.
 void tell(Call& call, const std::string& name, const std::string& value) {
   call.environment["CRM_alert_" + name] = value;
   call.environment["CRM_notify_" + name] = value;
@@ -30,7 +30,8 @@ std::string_view word(Kind kind) {
   return words[static_cast<std::size_t>(kind)];
 }
 
-/// An empty `select` counts as none.
+/// Returns whether the alert's `select` filter accepts the event.
+/// Without a filter, or with an empty one, all events except attribute changes are accepted.
 bool selects(const pugi::xml_node& alert, const Event& event) {
   const auto select = alert.child("select");
   if (!xml::first_element(select)) return event.kind != Kind::attribute;
@@ -44,6 +45,7 @@ bool selects(const pugi::xml_node& alert, const Event& event) {
   return !wanted.find_child(is_it).empty();
 }
 
+/// Builds calls from the meta attributes and instance attributes of alerts and recipients.
 class Configured {
  public:
   Configured(const cib::Document& cib, LocalTime now) : sets_(cib.configuration(), now.at, now.utc_offset, nullptr) {}
@@ -61,7 +63,7 @@ class Configured {
   }
 
  private:
-  /// Those of the first owner win, whatever scores the sets have.
+  /// Collects the attribute sets called `name`. An earlier owner takes precedence, whatever the scores of the sets.
   Pairs pairs(std::initializer_list<pugi::xml_node> owners, const char* name) {
     Pairs found;
     for (const auto& owner : owners) sets_.collect({owner}, name, {}, found);
@@ -91,7 +93,7 @@ class Configured {
   scheduler::AttributeSets sets_;
 };
 
-/// `%N`, `%3N` and `%03N`: so many digits of the nanoseconds.
+/// Formats `%N`, `%3N` or `%03N`: the first `width` digits of the nanoseconds.
 std::string fraction(std::string_view width, int microseconds) {
   const auto digits = static_cast<std::size_t>(std::clamp<std::int64_t>(parse_int(width).value_or(9), 1, 9));
   return fmt::format("{:06}000", microseconds).substr(0, digits);
@@ -138,7 +140,7 @@ std::map<std::string, std::string> programs(const cib::Document& cib, LocalTime 
 std::string timestamp(const std::string& format, const Moment& at) {
   std::string text;
   for (std::size_t i = 0; i < format.size();) {
-    // A percent sign, flags, a width, perhaps E or O, and a letter.
+    // A conversion consists of a percent sign, flags, a width, an optional E or O, and a letter.
     const auto width = format[i] == '%' ? format.find_first_not_of("_-0^#", i + 1) : std::string::npos;
     const auto modifier = width == std::string::npos ? width : format.find_first_not_of("0123456789", width);
     const auto letter = modifier == std::string::npos ? modifier : format.find_first_not_of("EO", modifier);

@@ -1,4 +1,4 @@
-// Which programs are called for an event, and what they find in their environment. Nothing is run here.
+// Selects the alert agents and recipients for an event, and builds their environment. Nothing is executed here.
 #pragma once
 
 #include <chrono>
@@ -14,34 +14,34 @@
 
 namespace relevo::alerts {
 
-/// One program, once: for one recipient, or for nobody in particular.
+/// One run of an alert agent: for one recipient, or for an alert that has no recipients.
 struct Call {
-  std::string alert;      ///< its id
-  std::string recipient;  ///< its value
-  std::string program;    ///< the path in the configuration
+  std::string alert;      ///< the ID of the alert
+  std::string recipient;  ///< the value of the recipient; empty if there is none
+  std::string program;    ///< the agent's path, as configured
   std::map<std::string, std::string> environment;
   std::string timestamp_format;
   std::chrono::milliseconds timeout{0};
 };
 
-/// In the order of the configuration. `now`: for rules.
+/// Returns the calls for an event, in the order of the configuration. `now` is used to evaluate rules.
 [[nodiscard]] std::vector<Call> calls_for(const Event& event, const cib::Document& cib, LocalTime now);
-/// Those of one alert, whatever it selects: to try it.
+/// Returns the calls that test one alert. Its `select` filter is ignored, and RELEVO_ALERT_TEST=1 is set.
 [[nodiscard]] std::vector<Call> trial_of(std::string_view alert, const Event& event, const cib::Document& cib,
                                          LocalTime now);
 
-/// The program of each alert that is not disabled, by the alert's id.
+/// Returns the agent path of each enabled alert, by alert ID.
 [[nodiscard]] std::map<std::string, std::string> programs(const cib::Document& cib, LocalTime now);
 
-/// When something happened, as finely as agents are told.
+/// The time of an event, with the precision that agents receive.
 struct Moment {
   std::int64_t seconds = 0;  ///< since 1970 UTC
   int microseconds = 0;
   std::tm local{};
 };
-/// What date(1) makes of such a format; `%6N` are microseconds.
+/// Formats a time as date(1) does. For example, `%6N` gives the microseconds.
 [[nodiscard]] std::string timestamp(const std::string& format, const Moment& at);
-/// Adds what only the one who runs it knows.
+/// Adds the sequence number and the timestamp variables to the call's environment.
 void stamp(Call& call, std::uint64_t sequence, const Moment& at);
 
 }  // namespace relevo::alerts

@@ -1,4 +1,4 @@
-// See event.hpp.
+// Fills in the variables of node, fencing, resource and attribute events.
 #include "resmgr/alerts/event.hpp"
 
 #include <fmt/format.h>
@@ -8,7 +8,8 @@
 namespace relevo::alerts {
 namespace {
 
-/// `not running`; where the agent did not come to an end of its own, why.
+/// Returns the name of the exit code, such as `not running`. After a timeout, or if the agent could not be reached or
+/// is not installed, returns the name of the operation status instead.
 std::string_view outcome(const executor::OperationResult& result) {
   using executor::OpStatus;
   const bool has_ended = result.status != OpStatus::timeout && result.status < OpStatus::not_connected;
@@ -27,7 +28,7 @@ Event fencing_event(const model::Fence& fence) {
   const bool worked = fence.state == model::FenceState::success;
   return {Kind::fencing,
           {{"node", fence.target},
-           {"task", "st_notify_fence"},  // what Pacemaker says for each action: the action stands in the description
+           {"task", "st_notify_fence"},  // Pacemaker's value for every action; `desc` names the action
            {"rc", worked ? "0" : "1"},
            {"desc", fmt::format("Operation {} of {} by {} for {}@{}: {}", fence.action, fence.target,
                                 fence.delegate.empty() ? "nobody" : fence.delegate, fence.client, fence.origin,

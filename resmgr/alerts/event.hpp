@@ -1,5 +1,5 @@
-// What alert agents are told of, in Pacemaker's words: scripts compare them. Who is told is calls.hpp.
-// Source: Pacemaker Explained, "Alerts"; what agents of Pacemaker 2.1.5 found in their environment.
+// The events that alert agents receive. Names and values match Pacemaker's, because scripts compare them.
+// Sources: Pacemaker Explained, "Alerts"; the environment that agents receive from Pacemaker 2.1.5.
 #pragma once
 
 #include <cstdint>
@@ -12,26 +12,29 @@
 
 namespace relevo::alerts {
 
+/// The value of CRM_alert_kind.
 enum class Kind : std::uint8_t { node, fencing, resource, attribute };
 
+/// An event, independent of the alerts and recipients that receive it. calls.hpp selects those.
 struct Event {
   Kind kind = Kind::node;
-  /// Variables without their prefix: `node`, `desc`, `rc` ...
+  /// The environment variables without the prefix CRM_alert_, such as `node`, `desc` and `rc`.
   std::map<std::string, std::string> facts{};
   bool operator==(const Event&) const = default;
 };
 
-/// A node of the configuration, as agents are told of it.
+/// The name of a node and its ID in the CIB.
 struct NodeRef {
   std::string_view name, id;
 };
 
+/// Returns the event for a node that has become a member or has been lost.
 [[nodiscard]] Event node_event(const NodeRef& node, bool is_member);
-/// Of a fence that has ended.
+/// Returns the event for a fence that has succeeded or failed.
 [[nodiscard]] Event fencing_event(const model::Fence& fence);
-/// `node`: where the operation ran.
+/// Returns the event for the result of an operation that ran on `node`.
 [[nodiscard]] Event resource_event(std::string_view node, const executor::OperationResult& result);
-/// An empty value: it is gone.
+/// Returns the event for a changed node attribute. An empty value means that the attribute was deleted.
 [[nodiscard]] Event attribute_event(const NodeRef& node, std::string_view name, std::string_view value);
 
 }  // namespace relevo::alerts

@@ -1,4 +1,4 @@
-// See child.hpp.
+// Checks an alert agent's path, and builds the setpriv(1) command that runs it without root privileges.
 #include "resmgr/alerts/run/child.hpp"
 
 #include <pwd.h>

@@ -1,5 +1,4 @@
-// An alert's program as a child process of this host. When it is called, and what becomes of its words, is the
-// caller's.
+// Turns an alert call into the specification of a child process. The caller starts the process and handles its output.
 #pragma once
 
 #include <cstdint>
@@ -12,12 +11,14 @@
 
 namespace relevo::alerts {
 
-/// The event's time, for all calls that it leads to.
+/// Returns the current time. All calls for one event should use the same value.
 [[nodiscard]] Moment moment_now();
-/// Why this host cannot run the program of that path; empty: it can.
+/// Returns why this host cannot execute the file at that path, or an empty string if it can.
 [[nodiscard]] std::string why_unusable(const std::string& program);
-/// It runs as hacluster, and finds the cluster's own tools first. `sequence` counts this host's calls.
-/// Errors: not_found, that account or the program is missing; permission, it is not executable.
+/// Returns a process that runs the agent as the user hacluster, with Relevo's tools first in PATH.
+///
+/// `sequence` is the number of the call on this host.
+/// Errors: not_found (the agent is unusable, or the user does not exist), permission (the caller is not root).
 Result<io::ChildSpec> child_of(Call call, std::uint64_t sequence, const Moment& at, const io::Root& root);
 
 }  // namespace relevo::alerts
