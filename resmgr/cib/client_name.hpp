@@ -11,13 +11,16 @@
 
 namespace relevo::cib {
 
+/// The parts of a client name.
 struct ClientName {
   std::string tool;         ///< what users see: `pcs`, `cibadmin`
   std::string continues{};  ///< the configuration version that the previous step of the same command made, or empty
   std::string reverts{};    ///< the configuration version of the change that this one undoes, or empty
 };
 
+/// Splits the value of update-client into the tool and its suffix.
 [[nodiscard]] ClientName parse_client_name(std::string_view text);
+/// Returns the value for update-client. It has at most one suffix, and `reverts` takes precedence.
 [[nodiscard]] std::string to_string(const ClientName& name);
 
 /// Returns `admin_epoch.epoch`.

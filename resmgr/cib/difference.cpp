@@ -1,4 +1,4 @@
-// Comparing two trees; see patch.hpp.
+// Computes the patch between two XML trees, in the format of crm_diff. patch.hpp declares the function.
 #include <algorithm>
 #include <map>
 #include <optional>
@@ -22,7 +22,8 @@ std::vector<pugi::xml_node> children_of(const pugi::xml_node& node) {
   return children;
 }
 
-/// For each of `wanted` the one of `old` that stands for the same thing, in whatever form; or none.
+/// Returns, for each element of `wanted`, the element of `old` with the same name and ID, or an empty node.
+/// Each element of `old` is used at most once.
 std::vector<pugi::xml_node> partners_of(const std::vector<pugi::xml_node>& wanted,
                                         const std::vector<pugi::xml_node>& old) {
   using Key = std::pair<std::string_view, std::optional<std::string_view>>;
@@ -37,6 +38,7 @@ std::vector<pugi::xml_node> partners_of(const std::vector<pugi::xml_node>& wante
   return partners;
 }
 
+/// Walks both trees and collects the deletions, attribute changes, creations and moves.
 class Comparison {
  public:
   explicit Comparison(bool versions) : versions_(versions) {}
@@ -52,7 +54,8 @@ class Comparison {
       add(deleted_, "delete", xml::path_of(node));
       return true;
     });
-    // Each place is filled in turn, so that a reader who does one step after the other gets there, too.
+    // The positions are filled from first to last, so applying the changes in order gives the wanted order.
+    // `standing` tracks the children as they would be after the changes so far.
     for (std::size_t at = 0; at < wanted.size(); ++at) {
       if (at < standing.size() && partners[at] == standing[at]) continue;
       if (partners[at]) {
@@ -69,7 +72,7 @@ class Comparison {
       if (partners[at]) compare(partners[at], wanted[at]);
   }
 
-  /// Deletions first: what has moved into another element would be there twice.
+  /// Returns the patch. Deletions come first, or an element that has moved to another parent would exist twice.
   [[nodiscard]] std::string text(const pugi::xml_node& from, const pugi::xml_node& to) const {
     if (!deleted_.first_child() && !modified_.first_child() && !placed_.first_child()) return {};
     pugi::xml_document whole;

@@ -20,8 +20,8 @@ Result<Applied> apply_within_limits(const Document& document, const Change& chan
 
 /// Decides whether a change that a client has sent may be passed on to the cluster.
 ///
-/// A change without rules and patterns can pass although it does not apply to `document`. It is judged at its
-/// position in the total order.
+/// A change without rules and patterns can pass although it does not apply to `document`. apply() accepts or rejects
+/// it later, at its position in the total order.
 Status check_limits(const Document& document, const Change& change);
 
 }  // namespace relevo::cib

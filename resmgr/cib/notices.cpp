@@ -1,4 +1,4 @@
-// See notices.hpp.
+// Finds the notices among the transient attributes of all nodes, and formats their messages.
 #include "resmgr/cib/notices.hpp"
 
 #include <fmt/format.h>

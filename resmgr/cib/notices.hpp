@@ -1,5 +1,5 @@
-// What a node has to tell whoever looks after the cluster. It stands among its transient attributes: so every tool on
-// every node can show it, and it goes when the node does. Who writes it is not known here.
+// The warnings that a node publishes for the administrator. Each is a transient node attribute, so the tools on every
+// node can show it, and it disappears when the node leaves.
 #pragma once
 
 #include <string>
@@ -10,13 +10,13 @@
 
 namespace relevo::cib {
 
-/// Its value: why the node's disk does not take the configuration.
+/// Set while the node cannot write the configuration to its disk. Its value is the error.
 inline constexpr std::string_view disk_notice = "relevo-disk";
-/// Its value: the file, beside the node's cib.xml, with the configuration that the node had while it was apart from the
-/// others and that they did not take over.
+/// Set when the node's configuration was discarded after a split. Its value names the file, next to the node's cib.xml,
+/// in which that configuration was saved.
 inline constexpr std::string_view apart_notice = "relevo-apart";
 
-/// Its value: which programs of alerts the node cannot run, and why.
+/// Set while the node cannot run an alert agent. Its value names the alerts and the reasons.
 inline constexpr std::string_view alert_notice = "relevo-alerts";
 
 /// Set while the node's resource manager is in safe mode after repeated crashes. Its value is the cause.
@@ -30,7 +30,7 @@ inline constexpr std::string_view repeating_plan_notice = "relevo-repeating-plan
 /// Returns whether any node has set that notice.
 [[nodiscard]] bool has_notice(const Document& cib, std::string_view notice);
 
-/// A sentence for each, in the order of the nodes.
+/// Returns one message for each notice that is set, in the order of the nodes.
 [[nodiscard]] std::vector<std::string> notices(const Document& cib);
 
 }  // namespace relevo::cib

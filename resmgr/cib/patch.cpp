@@ -1,4 +1,4 @@
-// Carrying a patch out; see patch.hpp.
+// Applies a crm_diff patch to a tree, and derives CIB operations that modify as little of the document as possible.
 #include "resmgr/cib/patch.hpp"
 
 #include <algorithm>
@@ -11,19 +11,20 @@
 namespace relevo::cib {
 namespace {
 
-/// What the cluster writes into <cib> by itself.
+/// Returns whether the cluster itself maintains this attribute of <cib>.
 bool is_written_by_cluster(std::string_view name) {
   static constexpr std::string_view names[] = {"epoch",   "num_updates",    "cib-last-written", "have-quorum",
                                                "dc-uuid", "execution-date", "crm_feature_set"};
   return name.starts_with("update-") || std::find(std::begin(names), std::end(names), name) != std::end(names);
 }
 
-/// Works on a tree of its own and notes for each step the operation that does the same to any other CIB.
+/// Applies a patch to a tree, and records for each step the operation that has the same effect on another copy.
 class Patching {
  public:
   explicit Patching(pugi::xml_node root) : root_(root) {}
 
-  /// Whatever order the changes are listed in: deletions, then attributes, then what is put somewhere.
+  /// Applies the deletions, then the attribute changes, then the creations and moves, whatever their order in the
+  /// patch.
   Status run(const pugi::xml_node& patch) {
     if (std::string_view(patch.name()) != "diff" || xml::attribute_or(patch, "format") != "2")
       return fail(ErrorKind::invalid, "a patch is <diff format=\"2\">, as crm_diff makes it");
@@ -35,7 +36,7 @@ class Patching {
       rewritten_.clear();
     }
     for (auto& filling : fillings_) fill(filling);
-    // When all is in its place: what stands inside may have got something, too.
+    // A reordered parent is written last, because its descendants may have received new children too.
     for (const auto& parent : reordered_) note(Verb::replace, xml::path_of(parent), parent);
     return {};
   }
@@ -43,21 +44,22 @@ class Patching {
   [[nodiscard]] std::vector<Operation> operations() && { return std::move(operations_); }
 
  private:
+  /// An element that is created in a parent, or moved within it.
   struct Newcomer {
     std::size_t position = 0;
-    pugi::xml_node node;  ///< in the patch, or in the tree when it only moves
+    pugi::xml_node node;  ///< in the patch if it is created, in the tree if it is moved
     bool moves = false;
   };
-  /// An element that gets children.
+  /// All insertions into one parent.
   struct Filling {
     pugi::xml_node parent;
     std::vector<Newcomer> newcomers;
   };
 
-  /// Where something was deleted: another element that comes there can take its place.
+  /// The position of a deleted element. An insertion there can turn the deletion into a replacement.
   struct Gap {
-    pugi::xml_node parent, next;  ///< next: what stands behind it now; empty = nothing
-    std::size_t operation = 0;    ///< the one that deletes
+    pugi::xml_node parent, next;  ///< `next` is the sibling that now follows the position; empty at the end
+    std::size_t operation = 0;    ///< the index of the deletion in `operations_`
   };
 
   Result<pugi::xml_node> at(std::string_view path) {
@@ -117,6 +119,7 @@ class Patching {
       if (counts) xml::set_attribute(part, name, value);
       sets = sets || counts;
     }
+    // `modify` cannot remove an attribute, so the whole element is replaced in that case.
     if (unsets)
       rewritten_.push_back(node);
     else if (sets)
@@ -124,19 +127,20 @@ class Patching {
     return {};
   }
 
-  /// In the order of their places: then each finds those before it where they belong.
+  /// Inserts the children by ascending position, so that all earlier siblings are already in place for each.
   void fill(Filling& filling) {
     auto& newcomers = filling.newcomers;
     std::stable_sort(newcomers.begin(), newcomers.end(),
                      [](const Newcomer& a, const Newcomer& b) { return a.position < b.position; });
     const auto path = xml::path_of(filling.parent);
+    // The moved elements are detached first, so that they do not count towards the positions.
     auto aside = root_.root().append_child("aside");
     for (const auto& newcomer : newcomers)
       if (newcomer.moves) aside.append_move(newcomer.node);
     const bool moves = !aside.first_child().empty();
     auto next = xml::first_element(filling.parent);
     std::size_t passed = 0;
-    std::vector<pugi::xml_node> followers;  // what stands behind each newcomer
+    std::vector<pugi::xml_node> followers;  // for each inserted element, the next sibling that stays in place
     for (const auto& newcomer : newcomers) {
       for (; next && passed < newcomer.position; ++passed) next = xml::next_element(next);
       followers.push_back(next);
@@ -144,7 +148,7 @@ class Patching {
       ++passed;
     }
     root_.root().remove_child(aside);
-    // The order of whole sections means nothing.
+    // The order of the sections has no meaning, so a new section is simply appended.
     if (std::string_view(filling.parent.name()) == "configuration") {
       for (const auto& newcomer : newcomers)
         if (!newcomer.moves) note(Verb::create, path, newcomer.node);
@@ -153,8 +157,9 @@ class Patching {
     }
   }
 
-  /// Touches nothing but the newcomers, so that what others change beside them at the same time stays: they come to the
-  /// end or take the place of something deleted. False: there is another place among them, and nothing was done.
+  /// Records the insertions without replacing their parent, which preserves concurrent changes to the siblings.
+  /// That is possible only if each new element is appended or takes the place of a deleted one. Otherwise nothing is
+  /// recorded, and the result is false.
   bool add_alone(const Filling& filling, const std::vector<pugi::xml_node>& followers, const std::string& path) {
     std::vector<std::size_t> deletions(followers.size());
     for (std::size_t i = 0; i < followers.size(); ++i) {
@@ -190,13 +195,14 @@ class Patching {
 
   pugi::xml_node root_;
   std::vector<Operation> operations_;
-  std::vector<pugi::xml_node> rewritten_;
+  std::vector<pugi::xml_node> rewritten_;  ///< elements that have lost an attribute and must be replaced
   std::vector<Filling> fillings_;
   std::vector<Gap> gaps_;
-  std::vector<pugi::xml_node> reordered_;
+  std::vector<pugi::xml_node> reordered_;  ///< parents that must be replaced to get the order of their children right
 };
 
-/// A patch that names the version it starts from fits no other configuration. The status may have gone on.
+/// Checks that a patch with a source version is applied to that configuration version. num_updates is ignored, because
+/// the status changes constantly.
 Status check_start(const Document& document, const pugi::xml_node& patch) {
   const auto source = patch.child("version").child("source");
   if (!source) return {};

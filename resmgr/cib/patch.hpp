@@ -1,5 +1,5 @@
-// What turns one CIB into another, as `<diff format="2">`, and such a text carried out again. Format: outputs of
-// crm_diff 2.1.5.
+// Creates and applies CIB patches (`<diff format="2">`), and converts them into CIB operations.
+// The format follows the output of crm_diff 2.1.5.
 #pragma once
 
 #include <string>
@@ -9,21 +9,27 @@
 
 namespace relevo::cib {
 
-/// Empty when they are equal. Elements are the same when name and id are; their order counts. `versions`: the three
-/// numbers of <cib> count, too. Errors: invalid, the roots have different names.
+/// Returns the patch that turns `from` into `to`, or an empty string if they are equal.
+///
+/// Elements are matched by name and ID, and their order is significant. If `versions` is true, the patch also covers
+/// admin_epoch, epoch and num_updates. Errors: invalid (the roots have different names).
 Result<std::string> difference(const pugi::xml_node& from, const pugi::xml_node& to, bool versions);
 
-/// Carries a patch out on a tree, which is of no use any more after an error. What it deletes need not be there.
-/// Errors: not_found, with the path that it speaks of; invalid. So below.
+/// Applies a patch to a tree. Deleting an element that does not exist is not an error.
+///
+/// After an error the tree is partly modified and must be discarded.
+/// Errors: not_found (the message gives the missing path), invalid.
 Status apply_patch(pugi::xml_node root, const pugi::xml_node& patch);
 
-/// The same as operations for apply(). Attributes of <cib> that the cluster writes by itself are left out.
-/// Errors: also invalid when the patch was made for an older configuration.
+/// Converts a patch into operations for apply(). Attributes of <cib> that the cluster maintains are omitted.
+/// Errors: as for apply_patch(); also invalid if the patch names another configuration version as its source.
 Result<std::vector<Operation>> patch_operations(const Document& document, const pugi::xml_node& patch);
 
-/// A patch that takes attributes away, puts something between others or moves it writes whole elements as `document`
-/// has them: what somebody else changes there meanwhile would be lost. Such a list gets an operation in front that
-/// fails as soon as the configuration is another; true when it did. Every release understands it.
+/// Protects the operations of a patch against lost updates. Returns true if it has added a version_guard() in front.
+///
+/// A patch that removes an attribute, inserts between siblings or moves an element replaces whole elements with the
+/// content from `document`. That would overwrite a concurrent change. The guard is therefore added if any operation
+/// replaces or removes an element by its path. All releases understand the guard.
 bool guard(const Document& document, std::vector<Operation>& operations);
 
 /// Returns an operation that changes nothing, and fails with not_found once the configuration version has changed.

@@ -1,4 +1,4 @@
-// See properties.hpp.
+// Looks up cluster options in the property sets. resmgr/model supplies their types and defaults.
 #include "resmgr/cib/properties.hpp"
 
 #include "common/xml/tree.hpp"

@@ -1,4 +1,4 @@
-// The options of the whole cluster, as they stand in the configuration.
+// Reads the cluster options from the crm_config section. Rules and scores of the property sets are not evaluated.
 #pragma once
 
 #include <optional>
@@ -9,12 +9,15 @@
 
 namespace relevo::cib {
 
-/// The value of a cluster option: from `cib-bootstrap-options` first, then from the other sets in the document's order.
+/// Returns the configured value of a cluster option. `cib-bootstrap-options` is searched first, then the other sets in
+/// document order.
+///
 /// Either name of a renamed option finds it. If both are set, the Pacemaker 3 name (`fencing-enabled`) wins.
-/// Lives as long as the document is unchanged.
+/// The result is valid until the document is modified.
 [[nodiscard]] std::optional<std::string_view> property(const Document& document, std::string_view name);
 
-// What holds. Where an option is unset or unreadable that is its default in `model::cluster_options()`.
+// These functions return the effective value. An unset or invalid option has its default from
+// `model::cluster_options()`.
 [[nodiscard]] std::string_view text_option(const Document& document, std::string_view name);
 [[nodiscard]] bool bool_option(const Document& document, std::string_view name);
 /// Reads an integer or a score. INFINITY is 1,000,000.

@@ -8,12 +8,14 @@
 
 namespace relevo::cib {
 
-/// Returns the ids of the primitives that have `requires=nothing`, or `relevo-start-alone=true` where that applies.
-/// Fence devices are not counted. It reads all resources.
-/// `two_node`: no quorum device or tie breaker decides between two nodes.
+/// Returns the IDs of the primitives that have `requires=nothing`, or `relevo-start-alone=true` where that applies.
+///
+/// Fence devices are omitted. A value that depends on a rule is assumed to apply. Each call reads all resources.
+/// `two_node` means that no quorum device or tie breaker decides between two nodes.
 [[nodiscard]] std::set<std::string> resources_exempt_from_quorum(const Document& document, bool two_node);
 
 /// Returns whether there are exempt resources and no others, so that losing quorum stops nothing.
+/// An exemption that depends on a rule does not count here, because a true result disables the guard time.
 [[nodiscard]] bool are_all_exempt_from_quorum(const Document& document, bool two_node);
 
 }  // namespace relevo::cib
