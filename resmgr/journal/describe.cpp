@@ -1,4 +1,5 @@
-// Two configurations told apart in words. Nothing here knows verbs or tools: a change by cibadmin reads as one by pcs.
+// Describes the differences between two configurations in sentences, and computes the fingerprint.
+// Only the XML is compared, so a change reads the same whether cibadmin or pcs made it.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -13,7 +14,7 @@
 namespace relevo::journal {
 namespace {
 
-/// A resource, a constraint, a node: what people have a name for, with everything said of it.
+/// A named object, such as a resource, a constraint or a node, with all its settings as a flat list.
 struct Thing {
   std::string kind;
   std::map<std::string, std::string> values;
@@ -21,6 +22,7 @@ struct Thing {
 };
 using Things = std::map<std::string, Thing>;
 
+/// The name of the pseudo-object that holds the cluster options and the defaults.
 constexpr std::string_view options_of_the_cluster = "";
 
 bool has_a_name(std::string_view element) {
@@ -40,7 +42,7 @@ std::string kind_of(const pugi::xml_node& element) {
   return std::string(name);
 }
 
-/// `monitor every 10s timeout`: whose attribute it is, below the thing itself.
+/// Returns the prefix for the attributes of a nested element, such as `monitor every 10s ` for an operation.
 std::string label_of(const pugi::xml_node& element) {
   const std::string_view name = element.name();
   if (name != "op") return fmt::format("{} ", name);
@@ -49,6 +51,7 @@ std::string label_of(const pugi::xml_node& element) {
                      interval.empty() || interval == "0" || interval == "0s" ? "" : fmt::format(" every {}", interval));
 }
 
+/// Flattens a configuration into named objects. Each setting belongs to the nearest named element that contains it.
 class Reader {
  public:
   Things things;

@@ -1,4 +1,4 @@
-// The digest that tells any two configurations apart.
+// Computes a digest of the canonical XML of a configuration. Unlike the fingerprint, it covers IDs and element order.
 #include "resmgr/model/digest.hpp"
 
 #include <algorithm>

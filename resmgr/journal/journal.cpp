@@ -1,4 +1,4 @@
-// The entries of the history, and their lines in the file.
+// Builds the history entry for a configuration change, and converts entries to and from JSON lines.
 #include "resmgr/journal/journal.hpp"
 
 #include <nlohmann/json.hpp>
@@ -14,6 +14,7 @@ namespace {
 
 constexpr std::uint64_t longest_operation_ms = to_ms(std::chrono::days(365));
 
+/// Returns whether the change only adds or renames nodes and has no author of its own.
 /// When a node joins, the cluster adds it to the configuration and leaves the author of the previous change in place.
 bool is_made_by_cluster(const cib::Document& before, const cib::Document& after) {
   for (const auto* name : {"cib-last-written", "update-origin", "update-client", "update-user"})
@@ -66,6 +67,8 @@ Entry change_entry(const cib::Document& before, const cib::Document& after, bool
   if (entry.what.empty())
     entry.what = {entry.digest_before == entry.digest_after ? "changed only the configuration version"
                                                             : "changed the structure of the configuration"};
+  // A larger step may combine several changes by different authors. It gets no undo patch, because an undo must revert
+  // exactly one change.
   const bool is_next = before.version().admin_epoch == after.version().admin_epoch &&
                        before.version().epoch + 1 == after.version().epoch;
   if (is_next || is_single_change) add_undo(entry, before, after);

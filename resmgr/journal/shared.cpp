@@ -1,6 +1,6 @@
-// An event has the mark that the resource managers gave it, a change the configuration that it led to. Of two lines of
-// the same thing the lesser one stays on every host, so nothing is written anew and all journals end with the same
-// bytes.
+// Compares and merges histories. An event is identified by its mark and text, and a change by the resulting version and
+// fingerprint. Of two lines with the same identity, every host keeps the one that is_less() prefers. The lines are
+// copied unchanged, so all hosts end up with the same bytes.
 #include "resmgr/journal/shared.hpp"
 
 #include <algorithm>
@@ -27,18 +27,20 @@ std::size_t next_line(std::string_view text, std::size_t from) {
   return end == std::string_view::npos ? text.size() : end + 1;
 }
 
-/// Without reading the whole line: there may be a hundred thousand.
+/// Returns the time of a line, or 0. It avoids parsing the JSON, because a history can have 100,000 lines.
 std::int64_t time_of(std::string_view line) {
   constexpr std::string_view begin = "{\"at\":";
   if (!line.starts_with(begin)) return 0;
   const auto digits = line.substr(begin.size());
   return parse_int(digits.substr(0, digits.find_first_not_of("0123456789"))).value_or(0);
 }
+/// Returns whether the line has an identity, which is a mark or a version.
 bool has_name(std::string_view line) {
   return line.find("\"mark\":\"") != std::string_view::npos || line.find("\"version\":\"") != std::string_view::npos;
 }
 
-/// In the words of the first release, which does not say whose view a line is.
+/// Returns whether an event of the first release is true for the whole cluster. That release does not record whose view
+/// an event is, so the wording decides.
 bool is_seen_by_all(std::string_view sentence) {
   constexpr std::array<std::string_view, 8> words = {" started on ", " stopped on ",    " promoted on ",
                                                      " demoted on ", " failed: rc ",    " arrived live on ",
@@ -47,6 +49,7 @@ bool is_seen_by_all(std::string_view sentence) {
            return sentence.find(word) != std::string_view::npos;
          });
 }
+/// Returns whether the line contains such an event.
 bool tells_others(std::string_view line) {
   const auto read = decode(line);
   return !read.empty() && std::any_of(read[0].what.begin(), read[0].what.end(), is_seen_by_all);
@@ -65,8 +68,8 @@ Hours hours_of(std::string_view text, std::int64_t since) {
   return out;
 }
 
-/// The order of equal seconds is each host's own. Where there are only lines of the first release it is enough to have
-/// some.
+/// Returns the digest of one hour. The lines are sorted, because their order within a second differs between hosts.
+/// Unmarked lines from the first release differ between hosts, so only their presence counts, as the digest "old".
 std::string digest_of(std::vector<std::string_view> lines) {
   const auto named = std::partition(lines.begin(), lines.end(), has_name);
   if (named == lines.begin()) return std::any_of(named, lines.end(), tells_others) ? "old" : "";
@@ -76,33 +79,38 @@ std::string digest_of(std::vector<std::string_view> lines) {
   return model::md5_hex(all);
 }
 
-/// From then on nothing has been thrown away: a whole hour.
+/// Returns the start of the first whole hour from which kept_part() has removed nothing.
 std::int64_t kept_since(std::string_view text, WallTime now) {
   if (text.size() <= always_kept) return 0;
   const auto oldest = text.size() < after_a_cut ? now.seconds - kept_seconds : time_of(text);
   return (oldest / hour_seconds + 1) * hour_seconds;
 }
 
+/// One line of a history during a merge.
 struct Line {
   std::string text;
   Entry entry;
-  std::size_t place = 0;  ///< among those of one second
-  std::ptrdiff_t order = 0;
+  std::size_t place = 0;     ///< the order within a second: odd for local lines, even for lines inserted between them
+  std::ptrdiff_t order = 0;  ///< the order among inserted lines with the same place
 };
 
+/// Returns the identity of an entry, or an empty string for an unmarked event.
 std::string key_of(const Entry& entry) {
   if (!entry.version.empty()) return entry.version + " " + entry.to;
   return entry.mark.empty() ? std::string() : entry.mark + " " + join(entry.what, "\n");
 }
 
-/// A change that came together with others, while its host was away, has no way back and is later. Where clocks differ
-/// the slowest one gives all times, so what lies between two events stays true.
+/// Returns whether `a` is preferred to `b`, which records the same event or change.
+///
+/// An entry with undo patches wins. The other one is a combined change, which a host recorded after an absence.
+/// Otherwise the earlier entry wins. The slowest clock thus supplies all timestamps, and intervals stay correct.
 bool is_less(const Line& a, const Line& b) {
   return std::tuple(a.entry.undo.empty(), a.entry.at.seconds, a.entry.ms, std::string_view(a.text)) <
          std::tuple(b.entry.undo.empty(), b.entry.at.seconds, b.entry.ms, std::string_view(b.text));
 }
 
-/// Torn lines are left out. What a later release may have written keeps its place.
+/// Parses a history and drops truncated lines. Valid JSON in an unknown format may come from a later release. It is
+/// kept, with the time of the preceding line.
 std::vector<Line> read_lines(std::string_view text) {
   std::vector<Line> out;
   for (auto& line : split(text, '\n')) {
@@ -114,7 +122,8 @@ std::vector<Line> read_lines(std::string_view text) {
   return out;
 }
 
-/// Leaves of lines without marks what is true for all. Who is cut off takes the others for lost.
+/// Reduces the unmarked lines to the events that are true for the whole cluster. Node events are dropped while their
+/// writer had no quorum, because a node that is cut off reports all others as lost.
 void drop_old_views(std::vector<Line>& lines) {
   bool is_cut_off = false;
   for (auto& line : lines) {
@@ -128,6 +137,7 @@ void drop_old_views(std::vector<Line>& lines) {
   std::erase_if(lines, [](const Line& line) { return line.entry.what.empty() && line.entry.version.empty(); });
 }
 
+/// The local history, indexed for merging another host's lines into it.
 class Journal {
  public:
   explicit Journal(std::string_view text) {
@@ -143,10 +153,11 @@ class Journal {
     has_changed_ = length != text.size();
   }
 
+  /// Merges the lines of another host.
   void learn(std::string_view text) {
     auto theirs = read_lines(text);
     drop_old_views(theirs);
-    // What is new here stands before what follows it there.
+    // A new line is inserted before the known line that follows it in the other history, so the loop runs backwards.
     auto before = 2 * lines_.size() + 2;
     std::ptrdiff_t order = 0;
     for (auto line = theirs.rbegin(); line != theirs.rend(); ++line) {
@@ -201,7 +212,8 @@ class Journal {
     has_changed_ = true;
   }
 
-  /// A line that says the same at about the same time. Each stands for one.
+  /// Returns a line with the same sentence within a minute of `at`, or null. Each occurrence is matched only once.
+  /// With `only_old`, only unmarked lines match.
   Line* take_twin(const std::string& sentence, std::int64_t at, bool only_old) {
     const auto [first, last] = said_.equal_range(sentence);
     for (auto one = first; one != last; ++one) {
@@ -213,11 +225,12 @@ class Journal {
     return nullptr;
   }
 
+  /// Removes the sentences that this history already has from another host's unmarked line.
   void drop_known(Line& theirs) {
     const auto count = theirs.entry.what.size();
     std::erase_if(theirs.entry.what, [&](const std::string& sentence) {
       auto* own = take_twin(sentence, theirs.entry.at.seconds, false);
-      // Else their hour would seem to be missing here.
+      // The earlier time is adopted. If it lies in another hour, that hour would otherwise always appear to be missing.
       if (own != nullptr && own->entry.mark.empty() && theirs.entry.at.seconds < own->entry.at.seconds) {
         own->entry.at = theirs.entry.at;
         write_anew(*own);
@@ -227,6 +240,7 @@ class Journal {
     if (theirs.entry.what.size() != count) theirs.text = encode(theirs.entry);
   }
 
+  /// Removes the unmarked copies of an event for which another host has a marked line.
   void replace_old(const Entry& theirs) {
     if (is_one_view(theirs)) return;
     for (const auto& sentence : theirs.what)
@@ -243,7 +257,7 @@ class Journal {
 
   std::vector<Line> lines_;
   std::map<std::string, std::size_t> keys_;
-  std::multimap<std::string, std::size_t> said_;  ///< the events' sentences, and in which line
+  std::multimap<std::string, std::size_t> said_;  ///< the line index of each event sentence
   bool has_changed_ = false;
 };
 

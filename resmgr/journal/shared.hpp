@@ -1,5 +1,5 @@
-// How the hosts of a cluster come to one past: they compare what each has of every hour, and what differs is put
-// together, in the same way everywhere. So it does not matter who was away when, nor who hears it from whom. Pure.
+// Synchronizes the event history between hosts. They compare a digest of each hour and merge the hours that differ.
+// All hosts merge by the same rules, so the result does not depend on which host was offline or on the order of merges.
 #pragma once
 
 #include <cstddef>
@@ -12,25 +12,29 @@
 
 namespace relevo::journal {
 
-/// What a host has written down, in short.
+/// A summary of one host's history.
 struct Known {
-  std::int64_t since = 0;                     ///< seconds since 1970; what is older may have been thrown away
-  std::map<std::int64_t, std::string> hours;  ///< since 1970, with a digest of each that has something
+  std::int64_t since = 0;                     ///< seconds since 1970; older entries may have been removed
+  std::map<std::int64_t, std::string> hours;  ///< a digest for each hour that has entries, by hours since 1970
 };
+/// Returns the summary of the history `text`.
 [[nodiscard]] Known known_of(std::string_view text, WallTime now);
 
+/// The lines to send to another host.
 struct Telling {
   std::string text;
-  bool has_more = false;
+  bool has_more = false;  ///< more hours differ than fit into `text`
 };
-/// The lines of `own` of all hours that a host with `theirs` has otherwise, the newest hours first until it is `most`.
+/// Returns the lines of `own` for the hours whose digest differs from that in `theirs`.
+/// The newest hours are selected first, up to `most` bytes. At least one differing hour is returned, whatever its size.
 [[nodiscard]] Telling lines_for(std::string_view own, const Known& theirs, std::size_t most, WallTime now);
 
-/// Both in one, each event and each change once. `own` itself when there is nothing new. Lines of the first release
-/// have no marks: they are the same when they say the same within a minute.
+/// Merges two histories, keeping each event and each change once. Returns `own` unchanged if there is nothing new.
+/// Events of the first release have no mark. They count as equal if they have the same text and are within a minute.
 [[nodiscard]] std::string put_together(std::string_view own, std::string_view theirs);
 
-/// What stays of a journal: 20 MB at most, and what is older than 30 days only while all of it is short.
+/// Applies the retention limits and returns the part to keep. A history above 20 MiB is cut to 15 MiB. Entries older
+/// than 30 days are removed, except that the last 4 MiB are always kept.
 [[nodiscard]] std::string_view kept_part(std::string_view text, WallTime now);
 
 }  // namespace relevo::journal

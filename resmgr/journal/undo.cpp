@@ -48,6 +48,7 @@ std::string version_before(const Entry& entry) {
   return fmt::format("{}.{}", entry.version.substr(0, dot), epoch - 1);
 }
 
+/// The changes that are in effect, oldest first. A command pushes one change, and only an undo pops one.
 class ChangeStack {
  public:
   ChangeStack(const std::vector<Entry>& entries, std::string_view configuration) {
@@ -102,7 +103,7 @@ class ChangeStack {
 
   void merge_into_top(const Entry& step) {
     auto& top = changes_.back();
-    // What was done to an object before the same command deleted it is of no interest.
+    // Changes to an object that the same command then deleted are omitted from the description.
     std::erase_if(top.what, [&](const std::string& sentence) {
       const auto deletion = fmt::format("deleted {} (", sentence.substr(0, sentence.find(": ")));
       return std::any_of(step.what.begin(), step.what.end(),

@@ -9,9 +9,10 @@
 
 namespace relevo::journal {
 
+/// A planned undo.
 struct Undo {
   Entry change;  ///< what is reverted
-  /// They fail with not_found if the configuration changes before they are applied. Send them with
+  /// The operations fail with not_found if the configuration changes before they are applied. Send them with
   /// `cib::ClientName::reverts` set to `change.version`, so that the next undo reverts the change before this one.
   std::vector<cib::Operation> operations;
   /// The resources, constraints and other named objects that the undo deletes: `db (ocf:heartbeat:pgsql)`.
@@ -20,7 +21,7 @@ struct Undo {
   bool changes_nothing = false;
 };
 
-/// Never skips a change: if the last change cannot be reverted exactly, the result is an error.
+/// Plans the undo of the last change. It never skips a change: if that one cannot be reverted exactly, it fails.
 /// Errors: not_found (nothing to undo), try_again (the history does not have the current version yet), unsupported.
 Result<Undo> plan_undo(const cib::Document& document, const std::vector<Entry>& history);
 

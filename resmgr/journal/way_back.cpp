@@ -1,4 +1,4 @@
-// One patch after the other, each on what the one before it left.
+// Applies undo patches in sequence, each to the result of the previous one.
 #include "resmgr/journal/way_back.hpp"
 
 #include <iterator>

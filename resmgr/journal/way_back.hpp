@@ -1,4 +1,4 @@
-// What takes a change back, for whoever offers that to people.
+// Applies the undo patches of a history entry, to obtain the operations that revert a change.
 #pragma once
 
 #include <vector>
@@ -8,7 +8,7 @@
 
 namespace relevo::journal {
 
-/// The patches of a change as operations on the configuration as it is now. Errors: one of them does not fit any more.
+/// Returns the operations that revert `change` in `document`. Fails if one of its undo patches no longer applies.
 Result<std::vector<cib::Operation>> way_back(const cib::Document& document, const Entry& change);
 /// Returns the document after those operations.
 Result<cib::Document> reverted(const cib::Document& document, const Entry& change);

@@ -1,4 +1,5 @@
-// See file.hpp. Whoever writes holds a lock on the file, and looks whether it is still the one that has the name.
+// File access for the history. A writer holds flock(2) on the file. A rewrite replaces the file, so after taking the
+// lock a writer checks that the path still refers to the locked file.
 #include "resmgr/journal/file/file.hpp"
 
 #include <fcntl.h>
@@ -17,10 +18,10 @@
 namespace relevo::journal {
 namespace {
 
-constexpr mode_t journal_mode = 0600;  // passwords of fence devices are configuration, too
+constexpr mode_t journal_mode = 0600;  // undo patches can contain passwords
 constexpr std::size_t first_look = 256U << 10;
 
-/// The file as it was when it was opened.
+/// A read-only view of the file, limited to the size that it had when it was opened.
 class Opened {
  public:
   explicit Opened(const std::string& path) : file_(::open(path.c_str(), O_RDONLY | O_CLOEXEC)) {
@@ -43,7 +44,7 @@ class Opened {
     return out;
   }
 
-  /// Where the first line begins that begins at `from` or later.
+  /// Returns the offset of the first line that starts at or after `from`.
   [[nodiscard]] std::size_t line_from(std::size_t from) const {
     constexpr std::size_t step = 16U << 10;
     if (from == 0) return 0;
@@ -52,7 +53,7 @@ class Opened {
     return size_;
   }
 
-  /// Where the lines begin that are of that second or later.
+  /// Returns the offset of the first line whose time is at least `seconds`. The binary search assumes sorted lines.
   [[nodiscard]] std::size_t line_of(std::int64_t seconds) const {
     if (seconds == no_end) return size_;
     std::size_t low = 0, high = seconds <= 0 ? 0 : size_;
@@ -67,7 +68,7 @@ class Opened {
   }
 
  private:
-  /// What has no time says nothing: the line behind it is asked.
+  /// Returns whether the line at that offset is older than `seconds`. For a line without a time, the next line decides.
   [[nodiscard]] bool is_before(std::size_t line, std::int64_t seconds) const {
     constexpr std::string_view begin = "{\"at\":";
     for (; line < size_; line = line_from(line + 1)) {
@@ -83,13 +84,14 @@ class Opened {
   std::size_t size_ = 0;
 };
 
+/// Returns whether `path` still refers to the open file.
 bool has_name(const io::Fd& file, const std::string& path) {
   struct stat mine{}, named{};
   return ::fstat(file.get(), &mine) == 0 && ::stat(path.c_str(), &named) == 0 && mine.st_ino == named.st_ino &&
          mine.st_dev == named.st_dev;
 }
 
-/// Nobody else writes it until that is closed.
+/// Opens and locks the file. The lock lasts until the descriptor is closed. Returns an invalid descriptor on error.
 io::Fd lock(const std::string& path, int flags) {
   while (true) {
     io::Fd file(::open(path.c_str(), flags | O_CLOEXEC, journal_mode));
@@ -108,8 +110,8 @@ bool write_all(const io::Fd& file, std::string_view text) {
   return ::write(file.get(), text.data(), text.size()) == static_cast<ssize_t>(text.size());
 }
 
-/// Whether the newest lines of a file tell of that change: a host that comes back may hear of it from another one
-/// first.
+/// Returns whether the end of the file already records this change. A returning host may receive a change from another
+/// host before its own resource manager records it.
 bool is_told_in(const std::string& path, const Entry& change) {
   if (change.version.empty()) return false;
   const auto newest = read_part(path, first_look);
@@ -118,7 +120,7 @@ bool is_told_in(const std::string& path, const Entry& change) {
                      [&](const Entry& one) { return one.version == change.version && one.to == change.to; });
 }
 
-/// The lines that are news to that file.
+/// Returns `lines` without the changes that the file already records.
 std::string news_for(const std::string& path, std::string_view lines) {
   std::string out;
   for (const auto& line : split(lines, '\n'))
@@ -132,12 +134,12 @@ std::string news_for(const std::string& path, std::string_view lines) {
 Result<Part> read_part(const std::string& path, std::size_t most, std::int64_t from, std::int64_t until) {
   const Opened file(path);
   if (file.size() == 0) {
-    const auto text = io::read_file(path);  // for its words
+    const auto text = io::read_file(path);  // only to obtain the error, if the file is not simply empty
     return text ? Result<Part>(Part{}) : pass(text.error());
   }
   const auto end = file.line_of(until), first = std::min(file.line_of(from), end);
   auto begin = end - first > most ? file.line_from(end - most) : first;
-  // One line is longer than that.
+  // If the last line alone is longer than `most`, the range is widened until it contains that line.
   for (auto step = most; begin >= end && begin > first; step *= 2)
     begin = end - first > step ? file.line_from(end - step) : first;
   return Part{file.read(begin, end), begin > first};
@@ -159,13 +161,14 @@ std::size_t add_line(const std::string& path, const Entry& entry) {
   const auto before = size_of(file);
   if (is_told_in(path, entry)) return before;
   if (write_all(file, line)) return before + line.size();
-  // The disk is full, and the configuration's own writer says so. Half a line would spoil the next one.
+  // The disk is probably full, which the writer of the CIB reports. A partial line would corrupt the next one.
   (void)!::ftruncate(file.get(), static_cast<off_t>(before));
   return 0;
 }
 
 Status rewrite(const std::string& path, std::int64_t from,
                const std::function<std::string(const std::string&)>& change) {
+  // The size is read under the lock, so that it does not fall inside a line that is being appended.
   auto turn = lock(path, O_RDONLY);
   const Opened seen(path);
   turn.reset();
@@ -173,7 +176,7 @@ Status rewrite(const std::string& path, std::int64_t from,
   const auto text = seen.read(begin, seen.size());
   const auto changed = change(text);
   if (changed == text) return {};
-  // What takes long is done before anybody has to wait.
+  // The slow write happens without the lock, so that it does not block processes that append.
   const auto made = path + ".new";
   if (auto written = io::write_file_durably(made, seen.read(0, begin) + changed, journal_mode); !written)
     return written;

@@ -1,5 +1,5 @@
-// The journal on the disk. The resource manager adds lines, relevo-hostd puts in what this host missed, and commands
-// read it from its end. Nothing depends on it, so nothing waits for a line to be on disk.
+// Reads and writes the history file. The resource manager appends lines, relevo-hostd merges missed entries, and
+// commands read from the end. Cluster decisions never depend on the file, so appended lines are not synced to disk.
 #pragma once
 
 #include <functional>
@@ -11,24 +11,28 @@
 
 namespace relevo::journal {
 
+/// The value of `until` that sets no upper time limit.
 inline constexpr std::int64_t no_end = std::numeric_limits<std::int64_t>::max();
 
+/// A range of the history file.
 struct Part {
-  std::string text;  ///< whole lines
-  bool has_older = false;
+  std::string text;        ///< whole lines
+  bool has_older = false;  ///< the time range has older lines that did not fit
 };
-/// The newest lines from `from` on that are older than `until` (seconds since 1970): `most` bytes, but one line at
-/// least. Nothing else is read. Errors: not_found, permission.
+/// Reads the newest lines whose time is at least `from` and less than `until`, in seconds since 1970.
+/// Reads up to `most` bytes, but at least one line, and does not scan the rest. Errors: not_found, permission.
 Result<Part> read_part(const std::string& path, std::size_t most, std::int64_t from = 0, std::int64_t until = no_end);
-/// The same without a limit that is known before: more is read until `is_enough`, or there is no more.
+/// Reads increasingly large parts that end at `until`, until `is_enough` accepts the text or the file is exhausted.
 Result<std::string> read_back(const std::string& path, std::int64_t until,
                               const std::function<bool(std::string_view text)>& is_enough);
 
-/// A change that another host has told of first is left out, here and below. Gives how long the file is then; 0: it
-/// cannot be written, which costs that line.
+/// Appends an entry, unless it is a change that has already been merged from another host.
+/// Returns the resulting file size. Returns 0 if the file cannot be written, and the entry is then lost.
 std::size_t add_line(const std::string& path, const Entry& entry);
-/// `change` gets the lines from that second on. What others add meanwhile stays behind them. Errors: try_again,
-/// somebody else has rewritten it.
+/// Replaces the lines from the second `from` onwards with the result of `change`.
+///
+/// Lines that another process appends in the meantime are kept at the end, except for changes that the result has.
+/// Errors: try_again (another process has rewritten the file).
 Status rewrite(const std::string& path, std::int64_t from,
                const std::function<std::string(const std::string& text)>& change);
 
