@@ -1,4 +1,4 @@
-// Two tables; see agent_result.hpp.
+// The tables of names for OCF exit codes and operation statuses. Their spelling follows crm_mon.
 #include "resmgr/model/agent_result.hpp"
 
 #include <array>
@@ -35,7 +35,7 @@ std::string_view status_text(int op_status) {
                                                              "Cannot execute now",
                                                              "No fence device",
                                                              "CIB secrets unavailable"};
-  const auto at = static_cast<std::size_t>(op_status) + 1;  // -1: pending
+  const auto at = static_cast<std::size_t>(op_status) + 1;  // the table starts at -1, which is pending
   return op_status >= -1 && at < names.size() ? names[at] : "unknown";
 }
 

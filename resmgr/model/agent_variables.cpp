@@ -1,4 +1,4 @@
-// See agent_variables.hpp.
+// Parses the agents' environment files without running a shell, and merges their variables into an environment.
 #include "resmgr/model/agent_variables.hpp"
 
 #include <algorithm>

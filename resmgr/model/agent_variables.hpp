@@ -11,8 +11,10 @@
 
 namespace relevo::model {
 
+/// Environment variables by name.
 using Environment = std::map<std::string, std::string>;
 
+/// The result of reading the environment files.
 struct AgentVariables {
   Environment values;
   std::vector<std::string> warnings;  ///< about ignored lines and unreadable files; they never contain a value

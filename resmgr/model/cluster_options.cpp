@@ -1,4 +1,4 @@
-// The table of cluster options; see cluster_options.hpp.
+// The table of cluster options, and the functions that parse and validate their values.
 #include "resmgr/model/cluster_options.hpp"
 
 #include <algorithm>
@@ -13,6 +13,7 @@ using enum OptionType;
 
 std::string quoted(const std::vector<std::string>& words) { return "'" + join(words, "', '") + "'"; }
 
+/// Describes the allowed values, for an error message.
 std::string allowed(const ClusterOption& option) {
   switch (option.type) {
     case boolean:

@@ -1,4 +1,5 @@
-// The cluster options that may be set, with their types: what `property set` checks before it sends anything.
+// The cluster options, with their types and defaults. Commands validate values with them, and the daemon reads
+// defaults.
 #pragma once
 
 #include <chrono>
@@ -12,18 +13,21 @@
 
 namespace relevo::model {
 
+/// The type of an option's value. A `choice` is one word from a fixed list.
 enum class OptionType { boolean, integer, score, duration, text, choice };
 
+/// The definition of a cluster option, a meta attribute or a fence device parameter.
 struct ClusterOption {
   std::string_view name;
   OptionType type;
-  std::string_view fallback;      ///< the default
-  std::string_view choices;       ///< separated by '|'
-  std::string_view about;         ///< one sentence without its full stop
-  std::string_view same_as = {};  ///< this is only another name of that option, which has the sentence
+  std::string_view fallback;      ///< the default value
+  std::string_view choices;       ///< the allowed values of a `choice`, separated by '|'
+  std::string_view about;         ///< the description, as one sentence without a final period
+  std::string_view same_as = {};  ///< if set, this entry is an alias of that option, which has the description
 };
 
-/// Sorted by name. Names and defaults as in Pacemaker Explained, "Cluster options"; `relevo-*` are ours.
+/// Returns all cluster options, sorted by name.
+/// Names and defaults follow Pacemaker Explained, "Cluster options". The `relevo-*` options are specific to Relevo.
 [[nodiscard]] const std::vector<ClusterOption>& cluster_options();
 
 /// Returns the Pacemaker 2 name of an option: `stonith-enabled` for `fencing-enabled`. Other names are unchanged.
@@ -39,24 +43,25 @@ template <class Lookup>
   return std::nullopt;
 }
 
-// What holds of a cluster option, given what is written (or nothing): its default where that cannot be read. The name
-// must be in the table.
+// These functions return the effective value of a cluster option, given its configured value. If that is missing or
+// invalid, they return the default. `name` must be in cluster_options().
 [[nodiscard]] std::string_view text_of(std::string_view name, std::optional<std::string_view> written);
 [[nodiscard]] bool bool_of(std::string_view name, std::optional<std::string_view> written);
 [[nodiscard]] Score score_of(std::string_view name, std::optional<std::string_view> written);
 [[nodiscard]] std::chrono::milliseconds duration_of(std::string_view name, std::optional<std::string_view> written);
 
-/// What every fence device may be told besides the parameters of its agent. Names and defaults: pacemaker-fenced(7).
+/// Returns the `pcmk_*` parameters that every fence device accepts. Names and defaults follow pacemaker-fenced(7).
 [[nodiscard]] const std::vector<ClusterOption>& fence_device_options();
-/// The option of that name, or none.
+/// Returns the option with that name, or null.
 [[nodiscard]] const ClusterOption* find_option(const std::vector<ClusterOption>& table, std::string_view name);
 [[nodiscard]] std::vector<std::string> names_of(const std::vector<ClusterOption>& table);
-/// Errors: invalid, with what fits.
+/// Checks a value against the option's type. Errors: invalid; the message lists the allowed values.
 Status check_value(const ClusterOption& option, const std::string& value);
-/// The same for what stands in a configuration already: the case of words and space around them do not count. Errors:
-/// also what holds instead.
+/// Like check_value(), for a value that is already in a configuration. Surrounding white space and the case of a choice
+/// are ignored. The error message also names the default that applies instead.
 Status check_written(const ClusterOption& option, std::string_view value);
-/// Errors: an unknown option with the near name and what is allowed, a value of the wrong type with what fits.
+/// Checks the name and the value of a cluster option. For an unknown name, the error suggests a similar name and lists
+/// all options.
 Status check_option(const std::string& name, const std::string& value);
 
 }  // namespace relevo::model

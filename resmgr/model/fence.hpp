@@ -1,4 +1,4 @@
-// Fencing as people and tools see it: what is asked for, and the record of what came of it. Values.
+// The fence request and the fence history record, as the daemon and the command line tools exchange them.
 #pragma once
 
 #include <chrono>
@@ -8,28 +8,28 @@
 
 namespace relevo::model {
 
-/// Switch a node off or on, or take note that somebody has done so.
+/// A request to fence or unfence a node, or to confirm that it is off.
 struct FenceOrder {
   std::string node;
-  std::string action = "reboot";           ///< reboot, off, on
-  std::chrono::milliseconds timeout{0};    ///< 0: the configuration's `stonith-timeout`
-  std::chrono::milliseconds delay{0};      ///< before the first device; negative: not even the devices' own delays
-  std::chrono::milliseconds tolerance{0};  ///< the same action counts as done when it has worked within this time
-  bool confirm = false;                    ///< a person vouches that the node is off: no device is asked
-  std::string client{};                    ///< who asks: a tool's name
+  std::string action = "reboot";         ///< "reboot", "off" or "on"
+  std::chrono::milliseconds timeout{0};  ///< 0 selects `stonith-timeout`
+  std::chrono::milliseconds delay{0};    ///< before the first device; if negative, the devices' delays are skipped too
+  std::chrono::milliseconds tolerance{0};  ///< skip the action if it has succeeded within this time
+  bool confirm = false;                    ///< an administrator confirms that the node is off; no device is called
+  std::string client{};                    ///< the name of the requesting tool
 };
 
 enum class FenceState { pending, success, failed };
 
-/// What `history` shows. No secret of a device stands in it.
+/// One entry of the fence history. It contains no secret of a device.
 struct Fence {
   std::string target, action;
   FenceState state = FenceState::pending;
-  std::string client;    ///< who asked: `relevo-resmgrd`, or the tool's name
-  std::string origin;    ///< the node that asked
-  std::string delegate;  ///< the node that ran the device; empty: nobody
-  WallTime at;           ///< its end, or its start while it is pending
-  std::string reason{};  ///< why it failed, or why it was wanted
+  std::string client;    ///< the requester: `relevo-resmgrd`, or the name of a tool
+  std::string origin;    ///< the node on which the fence was requested
+  std::string delegate;  ///< the node that ran the device; empty if none did
+  WallTime at;           ///< the time of the outcome, or of the request while the fence is pending
+  std::string reason{};  ///< why the fence failed, or otherwise why it was requested
   bool operator==(const Fence&) const = default;
 };
 

@@ -1,4 +1,4 @@
-// See fence_agent_traits.hpp.
+// The lists of fence agents that need unfencing, have an unreliable power status, or are plugins of cluster-glue.
 #include "resmgr/model/fence_agent_traits.hpp"
 
 #include <algorithm>

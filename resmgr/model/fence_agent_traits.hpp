@@ -1,4 +1,4 @@
-// What is known about a fence agent from its name alone. Code that cannot run the agent to read its metadata uses this.
+// Properties of fence agents that are known from their names, for code that cannot run an agent to read its metadata.
 // Source: the agents of the packages fence-agents 4.12 and cluster-glue 1.0.
 #pragma once
 
@@ -6,8 +6,7 @@
 
 namespace relevo::model {
 
-/// Returns whether the agent cuts a node off from its storage or fabric and declares `<action name="on"
-/// automatic="1"/>`.
+/// Returns whether the agent cuts a node off from its storage or fabric, and declares `automatic="1"` for `on`.
 [[nodiscard]] bool unfences_automatically(std::string_view type);
 
 /// Returns whether the agent declares `<action name="on" on_target="1"/>`: only the node itself may run `on`.

@@ -1,11 +1,11 @@
-// Where the programs of fence agents are.
+// The search path for fence agents.
 #pragma once
 
 #include <array>
 
 namespace relevo::model {
 
-/// The system's, and those that only the hosts of a lab have. The first that has an agent wins.
+/// The directories in search order: the system's, then one that exists only on lab hosts.
 constexpr std::array fence_agent_folders{"/usr/sbin", "/etc/relevo-lab"};
 
 }  // namespace relevo::model

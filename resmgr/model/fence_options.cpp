@@ -1,4 +1,4 @@
-// The table of what all fence devices have in common; see cluster_options.hpp.
+// The table of the `pcmk_*` parameters that all fence devices accept. cluster_options.hpp declares it.
 #include <deque>
 #include <string>
 #include <utility>
@@ -11,13 +11,13 @@ namespace {
 
 using enum OptionType;
 
-/// The options only point to their texts.
+/// The options hold string views, so `texts` owns the generated names and descriptions.
 struct FenceTable {
   std::vector<ClusterOption> options;
   std::deque<std::string> texts;
 };
 
-/// Each action may have another name, another time and another number of attempts.
+/// Adds pcmk_ACTION_action, pcmk_ACTION_timeout and pcmk_ACTION_retries for each action.
 void add_actions(FenceTable& table) {
   const auto keep = [&](std::string made) -> std::string_view { return table.texts.emplace_back(std::move(made)); };
   for (const std::string_view action : {"reboot", "off", "on", "list", "monitor", "status"}) {

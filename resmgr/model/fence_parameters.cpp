@@ -1,4 +1,4 @@
-// See fence_parameters.hpp.
+// Parses host maps, and resolves the action names and the concurrency limit of a fence device.
 #include "resmgr/model/fence_parameters.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// The table of meta attributes; see meta_attributes.hpp.
+// The table of meta attributes, and the check for invalid values and misspelled names.
 #include "resmgr/model/meta_attributes.hpp"
 
 #include "common/base/text.hpp"
@@ -47,7 +47,7 @@ const std::vector<ClusterOption>& meta_attributes() {
 }
 
 std::string doubt_about_meta(const std::string& name, const std::string& value) {
-  if (value.empty()) return {};  // it is taken away
+  if (value.empty()) return {};  // an empty value removes the attribute
   if (const auto* attribute = find_option(meta_attributes(), name)) {
     const auto ok = check_value(*attribute, value);
     return ok ? std::string() : ok.error().message;

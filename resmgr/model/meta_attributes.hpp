@@ -1,4 +1,4 @@
-// The meta attributes that the cluster knows: what it does with resources, groups, clones and bundles.
+// The known meta attributes of resources, groups, clones and bundles, with their types and defaults.
 #pragma once
 
 #include <string>
@@ -8,10 +8,11 @@
 
 namespace relevo::model {
 
-/// Sorted by name. Names and defaults as in Pacemaker Explained, "Resource Meta-Attributes" and "Clone Options".
+/// Returns all known meta attributes, sorted by name.
+/// Names and defaults follow Pacemaker Explained, "Resource Meta-Attributes" and "Clone Options".
 [[nodiscard]] const std::vector<ClusterOption>& meta_attributes();
-/// What is odd about a meta attribute, or nothing: a value that it cannot have, a name that is nearly another's. Other
-/// names are people's own.
+/// Returns a warning about an invalid value or a probably misspelled name, or an empty string.
+/// Other unknown names are accepted, because administrators may define their own meta attributes.
 [[nodiscard]] std::string doubt_about_meta(const std::string& name, const std::string& value);
 
 }  // namespace relevo::model

@@ -1,4 +1,4 @@
-// See secret.hpp.
+// Recognizes secrets by parameter name, and removes them from text, history sentences and XML.
 #include "resmgr/model/secret.hpp"
 
 #include <algorithm>

@@ -9,7 +9,8 @@ namespace relevo::model {
 /// A boolean meta attribute. While start_alone_applies() holds, it has the effect of `requires=nothing`.
 inline constexpr std::string_view start_alone_attribute = "relevo-start-alone";
 
-/// The attribute ends its effect when the cluster gets a third node or fencing, so a cluster is safe to grow.
+/// Returns whether the attribute takes effect. It stops doing so when the cluster gets a third node or fencing, so the
+/// cluster can be extended safely.
 [[nodiscard]] constexpr bool start_alone_applies(std::size_t cluster_nodes, bool fencing_enabled) {
   return cluster_nodes <= 2 && !fencing_enabled;
 }

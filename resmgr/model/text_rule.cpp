@@ -1,4 +1,4 @@
-// See text_rule.hpp.
+// Checks the length and the characters of names and values against what the XML parser accepts.
 #include "resmgr/model/text_rule.hpp"
 
 #include <algorithm>

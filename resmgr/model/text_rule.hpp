@@ -1,4 +1,4 @@
-// What text the cluster takes from people, programs and agents: what is stored must be readable again, by every tool.
+// Validates the names and values that users, programs and agents supply, so that every tool can read them back.
 #pragma once
 
 #include <cstddef>
@@ -9,18 +9,19 @@
 
 namespace relevo::model {
 
-/// Longest name of a node, a resource or an attribute. Unit: bytes.
+/// The maximum length in bytes of the name of a node, a resource or an attribute.
 inline constexpr std::size_t longest_name = 4096;
-/// Longest value of a transient attribute. Unit: bytes.
+/// The maximum length in bytes of the value of a transient attribute.
 inline constexpr std::size_t longest_value = 64U << 10;
 
-/// A name: UTF-8 of 1 to longest_name bytes without control characters. `what` begins the sentence: "the attribute's
-/// name". Errors: invalid.
+/// Checks that a name is 1 to longest_name bytes of UTF-8 without control characters.
+/// `what` is the subject of the error message, such as "the attribute's name". Errors: invalid.
 Status check_name(std::string_view what, std::string_view name);
-/// A value: as a name, but it may be empty and have lines and tabs. Errors: invalid.
+/// Checks that a value is at most longest_value bytes of UTF-8. It may be empty and may contain line breaks and tabs.
+/// Errors: invalid.
 Status check_value(std::string_view what, std::string_view value);
 
-/// The text with `?` for each byte that could not be read again. Text of the first release may hold some.
+/// Replaces each byte that the XML parser would reject with `?`. Text from the first release may contain such bytes.
 [[nodiscard]] std::string readable(std::string text);
 
 }  // namespace relevo::model

@@ -1,4 +1,4 @@
-// Times that a CIB tells, in seconds since 1970: anything may be written there.
+// Converts timestamps from the CIB, which may contain any number, into valid times.
 #pragma once
 
 #include <algorithm>
@@ -8,7 +8,7 @@
 
 namespace relevo::model {
 
-/// Bounded to what a clock can show, so that no duration that is added to it overflows.
+/// Clamps seconds since 1970 to the years 1970 to 9998, so that adding a duration cannot overflow.
 [[nodiscard]] constexpr WallTime told_time(std::int64_t seconds) {
   constexpr std::int64_t latest = 253370764799;  // the end of the year 9998, as in rules
   return WallTime{std::clamp<std::int64_t>(seconds, 0, latest)};

@@ -1,4 +1,4 @@
-// See unit_name.hpp.
+// Escapes a systemd unit name and adds the default suffix `.service`.
 #include "resmgr/model/unit_name.hpp"
 
 #include <fmt/format.h>

@@ -1,4 +1,4 @@
-// See unsupported_agents.hpp.
+// The agents and parameters that depend on DLM, SBD, Pacemaker Remote or cibsecret, with the message for each.
 #include "resmgr/model/unsupported_agents.hpp"
 
 #include <fmt/format.h>
