@@ -1,4 +1,4 @@
-// PAM: authentication and the account's own state.
+// The PAM calls that check a password and an account, and the child process that makes them.
 #include "cli/hostd/account.hpp"
 
 #include <grp.h>
@@ -36,7 +36,7 @@ std::string read_password() {
   }
 }
 
-/// Every question without echo is answered with the password, the others with nothing.
+/// The PAM conversation function. Answers each prompt without echo with the password, and leaves the others empty.
 int converse_with_pam(int count, const pam_message** messages, pam_response** responses, void* password) {
   auto* answers = static_cast<pam_response*>(std::calloc(static_cast<std::size_t>(count), sizeof(pam_response)));
   if (answers == nullptr) return PAM_BUF_ERR;
@@ -47,10 +47,11 @@ int converse_with_pam(int count, const pam_message** messages, pam_response** re
   return PAM_SUCCESS;
 }
 
+/// Disables PAM's delay after a failure. The helper applies a uniform delay to all rejected passwords instead.
 void no_delay(int /*result*/, unsigned /*usec*/, void* /*data*/) {}
 
-/// `passwd -l` and `usermod -L` put a sign before the password, which PAM sees only when the password is typed.
-/// Accounts without one here have it elsewhere.
+/// Detects a lock set by `passwd -l` or `usermod -L`, which put `!` before the password hash. PAM notices that only
+/// when it checks a password. An account without a local hash does not count as locked: its password is kept elsewhere.
 bool is_locked(const std::string& user) {
   const auto* entry = ::getspnam(user.c_str());
   return entry != nullptr && std::strncmp(entry->sp_pwdp, "!$", 2) == 0;
@@ -112,11 +113,12 @@ void log_failed_login(Reply& reply, const std::string& address) {
 
 Reply ask_account(const std::string& user, const std::string& password, bool with_password,
                   const std::string& address) {
-  // An argument ends at a zero: that name would be another one.
+  // A program argument ends at the first NUL byte, so the child would check a different user name.
   if (user.find('\0') != std::string::npos) return refuse(401, wrong_login);
   io::ChildSpec spec;
-  spec.program = "/proc/self/exe";  // by its path it may be gone: an update puts another one there while this one runs
-  spec.arguments = {"--account=" + user};  // one word: a name may look like an option
+  // An upgrade can replace or remove the installed file while this process runs. /proc/self/exe remains valid.
+  spec.program = "/proc/self/exe";
+  spec.arguments = {"--account=" + user};  // a single argument, because a user name can look like an option
   if (with_password) spec.arguments.emplace_back("--password");
   if (!address.empty()) spec.arguments.push_back("--from=" + address);
   spec.timeout = longest_check;

@@ -1,4 +1,5 @@
-// Accounts of this host, asked in a process of its own: PAM's modules may hang, leak and crash.
+// Checks system accounts and passwords with PAM. Each check runs in a child process, because PAM modules can hang, leak
+// memory or crash.
 #pragma once
 
 #include <string>
@@ -11,12 +12,15 @@ namespace relevo::cli::hostd {
 /// Members of this group have the role `operating` unless they are given another.
 inline constexpr const char* operator_group = "haclient";
 
-/// The hidden mode `relevo-hostd --account USER [--password] [--from ADDRESS]`: the password comes on standard input.
-/// Ends with 0 when the account is in good order, and the password right where one is asked for. It then prints
-/// `operator_group` if the user is a member. Otherwise it prints the reason for the refusal.
+/// Implements the hidden mode `relevo-hostd --account USER [--password] [--from ADDRESS]`.
+///
+/// Reads the password, if one is required, from standard input. Returns 0 if the account is valid and the password is
+/// correct, and prints `operator_group` if the user is a member. Otherwise prints the reason and returns 1.
 int account_main(const std::string& user, bool with_password, const std::string& address);
 
-/// Runs that program and waits for it: 200 with {"groups"}, or 401. For a thread that may wait.
+/// Runs account_main() in a child process and waits for it. Blocks, so call it on a worker thread.
+///
+/// Returns 200 with {"groups"}, 401 if the account or the password is rejected, or 503 after a timeout of 10 s.
 [[nodiscard]] Reply ask_account(const std::string& user, const std::string& password, bool with_password,
                                 const std::string& address);
 /// Logs why ask_account() refused a password, and removes that reason from the reply so that no client learns it.

@@ -1,4 +1,4 @@
-// See attempts.hpp.
+// Exponential backoff for failed logins, and a limit on concurrent password checks from one address.
 #include "cli/hostd/attempts.hpp"
 
 #include <algorithm>
@@ -16,6 +16,7 @@ Duration Attempts::begin(const std::string& user, const std::string& address, In
   forget_old(now);
   if (const auto found = records_.find({user, address}); found != records_.end() && now < found->second.free_at)
     return found->second.free_at - now;
+  // Checks run one at a time, so a client that queued many of them would delay the logins of all others.
   auto& checks = under_way_[address];
   if (checks >= checks_at_once) return 1s;
   ++checks;
@@ -39,7 +40,7 @@ void Attempts::has_ended(const std::string& user, const std::string& address, bo
 void Attempts::forget_old(Instant now) {
   std::erase_if(records_,
                 [&](const auto& one) { return now > std::max(one.second.last, one.second.free_at) + remembered; });
-  // Somebody makes up names: what was learned of them is of no use to anybody.
+  // A client that invents user names must not exhaust memory. Records of such names have no value.
   if (records_.size() > most_records) records_.clear();
 }
 

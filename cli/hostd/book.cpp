@@ -1,4 +1,4 @@
-// The document's text and how two of them become one; see book.hpp.
+// Serialization and merging of the data that all hosts share.
 #include "cli/hostd/book.hpp"
 
 #include "resmgr/client/protocol.hpp"
@@ -67,6 +67,7 @@ bool Book::merge(const Book& other) {
   bool changed = false;
   for (const auto& [name, theirs] : other.entries_) {
     const auto [mine, is_new] = entries_.try_emplace(name, theirs);
+    // Comparing the writer as well makes every host choose the same entry when the counts are equal.
     if (!is_new && std::pair(theirs.count, theirs.by) <= std::pair(mine->second.count, mine->second.by)) continue;
     mine->second = theirs;
     changed = true;

@@ -1,6 +1,5 @@
-// What all hosts know alike: hosts and their keys, roles, the keys of sessions, the web certificate. Entries by name,
-// each with a counter; whoever has the greater one is right, so the order in which hosts meet does not matter and no
-// change is lost.
+// The data that all relevo-hostd daemons share: hosts and their keys, user roles, the session key and the web
+// certificate. Each host keeps a full copy, and the copies converge regardless of the order in which they are merged.
 #pragma once
 
 #include <cstdint>
@@ -16,33 +15,39 @@
 
 namespace relevo::cli::hostd {
 
+/// The shared data: a replicated map from names, such as `host/NAME` and `role/USER`, to JSON values.
+///
+/// Each entry has a counter that increases with every write, and a merge keeps the entry with the higher counter.
+/// Concurrent writes to different entries are all kept. Of two concurrent writes to one entry, only one is kept.
 class Book {
  public:
   struct Entry {
     std::uint64_t count = 0;
-    std::string by;        ///< the host that wrote it; decides between equal counts
-    nlohmann::json value;  ///< null: removed
+    std::string by;        ///< the host that wrote the entry; breaks ties between equal counts
+    nlohmann::json value;  ///< null marks a removed entry, so that a merge does not restore it
     bool operator==(const Entry&) const = default;
   };
 
-  /// Errors: it cannot be read.
+  /// Parses the output of text(). Errors: invalid.
   static Result<Book> parse(std::string_view text);
+  /// Serializes all entries as JSON, for the disk and for other hosts. The text contains secrets.
   [[nodiscard]] std::string text() const;
 
-  /// Null when there is no such entry.
+  /// Returns the value of an entry, or null if it does not exist or was removed.
   [[nodiscard]] const nlohmann::json& get(const std::string& name) const;
-  /// There is or was such an entry: who was removed is not taken in again by itself.
+  /// Returns whether the entry exists or was removed. Callers use this to avoid adding a removed host again.
   [[nodiscard]] bool has_heard_of(const std::string& name) const { return entries_.contains(name); }
-  /// The names that begin with `prefix` and have a value, without it.
+  /// Returns the names that start with `prefix`, without the prefix. Removed entries are omitted.
   [[nodiscard]] std::vector<std::string> names(std::string_view prefix) const;
-  /// A null value removes it.
+  /// Sets an entry and increments its counter. A null value removes the entry.
   void put(const std::string& name, nlohmann::json value, const std::string& by);
-  /// The same for what a host makes for itself before it knows another: it gives way to what any other host has.
+  /// Sets a provisional entry, with the counter 0. A host uses this for values that it generates before it knows any
+  /// other host. In a merge, the entry loses against every entry that is not provisional.
   void begin_with(const std::string& name, nlohmann::json value, const std::string& by);
-  /// Another host has compared its book with this one, and what `by` began with is still there: it stays. True when
-  /// that changed something.
+  /// Makes the provisional entries of `by` permanent. Call it after a merge, so that the entries that survived win
+  /// against those of hosts that join later. Returns whether anything changed.
   bool keep_what_began_with(const std::string& by);
-  /// Takes what is newer there. True when that changed something here.
+  /// Copies the entries that are newer in `other`. Returns whether anything changed.
   bool merge(const Book& other);
 
   bool operator==(const Book&) const = default;
@@ -51,8 +56,8 @@ class Book {
   std::map<std::string, Entry> entries_;
 };
 
-/// Each host by one name, also where people have given it several: by that of one of the cluster's `nodes`, else by the
-/// longest.
+/// Returns one name for each host, even if the host was authenticated under several names. Prefers a name that is in
+/// `nodes`, the node names of the cluster, and then the longest name.
 [[nodiscard]] std::set<std::string> hosts_once(const Book& book, const std::set<std::string>& nodes);
 
 }  // namespace relevo::cli::hostd

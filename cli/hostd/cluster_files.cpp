@@ -1,4 +1,4 @@
-// See cluster_files.hpp.
+// Validates and stores the files that the original pcs client sends.
 #include "cli/hostd/cluster_files.hpp"
 
 #include <filesystem>
@@ -25,7 +25,7 @@ Status check_content(ClusterFile file, const std::string& content, const std::st
   return read ? Status{} : Status(pass(read.error()));
 }
 
-/// Of the change; nothing when the text is no such file.
+/// Returns the `data_version` of a pcs `known-hosts` file, or nothing if the text is not such a file.
 std::optional<std::uint64_t> number_of_hosts(const std::string& text) {
   const auto hosts = resmgr::read_json(text);
   if (!hosts || resmgr::number_of(*hosts, "format_version") != 1 || !hosts->contains("known_hosts") ||

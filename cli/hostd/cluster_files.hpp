@@ -1,5 +1,5 @@
-// The two files of a cluster on this host, one at a time, as pcs clients outside the cluster send them. Root's half of
-// relevo-hostd uses it; set-ups of our own go by staging.hpp.
+// Stores the files that the original pcs client sends one at a time: the cluster configuration, the cluster key and the
+// list of known hosts. Runs in the privileged helper. Relevo's own cluster setup uses staging.hpp instead.
 #pragma once
 
 #include <cstdint>
@@ -11,20 +11,25 @@
 
 namespace relevo::cli::hostd {
 
+/// The files that a client can replace. A client never supplies a path.
 enum class ClusterFile : std::uint8_t { config, key };
 
-/// Where the membership daemon reads it, or will.
+/// Returns the path from which the membership daemon reads the file. The file need not exist yet.
 [[nodiscard]] std::string path_of(const io::Root& root, ClusterFile file);
-/// What became of it: `written`, `rewritten`, `same_content`, or `conflict`: there is another one, which may not be
-/// replaced. Errors: invalid, a configuration or key that the daemon would not take; the disk's.
+/// Validates and writes a file. Returns the result code for pcs: `written`, `rewritten`, `same_content`, or `conflict`
+/// if a different file exists and `may_replace` is false.
+///
+/// Errors: invalid, if the membership daemon would reject the configuration or the key; I/O errors.
 Result<std::string> put_cluster_file(const io::Root& root, ClusterFile file, const std::string& content,
                                      bool may_replace);
-/// What the resources' configuration begins with. Where there is one already, it stays.
+/// Writes the initial CIB. Does nothing if `cib` is empty or a CIB file exists.
 Status put_first_cib(const io::Root& root, const std::string& cib);
 
-/// `text` (of {cluster, text}): the hosts that a pcs on this node knows, as pcs itself keeps them, with its logins
-/// there. Gives its `outcome`: accepted, rejected where the file here has as great a number, error. Without it, the
-/// file's `text`. Errors: 409, another cluster.
+/// Reads or replaces the `known-hosts` file of pcs, which holds its hosts and login tokens. `words` is {cluster, text}.
+///
+/// Without `text`, returns the `text` of the stored file. With `text`, returns an `outcome`: `accepted`, `rejected` if
+/// the stored file differs and its version is at least as high, or `error`. Errors: 409, if this host is not in that
+/// cluster.
 [[nodiscard]] Reply share_client_hosts(const io::Root& root, const nlohmann::json& words);
 
 }  // namespace relevo::cli::hostd

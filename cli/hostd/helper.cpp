@@ -1,4 +1,4 @@
-// The privileged half's few words.
+// The operations of the privileged helper, and the client that requests them.
 #include "cli/hostd/helper.hpp"
 
 #include <ifaddrs.h>
@@ -35,9 +35,11 @@ using resmgr::text_of;
 /// A stop may take as long as the slowest resource.
 constexpr Duration longest_verb = std::chrono::minutes(31);
 constexpr Duration short_look = 10s, longest_reload = 55s;
-/// However a refusal came about, it takes as long: who guesses learns no names. A busy host needs less for a password.
+/// Every rejected password takes this long, so that the response time does not reveal which accounts exist. Even a busy
+/// host checks a password in less time.
 constexpr Duration refusal_time = 1s;
 
+/// Describes a run of the `relevo` tool with a fixed environment. PATH is needed because the tool runs other programs.
 io::ChildSpec own_command(std::vector<std::string> words, Duration limit) {
   io::ChildSpec spec;
   spec.program = io::installation().tool;
@@ -53,7 +55,8 @@ io::ChildSpec cluster_command(const io::Root& root, const std::string& verb) {
   return spec;
 }
 
-/// The file that Corosync's package brings makes no cluster.
+/// Returns whether this host has a cluster configuration. The sample file of the Corosync package does not count, but a
+/// file that cannot be parsed does.
 bool is_configured(const io::Root& root) {
   if (!io::file_exists(cluster::config_path(root))) return false;
   const auto config = cluster::check_config(root);
@@ -71,7 +74,8 @@ nlohmann::json own_addresses() {
   return out;
 }
 
-/// Addresses that this host does not have are the others' affair.
+/// Returns whether a UDP address and port is in use. An address that this host does not have counts as free, because
+/// the host that has it makes the same check.
 bool is_taken(const nlohmann::json& place) {
   const auto address =
       parse_ip(text_of(place, "address"), static_cast<std::uint16_t>(resmgr::number_of(place, "port")));
@@ -81,7 +85,7 @@ bool is_taken(const nlohmann::json& place) {
   return socket.valid() && ::bind(socket.get(), name.get(), name.length) != 0 && errno == EADDRINUSE;
 }
 
-/// What a command said against it, without the word that it begins with.
+/// Returns the error message of a failed command, without its `Error: ` prefix.
 std::string complaint(const io::ChildResult& result) {
   if (!result.started) return result.error;
   auto text = std::string(trim(result.err.empty() ? result.out : result.err));
@@ -123,7 +127,7 @@ void Helper::begin() {
   if (auto done = staging_.recover([this] { return clear_old(); }); !done)
     log::write(Level::error, "a set-up could not be finished: " + done.error().message);
   leaving_.resume();
-  // Once in each life of the machine: /run is empty after a boot.
+  // Start the cluster only once per boot, not after a restart of this daemon. /run is empty after a boot.
   const auto mark = root_.run_dir() + "/booted";
   if (io::file_exists(mark)) return;
   (void)io::write_file_durably(mark, "", 0644);
@@ -157,15 +161,15 @@ void Helper::take(const std::shared_ptr<io::Connection>& from, const io::Frame& 
 }
 
 void Helper::run_cluster_verb(const std::string& verb, Talk talk, std::uint64_t wait) {
-  // With several hosts some are often where the others are to be.
+  // In a command for several hosts, some are often in the requested state already. That counts as success.
   const auto running = cluster::what_runs(root_);
   const auto runs = [](const cluster::DaemonRecord& daemon) { return is_alive(daemon.process); };
   const bool is_up = std::all_of(running.daemons.begin(), running.daemons.end(), runs);
-  if (!cluster::any_daemon(running)) leaving_.forget();  // it has left
+  if (!cluster::any_daemon(running)) leaving_.forget();  // any coordinated stop is complete on this host
   if (verb == "start" && leaving_.has_begun())
     return talk.end(refuse(409, "this host is stopping together with others: try again in a moment"));
   if ((verb == "start" && is_up) || (verb == "stop" && !cluster::any_daemon(running))) return talk.end({});
-  // Somebody else may have ended it in the same moment.
+  // A stop that fails because another process stopped the daemons at the same time counts as success.
   if (verb == "stop")
     talk.end = [this, end = std::move(talk.end)](const Reply& reply) {
       end(cluster::any_daemon(cluster::what_runs(root_)) ? reply : Reply{});
@@ -180,6 +184,7 @@ void Helper::run(io::ChildSpec spec, Talk talk) {
   const auto id = ++last_;
   children_[id] =
       io::Child::run(loop_, std::move(spec), [this, id, talk = std::move(talk)](const io::ChildResult& result) {
+        // This callback belongs to the child object, so destroy the object only after the callback has returned.
         loop_.post([kept = std::make_shared<std::unique_ptr<io::Child>>(std::move(children_[id]))] {});
         children_.erase(id);
         auto reply = result.exit_code == 0 ? Reply{} : refuse(500, complaint(result));
@@ -188,7 +193,6 @@ void Helper::run(io::ChildSpec spec, Talk talk) {
       });
 }
 
-/// What pcs clients outside the cluster ask of this host alone.
 bool Helper::serve_old_client(const std::string& what, const nlohmann::json& words, const Talk& talk) {
   if (what == "config") {
     const auto text = io::read_file(path_of(root_, ClusterFile::config), 1U << 20);
@@ -198,7 +202,8 @@ bool Helper::serve_old_client(const std::string& what, const nlohmann::json& wor
     if (kind != "config" && kind != "key") return false;
     const auto done = put_cluster_file(root_, kind == "key" ? ClusterFile::key : ClusterFile::config,
                                        from_base64(text_of(words, "content")), resmgr::flag_of(words, "replace"));
-    // A configuration for a host that had none: its cluster is a new one, or gives it its own resources.
+    // A host without a configuration either starts a new cluster, which needs the initial CIB, or joins an existing
+    // cluster, whose CIB replaces it.
     const auto begun = done && *done == "written" ? put_first_cib(root_, text_of(words, "cib")) : Status{};
     if (!begun) log::write(Level::warning, begun.error().message);
     talk.end(done ? Reply{200, {{"outcome", *done}}} : refuse(400, done.error().message));
@@ -264,7 +269,7 @@ void Helper::check_account(const nlohmann::json& words, const Talk& talk) {
                 [this, reply, with, talk, due, address] {
                   log_failed_login(*reply, address);
                   if (reply->is_good() || !with) return talk.end(std::move(*reply));
-                  // Nobody else waits for it: the next account is asked meanwhile.
+                  // Delay only the reply, so that the worker thread can check the next account meanwhile.
                   refusals_.emplace_back(due, [reply, talk] { talk.end(std::move(*reply)); });
                   refuse_in_time();
                 },
@@ -272,7 +277,7 @@ void Helper::check_account(const nlohmann::json& words, const Talk& talk) {
 }
 
 void Helper::stop_alone() {
-  if (!children_.empty()) return;  // somebody has, or will when that is over
+  if (!children_.empty()) return;  // a command is running, possibly the stop; Leaving calls again in a second
   log::write(Level::notice, "the host that led the stop of several is silent: this one stops by itself");
   run_cluster_verb("stop", {{}, [](const Reply& reply) {
                               if (!reply.is_good()) log::write(Level::error, reply.message());
@@ -291,6 +296,7 @@ void Helper::refuse_in_time() {
 void Helper::serve(const std::string& what, const nlohmann::json& words, Talk talk) {
   for (const auto* verb : {"start", "stop", "enable", "disable", "destroy", "renew"})
     if (what == verb) return run_cluster_verb(what, std::move(talk), resmgr::number_of(words, "wait"));
+  // `adopt` adds the requesting host to this host's cluster, and `release` removes it.
   if (what == "adopt") {
     const auto name = text_of(words, "name"), address = text_of(words, "address");
     if (!is_host_name(name) || !is_host_name(address)) return talk.end(refuse(400, "no name of a host"));
@@ -318,7 +324,7 @@ void Helper::serve(const std::string& what, const nlohmann::json& words, Talk ta
   if (what == "empty")
     return loop_.offload([root = root_, party = Party::read(words)] { empty_nodes(root, party, longest_verb); },
                          [talk] { talk.end({}); }, io::Loop::Helping::configuration);
-  // The membership daemon talks to root alone.
+  // The membership daemon accepts requests only from root.
   if (what == "links") return run(own_command({"membership", "links", "--json"}, short_look), std::move(talk));
   if (what == "key") {
     const auto key = io::read_file(cluster::usual_key_path(root_), 1U << 20);
@@ -342,7 +348,7 @@ void Helper::serve(const std::string& what, const nlohmann::json& words, Talk ta
   }
   if (what == "abort") return answer(staging_.abort(id));
   if (what == "commit") {
-    // It may have to stop a cluster first: the loop goes on meanwhile.
+    // A commit may have to stop the previous cluster first, which must not block the event loop.
     auto done = std::make_shared<Status>();
     return loop_.offload([this, done, id] { *done = staging_.commit(id, [this] { return clear_old(); }); },
                          [done, answer = [talk](const Status& end) {
@@ -361,6 +367,7 @@ void Hands::ask(const std::string& what, const nlohmann::json& words, Talk talk)
   const auto end = [this, id, talk](Reply reply) {
     const auto found = open_.find(id);
     if (found == open_.end()) return;
+    // This runs in a handler of the connection, so destroy the connection only after the handler has returned.
     loop_.post([kept = std::make_shared<std::unique_ptr<io::Connection>>(std::move(found->second))] {});
     open_.erase(found);
     talk.end(std::move(reply));

@@ -1,4 +1,5 @@
-// Who may ask what, and the work that is done on several hosts at once. Set-ups: setup.cpp.
+// Authorizes and dispatches the requests of other hosts and of local commands. The other parts of Host are in
+// sharing.cpp, together.cpp, meeting.cpp, invitations.cpp, missed.cpp and shown_certificate.cpp.
 #include "cli/hostd/host.hpp"
 
 #include <grp.h>
@@ -27,7 +28,7 @@ constexpr Duration adoption_limit = 120s, release_limit = std::chrono::minutes(3
 constexpr std::size_t most_connections = 256, most_of_one_address = 32;
 constexpr std::string_view admin_user = "hacluster";
 
-/// Ids come from other hosts and name a file here.
+/// Validates a setup ID. The ID comes from another host and becomes part of a file name.
 bool is_id(const std::string& text) {
   return !text.empty() && text.size() <= 64 && text.find_first_not_of("0123456789abcdef") == std::string::npos;
 }
@@ -64,7 +65,7 @@ Result<std::unique_ptr<Host>> Host::make(io::Loop& loop, HostSettings settings) 
     if (read) {
       book = std::move(*read);
     } else {
-      // The other hosts have it, too. A daemon that does not start would help nobody.
+      // The other hosts have a copy, so it is better to start with empty data than not to start.
       log::write(Level::error,
                  fmt::format("{}; it is kept as {}.bad, and the other hosts are asked", read.error().message, file));
       if (auto kept = io::rename_durably(file, file + ".bad"); !kept) return pass(kept.error());
@@ -104,7 +105,7 @@ void Host::serve_web(std::shared_ptr<const io::WebDoor> door) {
   server_->serve_web(std::move(door), most_of_one_address);
 }
 
-// ---- people
+// ---- accounts and roles
 
 Role Host::role_for(const std::string& user, const Reply& account) const {
   if (const auto given = role_from(text_of(book_.get("role/" + user), "role"))) return *given;
@@ -132,7 +133,7 @@ void Host::role_of(const std::string& user, std::function<void(Result<Role>)> do
                                            }});
 }
 
-// ---- the book
+// ---- shared data
 
 std::string Host::name_of(const std::string& key) const {
   for (const auto& name : book_.names("host/"))
@@ -174,18 +175,21 @@ void Host::ask_host(const std::string& name, const std::string& what, const nloh
 void Host::serve_host(const Peers::Other& from, const std::string& what, const nlohmann::json& words,
                       const Talk& talk) {
   const auto& key = from.key;
+  // These three requests carry their own credential: a password, a proof of the cluster key, or a join token.
+  // All other requests require a trusted host key.
   if (what == "trust") return when_caught_up([=, this] { trust(from, words, talk); });
   if (what == "meet") return meet(from, words, talk);
   if (what == "invited") return welcome(from, words, talk);
   if (key != identity_.key() && name_of(key).empty())
     return talk.end(
         refuse(401, fmt::format("{} does not know the host that asks: try 'pcs host auth' there", own_name())));
+  // Status queries and periodic synchronization are too frequent to log.
   if (what != "node" && what != "book" && what != "seen" && key != identity_.key())
     log::write(Level::notice, fmt::format("{} asks: {:.60}", name_of(key), what));
   if (what == "commit") {
     auto told = talk;
     told.end = [this, talk](Reply reply) {
-      introduce();  // to the nodes of its new cluster
+      introduce();  // authenticate to the nodes of the new cluster
       talk.end(std::move(reply));
     };
     return hands_.ask(what, words, told);
@@ -193,8 +197,9 @@ void Host::serve_host(const Peers::Other& from, const std::string& what, const n
   for (const auto* verb :
        {"node", "start", "stop", "enable", "disable", "destroy", "renew", "leave", "empty", "abort", "seen"})
     if (what == verb) return hands_.ask(what, words, talk);
-  // Never to another host: a new one gets it with its configuration.
+  // Another host can never request the cluster key. A new node receives it together with its configuration.
   if (what == "key" && key == identity_.key()) return hands_.ask(what, words, talk);
+  // The name comes from the verified key, so with these two requests a host can add or remove only itself.
   if (what == "release") return hands_.ask(what, {{"name", name_of(key)}}, talk);
   if (what == "adopt") return hands_.ask(what, {{"name", name_of(key)}, {"address", from.address}}, talk);
   if (what == "prepare") {
@@ -204,6 +209,7 @@ void Host::serve_host(const Peers::Other& from, const std::string& what, const n
   if (what == "outcome") {
     const auto id = text_of(words, "id");
     if (!is_id(id)) return talk.end(refuse(400, "no id"));
+    // An unknown setup counts as aborted. This covers a coordinator that restarted before it recorded a decision.
     const auto* outcome = io::file_exists(decision_file(id)) ? "commit" : open_setups.contains(id) ? "open" : "abort";
     return talk.end({200, {{"outcome", outcome}}});
   }
@@ -233,7 +239,7 @@ void Host::look_after_setup() {
               }});
 }
 
-/// A host that nobody here knows yet, with the password of somebody who may do everything.
+/// Handles `pcs host auth` on the target host. Trusts the requesting host if it sends an administrator's password.
 void Host::trust(const Peers::Other& from, const nlohmann::json& words, const Talk& talk) {
   const auto user = text_of(words, "user");
   const bool is_here = from.key == identity_.key();
@@ -250,7 +256,7 @@ void Host::trust(const Peers::Other& from, const nlohmann::json& words, const Ta
       if (!name.empty() && !is_host_name(name)) return talk.end(refuse(400, no_host_name(name)));
     if (!me.empty())
       write("host/" + me, {{"key", identity_.key()}, {"address", text_of(words, "address")}, {"port", own_port()}});
-    // With its address: this entry may be taken in the place of the one that all others have of it.
+    // Include the address, because in a merge this entry can replace the one that the other hosts have for that host.
     if (!them.empty() && name_of(from.key).empty())
       write(
           "host/" + them,
@@ -259,7 +265,7 @@ void Host::trust(const Peers::Other& from, const nlohmann::json& words, const Ta
   });
 }
 
-// ---- commands of this host
+// ---- local commands
 
 void Host::serve_local(std::unique_ptr<io::Connection> made) {
   const auto id = ++last_;
@@ -282,7 +288,7 @@ void Host::serve_local(std::unique_ptr<io::Connection> made) {
         const auto words = object_of(*order, "words");
         const auto uid = alive->peer().uid;
         if (uid == 0) return carry_out(what, words, talk);
-        // The same role as on the page.
+        // Other local users have the same role as in the web UI.
         const bool only_looks = what == "known" || what == "states" || what == "shown-certificate";
         role_of(user_name(uid), [=, this](const Result<Role>& role) {
           if (!role) return talk.end(refuse(503, role.error().message));
@@ -315,10 +321,10 @@ void Host::carry_out(const std::string& what, const nlohmann::json& words, const
   }
   if (what == "states") return states(words, talk);
   if (what == "links" || what == "history") return hands_.ask(what, words, talk);
-  // Into the cluster of a host that has invited this one.
+  // Asks the host that invited this one to add this host to its cluster.
   if (what == "come-in")
     return ask_host(text_of(words, "name"), "adopt", nlohmann::json::object(), adoption_limit, talk);
-  // Out of its cluster, by a host that stays in it.
+  // Asks a node that stays in the cluster to remove this host.
   if (what == "go-out")
     return ask_host(text_of(words, "name"), "release", nlohmann::json::object(), release_limit, talk);
   if (what == "setup") return set_up(*this, words, talk);

@@ -1,4 +1,4 @@
-// Ed25519 by libsodium.
+// Host keys, signatures and digests, implemented with libsodium.
 #include "cli/hostd/identity.hpp"
 
 #include <sodium.h>
@@ -20,7 +20,7 @@ std::string signed_text(std::string_view end, BytesView binding) {
 std::string to_base64(std::string_view bytes) {
   std::string out(sodium_base64_ENCODED_LEN(bytes.size(), sodium_base64_VARIANT_ORIGINAL), '\0');
   sodium_bin2base64(out.data(), out.size(), as_unsigned(bytes), bytes.size(), sodium_base64_VARIANT_ORIGINAL);
-  out.pop_back();  // the final zero
+  out.pop_back();  // the terminating NUL
   return out;
 }
 
@@ -59,7 +59,7 @@ Result<Identity> Identity::load(const std::string& path) {
     if (auto written = io::write_file_durably(path, to_base64(identity.secret_), 0600); !written)
       return pass(written.error());
   }
-  // The secret half ends with the public one.
+  // libsodium stores the public key at the end of the secret key.
   identity.public_ =
       to_base64(std::string_view(identity.secret_).substr(crypto_sign_SECRETKEYBYTES - crypto_sign_PUBLICKEYBYTES));
   return identity;

@@ -1,5 +1,5 @@
-// What a host proves itself by to other hosts: a key pair made at the first start, which never leaves it. A
-// connection's own secret is signed, so that nobody in the middle can pass a proof on.
+// The host key, with which hosts authenticate each other, and related cryptographic functions. A host signs a value
+// that is unique to the TLS connection, so a man-in-the-middle cannot relay the signature.
 #pragma once
 
 #include <string>
@@ -10,29 +10,33 @@
 
 namespace relevo::cli::hostd {
 
+/// The Ed25519 key pair of this host. It is generated at the first start, and the private key never leaves the host.
 class Identity {
  public:
-  /// Makes one where none is. Errors: the file cannot be read or written.
+  /// Loads the key pair, or generates it if the file does not exist. Errors: the file is invalid, or cannot be read or
+  /// written.
   static Result<Identity> load(const std::string& path);
 
-  /// The public half, in base64.
+  /// Returns the public key in base64.
   [[nodiscard]] const std::string& key() const { return public_; }
-  /// `end`: which end of the connection signs, so that a proof is no answer to itself.
+  /// Signs the TLS channel binding, and returns the signature in base64. `end` is `client` or `server`. It is signed
+  /// too, so that a peer cannot reflect a signature back to its sender.
   [[nodiscard]] std::string prove(std::string_view end, BytesView binding) const;
 
  private:
   std::string public_, secret_;
 };
 
+/// Verifies a signature from Identity::prove() against the public key `key`.
 [[nodiscard]] bool is_proven(const std::string& key, std::string_view end, BytesView binding, const std::string& proof);
-/// Short enough to be compared by a person: `3F2A-91BC-...`.
+/// Returns a hash of a public key that is short enough to compare by eye: `3F2A-91BC-...`.
 [[nodiscard]] std::string fingerprint(const std::string& key);
-/// Of a text, under a secret of any length; in base64.
+/// Returns the keyed BLAKE2b digest of `text` in base64. `secret` can have any length.
 [[nodiscard]] std::string keyed_digest(const std::string& secret, const std::string& text);
-/// A secret of 32 random bytes, in hexadecimal.
+/// Returns 32 random bytes in hexadecimal.
 [[nodiscard]] std::string new_secret();
 [[nodiscard]] std::string to_base64(std::string_view bytes);
-/// Empty when it is none.
+/// Returns an empty string if the text is not valid base64.
 [[nodiscard]] std::string from_base64(std::string_view text);
 
 }  // namespace relevo::cli::hostd

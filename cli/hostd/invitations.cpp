@@ -1,4 +1,4 @@
-// See invitations.hpp; and what the two hosts say to each other.
+// Join tokens, and the exchange between the inviting host and the joining host.
 #include "cli/hostd/invitations.hpp"
 
 #include "cli/hostd/host.hpp"
@@ -13,7 +13,7 @@ using resmgr::text_of;
 
 constexpr Duration join_limit = 15s;
 
-/// Looked up by their digests: how long that takes tells nothing of a secret.
+/// Returns the map key for a secret. It is a digest, so that the duration of a lookup reveals nothing about any secret.
 std::string place_of(const std::string& secret) { return keyed_digest("relevo invitation", secret); }
 
 }  // namespace
@@ -53,14 +53,14 @@ void Host::invite(const nlohmann::json& words, const Talk& talk) {
   talk.end({200, {{"line", made.line()}}});
 }
 
-/// The host that was invited says so to the one that invites, whose key the invitation has told.
+/// Runs on the joining host. Verifies the inviting host against the key in the token, and sends it the secret.
 void Host::accept(const nlohmann::json& words, const Talk& talk) {
   const auto invitation = Invitation::read(text_of(words, "line"));
   if (!invitation) return talk.end(refuse(400, invitation.error().message));
   const auto& from = *invitation;
   if (from.key == identity_.key())
     return talk.end(refuse(400, "that invitation is this host's own: use it on another"));
-  // Copies of one image. It would take the other one's place in the book.
+  // Hosts that were cloned from one image have the same name. This host would overwrite the inviting host's entry.
   if (from.name == own_name())
     return talk.end(refuse(400, fmt::format("both hosts are called {}: give this one another name ('hostnamectl "
                                             "set-hostname NAME'), restart relevo-hostd, and type the line again",
@@ -76,6 +76,7 @@ void Host::accept(const nlohmann::json& words, const Talk& talk) {
               }});
 }
 
+/// Runs on the inviting host. Consumes the token, trusts the joining host, and returns the shared data.
 void Host::welcome(const Peers::Other& from, const nlohmann::json& words, const Talk& talk) {
   const auto address = invitations_.take(text_of(words, "secret"), loop_.now());
   const auto them = text_of(words, "name");

@@ -1,5 +1,5 @@
-// Invitations: a line that another host joins with, good once and for a short time. No password crosses the wire. Pure
-// but for the random bytes.
+// Join tokens (invitations), with which a host becomes trusted without sending a password. A token is valid once, for
+// 10 minutes. Pure, except that it generates random bytes.
 #pragma once
 
 #include <cstdint>
@@ -12,25 +12,26 @@
 
 namespace relevo::cli::hostd {
 
-/// What the line says: who invites, where, which key proves it, and the secret that opens the door there.
+/// The content of a join token: the name, address and public key of the inviting host, and a one-time secret.
 struct Invitation {
   std::string name, address;
   std::uint16_t port = 0;
   std::string key, secret;
 
+  /// Returns the token as `NAME,ADDRESS,PORT,KEY,SECRET`.
   [[nodiscard]] std::string line() const;
-  /// Errors: invalid.
+  /// Parses the output of line(). Errors: invalid.
   static Result<Invitation> read(const std::string& line);
 };
 
-/// Those that this host has made and nobody has used. They do not outlive the daemon.
+/// The unused tokens that this host has issued. They are kept only in memory, so a restart invalidates them.
 class Invitations {
  public:
   static constexpr Duration good_for = std::chrono::minutes(10);
 
-  /// A new secret. `address`: by which the guest will know this host.
+  /// Issues a token and returns its secret. `address` is the address at which the joining host reaches this host.
   std::string add(const std::string& address, Instant now);
-  /// The address of the one with this secret, which is used up by that.
+  /// Consumes a token and returns its address. Returns nothing if the secret is unknown, used or expired.
   std::optional<std::string> take(const std::string& secret, Instant now);
 
  private:

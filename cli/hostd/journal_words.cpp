@@ -1,4 +1,4 @@
-// See journal_words.hpp.
+// Reads, compares and merges the event history file in the privileged helper.
 #include "cli/hostd/journal_words.hpp"
 
 #include <algorithm>
@@ -13,10 +13,12 @@
 namespace relevo::cli::hostd {
 namespace {
 
+/// The amount of history that one `history` request reads, unless it needs more lines.
 constexpr std::size_t much = 512U << 10;
-/// What another host gets at once: many hosts may tell something, and text in JSON in JSON becomes longer.
+/// The most history in one reply to another host. That host forwards the replies of all nodes to its helper in one
+/// message, and nested JSON escaping enlarges the text.
 constexpr std::size_t most_told = 1U << 20;
-/// A move is one event on the page and several lines here.
+/// The web UI shows a move as one event, but the history has several lines for it.
 constexpr std::size_t lines_an_event = 4;
 
 std::string journal_of(const io::Root& root) { return root.state_dir() + "/" + std::string(journal::file_name); }
@@ -32,13 +34,13 @@ Reply tell_history(const std::string& file, const nlohmann::json& words) {
     return text.size() >= much && static_cast<std::uint64_t>(std::count(text.begin(), text.end(), '\n')) >= lines;
   });
   auto text = older.value_or("");
-  // The newest ones tell which change can be undone.
+  // Always include the newest entries, because they determine which change can be undone.
   if (before != 0)
     if (const auto newest = journal::read_part(file, much, before)) text += newest->text;
   return {200, {{"text", std::move(text)}}};
 }
 
-/// Of a long journal that takes a moment.
+/// Handles `known-past`. Hashing a long history is slow, so it runs on a worker thread.
 void tell_known(io::Loop& loop, const io::Root& root, const Talk& talk) {
   const auto config = cluster::check_config(root);
   if (!config) return talk.end({});
@@ -54,6 +56,7 @@ void tell_known(io::Loop& loop, const io::Root& root, const Talk& talk) {
       [out, talk] { talk.end({200, std::move(*out)}); });
 }
 
+/// Handles `seen`.
 void tell_seen(io::Loop& loop, const io::Root& root, const nlohmann::json& words, const Talk& talk) {
   const auto config = cluster::check_config(root);
   if (!config || config->totem.cluster_name != resmgr::text_of(words, "cluster"))
@@ -70,6 +73,7 @@ void tell_seen(io::Loop& loop, const io::Root& root, const nlohmann::json& words
       [told, talk] { talk.end({200, {{"text", std::move(told->text)}, {"more", told->has_more}}}); });
 }
 
+/// Handles `learn-past`.
 void learn(io::Loop& loop, const io::Root& root, std::vector<std::string> texts, const Talk& talk) {
   const auto is_new = std::make_shared<bool>(false);
   const auto done = std::make_shared<Status>();

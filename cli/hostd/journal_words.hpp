@@ -1,5 +1,5 @@
-// What root's half of relevo-hostd does with this host's journal: it reads it for the page and for other hosts of the
-// cluster, and puts in what those have seen while this one was off.
+// The helper's requests for the event history (the journal). The helper reads the history for the web UI and for other
+// nodes, and merges the events that other nodes recorded while this one was offline.
 #pragma once
 
 #include <string>
@@ -10,10 +10,13 @@
 
 namespace relevo::cli::hostd {
 
-/// `history` {before, limit}: the newest lines, and enough older ones where a time is given. `known-past`: what this
-/// host has written down of each hour, in short, and who is in its cluster. `seen` {cluster, since, hours}: this host's
-/// lines of the hours that another one has otherwise, and whether there are `more`. `learn-past` {texts}: such lines of
-/// others; tells whether something was `new`. False when it is none of these words.
+/// Handles a history request. Returns false if `what` is not one of these:
+///
+/// - `history` {before, limit}: returns the newest lines. With `before`, also returns enough lines before that time.
+/// - `known-past`: returns a digest of each hour of the local history, the cluster name and the node names.
+/// - `seen` {cluster, since, hours}: returns the local lines of the hours whose digests differ from `hours`. The reply
+///   has `more` if the size limit was reached.
+/// - `learn-past` {texts}: merges lines from other hosts. The reply has `new` if the history changed.
 bool serve_journal(io::Loop& loop, const io::Root& root, const std::string& what, const nlohmann::json& words,
                    const Talk& talk);
 

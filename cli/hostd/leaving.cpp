@@ -1,4 +1,5 @@
-// The marks are the nodes' own `shutdown` attributes: the cluster empties who has one, and they go when a node does.
+// Marks nodes for a coordinated stop, and monitors the stop. The mark is the transient node attribute `shutdown`. The
+// cluster moves or stops the resources of a node that has it, and deletes the attribute when the node leaves.
 #include "cli/hostd/leaving.hpp"
 
 #include <unistd.h>
@@ -19,14 +20,15 @@ namespace {
 
 constexpr const char* attribute = "shutdown";
 constexpr Duration look_interval = 1s, answer_limit = 5s;
-/// Looks in a row. Nobody is marked after so long: whoever led it died before it began, and the cluster runs on.
+/// If no node is marked after this many queries, the coordinator failed before it began. The cluster keeps running.
 constexpr int never_begun = 10;
-/// All is stopped, and nobody tells this host to stop: whoever led it is gone.
+/// If `stop` has not arrived this many queries after all resources stopped, the coordinator has failed.
 constexpr int left_alone = 3;
 
 std::string note_file(const io::Root& root) { return root.run_dir() + "/leaving.json"; }
 
-/// One order behind the other, not one after the other: nothing starts on the second because the first is told to stop.
+/// Sets the attribute on all nodes. Sends all requests before it reads any reply, so that the resources of the first
+/// node are not started on the second.
 void mark(const io::Root& root, const std::vector<std::string>& nodes, const std::string& value) {
   constexpr std::chrono::seconds limit{10};
   auto line = resmgr::Line::connect(root.resmgr_socket());

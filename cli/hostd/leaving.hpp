@@ -1,6 +1,6 @@
-// Several hosts that stop together. Whoever leads that marks all of them as leaving, waits until the cluster has
-// stopped what runs there, and then tells each to stop. It may die in between: so each host knows beforehand who goes
-// with it, and goes on alone. Root's half of relevo-hostd uses it.
+// The coordinated stop of several nodes. The coordinator marks all of them as shutting down, waits until their
+// resources have stopped, and then stops their daemons. The coordinator can fail at any point, so each node receives
+// the node list first and can finish the stop alone. Runs in the privileged helper.
 #pragma once
 
 #include <functional>
@@ -16,41 +16,48 @@
 
 namespace relevo::cli::hostd {
 
-/// Who leaves together, and the mark that tells this stop from any other: the seconds at which it began.
+/// The nodes that stop together.
 struct Party {
   std::vector<std::string> nodes;
-  std::string mark;
+  std::string mark;  ///< identifies this stop: its start time in seconds, used as the value of `shutdown`
 
+  /// Converts to the arguments of a request. read() converts back.
   [[nodiscard]] nlohmann::json words() const;
   static Party read(const nlohmann::json& words);
 };
 
-/// What the others do at its end is up to them. Returns when all is stopped that ran on these nodes, or has moved to
-/// others; at once when the cluster does not run here. For a thread that may wait.
+/// Marks the nodes as shutting down, and waits up to `limit` until their resources have stopped or moved. Does not stop
+/// any daemon. Returns immediately if the cluster is not running on this host. Blocks, so call it on a worker thread.
 void empty_nodes(const io::Root& root, const Party& party, Duration limit);
 
-/// Those that the cluster does not see; nobody when it does not run here. For a thread that may wait.
+/// Returns the nodes that the cluster considers offline, or none if the cluster is not running on this host. Blocks, so
+/// call it on a worker thread.
 [[nodiscard]] std::vector<std::string> lost_nodes(const io::Root& root);
 
+/// Monitors a coordinated stop on one of the stopping nodes, and completes it if the coordinator fails.
 class Leaving {
  public:
-  /// `stop` ends this host's daemons, unless somebody does that already.
+  /// `stop` must stop the local daemons, unless a stop is already in progress. It can be called repeatedly.
   Leaving(io::Loop& loop, io::Root root, std::function<void()> stop);
 
-  /// This host may be marked from now on. Errors: it cannot be written down.
+  /// Records on disk that this node takes part in a stop, and starts to monitor it. Errors: the write fails.
   Status expect(Party party);
-  /// What was written down before relevo-hostd died.
+  /// Resumes the monitoring of a stop that was recorded before relevo-hostd restarted.
   void resume();
-  /// It has stopped.
+  /// Ends the monitoring and deletes the record.
   void forget();
-  /// It is marked, and will stop whatever happens.
+  /// Returns whether the shutdown of this node has begun. It can then no longer be canceled.
   [[nodiscard]] bool has_begun() const { return party_ && last_ != Sight::unmarked; }
 
  private:
+  /// The state of the stop. `unmarked`: no node has the mark. `busy`: resources are stopping, or the state is unknown.
+  /// `empty`: this node is marked, and the cluster is idle or has no quorum. `gone`: the local daemons have stopped.
   enum class Sight : std::uint8_t { unmarked, busy, empty, gone };
-  /// Marks this host, too, when another one is.
+  /// Queries the state of the stop. Marks this node if only other nodes are marked.
   static Sight look(const io::Root& root, const Party& party);
+  /// Schedules the next query.
   void follow();
+  /// Acts on the result of a query.
   void judge(Sight sight);
 
   io::Loop& loop_;
@@ -59,7 +66,7 @@ class Leaving {
   io::Timer timer_;
   std::optional<Party> party_;
   Sight last_ = Sight::unmarked;
-  int times_ = 0;  ///< in a row
+  int times_ = 0;  ///< the number of consecutive queries that returned `last_`
 };
 
 }  // namespace relevo::cli::hostd

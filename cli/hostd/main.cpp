@@ -1,6 +1,6 @@
-// relevo-hostd: one program, two processes. The helper keeps root's rights and does a few things with them; the other
-// half, an ordinary user, meets the network. Started by a person, a lab or a supervisor, one begins the other; for
-// systemd each is a unit of its own.
+// The entry point of relevo-hostd, which runs as two processes: a helper with root privileges and an unprivileged
+// network process. Under systemd, each has its own unit. Otherwise the program forks the network process and becomes
+// the helper.
 #include <fcntl.h>
 #include <grp.h>
 #include <pwd.h>
@@ -40,6 +40,7 @@ int refuse(const Error& error) {
   return 1;
 }
 
+/// Creates a directory, and makes `user` its owner.
 Status give_folder(const std::string& path, const passwd& user, mode_t mode) {
   if (auto made = io::make_directories(path, mode); !made) return made;
   if (::chown(path.c_str(), user.pw_uid, user.pw_gid) != 0 || ::chmod(path.c_str(), mode) != 0)
@@ -47,7 +48,7 @@ Status give_folder(const std::string& path, const passwd& user, mode_t mode) {
   return {};
 }
 
-/// For good: nothing of this process gets the rights back.
+/// Drops root privileges permanently, for this process and its children.
 Status become(const passwd& user) {
   const auto* group = ::getgrnam(admin_group);
   const auto gid = group != nullptr ? group->gr_gid : user.pw_gid;
@@ -73,6 +74,7 @@ hostd::SiteSurroundings surroundings_of(io::Loop& loop, const io::Root& root, ho
           }};
 }
 
+/// Runs the network process.
 int meet_network(const hostd::HostSettings& settings) {
   ::umask(077);
   io::Loop loop;
@@ -104,10 +106,11 @@ int meet_network(const hostd::HostSettings& settings) {
   return 0;
 }
 
-/// `helping`: ends when the helper can be asked.
+/// Runs the network process as a child of the helper. `helping` is a pipe that the helper closes once it is listening.
 int meet_network_beside(pid_t helper, const io::Fd& helping, const hostd::HostSettings& settings, const passwd& user) {
   if (auto done = become(user); !done) return refuse(done.error());
-  // Not before: whoever becomes another user loses that wish.
+  // The kernel clears this setting when the user ID changes, so it must follow become(). The helper may have exited
+  // before the setting took effect, which the next line detects.
   ::prctl(PR_SET_PDEATHSIG, SIGKILL);
   if (::getppid() != helper) return 1;
   char nothing = 0;
@@ -115,8 +118,10 @@ int meet_network_beside(pid_t helper, const io::Fd& helping, const hostd::HostSe
   return meet_network(settings);
 }
 
-/// As a unit of its own. An update leaves the process of before running, which is both halves: a start of the new units
-/// disturbs it as little, and a restart ends it.
+/// Runs the helper as its own systemd unit.
+///
+/// After an upgrade, a daemon of an earlier release can still run both processes and hold the socket. Starting this
+/// unit must not disturb that daemon, so the helper retries until a restart has stopped it.
 int help_alone(const io::Root& root, const passwd& user) {
   ::umask(022);
   io::Loop loop;
@@ -132,7 +137,7 @@ int help_alone(const io::Root& root, const passwd& user) {
       return loop.stop();
     }
     manager.status(listening ? "" : "waits: the relevo-hostd from before an update does this until it is restarted");
-    manager.ready();  // before an interrupted set-up is finished: that may take long
+    manager.ready();  // report readiness first, because finishing an interrupted setup can take long
     if (listening) return helper.begin();
     again.after(500ms, begin);
   };
@@ -141,7 +146,8 @@ int help_alone(const io::Root& root, const passwd& user) {
   return code;
 }
 
-/// `other`: the half that this process has begun, which waits until `listens` is closed.
+/// Runs the helper as the parent of the network process `other`, which waits until `listens` is closed. If either
+/// process exits, the other exits too.
 int help(const io::Root& root, const passwd& user, pid_t other, io::Fd listens) {
   ::umask(022);
   io::Loop loop;
@@ -158,7 +164,7 @@ int help(const io::Root& root, const passwd& user, pid_t other, io::Fd listens) 
     end(1);
   };
   loop.on_signals({SIGCHLD}, [&](int) { look_for_end(); });
-  loop.post(look_for_end);  // it may have ended before anybody listened
+  loop.post(look_for_end);  // the child may have exited before the signal handler was installed
   const auto listening = helper.listen();
   listens.reset();
   if (!listening) {
@@ -186,7 +192,7 @@ int run_both(const hostd::HostSettings& settings, const passwd& user) {
   return meet_network_beside(me, reading, settings, user);
 }
 
-/// `half`: "helper" or "network"; empty: both.
+/// `half` selects the process to run: `helper`, `network`, or empty for both.
 int run(const hostd::HostSettings& settings, const std::string& half) {
   log::LogConfig config;
   config.name = "relevo-hostd";
@@ -194,7 +200,7 @@ int run(const hostd::HostSettings& settings, const std::string& half) {
   std::signal(SIGPIPE, SIG_IGN);
   const auto* found = ::getpwnam(own_user);
   const bool is_user = found != nullptr && ::geteuid() == found->pw_uid;
-  if (half == "network" && is_user) return meet_network(settings);  // systemd has made its folders
+  if (half == "network" && is_user) return meet_network(settings);  // systemd has created the directories
   if (::geteuid() != 0)
     return refuse(Error{"relevo-hostd is started by root, and gives most of its rights away", ErrorKind::permission});
   if (found == nullptr)
@@ -225,8 +231,8 @@ int main(int argc, char** argv) {
   app.add_option("--port", port, "TCP port (default: as that file says, else 2224)");
   app.set_version_flag("--version", "relevo-hostd " RELEVO_VERSION);
   app.add_flag("--key", shows_key, "print the key that other hosts are shown at 'pcs host auth', and end");
-  app.add_option("--half", half)->group("")->check(CLI::IsMember({"helper", "network"}));  // the units
-  app.add_option("--account", account)->group("");                                         // its own child process
+  app.add_option("--half", half)->group("")->check(CLI::IsMember({"helper", "network"}));  // for the systemd units
+  app.add_option("--account", account)->group("");                                         // for ask_account()
   app.add_flag("--password", with_password)->group("");
   app.add_option("--from", client_address)->group("");
   CLI11_PARSE(app, argc, argv);
@@ -234,7 +240,8 @@ int main(int argc, char** argv) {
   if (sodium_init() < 0) return refuse(Error{"libsodium cannot start", ErrorKind::failed});
   if (shows_key) {
     const auto file = io::find_root(root).hostd_dir() + "/identity";
-    if (!io::file_exists(file))  // made by root here, the daemon could not read it
+    // Identity::load() would create a missing key as root, and the network process could not read that file.
+    if (!io::file_exists(file))
       return refuse(Error{"this host has no key yet: relevo-hostd makes it when it starts for the first time",
                           ErrorKind::not_found});
     const auto identity = hostd::Identity::load(file);

@@ -1,5 +1,5 @@
-// Hosts of one cluster get to know each other by the cluster's key: nobody has to type a password for what is one
-// cluster already.
+// Authenticates the nodes of one cluster to each other with the cluster key, so that they need no password. Each side
+// sends a proof (`word`): the digest of its own public key, keyed with the cluster key.
 #include <sodium.h>
 
 #include "cli/hostd/host.hpp"
@@ -10,6 +10,7 @@ namespace {
 
 constexpr Duration meet_interval = 10s, introduction_limit = 5s;
 
+/// Compares in constant time. An empty value never matches.
 bool is_same(const std::string& a, const std::string& b) {
   return !a.empty() && a.size() == b.size() && sodium_memcmp(a.data(), b.data(), a.size()) == 0;
 }
@@ -36,6 +37,7 @@ void Host::introduce() {
                               for (const auto& node : nodes) {
                                 const auto name = resmgr::text_of(node, "name"),
                                            address = resmgr::text_of(node, "address");
+                                // This also skips a host that `pcs host deauth` removed.
                                 if (book_.has_heard_of("host/" + name)) continue;
                                 if (name == settings_.name)
                                   write("host/" + name,
@@ -47,7 +49,8 @@ void Host::introduce() {
               }});
 }
 
-/// Who has typed 'pcs host auth' only for the others is known to them by its key alone.
+/// Fills in a missing address in this host's entry. If `pcs host auth` named only the other hosts, they know this
+/// host's key but not its address.
 void Host::tell_own_address(const std::string& address) {
   auto own = book_.get("host/" + settings_.name);
   if (resmgr::text_of(own, "key") != identity_.key() || !resmgr::text_of(own, "address").empty() || address.empty())
@@ -58,7 +61,7 @@ void Host::tell_own_address(const std::string& address) {
 
 void Host::introduce_to(const std::string& name, const std::string& address, const std::string& word) {
   const auto key = std::make_shared<std::string>();
-  // Hosts of one cluster mostly have the same port.
+  // The port of the other node is unknown, but the nodes of a cluster usually use the same one.
   peers_.ask({name, address, own_port(), ""}, "meet", {{"word", word}, {"name", settings_.name}, {"port", own_port()}},
              introduction_limit,
              {{},
@@ -76,7 +79,8 @@ void Host::introduce_to(const std::string& name, const std::string& address, con
              [key](const std::string& found) { *key = found; });
 }
 
-/// The other end knows the cluster's key when it can say of its own key what this host can.
+/// Calls `good` if `word` is the proof for the public key `key`, which shows that the peer has the cluster key.
+/// Otherwise calls `bad`. The helper computes the expected proof, because only root can read the cluster key.
 void Host::check_word(const std::string& key, const std::string& word, std::function<void()> good,
                       std::function<void()> bad) {
   hands_.ask("vouch", {{"key", key}}, {{}, [word, good = std::move(good), bad = std::move(bad)](const Reply& reply) {

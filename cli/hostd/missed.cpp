@@ -1,5 +1,5 @@
-// All hosts of a cluster come to the same past: each asks the others again and again for what it has otherwise
-// (resmgr/journal/shared.hpp), whoever was off or cut off meanwhile.
+// Synchronizes the event history between nodes. Each node periodically asks the others for the hours in which their
+// history differs, so it receives the events that it missed while offline or partitioned (resmgr/journal/shared.hpp).
 #include <algorithm>
 
 #include "cli/hostd/host.hpp"
@@ -33,13 +33,14 @@ void Host::ask_for_past(const std::vector<std::string>& names, const nlohmann::j
         bool has_more = false;
         auto texts = nlohmann::json::array();
         for (const auto& [name, reply] : replies) {
-          // One of an earlier release does not know that word, and would write down each time that it was asked.
+          // An earlier release does not support this request and logs every attempt, so ask it less often.
           if (reply.status == 404) deaf_until_[name] = loop_.now() + deaf_time;
           if (auto text = resmgr::text_of(reply.answer, "text"); !text.empty()) texts.push_back(std::move(text));
           has_more = has_more || resmgr::flag_of(reply.answer, "more");
         }
         is_comparing_past_ = !texts.empty();
         if (texts.empty()) return;
+        // Fetch the rest of a truncated reply at once, but only after progress. Otherwise this could loop forever.
         hands_.ask("learn-past", {{"texts", std::move(texts)}}, {{}, [this, has_more](const Reply& reply) {
                                                                    is_comparing_past_ = false;
                                                                    if (has_more && resmgr::flag_of(reply.answer, "new"))

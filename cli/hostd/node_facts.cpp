@@ -1,4 +1,4 @@
-// See node_facts.hpp.
+// Adds name resolution results, the membership report and the upgrade state to the reply to a `node` request.
 #include "cli/hostd/node_facts.hpp"
 
 #include <netdb.h>

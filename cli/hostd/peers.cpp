@@ -1,5 +1,5 @@
-// Both ends of a conversation. First frame each way: who I am, with the proof. Second of the client: the request. Then
-// lines, and the end.
+// The protocol between hosts. The server sends its public key and a signature. The client verifies them, and sends its
+// own key and signature and then the request. The server answers with progress lines and a final reply.
 #include "cli/hostd/peers.hpp"
 
 #include "resmgr/client/protocol.hpp"
@@ -24,7 +24,7 @@ nlohmann::json proof_of(const Identity& identity, std::string_view end, const io
   return {{"key", identity.key()}, {"proof", identity.prove(end, binding)}};
 }
 
-/// The key of the other end; empty when it cannot prove it.
+/// Returns the public key of the peer, or an empty string if its signature is invalid.
 std::string proven_key(const nlohmann::json& hello, std::string_view end, const io::TlsBinding& binding) {
   auto key = text_of(hello, "key");
   return is_proven(key, end, binding, text_of(hello, "proof")) ? key : std::string();
@@ -37,19 +37,20 @@ Destination destination_of(const std::string& name, const nlohmann::json& entry)
           text_of(entry, "key")};
 }
 
+/// The state of one connection, incoming or outgoing.
 struct Peers::Errand {
   explicit Errand(io::Loop& loop) : timer(loop) {}
   std::unique_ptr<io::TlsConnection> connection;
   io::Timer timer;
   io::TlsBinding binding{};
-  std::string key;  ///< of the other end, once proven
+  std::string key;  ///< the public key of the peer; empty until it is verified
   Talk talk;
 };
 
 Peers::~Peers() = default;
 
 void Peers::forget(std::uint64_t id) {
-  // From within a handler of the connection itself: it must outlive that.
+  // The caller can be a handler of this connection, so destroy the connection only after the handler has returned.
   const auto found = errands_.find(id);
   if (found == errands_.end()) return;
   loop_.post([kept = std::move(found->second)] {});
@@ -110,6 +111,7 @@ void Peers::ask(const Destination& to, const std::string& what, const nlohmann::
                              to.name, to.name, to.address, fingerprint(to.key), fingerprint(errand->key))));
       if (met) met(errand->key);
       if (what.empty()) return end({200, nlohmann::json::object()});
+      // Send only now that the server is verified, because the request can contain a password or a secret.
       errand->connection->send(as_bytes(write_json(proof_of(identity_, "client", errand->binding))));
       errand->connection->send(as_bytes(write_json({{"what", what}, {"words", words}})));
       return;
@@ -131,7 +133,7 @@ void Peers::receive(std::unique_ptr<io::TlsConnection> connection, const Answeri
   io::TlsConnection::Handlers handlers;
   handlers.on_ready = [this, id, errand = errand.get()](const io::TlsBinding& binding) {
     errand->binding = binding;
-    // A host that lost its power in the middle never says that it is gone, and would keep its place.
+    // A host that loses power never closes its connection, which would then count against the limit forever.
     errand->timer.after(patience_, [this, id] { forget(id); });
     errand->connection->send(as_bytes(write_json(proof_of(identity_, "server", binding))));
   };
@@ -149,7 +151,7 @@ void Peers::receive(std::unique_ptr<io::TlsConnection> connection, const Answeri
       if (knows(errand->key)) errand->connection->allow_frames(longest_message);
       return;
     }
-    // The host may be gone when the answer is ready.
+    // Look up the connection again for each message, because it may have closed before the reply is ready.
     const auto say = [this, id](const nlohmann::json& words) {
       const auto found = errands_.find(id);
       if (found != errands_.end()) found->second->connection->send(as_bytes(write_json(words)));

@@ -1,4 +1,4 @@
-// Conversations between hosts: TLS, both ends proven by their keys before anything is said, one request a connection.
+// Requests between hosts. Each request has its own TLS connection, on which both ends prove their host keys first.
 #pragma once
 
 #include <functional>
@@ -12,36 +12,44 @@
 
 namespace relevo::cli::hostd {
 
+/// The host to which a request is sent.
 struct Destination {
-  std::string name;     ///< for people
+  std::string name;     ///< used in messages
   std::string address;  ///< an IP address or a name
   std::uint16_t port = usual_port;
-  std::string key;  ///< whose; empty: whoever answers there, who is then told to `met`
+  std::string key;  ///< the expected public key; if empty, any key is accepted and reported to `met`
 };
 
-/// From an entry of the book, or of a command.
+/// Reads `address`, `port` and `key` from a host entry of the shared data, or from the arguments of a request.
 [[nodiscard]] Destination destination_of(const std::string& name, const nlohmann::json& entry);
 
+/// The client and the server of the protocol between hosts.
 class Peers {
  public:
-  /// `patience`: how long another host may take from its handshake to the end of its request.
+  /// `patience` is the time that a client has from the end of the TLS handshake to the end of its request.
   Peers(io::Loop& loop, const Identity& identity, Duration patience = 10s)
       : loop_(loop), identity_(identity), patience_(patience) {}
   ~Peers();
 
-  /// `limit`: the longest silence until the end. An empty `what` asks nothing and only looks who is there. `met` gets
-  /// the key of the other end before anything is said to it.
+  /// Sends a request. `limit` is the longest time without a message from the server.
+  ///
+  /// `met` receives the verified key of the server before anything is sent to it. An empty `what` sends no request, and
+  /// only obtains that key.
+  ///
+  /// Errors: 403, if the key is not `to.key`; 503, if the host is unreachable or does not answer.
   void ask(const Destination& to, const std::string& what, const nlohmann::json& words, Duration limit, Talk talk,
            std::function<void(const std::string& key)> met = {});
 
-  /// Who asks from another host. The key is proven.
+  /// The host that sent a request. It has proved that it owns `key`, but the key is not necessarily trusted.
   struct Other {
     std::string key, address;
   };
+  /// Handles a request.
   using Answering =
       std::function<void(const Other& from, const std::string& what, const nlohmann::json& words, Talk talk)>;
-  /// Whether the other end is known, which lets it say more than a few words.
+  /// Returns whether a key is trusted. Only trusted hosts may send large messages.
   using Knowing = std::function<bool(const std::string& key)>;
+  /// Serves an incoming connection.
   void receive(std::unique_ptr<io::TlsConnection> connection, const Answering& answering, const Knowing& knows);
 
  private:

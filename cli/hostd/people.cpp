@@ -1,4 +1,4 @@
-// The words for roles, as they travel and stand in files.
+// The names of the roles, as used in messages and in the shared data.
 #include "cli/hostd/people.hpp"
 
 #include <array>
@@ -7,7 +7,7 @@
 namespace relevo::cli::hostd {
 namespace {
 constexpr std::array<const char*, 4> role_names = {"nobody", "viewer", "operating", "admin"};
-/// What pcs calls them, for scripts that know its words.
+/// The permission names of pcs, accepted for compatibility with existing scripts.
 constexpr std::array<std::pair<const char*, Role>, 3> pcs_names = {
     {{"read", Role::viewer}, {"write", Role::operating}, {"full", Role::admin}}};
 }  // namespace

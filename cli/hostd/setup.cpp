@@ -1,4 +1,4 @@
-// The steps of a set-up; see setup.hpp and docs/internals/hostd.md.
+// The coordinator of a cluster setup: look(), prepare(), decide() and put_in_place(). See docs/internals/hostd.md.
 #include "cli/hostd/setup.hpp"
 
 #include <sodium.h>
@@ -23,14 +23,16 @@ constexpr Duration look_limit = 5s, write_limit = 20s, place_limit = std::chrono
 constexpr std::int64_t clock_difference = 5;
 constexpr std::size_t key_size = 256;
 
+/// The state of one setup, which its asynchronous steps share.
 struct Plan {
   Host& host;
   Talk talk;
   std::vector<std::string> hosts;
-  std::string id, text, key;  ///< text: of the configuration; key: in base64
+  std::string id, text, key;  ///< the setup ID, the configuration text, and the cluster key in base64
   bool force = false, joins = false;
   config::ClusterConfig config{};
 
+  /// Sends a request to all hosts of the setup, and calls `done` with all replies.
   void each(const char* what, const nlohmann::json& words, Duration limit,
             std::function<void(std::map<std::string, Reply>)> done) const {
     ask_all(
@@ -55,14 +57,14 @@ std::string new_id() {
   return out;
 }
 
-/// Addresses that the configuration gives to hosts which do not have them: a mistyped one, mostly. Names are left
-/// alone.
+/// Returns an error for each configured IP address that its host does not have, which usually indicates a typo.
+/// wrong_names() checks the addresses that are names.
 std::vector<std::string> foreign_addresses(const Plan& plan, const std::map<std::string, Reply>& states) {
   std::vector<std::string> out;
   for (const auto& node : plan.config.nodes) {
     const auto state = states.find(node.name);
     if (state == states.end()) continue;
-    // A host of an earlier release does not say what it has.
+    // An earlier release does not report its addresses, so an empty list skips the check.
     const auto own = texts_of(state->second.answer.value("addresses", nlohmann::json()));
     for (const auto& address : node.addresses)
       if (const auto ip = parse_ip(address);
@@ -127,7 +129,8 @@ std::vector<std::string> wrong_names(const Plan& plan, const std::map<std::strin
   return out;
 }
 
-/// Where the ring will listen. A name may stand for any address of its host.
+/// Returns the UDP addresses and ports that the cluster will bind. A name can resolve to any address of its host, so
+/// the wildcard address is checked in its place.
 nlohmann::json ring_ports(const config::ClusterConfig& config) {
   auto out = nlohmann::json::array();
   for (const auto& node : config.nodes)
@@ -137,7 +140,7 @@ nlohmann::json ring_ports(const config::ClusterConfig& config) {
   return out;
 }
 
-/// What the hosts run, from the oldest on. A host of an earlier release does not say its level.
+/// The release that a host runs. Sorts from oldest to newest. An earlier release reports no protocol level, and gets 0.
 struct Release {
   unsigned level = 0;
   std::string version, host;
@@ -150,18 +153,18 @@ std::vector<Release> releases_of(const Plan& plan, const std::map<std::string, R
     if (state.is_good())
       out.push_back({static_cast<unsigned>(resmgr::number_of(state.answer, "level")),
                      resmgr::text_of(state.answer, "version", "an earlier one"), name});
-  // Those that are in the cluster already run what this host runs, or its neighbour.
+  // The existing nodes are not queried. They run the same release as this host, or an adjacent one.
   if (plan.joins) out.push_back({stack::own_level, RELEVO_VERSION, plan.host.own_name()});
   std::sort(out.begin(), out.end());
   return out;
 }
 
-/// Those next to each other do, for as long as an update takes.
+/// Returns whether the releases can form a cluster. Adjacent protocol levels can, which allows a rolling upgrade.
 bool work_together(const std::vector<Release>& releases) {
   return releases.empty() || stack::are_neighbours(releases.front().level, releases.back().level);
 }
 
-/// Empty where all are the same.
+/// Returns the error or warning about mixed releases, or an empty string if all hosts run the same version.
 std::string different_releases(const std::vector<Release>& releases) {
   if (!work_together(releases)) {
     const auto &oldest = releases.front(), &newest = releases.back();
@@ -180,7 +183,7 @@ std::string different_releases(const std::vector<Release>& releases) {
                                            join(each, ", "));
 }
 
-/// What speaks against it, a line for each host.
+/// Returns the problems that prevent the setup, one line for each.
 std::vector<std::string> objections(const Plan& plan, const std::map<std::string, Reply>& states, std::int64_t now) {
   std::vector<std::string> out;
   bool taken = false;
@@ -195,7 +198,7 @@ std::vector<std::string> objections(const Plan& plan, const std::map<std::string
     if (apart > clock_difference || apart < -clock_difference)
       out.push_back(fmt::format("{}: its clock is {} s {} this host's: set it first", name, apart < 0 ? -apart : apart,
                                 apart < 0 ? "behind" : "ahead of"));
-    // Our own daemons hold it, too, and make room for the new ones.
+    // If a cluster is running there, its own daemon holds the port, and releases it when that cluster is destroyed.
     if (const auto taken = answer.find("taken"); taken != answer.end() && !resmgr::flag_of(answer, "running"))
       for (const auto& port : std::set<nlohmann::json>(taken->begin(), taken->end()))
         out.push_back(fmt::format(
@@ -220,6 +223,7 @@ std::vector<std::string> objections(const Plan& plan, const std::map<std::string
   return out;
 }
 
+/// Sends `commit` to all hosts.
 void put_in_place(const Shared& plan) {
   plan->each("commit", {{"id", plan->id}}, place_limit, [plan](const std::map<std::string, Reply>& replies) {
     bool all = true;
@@ -230,6 +234,7 @@ void put_in_place(const Shared& plan) {
           fmt::format("Warning: {}. It takes the new configuration as soon as it can", reply.message_of(name)));
     }
     std::error_code ignored;
+    // Keep the decision while any host has not committed, because that host will ask for the outcome.
     if (all) std::filesystem::remove(plan->host.decision_file(plan->id), ignored);
     if (all && !plan->joins) plan->talk.line("Cluster has been successfully set up.");
     std::vector<std::string> names;
@@ -246,12 +251,13 @@ void put_in_place(const Shared& plan) {
   });
 }
 
+/// Commits the setup if all hosts have staged the files, and aborts it otherwise.
 void decide(const Shared& plan, const std::map<std::string, Reply>& replies) {
   std::vector<std::string> wrong;
   for (const auto& [name, reply] : replies)
     if (!reply.is_good()) wrong.push_back(reply.message_of(name));
   Status decided;
-  // From here on it happens, whoever dies.
+  // This write is the commit point. After it, the setup completes even if the coordinator or another host restarts.
   if (wrong.empty()) decided = io::write_file_durably(plan->host.decision_file(plan->id), "commit", 0600);
   plan->host.open_setups.erase(plan->id);
   if (wrong.empty() && decided) return put_in_place(plan);
@@ -273,6 +279,7 @@ void prepare(const Shared& plan) {
              [plan](const std::map<std::string, Reply>& replies) { decide(plan, replies); });
 }
 
+/// Runs the preflight checks on all hosts, and continues with prepare() if they pass.
 void look(const Shared& plan) {
   plan->each("node", {{"ports", ring_ports(plan->config)}, {"resolve", address_names(plan->config)}}, look_limit,
              [plan](const std::map<std::string, Reply>& states) {
@@ -321,7 +328,7 @@ void set_up(Host& host, const nlohmann::json& words, const Talk& talk) {
   if (!config) return talk.end(refuse(400, config.error().message));
   plan->config = std::move(*config);
   if (!plan->joins) return look(plan);
-  // Into the cluster of this host.
+  // Hosts that join this host's cluster need its existing key instead of a new one.
   host.ask_host(host.own_name(), "key", nlohmann::json::object(), look_limit, {{}, [plan](const Reply& reply) {
                                                                                  if (!reply.is_good())
                                                                                    return plan->talk.end(reply);

@@ -1,17 +1,19 @@
-// A new cluster on several hosts: all of them get it, or none.
+// Creates a cluster on several hosts with a two-phase commit, so that it takes effect on all hosts or on none.
 #pragma once
 
 #include "cli/hostd/host.hpp"
 
 namespace relevo::cli::hostd {
 
-/// `words`: hosts (names), config (text), force; join: they come into the cluster of this host and get its key. First
-/// every host is looked at, then each keeps the files beside its own, then this host writes down that it is decided,
-/// and all put them in place. Who misses the last word asks for it.
+/// Coordinates a setup. `words` has `hosts` (names), `config` (the file's text), `force` and `join`. With `join`, the
+/// hosts join this host's cluster and receive its key.
+///
+/// The coordinator checks all hosts, has each host stage the files, records the decision on disk, and then sends
+/// `commit`. A host that misses the last step asks the coordinator for the outcome.
 void set_up(Host& host, const nlohmann::json& words, const Talk& talk);
 
-/// What a new cluster's resources begin with, as pcs has it: a host that comes back takes nothing from the others.
-/// `host`: who says so.
+/// Returns the initial CIB of a new cluster. As with pcs, it sets the default `resource-stickiness` to 1, so that
+/// resources do not fail back to a returning node. `host` is recorded as the origin of the change.
 [[nodiscard]] std::string first_configuration(const std::string& host);
 
 }  // namespace relevo::cli::hostd

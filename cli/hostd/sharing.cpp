@@ -1,4 +1,4 @@
-// How hosts keep the same book: changes go to all others at once, and each minute two hosts compare what they have.
+// Replicates the shared data. A host synchronizes with all other hosts after each change, and also once a minute.
 #include "cli/hostd/host.hpp"
 #include "common/io/file.hpp"
 #include "common/log/log.hpp"
@@ -10,8 +10,8 @@ namespace {
 constexpr Duration spread_delay = std::chrono::milliseconds(20), compare_interval = 60s, catch_up_limit = 2s,
                    compare_limit = 5s;
 
-/// Each host begins with ones of its own, and takes those of the hosts that it joins: their users stay logged in, and
-/// their browsers have nothing to ask.
+/// Returns whether every host generates this entry for itself at first. A joining host adopts the values of the
+/// existing hosts, so that sessions stay valid and browsers show no new certificate warning.
 bool is_made_by_each(const std::string& name) { return name == "web/certificate" || name == "session/key"; }
 
 }  // namespace
@@ -45,6 +45,7 @@ void Host::write(const std::string& name, nlohmann::json value) {
   else
     book_.put(name, std::move(value), own_name());
   save();
+  // The short delay combines consecutive writes into one synchronization.
   spread_timer_.after(spread_delay, [this] { spread(); });
 }
 
@@ -67,7 +68,7 @@ void Host::compare_with(const std::string& name, std::function<void(Reply)> done
   peers_.ask(to, "book", {{"text", book_.text()}}, compare_limit, {{}, [this, to, take](const Reply& reply) {
                                                                      if (reply.is_good() || to.port == own_port())
                                                                        return take(reply);
-                                                                     // All of them may have got another port at once.
+                                                                     // The port may have changed on all hosts at once.
                                                                      auto there = to;
                                                                      there.port = own_port();
                                                                      peers_.ask(there, "book", {{"text", book_.text()}},
@@ -83,6 +84,7 @@ void Host::spread() {
 
 void Host::catch_up() {
   compare_timer_.after(compare_interval, [this] { spread(); });
+  // Publish the current port, in case it changed in hostd.conf.
   if (auto own = book_.get("host/" + own_name()); own.is_object() && own.value("port", 0) != own_port()) {
     own["port"] = own_port();
     write("host/" + own_name(), std::move(own));

@@ -1,4 +1,5 @@
-// What browsers are shown: one certificate for all hosts, of their own making or the site's.
+// Manages the TLS certificate of the web UI. All hosts present the same certificate, which is either self-signed or
+// installed by the administrator (the "site" certificate).
 #include <algorithm>
 #include <iterator>
 
@@ -17,7 +18,7 @@ constexpr int certificate_days = 820;  // Apple's systems reject more than 825
 constexpr std::int64_t renewal_days = 30, day_seconds = 86'400;
 constexpr Duration next_try = 1s;
 
-/// Other characters would mean something to who writes the certificate.
+/// Returns whether a name can be put into a certificate. Other characters have a special meaning to the generator.
 bool fits_certificate(const std::string& name) {
   return !name.empty() && name.size() <= 253 && std::all_of(name.begin(), name.end(), [](char c) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
@@ -36,8 +37,8 @@ void Host::show_certificate() {
   shown_certificate_ = certificate;
 }
 
-/// Each new one makes browsers ask again, so there is one only when the old one is about to end; and the hosts take
-/// turns, a day each, so that it is one and not one of each.
+/// Each new certificate makes browsers warn again, so a self-signed one is renewed only shortly before it expires.
+/// Each host waits one day longer than the previous host in the list, so that only one of them creates it.
 bool Host::needs_certificate() const {
   const auto& entry = book_.get(certificate_entry);
   if (entry.is_null()) return true;
@@ -72,8 +73,8 @@ void Host::make_certificate(std::function<void(Status)> done) {
               }});
 }
 
-/// When hosts come together all but one of their certificates give way, and browsers ask again. So that is when one
-/// gets the names of all; a site's own has those that the site wants.
+/// When hosts form a cluster, all certificates but one are replaced, so browsers warn again anyway. That makes it the
+/// best time to add the names of all hosts. The names in an installed certificate are the administrator's choice.
 void Host::certify_together(const std::vector<std::string>& nodes, std::function<void()> done) {
   hands_.ask("names", json::object(),
              {{}, [this, nodes, done = std::move(done)](const Reply& reply) {
@@ -87,7 +88,7 @@ void Host::certify_together(const std::vector<std::string>& nodes, std::function
               }});
 }
 
-/// All names and addresses by which browsers may call a host, or the cluster. Sorted.
+/// Extends `names` to all names and addresses by which a browser can reach a host or the cluster. The result is sorted.
 std::vector<std::string> Host::names_of_today(std::vector<std::string> names) const {
   for (const auto& name : texts_of(book_.get("web/names"))) names.push_back(name);
   for (const auto& name : book_.names("host/"))
@@ -107,8 +108,8 @@ Status Host::certify(const std::vector<std::string>& names) {
   return {};
 }
 
-/// Another one of our own making, with these names beside those of today. The next ones have them, too, until others
-/// are given.
+/// Creates a new self-signed certificate on request, with the given names in addition to the usual ones. Later
+/// certificates also include these names, until a request gives other names.
 void Host::renew_certificate(const nlohmann::json& words, const Talk& talk) {
   const auto names = texts_of(words.value("names", json()));
   for (const auto& name : names)
@@ -119,7 +120,7 @@ void Host::renew_certificate(const nlohmann::json& words, const Talk& talk) {
       [this, talk](const Status& made) { talk.end(made ? tell_certificate() : refuse(503, made.error().message)); });
 }
 
-/// Those of the certificate of today; none where it is the site's own.
+/// Returns the names in the current certificate, or none if the administrator installed it.
 std::vector<std::string> Host::certified_names() const {
   const auto& entry = book_.get(certificate_entry);
   return entry.is_object() ? texts_of(entry.value("names", json())) : std::vector<std::string>();
@@ -129,7 +130,8 @@ Reply Host::tell_certificate() const {
   return {200, {{"certificate", shown_certificate_}, {"names", certified_names()}}};
 }
 
-/// Each new one makes browsers ask again. So an address that came later waits for a person who minds.
+/// Returns the certificate, and in `missing` the names that it lacks. A name that appears later does not cause a
+/// renewal, because each new certificate makes browsers warn again.
 void Host::describe_certificate(const Talk& talk) {
   hands_.ask("names", json::object(), {{}, [this, talk](const Reply& reply) {
                                          const auto wanted =
@@ -145,7 +147,7 @@ void Host::describe_certificate(const Talk& talk) {
                                        }});
 }
 
-/// The site's own, for all hosts.
+/// Installs the administrator's certificate and key on all hosts.
 void Host::replace_certificate(const nlohmann::json& words, const Talk& talk) {
   const io::Certificate wanted{text_of(words, "certificate"), text_of(words, "key")};
   if (!io::read_certificate(wanted.certificate))

@@ -1,5 +1,5 @@
-// The web page's side of relevo-hostd: sessions, what the page may ask, and its files. The daemon gives it everything
-// from outside.
+// The interface between relevo-hostd and its web UI, which consists of the sessions, the HTTP API and the static files.
+// The implementation is in cli/hostd/page.
 #pragma once
 
 #include <functional>
@@ -17,25 +17,26 @@
 
 namespace relevo::cli::hostd {
 
-/// What the page needs of the daemon.
+/// The services of the daemon that the web UI and the pcsd-compatible API depend on.
 struct SiteSurroundings {
   io::Loop& loop;
-  io::Root root;     ///< where the resource manager listens
-  std::string host;  ///< this host's name
-  People& people;
-  Attempts& attempts;                 ///< at passwords of this host, by whichever door they come
-  std::function<const Book&()> book;  ///< as it is now
-  /// Writes an entry, to disk and to the other hosts.
+  io::Root root;                      ///< locates the resource manager's socket and the configuration files
+  std::string host;                   ///< this host's name
+  People& people;                     ///< checks accounts and passwords
+  Attempts& attempts;                 ///< the login rate limiter, shared by all interfaces
+  std::function<const Book&()> book;  ///< returns the current shared data
+  /// Sets an entry of the shared data, on disk and on the other hosts.
   std::function<void(const std::string& name, nlohmann::json value)> write;
-  /// This host's journal (`resmgr/journal`), its newest part. It holds passwords of fence devices.
+  /// Reads the recent part of the local event history (`resmgr/journal`). It can contain passwords of fence devices.
   std::function<void(std::function<void(std::string text)> done)> history;
-  /// What only hosts can do: `cluster/start` and its like, as the command line asks for it. `done` gets status and
-  /// answer.
+  /// Executes an administrative request with Host::carry_out(), as a local command would. The caller must check
+  /// permissions. `done` receives the status and the answer.
   std::function<void(const std::string& user, const std::string& what, const nlohmann::json& words,
                      std::function<void(unsigned status, nlohmann::json answer)> done)>
       carry_out;
 };
 
+/// The HTTP handler of the web UI.
 class Site {
  public:
   explicit Site(SiteSurroundings surroundings);
@@ -44,7 +45,7 @@ class Site {
   Site& operator=(const Site&) = delete;
 
   void handle(io::HttpRequest request, const io::HttpExchange& exchange);
-  /// How long a body a request may have, and what is said against one that is not read.
+  /// Returns the size limits for request bodies, and the error responses for requests that the HTTP server rejects.
   [[nodiscard]] io::HttpLimits limits() const;
 
  private:

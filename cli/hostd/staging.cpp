@@ -1,4 +1,5 @@
-// The files of a set-up: config, key, and about.json, which is written last and makes the others count.
+// Stages and installs the files of a setup: config, key and cib. The file about.json is written last, and the others
+// are valid only while it exists.
 #include "cli/hostd/staging.hpp"
 
 #include <filesystem>
@@ -29,7 +30,7 @@ Status Staging::prepare(const Prepared& what, const std::string& config, const s
     return fail(ErrorKind::exists, "another set-up is being put in place: try again in a moment");
   if (auto made = io::make_directories(path(""), 0700); !made) return made;
   std::error_code ignored;
-  fs::remove(path("about.json"), ignored);  // what is there from before counts no more
+  fs::remove(path("about.json"), ignored);  // invalidate the previous setup before overwriting its files
   if (auto written = io::write_file_durably(path("config"), config, 0644); !written) return written;
   if (auto written = io::write_file_durably(path("key"), key, 0400); !written) return written;
   if (auto written = io::write_file_durably(path("cib"), cib, 0600); !written) return written;
@@ -51,7 +52,7 @@ Status Staging::put_in_place(const Prepared& what, const std::function<Status()>
   if (!key) return pass(key.error());
   if (!config) return pass(config.error());
   if (auto cleared = clear_old(); !cleared) return cleared;
-  // Where people who come from pcs look for them.
+  // Use Corosync's paths, where users of pcs expect the files.
   if (auto made = io::make_directories(fs::path(root_.corosync_conf()).parent_path().string(), 0755); !made)
     return made;
   if (auto written = io::write_file_durably(root_.corosync_authkey(), *key, 0400); !written) return written;
@@ -60,6 +61,7 @@ Status Staging::put_in_place(const Prepared& what, const std::function<Status()>
     if (auto made = io::make_directories(fs::path(root_.cib_file()).parent_path().string(), 0750); !made) return made;
     if (auto written = io::write_file_durably(root_.cib_file(), *cib, 0600); !written) return written;
   }
+  // Record the ID, so that a repeated commit succeeds after the staged files are gone.
   if (auto written = io::write_file_durably(path("last"), what.id, 0600); !written) return written;
   std::error_code error;
   for (const auto* name : {"about.json", "key", "config", "cib"}) fs::remove(path(name), error);
@@ -72,6 +74,7 @@ Status Staging::commit(const std::string& id, const std::function<Status()>& cle
     const auto last = io::read_file(path("last"), 4096);
     return last && *last == id ? Status{} : fail(ErrorKind::not_found, "no set-up of this name waits here");
   }
+  // Record the decision before changing anything, so that recover() can complete the commit after a crash.
   what->decided = true;
   if (auto written = write_about(path("about.json"), *what); !written) return written;
   return put_in_place(*what, clear_old);

@@ -1,5 +1,5 @@
-// A new cluster's files on one host, in two steps: kept beside what is there, then put in its place. Each step survives
-// a crash and may be done again. Root's half of relevo-hostd uses it.
+// The participant's side of a cluster setup. It stages the new files and installs them in a second step. Each step
+// survives a crash and can be repeated. Runs in the privileged helper.
 #pragma once
 
 #include <functional>
@@ -11,25 +11,31 @@
 
 namespace relevo::cli::hostd {
 
+/// A setup whose files are staged on this host.
 struct Prepared {
-  std::string id;        ///< of this set-up
-  std::string from;      ///< the host that leads it
-  bool decided = false;  ///< it will be put in place, whatever happens
+  std::string id;        ///< the setup ID
+  std::string from;      ///< the coordinator
+  bool decided = false;  ///< `commit` has arrived, so the setup can no longer be aborted
 };
 
+/// The staging directory, which holds at most one setup.
 class Staging {
  public:
   explicit Staging(io::Root root) : root_(std::move(root)) {}
 
-  /// Checks the configuration with our own parser. `cib`: what the resources' configuration begins with; empty: with
-  /// what the others have. Errors: invalid; exists: another set-up is being put in place.
+  /// Validates the configuration and stages the files, replacing any undecided setup. `cib` is the initial CIB, or
+  /// empty if the host will receive the CIB from the other nodes.
+  ///
+  /// Errors: invalid; exists, if another setup is being committed.
   Status prepare(const Prepared& what, const std::string& config, const std::string& key, const std::string& cib);
-  /// What waits here, if anything.
+  /// Returns the staged setup, if there is one.
   [[nodiscard]] std::optional<Prepared> waiting() const;
-  /// Errors: not_found: nothing of that id waits, and it was not the last one either.
+  /// Calls `clear_old` to destroy the previous cluster, and installs the staged files. Repeating the last commit
+  /// succeeds. Errors: not_found, if `id` is neither the staged setup nor the last committed one.
   Status commit(const std::string& id, const std::function<Status()>& clear_old);
+  /// Discards the staged setup if it has this ID. Errors: it is already being committed.
   Status abort(const std::string& id);
-  /// What was decided before a crash is finished.
+  /// Completes a commit that a crash interrupted.
   Status recover(const std::function<Status()>& clear_old);
 
  private:

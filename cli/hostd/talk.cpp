@@ -1,4 +1,4 @@
-// The small things that every request needs.
+// Builds error replies, and reads and validates the arguments of requests.
 #include "cli/hostd/talk.hpp"
 
 #include <algorithm>

@@ -1,4 +1,5 @@
-// One request to a host and its answer, the same from the command line, from another host and from the page.
+// The reply to a request and the callbacks that deliver it. Local commands, other hosts and the web UI use the same
+// types. A request consists of an operation name (`what`) and JSON arguments (`words`).
 #pragma once
 
 #include <functional>
@@ -17,34 +18,37 @@ using hosts::frame_line;
 using hosts::frame_order;
 using hosts::usual_port;
 
-/// As the codes of HTTP: 200 done, 400 wrong words, 401, 403, 404, 409 in the way, 503 nobody answers.
+/// The result of a request. `status` is an HTTP code: 200 success, 400 invalid arguments, 401 not authenticated,
+/// 403 forbidden, 404 not found, 409 conflict, 500 failed, 503 unreachable.
 struct Reply {
   unsigned status = 200;
   nlohmann::json answer = nlohmann::json::object();
 
   [[nodiscard]] bool is_good() const { return status == 200; }
-  /// Why not.
+  /// Returns the error message, or an empty string after success.
   [[nodiscard]] std::string message() const;
-  /// The same with the host's name before it, once.
+  /// Returns the error message with the host name as a prefix, unless the message already starts with that name.
   [[nodiscard]] std::string message_of(const std::string& host) const;
 };
+/// Returns an error reply.
 [[nodiscard]] Reply refuse(unsigned status, std::string message);
 
-/// A member that must be an object; empty when it is none, so that whatever comes over a wire can be asked further.
+/// Returns the member `name`, or an empty object if it is missing or not an object. Safe for untrusted input.
 [[nodiscard]] nlohmann::json object_of(const nlohmann::json& from, const char* name);
-/// The texts of a list; what is none is left out.
+/// Returns the strings in a JSON array. Ignores other elements, and any value that is not an array.
 [[nodiscard]] std::vector<std::string> texts_of(const nlohmann::json& list);
 
-/// A name or an address. It comes from people and from other hosts, and becomes a word of commands, also of such that
-/// people paste into a shell.
+/// Returns whether the text is acceptable as a host name or an address. Such text comes from users and other hosts, and
+/// becomes an argument of commands, including commands that users paste into a shell.
 [[nodiscard]] bool is_host_name(const std::string& text);
-/// What to say where it is none.
+/// Returns the error message for a text that is_host_name() rejects.
 [[nodiscard]] std::string no_host_name(const std::string& text);
 
+/// The callbacks through which a handler responds to one request.
 struct Talk {
-  std::function<void(const std::string&)> line;  ///< for people, while it lasts
-  std::function<void(Reply)> end;                ///< once
-  /// What went wrong on one host while others go on; empty: nobody wants it before the end, which says it, too.
+  std::function<void(const std::string&)> line;  ///< sends a progress line for the user; can be empty
+  std::function<void(Reply)> end;                ///< sends the final reply; must be called exactly once
+  /// Reports an error on one host while the others continue. Can be empty, because the final reply repeats the error.
   std::function<void(const std::string&)> trouble = {};
 };
 

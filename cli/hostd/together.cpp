@@ -1,4 +1,4 @@
-// Work on several hosts at once, asked for by commands of this one.
+// Operations that a local command requests on several hosts: authentication, removal, start, stop and status.
 #include <algorithm>
 #include <array>
 #include <set>
@@ -13,7 +13,8 @@ namespace {
 using resmgr::text_of;
 
 constexpr Duration meeting_limit = 5s, greet_limit = 15s, verb_limit = std::chrono::minutes(31);
-/// Of a host that the cluster has lost: mostly it is off, but its cluster alone may have ended.
+/// The timeout for a node that the cluster considers offline. Such a host is usually powered off, but it is still
+/// queried because only its cluster daemons may have stopped.
 constexpr Duration lost_limit = 1s;
 
 }  // namespace
@@ -35,7 +36,8 @@ void ask_all(const std::vector<std::string>& names,
     });
 }
 
-/// Who answers at these addresses, before any password is sent.
+/// The first step of `pcs host auth`. Fetches the key of each host and compares it with the stored key, before any
+/// password is sent.
 void Host::look(const nlohmann::json& words, const Talk& talk) {
   std::vector<std::string> names;
   const auto hosts = object_of(words, "hosts");
@@ -70,7 +72,8 @@ void Host::look(const nlohmann::json& words, const Talk& talk) {
       });
 }
 
-/// Each host is told to trust this one; then all know all.
+/// The second step of `pcs host auth`. Sends the password to each host so that it trusts this one. Then distributes the
+/// merged shared data, so that all hosts trust each other.
 void Host::greet(const nlohmann::json& words, const Talk& talk) {
   const auto hosts = object_of(words, "hosts");
   const auto user = text_of(words, "user"), password = text_of(words, "password");
@@ -111,11 +114,13 @@ void Host::greet(const nlohmann::json& words, const Talk& talk) {
       });
 }
 
-/// The whole name of the machine, or its first part. Under another one it stands by mistake.
+/// Returns whether `name` is the system's host name, in its short or fully qualified form. An entry that has this
+/// host's key under any other name is a mistake, which `pcs host deauth` may remove.
 bool Host::is_own(const std::string& name) const {
   return name == settings_.name || settings_.name.starts_with(name + ".") || name.starts_with(settings_.name + ".");
 }
 
+/// Implements `pcs host deauth`. Removes the named hosts, or all hosts if none is named, but keeps this host's entry.
 void Host::part(const nlohmann::json& words, const Talk& talk) {
   auto names = texts_of(words.value("hosts", nlohmann::json()));
   std::vector<std::string> unknown;
@@ -126,7 +131,8 @@ void Host::part(const nlohmann::json& words, const Talk& talk) {
   if (names.empty()) names = book_.names("host/");
   for (const auto& name : names)
     if (text_of(book_.get("host/" + name), "key") != identity_.key() || !is_own(name)) write("host/" + name, nullptr);
-  // Who is out must not open sessions any more, nor show itself as one of us.
+  // A removed host knows the session key and the certificate's private key. Replace both, so that it can neither create
+  // sessions nor impersonate the web UI.
   write("session/key", new_secret());
   if (shows_site_certificate()) {
     if (talk.line)
@@ -138,6 +144,7 @@ void Host::part(const nlohmann::json& words, const Talk& talk) {
   make_certificate([talk](const Status& made) { talk.end(made ? Reply{} : refuse(503, made.error().message)); });
 }
 
+/// Runs a cluster command, such as `start` or `stop`, on several hosts in parallel.
 void Host::all(const nlohmann::json& words, const Talk& talk) {
   const auto verb = text_of(words, "verb");
   struct Verb {
@@ -155,6 +162,7 @@ void Host::all(const nlohmann::json& words, const Talk& talk) {
   for (const auto& name : names)
     if (*found->begun != '\0') talk.line(fmt::format("{}: {}", name, found->begun));
   const nlohmann::json order{{"wait", resmgr::number_of(words, "wait")}};
+  // `silent` has the errors of the hosts that already failed to answer. They are reported and not contacted again.
   const auto run = [this, names, verb, order, talk,
                     done = std::string(found->done)](const std::map<std::string, Reply>& silent) {
     ask_all(
@@ -179,6 +187,7 @@ void Host::all(const nlohmann::json& words, const Talk& talk) {
             if (!reply.is_good()) wrong.push_back(reply.message_of(name));
           if (wrong.empty()) return talk.end({});
           auto end = refuse(500, join(wrong, "\n"));
+          // The command must not print the errors again if it received them through `trouble`.
           end.answer["told"] = static_cast<bool>(talk.trouble);
           talk.end(std::move(end));
         });
@@ -190,9 +199,12 @@ void Host::all(const nlohmann::json& words, const Talk& talk) {
               }});
 }
 
-/// Else what runs on one of them would start on the next, and the last would lose quorum while it still stops
-/// something. Who does not answer cannot be told to stop afterwards either, and keeps what it has: `done` gets what
-/// became of those. Each is told first who leaves with it: should this host die now, they go on alone (leaving.hpp).
+/// Stops or moves the resources of all named hosts before any daemon stops. Otherwise resources would move to a node
+/// that is about to stop, and the last node would lose quorum while it is still stopping resources.
+///
+/// Each host first receives the list of stopping nodes, so it can continue if this host fails (see leaving.hpp).
+/// A host that does not answer could not be stopped afterward either, so it is not marked and keeps its resources.
+/// `then` receives the errors of those hosts.
 void Host::empty_together(const std::vector<std::string>& names, const std::vector<std::string>& lost,
                           const std::function<void(const std::map<std::string, Reply>& silent)>& then) {
   ask_all(
@@ -209,21 +221,21 @@ void Host::empty_together(const std::vector<std::string>& names, const std::vect
         const auto done = [then, silent = std::move(states)] { then(silent); };
         if (party.nodes.empty()) return done();
         const auto own = std::find(party.nodes.begin(), party.nodes.end(), own_name());
-        // The cluster can only be asked where it runs.
+        // The `empty` request must go to a host on which the cluster is running.
         const auto by = own != party.nodes.end() ? *own : party.nodes.front();
         ask_all(
             party.nodes,
             [this, words = party.words()](const std::string& name, std::function<void(Reply)> end) {
               ask_host(name, "leave", words, meeting_limit, {{}, std::move(end)});
             },
-            // A host of an earlier release does not know that word, and stops when it is told to.
+            // Ignore errors: an earlier release does not support `leave`, but it still stops when it receives `stop`.
             [this, by, words = party.words(), done](const std::map<std::string, Reply>&) {
               ask_host(by, "empty", words, verb_limit, {{}, [done](const Reply&) { done(); }});
             });
       });
 }
 
-/// What each host says of itself; without names: those that this one knows.
+/// Returns the state of the named hosts, or of all known hosts if none is named.
 void Host::states(const nlohmann::json& words, const Talk& talk) {
   auto names = texts_of(words.value("hosts", nlohmann::json()));
   const bool are_all = names.empty();

@@ -1,4 +1,4 @@
-// See tokens.hpp.
+// Issues, checks and revokes pcs login tokens. They are stored in the shared data as `token/HOST/NUMBER`.
 #include "cli/hostd/tokens.hpp"
 
 #include <sodium.h>
@@ -15,7 +15,7 @@ namespace {
 
 constexpr std::int64_t token_seconds = std::int64_t{90} * 24 * 3600;
 constexpr std::string_view token_prefix = "token/";
-/// Of one host: a script that logs in every minute does not fill the book.
+/// The limit for each issuing host. It bounds the size of the shared data when a script logs in repeatedly.
 constexpr int most_tokens = 100;
 
 std::string digest_of_token(std::string_view token) {
@@ -29,7 +29,7 @@ std::int64_t end_of(const nlohmann::json& entry) {
   return static_cast<std::int64_t>(resmgr::number_of(entry, "until", 0));
 }
 
-/// The first place that is free, else the one whose token ends first.
+/// Returns the entry name for a new token: the first unused or expired slot, or else the slot that expires first.
 std::string place_for(const Book& book, const std::string& host, WallTime now) {
   std::string oldest;
   std::int64_t oldest_end = 0;

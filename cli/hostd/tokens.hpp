@@ -1,5 +1,5 @@
-// Logins of pcs clients outside the cluster. Each has a long random text; the book has only digests of them. Pure but
-// for the random bytes.
+// Login tokens for the original pcs client. A token is a random string, and the shared data holds only its digest.
+// Pure, except that it generates random bytes.
 #pragma once
 
 #include <functional>
@@ -14,17 +14,17 @@
 
 namespace relevo::cli::hostd {
 
-/// Writes an entry of the book, as Host::write.
+/// Sets an entry of the shared data, like Host::write().
 using BookWriter = std::function<void(const std::string& name, nlohmann::json value)>;
 
-/// A new token, good for 90 days. `host`: who gives it; `address`: from where it was asked for.
+/// Issues a token that is valid for 90 days. `host` is the issuing host, and `address` is the client's address.
 [[nodiscard]] std::string give_token(const Book& book, const BookWriter& write, const std::string& host,
                                      const std::string& user, const std::string& address, WallTime now);
-/// Whose it is. Nothing when it is unknown, too old or was ended.
+/// Returns the user of a token, or nothing if the token is unknown, expired or revoked.
 [[nodiscard]] std::optional<std::string> owner_of_token(const Book& book, std::string_view token, WallTime now);
-/// Those that are good now, by name: {"user", "address", "until"}.
+/// Returns an object that maps the name of each valid token to {"user", "address", "until"}.
 [[nodiscard]] nlohmann::json list_tokens(const Book& book, WallTime now);
-/// Ends the one of that name, or with `all` every one. False when there is none.
+/// Revokes the named token, or all tokens if `name` is `all`. Returns false if the named token does not exist.
 bool end_tokens(const Book& book, const BookWriter& write, const std::string& name);
 
 }  // namespace relevo::cli::hostd
