@@ -1,4 +1,4 @@
-// See answers.hpp.
+// Converts the state of this host to the JSON formats of pcsd.
 #include "cli/hostd/compat/answers.hpp"
 
 #include "cli/hostd/page/answers.hpp"
@@ -10,8 +10,8 @@ namespace {
 using nlohmann::json;
 using resmgr::flag_of;
 
-/// The membership daemon stands for corosync, the resource manager for pacemaker. Their version is one that no other
-/// cluster has: pcs makes no cluster of hosts whose versions differ.
+/// Reports the membership daemon as `corosync` and the resource manager as `pacemaker`. pcs refuses to create a cluster
+/// from hosts with different versions, so the version `relevo X.Y.Z` prevents a mix with Pacemaker hosts.
 json services_of(const json& node) {
   const auto service = [](bool is_installed, bool is_enabled, bool is_running) {
     return json{{"installed", is_installed},

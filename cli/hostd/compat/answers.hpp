@@ -1,4 +1,4 @@
-// The answers that pcs reads, made of what this host says of itself. Pure.
+// Builds the responses of the pcsd-compatible API, in the formats that the original pcs client reads. Pure.
 #pragma once
 
 #include <string>
@@ -11,15 +11,18 @@
 
 namespace relevo::cli::hostd::compat {
 
+/// Returns a plain text response.
 [[nodiscard]] io::HttpResponse text(std::string words, unsigned status = 200);
+/// Returns a JSON response.
 [[nodiscard]] io::HttpResponse data(const nlohmann::json& value, unsigned status = 200);
-/// Nothing about why: the client logs in again.
+/// Returns the 401 response that makes the client log in again. It gives no reason.
 [[nodiscard]] io::HttpResponse log_in_first();
 
-/// `node`: what the privileged half says to `node`.
+/// Returns the body for `check_host`. `node` is the helper's answer to a `node` request.
 [[nodiscard]] nlohmann::json host_facts(const nlohmann::json& node);
+/// Returns the body for `status`, from the same answer.
 [[nodiscard]] nlohmann::json host_status(const nlohmann::json& node);
-/// A null pointer: the cluster does not run here.
+/// Returns the body for `pacemaker_node_status`. `node` is null if the cluster is not running on this host.
 [[nodiscard]] nlohmann::json node_flags(const view::NodeLine* node);
 
 }  // namespace relevo::cli::hostd::compat

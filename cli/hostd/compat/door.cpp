@@ -1,4 +1,4 @@
-// See door.hpp. Who may ask what stands in table.cpp.
+// Authenticates and executes the requests of the original pcs client. table.cpp has the routes and their minimum roles.
 #include "cli/hostd/compat/door.hpp"
 
 #include <algorithm>
@@ -22,7 +22,7 @@ using resmgr::text_of;
 
 constexpr const char* client_hosts = "known-hosts";
 
-/// What is sent as JSON in one field of the form.
+/// Returns the JSON in the form field `data_json`, or null if it is invalid.
 json data_of(const Form& form) { return page::read_body(form.value("data_json")).value_or(json()); }
 
 json member(const json& object, const char* name) { return object.is_object() ? object.value(name, json()) : json(); }
@@ -33,7 +33,7 @@ bool is_for_door(std::string_view target) { return target.starts_with(prefix); }
 
 void Door::handle(const io::HttpRequest& request, const Answer& answer) {
   if (!settings_.now().compat_pcsd) {
-    // All that the client itself says is that it cannot communicate.
+    // The client reports only that it cannot communicate, so log the actual cause.
     if (closed_.pass("", around_.loop.now()))
       log::write(Level::notice, "a pcs client at {} is not answered: 'compat-pcsd: yes' in {} changes that",
                  ip_text(request.peer), settings_file(around_.root));
@@ -61,7 +61,8 @@ void Door::handle(const io::HttpRequest& request, const Answer& answer) {
     if (*role < route->role) return answer(text("Permission denied", 403));
     if (user != "hacluster" || typing.empty() || typing == "root" || typing == user)
       return serve(*route, user, form, answer);
-    // That machine has logged in for all who work there: each may do what the same account may do here.
+    // All users of the client machine share its hacluster token. `CIB_user` names the user who runs pcs, and that user
+    // gets the role that the same account has on this host.
     around_.people.role_of(typing, [=, this](const Result<Role>& theirs) {
       if (!theirs) return answer(text(theirs.error().message, 503));
       if (*theirs < route->role) return answer(text("Permission denied", 403));
@@ -82,7 +83,7 @@ void Door::log_in(const io::HttpRequest& request, const Form& form, const Answer
   around_.people.log_in(user, password, address, [this, user, address, answer](const Result<Role>& role) {
     around_.attempts.has_ended(user, address, role.has_value(), around_.loop.now());
     if (!role && role.error().kind != ErrorKind::permission) return answer(text(role.error().message, 503));
-    // An empty answer is how that client is told that the password is wrong.
+    // The client interprets an empty body as a wrong password.
     if (!role || *role == Role::nobody) return answer(text(""));
     log::write(Level::notice, "{} logs in by pcs from {}", user, address);
     answer(text(give_token(around_.book(), around_.write, around_.host, user, address, around_.loop.wall())));
@@ -117,7 +118,7 @@ void Door::serve(const Route& route, const std::string& user, const Form& form, 
     case Ask::know_hosts:
       return know_hosts(user, member(data_of(form), "known_hosts_add"), answer);
     case Ask::remove_file: {
-      // It means lists of hosts and permissions, and there are none: the book has that.
+      // pcs removes the settings file of pcsd. That file does not exist here: hosts and roles are in the shared data.
       auto files = json::object();
       const auto wanted = data_of(form);
       for (const auto& [label, file] : wanted.items())
@@ -138,7 +139,8 @@ void Door::serve(const Route& route, const std::string& user, const Form& form, 
     case Ask::start:
       return order("start", "Starting Cluster...", answer);
     case Ask::stop:
-      // The first of the two requests ends both daemons, in the right order; the second finds nothing to do.
+      // pcs stops Pacemaker and Corosync with two requests. The first stops both daemons, in the correct order, and the
+      // second has no effect.
       return order(
           "stop",
           fmt::format("Stopping Cluster ({})...", form.value("component") == "corosync" ? "corosync" : "pacemaker"),
@@ -165,8 +167,8 @@ void Door::serve(const Route& route, const std::string& user, const Form& form, 
   }
 }
 
-/// Where pcs is typed on a node of the cluster, it has each node keep the hosts that it knows, and reads the node's own
-/// file. What differs it asks for, puts together, and sends again with a greater number.
+/// Stores the `known-hosts` file. When pcs runs on a cluster node, it sends that file to all nodes and reads the local
+/// copy. After a rejection, it fetches the copies, merges them, and sends the result with a higher version.
 void Door::keep_client_hosts(const json& sent, const Answer& answer) {
   const auto configs = member(sent, "configs");
   if (!configs.is_object()) return answer(text("'configs' has no files", 400));
@@ -200,8 +202,8 @@ void Door::order(const std::string& verb, std::string done, const Answer& answer
   });
 }
 
-/// The first thing that a new member is told, before anything is changed on it: who the others are. A cluster of both
-/// kinds of hosts would never form, so that is refused here.
+/// Checks that relevo-hostd answers on all other members. pcs sends this list to a new member before it changes
+/// anything there. A mix of Relevo and Pacemaker hosts could never form a cluster, so it is refused at this point.
 void Door::know_hosts(const std::string& user, const json& hosts, const Answer& answer) {
   auto wanted = json::object();
   if (hosts.is_object())
@@ -224,7 +226,7 @@ void Door::know_hosts(const std::string& user, const json& hosts, const Answer& 
 void Door::put_files(const json& files, const Answer& answer) {
   struct Progress {
     json files = json::object();
-    std::size_t missing = 1;
+    std::size_t missing = 1;  ///< starts at 1, so that no response is sent before the loop below has ended
   };
   const auto progress = std::make_shared<Progress>();
   const auto end_one = [progress, answer] {
@@ -233,7 +235,7 @@ void Door::put_files(const json& files, const Answer& answer) {
   if (files.is_object())
     for (const auto& [label, file] : files.items()) {
       const auto type = text_of(file, "type"), content = text_of(file, "data");
-      // Some files have no use here: there is one key, and the book has the permissions.
+      // Two files are acknowledged but not stored: Relevo has only one key, and roles are in the shared data.
       const bool is_unused = type == "pcmk_remote_authkey" || type == "pcs_settings_conf";
       progress->files[label] = {{"code", is_unused ? "written" : "unexpected"}, {"message", ""}};
       if (type != "corosync_authkey" && type != "corosync_conf") continue;
@@ -262,7 +264,7 @@ void Door::reload(const Answer& answer) {
   });
 }
 
-/// One after the other: each is a change of the same configuration.
+/// Removes nodes from the CIB one at a time, because each removal changes the same configuration.
 void Door::forget_nodes(const std::vector<std::string>& names, const Answer& answer) {
   if (names.empty()) return answer(data({{"code", "success"}, {"message", ""}}));
   hand_("forget", {{"node", names.front()}}, [this, answer, names](const Reply& reply) {

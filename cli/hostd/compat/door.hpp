@@ -1,5 +1,5 @@
-// The requests of a pcs that is typed outside the cluster, each led to what this host can do anyway. Closed unless
-// /etc/relevo/hostd.conf opens it: that client looks at no certificate.
+// The pcsd-compatible API, which maps the requests of the original pcs client to operations of this daemon. It is
+// disabled unless /etc/relevo/hostd.conf enables it, because that client does not verify certificates.
 #pragma once
 
 #include <functional>
@@ -15,22 +15,25 @@
 
 namespace relevo::cli::hostd::compat {
 
+/// Returns whether a request target belongs to this API.
 [[nodiscard]] bool is_for_door(std::string_view target);
 
+/// The HTTP handler for the paths under /remote/.
 class Door {
  public:
-  /// The privileged half of this host (helper.hpp).
+  /// Sends a request to the privileged helper (helper.hpp).
   using Hand = std::function<void(const std::string& what, const nlohmann::json& words, std::function<void(Reply)>)>;
   Door(SiteSurroundings around, Hand hand)
       : around_(std::move(around)), hand_(std::move(hand)), settings_(around_.root) {}
 
   using Answer = std::function<void(io::HttpResponse)>;
+  /// Authenticates and executes a request. Answers 404 while the API is disabled.
   void handle(const io::HttpRequest& request, const Answer& answer);
 
  private:
   void log_in(const io::HttpRequest& request, const Form& form, const Answer& answer);
   void serve(const Route& route, const std::string& user, const Form& form, const Answer& answer);
-  /// An order to this host, and what is said when it is done.
+  /// Runs a cluster command on this host. `done` is the response text after success.
   void order(const std::string& verb, std::string done, const Answer& answer);
   void know_hosts(const std::string& user, const nlohmann::json& hosts, const Answer& answer);
   void put_files(const nlohmann::json& files, const Answer& answer);
@@ -43,8 +46,8 @@ class Door {
   const SiteSurroundings around_;
   const Hand hand_;
   LiveSettings settings_;
-  log::RateLimit closed_{std::chrono::minutes(10)};
-  std::unique_ptr<page::ClusterLink> link_;  ///< once somebody has asked for it
+  log::RateLimit closed_{std::chrono::minutes(10)};  ///< limits the log messages about the disabled API
+  std::unique_ptr<page::ClusterLink> link_;          ///< created at the first request for the node status
 };
 
 }  // namespace relevo::cli::hostd::compat

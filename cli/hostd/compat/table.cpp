@@ -1,4 +1,4 @@
-// See table.hpp.
+// The routes of the pcsd-compatible API, and the parsers for its forms and cookies.
 #include "cli/hostd/compat/table.hpp"
 
 #include <algorithm>
@@ -40,7 +40,7 @@ std::span<const Route> routes() {
 
 Result<Form> Form::read(const io::HttpRequest& request) {
   Form form;
-  // A form is written as the end of an address is, but for its blanks.
+  // A form body has the syntax of a query string, except that `+` encodes a space.
   std::string sent = "/?";
   for (const char c : request.body) c == '+' ? sent += "%20" : sent += c;
   auto address = page::read_target(request.target), body = page::read_target(trim(sent));

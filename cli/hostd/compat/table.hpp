@@ -1,4 +1,4 @@
-// What a pcs outside the cluster may ask: one table. What does not stand in it does not exist. Pure.
+// The route table and the request parsing of the pcsd-compatible API. A path that is not listed returns 404. Pure.
 #pragma once
 
 #include <cstdint>
@@ -12,6 +12,7 @@
 
 namespace relevo::cli::hostd::compat {
 
+/// The operation that a route performs. routes() maps the paths of pcsd to these values.
 enum class Ask : std::uint8_t {
   login,
   check_login,
@@ -38,21 +39,21 @@ enum class Ask : std::uint8_t {
 };
 
 struct Route {
-  std::string_view name;  ///< below /remote/
+  std::string_view name;  ///< the path below /remote/
   Ask ask;
-  Role role;    ///< the least one
-  bool by_get;  ///< the client sends GET where it has nothing to say, also for four routes that change something
+  Role role;    ///< the minimum role
+  bool by_get;  ///< GET is allowed; pcs uses it for requests without a body, even some that make changes
 };
 [[nodiscard]] std::span<const Route> routes();
 inline constexpr std::string_view prefix = "/remote/";
 
-/// What was sent: of the address and of the body.
+/// The parameters of a request, from both the query string and the URL-encoded body.
 class Form {
  public:
-  /// Errors: invalid, a wrong escape or a name that stands twice.
+  /// Errors: invalid, for a malformed escape or a duplicate parameter.
   static Result<Form> read(const io::HttpRequest& request);
   [[nodiscard]] const std::string& path() const { return path_; }
-  /// Empty when it is missing.
+  /// Returns the value of a parameter, or an empty string if it is missing.
   [[nodiscard]] std::string value(std::string_view name) const;
 
  private:
@@ -60,8 +61,8 @@ class Form {
   std::vector<std::pair<std::string, std::string>> pairs_;
 };
 
-/// The cookie of this name; they are joined by `;` with or without a blank. Empty when there is none, or more than one:
-/// a request bears one credential.
+/// Returns the value of a cookie. Cookies are separated by `;`, with or without a space. Returns an empty value if the
+/// cookie is missing or repeated, because a request must have exactly one credential.
 [[nodiscard]] std::string_view cookie_in(std::string_view cookies, std::string_view name);
 
 }  // namespace relevo::cli::hostd::compat
