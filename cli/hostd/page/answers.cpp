@@ -1,4 +1,4 @@
-// See answers.hpp.
+// The security headers and the JSON error format of the HTTP API.
 #include "cli/hostd/page/answers.hpp"
 
 #include <fmt/format.h>

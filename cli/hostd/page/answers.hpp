@@ -1,4 +1,4 @@
-// What every answer bears, and the forms that answers have. Pure.
+// Builds the HTTP responses of the web UI, with their security headers, and checks the origin of requests. Pure.
 #pragma once
 
 #include <string>
@@ -11,22 +11,26 @@
 
 namespace relevo::cli::hostd::page {
 
-/// No header that holds for a whole name (Strict-Transport-Security) may be among them: the cluster's own web servers
-/// have the same name.
+/// Returns the headers of every response. `type` is the content type.
+///
+/// Do not add a header that applies to a whole host name, such as Strict-Transport-Security. It would also affect the
+/// web servers that the cluster runs under the same name.
 [[nodiscard]] io::HttpHeaders common_headers(std::string_view type);
 
+/// Returns a JSON response.
 [[nodiscard]] io::HttpResponse data_answer(const nlohmann::json& value, unsigned status = 200);
 [[nodiscard]] io::HttpResponse text_answer(std::string text);
-/// `id` is for programs, and for the page's own words in each language.
+/// Returns an error response. `id` is the error code, which programs evaluate and the web UI translates.
 [[nodiscard]] io::HttpResponse error_answer(unsigned status, std::string_view id, std::string_view message,
                                             nlohmann::json details = nlohmann::json::object());
-/// With the status that fits its kind.
+/// Returns an error response whose status and code follow from the kind of the error.
 [[nodiscard]] io::HttpResponse error_answer(const Error& error, nlohmann::json details = nlohmann::json::object());
 
-/// One server-sent event.
+/// Formats one server-sent event.
 [[nodiscard]] std::string event_text(std::string_view name, const nlohmann::json& value);
 
-/// The origin and, where the browser tells it, the site from which a changing request comes are this very page's.
+/// Guards against cross-site request forgery. Returns whether `Origin` matches the `Host` header, and whether
+/// `Sec-Fetch-Site`, if the browser sends it, is `same-origin`.
 [[nodiscard]] bool is_from_our_page(const io::HttpRequest& request);
 
 }  // namespace relevo::cli::hostd::page

@@ -1,4 +1,4 @@
-// See bring.hpp.
+// Implements the `bring` change of the web UI by simulating the steps of a remedy on a copy of the CIB.
 #include "cli/hostd/page/bring.hpp"
 
 #include <algorithm>
@@ -48,6 +48,7 @@ verbs::Change bring(const cib::Document& document, const std::string& resource, 
     if (const auto done = advice::suppose(after, step.supposition, now); !done) change.refuse(done.error().message);
     change.info.push_back(step.text);
   }
+  // Put the simulated configuration into a draft, which computes the CIB operations from the difference.
   const verbs::Draft draft(document);
   auto root = draft.document().root();
   const auto old = root.child("configuration");

@@ -1,4 +1,5 @@
-// What `relevo explain` proposes so that a resource runs on a node, as one change. Pure.
+// Converts the steps that `relevo explain` suggests for running a resource on a node into one configuration change.
+// Pure.
 #pragma once
 
 #include <string>
@@ -8,10 +9,11 @@
 
 namespace relevo::cli::hostd::page {
 
-/// All its steps change the configuration: nobody has to go to a host, grant a ticket or mend a failure for it.
+/// Returns whether the remedy works and consists only of configuration changes. A remedy that requires starting a node,
+/// granting a ticket or clearing a failure does not qualify.
 [[nodiscard]] bool is_a_change(const advice::Remedy& remedy);
 
-/// `info` has the commands that do the same.
+/// Returns the change that makes `resource` run on `node`. Its `info` lists the equivalent commands.
 [[nodiscard]] verbs::Change bring(const cib::Document& document, const std::string& resource, const std::string& node,
                                   LocalTime now);
 

@@ -1,4 +1,4 @@
-// Whoever waits for an answer: a browser over HTTP, or a test. A copy is the same one.
+// The response channel of one HTTP request, as callbacks, so that tests can take the place of the HTTP server.
 #pragma once
 
 #include <functional>
@@ -8,7 +8,7 @@
 
 namespace relevo::cli::hostd::page {
 
-/// As io::HttpExchange.
+/// The members behave like those of io::HttpExchange. All copies refer to the same request.
 struct Browser {
   std::function<void(io::HttpResponse)> answer, begin;
   std::function<bool(std::string_view)> push;

@@ -1,4 +1,4 @@
-// See changes.hpp.
+// Encodes a cluster state as a difference from the previous one.
 #include "cli/hostd/page/changes.hpp"
 
 #include <map>

@@ -1,12 +1,15 @@
-// What is new in a state, for who has the one before: a large cluster changes in few places at a time. Pure.
+// Computes the difference between two cluster states for live updates. In a large cluster, only a small part of the
+// state changes at a time. Pure.
 #pragma once
 
 #include <nlohmann/json.hpp>
 
 namespace relevo::cli::hostd::page {
 
-/// The members that are other ones than before, null for one that is gone. In a list a number stands for the element
-/// that had this place in the list before, so states have no lists of numbers.
+/// Returns the top-level members of `after` that differ from `before`, with null for a removed member.
+///
+/// In a changed list, a number refers to the element that had this index in the previous list. A state must therefore
+/// not contain a top-level list of numbers.
 [[nodiscard]] nlohmann::json changes(const nlohmann::json& before, const nlohmann::json& after);
 
 }  // namespace relevo::cli::hostd::page

@@ -1,4 +1,4 @@
-// See cluster_link.hpp.
+// Maintains the subscription to the resource manager, and matches its replies to pending requests.
 #include "cli/hostd/page/cluster_link.hpp"
 
 #include "resmgr/client/protocol.hpp"
@@ -44,6 +44,8 @@ void ClusterLink::lose() {
 void ClusterLink::take(const io::Frame& frame) {
   if (frame.type == resmgr::frame_event) {
     latest_ = std::make_shared<const std::string>(as_text(frame.payload));
+    // `asks` means that the resource manager briefly delays a stop until it receives `told`. A text search avoids
+    // parsing every snapshot on the event loop.
     is_about_to_stop_ = latest_->find("\"asks\":true") != std::string::npos;
     on_change_();
     if (is_about_to_stop_ && connection_)

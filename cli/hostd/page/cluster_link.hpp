@@ -1,5 +1,4 @@
-// The daemon's line to the resource manager of this host: what it tells by itself, and requests that nobody waits for
-// standing still. Comes back by itself.
+// The connection from relevo-hostd to the local resource manager.
 #pragma once
 
 #include <functional>
@@ -14,28 +13,30 @@
 
 namespace relevo::cli::hostd::page {
 
+/// Subscribes to the resource manager's snapshots and sends it asynchronous requests. Reconnects automatically.
 class ClusterLink {
  public:
   using Done = std::function<void(Result<nlohmann::json>)>;
 
-  /// `on_change` is called after each event, and when the resource manager comes or goes.
+  /// `on_change` is called after each snapshot, including the first one of a connection, and after a disconnect.
   ClusterLink(io::Loop& loop, std::string socket, std::function<void()> on_change);
   ~ClusterLink();
   ClusterLink(const ClusterLink&) = delete;
   ClusterLink& operator=(const ClusterLink&) = delete;
 
-  /// The last event as it came, resmgr::Snapshot in JSON. Null while the cluster does not run on this host.
+  /// Returns the latest resmgr::Snapshot as unparsed JSON, or null while the cluster is not running on this host.
   [[nodiscard]] std::shared_ptr<const std::string> latest() const { return latest_; }
-  /// Does not wait for its next try: who comes right after a start is not told that nothing runs.
+  /// Reconnects now instead of at the next retry, so that a request just after a cluster start sees the cluster.
   void look_for_it() {
     if (!connection_) connect();
   }
-  /// It is there, and has not told anything yet.
+  /// Returns whether the connection is open but the first snapshot has not arrived yet.
   [[nodiscard]] bool is_greeting() const { return connection_ && !latest_; }
-  /// This host stops something as soon as `on_change` has returned: who looks over its address must have heard it by
-  /// then.
+  /// Returns whether this node will stop a resource as soon as `on_change` returns. The resource can be the virtual IP
+  /// through which browsers are connected, so they must be notified before then.
   [[nodiscard]] bool is_about_to_stop() const { return is_about_to_stop_; }
-  /// As resmgr::Client::request. Errors: also not_connected; timeout, and then it may have been done.
+  /// The asynchronous form of resmgr::Client::request(). Additional errors: not_connected; timeout, after which the
+  /// request may still have been executed.
   void request(nlohmann::json request, Duration limit, Done done);
 
  private:

@@ -1,4 +1,4 @@
-// See constraints.hpp.
+// Describes and edits location, colocation, ordering and ticket constraints for the web UI.
 #include "cli/hostd/page/constraints.hpp"
 
 #include <array>
@@ -20,7 +20,7 @@ pugi::xml_node find_constraint(const cib::Document& document, const std::string&
   return document.section("constraints").find_child_by_attribute("id", id.c_str());
 }
 
-/// Older configurations have a score in its place.
+/// Returns the `kind` of an ordering constraint. Older configurations have a `score` instead, where 0 means Optional.
 std::string kind_of(const pugi::xml_node& order) {
   const std::string_view score = xml::attribute_or(order, "score", "INFINITY");
   return std::string(xml::attribute_or(order, "kind", score == "0" ? "Optional" : "Mandatory"));
@@ -74,7 +74,7 @@ json editable(const cib::Document& document, const std::string& id) {
   const std::string_view type = constraint.name();
   auto values = json::object();
   if (type == "rsc_order") values["kind"] = kind_of(constraint);
-  // Rules and sets of resources bring scores of their own.
+  // Rules and resource sets have their own scores, which the web UI does not edit.
   if (constraint.child("rule") || constraint.child("resource_set")) return values;
   if (type == "rsc_location") values["node"] = xml::attribute_or(constraint, "node");
   if (type == "rsc_location" || type == "rsc_colocation")

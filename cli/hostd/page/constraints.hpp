@@ -1,4 +1,4 @@
-// Constraints as the page shows them: each a sentence, and what of it can be another value. Pure.
+// Describes constraints for the web UI, and edits their node, score or kind. Pure.
 #pragma once
 
 #include <string>
@@ -10,17 +10,18 @@
 
 namespace relevo::cli::hostd::page {
 
-/// `web runs with VIP` as `text`, with `id` and `values` for the page's own words.
+/// Describes a constraint in one sentence. `text` is the English form, such as `web runs with VIP`. The web UI
+/// translates the sentence from `id` and `values`.
 [[nodiscard]] nlohmann::json constraint_said(const pugi::xml_node& constraint);
 
-/// What can be changed of it, with the values that it has: `node` and `score`, or `kind`. An empty object where nothing
-/// can, such as where a rule decides; or where there is no such constraint.
+/// Returns the editable attributes of a constraint with their values: `node` and `score`, or `kind`. Returns an empty
+/// object if the constraint does not exist or has nothing editable, as with a rule.
 [[nodiscard]] nlohmann::json editable(const cib::Document& document, const std::string& id);
 
-/// `words`: other values for what is editable. Its id, and what else it says, stay.
+/// Returns the change that sets the editable attributes given in `words`. The ID and all other attributes are kept.
 [[nodiscard]] verbs::Change edit_constraint(const verbs::Asked& asked, const std::string& id,
                                             const nlohmann::json& words);
-/// The same for `cibadmin --modify`. Empty when there is no such constraint.
+/// Returns the XML for the equivalent `cibadmin --modify`, or an empty string if the constraint does not exist.
 [[nodiscard]] std::string edit_xml(const cib::Document& document, const std::string& id, const nlohmann::json& words);
 
 }  // namespace relevo::cli::hostd::page

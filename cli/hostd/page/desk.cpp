@@ -1,4 +1,4 @@
-// See desk.hpp.
+// Plans, authorizes and applies the changes that the web UI requests, and runs its queries on a worker thread.
 #include "cli/hostd/page/desk.hpp"
 
 #include <fmt/format.h>
@@ -18,12 +18,12 @@ using nlohmann::json;
 
 constexpr Duration answer_limit = 60s, rest_limit = 120s, foretell_limit = 1s;
 constexpr const char* client_name = "web page";
-/// Devices take their time, and are tried one after the other.
+/// Fence devices are slow, and they are tried one after another.
 constexpr Duration fence_limit = 140s;
-/// Not the helper that paints: an agent may be slow to say what it is.
+/// Reading agent metadata can be slow, so this work does not share the thread that builds the cluster state.
 constexpr auto desk_helper = io::Loop::Helping::names;
 
-/// Of a plan that is about to be carried out.
+/// Returns the target node of each resource that the actions of a preview move.
 std::map<std::string, std::string> moved_by(const json& actions) {
   std::map<std::string, std::string> moves;
   for (const auto& action : actions)
@@ -44,6 +44,7 @@ io::HttpResponse refusal_answer(const Refusal& refusal) {
 
 }  // namespace
 
+/// A change request with its planned result.
 struct Desk::Job {
   Order order;
   Intention intention;
@@ -70,7 +71,7 @@ void Desk::look(std::function<void(Result<std::string>)> done) {
 void Desk::prepare(Order order, const std::string& address, Prepared done) {
   look([=, this, order = std::move(order), done = std::move(done)](const Result<std::string>& event) {
     if (!event) return done(pass(event.error()));
-    // Only who takes something back has to know the newest entries.
+    // Only an undo needs the newest history entries. Other changes use the cached history.
     if (order.what != "undo") return plan_with(order, *event, watch_.journal(), address, done);
     around_.history([=, this, alive = std::weak_ptr(alive_)](std::string journal) {
       if (alive.expired()) return;
@@ -112,7 +113,7 @@ void Desk::plan(const Asker& asker, const Browser& browser, const json& body, co
 void Desk::foretell(const json& body, std::function<void()> then) {
   auto order = read_order(body);
   if (!order) return then();
-  // A cluster that is stuck keeps nobody from stopping it.
+  // The timeout ensures that an unresponsive cluster can still be stopped.
   const auto limit = std::make_shared<io::Timer>(around_.loop);
   const auto once = [then = std::move(then), has_gone = std::make_shared<bool>(false)] {
     if (!std::exchange(*has_gone, true)) then();
@@ -148,6 +149,7 @@ void Desk::carry_out(const Asker& asker, const Browser& browser, const Job& job)
   watch_.foretell(moved_by(job.preview.answer["actions"]));
   const auto tell = [this, browser, version = job.preview.answer["version"]](const Result<json>& answer) {
     if (!answer) {
+      // Withdraw the moves that were announced above.
       watch_.look_again();
       return browser.answer(error_answer(answer.error()));
     }

@@ -1,4 +1,4 @@
-// See details.hpp.
+// Builds the JSON for the API endpoints `explain`, `resource` and `agents`.
 #include "cli/hostd/page/details.hpp"
 
 #include <fmt/format.h>
@@ -45,7 +45,7 @@ json node_json(const cib::Document& document, const advice::NodeAnswer& node) {
           {"can_bring", node.remedy && is_a_change(*node.remedy)}};
 }
 
-/// Whose parameters these are: of a group each member has an agent of its own.
+/// Returns the agent of the primitive that contains `node`. The agent is empty for an attribute of a group or a clone.
 verbs::Agent agent_above(pugi::xml_node node) {
   while (node && std::string_view(node.name()) != "primitive") node = node.parent();
   return node ? verbs::agent_of(node) : verbs::Agent{};
@@ -75,7 +75,7 @@ json operations_json(const pugi::xml_node& resource) {
   return list;
 }
 
-/// As it is configured, without what nobody may read.
+/// Returns the XML of a resource, with secrets hidden.
 std::string readable_xml(const cib::Document& document, const std::string& id, const verbs::AskAgent& ask) {
   const auto copy = document.clone();
   const auto resource = verbs::find_resource(copy, id);

@@ -1,4 +1,4 @@
-// Answers about one thing: why a resource is where it is, how it is set up, what an agent takes.
+// The detail queries of the web UI: the placement and the configuration of a resource, and agent metadata.
 #pragma once
 
 #include <string>
@@ -12,14 +12,15 @@
 
 namespace relevo::cli::hostd::page {
 
-/// Errors: not_found. So below.
+/// Explains the placement of a resource, as `relevo explain` does. Errors: not_found.
 Result<nlohmann::json> explanation_of(const cib::Document& document, const std::string& resource, LocalTime now);
-/// What nobody may read is there without its value.
+/// Returns the configuration of a resource. Secret parameters are listed without their values. Errors: not_found.
 Result<nlohmann::json> settings_of(const cib::Document& document, const std::string& resource,
                                    const verbs::AskAgent& ask);
 
-/// The names of all agents on this machine.
+/// Returns the names of all agents that are installed on this host.
 [[nodiscard]] nlohmann::json agent_names();
+/// Returns the description and the parameters of an agent. Errors: the name is invalid, or the metadata is unavailable.
 Result<nlohmann::json> agent_facts(const std::string& name, const verbs::AskAgent& ask);
 
 }  // namespace relevo::cli::hostd::page

@@ -1,4 +1,4 @@
-// See fields.hpp.
+// Builds form fields from agent metadata and meta attributes, and checks values against their types.
 #include "cli/hostd/page/fields.hpp"
 
 #include <algorithm>
@@ -37,7 +37,8 @@ Fields options_of(std::string_view kind) {
   const bool is_clone = kind == "clone" || kind == "master";
   Fields fields;
   for (const auto& one : model::meta_attributes()) {
-    // Other buttons are for that, and what makes a remote node is no option of what runs there.
+    // The web UI sets target-role with its enable and disable actions. Aliases, and the attributes that define remote
+    // nodes or concern containers, are not offered.
     if (one.name == "target-role" || !one.same_as.empty() || one.name.starts_with("remote-") ||
         one.name.starts_with("container-"))
       continue;

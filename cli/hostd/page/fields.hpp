@@ -1,5 +1,4 @@
-// The fields of the page's forms: what an agent or the cluster can be told of a resource, and which values do not fit.
-// Pure.
+// Describes and validates the form fields of the web UI, which are agent parameters and meta attributes. Pure.
 #pragma once
 
 #include <string_view>
@@ -14,12 +13,14 @@ namespace relevo::cli::hostd::page {
 
 using Fields = std::vector<verbs::AgentParameter>;
 
-/// What the cluster can be told of a resource, group (`kind`: the element's name) or clone: its meta attributes.
+/// Returns the meta attributes that the web UI offers for a primitive, group or clone. `kind` is the XML element name.
 [[nodiscard]] Fields options_of(std::string_view kind);
 [[nodiscard]] nlohmann::json fields_json(const Fields& fields);
 
-/// By field what is wrong with the value that was typed, as `id` and `text`: the page has the same rules and its own
-/// words for the ids (cli/hostd/web/parts/fields.tsx). `is_new`: what is not there is missing.
+/// Validates the entered values, and returns an error with `id` and `text` for each invalid field. With `is_new`, a
+/// required field that was not sent is an error too.
+///
+/// The web UI applies the same rules and translates the IDs (cli/hostd/web/parts/fields.tsx).
 [[nodiscard]] nlohmann::json faults_in(const Fields& fields, const verbs::Pairs& typed, bool is_new);
 
 }  // namespace relevo::cli::hostd::page

@@ -1,4 +1,4 @@
-// See forecast.hpp.
+// Simulates node failures with the scheduler, and estimates downtime from the event and operation histories.
 #include "cli/hostd/page/forecast.hpp"
 
 #include <algorithm>
@@ -14,8 +14,8 @@
 namespace relevo::cli::hostd::page {
 namespace {
 
-/// Where it runs, of copies where it is promoted: `Started n1` and `Promoted n1; Unpromoted n2` give n1. Empty for what
-/// runs nowhere or in several places, where no single node matters.
+/// Returns the node on which a resource runs or is promoted: `Started n1` and `Promoted n1; Unpromoted n2` yield `n1`.
+/// Returns an empty string for a resource that is stopped or runs on several nodes, and so depends on no single node.
 std::string only_node(const std::string& position) {
   const auto first = position.substr(0, position.find(';'));
   const auto blank = first.find(' ');
@@ -23,6 +23,7 @@ std::string only_node(const std::string& position) {
   return first.substr(blank + 1);
 }
 
+/// Maps each resource to the result of only_node().
 using Holders = std::map<std::string, std::string>;
 
 Holders holders(const cib::Document& document, LocalTime now) {
@@ -49,7 +50,7 @@ std::vector<Successor> forecast(const cib::Document& document, LocalTime now) {
     for (const auto& [resource, holder] : today) {
       if (holder != node) continue;
       const auto next = then.find(resource);
-      // Without fencing what a lost node may still run is started nowhere else.
+      // A resource can remain on the failed node: while that node is not fenced, it is not started elsewhere.
       const bool moves = next != then.end() && next->second != node;
       successors.push_back({resource, node, moves ? next->second : std::string()});
     }

@@ -1,4 +1,4 @@
-// "If nodo1 fails now": who would take over what, planned on paper for each node that runs something. Pure.
+// Predicts failovers for the web UI: where each resource would run if its node failed, and the expected downtime. Pure.
 #pragma once
 
 #include <cstdint>
@@ -12,26 +12,29 @@
 
 namespace relevo::cli::hostd::page {
 
+/// The predicted failover of one resource.
 struct Successor {
-  std::string resource;  ///< as histories call it: copies of a clone share it
-  std::string node;      ///< that fails
-  std::string to;        ///< where it runs then; empty: nowhere
+  std::string resource;  ///< the ID in the operation history, which the instances of a clone share
+  std::string node;      ///< the node that is assumed to fail
+  std::string to;        ///< the failover target; empty if the resource would not run anywhere
   bool operator==(const Successor&) const = default;
 };
 
-/// For resources that run once, and for promoted copies.
+/// Simulates the failure of each node that runs a resource. Covers resources that run on exactly one node, and promoted
+/// instances.
 [[nodiscard]] std::vector<Successor> forecast(const cib::Document& document, LocalTime now);
 
-/// Where resources are about to go, or to start, by the plan that the cluster carries out now.
+/// Runs the scheduler on the current state, and returns the target node of each resource that will start or move.
 [[nodiscard]] std::map<std::string, std::string> moves_ahead(const cib::Document& document, LocalTime now);
 
-/// How long resources are missing when they move, by their last move of that kind, else by what their last operations
-/// took that worked, on any node.
+/// Estimates the downtime of resources. Uses the last measured move or failover of the resource. Without one, uses the
+/// duration of its last successful start and stop on any node.
 class Outages {
  public:
-  /// `notice`: see moves_in().
+  /// `notice` is the time that a failover waits after a node fails, excluding the guard time. See also moves_in().
   Outages(const cib::Document& document, const std::vector<Move>& moves, Duration notice);
-  /// 0: nobody knows yet. With `is_failure` also the time until everybody has noticed.
+  /// Returns the estimate for a planned move, or 0 if it is unknown. With `is_failure`, returns the estimate for a node
+  /// failure, which includes the detection time.
   [[nodiscard]] std::int64_t ms(const std::string& resource, bool is_failure) const;
 
  private:
@@ -43,7 +46,7 @@ class Outages {
     std::int64_t move_ms = 0, failover_ms = 0;
   };
   std::map<std::string, Known> known_;
-  std::int64_t wait_ms_;  ///< from the death of a node until its resources may start elsewhere
+  std::int64_t wait_ms_;  ///< the time from a node failure until its resources may start elsewhere
 };
 
 }  // namespace relevo::cli::hostd::page

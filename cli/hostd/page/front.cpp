@@ -1,4 +1,4 @@
-// See front.hpp. Who may ask what stands in routes.cpp.
+// Routes the requests of the web UI to their handlers. routes.cpp has the routes and their minimum roles.
 #include "cli/hostd/page/front.hpp"
 
 #include <fmt/format.h>
@@ -25,7 +25,8 @@ namespace {
 
 using nlohmann::json;
 
-/// `172.31.0.100` of `172.31.0.100:2224`, and `fd00::1` of `[fd00::1]:2224`.
+/// Removes the port from a Host header: `172.31.0.100:2224` yields `172.31.0.100`, and `[fd00::1]:2224` yields
+/// `fd00::1`.
 std::string address_of(std::string_view host) {
   if (host.starts_with('[')) return std::string(host.substr(1, host.find(']') - 1));
   return std::string(host.substr(0, host.find(':')));
@@ -33,7 +34,7 @@ std::string address_of(std::string_view host) {
 
 }  // namespace
 
-/// One request on its way.
+/// A parsed request. Its references are valid only during the call, so asynchronous handlers must copy what they need.
 struct Call {
   const io::HttpRequest& request;
   const Browser& browser;
@@ -70,7 +71,7 @@ void Front::handle(const io::HttpRequest& request, const Browser& browser) {
 
 void Front::answer_anyone(const Call& call) {
   if (call.found.route->page == Page::login) return gate_.log_in(call.request, call.browser, call.body);
-  // Who waits for the address to come back may know that this host is bringing it.
+  // A browser that waits for a virtual IP to return may learn without a login that this node is starting a resource.
   watch_.ask([browser = call.browser](const json& state) {
     const auto& resources = state["resources"];
     const bool is_taking_over = std::any_of(resources.begin(), resources.end(), [&](const json& one) {
@@ -133,11 +134,11 @@ void Front::answer_asker(const Asker& asker, const Call& call) {
   }
 }
 
-/// What all hosts do together, or those that are named.
+/// Starts or stops the cluster on the named nodes, or on all known hosts if none is named.
 void Front::carry_out(const Asker& asker, const Call& call) {
   const auto verb = call.found.route->path.substr(call.found.route->path.find('/') + 1);
   auto known = around_.book().names("host/");
-  // Itself also where nobody has introduced it.
+  // Before the first `pcs host auth`, the shared data does not list even this host.
   if (known.empty()) known.push_back(around_.host);
   auto hosts = json(known);
   if (const auto nodes = call.body.find("nodes"); nodes != call.body.end()) {
@@ -145,7 +146,7 @@ void Front::carry_out(const Asker& asker, const Call& call) {
       return call.browser.answer(error_answer(400, "invalid", "'nodes' is a list of names; without it all are meant"));
     hosts = json::array();
     for (const auto& node : *nodes) {
-      // Hosts may know each other by the first part of a node's name.
+      // The shared data may list a host by the short form of its node name.
       const auto name = node.is_string() ? node.get<std::string>() : std::string();
       const auto is_it = [&](const std::string& one) { return one == name || name.starts_with(one + "."); };
       const auto found = std::find_if(known.begin(), known.end(), is_it);
@@ -158,7 +159,8 @@ void Front::carry_out(const Asker& asker, const Call& call) {
     ask_hosts(asker, browser, "all", {{"verb", verb}, {"hosts", hosts}},
               [browser](const json& answer) { browser.answer(data_answer(answer)); });
   };
-  // A host that stops gives away what it has, as in a standby. Where all of them stop there is nobody to take it.
+  // Stopping one node moves its resources as a standby does, so announce those moves first. Nothing is announced for
+  // several nodes: if all of them stop, no node takes over.
   if (verb != "stop" || hosts.size() != 1) return go();
   desk_.foretell({{"do", "standby"}, {"node", hosts[0]}}, go);
 }
@@ -190,7 +192,7 @@ void Front::tell_hosts(const Asker& asker, const Browser& browser) {
   });
 }
 
-/// Whoever gets that line administers the cluster as this host does.
+/// Creates a join token. The host that uses it gains full control of the cluster, so this counts as a change.
 void Front::invite(const Asker& asker, const Call& call) {
   if (!gate_.may_change(asker))
     return call.browser.answer(error_answer(403, "confirm", "Type your password again to change something"));

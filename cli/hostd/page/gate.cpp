@@ -1,4 +1,5 @@
-// See gate.hpp.
+// Implements logins, logouts and role checks. A session is stored only in its cookie. The shared data holds the session
+// key, the revoked sessions and the assigned roles.
 #include "cli/hostd/page/gate.hpp"
 
 #include <fmt/format.h>
@@ -96,6 +97,7 @@ void Gate::check_password(const std::string& user, const std::string& password, 
   around_.people.log_in(user, password, address,
                         [=, this, right = std::move(right), alive = std::weak_ptr(alive_)](const Result<Role>& role) {
                           if (alive.expired()) return;
+                          // An account without a role gets the same response as a wrong password.
                           const bool is_right = role && *role != Role::nobody;
                           around_.attempts.has_ended(user, address, is_right, around_.loop.now());
                           if (is_right) return right(*role);
@@ -144,7 +146,7 @@ void Gate::log_out(const Asker& asker, const Browser& browser) {
   const auto name = std::string(ended_entry) + asker.session.user;
   auto ended = around_.book().get(name);
   if (!ended.is_object()) ended = json::object();
-  // A session that would be over by now needs no mention.
+  // Remove revoked sessions that have expired anyway, so that the list does not grow without limit.
   const auto now = around_.loop.wall().seconds;
   for (auto one = ended.begin(); one != ended.end();)
     one = one->is_number_integer() && one->get<std::int64_t>() < now ? ended.erase(one) : std::next(one);
@@ -182,7 +184,7 @@ void Gate::give_role(const Asker& asker, const Browser& browser, const json& bod
   const auto is_plain = [](char c) { return c > ' ' && c != '/' && c != ':' && c != '\x7f'; };
   if (user.empty() || user.size() > longest_user || !std::all_of(user.begin(), user.end(), is_plain))
     return browser.answer(error_answer(400, "invalid", "This is no name of an account"));
-  // Somebody has to be left who can give roles.
+  // These two accounts always remain administrators, so that somebody can still assign roles.
   if (user == "root" || user == "hacluster")
     return browser.answer(error_answer(400, "invalid", user + " may always do everything"));
   const auto wanted = role_from(role);

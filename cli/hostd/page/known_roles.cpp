@@ -1,4 +1,4 @@
-// See known_roles.hpp.
+// The expiry rules of the role cache.
 #include "cli/hostd/page/known_roles.hpp"
 
 namespace relevo::cli::hostd::page {

@@ -1,4 +1,4 @@
-// What accounts may do, remembered for a moment: a page asks often, and the answer takes a process of its own. Pure.
+// A short-lived cache of user roles. The web UI sends many requests, and each account check starts a process. Pure.
 #pragma once
 
 #include <map>
@@ -12,17 +12,20 @@ namespace relevo::cli::hostd::page {
 
 class KnownRoles {
  public:
-  /// Nothing when the account has to be asked for: one that is locked or removed is out within seconds.
+  /// Returns the cached role, or nothing if the account must be checked again. An entry is valid for 4 s, so that a
+  /// locked or removed account loses access quickly.
   [[nodiscard]] std::optional<Role> recent(const std::string& user, Instant now) const;
+  /// Records the result of an account check. The role `nobody` removes the entry.
   void learn(const std::string& user, Role role, Instant now);
-  /// The host is too busy to say. Whoever was in order a minute ago still is: an outage is when the page is needed.
+  /// Returns the last role if it was confirmed within a minute, and postpones the next check. Call it when the host is
+  /// too busy to check the account, so that the web UI remains usable during an outage.
   std::optional<Role> in_doubt(const std::string& user, Instant now);
   void forget(const std::string& user) { known_.erase(user); }
 
  private:
   struct Known {
     Role role = Role::nobody;
-    Instant asked, answered;
+    Instant asked, answered;  ///< the last check, and the last successful check
   };
   std::map<std::string, Known> known_;
 };

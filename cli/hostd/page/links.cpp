@@ -1,4 +1,4 @@
-// See links.hpp.
+// Summarizes the link report of the membership daemon for each node.
 #include "cli/hostd/page/links.hpp"
 
 #include <fmt/format.h>
@@ -27,7 +27,7 @@ void add_links(nlohmann::json& state, std::string_view report) {
       fastest_us = fastest_us < 0 ? us : std::min(fastest_us, us);
     }
     if (all == 0) continue;
-    // Tenths are what people read; finer ones would make every state another one.
+    // Round to 0.1 ms. With more precision, every measurement would change the state and cause a live update.
     const auto tenths = (fastest_us + 50) / 100;
     node["links"] = {{"up", up}, {"all", all}, {"ms", static_cast<double>(tenths) / 10}, {"address", address}};
     if (up == 0 || down.empty()) continue;

@@ -1,4 +1,4 @@
-// The links to the other nodes, as this host measures them, in the page's state. Pure.
+// Adds the state of the cluster links, as this node measures it, to the cluster state of the web UI. Pure.
 #pragma once
 
 #include <nlohmann/json.hpp>
@@ -6,8 +6,8 @@
 
 namespace relevo::cli::hostd::page {
 
-/// Gives each other node `links` (`up`, `all`, `ms`), and tells of links that are down although their node is there.
-/// `report` is what `relevo membership links --json` prints; what is not in it is left out.
+/// Adds `links` (`up`, `all`, `ms`, `address`) to each node that `report` covers. Adds a `link_down` problem for a node
+/// that has some but not all links down. `report` is the output of `relevo membership links --json`.
 void add_links(nlohmann::json& state, std::string_view report);
 
 }  // namespace relevo::cli::hostd::page

@@ -1,4 +1,5 @@
-// See moves.hpp.
+// Pairs stops and node losses with the following starts. The history holds English sentences, so this code depends on
+// their wording.
 #include "cli/hostd/page/moves.hpp"
 
 #include <fmt/format.h>
@@ -13,16 +14,16 @@
 namespace relevo::cli::hostd::page {
 namespace {
 
-/// What is written down that long before a start may be its reason.
+/// An entry can be the cause of a move if it precedes the move by at most this time.
 constexpr std::int64_t reason_seconds = 30;
 
-/// What was away for longer was switched off by somebody.
+/// A longer gap is assumed to be an intentional stop, and is not reported as downtime.
 constexpr std::int64_t longest_outage_seconds = 600;
 
-/// Between two operations of a move there is at most a guard time, and a busy host's delay.
+/// The longest expected gap between two operations of a move. It covers the guard time and the delay on a busy host.
 constexpr std::int64_t longest_pause_ms = 2000;
 
-/// `VIP started on n1` in its parts.
+/// A parsed sentence such as `VIP started on n1`.
 struct Step {
   std::string resource, node;
   bool is_start = false;
@@ -35,7 +36,7 @@ std::optional<Step> read_step(const std::string& sentence) {
   return std::nullopt;
 }
 
-/// `n1` of `node n1 is lost`.
+/// Returns `n1` for the sentence `node n1 is lost`, and an empty string for other sentences.
 std::string lost_node(const std::string& sentence) {
   constexpr std::string_view begin = "node ", end = " is lost";
   if (!sentence.starts_with(begin) || !sentence.ends_with(end)) return {};
@@ -47,6 +48,8 @@ bool is_failure_of(const std::string& resource, const std::string& sentence) {
          sentence.find(" failed") != std::string::npos;
 }
 
+/// Returns whether a sentence can explain a move: a configuration change, a failure of the resource, or the loss or
+/// shutdown of a node. Events that only one node observed do not count.
 bool is_reason(const journal::Entry& entry, const std::string& sentence, const std::string& resource) {
   if (!entry.version.empty()) return true;
   if (journal::is_one_view(entry)) return false;
@@ -54,11 +57,13 @@ bool is_reason(const journal::Entry& entry, const std::string& sentence, const s
          (sentence.starts_with("node ") && sentence.ends_with(" wants to leave"));
 }
 
-/// A constraint that sends a resource away is there for a moment only, and its name says little.
+/// Returns the text for a configuration change that caused a move. The constraints that move and ban create are
+/// usually temporary and their IDs are not informative, so they get a fixed text.
 std::string reason_text(const std::string& sentence) {
   if (sentence.starts_with("created cli-prefer-")) return "it was sent there";
   if (sentence.starts_with("created cli-ban-")) return "it was sent away";
-  // Agents need not be asked for their secrets here: the change itself is told with its values.
+  // Hide every resource parameter instead of asking the agent which ones are secret. The event for the change itself
+  // shows the values.
   return model::without_secrets(sentence, [](std::string_view thing, std::string_view name) {
     return thing != "cluster" && name != "standby" && name != "maintenance" &&
            model::find_option(model::meta_attributes(), name) == nullptr;
@@ -77,7 +82,7 @@ bool is_failure_of_companion(const std::vector<journal::Entry>& past, std::size_
   return false;
 }
 
-/// The newest of what people, nodes and failures did shortly before it began.
+/// Sets the cause of a move to the newest change, node event or failure shortly before the move began.
 void find_reason(const std::vector<journal::Entry>& past, Move& move) {
   const auto begin = move.stop.value_or(move.start);
   for (std::size_t next = begin; next > 0 && past[begin].at.seconds - past[next - 1].at.seconds <= reason_seconds;
@@ -90,7 +95,7 @@ void find_reason(const std::vector<journal::Entry>& past, Move& move) {
       }
 }
 
-/// Two entries may be of any years.
+/// Returns the time between two entries. Their timestamps can be arbitrary, so it is clamped to avoid an overflow.
 std::int64_t ms_between(const journal::Entry& first, const journal::Entry& second) {
   const auto seconds = static_cast<double>(second.at.seconds) - static_cast<double>(first.at.seconds);
   constexpr double most = longest_outage_seconds;
@@ -98,7 +103,8 @@ std::int64_t ms_between(const journal::Entry& first, const journal::Entry& secon
          first.ms.value_or(0);
 }
 
-/// Whether all the time between two entries went into operations and fences, not into waiting for a node or a person.
+/// Returns whether all the time between two entries was spent on operations and fencing, and none on waiting for a node
+/// or an administrator.
 bool is_at_work(const std::vector<journal::Entry>& past, std::size_t first, std::size_t last) {
   const auto is_fenced = [](const std::string& sentence) {
     return sentence.find(" was fenced (") != std::string::npos;
@@ -113,13 +119,14 @@ bool is_at_work(const std::vector<journal::Entry>& past, std::size_t first, std:
   return true;
 }
 
-/// `begin`: the entry that tells of its stop, or of the loss of its node. `before`: it was gone that long by then.
+/// Sets the downtime of a move. `begin` is the entry for the stop, the failure or the node loss. `before_ms` is how
+/// long the resource had already been down when that entry was written.
 void measure(const std::vector<journal::Entry>& past, std::size_t begin, std::int64_t before_ms, Move& move) {
   const auto &first = past[begin], &last = past[move.start];
   const auto between = ms_between(first, last);
   if (between < 0 || between > (longest_outage_seconds - 1) * 1000) return;
   if (!first.ms || !last.ms) {
-    // Whole seconds say nothing of a short one.
+    // Entries of an earlier release have only whole seconds, which is too coarse for a short downtime.
     if (between > 1000) move.out_ms = between;
     return;
   }
@@ -132,7 +139,7 @@ void measure(const std::vector<journal::Entry>& past, std::size_t begin, std::in
 std::vector<Move> moves_in(const std::vector<journal::Entry>& past, Duration notice) {
   struct Place {
     std::string node;
-    std::optional<std::size_t> stop{}, loss{};  ///< of the resource, of its node
+    std::optional<std::size_t> stop{}, loss{};  ///< the entries for the resource's stop and its node's loss
   };
   std::map<std::string, Place> places;
   std::vector<Move> moves;
@@ -157,7 +164,7 @@ std::vector<Move> moves_in(const std::vector<journal::Entry>& past, Duration not
           measure(past, *place.loss, to_ms(notice), move);
         } else if (move.cause && is_failure_of(move.resource, move.why)) {
           measure(past, *move.cause, past[*move.cause].took_ms, move);
-          move.is_typical = false;  // it may have been a monitor that hung
+          move.is_typical = false;  // the time can include a monitor that hung
         } else {
           measure(past, *place.stop, past[*place.stop].took_ms, move);
         }

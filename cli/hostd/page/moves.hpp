@@ -1,4 +1,4 @@
-// The journal tells what stopped and what started; people want to know what went where, and why. Pure.
+// Derives resource moves from the stops and starts in the event history, with their cause and their downtime. Pure.
 #pragma once
 
 #include <cstddef>
@@ -13,24 +13,26 @@
 
 namespace relevo::cli::hostd::page {
 
+/// One move of a resource. `start`, `stop` and `cause` are indexes into the event history.
 struct Move {
   std::string resource, from, to;
-  std::size_t start = 0;              ///< the journal's entry that ends it
-  std::optional<std::size_t> stop{};  ///< the one that began it; nothing when its node was lost
+  std::size_t start = 0;              ///< the start on the new node
+  std::optional<std::size_t> stop{};  ///< the stop on the old node; not set if that node was lost
   std::optional<std::size_t> cause{};
-  std::string why{};        ///< in the words of the cause
-  std::string why_there{};  ///< `n2 was the only one left`; empty: not known
-  /// How long it was missing: from its failure, the death of its node or the beginning of its stop to the end of its
-  /// start. 0: not known.
+  std::string why{};        ///< the text of the cause
+  std::string why_there{};  ///< why the new node was chosen: `n2 was the only one left`; empty if unknown
+  /// The downtime, or 0 if it is unknown. It lasts from the resource failure, the node failure or the beginning of the
+  /// stop until the end of the start.
   std::int64_t out_ms = 0;
-  bool is_typical = false;  ///< it waited for nothing but agents and fence devices: the next one will take as long
+  bool is_typical = false;  ///< the move waited only for agents and fence devices, so it predicts the next one
 };
 
-/// In their order. A resource that starts again where it was has not moved. `notice`: how long a node is dead before
-/// anybody knows; the journal cannot say that.
+/// Returns the moves in chronological order. A restart on the same node is not a move.
+///
+/// `notice` is the time from a node failure to its detection. The history records only the detection.
 [[nodiscard]] std::vector<Move> moves_in(const std::vector<journal::Entry>& past, Duration notice);
 
-/// As the page gets it, without the resource.
+/// Returns the move in the format of the HTTP API, without the resource ID.
 [[nodiscard]] nlohmann::json move_json(const Move& move);
 
 }  // namespace relevo::cli::hostd::page

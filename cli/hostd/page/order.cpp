@@ -1,4 +1,4 @@
-// See order.hpp.
+// The table of change requests with their roles and members, and the planning of each request.
 #include "cli/hostd/page/order.hpp"
 
 #include <algorithm>
@@ -38,11 +38,12 @@ namespace {
 
 using nlohmann::json;
 
+/// One kind of change request.
 struct Word {
   std::string_view name;
   Role role;
   std::vector<std::string_view> members;
-  std::string_view command;  ///< `{node}` stands for a member
+  std::string_view command;  ///< the equivalent command; `{node}` is replaced by the member `node`
 };
 
 std::span<const Word> order_words() {
@@ -102,7 +103,7 @@ verbs::Pairs pairs_of(const json& words) {
   return pairs;
 }
 
-/// As a shell takes it for one word.
+/// Quotes a text as one shell argument, if that is necessary.
 std::string quoted(const std::string& text) {
   const auto is_plain = [](char c) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
@@ -116,9 +117,10 @@ std::string quoted(const std::string& text) {
 
 using IsHidden = std::function<bool(const std::string& parameter)>;
 
+/// Returns the equivalent command for a request. The values of secret parameters are replaced by `...`.
 std::string command_of(const Order& order, const Word& word, const IsHidden& is_hidden) {
   std::vector<std::string> parts;
-  // Fence devices have commands of their own.
+  // Fence devices use `pcs stonith` instead of `pcs resource`.
   if (constexpr std::string_view fencing = "stonith:"; order.word("agent").starts_with(fencing)) {
     auto plain = order;
     plain.words["agent"] = order.word("agent").substr(fencing.size());
@@ -151,7 +153,7 @@ std::string command_of(const Order& order, const Word& word, const IsHidden& is_
   return join(parts, " ");
 }
 
-/// Whose parameters an order has; of a group or a clone they are nobody's.
+/// Returns the agent to which the parameters of a request belong. The agent is empty for a group or a clone.
 verbs::Agent agent_for(const cib::Document& document, const Order& order) {
   if (const auto named = catalogue::parse_agent(order.word("agent")))
     return {named->standard, named->provider, named->type};
@@ -160,7 +162,7 @@ verbs::Agent agent_for(const cib::Document& document, const Order& order) {
   return is_primitive ? verbs::agent_of(*resource) : verbs::Agent{};
 }
 
-/// Fills in the full name of a node that was called by the first part of it.
+/// Replaces a short node name in the request with the full name.
 Status settle_node(const cib::Document& document, Order& order) {
   const auto name = order.word("node");
   if (name.empty() || verbs::is_remote_node(document, name)) return {};
@@ -188,6 +190,7 @@ verbs::Change created(const Order& order, const verbs::Asked& asked, const Means
   return change;
 }
 
+/// Creates the colocation constraint for `together` or `apart`.
 verbs::Change bound(const Order& order, const verbs::Asked& asked) {
   const auto score = order.word("score");
   auto change = verbs::colocate(asked, {order.word("resource"), ""}, {order.word("other"), ""}, score, {});
@@ -196,7 +199,7 @@ verbs::Change bound(const Order& order, const verbs::Asked& asked) {
   return change;
 }
 
-/// The verb that an order stands for.
+/// Calls the function in cli/verbs that implements the request.
 Result<verbs::Change> change_of(const Order& order, const verbs::Asked& asked, const Means& means) {
   const auto& what = order.what;
   const auto resource = order.word("resource"), node = order.word("node");
@@ -245,14 +248,15 @@ Status intend_undo(const cib::Document& document, const Means& means, Intention&
   return {};
 }
 
-/// The verbs speak to people at a command line.
+/// Removes the `--force` hint from a message, because the web UI has no such option.
 std::string without_options(std::string text) {
   constexpr std::string_view hint = ", use --force to override";
   for (auto at = text.find(hint); at != std::string::npos; at = text.find(hint, at)) text.erase(at, hint.size());
   return text;
 }
 
-/// What the types of its fields do not allow. Verbs are made for command lines, where that is not looked at.
+/// Checks the values against the types of their form fields. The code in cli/verbs does not, because commands accept
+/// such values.
 json faults_of(const Order& order, const cib::Document& document, const verbs::Agent& agent, const Means& means) {
   const bool is_new = order.what == "create";
   if (order.what == "meta") {
@@ -264,7 +268,8 @@ json faults_of(const Order& order, const cib::Document& document, const verbs::A
   return facts ? faults_in(facts->parameters, pairs_of(order.words), is_new) : json::object();
 }
 
-/// Command lines have always let a time pass that is none, with a warning; a form can say it at its field.
+/// Converts warnings about invalid durations to field errors. Commands only warn about them for compatibility, but a
+/// form can reject the field.
 json bad_times(const Order& order, const verbs::Change& change) {
   auto faults = json::object();
   for (const auto& [name, value] : pairs_of(order.words))
@@ -297,7 +302,7 @@ Refusal refusal_of(const verbs::Change& change) {
   return refusal;
 }
 
-/// The resource would not go there, or not stay: better said before than seen afterwards.
+/// Fails if the resource would not move to the node, or would move back after the temporary constraint is removed.
 Status check_move(const Order& order, const cib::Document& document, const verbs::Change& change, LocalTime now) {
   const auto moved = cib::apply(document, {change.operations, "", "", "", {}});
   if (!moved) return pass(moved.error());
@@ -317,6 +322,7 @@ bool still_runs(const cib::Document& document, const std::string& resource, Loca
   });
 }
 
+/// Returns the CIB as it would be after a cleanup of the resource, or of all resources if none is named.
 Result<cib::Document> cleaned(const Order& order, const cib::Document& document, LocalTime now) {
   auto after = document.clone();
   auto ids = order.word("resource").empty() ? verbs::resource_ids(document) : std::vector{order.word("resource")};
@@ -414,7 +420,7 @@ tl::expected<Intention, Refusal> intend(const Order& wanted, const cib::Document
   intention.operations = std::move(change->operations);
   intention.warnings = std::move(change->warnings);
   intention.has_second_step = order.what == "move";
-  // While its definition is there the agent can still be asked to stop it.
+  // Stop the resource first and delete it in the second step, so that the stop runs with the resource's definition.
   if (order.what == "delete") {
     auto stop = verbs::disable({document, false, true}, verbs::to_stop_first(document, {order.word("resource")}));
     intention.operations = std::move(stop.operations);

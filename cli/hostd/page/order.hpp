@@ -1,5 +1,5 @@
-// What a person wants done, as the page sends it: `{"do": "standby", "node": "nodo1"}`. From there to a change, by the
-// same verbs that commands use. Reaches nobody: agents and the network are asked through what is handed in.
+// Parses a change request of the web UI, such as `{"do": "standby", "node": "node1"}`, and converts it to CIB
+// operations with the same code as the commands (cli/verbs). Agent metadata and network checks come from the caller.
 #pragma once
 
 #include <string>
@@ -16,48 +16,56 @@
 
 namespace relevo::cli::hostd::page {
 
+/// A change request.
 struct Order {
-  std::string what;
-  nlohmann::json words;  ///< its members; only those that it may have
+  std::string what;      ///< the value of `do`
+  nlohmann::json words;  ///< the other members; only those that this request allows
+  /// Returns a string member, or an empty string if it is missing.
   [[nodiscard]] std::string word(const char* name) const;
 };
-/// `digest` is left out: it says what was seen, not what is wanted. Errors: invalid, naming the member.
+/// Parses and validates a request body. Ignores `digest`, which identifies the preview and is not part of the change.
+/// Errors: invalid, with the name of the member.
 Result<Order> read_order(const nlohmann::json& body);
-/// Nobody may give an order that is not known.
+/// Returns the minimum role for a request. An unknown request requires `admin`.
 [[nodiscard]] Role least_role(const Order& order);
-/// A node shall lose its power, or somebody says that it has none.
+/// Returns whether the request fences a node or confirms that a node is powered off.
 [[nodiscard]] bool is_fence(const Order& order);
+/// The inputs that planning needs in addition to the CIB.
 struct Means {
   LocalTime now;
-  verbs::AskAgent ask;
-  verbs::LookAround look;
-  const std::vector<journal::Entry>& past;  ///< for `undo`
+  verbs::AskAgent ask;                      ///< returns agent metadata
+  verbs::LookAround look;                   ///< checks a new IP address for conflicts on the network
+  const std::vector<journal::Entry>& past;  ///< the event history, for `undo`
 };
 
+/// A planned change.
 struct Intention {
-  cib::Document after;                     ///< how it would be then
-  std::vector<cib::Operation> operations;  ///< none for `cleanup` and fencing, which are requests of their own
-  std::string node;                        ///< by its whole name
+  cib::Document after;                     ///< the CIB as it would be after the change
+  std::vector<cib::Operation> operations;  ///< empty for `cleanup` and fencing, which are not CIB changes
+  std::string node;                        ///< the full name of the node, if the request names one
   std::vector<std::string> warnings;
-  std::string same_as;  ///< the command that does the same
+  std::string same_as;  ///< the equivalent command
   // Only for `undo`:
   std::string reverts;                ///< the version of the change that is reverted
   std::vector<std::string> reverted;  ///< the history's description of that change
   std::vector<std::string> deletes;   ///< the objects that the undo deletes
+  /// True for a move and a deletion. `operations` is then only the first step; see second_step().
   bool has_second_step = false;
-  bool writes_secret = false;  ///< a value that nobody may read: a password has to be typed for that
+  bool writes_secret = false;  ///< the change sets a secret value, which requires a recent password entry
 };
 
-/// What speaks against an order.
+/// The reason why a change request was rejected.
 struct Refusal : Error {
   Refusal(Error error) : Error(std::move(error)) {}
-  nlohmann::json fields =
-      nlohmann::json::object();  ///< by the name of a field what is wrong there: `id`, `values`, `text`
-  std::string rest{};            ///< what belongs to no field, when there are some
+  /// Maps the name of each invalid form field to its error: `id`, `values` and `text`.
+  nlohmann::json fields = nlohmann::json::object();
+  std::string rest{};  ///< the errors that concern no field; used only if `fields` is not empty
 };
+/// Validates a request against the CIB and plans the change. Does not modify the cluster.
 tl::expected<Intention, Refusal> intend(const Order& order, const cib::Document& document, const Means& means);
 
-/// When the cluster has done the first step: a move lets the resource go again, what has stopped is deleted.
+/// Returns the operations to apply after the cluster has completed the first step. For a move, they remove the
+/// temporary constraint. For a deletion, they remove the resource, but only if it has stopped.
 [[nodiscard]] std::vector<cib::Operation> second_step(const Order& order, const cib::Document& document, LocalTime now);
 
 }  // namespace relevo::cli::hostd::page

@@ -1,4 +1,4 @@
-// See painter.hpp.
+// Collects the inputs of the cluster state: the snapshot, the event history, the configuration and the forecast.
 #include "cli/hostd/page/painter.hpp"
 
 #include <functional>
@@ -13,12 +13,12 @@
 namespace relevo::cli::hostd::page {
 namespace {
 
-/// Another one for another journal, on whatever host it is.
+/// Returns a hash that changes with the history. It depends only on the text, so it is comparable between hosts.
 std::uint32_t mark_of(const std::string& journal) {
   return static_cast<std::uint32_t>(std::hash<std::string>{}(journal));
 }
 
-/// Errors: not_found where there is no file.
+/// Reads the membership configuration. Errors: not_found, if the file cannot be read; parse errors.
 Result<config::ClusterConfig> configuration_in(const io::Root& root) {
   const auto path = io::file_exists(root.cluster_conf()) ? root.cluster_conf() : root.corosync_conf();
   const auto text = io::read_file(path);
@@ -38,7 +38,7 @@ Duration failover_grace(const io::Root& root, bool fencing_enabled) {
 
 Duration notice_time(const io::Root& root) {
   const auto config = configuration_in(root);
-  // Its last heartbeat was half an interval before its death.
+  // The timeout runs from the last heartbeat, which on average was sent half an interval before the failure.
   return config ? config->totem.link_timeout - config->totem.heartbeat / 2 : Duration{};
 }
 
@@ -68,7 +68,7 @@ nlohmann::json Painter::paint(const SharedText& event, const SharedText& journal
   if (!cluster) return state_without_cluster(host_, now, has_cluster());
   if (cluster->cluster_name.empty()) cluster->cluster_name = cluster_name();
   cluster->safety_warnings = relevo::advice::safety_warnings(sight_->document, view::read_membership_settings(root_));
-  // Whoever looks over an address that is about to move learns where it goes while he still can.
+  // Include the planned moves, so that a browser learns the new node of a virtual IP before it loses its connection.
   const bool is_busy = !sight_->snapshot.idle;
   auto moves = is_busy ? moves_ahead(sight_->document, io::local_time(now)) : std::map<std::string, std::string>();
   auto state = state_of({sight_->document, sight_->snapshot, *cluster, past_, successors_, std::move(moves),

@@ -1,5 +1,5 @@
-// Makes states out of what the resource manager tells. It may take long in a large cluster, so it works on a helper
-// thread of the loop, one call at a time.
+// Builds the cluster state for the web UI from the snapshots of the resource manager. This can be slow in a large
+// cluster, so it runs on a worker thread.
 #pragma once
 
 #include <memory>
@@ -15,35 +15,39 @@
 
 namespace relevo::cli::hostd::page {
 
-/// A text that the loop and its helper thread both hold.
+/// An immutable text that the event loop shares with a worker thread.
 using SharedText = std::shared_ptr<const std::string>;
 
-/// An event of the resource manager, read.
+/// A snapshot of the resource manager with its parsed CIB.
 struct Sight {
   resmgr::Snapshot snapshot;
   cib::Document document;
 };
+/// Parses a snapshot from its JSON text.
 Result<Sight> read_sight(const std::string& event);
 
-/// How long a node is dead, on average, before the others know: by the configuration of this host's links.
+/// Returns the average time from a node failure to its detection, based on the timers in the local configuration.
 [[nodiscard]] Duration notice_time(const io::Root& root);
 
+/// Serializes the cluster state, and caches the parsed history and the failover forecast. Not thread-safe.
 class Painter {
  public:
   Painter(io::Root root, std::string host) : root_(std::move(root)), host_(std::move(host)) {}
 
-  /// `event`: null while the cluster does not run here. `journal`: null while nobody has read it.
+  /// Returns the state. `event` is the snapshot, or null while the cluster is not running on this host. `journal` is
+  /// the event history, or null if it has not been read yet.
   [[nodiscard]] nlohmann::json paint(const SharedText& event, const SharedText& journal, WallTime now);
-  /// Looks ahead from what was painted last; while the cluster is at work that would be of no use for long. True when
-  /// it gives another picture.
+  /// Updates the failover forecast from the snapshot of the last paint(). Does nothing during a transition, because the
+  /// result would soon be outdated. Returns true if the forecast changed, so that paint() must run again.
   [[nodiscard]] bool foresee(WallTime now);
-  /// So was the cluster in what was painted last.
+  /// Returns whether the cluster was idle, or not running, at the last paint().
   [[nodiscard]] bool is_idle() const { return !sight_ || sight_->snapshot.idle; }
 
  private:
-  /// Looked for each time: a cluster is set up, and ended, while nothing runs.
+  /// Returns whether this host has a cluster configuration. The result is not cached, because a setup or a destroy
+  /// produces no snapshot while the cluster is stopped.
   [[nodiscard]] bool has_cluster() const;
-  /// As the membership daemon's configuration has it; resources need none.
+  /// Returns the cluster name from the membership configuration, for a CIB that has none.
   const std::string& cluster_name();
 
   io::Root root_;

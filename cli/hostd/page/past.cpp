@@ -1,4 +1,4 @@
-// See past.hpp.
+// Builds the event list of the web UI from history entries, and marks the change that can be undone.
 #include "cli/hostd/page/past.hpp"
 
 #include <algorithm>
@@ -17,7 +17,7 @@ using journal::Entry;
 
 bool is_change(const Entry& entry) { return !entry.version.empty(); }
 
-/// `node n1 is lost`, `n1: standby is on`.
+/// Matches sentences such as `node n1 is lost` and `n1: standby is on`.
 bool is_about_node(const std::string& sentence, const std::string& node) {
   for (const auto* what : {"is lost", "left", "came up", "joined", "lost its resource manager", "speaks again"})
     if (sentence == fmt::format("node {} {}", node, what)) return true;
@@ -30,7 +30,8 @@ nlohmann::json event_json(const Entry& entry, bool can_undo, const model::IsSecr
           {"host", entry.origin},   {"version", entry.version}, {"can_undo", can_undo}, {"move", nullptr}};
 }
 
-/// The change that an undo would take back: where it was complete, if it came in several steps.
+/// Returns the index of the change that an undo would revert, or `past.size()` if there is none. For a change in
+/// several steps, returns the last step.
 std::size_t undoable_in(const std::vector<Entry>& past) {
   const auto standing = journal::standing_changes(past);
   if (standing.empty() || standing.back().undo.empty()) return past.size();
@@ -62,10 +63,10 @@ nlohmann::json events_of(const std::vector<Entry>& past, const EventsWanted& wan
                          const model::IsSecret& is_secret) {
   const auto undoable = undoable_in(past);
   std::map<std::size_t, const Move*> moved;
-  std::set<std::size_t> told;  // with the move that they begin
+  std::set<std::size_t> told;  // the stops that are shown as part of a move
   const auto moves = moves_in(past, notice);
   for (const auto& move : moves) {
-    if (past[move.start].what.size() != 1) continue;  // it tells of others, too
+    if (past[move.start].what.size() != 1) continue;  // the entry also reports other events, which must remain visible
     moved[move.start] = &move;
     if (move.stop && past[*move.stop].what.size() == 1) told.insert(*move.stop);
   }

@@ -1,5 +1,4 @@
-// What the journal says, for the page: events without secrets, since when a node is as it is, and how a resource came
-// to where it runs. Pure.
+// Converts the event history for the web UI: the list of events, and the time at which a node's state changed. Pure.
 #pragma once
 
 #include <string>
@@ -12,17 +11,20 @@
 
 namespace relevo::cli::hostd::page {
 
+/// Selects a range of events.
 struct EventsWanted {
-  std::int64_t before = 0;  ///< 0: the newest
-  std::size_t most = 100;   ///< entries of one second are not torn apart, so there may be a few more
+  std::int64_t before = 0;  ///< only events before this time, in seconds; 0 selects the newest events
+  std::size_t most = 100;   ///< can be exceeded, because the events of one second are never split
 };
-/// The newest first. What stopped here and started there is one event, with its reason and who brought it about.
-/// `notice`: see moves_in().
+/// Returns the events, newest first, with secrets hidden. The stop and the start of a move become one event, with the
+/// cause and the responsible user. For `notice`, see moves_in().
 [[nodiscard]] nlohmann::json events_of(const std::vector<journal::Entry>& past, const EventsWanted& wanted,
                                        Duration notice = {}, const model::IsSecret& is_secret = {});
 
-/// When a node last came, went, or was put in or out of standby or maintenance; 0: not known. What another host took
-/// for lost while it was cut off counts only where this one is, too.
+/// Returns when a node last joined, left, or changed its standby or maintenance state, or 0 if that is unknown.
+///
+/// Events that a node recorded while it had no quorum count only with `is_cut_off`, which means that this node has no
+/// quorum now.
 [[nodiscard]] std::int64_t changed_at(const std::vector<journal::Entry>& past, const std::string& node,
                                       bool is_cut_off = false);
 

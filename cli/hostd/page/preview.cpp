@@ -1,4 +1,4 @@
-// See preview.hpp.
+// Computes the actions, the warnings and the digest of a preview.
 #include "cli/hostd/page/preview.hpp"
 
 #include <algorithm>
@@ -34,11 +34,12 @@ std::string sentence_of(const Placement& p) {
   return fmt::format("{} {} on {}{}", to_lower(p.verdict), p.resource, p.to.empty() ? p.from : p.to, why);
 }
 
+/// Returns the resource ID without the instance number of a clone.
 std::string plain_name(const Placement& p) { return p.resource.substr(0, p.resource.find(':')); }
 
 struct Consequences {
-  std::vector<Placement> placements;  ///< without what would happen anyway
-  std::set<std::string> served;       ///< resources that run somewhere afterwards; of a clone one copy is enough
+  std::vector<Placement> placements;  ///< omits the actions that would also happen without the change
+  std::set<std::string> served;       ///< the resources that run afterward; for a clone, one instance suffices
 };
 
 Result<Consequences> consequences(const cib::Document& before, const cib::Document& after, LocalTime now) {
@@ -66,7 +67,7 @@ json warning(std::string_view id, json values, std::string text) {
   return {{"id", id}, {"values", std::move(values)}, {"text", std::move(text)}};
 }
 
-/// The resource that brings up this address.
+/// Returns the primitive whose `ip` parameter is this address, or an empty string.
 std::string resource_with(const cib::Document& document, const std::string& address) {
   for (const auto& id : verbs::resource_ids(document)) {
     const auto resource = verbs::find_resource(document, id);
@@ -78,7 +79,7 @@ std::string resource_with(const cib::Document& document, const std::string& addr
   return {};
 }
 
-/// Addresses that the change makes, and under which browsers do not know the page.
+/// Returns the virtual IPs that the change adds and that the self-signed web certificate does not cover.
 std::vector<std::string> uncertified(const cib::Document& before, const cib::Document& after,
                                      const std::vector<std::string>& certified) {
   if (certified.empty()) return {};
@@ -91,7 +92,7 @@ std::vector<std::string> uncertified(const cib::Document& before, const cib::Doc
   return fresh;
 }
 
-/// Who could take something over.
+/// Returns the nodes that can run resources.
 std::vector<std::string> ready_nodes(const cib::Document& document, LocalTime now) {
   std::vector<std::string> ready;
   const auto facts = scheduler::read_facts(document, now.at, now.utc_offset);
@@ -100,7 +101,7 @@ std::vector<std::string> ready_nodes(const cib::Document& document, LocalTime no
   return ready;
 }
 
-/// Constraints that cannot all hold, and what could run nowhere because of them.
+/// Returns the findings about contradictory constraints, ordering loops and resources that cannot run on any node.
 std::set<std::string> contradictions(const cib::Document& document, LocalTime now) {
   std::set<std::string> texts;
   for (const auto& finding : advice::verify(document.text(), now))
@@ -115,13 +116,15 @@ bool makes_constraint(const Order& order) {
          order.what == "constraint" || order.what == "bring";
 }
 
+/// Returns the node from which the request removes resources, or an empty string.
 std::string node_left_out(const Order& order) {
   return order.what == "standby" || order.what == "ban" ? order.word("node") : std::string();
 }
 
-/// Nothing of it is left to do. Whoever got no answer knows by that whether it was carried out.
+/// Returns whether the change is already in effect. A client that received no response to `apply` uses this to learn
+/// whether the change was applied.
 bool is_in_force(const Order& order, const cib::Document& before, const cib::Document& after, bool has_actions) {
-  if (order.what == "move") return !has_actions;  // it leaves nothing in the configuration
+  if (order.what == "move") return !has_actions;  // a completed move leaves no constraint behind
   if (order.what == "cleanup" || is_fence(order)) return before.text() == after.text();
   if (order.what == "undo") return false;
   return journal::fingerprint(before) == journal::fingerprint(after);
@@ -136,8 +139,9 @@ Result<Preview> preview_of(const Order& order, const cib::Document& document, co
   if (!moves) return pass(moves.error());
   auto actions = json::array(), warnings = json::array();
   std::vector<std::string> ending;
+  // `seen` collects the input of the digest.
   std::string seen = order.words.dump(-1, ' ', false, json::error_handler_t::replace) + order.what;
-  const Outages outages(document, moves_in(past, {}), {});  // nobody dies of an order
+  const Outages outages(document, moves_in(past, {}), {});  // planned moves need no failure detection time
   const auto page_address = resource_with(document, address);
   for (const auto& p : moves->placements) {
     const auto id = plain_name(p);

@@ -1,5 +1,4 @@
-// What an order would do, before it is done: the plans of two configurations compared, and what a person should know
-// first. Pure.
+// Previews a change request. Compares the scheduler's plans before and after the change, and collects warnings. Pure.
 #pragma once
 
 #include <string>
@@ -12,12 +11,14 @@
 namespace relevo::cli::hostd::page {
 
 struct Preview {
-  std::string digest;     ///< of what was shown: whoever confirms it confirms this and nothing else
-  nlohmann::json answer;  ///< for the page; its form: docs/guide/page.md
+  std::string digest;     ///< covers the request and its actions, so a confirmation applies only to them
+  nlohmann::json answer;  ///< the response to `POST plan`; see docs/guide/page.md
 };
 
-/// `address`: the one under which the page was called. `certified`: whom its certificate names; nobody where it is the
-/// site's own. `past` tells how long moves take.
+/// Builds the preview of a planned change.
+///
+/// `address` is the host in the browser's URL. `certified` has the names in the web certificate, and is empty if the
+/// administrator installed it. `past` is the event history, from which the downtime is estimated.
 Result<Preview> preview_of(const Order& order, const cib::Document& document, const Intention& intention, LocalTime now,
                            const std::string& address, const std::vector<std::string>& certified = {},
                            const std::vector<journal::Entry>& past = {});

@@ -1,4 +1,4 @@
-// See routes.hpp.
+// The routes of the HTTP API, and the parsers for request targets and JSON bodies.
 #include "cli/hostd/page/routes.hpp"
 
 #include <algorithm>
@@ -109,7 +109,7 @@ Result<nlohmann::json> read_body(std::string_view text) {
   if (text.size() > longest) return fail(ErrorKind::invalid, "the JSON is longer than {} bytes", longest);
   if (trim(text).empty()) return json::object();
   bool too_deep = false, twice = false;
-  std::vector<std::set<std::string>> names;  // of the objects that are open
+  std::vector<std::set<std::string>> names;  // the member names of each object that is still open
   const auto look = [&](int depth, json::parse_event_t event, json& parsed) {
     if (depth >= deepest) too_deep = true;
     if (event == json::parse_event_t::object_start) names.emplace_back();

@@ -1,5 +1,5 @@
-// Everything that a browser may ask for, as one table: who may, and what he may send. What does not stand in it does
-// not exist. Pure.
+// The route table and the request parsing of the HTTP API. The table gives each route's minimum role and allowed body
+// members. A path that is not listed returns 404. Pure.
 #pragma once
 
 #include <cstdint>
@@ -15,6 +15,7 @@
 
 namespace relevo::cli::hostd::page {
 
+/// The API endpoints. See docs/guide/page.md.
 enum class Page : std::uint8_t {
   about,
   login,
@@ -40,34 +41,37 @@ enum class Page : std::uint8_t {
 
 struct Route {
   Page page;
-  std::string_view method;                ///< GET changes nothing; POST needs the page's own origin
-  std::string_view path;                  ///< below /relevo/v1/; with `/` at its end a name follows
-  Role role;                              ///< the least one. An order may need more: see order.hpp
-  std::vector<std::string_view> members;  ///< of the body; an order's own are checked with it
+  std::string_view method;                ///< GET never changes anything; POST requires a matching Origin header
+  std::string_view path;                  ///< below /relevo/v1/; a trailing `/` means that a name follows
+  Role role;                              ///< the minimum role; a change can require a higher one (order.hpp)
+  std::vector<std::string_view> members;  ///< the allowed body members; read_order() checks those of a change
 };
 [[nodiscard]] std::span<const Route> routes();
 
 inline constexpr std::string_view api_prefix = "/relevo/v1/";
 
-/// A target taken apart, with its escapes undone.
+/// A request target, split into its path and its query parameters, with percent escapes decoded.
 struct Target {
   std::string path;
   std::vector<std::pair<std::string, std::string>> query;
+  /// Returns the first value of a query parameter, or an empty value if it is missing.
   [[nodiscard]] std::string_view value(std::string_view name) const;
 };
-/// Errors: invalid.
+/// Errors: invalid, for a malformed escape.
 Result<Target> read_target(std::string_view target);
 
+/// The result of a route lookup.
 struct Found {
-  const Route* route = nullptr;  ///< nothing: no such path, or `allowed` says by which method
-  std::string name;              ///< what stands behind the path
-  std::string allowed;
+  const Route* route = nullptr;  ///< null if the path is unknown or does not allow the method
+  std::string name;              ///< the name that follows the route's path
+  std::string allowed;           ///< if `route` is null, the methods that the path allows; empty for an unknown path
 };
 [[nodiscard]] Found find_route(std::string_view method, std::string_view path);
 
-/// An object of at most 32 levels in which no name stands twice. Nothing at all is an empty one. Errors: invalid.
+/// Parses a JSON object of at most 128 KiB and 32 levels, without duplicate member names. An empty body yields an empty
+/// object. Errors: invalid.
 Result<nlohmann::json> read_body(std::string_view text);
-/// Errors: invalid, it has a member that is not among those.
+/// Errors: invalid, if the body has a member that is not in `known`.
 Status check_members(const nlohmann::json& body, std::span<const std::string_view> known);
 
 }  // namespace relevo::cli::hostd::page

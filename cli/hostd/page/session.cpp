@@ -1,4 +1,4 @@
-// See session.hpp.
+// The format of the session cookie: a nonce and an XChaCha20-Poly1305 ciphertext of a JSON array, in URL-safe base64.
 #include "cli/hostd/page/session.hpp"
 
 #include <fmt/format.h>
@@ -64,7 +64,7 @@ std::string seal(const Session& session, const SealKey& key, const SealNonce& no
                                              0, nullptr, nonce.data(), key.data());
   std::string out(sodium_base64_encoded_len(sealed.size(), cookie_alphabet), '\0');
   sodium_bin2base64(out.data(), out.size(), sealed.data(), sealed.size(), cookie_alphabet);
-  out.pop_back();  // its end mark
+  out.pop_back();  // the terminating NUL
   return out;
 }
 

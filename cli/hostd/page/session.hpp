@@ -1,5 +1,5 @@
-// A login, sealed into a cookie that every host can open: none of them has to remember it, so it outlives a move of the
-// virtual address. Pure: time and random bytes are handed in.
+// Web UI sessions. A session is an encrypted cookie that every host can decrypt. No host has to store it, so it
+// survives a failover of the virtual IP. Pure: the caller supplies the time and the random bytes.
 #pragma once
 
 #include <array>
@@ -15,28 +15,34 @@ namespace relevo::cli::hostd::page {
 using SealKey = std::array<std::uint8_t, 32>;
 using SealNonce = std::array<std::uint8_t, 24>;
 
+/// The content of a session cookie.
 struct Session {
   std::string user;
-  std::string number;      ///< random; a new one for each login
-  std::string key_digest;  ///< of what the page sends along: a cookie alone reaches every port of a host
-  WallTime typed_password;
-  WallTime change_until;  ///< without a key pressed; afterwards the page may only be looked at
-  WallTime watch_until;
+  std::string number;  ///< the session ID, which is random for each login
+  /// The digest of the key that the web UI sends in `X-Relevo-Key`. A cookie alone is not sufficient, because browsers
+  /// send it to every port of a host.
+  std::string key_digest;
+  WallTime typed_password;  ///< when the password was last entered
+  WallTime change_until;    ///< after this time, the session is read-only; user activity extends it
+  WallTime watch_until;     ///< when the session expires
   bool operator==(const Session&) const = default;
 };
 
-/// How the key is written down for all hosts. Nothing when it is no key.
+/// Parses the session key from its hexadecimal form in the shared data. Returns nothing if it is invalid.
 [[nodiscard]] std::optional<SealKey> read_key(std::string_view hex);
 
+/// Returns the value for Session::key_digest.
 [[nodiscard]] std::string digest_of(std::string_view page_key);
+/// Encrypts and authenticates a session, and returns the cookie value. `nonce` must be new for each call.
 [[nodiscard]] std::string seal(const Session& session, const SealKey& key, const SealNonce& nonce);
-/// Nothing when one bit of it was changed, when the page's key is another one, or when its time is over.
+/// Decrypts a cookie value. Returns nothing if it was modified, if `page_key` does not match, or if the session has
+/// expired.
 [[nodiscard]] std::optional<Session> open(std::string_view sealed, std::string_view page_key, const SealKey& key,
                                           WallTime now);
 
-/// `__Host-relevo=...; Secure; ...`. An empty value takes the cookie back.
+/// Returns the value of a Set-Cookie header: `__Host-relevo=...; Secure; ...`. An empty `sealed` deletes the cookie.
 [[nodiscard]] std::string set_cookie(const std::string& sealed);
-/// The value of our cookie among all that the browser sends. Empty when it is missing.
+/// Returns the session cookie from a Cookie header, or an empty value if it is missing.
 [[nodiscard]] std::string_view find_cookie(std::string_view header);
 
 }  // namespace relevo::cli::hostd::page

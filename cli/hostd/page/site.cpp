@@ -1,4 +1,4 @@
-// The page's side of the daemon, as the HTTP server knows it.
+// Connects the HTTP server to the request router of the web UI.
 #include "cli/hostd/site.hpp"
 
 #include "cli/hostd/page/answers.hpp"

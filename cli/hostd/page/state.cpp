@@ -1,4 +1,4 @@
-// See state.hpp.
+// Derives the states of nodes and resources, the list of problems (`troubles`) and the overall cluster health.
 #include "cli/hostd/page/state.hpp"
 
 #include <algorithm>
@@ -28,7 +28,7 @@ std::string short_name(const std::string& node) { return node.substr(0, node.fin
 std::string plain_id(const std::string& instance) { return instance.substr(0, instance.find(':')); }
 
 std::string_view state_of(const view::NodeLine& node) {
-  // Also one that still speaks, and could not stop something.
+  // An online node can be unclean too, after a failed stop.
   if (node.unclean) return "unclean";
   if (!node.online) return "offline";
   if (node.pending || node.shutdown) return "pending";
@@ -47,17 +47,17 @@ std::string_view state_of(const view::ResourceLine& resource, bool has_failed) {
   return resource.role == "Unpromoted" ? "unpromoted" : "started";
 }
 
-/// The exit code of an operation that has none yet.
+/// The return code that the operation history records for a pending operation.
 constexpr int no_code_yet = 193;
 
-/// What an agent was told to do, and has not answered yet.
+/// A pending start or stop.
 struct Work {
   std::string node;
   bool is_stop = false;
   std::int64_t since = 0;
 };
 
-/// Whether a node that is away went without a word.
+/// Returns whether an offline node left without a clean shutdown.
 bool was_lost(const std::vector<journal::Entry>& past, const std::string& node) {
   for (auto entry = past.rbegin(); entry != past.rend(); ++entry)
     for (const auto& sentence : entry->what) {
@@ -67,7 +67,7 @@ bool was_lost(const std::vector<journal::Entry>& past, const std::string& node) 
   return false;
 }
 
-/// 0: it was never there since the journal begins.
+/// Returns when quorum was last lost, or 0 if the history records no such event.
 std::int64_t quorum_lost_at(const std::vector<journal::Entry>& past) {
   for (auto entry = past.rbegin(); entry != past.rend(); ++entry)
     for (const auto& sentence : entry->what)
@@ -75,6 +75,7 @@ std::int64_t quorum_lost_at(const std::vector<journal::Entry>& past) {
   return 0;
 }
 
+/// Builds one state. Problems are collected while the nodes and resources are serialized, so cluster_json() runs last.
 class StateMaker {
  public:
   explicit StateMaker(const Scene& scene)
@@ -86,7 +87,7 @@ class StateMaker {
   json make() {
     auto nodes = json::array(), resources = json::array();
     for (const auto& node : scene_.cluster.nodes) nodes.push_back(node_json(node));
-    // The board has what is in trouble first.
+    // Use the order of the console's table, which lists resources with problems first.
     for (const auto& row : board_.resources)
       if (const auto* resource = take(row); resource != nullptr && !is_only_spare(*resource))
         resources.push_back(resource_json(*resource, row));
@@ -108,7 +109,7 @@ class StateMaker {
     troubles_.push_back({{"id", id}, {"values", std::move(values)}, {"text", std::move(text)}});
   }
 
-  /// Of resources that leave a node after so many failures.
+  /// Returns the fail counts of the resources that have a finite migration-threshold.
   [[nodiscard]] json fail_counts() const {
     auto list = json::array();
     for (const auto& one : scene_.cluster.fail_counts) {
@@ -119,7 +120,7 @@ class StateMaker {
     return list;
   }
 
-  /// The resource of a row. Copies of an anonymous clone have one name: each is taken once.
+  /// Returns the resource for a table row. The instances of an anonymous clone share one ID, so each is returned once.
   const view::ResourceLine* take(const console::ResourceRow& row) {
     for (const auto& resource : scene_.cluster.resources) {
       const auto node = resource.nodes.empty() ? std::string() : resource.nodes.front();
@@ -148,12 +149,13 @@ class StateMaker {
     const bool is_copy = std::any_of(resource.inside.begin(), resource.inside.end(),
                                      [&](std::size_t i) { return collections[i].kind != "group"; });
     const auto work = is_copy ? std::nullopt : work_on(resource.id);
-    // What stops counts as stopped for the cluster: nothing may be put where it was before that has worked.
+    // The cluster view shows no node for a resource with a pending stop. Show it as stopping on its node, because
+    // nothing can replace it until the stop has succeeded.
     if (work && work->is_stop && resource.nodes.empty()) {
       resource.nodes = {work->node};
       resource.pending = "Stopping";
     }
-    // Of a lost node that was not fenced nobody knows what it runs.
+    // The state of a resource on a lost node is unknown until that node is fenced.
     auto known_nodes = without_lost(resource.nodes);
     const bool is_unknown = known_nodes.empty() && !resource.nodes.empty();
     if (!is_unknown) resource.nodes = std::move(known_nodes);
@@ -186,9 +188,10 @@ class StateMaker {
     out["last_move"]["at"] = scene_.past[move->start].at.seconds;
   }
 
+  /// Returns the failover target and the estimated downtime for a failure of the resource's node.
   json successors(const std::string& id, const view::ResourceLine& resource) const {
     auto list = json::array();
-    // Who is left without quorum takes nothing over.
+    // If one more failure would cost quorum, no node takes over, unless the resource does not need quorum.
     const bool has_heirs = may_fail() > 0 || cib::property(scene_.document, "no-quorum-policy") == "ignore" ||
                            exempt_from_quorum_.contains(id);
     for (const auto& one : scene_.successors) {
@@ -204,11 +207,12 @@ class StateMaker {
                        [&](const auto& one) { return plain_id(one.resource) == id; });
   }
 
-  /// A copy for a node that is not there: nobody misses it.
+  /// Returns whether this is a stopped, surplus clone instance. It is not shown, because it is not a problem.
   [[nodiscard]] bool is_only_spare(const view::ResourceLine& resource) const {
     return state_of(resource, has_failed(plain_id(resource.id))) == "stopped" && is_spare(resource);
   }
 
+  /// Records a problem for a resource that has failed or should be running, and updates the cluster health.
   void judge(const view::ResourceLine& resource, std::string_view state, const std::string& what) {
     const bool wanted = !resource.disabled;
     is_down_ = is_down_ || state == "unknown";
@@ -222,6 +226,7 @@ class StateMaker {
     }
   }
 
+  /// Returns the pending start or stop of a resource on a healthy node.
   [[nodiscard]] std::optional<Work> work_on(const std::string& resource) const {
     for (const auto& line : scene_.cluster.history)
       for (const auto& one : line.operations)
@@ -231,7 +236,7 @@ class StateMaker {
     return std::nullopt;
   }
 
-  /// It was made a moment ago, and the cluster is about to start it.
+  /// Returns whether a resource is new and about to start: a transition is running, and it has had only probes.
   [[nodiscard]] bool is_coming(const std::string& id) const {
     return !scene_.snapshot.idle &&
            std::none_of(scene_.cluster.history.begin(), scene_.cluster.history.end(), [&](const auto& line) {
@@ -241,7 +246,7 @@ class StateMaker {
            });
   }
 
-  /// A clone has more copies than there are nodes up.
+  /// Returns whether any instance with the same ID is running, as when a clone has more instances than online nodes.
   [[nodiscard]] bool is_spare(const view::ResourceLine& resource) const {
     return std::any_of(scene_.cluster.resources.begin(), scene_.cluster.resources.end(), [&](const auto& other) {
       return plain_id(other.id) == plain_id(resource.id) && !other.nodes.empty();
@@ -264,7 +269,7 @@ class StateMaker {
 
   void find_cluster_troubles() {
     const auto& cluster = scene_.cluster;
-    // What is why the others are there stands before them.
+    // List a root cause before the problems that result from it.
     const auto put_first = [this] { std::rotate(troubles_.begin(), std::prev(troubles_.end()), troubles_.end()); };
     if (cluster.fencing_enabled && !cluster.has_fence_device) {
       trouble("fencing_on", json::object(),
@@ -289,12 +294,12 @@ class StateMaker {
     for (const auto& warning : cluster.safety_warnings) trouble("warning", {{"text", warning}}, warning);
     for (const auto& warning : cluster.warnings)
       if (std::none_of(fences.begin(), fences.end(), [&](const auto& fence) {
-            return warning.starts_with(fmt::format("what may run on {} ", fence.target));  // told above
+            return warning.starts_with(fmt::format("what may run on {} ", fence.target));  // reported above
           }))
         trouble("warning", {{"text", warning}}, warning);
   }
 
-  /// Of nodes that are still to be fenced, or away; what came of the newest try counts.
+  /// Returns the latest fencing attempt for each offline or unclean node, if that attempt failed.
   [[nodiscard]] std::vector<resmgr::Fence> failed_fences() const {
     std::vector<resmgr::Fence> failed;
     std::set<std::string> seen;
@@ -310,6 +315,7 @@ class StateMaker {
                        [&](const auto& node) { return node.name == name && node.online && !node.unclean; });
   }
 
+  /// Removes the nodes that are lost and not fenced yet.
   [[nodiscard]] std::vector<std::string> without_lost(std::vector<std::string> names) const {
     for (const auto& node : scene_.cluster.nodes)
       if (!node.online && node.unclean) std::erase(names, node.name);
@@ -336,7 +342,7 @@ class StateMaker {
             {"maintenance", cluster.maintenance_mode}};
   }
 
-  /// In the sentence that says why there is quorum, or none: `quorate: 3 of 3 expected votes, 2 needed`.
+  /// Returns the number before `word` in the quorum reason, such as `quorate: 3 of 3 expected votes, 2 needed`.
   [[nodiscard]] std::int64_t number_before(std::string_view word) const {
     const auto said = words(scene_.cluster.quorum_reason);
     for (std::size_t i = 1; i < said.size(); ++i)
@@ -344,7 +350,7 @@ class StateMaker {
     return 0;
   }
 
-  /// How many more nodes can go, one after the other, before quorum does.
+  /// Returns how many more nodes can fail before quorum is lost, assuming one vote per node.
   [[nodiscard]] std::int64_t may_fail() const {
     if (!scene_.cluster.quorate) return 0;
     std::int64_t online = 0;
@@ -361,7 +367,7 @@ class StateMaker {
   std::vector<Move> moves_;
   Outages outages_;
   json troubles_ = json::array();
-  std::map<std::string, int> copies_;
+  std::map<std::string, int> copies_;  ///< the next instance number for each clone
   std::set<const view::ResourceLine*> taken_;
   bool is_down_ = false;
 };

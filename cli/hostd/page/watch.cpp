@@ -1,4 +1,4 @@
-// See watch.hpp.
+// Rebuilds the cluster state after each snapshot, at most every 200 ms, and streams the differences to browsers.
 #include "cli/hostd/page/watch.hpp"
 
 #include <algorithm>
@@ -15,10 +15,11 @@ namespace {
 using nlohmann::json;
 
 constexpr Duration spacing = 200ms, beat_every = 1s;
-/// The journal is written after the cluster has told what it is about, and on a busy host later.
+/// The history is written after the snapshot that it describes, and later still on a busy host. It is therefore read
+/// several times after each snapshot, with these delays.
 constexpr std::array<Duration, 4> journal_delays{0ms, 300ms, 1s, 3s};
 constexpr std::uint64_t beats_between_checks = 5;
-constexpr std::size_t most_streams = 8;  // of one user
+constexpr std::size_t most_streams = 8;  // for each user
 constexpr auto helper = io::Loop::Helping::configuration;
 
 }  // namespace
@@ -40,8 +41,8 @@ void Watch::on_change() {
   begin_later();
 }
 
-/// Whoever looks over an address that goes must have heard of it before, so this waits for no picture and no other
-/// thread. Once when the cluster begins with something, and once more when this host is about to stop what it has.
+/// Announces the planned moves. Browsers must receive them before their virtual IP stops, so this runs on the event
+/// loop and does not wait for the worker thread. It runs when a transition begins, and again before a local stop.
 void Watch::look_ahead() {
   const auto sight =
       link_.latest() ? read_sight(*link_.latest()) : Result<Sight>(fail("the cluster does not run here"));
@@ -130,9 +131,9 @@ void Watch::show(json state) {
     state_ = std::move(state);
     return tell("state", state_);
   }
-  // Everybody who listens has the state before.
+  // Every stream has received the previous state, so the difference is sufficient.
   const auto news = changes(state_, state);
-  // The same picture at another time is the same picture.
+  // Do not send an update if only the timestamp has changed.
   if (news.empty() || (news.size() == 1 && news.contains("now"))) return;
   state_ = std::move(state);
   tell("change", news);
@@ -143,7 +144,7 @@ void Watch::tell(std::string_view name, const json& value) {
   end([&](const Stream& stream) { return !stream.browser.push(text); });
 }
 
-/// They change without the cluster saying so: they are asked for while somebody looks.
+/// Fetches the link report. Link changes produce no snapshot, so the report is polled while a stream is open.
 void Watch::read_links() {
   around_.carry_out("", "links", json::object(),
                     [this, alive = std::weak_ptr(alive_)](unsigned status, const json& answer) {
@@ -159,7 +160,7 @@ json Watch::state_now() const {
   return state;
 }
 
-/// Whoever asks for the state every second would get all events each time.
+/// Omits the events, which a client that polls the state would otherwise receive in every response.
 json Watch::state_without_past() const {
   auto state = state_now();
   state.erase("events");
@@ -199,7 +200,7 @@ void Watch::stream(const Asker& asker, const Browser& browser) {
     read_links();
   }
   streams_.push_back({asker, browser});
-  // What was painted while nobody looked may be old: then a new one follows.
+  // The cached state can be outdated if no stream was open. An update then follows.
   if (state_.is_object()) browser.push(event_text("state", state_now()));
   begin_later();
 }
@@ -210,6 +211,7 @@ void Watch::beat() {
     for (const auto* name : {"revision", "host"}) told[name] = state_[name];
   tell("beat", told);
   if (++beats_ % beats_between_checks == 0) {
+    // Iterate over a copy, because check() can remove streams.
     for (const auto& stream : Streams(streams_)) check(stream);
     if (!streams_.empty()) read_links();
   }
@@ -217,7 +219,7 @@ void Watch::beat() {
   beat_timer_.after(beat_every, [this] { beat(); });
 }
 
-/// Whoever may not look any more sees nothing new.
+/// Closes the streams of a session that has ended, or whose user has lost access.
 void Watch::check(const Stream& stream) {
   const auto number = stream.asker.session.number;
   const auto is_it = [number](const Stream& one) { return one.asker.session.number == number; };
