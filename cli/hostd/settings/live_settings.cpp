@@ -1,4 +1,5 @@
-// The settings of a daemon that runs; see settings.hpp. Commands only read them once: they need not load what logs.
+// Rereads hostd.conf in the running daemon. This is a separate file so that commands, which read the settings only
+// once, do not need the logging code.
 #include "cli/hostd/settings/settings.hpp"
 #include "common/log/log.hpp"
 

@@ -1,4 +1,4 @@
-// See settings.hpp. The syntax is that of cluster.conf, without sections.
+// Parses hostd.conf. The syntax is that of cluster.conf, without sections.
 #include "cli/hostd/settings/settings.hpp"
 
 #include <algorithm>
@@ -21,8 +21,8 @@ bool take_time(const std::string& value, seconds least, seconds most, std::int64
 }
 
 struct Option {
-  const char *name, *fits;
-  bool (*take)(const std::string& value, Settings& settings);  ///< false: it does not fit
+  const char *name, *fits;  ///< `fits` describes the accepted values, for error messages
+  bool (*take)(const std::string& value, Settings& settings);  ///< returns false if the value is invalid
 };
 
 constexpr std::array<Option, 5> options{{
@@ -44,7 +44,7 @@ constexpr std::array<Option, 5> options{{
        settings.compat_pcsd = is_on.value_or(false);
        return is_on.has_value();
      }},
-    // The page tells of keystrokes once a minute.
+    // The web UI reports user activity once a minute, so the minimum must be longer than that.
     {"change-for", "a time from 2min to 24h",
      [](const std::string& value, Settings& settings) {
        return take_time(value, minutes(2), hours(24), settings.change_seconds);

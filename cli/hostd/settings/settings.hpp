@@ -1,4 +1,4 @@
-// What /etc/relevo/hostd.conf says: where relevo-hostd listens, for how long a login is good, and who else may ask.
+// The settings in /etc/relevo/hostd.conf: the listening address, the session lifetimes and the pcsd-compatible API.
 #pragma once
 
 #include <cstdint>
@@ -15,29 +15,30 @@ namespace relevo::cli::hostd {
 
 struct Settings {
   std::uint16_t port = hosts::usual_port;
-  std::optional<Address> bind;  ///< nothing: every address of this host, also one that comes later
-  bool compat_pcsd = false;     ///< whether a distribution's pcs may ask
-  /// How long a login may change things after the last password or keystroke, and how long it may look.
+  std::optional<Address> bind;  ///< if not set, all addresses of this host, including those added later
+  bool compat_pcsd = false;     ///< enables the API for the original pcs client
+  /// How long a session may make changes after the last password entry or user activity, and its total lifetime.
   std::int64_t change_seconds = 900, watch_seconds = 43'200;
 };
 
-/// Errors: invalid; they name `file`, the line, the word and what fits.
+/// Errors: invalid. The message names `file`, the line, the option and the accepted values.
 Result<Settings> parse_settings(std::string_view text, std::string_view file);
 [[nodiscard]] std::string settings_file(const io::Root& root);
-/// Where there is no such file: what is usual.
+/// Reads hostd.conf. Returns the defaults if the file does not exist.
 Result<Settings> read_settings(const io::Root& root);
 
-/// The file as it is now, so that a change needs no restart. While it cannot be read, what it said before counts, and
-/// the log says why.
+/// Rereads hostd.conf on each use, so that a change needs no restart.
 class LiveSettings {
  public:
   explicit LiveSettings(io::Root root) : root_(std::move(root)) {}
+  /// Returns the current settings. While the file is invalid or unreadable, returns the last valid settings. Each new
+  /// error is logged once.
   const Settings& now();
 
  private:
   io::Root root_;
   Settings settings_;
-  std::string complaint_;
+  std::string complaint_;  ///< the last error, so that it is not logged again
 };
 
 }  // namespace relevo::cli::hostd
