@@ -1,5 +1,5 @@
-// The page's files, as they were bundled when the program was built. They are served from memory: page and daemon are
-// always of one release.
+// The static files of the web UI, which are embedded in the program at build time. They are served from memory, so the
+// web UI and the daemon always belong to the same release.
 #pragma once
 
 #include <string_view>
@@ -7,13 +7,13 @@
 namespace relevo::cli::hostd::web {
 
 struct File {
-  std::string_view path;   ///< on the server
-  std::string_view type;   ///< for the header Content-Type
-  std::string_view plain;  ///< for who does not take gzip
+  std::string_view path;   ///< the URL path
+  std::string_view type;   ///< the value of the Content-Type header
+  std::string_view plain;  ///< the uncompressed content, for clients that do not accept gzip
   std::string_view gzip;
 };
 
-/// Null: there is no such file.
+/// Returns the file with this URL path, or null if there is none.
 [[nodiscard]] const File* find_file(std::string_view path);
 
 }  // namespace relevo::cli::hostd::web
