@@ -1,4 +1,4 @@
-// The blocking end of relevo-hostd's local socket.
+// A blocking client for the local socket of relevo-hostd.
 #include "cli/hosts/ask.hpp"
 
 #include "cli/hostd/settings/settings.hpp"
@@ -46,6 +46,7 @@ Result<nlohmann::json> ask_hostd(const io::Root& root, const std::string& what, 
           ErrorKind::not_connected,
           "relevo-hostd is not installed on this host, and it is what reaches the others: install the package of "
           "this name");
+    // An invalid hostd.conf prevents the daemon from starting, so report that as the cause.
     if (const auto settings = hostd::read_settings(root); !settings)
       return fail(ErrorKind::not_connected, "relevo-hostd does not run on this host: {}", settings.error().message);
     return fail(ErrorKind::not_connected,

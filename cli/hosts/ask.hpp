@@ -1,4 +1,4 @@
-// One order to relevo-hostd on this host.
+// The client through which commands send requests to the local relevo-hostd.
 #pragma once
 
 #include <string>
@@ -11,15 +11,17 @@
 
 namespace relevo::cli::hosts {
 
-/// Prints its lines as they come, unless `tells` is false. Errors: not_connected, with what to do; what it refuses, in
-/// its own words, or without words where those were printed already.
+/// Sends the request `what` with the arguments `words`, and waits for the answer. Prints progress lines as they arrive,
+/// unless `tells` is false.
+///
+/// Errors: not_connected, with a remedy; the daemon's error. The message is empty if it has been printed already.
 Result<nlohmann::json> ask_hostd(const io::Root& root, const std::string& what, const nlohmann::json& words,
                                  bool tells = true);
 
-/// A verb of the cluster (start, stop ...) on these hosts. `wait`: how many seconds a start may take; 0: as usual.
-/// Gives the exit code.
+/// Runs a cluster command, such as `start` or `stop`, on the named hosts, and returns the exit code. `wait` is the
+/// timeout of a start in seconds; 0 selects the default.
 int on_all(const io::Root& root, const std::string& verb, const std::vector<std::string>& names, unsigned wait = 0);
-/// What several hosts say against something comes as several lines: each is one for people. Gives the exit code.
+/// Prints each line of the message as a separate error, because several hosts can fail at once. Returns the exit code.
 int print_errors(const Error& error);
 
 }  // namespace relevo::cli::hosts

@@ -1,4 +1,4 @@
-// See default_address.hpp.
+// Resolves a node's name on all hosts, to replace a name that leads to a loopback address with a reachable address.
 #include "cli/hosts/default_address.hpp"
 
 #include <algorithm>

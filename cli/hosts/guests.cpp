@@ -1,4 +1,5 @@
-// See guests.hpp. relevo-hostd makes and checks all of it.
+// Implements `host invite`, `host join`, `host certificate` and `host tokens`. relevo-hostd creates and checks the
+// credentials.
 #include "cli/hosts/guests.hpp"
 
 #include <unistd.h>
@@ -59,7 +60,7 @@ int certificate_main(const std::vector<std::string>& args) {
   if (is_new) words.erase(words.begin());
   const auto shown = ask_hostd(io::find_root(""), is_new ? "new-certificate" : "shown-certificate", {{"names", words}});
   if (!shown) return print_errors(shown.error());
-  // What a file takes is the certificate alone.
+  // Only the certificate goes to standard output, so that it can be redirected to a file.
   if (const auto names = shown->value("names", std::vector<std::string>()); !names.empty())
     fmt::print(stderr, "Good for {}\n", join(names, ", "));
   if (const auto missing = shown->value("missing", std::vector<std::string>()); !missing.empty())

@@ -1,5 +1,5 @@
-// Ways in without typing the administrator's password: invitations for hosts, and what pcs clients and browsers
-// elsewhere keep.
+// The commands for credentials other than the administrator's password: join tokens for hosts, login tokens for pcs
+// clients, and the web certificate. The `*_main` functions return the exit code.
 #pragma once
 
 #include <string>
@@ -9,14 +9,16 @@
 
 namespace relevo::cli::hosts {
 
-/// `host invite`: a line for another host. `host join LINE`: what is typed there.
+/// `host invite`: prints a command with a join token for another host.
 int invite_main(const std::vector<std::string>& args);
+/// `host join TOKEN`: makes this host and the inviting host trust each other.
 int join_main(const std::vector<std::string>& args);
-/// `host certificate [new [NAME|ADDRESS]...]`.
+/// `host certificate [new [NAME|ADDRESS]...]`: prints the web certificate, or creates a new one.
 int certificate_main(const std::vector<std::string>& args);
-/// One line on a terminal when relevo-hostd shows a certificate that lacks this new address. Scripts see nothing of it.
+/// Prints a note if the self-signed web certificate does not cover a new address. Prints only if standard error is a
+/// terminal, so scripts are not affected.
 void tell_uncertified(const io::Root& root, const std::string& address);
-/// `host tokens [end NAME|all]`.
+/// `host tokens [end NAME|all]`: lists or revokes the login tokens of pcs clients.
 int tokens_main(const std::vector<std::string>& args);
 
 }  // namespace relevo::cli::hosts

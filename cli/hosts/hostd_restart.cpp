@@ -1,4 +1,4 @@
-// See hostd_restart.hpp.
+// Finds relevo-hostd processes that run a replaced program, restarts them through systemd, and verifies the result.
 #include "cli/hosts/hostd_restart.hpp"
 
 #include <unistd.h>

@@ -1,4 +1,4 @@
-// The words of these commands, and what people are asked and told.
+// Argument parsing, prompts and output for the commands that act on several hosts.
 #include "cli/hosts/hosts.hpp"
 
 #include <termios.h>
@@ -35,6 +35,7 @@ namespace {
 using Words = std::vector<std::string>;
 using resmgr::text_of;
 
+/// Prompts on standard error and reads one line. With `is_secret`, the terminal does not echo the input.
 std::string read_line(const char* question, bool is_secret) {
   fmt::print(stderr, "{}", question);
   termios before{};
@@ -53,7 +54,7 @@ std::string read_line(const char* question, bool is_secret) {
   return out;
 }
 
-/// `NAME [addr=ADDRESS]...`
+/// Parses `(NAME [addr=ADDRESS[:PORT]])...` into an object that maps each name to its `address` and `port`.
 Result<nlohmann::json> read_hosts(const Words& words) {
   auto out = nlohmann::json::object();
   std::string last;
@@ -89,7 +90,7 @@ Result<nlohmann::json> read_hosts(const Words& words) {
   return out;
 }
 
-/// Another host's name leads here, and this host's own name elsewhere.
+/// Detects swapped addresses: another host's name leads to this host, and this host's name leads to another.
 Status check_addresses(const nlohmann::json& found, const nlohmann::json& hosts) {
   std::array<char, 256> buffer{};
   ::gethostname(buffer.data(), buffer.size() - 1);
@@ -106,7 +107,10 @@ Status check_addresses(const nlohmann::json& found, const nlohmann::json& hosts)
               text_of(hosts[wrong], "address"), own, wrong);
 }
 
-/// Who answers there is shown before any password is sent: that is when a person can still say no.
+/// Prints the keys of new hosts before any password is sent, so that the user can still cancel. Adds each key to
+/// `hosts`, and removes the unreachable hosts from it.
+///
+/// Errors: permission, if a key has changed or is not `expected`; failed, if some hosts are unreachable.
 Status show_keys(const nlohmann::json& found, nlohmann::json& hosts, const std::string& expected) {
   std::string wrong;
   for (const auto& [name, host] : found.items()) {
@@ -149,6 +153,7 @@ int auth(const Words& args) {
   if (const auto right = check_addresses(*found, *hosts); !right) return print_errors(right.error());
   const auto all_there = show_keys(*found, *hosts, expected);
   if (!all_there && all_there.error().kind == ErrorKind::permission) return print_errors(all_there.error());
+  // An unreachable host makes the command fail, but the other hosts are still authenticated.
   int code = all_there ? exit_ok : print_errors(all_there.error());
   if (hosts->empty()) return code;
   if (user.empty()) user = read_line("Username: ", false);
@@ -164,7 +169,7 @@ int auth(const Words& args) {
   return code;
 }
 
-/// Those of the configuration, unless they are named.
+/// `pcs cluster auth`: authenticates the named hosts, or all configured nodes if none is named.
 int auth_nodes(const Words& args) {
   if (!args.empty() && !args[0].starts_with('-')) return auth(args);
   if (std::any_of(args.begin(), args.end(), [](const auto& word) { return word == "--help" || word == "-h"; })) {
@@ -181,7 +186,8 @@ int auth_nodes(const Words& args) {
   return auth(words);
 }
 
-/// Short names become whole ones, where relevo-hostd knows them. `all`: those that it knows.
+/// Expands short names to the full names that relevo-hostd knows, and removes duplicates. If `names` is not empty,
+/// `all` receives the names of all known hosts.
 Status complete(const io::Root& root, Words& names, Words* all = nullptr) {
   if (names.empty()) return {};
   const auto known = ask_hostd(root, "known", nlohmann::json::object());
@@ -193,7 +199,8 @@ Status complete(const io::Root& root, Words& names, Words* all = nullptr) {
   return {};
 }
 
-/// Before anything begins on the others. Where nobody has introduced anybody, this host is still meant by its own name.
+/// Rejects unknown names before any host is changed. Accepts every name if no host is known yet, because this host can
+/// then still be addressed by its own name.
 Status check_known(const Words& names, const Words& all) {
   for (const auto& name : names) {
     if (all.empty() || std::find(all.begin(), all.end(), name) != all.end()) continue;
@@ -214,7 +221,7 @@ int deauth(const Words& args) {
   return done ? exit_ok : print_errors(done.error());
 }
 
-/// The options that say what happens after a set-up, and the words that are left.
+/// The options of `pcs cluster setup`, and the remaining arguments.
 struct SetupManner {
   bool force = false, start = false, enable = false, wait = false;
   std::uint32_t seconds = 0;
@@ -222,6 +229,7 @@ struct SetupManner {
   Words words;
 };
 
+/// Parses the options. Returns nothing and sets `code` if the command must exit, for example after --help.
 std::optional<SetupManner> read_manner(const Words& args, int& code) {
   SetupManner out;
   bool ignored = false;
@@ -251,10 +259,11 @@ int setup(const Words& args) {
   auto cluster = read_setup(manner->words);
   if (!cluster) return print_usage_error(cluster.error().message);
   const auto root = io::find_root(manner->prefix);
-  // A node without an address has the one that it was greeted by.
+  // A node without addr= gets the address that was used for `pcs host auth`.
   const auto known =
       manner->file.empty() ? ask_hostd(root, "known", nlohmann::json::object()) : nlohmann::json::object();
   if (!known) return print_errors(known.error());
+  // A cluster name that is also a host name usually means that the user forgot the cluster name.
   if (const auto host = full_name(cluster->name, keys_of(*known)); known->contains(host) && !manner->force) {
     const auto is_it = [&](const auto& node) { return full_name(node.name, keys_of(*known)) == host; };
     if (std::none_of(cluster->nodes.begin(), cluster->nodes.end(), is_it))
@@ -270,6 +279,7 @@ int setup(const Words& args) {
   for (auto& node : cluster->nodes) {
     const auto address = text_of(known->value(node.name, nlohmann::json::object()), "address");
     if (!node.addresses.empty()) continue;
+    // A misspelled keyword is parsed as a node name.
     if (const auto word = did_you_mean(node.name, {"transport", "totem", "quorum"});
         word && manner->file.empty() && !known->contains(node.name))
       return print_usage_error(fmt::format("this host knows no host '{}'", node.name),
@@ -292,7 +302,7 @@ int setup(const Words& args) {
   return code;
 }
 
-/// Exit code 2 when one is missing: scripts ask by it.
+/// `pcs pcsd status`. Returns 2 if any host is offline, which scripts rely on.
 int show_hosts(const Words& args) {
   Options options("pcs pcsd status [<host name>...]", "Which hosts answer. Exit code 2 when one does not.");
   Words names;
@@ -306,7 +316,7 @@ int show_hosts(const Words& args) {
     const bool is_there = resmgr::number_of(state, "status") == 200;
     say("  {}: {}", name, is_there ? "Online" : "Offline");
     if (!is_there) code = 2;
-    // It is there, and does not trust this host.
+    // The host is reachable, but authentication failed. Print the reason.
     if (const auto status = resmgr::number_of(state, "status"); status == 401 || status == 403)
       print_warning(text_of(state, "message"));
   }
@@ -391,7 +401,7 @@ bool is_for_many(const Words& args) {
   if (std::find(verbs.begin(), verbs.end(), args[0]) == verbs.end()) return false;
   for (std::size_t i = 1; i < args.size(); ++i) {
     if (args[i] == "--root" || args[i] == "--wait-limit")
-      ++i;  // with their values
+      ++i;  // skip the option's value
     else if (args[i] == "--all" || !args[i].starts_with('-'))
       return true;
   }

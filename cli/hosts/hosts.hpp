@@ -1,5 +1,5 @@
-// What concerns several hosts: `pcs host`, `pcs cluster setup`, and the verbs with --all or names. relevo-hostd does
-// the work.
+// The commands that act on several hosts: `pcs host`, `pcs pcsd`, `pcs cluster setup`, and the cluster commands with
+// --all or node names. relevo-hostd performs the operations.
 #pragma once
 
 #include <string>
@@ -9,17 +9,18 @@
 
 namespace relevo::cli::hosts {
 
-/// Everything after `pcs host`: auth, deauth, invite, join, tokens.
+/// Runs `pcs host` with the arguments that follow it: auth, deauth, invite, join, certificate or tokens.
 int host_main(const std::vector<std::string>& args);
 
-/// Whether these words after `pcs cluster` mean other hosts, too: setup, auth; start, stop, enable, disable, destroy
-/// and status with --all or names.
+/// Returns whether the arguments after `pcs cluster` are for cluster_main(). That applies to start, stop, enable,
+/// disable and destroy with --all or node names, and to status with --all.
 [[nodiscard]] bool is_for_many(const std::vector<std::string>& args);
+/// Runs a command that is_for_many() has accepted, and returns the exit code.
 int cluster_main(const std::vector<std::string>& args);
-/// Those of them that are there for several hosts only.
+/// Returns the subcommands of `pcs cluster` that this module implements: setup, node, link, auth and renew.
 [[nodiscard]] CommandTable cluster_commands();
 
-/// Everything after `pcs pcsd`: status, certkey, sync-certificates.
+/// Runs `pcs pcsd` with the arguments that follow it: status, certkey, deauth or sync-certificates.
 int pcsd_main(const std::vector<std::string>& args);
 
 }  // namespace relevo::cli::hosts

@@ -1,4 +1,4 @@
-// Line by line editing of addresses and `interface` sections; see link_list.hpp.
+// Edits the `ringN_addr` entries and the `interface` sections of a configuration line by line.
 #include "cli/hosts/link_list.hpp"
 
 #include <algorithm>
@@ -14,11 +14,12 @@ constexpr std::uint64_t most_links = 8;
 
 std::string address_key(std::uint64_t number) { return fmt::format("ring{}_addr", number); }
 
-/// What is taken out of the text, and what comes in before a line. Lines count from 1, as the parser counts them.
+/// The lines to delete, and the lines to insert before a given line. Line numbers start at 1, as in the parser.
 struct Edits {
   std::set<std::size_t> gone;
   std::map<std::size_t, std::vector<std::string>> before;
 
+  /// Returns the text with the edits applied.
   [[nodiscard]] std::string made(const std::string& text) const {
     const auto lines = split(text, '\n');
     std::vector<std::string> out;
@@ -31,12 +32,12 @@ struct Edits {
   }
 };
 
-/// Sets one `key: value` line of a section; an empty value takes it away.
+/// Sets one `key: value` line of a section. An empty value removes the line.
 void set_entry(const config::Section& section, const std::string& key, const std::string& value,
                const std::string& indent, Edits& edits) {
   std::size_t place = section.line + 1;
   for (const auto& entry : section.entries) {
-    // An address stands behind the others.
+    // Insert a new address after the existing addresses.
     if (entry.key.starts_with("ring") && key.starts_with("ring")) place = entry.line + 1;
     if (entry.key != key) continue;
     edits.gone.insert(entry.line);
@@ -63,7 +64,7 @@ const config::Section* section_of(const config::Section& in, std::string_view na
   return found == in.sections.end() ? nullptr : &*found;
 }
 
-/// `interface` with that `linknumber`; without one it is link 0. Source: corosync.conf(5).
+/// Returns the `interface` section of a link. A section without `linknumber` is link 0. Source: corosync.conf(5).
 const config::Section* interface_of(const config::Section& totem, std::uint64_t number) {
   for (const auto& section : totem.sections)
     if (section.name == "interface" && parse_uint(entry_of(section, "linknumber")).value_or(0) == number)
@@ -82,12 +83,13 @@ void set_options(const config::Section& file, const LinkChange& change, Edits& e
   for (const auto& [name, value] : change.options)
     if (!value.empty()) lines.push_back(fmt::format("        {}: {}", name, value));
   lines.emplace_back("    }");
-  if (lines.size() == 3) return;
+  if (lines.size() == 3) return;  // no option has a value, so the section is not needed
   auto& place = edits.before[totem->line + 1];
   place.insert(place.end(), lines.begin(), lines.end());
 }
 
-/// Several links are a matter of knet in Corosync's eyes; to Relevo all transports are the same.
+/// Sets an explicit transport to knet for any link other than 0, so that the file stays valid for Corosync. Corosync
+/// supports several links only with knet. Relevo treats all transports alike.
 void fit_transport(const config::Section& file, std::uint64_t number, Edits& edits) {
   const auto* totem = section_of(file, "totem");
   if (number > 0 && totem != nullptr && !entry_of(*totem, "transport").empty())
@@ -142,6 +144,7 @@ Result<std::string> remove_link(const std::string& text, std::uint64_t number) {
       if (entry.key == address_key(number)) edits.gone.insert(entry.line);
   if (const auto* totem = section_of(*file, "totem"))
     if (const auto* known = interface_of(*totem, number)) {
+      // This assumes that the closing brace is on the line after the last entry.
       std::size_t last = known->line;
       for (const auto& entry : known->entries) last = std::max(last, entry.line);
       for (auto line = known->line; line <= last + 1; ++line) edits.gone.insert(line);

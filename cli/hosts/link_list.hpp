@@ -1,5 +1,5 @@
-// A link put into the text of a configuration file, changed or taken out. Every other line stays as it is, comments
-// too.
+// Adds, changes and removes links in the text of a cluster configuration. All other lines, including comments, are
+// preserved.
 #pragma once
 
 #include <cstdint>
@@ -12,21 +12,25 @@
 
 namespace relevo::cli::hosts {
 
+/// The new settings of one link. An empty value removes that address or option.
 struct LinkChange {
   std::uint64_t number = 0;
-  std::map<std::string, std::string> addresses;              ///< by the nodes' full names; empty: taken away
-  std::vector<std::pair<std::string, std::string>> options;  ///< of its `interface` section; empty: taken away
+  std::map<std::string, std::string> addresses;              ///< indexed by the full node name
+  std::vector<std::pair<std::string, std::string>> options;  ///< the options of the link's `interface` section
 };
 
-/// Errors: not_found (a node, the nodelist).
+/// Adds or updates a link, and returns the new text. Errors: not_found, for an unknown node or a missing nodelist.
 Result<std::string> change_link(const std::string& text, const LinkChange& change);
-/// The addresses of all nodes, and its section. Errors: not_found; invalid: it is the last one.
+/// Removes the link's address from every node, and its `interface` section. Errors: not_found; invalid, if it is the
+/// last link.
 Result<std::string> remove_link(const std::string& text, std::uint64_t number);
 
+/// The nodes and the link numbers of a configuration.
 struct Links {
-  std::vector<std::string> nodes;      ///< names as the file has them
+  std::vector<std::string> nodes;      ///< the names as written in the file
   std::vector<std::uint64_t> numbers;  ///< ascending
 };
+/// Errors: a syntax error; not_found, if there is no nodelist.
 Result<Links> links_in(const std::string& text);
 
 }  // namespace relevo::cli::hosts

@@ -1,4 +1,5 @@
-// All nodes take a change of the links over while they run, or none does.
+// Edits the links in the configuration and reloads it. The running cluster applies the change on all members or on
+// none.
 #include "cli/hosts/links.hpp"
 
 #include <algorithm>
@@ -20,7 +21,7 @@ namespace {
 
 using Words = std::vector<std::string>;
 
-/// `NODE=ADDRESS... [options NAME=VALUE...]`. Errors: invalid.
+/// Parses `NODE=ADDRESS... [options NAME=VALUE...]`. Errors: invalid; not_found, for an unknown node.
 Result<LinkChange> read_change(const Words& words, const Links& links) {
   LinkChange change;
   bool in_options = false;
@@ -51,6 +52,7 @@ Result<LinkChange> read_change(const Words& words, const Links& links) {
   return change;
 }
 
+/// Moves the option `linknumber`, if it is given, to `change.number`.
 Status take_number(LinkChange& change) {
   const auto found = std::find_if(change.options.begin(), change.options.end(),
                                   [](const auto& one) { return one.first == "linknumber"; });
@@ -63,6 +65,7 @@ Status take_number(LinkChange& change) {
   return {};
 }
 
+/// Parses the arguments of `link add`. The link number defaults to the lowest unused one.
 Result<LinkChange> new_link(const Words& words, const Links& links) {
   auto change = read_change(words, links);
   if (!change) return change;
@@ -81,7 +84,7 @@ Result<LinkChange> new_link(const Words& words, const Links& links) {
   return change;
 }
 
-/// The text after the change that the words ask for.
+/// Returns the configuration text after the subcommand `verb`: add, update or delete.
 Result<std::string> changed(const std::string& verb, const Words& words, const std::string& text) {
   const auto links = links_in(text);
   if (!links) return pass(links.error());

@@ -1,4 +1,4 @@
-// `pcs cluster link add|delete|remove|update`: networks that the nodes hear each other by.
+// `pcs cluster link add|delete|remove|update`: manages the networks over which the nodes communicate.
 #pragma once
 
 #include <string>
@@ -6,6 +6,7 @@
 
 namespace relevo::cli::hosts {
 
+/// Runs the command with the arguments after `link`, and returns the exit code.
 int link_main(const std::vector<std::string>& args);
 
 }  // namespace relevo::cli::hosts

@@ -1,4 +1,4 @@
-// See membership_check.hpp.
+// Polls the membership daemon until nodes have joined, and diagnoses why a node has not.
 #include "cli/hosts/membership_check.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// See names.hpp.
+// Host name lookups for the commands that act on several hosts.
 #include "cli/hosts/names.hpp"
 
 #include "cli/cluster/preflight.hpp"
@@ -27,7 +27,7 @@ std::vector<std::string> keys_of(const nlohmann::json& known) {
 Result<std::vector<std::string>> configured_nodes(const io::Root& root) {
   const auto config = cluster::check_config(root);
   if (!config) return pass(config.error());
-  // The file that Corosync's package brings.
+  // The sample file of the Corosync package does not count as a cluster, unless the daemons are running with it.
   if (config::is_unfinished(*config) && !cluster::any_daemon(cluster::what_runs(root)))
     return fail(ErrorKind::not_found, "this host belongs to no cluster yet: 'pcs cluster setup' makes one");
   std::vector<std::string> names;

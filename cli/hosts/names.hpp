@@ -1,4 +1,4 @@
-// What people call a host, and which hosts make up the cluster.
+// Expands short host names, and lists the known hosts and the configured nodes.
 #pragma once
 
 #include <string>
@@ -11,11 +11,11 @@
 
 namespace relevo::cli::hosts {
 
-/// `nodo2` for `nodo2.example.com`, where only one of `all` fits. Else the name as it stands.
+/// Expands `node2` to `node2.example.com` if exactly one name in `all` matches. Otherwise returns `name` unchanged.
 [[nodiscard]] std::string full_name(const std::string& name, const std::vector<std::string>& all);
-/// The hosts that relevo-hostd knows, by its answer to `known`.
+/// Returns the host names in the answer of relevo-hostd to a `known` request.
 [[nodiscard]] std::vector<std::string> keys_of(const nlohmann::json& known);
-/// Those of this host's configuration. Errors: there is none, with what to do.
+/// Returns the node names in the local cluster configuration. Errors: the configuration is missing or invalid.
 Result<std::vector<std::string>> configured_nodes(const io::Root& root);
 
 }  // namespace relevo::cli::hosts

@@ -1,4 +1,4 @@
-// Reading the words, writing the file.
+// The grammar of `pcs cluster setup`, and the generator for corosync.conf.
 #include "cli/hosts/new_cluster.hpp"
 
 #include <fmt/format.h>
@@ -13,7 +13,7 @@ constexpr const char* usage =
     "[<options>] "
     "[link <options>]... [compression <options>] [crypto <options>]] [totem <options>] [quorum <options>]";
 
-/// What pcs calls an option, and what the file does, where they differ.
+/// Converts the pcs name of an option to its name in the configuration file.
 std::string name_in_file(const std::string& section, const std::string& name) {
   static const std::map<std::string, std::vector<std::string>> prefixed = {
       {"knet_", {"link_priority", "ping_interval", "ping_precision", "ping_timeout", "pong_count"}}};
@@ -51,7 +51,7 @@ Result<NewCluster> read_setup(const std::vector<std::string>& words) {
   if (out.name.empty() || out.name.find('=') != std::string::npos)
     return fail(ErrorKind::invalid, "'{}' is no name of a cluster: it comes first, then the nodes", out.name);
   if (auto fine = check_value(out.name); !fine) return pass(fine.error());
-  Pairs* pairs = nullptr;
+  Pairs* pairs = nullptr;  // the section that receives NAME=VALUE arguments; null while nodes are being read
   std::size_t at = 1;
   for (; at < words.size(); ++at) {
     const auto& word = words[at];

@@ -1,4 +1,4 @@
-// The words of `pcs cluster setup`, and the configuration file that they ask for. Pure: the hosts are asked elsewhere.
+// Parses the arguments of `pcs cluster setup`, and generates the cluster configuration from them. Pure.
 #pragma once
 
 #include <map>
@@ -11,6 +11,7 @@ namespace relevo::cli::hosts {
 
 using Pairs = std::vector<std::pair<std::string, std::string>>;
 
+/// The arguments of `pcs cluster setup`. Options have the names that pcs uses.
 struct NewCluster {
   struct Node {
     std::string name;
@@ -19,19 +20,20 @@ struct NewCluster {
   std::string name;
   std::vector<Node> nodes;
   std::string transport = "knet";
-  Pairs options;  ///< of the transport
+  Pairs options;  ///< the transport options
   std::vector<Pairs> links;
   Pairs compression, crypto, totem, quorum;
 };
 
-/// Errors: invalid, with the word that does not fit.
+/// Parses the arguments that are not command-line options. Errors: invalid, with the offending argument.
 Result<NewCluster> read_setup(const std::vector<std::string>& words);
-/// In the form that pcs writes and people know. A node without addresses has its name for one.
+/// Returns the configuration file, in the layout that pcs writes. A node without addresses uses its name as its
+/// address.
 [[nodiscard]] std::string config_text(const NewCluster& cluster);
 
-/// What pcs calls an option of a link, as the file calls it: `knet_link_priority`.
+/// Converts the pcs name of a link option to its name in the file: `link_priority` becomes `knet_link_priority`.
 [[nodiscard]] std::string link_option(const std::string& name);
-/// Errors: invalid: a new line or a brace would be another option of the file.
+/// Errors: invalid, if the argument contains a line break or a brace, which could inject other options into the file.
 Status check_value(const std::string& word);
 
 }  // namespace relevo::cli::hosts

@@ -1,4 +1,4 @@
-// Line by line editing of the nodelist; see node_list.hpp.
+// Edits the nodelist and the `two_node` option of a configuration line by line.
 #include "cli/hosts/node_list.hpp"
 
 #include <algorithm>
@@ -10,19 +10,19 @@
 namespace relevo::cli::hosts {
 namespace {
 
-/// Where things stand in the text, in lines from 0.
+/// The positions of the nodes and the quorum settings in the text. Line numbers start at 0.
 struct Layout {
   struct Node {
     std::string name;
     std::uint64_t id = 0;
-    std::size_t begin = 0, end = 0;  ///< its first line, and the one behind its last
+    std::size_t begin = 0, end = 0;  ///< the first line of the section, and the line after its last
   };
   std::vector<Node> nodes;
   std::size_t list_end = 0;  ///< the closing brace of the nodelist
   std::optional<std::size_t> two_node, quorum_end;
 };
 
-/// The line of the brace that closes what opens at `line`.
+/// Returns the line of the brace that closes the section that opens at `line`.
 std::size_t closing(const std::vector<std::string>& lines, std::size_t line) {
   int depth = 0;
   for (; line < lines.size(); ++line) {
@@ -65,7 +65,7 @@ Result<Layout> look_at(const std::string& text, const std::vector<std::string>& 
   return out;
 }
 
-/// Two nodes decide otherwise than three. Source: votequorum(5), "two_node".
+/// Adds or removes `two_node`, because a two-node cluster has its own quorum rule. Source: votequorum(5), "two_node".
 void fit_two_node(std::vector<std::string>& lines, const Layout& layout, std::size_t nodes) {
   if (nodes == 2 && !layout.two_node && layout.quorum_end)
     lines.insert(lines.begin() + static_cast<std::ptrdiff_t>(*layout.quorum_end), "    two_node: 1");
@@ -93,7 +93,7 @@ Result<std::string> add_node(const std::string& text, const std::string& name,
   node.push_back(fmt::format("        nodeid: {}", id));
   node.emplace_back("    }");
   const bool is_quorum_behind = layout->quorum_end && *layout->quorum_end > layout->list_end;
-  // From the end to the beginning, so that the places before stay right.
+  // Make the later edit first, so that the line numbers of the earlier one remain valid.
   if (is_quorum_behind) fit_two_node(lines, *layout, layout->nodes.size() + 1);
   lines.insert(lines.begin() + static_cast<std::ptrdiff_t>(layout->list_end), node.begin(), node.end());
   if (!is_quorum_behind) fit_two_node(lines, *layout, layout->nodes.size() + 1);

@@ -1,4 +1,4 @@
-// A node put into the text of a configuration file, or taken out. Every other line stays as it is, comments too.
+// Adds and removes nodes in the text of a cluster configuration. All other lines, including comments, are preserved.
 #pragma once
 
 #include <string>
@@ -8,11 +8,11 @@
 
 namespace relevo::cli::hosts {
 
-/// Gets the lowest free id. Two nodes count as such (`two_node`), three do not. Errors: exists; not_found (no
-/// nodelist).
+/// Adds a node with the lowest unused node ID, and returns the new text. Adds `two_node` if the result has two nodes,
+/// and removes it otherwise. Errors: exists; not_found, if there is no nodelist.
 Result<std::string> add_node(const std::string& text, const std::string& name,
                              const std::vector<std::string>& addresses);
-/// Errors: not_found; invalid: it is the last one.
+/// Removes a node, and adjusts `two_node` in the same way. Errors: not_found; invalid, if it is the last node.
 Result<std::string> remove_node(const std::string& text, const std::string& name);
 
 }  // namespace relevo::cli::hosts

@@ -1,4 +1,5 @@
-// A new node first gets the files, then the ring learns of it; who leaves is emptied first.
+// Adds and removes nodes. A new node receives its files before the cluster reloads the configuration. A removed node
+// is stopped and destroyed before the reload.
 #include "cli/hosts/nodes.hpp"
 
 #include <algorithm>
@@ -23,7 +24,8 @@ namespace {
 
 using Words = std::vector<std::string>;
 
-/// Hosts learn of a change through the ring. Without one nothing may have changed on the host itself either.
+/// Fails if the membership daemon does not answer. The other nodes receive a new configuration only through that
+/// daemon, so this is checked before any host is changed.
 Status check_ring(const io::Root& root) {
   const auto ring = cluster::ask_ring(root, 5s);
   if (ring) return {};
@@ -31,7 +33,8 @@ Status check_ring(const io::Root& root) {
               ring.error().message);
 }
 
-/// Who leaves cannot tell the others, so one of those that stay does it all. Errors: none of them runs.
+/// Removes this node. It cannot reload the configuration after it has stopped, so a remaining node performs the whole
+/// removal. Errors: the cluster is not running on any other node.
 Status leave(const io::Root& root, const std::string& own, Words others) {
   std::erase(others, own);
   const auto states = ask_hostd(root, "states", {{"hosts", others}});
@@ -45,7 +48,8 @@ Status leave(const io::Root& root, const std::string& own, Words others) {
               "the cluster runs on no other node, and one that stays has to do that: start it there first");
 }
 
-/// A node of the cluster that is away: its machine was installed anew, or another one stands in its place.
+/// Returns whether the host replaces a configured node that is offline and has the same name and addresses, as after a
+/// reinstallation. The configuration then stays unchanged.
 bool takes_old_place(const io::Root& root, const std::string& name, const Words& addresses) {
   const auto config = cluster::check_config(root);
   const auto ring = cluster::ask_ring(root, 5s);

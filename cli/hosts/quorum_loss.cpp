@@ -1,4 +1,4 @@
-// See quorum_loss.hpp.
+// Subtracts the votes of the stopping nodes from the current total, and checks the quorum policy in the CIB.
 #include "cli/hosts/quorum_loss.hpp"
 
 #include <algorithm>

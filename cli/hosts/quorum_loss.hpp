@@ -1,4 +1,4 @@
-// Whether stopping some nodes would end the service on the others, too: without quorum they stop what they run.
+// Predicts whether stopping some nodes would make the remaining nodes lose quorum and stop their resources.
 #pragma once
 
 #include <string>
@@ -6,8 +6,10 @@
 
 namespace relevo::cli::hosts {
 
-/// False where no node stays, where the cluster ignores quorum or has none now, and where it does not run on this host,
-/// which then knows no votes. `prefix`: as --root gave it.
+/// Returns whether stopping `nodes` would cause that loss. `prefix` is the value of --root.
+///
+/// Returns false if no node remains, if the cluster has no quorum now, or if no resource needs quorum. Also returns
+/// false if the cluster is not running on this host, because the votes are then unknown.
 [[nodiscard]] bool stop_costs_quorum(const std::string& prefix, const std::vector<std::string>& nodes);
 
 }  // namespace relevo::cli::hosts

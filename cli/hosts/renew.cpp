@@ -1,5 +1,5 @@
-// After an update of the programs. Services are left alone by maintenance mode; the steps are in
-// docs/guide/real-machines.md.
+// Restarts the daemons of one node at a time. Maintenance mode keeps the resources running meanwhile. See
+// docs/guide/upgrade.md.
 #include "cli/hosts/renew.hpp"
 
 #include "cli/cluster/ring.hpp"
@@ -21,7 +21,7 @@ namespace {
 using Words = std::vector<std::string>;
 constexpr const char* option = "maintenance-mode";
 
-/// The installed tool: it speaks with the daemons of both releases.
+/// Runs the installed `relevo` tool, which can communicate with the daemons of both releases. Returns its output.
 Result<std::string> tool(const Words& words) {
   io::ChildSpec spec;
   spec.program = io::installation().tool;
@@ -33,8 +33,10 @@ Result<std::string> tool(const Words& words) {
   return fail("relevo {}: {}", join(words, " "), done.started ? std::string(said) : done.error);
 }
 
-/// The resource manager first, by force: what it finds it looks after again, in every release. One that was asked to
-/// end stopped in the first release what it should have left alone.
+/// Kills the resource manager, and waits until it has been restarted from the installed program.
+///
+/// Every release resumes managing the running resources after a kill. A normal shutdown is not safe, because in the
+/// first release it stopped resources that should have kept running.
 Status replace_manager(const io::Root& root) {
   const auto old = cluster::what_runs(root).daemons[cluster::resmgrd].process;
   if (is_alive(old) && !kill_and_wait(old, 5s))
@@ -54,11 +56,12 @@ Status replace_daemons(const io::Root& root) {
   for (const auto* verb : {"stop", "start"})
     if (const auto done = tool({"cluster", verb}); !done) return pass(done.error());
   if (auto joined = wait_for_members(root, members, default_join_limit); !joined) return joined;
-  // Until then the cluster asks what runs here.
+  // Wait until the cluster has probed the resources on this node.
   const auto settled = tool({"crm_resource", "--wait", "--timeout=120"});
   return settled ? Status{} : pass(settled.error());
 }
 
+/// Restarts the local daemons in maintenance mode, and then restores the previous value of that property.
 Status renew_here() {
   const auto root = io::find_root("");
   if (!cluster::any_daemon(cluster::what_runs(root)))

@@ -1,4 +1,4 @@
-// `relevo cluster renew`: the daemons of a node become those that are installed, and nothing that runs is touched.
+// `relevo cluster renew`: restarts the cluster daemons after an upgrade, without stopping any resource.
 #pragma once
 
 #include <string>
@@ -6,6 +6,7 @@
 
 namespace relevo::cli::hosts {
 
+/// Runs the command with the arguments after `renew`, and returns the exit code.
 int renew_main(const std::vector<std::string>& args);
 
 }  // namespace relevo::cli::hosts

@@ -1,15 +1,15 @@
-// The frames between commands and relevo-hostd on the same host. JSON in UTF-8.
+// The frame types on the local sockets of relevo-hostd. Each payload is a JSON object in UTF-8.
 #pragma once
 
 #include <cstdint>
 
 namespace relevo::cli::hosts {
 
-inline constexpr std::uint16_t frame_order = 1;  ///< {"what", "words"}
-inline constexpr std::uint16_t frame_line = 2;   ///< {"line"} or {"trouble"}: for people, while it lasts
-inline constexpr std::uint16_t frame_end = 3;    ///< {"status", "answer"}: codes as in HTTP
+inline constexpr std::uint16_t frame_order = 1;  ///< a request: {"what", "words"}, the operation and its arguments
+inline constexpr std::uint16_t frame_line = 2;   ///< progress for the user: {"line"}, or {"trouble"} for an error
+inline constexpr std::uint16_t frame_end = 3;    ///< the final reply: {"status", "answer"}, with an HTTP status code
 
-/// Where relevo-hostd listens to other hosts and browsers.
+/// The default TCP port on which relevo-hostd serves other hosts and browsers.
 inline constexpr std::uint16_t usual_port = 2224;
 
 }  // namespace relevo::cli::hosts
