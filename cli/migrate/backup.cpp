@@ -1,4 +1,4 @@
-// Done by tar, which knows how to keep owners and links.
+// Creates the backup with tar, which preserves owners and symbolic links.
 #include "cli/migrate/backup.hpp"
 
 #include <filesystem>
@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::size_t largest_backup = 256U << 20;
 
-/// Below the root, as tar takes them. The links say which services start at boot.
+/// Relative to `/`, as tar expects. The symbolic links record which services start at boot.
 const std::vector<std::string> kept_paths = {
     "etc/corosync",
     "etc/pacemaker",
@@ -44,6 +44,7 @@ Status back_up(const std::string& file) {
   if (words.size() == fixed)
     return fail(ErrorKind::not_found, "there is nothing of Corosync and Pacemaker on this node");
   if (const auto packed = run_tool("tar", words); !packed) return pass(packed.error());
+  // The archive contains the cluster key, so it is built in a private directory and copied with mode 0600.
   const auto content = io::read_file(archive, largest_backup);
   if (!content) return pass(content.error());
   return io::write_file_durably(file, *content, 0600);

@@ -1,4 +1,4 @@
-// What this node needs to be the Pacemaker node again that it is, as one archive.
+// Archives the files that are needed to restore this node's Corosync and Pacemaker configuration.
 #pragma once
 
 #include <string>
@@ -7,7 +7,8 @@
 
 namespace relevo::cli::migrate {
 
-/// Files keep their places, owners and rights. Errors: exists, nothing is written over.
+/// Writes a bzip2-compressed tar archive that preserves paths, owners and permissions. Errors: exists, because `file`
+/// is never overwritten; not_found, if there is nothing to archive.
 Status back_up(const std::string& file);
 
 }  // namespace relevo::cli::migrate

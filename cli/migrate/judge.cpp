@@ -1,4 +1,4 @@
-// See judge.hpp. What Relevo cannot do stands here as long as it cannot.
+// The migration checks. When Relevo gains support for a feature, remove its check from this file.
 #include "cli/migrate/judge.hpp"
 
 #include <algorithm>
@@ -18,7 +18,7 @@ namespace {
 
 std::string id_of(const pugi::xml_node& node) { return std::string(xml::attribute_or(node, "id")); }
 
-/// Ids of all elements with this name below `top`.
+/// Returns the IDs of all elements with this name below `top`.
 std::vector<std::string> ids_in(const pugi::xml_node& top, std::string_view name) {
   std::vector<std::string> out;
   for (auto node = xml::first_element(top); node; node = xml::next_element(node)) {
@@ -43,7 +43,8 @@ bool has_pair(const pugi::xml_node& resource, const char* block, std::string_vie
   return false;
 }
 
-/// Both have an agent of this name, and each keeps what it knows in a place of its own.
+/// Relevo and Pacemaker each have an ocf:pacemaker:Dummy agent, with different default paths for its state file.
+/// Without an explicit `state`, the other stack would find the resource stopped.
 void judge_dummies(const cib::Document& cib, Findings& out) {
   for (const auto& primitive : all_primitives(cib)) {
     if (!(verbs::agent_of(primitive) == verbs::Agent{"ocf", "pacemaker", "Dummy"})) continue;
@@ -89,7 +90,8 @@ void judge_options(const std::map<std::string, std::string>& options, Findings& 
                    "pcs property set maintenance-mode=false, now or then"});
 }
 
-/// Looks at everything below `top`: templates and defaults pass their values on, and so do groups and clones.
+/// Reports unsupported agents and parameters. Checks every element below `top`, because primitives inherit values from
+/// templates, defaults, groups and clones.
 void judge_unsupported(const pugi::xml_node& top, const cib::Document& cib, Findings& out) {
   const auto add = [&](const std::string& why, const char* remedy) {
     if (!why.empty()) out.push_back({Grade::fail, fmt::format("{}: {}", id_of(top), why), remedy});
@@ -115,7 +117,8 @@ void judge_unsupported(const pugi::xml_node& top, const cib::Document& cib, Find
 void judge_resource(const pugi::xml_node& primitive, Findings& out) {
   const auto id = id_of(primitive);
   const auto agent = verbs::agent_of(primitive);
-  const std::set<std::string> known = {"ocf", "systemd", "lsb", "service", ""};  // without one it is a template's
+  // A primitive without a standard takes it from its template.
+  const std::set<std::string> known = {"ocf", "systemd", "lsb", "service", ""};
   if (agent.standard == "stonith")
     out.push_back({Grade::warn, fmt::format("{}: the fence device is not used before fencing is on again", id),
                    "pcs property set stonith-enabled=true, when all nodes have moved"});

@@ -1,4 +1,4 @@
-// See look.hpp. What is found is judged in judge.cpp.
+// Collects the configuration and the state of this node, and passes them to the checks in judge.cpp.
 #include "cli/migrate/look.hpp"
 
 #include <algorithm>
@@ -21,12 +21,13 @@ namespace {
 
 void add(Findings& to, Findings from) { std::move(from.begin(), from.end(), std::back_inserter(to)); }
 
-/// The rest can only be asked where the stack runs and its files can be read.
+/// The input of the remaining checks. It is available only if the current stack is running and its files are readable.
 struct Subject {
   config::ClusterConfig config;
   cib::Document cib;
 };
 
+/// Checks the prerequisites, and reads the configuration and the CIB. Adds any failures to `out`.
 std::optional<Subject> find_subject(const Stack& from, const Stack& to, Findings& out) {
   for (const auto* stack : {&from, &to})
     if (const auto there = check_installed(*stack); !there) out.push_back({Grade::fail, there.error().message});
@@ -64,7 +65,8 @@ Findings judge_members(const std::set<std::string>& online, const config::Cluste
   return out;
 }
 
-/// A dead node is noticed sooner where hosts answer each other. Names are not looked up for that.
+/// Reports the online nodes that do not answer an ICMP echo request. Relevo detects a node failure sooner if they do.
+/// Addresses that are host names are not checked.
 Findings judge_echo(const Stack& from, const std::set<std::string>& online, const config::ClusterConfig& config) {
   const auto self = ask(from, "crm_node", {"--name"});
   const auto own = std::find_if(config.nodes.begin(), config.nodes.end(),

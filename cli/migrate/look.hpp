@@ -1,13 +1,13 @@
-// Looks at this node and its cluster before a move: nothing is changed by it.
+// The preflight checks of a migration. They inspect this node and its cluster, and change nothing.
 #pragma once
 
 #include "cli/migrate/judge.hpp"
 
 namespace relevo::cli::migrate {
 
-/// From Pacemaker to Relevo.
+/// Runs the checks for a migration from Pacemaker to Relevo.
 [[nodiscard]] Findings look_at_pacemaker();
-/// And back.
+/// Runs the checks for a rollback from Relevo to Pacemaker.
 [[nodiscard]] Findings look_at_relevo();
 
 }  // namespace relevo::cli::migrate

@@ -1,4 +1,4 @@
-// The words of `relevo migrate`, and what people are told.
+// Argument parsing and output for `relevo migrate check`, `backup`, `go` and `back`.
 #include "cli/migrate/migrate.hpp"
 
 #include <unistd.h>
@@ -64,6 +64,7 @@ int backup(const Words& args) {
   return exit_ok;
 }
 
+/// Implements `migrate go`, or `migrate back` if `is_return` is set.
 int change(const Words& args, bool is_return) {
   const Route route = is_return ? Route{relevo_stack(), pacemaker_stack(), "relevo migrate back", "relevo migrate go"}
                                 : Route{pacemaker_stack(), relevo_stack(), "relevo migrate go", "relevo migrate back"};
@@ -80,6 +81,7 @@ int change(const Words& args, bool is_return) {
   if (const auto root = need_root(); !root) return print_error(root.error());
   for (const auto* stack : {&route.from, &route.to})
     if (const auto there = check_installed(*stack); !there) return print_error(there.error());
+  // The checks need the old stack. It is already stopped if this run resumes an interrupted migration.
   if (is_active(route.from.manager)) {
     const auto findings = is_return ? look_at_relevo() : look_at_pacemaker();
     for (const auto& finding : findings)

@@ -1,4 +1,4 @@
-// See move.hpp. Each step looks at how things are and not at what was done before, so that any of them can be repeated.
+// The steps of a migration. Each step examines the current state instead of recorded progress, so it can be repeated.
 #include "cli/migrate/move.hpp"
 
 #include <algorithm>
@@ -21,9 +21,10 @@ namespace relevo::cli::migrate {
 namespace {
 
 constexpr const char* maintenance = "maintenance-mode";
-/// Maintenance mode was not somebody else's, and ends with the move. As a node's attribute: it has been typed there.
+/// As a cluster property, records that the migration enabled maintenance mode and must also disable it. As a node
+/// attribute, records that the command is running on that node.
 constexpr const char* marker = "relevo-migrate";
-/// For what daemons do by themselves.
+/// The timeout for steps that wait for daemons and not for the user.
 constexpr std::chrono::seconds daemons_limit{300};
 
 bool is_on(const std::map<std::string, std::string>& options, const char* name) {
@@ -31,7 +32,8 @@ bool is_on(const std::map<std::string, std::string>& options, const char* name) 
   return found != options.end() && parse_bool(found->second).value_or(false);
 }
 
-/// Somewhere it was seen that all nodes are ready. Whoever saw that first may have left already.
+/// Returns whether some node has already seen that all nodes are ready. That node may have stopped its stack since
+/// then, and its node attribute would be gone.
 bool is_under_way(const cib::Document& document) {
   const auto options = verbs::properties(document);
   return is_on(options, marker) && is_on(options, maintenance);
@@ -54,24 +56,30 @@ Status write_token() {
   return written;
 }
 
+/// Performs the migration on one node.
 class Mover {
  public:
   Mover(const Route& route, const Wishes& wishes, std::vector<config::NodeConfig> nodes)
       : route_(route), wishes_(wishes), nodes_(std::move(nodes)), before_(io::Root{}.state_dir() + "/migration.xml") {}
   Status run();
-  /// Maintenance mode is on, or a stack has ended: an error leaves more behind than its words.
+  /// Returns whether maintenance mode may be on or a stack may have stopped. After an error, the user must then resume
+  /// the migration or roll it back.
   [[nodiscard]] bool has_begun() const { return has_begun_; }
 
  private:
   void begin();
+  /// Announces that this node is ready, and waits until all nodes are.
   Status gather();
   Status keep_still();
   Status bring_files();
+  /// Enables the new stack at boot if the old one was enabled, and stops the old stack.
   Status leave();
   Status meet();
+  /// Waits until the new stack has found all resources on their previous nodes.
   Status find_all();
   Status let_go();
 
+  // The conditions for Patience::wait(). Each returns what is still missing, or an empty string.
   Result<std::string> not_ready();
   Result<std::string> not_met();
   Result<std::string> not_found();
@@ -81,12 +89,12 @@ class Mover {
   const Route& route_;
   const Wishes& wishes_;
   std::vector<config::NodeConfig> nodes_;
-  std::string before_;  ///< the cluster as it was, with its status
+  std::string before_;  ///< the file that holds the CIB, with its status, from before the migration
   Patience patience_;
   bool has_begun_ = false;
 };
 
-/// Those that have to come, and have not.
+/// Returns the nodes that are neither in `there` nor declared powered off.
 std::vector<std::string> Mover::others_of(const std::set<std::string>& there) const {
   std::vector<std::string> out;
   for (const auto& node : nodes_)
@@ -104,7 +112,7 @@ std::string Mover::missing_of(const std::set<std::string>& there) const {
                      others.front(), route_.command);
 }
 
-/// `name="relevo-migrate" host="nodo1" value="1"`
+/// The condition for gather(). Parses attrd_updater lines such as `name="relevo-migrate" host="node1" value="1"`.
 Result<std::string> Mover::not_ready() {
   const auto said = ask(route_.from, "attrd_updater", {"--name", marker, "--query", "--all"});
   std::set<std::string> ready;
@@ -131,10 +139,12 @@ void Mover::begin() {
   has_begun_ = true;
 }
 
-/// From here on services run on whatever happens to the stack, and the other one knows the configuration.
+/// Enables maintenance mode, waits for running operations, and copies the CIB to the new stack. After this step, the
+/// resources keep running whatever happens to either stack.
 Status Mover::keep_still() {
   auto document = read_cib(route_.from);
   if (!document) return pass(document.error());
+  // Set the marker first, so that an interrupted run does not mistake its own maintenance mode for the user's.
   if (!is_on(verbs::properties(*document), maintenance))
     for (const auto* name : {marker, maintenance})
       if (const auto set = ask(route_.from, "crm_attribute", {"--name", name, "--update", "true"}); !set)
@@ -153,8 +163,8 @@ Status Mover::keep_still() {
   return write_cib(route_.to, *document);
 }
 
-/// Where the old stack had ended before anybody thought of a move, its file is all there is. It counts as newer only
-/// when it is.
+/// Copies the CIB file of the old stack, which is the only source if that stack stopped before the migration began.
+/// Does not overwrite a CIB with the same or a higher version.
 Status Mover::bring_files() {
   const auto read = [](const std::string& path) -> Result<cib::Document> {
     const auto text = io::read_file(path);
@@ -178,6 +188,7 @@ Status Mover::leave() {
                         [&]() -> Result<std::string> { return runs(from) ? from.name + " is stopping" : ""; });
 }
 
+/// The condition for meet(): all nodes are members of the new stack.
 Result<std::string> Mover::not_met() {
   const auto members = ask(route_.to, "corosync-cmapctl", {"runtime.members."});
   std::set<std::string> there;
@@ -190,26 +201,32 @@ Result<std::string> Mover::not_met() {
   return missing_of(there);
 }
 
-/// Whoever is in this ring has ended the other one: both need the same port. Only then may anything be managed.
+/// Starts the new membership daemon, waits until all nodes have joined, and only then starts the resource manager.
+///
+/// Both stacks use the same port, so a member of the new cluster must have stopped the old stack. The two stacks
+/// therefore never manage resources at the same time.
 Status Mover::meet() {
   if (is_active(route_.to.manager)) return {};
-  // Without what else it wants to start: the manager has to wait.
+  // Do not start the units that this one pulls in, because the resource manager must wait.
   const auto started = run_tool("systemctl", {"start", "--job-mode=ignore-requirements", route_.to.membership});
   if (!started) return pass(started.error());
   if (auto met = patience_.wait(wishes_.limit, [this] { return not_met(); }); !met) return met;
-  // A cluster of two would wait for the other one, which is off by a person's word. One that does not wait says no.
+  // With wait_for_all, as in a two-node cluster, quorum would wait for a node that the user has declared powered off.
+  // The command fails if the cluster is not waiting, which is harmless.
   if (!wishes_.without.empty())
     (void)ask(route_.to, "corosync-cmapctl", {"-s", "quorum.cancel_wait_for_all", "u8", "1"});
   const auto ordered = run_tool("systemctl", {"--no-block", "start", route_.to.manager});
   return ordered ? Status() : pass(ordered.error());
 }
 
+/// The condition for find_all(): all nodes are online, and ending maintenance mode would not disturb any resource.
 Result<std::string> Mover::not_found() {
   const auto now = read_cib(route_.to);
   if (!now) return route_.to.name + " is starting";
   const auto time = io::local_now();
   if (auto missing = missing_of(online_nodes(*now, time)); !missing.empty()) return missing;
-  if (!verbs::properties(*now).contains(marker)) return std::string();  // another node has looked, or nothing ran
+  // Without the marker, another node has finished this check, or this migration did not enable maintenance mode.
+  if (!verbs::properties(*now).contains(marker)) return std::string();
   const auto text = io::read_file(before_);
   if (!text)
     return fmt::format("this node does not know how things were: type '{}' on one that was there when it began",
@@ -229,13 +246,14 @@ Status Mover::find_all() {
   return patience_.wait(daemons_limit, [this] { return not_found(); });
 }
 
-/// Any node may do it, and another may have done it already.
+/// Ends maintenance mode if the migration enabled it. Any node can do this, and another may have done it already.
 Status Mover::let_go() {
   return patience_.wait(daemons_limit, [this]() -> Result<std::string> {
     const auto now = read_cib(route_.to);
     if (!now) return now.error().message;
     const auto options = verbs::properties(*now);
     if (!options.contains(marker)) return std::string();
+    // Delete the marker last, so that an interrupted run still ends maintenance mode when it is resumed.
     const auto* next = options.contains(maintenance) ? maintenance : marker;
     const auto done = ask(route_.to, "crm_attribute", {"--name", next, "--delete"});
     return done ? "maintenance mode is ending" : done.error().message;

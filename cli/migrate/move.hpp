@@ -1,4 +1,5 @@
-// A running cluster changes from one stack to the other, without its services: the same steps there and back.
+// Switches a running cluster from one stack to the other without stopping its resources. The migration and the rollback
+// use the same steps.
 #pragma once
 
 #include <chrono>
@@ -9,27 +10,31 @@
 
 namespace relevo::cli::migrate {
 
+/// The direction of a migration.
 struct Route {
   const Stack& from;
   const Stack& to;
-  std::string command;   ///< what a person types on each node: `relevo migrate go`
-  std::string way_back;  ///< and what takes it back
+  std::string command;   ///< the command that the user runs on each node, such as `relevo migrate go`
+  std::string way_back;  ///< the command that reverses it
 };
 
+/// The command-line options of a migration.
 struct Wishes {
-  std::vector<std::string> without;  ///< nodes that are off, by a person's word
-  std::chrono::seconds limit{600};   ///< for the others to type it, too
+  std::vector<std::string> without;  ///< the nodes that the user has declared powered off
+  std::chrono::seconds limit{600};   ///< how long to wait for the other nodes
 };
 
-/// Where it stopped.
+/// The reason why a migration stopped.
 struct Halt {
   Error error;
-  std::string next;  ///< what is left behind and what to do; empty: nothing has changed
+  std::string next;  ///< the resulting state and what to do next; empty if nothing has changed
 };
 using Moved = tl::expected<void, Halt>;
 
-/// Typed on every node. Nothing changes before it has been; then the services are left alone while each node ends one
-/// stack and starts the other. Whatever stops it on the way, the same again goes on.
+/// Migrates this node. The command must run on every node, and changes nothing until it does.
+///
+/// The cluster is in maintenance mode while each node stops one stack and starts the other. After a failure or an
+/// interruption, another call resumes the migration.
 Moved move(const Route& route, const Wishes& wishes);
 
 }  // namespace relevo::cli::migrate

@@ -1,4 +1,4 @@
-// See patience.hpp. The handler only notes that somebody wants an end.
+// The polling loop of a migration. The signal handler only sets a flag, which the loop checks.
 #include "cli/migrate/patience.hpp"
 
 #include <csignal>

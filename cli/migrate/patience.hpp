@@ -1,4 +1,4 @@
-// Waiting for what other hosts and daemons do, told to a person who can end it with Ctrl-C.
+// Waits for other nodes and daemons during a migration. Shows progress, and lets the user cancel with Ctrl-C.
 #pragma once
 
 #include <chrono>
@@ -9,7 +9,8 @@
 
 namespace relevo::cli::migrate {
 
-/// While one lives, signals that would end the program end only what it waits for.
+/// An interruptible wait. While an instance exists, SIGINT, SIGTERM and SIGHUP make wait() fail instead of terminating
+/// the program.
 class Patience {
  public:
   Patience();
@@ -17,10 +18,10 @@ class Patience {
   Patience(const Patience&) = delete;
   Patience& operator=(const Patience&) = delete;
 
-  /// From now on a lost terminal stops nothing: half a move is worse than one that nobody watches.
+  /// Ignores SIGHUP and SIGPIPE from now on, so that a lost terminal does not leave the migration unfinished.
   void outlive_terminal();
-  /// Asks until nothing is `missing` any more, and prints what is, when that takes a while. Errors: what `missing`
-  /// gives; timeout and interruption, with what was missing.
+  /// Polls `missing` until it returns an empty string. After 3 s, prints what is still missing whenever that changes.
+  /// Errors: those of `missing`; a timeout or an interruption, with the last text of `missing`.
   Status wait(std::chrono::seconds limit, const std::function<Result<std::string>()>& missing);
 };
 

@@ -1,4 +1,4 @@
-// See places.hpp. Both are asked of the scheduler, on paper.
+// Compares resource locations and simulates the end of maintenance mode. Uses the scheduler and changes nothing.
 #include "cli/migrate/places.hpp"
 
 #include <algorithm>
@@ -14,7 +14,7 @@
 namespace relevo::cli::migrate {
 namespace {
 
-/// `Started n1`, `Started n2` of `Started n1, n2`; nothing of `Stopped`.
+/// Splits a state by node: `Started n1, n2` yields `Started n1` and `Started n2`. `Stopped` yields nothing.
 std::set<std::string> places_in(const std::string& state) {
   std::set<std::string> out;
   for (const auto& part : split(state, ';')) {
@@ -40,7 +40,7 @@ std::vector<std::string> differences(const cib::Document& before, const cib::Doc
   for (const auto& was : relevo::advice::positions(before, time)) {
     const auto is =
         std::find_if(found.begin(), found.end(), [&](const auto& one) { return one.resource == was.resource; });
-    // It may be in more places: a node that had left by then is back.
+    // Additional nodes are acceptable, because a node may already have left when the earlier CIB was saved.
     const auto old_places = places_in(was.state), new_places = places_in(is == found.end() ? "" : is->state);
     if (std::includes(new_places.begin(), new_places.end(), old_places.begin(), old_places.end())) continue;
     out.push_back(

@@ -1,4 +1,4 @@
-// Whether services are where they were, and stay there when they are looked after again.
+// Checks that resources run on the same nodes after a migration, and stay there when maintenance mode ends.
 #pragma once
 
 #include <set>
@@ -10,12 +10,13 @@
 
 namespace relevo::cli::migrate {
 
-/// The nodes that take part, by name.
+/// Returns the names of the nodes that are online and not pending.
 [[nodiscard]] std::set<std::string> online_nodes(const cib::Document& document, LocalTime time);
-/// `web was Started nodo1 and is Stopped`, of what ran before.
+/// Describes each resource that no longer runs where it did before: `web was Started node1 and is Stopped`.
 [[nodiscard]] std::vector<std::string> differences(const cib::Document& before, const cib::Document& now,
                                                    LocalTime time);
-/// What Relevo would stop, move or restart if maintenance mode ended now. Starting what does not run disturbs nobody.
+/// Describes what Relevo would stop, move or restart if maintenance mode ended now. Starts and promotions are omitted,
+/// because they interrupt no service.
 [[nodiscard]] std::vector<std::string> disturbances(const cib::Document& document, LocalTime time);
 
 }  // namespace relevo::cli::migrate

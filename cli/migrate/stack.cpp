@@ -1,4 +1,4 @@
-// Running the two stacks' programs, and systemctl for their units.
+// Runs the tools of either stack, and queries its units with systemctl.
 #include "cli/migrate/stack.hpp"
 
 #include <grp.h>
@@ -25,7 +25,7 @@ std::string property_of(const std::string& unit, const std::string& property) {
   return value ? std::string(trim(*value)) : std::string();
 }
 
-/// Pacemaker's manager reads it as this user.
+/// Makes hacluster the owner of a file, because Pacemaker reads the CIB as that user.
 Status give_to_manager(const std::string& path) {
   const auto* user = ::getpwnam("hacluster");
   const auto* group = ::getgrnam("haclient");
@@ -54,6 +54,7 @@ Status check_installed(const Stack& stack) {
   const bool is_own = &stack == &relevo_stack();
   std::error_code error;
   const auto program = fs::canonical(stack.programs + "/crm_attribute", error).string();
+  // With relevo-compat installed, the path of Pacemaker's tool is a link to Relevo.
   if (!is_own && (error || program == fs::canonical(io::installation().tool, error)))
     return fail(ErrorKind::not_found,
                 "Pacemaker is not installed on this host: 'apt install corosync pacemaker' brings it");
@@ -78,12 +79,12 @@ Status write_cib(const Stack& stack, const cib::Document& document) {
   if (auto made = io::make_directories(fs::path(stack.cib).parent_path().string(), 0750); !made) return made;
   if (auto written = io::write_file_durably(stack.cib, document.disk_text(), is_own ? 0640 : 0600); !written)
     return written;
-  // Both take a file without a digest beside it for one that a person has brought.
+  // Both stacks treat a CIB without a signature file as a manual import, and accept it.
   std::error_code error;
   fs::remove(stack.cib + ".sig", error);
   if (error) return fail(ErrorKind::permission, "{}.sig: {}", stack.cib, error.message());
   if (!is_own) return give_to_manager(stack.cib);
-  // What ran here when Relevo ended last says nothing about today.
+  // The operation state that Relevo saved when it last ran on this node is outdated.
   fs::remove(io::Root{}.state_dir() + "/executor-state", error);
   return {};
 }

@@ -1,5 +1,5 @@
-// One of the two clusters that a node can run: Corosync with Pacemaker, or Relevo. Both know the field's commands, so
-// both are asked in the same words.
+// Controls the two cluster stacks that a node can run: Corosync with Pacemaker, and Relevo. Both provide the same
+// command-line tools, so the same calls work for either.
 #pragma once
 
 #include <string>
@@ -10,28 +10,32 @@
 
 namespace relevo::cli::migrate {
 
+/// The programs, systemd units and files of one stack.
 struct Stack {
-  std::string name;                 ///< for people
-  std::string programs;             ///< the folder of its crm_attribute, cibadmin ...
-  std::string membership, manager;  ///< its units
-  std::string cib;                  ///< where its manager finds the configuration at the start
+  std::string name;                 ///< used in messages
+  std::string programs;             ///< the directory that contains crm_attribute, cibadmin and the other tools
+  std::string membership, manager;  ///< the units of the membership daemon and the resource manager
+  std::string cib;                  ///< the CIB file that the resource manager reads at startup
 };
 [[nodiscard]] const Stack& pacemaker_stack();
 [[nodiscard]] const Stack& relevo_stack();
 
-/// Its programs and units are on this host, and systemd runs. Errors: not_found, with what to install.
+/// Checks that systemd is running and that the stack is installed. Errors: unsupported, without systemd; not_found,
+/// with what to install.
 Status check_installed(const Stack& stack);
-/// What one of its programs prints. Errors: that program's own words.
+/// Runs one of the stack's tools and returns its output. Errors: the tool's error message.
 Result<std::string> ask(const Stack& stack, const std::string& program, const std::vector<std::string>& args);
-/// The configuration with the status, from the manager that runs here.
+/// Returns the CIB, including the status, from the local resource manager.
 Result<cib::Document> read_cib(const Stack& stack);
-/// Places a configuration where the manager finds it, as a person would who brings one. It must not run.
+/// Writes the CIB file of a stack, as an administrator would for a manual import. The stack's resource manager must not
+/// be running.
 Status write_cib(const Stack& stack, const cib::Document& document);
 
-/// Anything but stopped.
+/// Returns whether a unit is in any state other than inactive or failed. A unit that is starting or stopping counts.
 [[nodiscard]] bool is_active(const std::string& unit);
+/// Returns whether either unit of the stack is active.
 [[nodiscard]] bool runs(const Stack& stack);
-/// The stack's units start at boot.
+/// Returns whether the stack's resource manager starts at boot.
 [[nodiscard]] bool is_enabled(const Stack& stack);
 
 }  // namespace relevo::cli::migrate

@@ -1,4 +1,4 @@
-// Inserts one line after the opening of the totem section.
+// Inserts an explicit `token` timeout as the first line of the totem section.
 #include "cli/migrate/token.hpp"
 
 #include <algorithm>
