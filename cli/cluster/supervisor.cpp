@@ -38,6 +38,9 @@ std::string how_it_ended(int status) {
   return fmt::format("ended with exit code {}", WEXITSTATUS(status));
 }
 
+/// The resource manager exits with this code after its node was fenced.
+constexpr int resmgrd_fenced_exit_code = 5;
+
 /// Ends that no other process of the same kind would mend. The resource manager's 4: it did all it could, and something
 /// still runs.
 bool is_final(std::size_t daemon, int exit_code) { return exit_code == 0 || (daemon == resmgrd && exit_code == 4); }
@@ -241,12 +244,24 @@ class Supervisor {
     stop_limit_ = Clock::now() + start_limit;
   }
 
+  /// A new resource manager would rejoin the cluster and unfence the node, so none is started, not even for leftovers.
+  /// advance_stop() then stops the membership daemon.
+  void stop_after_fence() {
+    print_warning("this node was fenced, so its daemons are stopped. Reboot the node, or run 'pcs cluster start'");
+    stopping_ = running_.stopping = true;
+    for (auto& slot : slots_) slot.wanted = false;
+    on_death(resmgrd, "exited because the node was fenced", true);
+  }
+
   void look_for_the_dead() {
     for (std::size_t i = 0; i < slots_.size(); ++i) {
       if (!alive(i)) continue;
       const auto process = running_.daemons[i].process;
       int status = 0;
-      if (const auto got = ::waitpid(process.pid, &status, WNOHANG); got == process.pid)
+      const auto got = ::waitpid(process.pid, &status, WNOHANG);
+      if (got == process.pid && i == resmgrd && WIFEXITED(status) && WEXITSTATUS(status) == resmgrd_fenced_exit_code)
+        stop_after_fence();
+      else if (got == process.pid)
         on_death(i, how_it_ended(status), WIFEXITED(status) && is_final(i, WEXITSTATUS(status)));
       else if (got < 0 && !is_alive(process))  // no child of this supervisor: how it ended is not told
         on_death(i, "ended", slots_[i].leaves);

@@ -91,6 +91,7 @@ void Controller::Impl::advance_shutdown(Turn& turn) {
   left = true;
   turn.out.leave = joined;
   turn.out.exit = true;
+  turn.out.was_fenced = was_fenced;
   for (const auto& active : local.actives()) {
     if (unmanaged.contains(active.resource)) continue;
     turn.out.left_running.push_back(active.resource);

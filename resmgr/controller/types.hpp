@@ -259,6 +259,7 @@ struct Output {
   bool panic = false;                ///< reboot the host now, without stopping anything
   bool drop_addresses = false;       ///< now, whatever the agents do: from here on others may have them
   bool exit = false;                 ///< all is handed over, or as good as can be: end the process
+  bool was_fenced = false;           ///< with `exit`: the node was fenced, so the process must not be restarted
   std::vector<std::string> left_running;  ///< with `exit`: what should have been stopped and is not known to be down
   Notes notes;
   std::vector<Told> told;  ///< of the notes those that matter later, too

@@ -199,6 +199,8 @@ void Daemon::perform(controller::Output& output) {
   if (leases_) leases_->allow(output.may_renew_leases);
   if (output.leave && membership_) membership_->leave(controller::group_name);
   if (!output.left_running.empty()) exit_code_ = left_something;
+  // This takes precedence: a restarted process would rejoin and unfence the node, even if a stop has failed.
+  if (output.was_fenced) exit_code_ = fenced_exit_code;
   if (output.exit) finish();
 }
 

@@ -43,9 +43,11 @@ class Daemon {
   void start();
   /// Hands over and ends the loop when done.
   void stop();
-  /// After the loop's end: 0, or `left_something` when resources should have been stopped and are not known to be down.
+  /// After the loop's end: 0, `fenced_exit_code`, or `left_something` when resources are not known to be stopped.
   [[nodiscard]] int exit_code() const { return exit_code_; }
   static constexpr int left_something = 4;
+  /// The exit code after this node was fenced. Neither systemd nor the supervisor restarts the process then.
+  static constexpr int fenced_exit_code = 5;
   /// Called from the loop when the membership layer says something new of ring and quorum, or is gone. Before start().
   void on_state(std::function<void(const std::string&)> handler) { on_state_ = std::move(handler); }
 
