@@ -11,6 +11,7 @@
 
 #include "cli/catalogue/catalogue.hpp"
 #include "cli/catalogue/services.hpp"
+#include "cli/lowlevel/fence_agents.hpp"
 #include "cli/support/output.hpp"
 #include "cli/verbs/lookup.hpp"
 #include "cli/verbs/references.hpp"
@@ -20,6 +21,7 @@
 #include "common/io/local_time.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/advice/verify.hpp"
+#include "resmgr/model/fence_agent_traits.hpp"
 #include "resmgr/model/unsupported_agents.hpp"
 
 namespace relevo::cli::crm {
@@ -33,6 +35,17 @@ void warn_about_new_resources(const cib::Document& before, const cib::Document& 
     for (const auto& warning : {model::why_agent_is_unsupported(value("class"), value("provider"), value("type")),
                                 is_live ? catalogue::enabled_service_warning(value("class"), value("type")) : ""})
       if (!warning.empty() && !verbs::find_resource(before, value("id"))) change.warnings.push_back(warning);
+  }
+}
+
+/// Refuses each new fence device whose cluster-glue plugin is not installed on this node. Such a device cannot fence.
+void refuse_missing_plugins(const cib::Document& before, const cib::Document& after, verbs::Change& change) {
+  for (const auto& found : after.section("resources").select_nodes(".//primitive")) {
+    const auto value = [&](const char* name) { return std::string(xml::attribute_or(found.node(), name)); };
+    if (value("class") != "stonith" || !model::is_glue_plugin(value("type"))) continue;
+    if (verbs::find_resource(before, value("id"))) continue;
+    const auto facts = lowlevel::ask_fence_agent({"stonith", "", value("type")});
+    if (!facts) change.refuse(fmt::format("{}: {}", value("id"), facts.error().message));
   }
 }
 
@@ -155,6 +168,8 @@ int Configure::apply(const std::vector<Statement>& statements, Existing existing
     crm::apply(draft, statement, existing, find_agent, change);
     if (!change.refusals.empty()) return complain(join(change.refusals, "\nERROR: "));
   }
+  if (session_->live()) refuse_missing_plugins(*document_, draft.document(), change);
+  if (!change.refusals.empty()) return complain(join(change.refusals, "\nERROR: "));
   warn_about_new_resources(*document_, draft.document(), session_->live(), change);
   for (const auto& line : change.warnings) fmt::print(stderr, "WARNING: {}\n", line);
   if (const auto valid = cib::validate(draft.document()); !valid) return complain(valid.error().message);
@@ -261,6 +276,8 @@ int Configure::take_over(const std::string& text, const std::vector<std::string>
     crm::apply(draft, statement, Existing::replace, find_agent, change);
     if (!change.refusals.empty()) return complain(join(change.refusals, "\nERROR: "));
   }
+  if (session_->live()) refuse_missing_plugins(*document_, draft.document(), change);
+  if (!change.refusals.empty()) return complain(join(change.refusals, "\nERROR: "));
   if (const auto valid = cib::validate(draft.document()); !valid) return complain(valid.error().message);
   document_.emplace(draft.document().clone());
   changed_ = true;
