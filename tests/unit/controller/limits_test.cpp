@@ -4,8 +4,10 @@
 #include <catch2/catch.hpp>
 
 #include "resmgr/controller/history.hpp"
+#include "resmgr/controller/packets.hpp"
 #include "resmgr/controller/status.hpp"
 #include "tests/unit/controller/alone.hpp"
+#include "tests/unit/controller/test_cluster.hpp"
 
 using namespace relevo;
 using namespace relevo::controller;
@@ -87,4 +89,21 @@ TEST_CASE("the guard accepts the risks that the configuration accepts") {
       with(R"(<meta_attributes id="m"><nvpair id="r" name="requires" value="quorum"/></meta_attributes>)");
   CHECK_FALSE(History(unfenced, "start", 0, Standing::lost).refuses("start"));
   CHECK(History(unfenced, "start", 0).refuses("start"));
+}
+
+TEST_CASE("a node refuses the DC's request to start a second copy, and logs it as a bug") {
+  testing::TestCluster cluster(3);
+  REQUIRE(cluster.holders("S3") == "n3");
+  auto& executing = cluster.nodes[2].core;
+  // The scheduler never plans this start, so the test sends the request in the DC's name.
+  const auto dc = static_cast<std::uint32_t>(executing.snapshot().dc.at(1) - '0');
+  const groups::Member sender{NodeId(dc), cluster.nodes[dc].process};
+  const controller::Message request = OpRequest{"n2", {}, testing::running("S3")};
+  groups::GroupMessage message{group_name, sender, groups::Guarantee::agreed,
+                               to_pieces(controller::encode(request)).front()};
+  const auto out = executing.step(std::move(message), cluster.now, WallTime{1'700'004'000});
+  CHECK(out.commands.empty());
+  std::string logged;
+  for (const auto& line : out.notes) logged += line.text + "\n";
+  CHECK_THAT(logged, Catch::Contains("refused to start S3 on n2: it may still be active on n3. This is a bug"));
 }

@@ -360,6 +360,18 @@ TEST_CASE("engine: instances of a clone that share a name do not wait for those 
   CHECK(told(engine.fire(start)) == "stop web on b");
 }
 
+TEST_CASE("engine: a promote waits for an earlier plan's promote or demote on another node", "[transition]") {
+  const std::string task = GENERATE("promote", "demote");
+  Maker first, second;
+  instance(first, 0, task.c_str(), "a");
+  Engine engine;
+  engine.set_plan(first.plan, {});
+  CHECK(told(engine.fire(start)) == task + " web on a");
+  instance(second, 1, "promote", "b");
+  engine.set_plan(second.plan, {});
+  CHECK(told(engine.fire(start)).empty());
+}
+
 TEST_CASE("engine: of two notifications on one node a result is that of the one whose key it brings", "[transition]") {
   Maker maker;
   const auto one = maker.add("web", "notify", "a");
