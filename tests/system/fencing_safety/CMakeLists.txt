@@ -2,6 +2,11 @@
 add_test(NAME system.fencing_safety.short_disturbances
   COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/short_disturbances.py --only pause-0.5s pause-2s switch-2s)
 add_test(NAME system.fencing_safety.one_primary COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/one_primary.py)
+# The other cases wait for the grace period, and the unit test "controller" covers them in virtual time.
+add_test(NAME system.fencing_safety.pending_fences
+  COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/pending_fences.py --only running_agent slow_device reaction_stop reaction_panic)
+add_test(NAME system.fencing_safety.settings COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/settings.py)
 set_tests_properties(system.fencing_safety.short_disturbances system.fencing_safety.one_primary
+  system.fencing_safety.pending_fences system.fencing_safety.settings
   PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 77 LABELS system RESOURCE_LOCK lab
-  ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support:${CMAKE_SOURCE_DIR}/tests/system/chaos")
+  ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support:${CMAKE_SOURCE_DIR}/tests/system/chaos:${CMAKE_SOURCE_DIR}/tests/system/page")
