@@ -17,6 +17,8 @@ def test():
         lab.sh("nodo1", "cibadmin", "-C", "-o", "resources", "-X", CLONE)
         wait_until("one instance is promoted", lambda: "* Promoted: [ nodo" in lab.sh("nodo1", "crm_mon", "-1"))
         expect("master-S" in lab.sh("nodo1", "crm_mon", "-1", "-A"), "its agent has set the promotion score by itself")
+        moved = lab.sh("nodo1", "sh", "-c", "pcs resource move S-clone --promoted --wait 2>&1").splitlines()[-1]
+        expect("is promoted on node 'nodo" in moved, f"a move of the promoted role names the new primary: {moved}")
 
 
 main(test)
