@@ -99,6 +99,7 @@ void Controller::Impl::advance_shutdown(Turn& turn) {
   left = true;
   turn.out.leave = joined;
   turn.out.exit = true;
+  turn.out.was_fenced = was_fenced;
   // These resources stay in the node's history, so the DC does not start them elsewhere (leader_hold.hpp).
   for (const auto& active : local.actives()) {
     if (unmanaged.contains(active.resource)) continue;
