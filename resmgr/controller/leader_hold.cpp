@@ -1,6 +1,7 @@
 // Finds resources that may still run on absent nodes, and marks the conflicting actions of a plan as not runnable.
 #include "resmgr/controller/leader_hold.hpp"
 
+#include <algorithm>
 #include <map>
 
 #include <fmt/format.h>
@@ -9,6 +10,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/attributes/transient.hpp"
 #include "resmgr/controller/status.hpp"
+#include "resmgr/executor/outcome.hpp"
 
 namespace relevo::controller {
 namespace {
@@ -20,31 +22,43 @@ struct Left {
   bool in_maintenance = false;
 };
 
-/// Returns whether the last non-recurring operation shows the resource as active: a stop that has not succeeded, a
-/// probe that found it running, or another operation that has succeeded or is pending.
-///
-/// Op-status -1 is pending. The result codes are 8 for promoted, 190 for degraded, and 191 for degraded and promoted.
-bool runs_by(const pugi::xml_node& last) {
-  const auto task = xml::attribute_or(last, "operation");
-  const auto rc = xml::attribute_or(last, "rc-code");
-  const bool pending = xml::attribute_or(last, "op-status") == "-1";
-  if (task == "stop") return rc != "0";
-  if (task == "monitor") return !pending && (rc == "0" || rc == "8" || rc == "190" || rc == "191");
-  return pending || rc == "0";
+std::int64_t entry_number(const pugi::xml_node& entry, const char* name) {
+  return parse_int(xml::attribute_or(entry, name)).value_or(0);
 }
 
-bool is_promoted(const pugi::xml_node& last) {
-  const auto rc = xml::attribute_or(last, "rc-code");
-  return xml::attribute_or(last, "operation") == "promote" || rc == "8" || rc == "191";
+bool reports_promoted(const pugi::xml_node& entry) {
+  const auto rc = entry_number(entry, "rc-code");
+  return rc == executor::ocf_promoted || rc == executor::ocf_failed_promoted || rc == executor::ocf_degraded_promoted;
+}
+
+/// Returns whether the resource may be active after its last non-recurring operation. A pending or failed operation
+/// may have taken effect.
+bool runs_by(const pugi::xml_node& last) {
+  const auto task = xml::attribute_or(last, "operation");
+  const auto rc = entry_number(last, "rc-code");
+  const bool pending = entry_number(last, "op-status") == static_cast<int>(executor::OpStatus::pending);
+  if (task == "stop") return rc != executor::ocf_ok;
+  if (task == "monitor")
+    return !pending && (rc == executor::ocf_ok || rc == executor::ocf_error || rc == executor::ocf_degraded ||
+                        reports_promoted(last));
+  return pending || (rc != executor::ocf_not_running && rc != executor::ocf_not_installed);
+}
+
+/// Returns whether a resource that may be active may also be promoted.
+bool may_be_promoted(const pugi::xml_node& record, const std::string& id, const pugi::xml_node& last) {
+  const auto task = xml::attribute_or(last, "operation");
+  // A failed stop replaces the entry of the demote before it, so the role is unknown.
+  if (task == "promote" || task == "stop" || reports_promoted(last)) return true;
+  if (task == "demote" && entry_number(last, "rc-code") != executor::ocf_ok) return true;
+  const auto failure = xml::child(record, "lrm_rsc_op", id + "_last_failure_0");
+  return reports_promoted(failure) && entry_number(failure, "call-id") > entry_number(last, "call-id");
 }
 
 /// Returns whether a live migration brought the resource to the node after the operation `last`.
 bool arrived_since(const pugi::xml_node& record, const std::string& id, const pugi::xml_node& last) {
-  const auto number = [](const pugi::xml_node& entry) {
-    return parse_int(xml::attribute_or(entry, "call-id")).value_or(0);
-  };
   const auto arrival = xml::child(record, "lrm_rsc_op", id + "_migrate_from_0");
-  return arrival && xml::attribute_or(arrival, "rc-code") == "0" && number(arrival) > number(last);
+  return arrival && xml::attribute_or(arrival, "rc-code") == "0" &&
+         entry_number(arrival, "call-id") > entry_number(last, "call-id");
 }
 
 /// Returns whether the node is in maintenance mode. Its resources are then not stopped, even if it leaves or is cut
@@ -61,8 +75,8 @@ bool in_maintenance(const cib::Document& cib, std::string_view id) {
 /// Returns the resources that may be active on absent nodes, by their IDs in the history.
 ///
 /// A lost node is included only in maintenance mode. Otherwise fencing or the guard time covers its resources.
-std::map<std::string, Left, std::less<>> left_running(const cib::Document& cib) {
-  std::map<std::string, Left, std::less<>> all;
+std::multimap<std::string, Left> left_running(const cib::Document& cib) {
+  std::multimap<std::string, Left> all;
   for (const auto& state : cib.section("status").children("node_state")) {
     const auto uuid = xml::attribute_or(state, "id");
     const auto stands = standing(cib, uuid);
@@ -72,7 +86,8 @@ std::map<std::string, Left, std::less<>> left_running(const cib::Document& cib) 
       const std::string id(xml::attribute_or(resource, "id"));
       const auto last = xml::child(resource, "lrm_rsc_op", id + "_last_0");
       if ((last && runs_by(last)) || arrived_since(resource, id, last))
-        all[id] = {std::string(xml::attribute_or(state, "uname")), is_promoted(last), untouched};
+        all.emplace(
+            id, Left{std::string(xml::attribute_or(state, "uname")), may_be_promoted(resource, id, last), untouched});
     }
   }
   return all;
@@ -108,8 +123,10 @@ void hold_left_running(const cib::Document& cib, planner::Plan& plan) {
   const auto all = left_running(cib);
   if (all.empty()) return;
   for (auto& action : plan.actions) {
-    const auto found = all.find(action.resource);
-    if (found == all.end() || !must_wait(action, found->second)) continue;
+    // An anonymous clone can have a copy on each absent node.
+    const auto [first, end] = all.equal_range(action.resource);
+    const auto found = std::find_if(first, end, [&](const auto& copy) { return must_wait(action, copy.second); });
+    if (found == end) continue;
     const auto& node = found->second.node;
     const auto why = found->second.in_maintenance ? fmt::format("{} is in maintenance and may still run it", node)
                                                   : fmt::format("it still ran on {} when that node left", node);

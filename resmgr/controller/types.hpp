@@ -160,12 +160,12 @@ using Input = std::variant<Tick, Started, Connected, MembershipLost, Configurati
 struct ApartFile {
   std::string name, text;
 };
-/// To be written by the helper thread and answered with Stored; one at a time.
 /// A configuration that a newer one replaced before it was written. The history still records it.
 struct SupersededCib {
   std::string cib;
   bool is_single_change = false;  ///< as in Persist
 };
+/// To be written by the helper thread and answered with Stored; one at a time.
 struct Persist {
   std::uint64_t ticket = 0;
   std::string cib;

@@ -180,6 +180,40 @@ join="down" expected="member"><lrm id="2"><lrm_resources><lrm_resource id="vip" 
   CHECK(may_start("false"));
 }
 
+TEST_CASE("leaving: no instance is promoted while one on a node that has left may be promoted", "[controller]") {
+  // Each entry is the last operation of the clone instance on one node that has left.
+  const auto may_promote = [](const std::vector<std::pair<const char*, int>>& entries) {
+    std::string status;
+    for (int id = 2; const auto& [task, rc] : entries)
+      status += fmt::format(
+          R"(<node_state id="{0}" uname="n{0}" in_ccm="false" crmd="offline" join="down" expected="down"><lrm id="{0}">
+<lrm_resources><lrm_resource id="db" class="ocf" provider="pacemaker" type="Stateful">
+<lrm_rsc_op id="db_last_0" operation="{1}" call-id="3" rc-code="{2}" op-status="0" interval="0"/>
+</lrm_resource></lrm_resources></lrm></node_state>)",
+          id++, task, rc);
+    const auto cib = cib::Document::parse(fmt::format(
+        R"(<cib validate-with="pacemaker-3.9" epoch="1" num_updates="0" admin_epoch="0"><configuration><crm_config/>
+<nodes/><resources/><constraints/></configuration><status>{}</status></cib>)",
+        status));
+    REQUIRE(cib);
+    planner::Plan plan;
+    auto& promote = plan.actions.emplace_back();
+    promote.resource = "db";
+    promote.instance = "db:0";
+    promote.node = "n1";
+    promote.task = "promote";
+    hold_left_running(*cib, plan);
+    return plan.actions.front().runnable;
+  };
+  CHECK(may_promote({{"stop", 0}}));
+  CHECK(may_promote({{"start", 0}, {"demote", 0}}));
+  CHECK_FALSE(may_promote({{"stop", 1}}));
+  CHECK_FALSE(may_promote({{"demote", 1}}));
+  CHECK_FALSE(may_promote({{"promote", 1}}));
+  CHECK_FALSE(may_promote({{"monitor", 9}}));
+  CHECK_FALSE(may_promote({{"promote", 0}, {"start", 0}}));
+}
+
 TEST_CASE("leaving: in maintenance a node leaves at once and touches nothing", "[controller]") {
   auto node = with(document(fmt::format(R"(<primitive id="a" {}/>)", dummy), "",
                             R"(<nvpair id="m" name="maintenance-mode" value="true"/>)"),
