@@ -177,7 +177,8 @@ Status rewrite(const std::string& path, std::int64_t from,
   const auto changed = change(text);
   if (changed == text) return {};
   // The slow write happens without the lock, so that it does not block processes that append.
-  const auto made = path + ".new";
+  // relevo-resmgrd and relevo-hostd can both be here, so each has its own temporary file.
+  const auto made = fmt::format("{}.new{}", path, ::getpid());
   if (auto written = io::write_file_durably(made, seen.read(0, begin) + changed, journal_mode); !written)
     return written;
   turn = lock(path, O_RDONLY);
