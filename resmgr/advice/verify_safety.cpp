@@ -1,6 +1,9 @@
 // The checks behind safety_warnings().
 #include "resmgr/advice/verify_safety.hpp"
 
+#include <algorithm>
+#include <array>
+
 #include <fmt/format.h>
 
 #include "common/base/failure_grace.hpp"
@@ -8,6 +11,7 @@
 #include "common/base/worth.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/properties.hpp"
+#include "resmgr/model/cluster_options.hpp"
 
 namespace relevo::advice {
 namespace {
@@ -27,6 +31,23 @@ bool has_vip_resources(const cib::Document& document) {
            (xml::attribute(node, "name") == "multiple-active" && xml::attribute(node, "value") == worth::after_a_split);
   });
   return !found.empty();
+}
+
+/// Returns the properties that the controller reads, and that are in a set with a rule. It skips such sets.
+std::vector<std::string> controller_properties_with_rule(const cib::Document& document) {
+  constexpr std::array<std::string_view, 11> read_by_controller{
+      "dc-deadtime",          "fence-reaction",       "no-quorum-policy", "relevo-guard-time",
+      "relevo-process-grace", "shutdown-escalation",  "startup-fencing",  "stonith-action",
+      "stonith-enabled",      "stonith-max-attempts", "stonith-timeout"};
+  std::vector<std::string> names;
+  for (const auto& set : document.section("crm_config").children("cluster_property_set")) {
+    if (!set.child("rule")) continue;
+    for (const auto& pair : set.children("nvpair"))
+      if (const auto name = xml::attribute_or(pair, "name");
+          std::ranges::count(read_by_controller, model::canonical_name(name)) > 0)
+        names.emplace_back(name);
+  }
+  return names;
 }
 
 }  // namespace
@@ -69,6 +90,11 @@ std::vector<std::string> safety_warnings(const cib::Document& document,
     warnings.push_back(
         fmt::format("enable-acl is true, but Relevo does not enforce ACLs: every member of the group haclient has root "
                     "access on all nodes"));
+  for (const auto& name : controller_properties_with_rule(document))
+    warnings.push_back(
+        fmt::format("{} is in a property set with a rule, where it affects only the scheduler. Set it with 'pcs "
+                    "property set' instead",
+                    name));
   if (legacy) warnings.push_back(*legacy);
   return warnings;
 }

@@ -3,23 +3,36 @@
 
 #include "common/xml/tree.hpp"
 #include "resmgr/model/cluster_options.hpp"
+#include "resmgr/model/score.hpp"
 
 namespace relevo::cib {
 namespace {
 
 std::optional<std::string_view> in_set(const pugi::xml_node& set, std::string_view name) {
-  for (const auto& pair : set.children("nvpair"))
-    if (xml::attribute_or(pair, "name") == name) return pair.attribute("value").value();
+  // A rule depends on the time, and all nodes must read the same value at the same position in the total order.
+  if (set.child("rule")) return std::nullopt;
+  for (const auto& pair : set.children("nvpair")) {
+    const auto value = xml::attribute_or(pair, "value");
+    if (xml::attribute_or(pair, "name") == name && value != "#default") return value;
+  }
   return std::nullopt;
 }
 
+/// Uses the scheduler's precedence: the bootstrap set, then the highest score, then the last set.
 std::optional<std::string_view> by_exact_name(const Document& document, std::string_view name) {
   const auto config = document.section("crm_config");
-  if (const auto value = in_set(xml::child(config, "cluster_property_set", "cib-bootstrap-options"), name))
-    return value;
-  for (const auto& set : config.children("cluster_property_set"))
-    if (const auto value = in_set(set, name)) return value;
-  return std::nullopt;
+  auto best = in_set(xml::child(config, "cluster_property_set", "cib-bootstrap-options"), name);
+  if (best) return best;
+  int best_score = 0;
+  for (const auto& set : config.children("cluster_property_set")) {
+    const auto value = in_set(set, name);
+    if (!value) continue;
+    const int score = model::parse_score(xml::attribute_or(set, "score", "0")).value_or(model::Score(0)).value;
+    if (best && score < best_score) continue;
+    best = value;
+    best_score = score;
+  }
+  return best;
 }
 
 }  // namespace

@@ -1,4 +1,4 @@
-// Reads the cluster options from the crm_config section. Rules and scores of the property sets are not evaluated.
+// Reads the cluster options from the crm_config section. Property sets with a rule are skipped.
 #pragma once
 
 #include <optional>
@@ -9,8 +9,8 @@
 
 namespace relevo::cib {
 
-/// Returns the configured value of a cluster option. `cib-bootstrap-options` is searched first, then the other sets in
-/// document order.
+/// Returns the configured value of a cluster option. `cib-bootstrap-options` takes precedence, then the set with the
+/// highest score.
 ///
 /// Either name of a renamed option finds it. If both are set, the Pacemaker 3 name (`fencing-enabled`) wins.
 /// The result is valid until the document is modified.

@@ -259,6 +259,9 @@ std::span<const Sentence> said_of_reasons() {
       {"acl_not_enforced",
        "enable-acl is true, but Relevo does not enforce ACLs: every member of the group haclient has root access on "
        "all nodes"},
+      {"property_under_rule",
+       "{name} is in a property set with a rule, where it affects only the scheduler. Set it with 'pcs property set' "
+       "instead"},
       {"legacy_vip",
        "an earlier release of 'relevo vip' or of the keepalived import changed these properties for all resources: "
        "{names*}. A service may not fail over, or may run without quorum. Run 'relevo vip repair'"},

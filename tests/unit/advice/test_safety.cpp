@@ -52,3 +52,14 @@ TEST_CASE("safety: a warning stands while enable-acl is true", "[advice]") {
          </crm_config><nodes/><resources/><constraints/></configuration><status/></cib>)");
   CHECK_THAT(advice::safety_warnings(document.value(), std::nullopt).at(0), Catch::Contains("does not enforce ACLs"));
 }
+
+TEST_CASE("safety: a quorum or fencing property under a rule is reported", "[advice]") {
+  const auto document = cib::Document::parse(
+      R"(<cib epoch="1" num_updates="0" admin_epoch="0" validate-with="pacemaker-3.9"><configuration><crm_config>
+         <cluster_property_set id="o"><rule id="r" score="0"><date_expression id="d" operation="lt" end="2001-01-01"/></rule>
+         <nvpair id="a" name="maintenance-mode" value="true"/><nvpair id="b" name="fencing-enabled" value="false"/>
+         </cluster_property_set></crm_config><nodes/><resources/><constraints/></configuration><status/></cib>)");
+  const auto warnings = advice::safety_warnings(document.value(), std::nullopt);
+  REQUIRE(warnings.size() == 1);
+  CHECK_THAT(warnings[0], Catch::StartsWith("fencing-enabled is in a property set with a rule"));
+}

@@ -94,6 +94,19 @@ TEST_CASE("edit: names and values from people cannot break out of the XML", "[ci
   CHECK(Document::parse(end.text()));
 }
 
+TEST_CASE("options: a set with a rule is skipped, and the set with the highest score wins", "[cib]") {
+  const auto cib = Document::parse(
+      R"(<cib epoch="1" num_updates="0" admin_epoch="0" validate-with="pacemaker-3.9"><configuration><crm_config>
+         <cluster_property_set id="past"><rule id="r" score="0"><date_expression id="d" operation="lt" end="2001-01-01"/></rule>
+           <nvpair id="a" name="no-quorum-policy" value="ignore"/></cluster_property_set>
+         <cluster_property_set id="low" score="1"><nvpair id="b" name="stonith-enabled" value="false"/></cluster_property_set>
+         <cluster_property_set id="high" score="9"><nvpair id="c" name="stonith-enabled" value="true"/></cluster_property_set>
+         </crm_config><nodes/><resources/><constraints/></configuration><status/></cib>)");
+  REQUIRE(cib);
+  CHECK(text_option(*cib, "no-quorum-policy") == "stop");
+  CHECK(bool_option(*cib, "stonith-enabled"));
+}
+
 TEST_CASE("options: what is unset or unreadable is the default of the table", "[cib]") {
   auto cib = document();
   CHECK(duration_option(cib, "relevo-guard-time") == std::chrono::milliseconds(300));
