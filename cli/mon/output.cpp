@@ -58,13 +58,15 @@ std::string text_of(const view::ClusterView& cluster, const Options& options) {
 }
 
 Status write_page(const std::string& path, const std::string& text) {
+  // Web servers and monitoring checks read this file under their own accounts.
+  constexpr mode_t mode = 0666;
   // Replace only regular files. A device such as /dev/null, a pipe or a symbolic link is written in place.
   std::error_code error;
   const auto there = std::filesystem::symlink_status(path, error);
   if (std::filesystem::exists(there) && !std::filesystem::is_regular_file(there))
-    return pacemaker::write_output(path, text);
+    return pacemaker::write_output(path, text, mode);
   const auto fresh = path + ".new";
-  if (auto ok = pacemaker::write_output(fresh, text); !ok) return ok;
+  if (auto ok = pacemaker::write_output(fresh, text, mode); !ok) return ok;
   if (std::rename(fresh.c_str(), path.c_str()) == 0) return {};
   return fail("{}: cannot write: {}", path, io::errno_text(errno));
 }

@@ -2,7 +2,6 @@
 #include "cli/pacemaker/input.hpp"
 
 #include <fcntl.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include <bzlib.h>
@@ -79,9 +78,8 @@ Result<std::string> running_cib(const std::string& root) {
 
 namespace {
 
-/// A CIB can contain passwords, so a new file is readable by its owner only.
-std::FILE* open_private(const std::string& path) {
-  const int descriptor = ::open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, S_IRUSR | S_IWUSR);
+std::FILE* open_for_writing(const std::string& path, mode_t mode) {
+  const int descriptor = ::open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, mode);
   if (descriptor < 0) return nullptr;
   std::FILE* file = ::fdopen(descriptor, "w");
   if (file == nullptr) ::close(descriptor);
@@ -90,8 +88,8 @@ std::FILE* open_private(const std::string& path) {
 
 }  // namespace
 
-Status write_output(const std::string& path, std::string_view text) {
-  auto* file = path == "-" ? stdout : open_private(path);
+Status write_output(const std::string& path, std::string_view text, mode_t mode) {
+  auto* file = path == "-" ? stdout : open_for_writing(path, mode);
   if (file == nullptr) return fail("{}: cannot write: {}", path, std::strerror(errno));
   bool is_written = std::fwrite(text.data(), 1, text.size(), file) == text.size();
   is_written = (file == stdout ? std::fflush(file) : std::fclose(file)) == 0 && is_written;

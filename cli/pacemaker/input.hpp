@@ -2,6 +2,8 @@
 // standard input, or the running cluster.
 #pragma once
 
+#include <sys/types.h>
+
 #include <string>
 #include <string_view>
 
@@ -16,9 +18,10 @@ Result<std::string> read_input(const std::string& path);
 /// Returns the CIB of the cluster on this host, or of the cluster whose files are below `root`.
 /// If CIB_file is set, reads that file instead. Errors: not_connected.
 Result<std::string> running_cib(const std::string& root = {});
-/// Writes a file, or standard output for `-`. A new file gets mode 0600.
+/// Writes a file, or standard output for `-`. A new file gets `mode`, less the umask. An existing file keeps its mode.
+/// The default mode is private, because a CIB can contain passwords.
 /// The file is not synced to disk, because the output can be generated again.
-Status write_output(const std::string& path, std::string_view text);
+Status write_output(const std::string& path, std::string_view text, mode_t mode = 0600);
 
 /// Returns the document as text, with the XML comments of the `original` text from which it was parsed.
 /// The comments are kept only if the configuration section is unchanged, and only outside the status section.
