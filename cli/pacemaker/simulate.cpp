@@ -16,7 +16,6 @@
 #include "cli/pacemaker/simulate_options.hpp"
 #include "cli/pacemaker/status_text.hpp"
 #include "common/base/text.hpp"
-#include "common/io/file.hpp"
 #include "common/io/large_pages.hpp"
 #include "common/io/local_time.hpp"
 #include "common/xml/tree.hpp"
@@ -295,10 +294,9 @@ class Simulation {
       text_.section("Executing Cluster Transition", executed_text(plan, enacted));
     show_status(true);
     const auto result = [&] { return text_with_comments(document_, original_); };
-    if (!options_.in_place || options_.file == "-" || options_.file.empty())
-      return save(options_.save_output, result) ? std::nullopt : std::optional(exit_cannot_write);
-    const auto written = io::write_file_durably(options_.file, result(), 0644);
-    return written ? std::nullopt : std::optional(complain(exit_cannot_write, written.error().message));
+    const bool replaces_input = options_.in_place && options_.file != "-" && !options_.file.empty();
+    const auto& path = replaces_input ? options_.file : options_.save_output;
+    return save(path, result) ? std::nullopt : std::optional(exit_cannot_write);
   }
 
   /// Writes the result of `make` to `path`. If `path` is empty, `make` is not called. Returns false after an error.
