@@ -38,10 +38,11 @@ class Checker {
       return fail(ErrorKind::invalid, "{}: line {}: '{}' stands outside of any section", file_, entry.line, entry.key);
     if (row == nullptr) return unknown_key(entry, path);
     if (auto ok = check_value(*row, entry, file_); !ok) return ok;
-    // pcs writes these two lines into every configuration. They ask for encryption, and traffic is encrypted.
+    // pcs writes these lines into every configuration. They ask for encryption and timestamps, which are always on.
     const bool asks_for_encryption =
         (entry.key == "crypto_cipher" || entry.key == "crypto_hash") && entry.value != "none";
-    if (row->use == Use::accepted && !asks_for_encryption)
+    const bool asks_for_timestamps = entry.key == "timestamp" && entry.value != "off";
+    if (row->use == Use::accepted && !asks_for_encryption && !asks_for_timestamps)
       out_.notes.push_back(
           note(Level::info, "{}: line {}: '{}' has no effect: {}", file_, entry.line, entry.key, row->why));
     if (path == "uidgid") return take_access(entry);

@@ -1,6 +1,7 @@
 """Commands that involve several hosts exit with 0 only if their result holds, and otherwise name the cause."""
 import re
 import subprocess
+from concurrent.futures import Future, ThreadPoolExecutor
 
 from labkit import RELEVO, Lab, expect, main, run, wait_until
 from skips import has_program
@@ -22,10 +23,13 @@ def unblock(lab: Lab, node: str) -> None:
 
 
 def pam_reason_is_logged(lab: Lab) -> None:
+    stack = "auth optional pam_exec.so log=/tmp/pam.log /usr/bin/env\nauth required pam_unix.so\naccount required pam_unix.so"
+    lab.sh("nodo2", "sh", "-c", 'echo "$0" > /etc/pam.d/relevo', stack)
     refused = shell(lab, "nodo1", "pcs host auth nodo2.example.com addr=172.31.0.12 -u hacluster -p wrong")
     expect(refused.returncode != 0 and "pam" not in refused.stderr.lower(), "the client does not learn why a login failed")
     wait_until("the log names PAM's reason and the client",
                lambda: "login from 172.31.0.11 failed: user hacluster: pam_authenticate" in lab.sh("nodo2", "cat", "/var/log/relevo/hostd.log"))
+    expect("PAM_RHOST=172.31.0.11" in lab.sh("nodo2", "cat", "/tmp/pam.log"), "PAM modules receive the client's address")
 
 
 def groups_are_compared_by_id(lab: Lab) -> None:
@@ -60,6 +64,28 @@ def blocked_port_is_named(lab: Lab) -> None:
     unblock(lab, "nodo1")
     lab.sh("nodo1", "pcs", "cluster", "setup", "c1", *HOSTS, "--start", "--force")
     expect("2 of 2 nodes" in lab.sh("nodo1", "relevo", "cluster", "status"), "after a successful setup, both nodes are members")
+
+
+def generated_configuration_is_logged(lab: Lab) -> None:
+    """The configuration from 'pcs cluster setup' logs to /var/log/corosync, which only Corosync's package creates."""
+    lab.sh("nodo1", "sh", "-ec", "relevo cluster stop; rm -rf /var/log/corosync /var/log/relevo/corosync.log; relevo cluster start")
+    log = wait_until("the log is in /var/log/relevo", lambda: lab.sh("nodo1", "cat", "/var/log/relevo/corosync.log", check=False), 10)
+    expect("relevo-membershipd[" in log, "without /var/log/corosync, the membership log is written to /var/log/relevo")
+    expect("has no effect" not in log, "no line of the generated configuration is logged as having no effect")
+
+
+def start_blocked_join(lab: Lab) -> "Future[subprocess.CompletedProcess[str]]":
+    """The join gives up after 30 s, so it runs on two other hosts during the other checks."""
+    def join() -> "subprocess.CompletedProcess[str]":
+        line = lab.sh("nodo3", "relevo", "vip", "add", "172.31.0.30").splitlines()[-1]
+        block(lab, "nodo3", "udp dport 5405")
+        return shell(lab, "nodo4", line)
+    return ThreadPoolExecutor(1).submit(join)
+
+
+def blocked_join_fails(lab: Lab, joined: "subprocess.CompletedProcess[str]") -> None:
+    expect(joined.returncode != 0 and "UDP port 5405" in joined.stderr, f"vip join names a blocked port: {joined.stderr}")
+    expect("1 of 1 nodes" in lab.sh("nodo3", "relevo", "cluster", "status"), "the node that could not join is removed again")
 
 
 def loopback_name_is_replaced(lab: Lab) -> None:
@@ -97,8 +123,9 @@ def help_runs_nothing(lab: Lab) -> None:
 
 
 def test() -> None:
-    with Lab(nodes=2, bare=True) as lab:
-        for node in lab.nodes():
+    with Lab(nodes=4, bare=True) as lab:
+        blocked_join = start_blocked_join(lab)
+        for node in ("nodo1", "nodo2"):
             lab.sh(node, "sh", "-c", "echo hacluster:secret | chpasswd")
         help_runs_nothing(lab)
         plan_changes_nothing(lab)
@@ -108,9 +135,11 @@ def test() -> None:
         if has_program("openssl", "openssl"):
             certificate_is_verified(lab)
         blocked_port_is_named(lab)
+        generated_configuration_is_logged(lab)
         plan_changes_nothing(lab)
         loopback_name_is_replaced(lab)
         renew_reports_outdated_hostd(lab)
+        blocked_join_fails(lab, blocked_join.result())
 
 
 main(test)
