@@ -39,6 +39,35 @@ def failed_resources(lab: Lab) -> set[str]:
     return set(re.findall(r'name="fail-count-([^#"]+)', shell(lab, NODE, "cibadmin -Q -o status")))
 
 
+def hostd_answers(lab: Lab) -> bool:
+    return shell(lab, NODE, f"pcs pcsd status {NODE}.example.com", check=False).endswith("Online")
+
+
+def hostd_programs(lab: Lab) -> list[str]:
+    """Returns the executables of both relevo-hostd processes. The path of a deleted one ends with "(deleted)"."""
+    return shell(lab, NODE, "for p in $(pidof relevo-hostd); do readlink /proc/$p/exe; done", check=False).splitlines()
+
+
+def check_hostd_restart(lab: Lab) -> None:
+    shell(lab, NODE, f"echo hacluster:secret | chpasswd; pcs host auth {NODE}.example.com -u hacluster -p secret")
+    shell(lab, NODE, "systemctl restart relevo-hostd", check=False)
+    wait_until("relevo-hostd answers after a restart", lambda: hostd_answers(lab), 15)
+    expect(True, "relevo-hostd can read its state after a restart")
+
+
+def check_renew_restarts_hostd(lab: Lab) -> None:
+    path = hostd_programs(lab)[0]
+    # With --all, the command runs as a child of relevo-hostd, which must answer before it is restarted.
+    for command in ("pcs cluster renew", "pcs cluster renew --all"):
+        # The daemon is restarted from a copy, which is then deleted as an upgrade deletes the old program.
+        shell(lab, NODE, f"cp {path} /var/old-hostd; mount --bind /var/old-hostd {path}; systemctl reset-failed; systemctl restart relevo-hostd")
+        wait_until("the copy answers", lambda: hostd_answers(lab))
+        shell(lab, NODE, f"umount --lazy {path}; rm /var/old-hostd")
+        expect(hostd_programs(lab) == [f"{path} (deleted)"] * 2, "relevo-hostd runs a deleted program")
+        shell(lab, NODE, command)
+        expect(hostd_programs(lab) == [path] * 2 and hostd_answers(lab), f"'{command}' restarts an outdated relevo-hostd")
+
+
 def prepare_host(lab: Lab) -> None:
     for name, text in UNITS.items():
         write_file(lab, NODE, f"/etc/systemd/system/{name}", text)
@@ -48,6 +77,11 @@ def prepare_host(lab: Lab) -> None:
     # A container may not be allowed to lower the score, and a raised one is inherited in the same way.
     shell(lab, NODE, "echo 300 > /proc/$(systemctl show --value -p MainPID relevo-resmgrd)/oom_score_adj")
     shell(lab, NODE, "systemctl mask --now dbus.socket dbus.service; systemctl enable --now real")
+
+
+def check_no_init_scripts(lab: Lab) -> None:
+    shell(lab, NODE, "systemctl daemon-reload")
+    expect(unit_property(lab, NODE, "script", "LoadState") == "not-found", "a lab host makes no units of SysV init scripts")
 
 
 def check_starts(lab: Lab) -> None:
@@ -123,10 +157,21 @@ def check_broken_configuration(lab: Lab) -> None:
     expect(True, "'cluster start' starts a node whose unit has failed")
 
 
+def check_rhel_log_directory(lab: Lab) -> None:
+    shell(lab, NODE, "relevo cluster stop; mkdir -p /var/log/cluster;"
+                     "sed -i 's|logfile: /.*|logfile: /var/log/cluster/corosync.log|' /etc/relevo/cluster.conf; relevo cluster start")
+    wait_until("the log is in /var/log/cluster", lambda: "relevo-membershipd[" in shell(lab, NODE, "cat /var/log/cluster/*", check=False), 10)
+    expect(True, "the membership daemon's unit may write to /var/log/cluster")
+
+
 def test() -> None:
     need_program("systemctl", "systemd")
     with Lab(nodes=1, systemd=True) as lab:
+        check_rhel_log_directory(lab)
+        check_hostd_restart(lab)
+        check_renew_restarts_hostd(lab)
         prepare_host(lab)
+        check_no_init_scripts(lab)
         check_starts(lab)
         check_reexec(lab)
         check_failure_and_stop(lab)
