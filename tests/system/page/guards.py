@@ -9,8 +9,8 @@ import subprocess
 import sys
 import time
 
-from kit import VIP, Client, changes, cluster, routes_of_the_guide
-from labkit import expect, main, wait_until
+from kit import VIP, Client, Login, changes, cluster, routes_of_the_guide
+from labkit import Lab, expect, main, wait_until
 
 ROLES = ["nobody", "viewer", "operating", "admin"]
 ROUTES = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../../cli/hostd/page/routes.cpp")
@@ -105,6 +105,40 @@ def check_roles(lab, client, admin, routes):
                 wrong.append(f"{method} {path} as {role}: {answer.status} {answer.body[:200]}")
     expect(not wrong and changes(lab) == before, f"11: {len(routes)} addresses as each of {len(ROLES)} roles {wrong or ''}")
     return logins["operating"]
+
+
+def check_guessed_secret(lab: Lab, client: Client, admin: Login) -> None:
+    lab.sh("nodo1", "pcs", "resource", "create", "db", "ocf:pacemaker:Dummy", "passwd=sesame", "fake=user=u,password=sesame")
+    viewer = client.log_in("vera", "veravera")
+
+    def plan(login: Login, name: str, value: str) -> tuple[int, str]:
+        answer = client.api("plan", {"do": "update", "resource": "db", "parameters": {name: value}}, login)
+        return answer.status, answer.body
+
+    wait_until("the web UI knows the resource", lambda: plan(admin, "passwd", "other")[0] == 200)
+    for name, prefix in (("passwd", ""), ("fake", "user=u,password=")):
+        right, wrong = plan(viewer, name, prefix + "sesame"), plan(viewer, name, prefix + "other")
+        expect(right == wrong and right[0] == 403, f"a viewer gets the same answer for a right and a wrong guess of '{name}'")
+    expect(plan(viewer, "op_sleep", "1")[0] == 200, "a viewer can preview a change of another parameter")
+
+
+def warnings_of(client: Client, login: Login, order: dict[str, str]) -> str:
+    return json.dumps(json.loads(client.api("plan", order, login).body).get("warnings"))
+
+
+def check_undo_warning(lab: Lab, client: Client, login: Login) -> None:
+    lab.sh("nodo1", "pcs", "resource", "create", "newest", "ocf:pacemaker:Dummy")
+    wait_until("the preview of an undo names the resource that it deletes", lambda: "This deletes newest" in warnings_of(client, login, {"do": "undo"}), 10)
+    expect(True, "the preview of an undo names the resource that it deletes")
+
+
+def check_enabled_unit_warning(lab: Lab, client: Client, login: Login) -> None:
+    for node in lab.nodes():
+        lab.sh(node, "sh", "-ec", """mkdir -p /etc/systemd/system/multi-user.target.wants; cd /etc/systemd/system
+            printf '[Service]\\nExecStart=/bin/true\\n' | tee enabled.service > disabled.service
+            ln -s ../enabled.service multi-user.target.wants/""")
+    enabled, disabled = (warnings_of(client, login, {"do": "create", "id": "shop", "agent": f"systemd:{unit}"}) for unit in ("enabled", "disabled"))
+    expect("systemctl disable enabled.service" in enabled and disabled == "[]", f"the preview of a new resource warns if its unit is enabled {enabled} {disabled}")
 
 
 def check_accounts(lab, client, login):
@@ -209,6 +243,9 @@ def guards():
         check_text(lab, client, login)
         check_keys(lab, client, login, routes)
         check_accounts(lab, client, check_roles(lab, client, login, routes))
+        check_guessed_secret(lab, client, login)
+        check_undo_warning(lab, client, login)
+        check_enabled_unit_warning(lab, client, login)
         check_lost_clients(lab, client, login)
         check_logout(lab, client, login)
         check_slow_clients(lab, key)

@@ -183,7 +183,8 @@ TEST_CASE("past: a lost node is a reason, an old change is none; copies of a clo
 }
 
 TEST_CASE("past: a resource that follows a failed one has that failure as its cause", "[hostd_page]") {
-  const std::string failure = "start of web on n1 failed: rc 1";
+  // The agent's message has the form "NAME is VALUE", and must not be hidden as if it were a parameter.
+  const std::string failure = "start of web on n1 failed: nginx.conf is not valid";
   const auto moves =
       moves_in({event(1, "vip started on n1"), change(100, "0.2.0", "vip2: priority is 3"), event(110, failure),
                 event(111, "vip stopped on n1"), event(111, "vip started on n2"), event(112, "web started on n2")},
