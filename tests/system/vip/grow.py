@@ -1,7 +1,8 @@
 """A cluster from the quick start stays safe when it gets a service and a third node.
 
 Also checks, on the same cluster: an interrupted `vip add`, `vip repair`, the back-off of failed starts, the limits on
-patterns, undo, and that the history hides passwords.
+patterns, undo, the error for moving a colocated resource, the warning about ACLs, and that the history and the cluster
+report hide passwords.
 """
 import re
 import subprocess
@@ -12,6 +13,11 @@ from labkit import RELEVO, Lab, expect, main, run, wait_until
 NEEDS_QUORUM = "172.31.0.20"
 LAST_NODE_STANDING = "172.31.0.21"
 LEGACY_PROPERTIES = ("no-quorum-policy=ignore", "start-failure-is-fatal=false", "dc-deadtime=4s")
+AGENT_WITH_PRIVATE_PARAMETER = """#!/bin/sh
+test "$1" = meta-data || exit 7
+echo '<resource-agent name="vault"><parameters><parameter name="pin" private="1"><content type="string"/></parameter>
+<parameter name="options"><content type="string"/></parameter></parameters><actions/></resource-agent>'
+"""
 
 
 def shell(lab: Lab, node: str, line: str, check: bool = True) -> "subprocess.CompletedProcess[str]":
@@ -69,6 +75,35 @@ def check_backoff(lab: Lab) -> None:
     shell(lab, "nodo1", "pcs resource delete app --force && pcs property unset start-failure-is-fatal")
 
 
+def check_move_of_colocated_resource(lab: Lab) -> None:
+    address = f"address-{NEEDS_QUORUM}"
+    shell(lab, "nodo1", f"pcs resource create web ocf:heartbeat:Dummy --with {address} --wait=30")
+    target = next(node for node in lab.nodes() if node not in lab.owners(NEEDS_QUORUM))
+    refused = shell(lab, "nodo1", f"pcs resource move web {target}", check=False)
+    expect(refused.returncode == 1 and f"move '{address}' instead" in refused.stderr,
+           f"a refused move names the resource to move instead: {refused.stderr}")
+    shell(lab, "nodo1", "pcs resource delete web")
+
+
+def check_acl_warning(lab: Lab) -> None:
+    shell(lab, "nodo1", "pcs acl enable")
+    for line in ("pcs acl", "pcs status", "crm_verify -L"):
+        shown = shell(lab, "nodo1", line, check=False)
+        expect("does not enforce ACLs" in shown.stdout + shown.stderr, f"'{line}' warns that ACLs are not enforced")
+    shell(lab, "nodo1", "pcs property unset enable-acl")
+
+
+def check_private_parameter(lab: Lab) -> None:
+    lab.sh("nodo1", "sh", "-ec", """mkdir -p /etc/ocf/test; echo "$0" > /etc/ocf/test/vault; chmod +x /etc/ocf/test/vault
+        mount -t overlay overlay -o lowerdir=/etc/ocf:/usr/lib/ocf/resource.d /usr/lib/ocf/resource.d""", AGENT_WITH_PRIVATE_PARAMETER)
+    shell(lab, "nodo1", "pcs resource create safe ocf:test:vault pin=sesame3 options=username=u,password=sesame4 --disabled &&"
+                        "pcs resource update safe pin=sesame5")
+    shown = shell(lab, "nodo1", "relevo undo --plan && pcs config checkpoint && cd /tmp && pcs cluster report safe && tar -xjOf safe.tar.bz2").stdout
+    expect('name="pin"' in shown and "pin has another value" in shown and "sesame" not in shown,
+           "the history and the cluster report hide a private parameter and a password inside a value")
+    shell(lab, "nodo1", "pcs resource delete safe")
+
+
 def check_limits_and_undo(lab: Lab) -> None:
     deep = "(" * 20000 + "x" + ")" * 20000
     for line in (f"pcs constraint location add deep 'regexp%{deep}' nodo1 5",
@@ -107,6 +142,9 @@ def test() -> None:
         shell(lab, "nodo1", f"relevo vip add {LAST_NODE_STANDING} --without-quorum --prefer nodo1")
         shell(lab, "nodo1", "pcs resource create db ocf:heartbeat:Dummy state=/tmp/db-runs --wait=30")
         check_limits_and_undo(lab)
+        check_move_of_colocated_resource(lab)
+        check_acl_warning(lab)
+        check_private_parameter(lab)
         check_backoff(lab)
         check_isolated_node(lab)
 

@@ -21,8 +21,9 @@ class Servers(Lab):
 
 
 def start_service(lab, *nodes):
+    """The parent never waits for the service, so a killed service remains as a zombie. A check must not count it."""
     for node in nodes:
-        lab.sh(node, "sh", "-c", "cp /bin/sleep /tmp/shop; setsid -f /tmp/shop 3600 < /dev/null > /dev/null 2>&1")
+        lab.sh(node, "sh", "-c", "cp /bin/sleep /tmp/shop; setsid -f sh -c '/tmp/shop 3600 & exec sleep 3600' < /dev/null > /dev/null 2>&1")
 
 
 def end_service(lab, node):
