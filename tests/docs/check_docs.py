@@ -1,12 +1,13 @@
 """Checks README.md and the pages under docs/.
 
-usage: check_docs.py links|wording|spelling|checker
+usage: check_docs.py links|wording|spelling|manual_page|checker
 
-  links     every relative link and anchor resolves, the manual's index lists every page, and files that
-            the source tree mentions under docs/ exist
-  wording   no prose matches a pattern of wording-patterns.txt
-  spelling  codespell finds nothing
-  checker   the link and wording checks detect planted faults
+  links        every relative link and anchor resolves, the manual's index lists every page, and files that
+               the source tree mentions under docs/ exist
+  wording      no prose matches a pattern of wording-patterns.txt
+  spelling     codespell finds nothing
+  manual_page  a table that is converted to a manual page keeps its column headings
+  checker      the link and wording checks detect planted faults
 """
 
 import re
@@ -86,6 +87,15 @@ def check_spelling() -> Iterator[str]:
         yield done.stdout + done.stderr
 
 
+def check_manual_page() -> Iterator[str]:
+    with tempfile.TemporaryDirectory() as directory:
+        page = Path(directory, "page.md")
+        page.write_text("# Title\n| option | default | minimum |\n| --- | --- | --- |\n| `interval` | 200 | 4 |\n", encoding="utf-8")
+        subprocess.run([sys.executable, SOURCE / "packaging/manual_page.py", directory, "5", page, "page", "a test"], check=True)
+        text = Path(directory, "man5/page.5").read_text(encoding="utf-8")
+    yield from (f"{cell!r} is missing from:\n{text}" for cell in ("Default: 200", "Minimum: 4") if cell not in text)
+
+
 def check_checker() -> Iterator[str]:
     cases: list[tuple[Callable[[Path], Iterator[str]], str, int]] = [
         (broken_links, "# A `b` c\n[ok](#a-b-c) [ok](page.md#a-b-c) `[code](missing.md)`\n", 0),
@@ -103,7 +113,8 @@ def check_checker() -> Iterator[str]:
 
 
 def main() -> int:
-    checks = {"links": check_links, "wording": check_wording, "spelling": check_spelling, "checker": check_checker}
+    checks = {"links": check_links, "wording": check_wording, "spelling": check_spelling, "manual_page": check_manual_page,
+              "checker": check_checker}
     if len(sys.argv) != 2 or sys.argv[1] not in checks:
         print(__doc__)
         return 2

@@ -50,6 +50,8 @@ def test():
     expect(run("dpkg-deb", "-f", made[-1], "Version").stdout.strip() in run(f"{BIN}/relevo", "--version").stdout, "the package has the version of its programs")
     expect("0 to remove" in run("apt-get", "--simulate", "install", made[-1], made[-2]).stdout, "installing relevo removes no package")
     expect("/etc/pam.d/relevo" in run("dpkg-deb", "--info", made[-2], "conffiles").stdout, "relevo-hostd installs its PAM file as a configuration file")
+    pictures = [line for line in run("dpkg-deb", "-c", made[-1]).stdout.splitlines() if ".webp" in line]
+    expect(pictures and all(line.endswith(".webp") for line in pictures), "the manual's pictures are not compressed, so the links to them work")
     makes_rpm()
 
 
