@@ -89,6 +89,7 @@ Status restore_in_cluster(Session& session, const Arguments& arguments, const st
   return done;
 }
 
+/// Writes the files of the backup to this node. With --plan, only lists them.
 Status restore_files(const Arguments& arguments, const std::string& folder) {
   const auto root = io::find_root(arguments.root);
   int count = 0;
@@ -96,10 +97,17 @@ Status restore_files(const Arguments& arguments, const std::string& folder) {
     if (!io::file_exists(folder + path)) continue;
     const auto content = io::read_file(folder + path);
     if (!content) return pass(content.error());
-    if (auto ok = put(root.prefix + path, *content, mode); !ok) return ok;
+    if (arguments.plan)
+      fmt::print("Would restore {}{}\n", root.prefix, path);
+    else if (auto ok = put(root.prefix + path, *content, mode); !ok)
+      return ok;
     ++count;
   }
   if (count == 0) return fail(ErrorKind::invalid, "this is no backup made by 'config backup'");
+  if (arguments.plan) {
+    fmt::print("Nothing was changed.\n");
+    return {};
+  }
   // The old signature does not match the restored CIB. An unsigned CIB counts as installed by the administrator.
   std::error_code ignored;
   if (io::file_exists(folder + io::Root{""}.cib_file())) fs::remove(root.cib_file() + ".sig", ignored);

@@ -91,9 +91,9 @@ const char* const introduction =
     "  config      the whole configuration as text\n"
     "  quorum      votes\n"
     "  tag, acl, alert\n\n"
-    "Options of all: -f FILE (work on a CIB file), --force, --plan (only say what would happen), --wait[=SECONDS], "
-    "--json,\n"
-    "--root DIR. COMMAND --help tells more.\n";
+    "Common options: -f FILE (use a CIB file), --force, --wait[=SECONDS], --json, --root DIR.\n"
+    "Add --plan to preview a change. A command that cannot be previewed refuses --plan.\n"
+    "Run COMMAND --help for details.\n";
 
 }  // namespace
 

@@ -15,6 +15,7 @@
 #include "cli/pcs/constraints.hpp"
 #include "cli/pcs/manual.hpp"
 #include "cli/pcs/node.hpp"
+#include "cli/pcs/plan_option.hpp"
 #include "cli/pcs/property.hpp"
 #include "cli/pcs/resource.hpp"
 #include "cli/pcs/resource_state.hpp"
@@ -87,6 +88,7 @@ int run(const std::vector<std::string>& args) {
       return report(unknown_word("", command).value());
   auto arguments = parse_arguments(args);
   if (!arguments) return report(arguments.error());
+  if (const auto allowed = check_plan_option(*arguments); !allowed) return report(allowed.error());
   const auto verb = arguments->take();
   // An agent that is run by hand ends the command with its own code.
   if (verb == "resource" && !arguments->empty() && arguments->words.front().starts_with("debug-"))

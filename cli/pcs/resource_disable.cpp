@@ -8,10 +8,9 @@
 
 namespace relevo::cli::pcs {
 
-Status resource_disable(Arguments arguments, bool safe) {
+Status resource_disable(const Arguments& arguments, bool safe) {
   if (arguments.empty()) return fail(ErrorKind::invalid, "You must specify resource(s) to disable");
   safe = (safe || arguments.has("--safe")) && !arguments.force;
-  arguments.plan = arguments.plan || arguments.has("--simulate");
   const auto verb = [&](const verbs::Asked& asked) -> Result<verbs::Change> {
     auto change = verbs::disable(asked, arguments.words);
     if (!safe || !change.refusals.empty()) return change;

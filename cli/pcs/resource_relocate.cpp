@@ -71,8 +71,8 @@ std::vector<cib::Operation> send(const cib::Document& document, const std::vecto
   return draft.operations();
 }
 
-/// Removes all temporary constraints.
-Status clear(Session& session) {
+/// Removes all temporary constraints. With `plan`, only prints the effect.
+Status clear(Session& session, bool plan) {
   verbs::Draft draft(session.document());
   auto constraints = draft.section("constraints");
   for (auto one = constraints.child("rsc_location"); one;) {
@@ -80,7 +80,9 @@ Status clear(Session& session) {
     if (xml::attribute_or(one, "id").starts_with(mark)) constraints.remove_child(one);
     one = next;
   }
-  return session.commit(draft.operations(), {});
+  access::Manner manner;
+  manner.plan = plan;
+  return session.commit(draft.operations(), manner);
 }
 
 /// Creates the constraints and waits for the cluster to become idle. Removes them again, even after a timeout.
@@ -98,7 +100,7 @@ Status run(Session& session, const Arguments& arguments) {
   const auto limit = arguments.wait.value_or(std::chrono::seconds(60));
   const auto moved = session.client().wait_idle(limit);
   if (auto read = session.refresh(); !read) return read;
-  if (auto cleared = clear(session); !cleared) return cleared;
+  if (auto cleared = clear(session, false); !cleared) return cleared;
   return moved ? session.client().wait_idle(limit) : moved;
 }
 
@@ -125,7 +127,7 @@ Status resource_relocate(Arguments arguments) {
     if (auto ok = need_live(arguments); !ok) return ok;
   auto session = Session::open(arguments);
   if (!session) return pass(session.error());
-  if (verb == "clear") return clear(*session);
+  if (verb == "clear") return clear(*session, arguments.plan);
   return verb == "run" ? run(*session, arguments) : show(*session, std::move(arguments));
 }
 
