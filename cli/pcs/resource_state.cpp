@@ -9,8 +9,9 @@
 #include "cli/lowlevel/lowlevel.hpp"
 #include "cli/pcs/manual.hpp"
 #include "cli/pcs/where.hpp"
+#include "cli/verbs/constraint_parts.hpp"
+#include "cli/verbs/draft.hpp"
 #include "cli/verbs/lookup.hpp"
-#include "cli/verbs/placing.hpp"
 #include "cli/verbs/update.hpp"
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
@@ -130,9 +131,18 @@ Status restart_on(Session& session, const pugi::xml_node& resource, const std::s
     return std::find(nodes.begin(), nodes.end(), node) != nodes.end();
   };
   if (!runs_there()) return fail("{} is not running on node '{}' and so cannot be restarted there", id, node);
-  auto ban = verbs::ban({session.document()}, {id, node}).operations;
-  const auto constraint = fmt::format("<rsc_location id=\"cli-ban-{}-on-{}\"/>", xml::escape(id), xml::escape(node));
-  auto stopped = session.commit(std::move(ban), {});
+  // Prefer the ID that `resource ban` uses, so that `resource clear` removes the ban after an interrupted restart.
+  // If that ID is in use, the existing ban belongs to the administrator and must remain.
+  verbs::Draft draft(session.document());
+  const auto ban_id = verbs::new_id(draft, fmt::format("cli-ban-{}-on-{}", id, node));
+  auto ban = draft.section("constraints").append_child("rsc_location");
+  xml::set_attribute(ban, "id", ban_id);
+  xml::set_attribute(ban, "rsc", id);
+  xml::set_attribute(ban, "role", "Started");
+  xml::set_attribute(ban, "node", node);
+  xml::set_attribute(ban, "score", "-INFINITY");
+  const auto constraint = fmt::format("<rsc_location id=\"{}\"/>", xml::escape(ban_id));
+  auto stopped = session.commit(draft.operations(), {});
   if (stopped) stopped = session.client().wait_idle(limit);
   // Remove the ban even if the stop failed or timed out. A restart must not leave a constraint behind.
   auto started = session.commit({{cib::Verb::remove, "constraints", constraint, false, true}}, {});
