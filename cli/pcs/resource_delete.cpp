@@ -14,10 +14,9 @@ namespace relevo::cli::pcs {
 namespace {
 
 std::vector<std::string> still_running(const Session& session, const std::vector<std::string>& ids) {
-  const auto places = running_on(session);
   std::vector<std::string> running;
   for (const auto& id : ids)
-    if (places.contains(id)) running.push_back(id);
+    if (!nodes_of(session, id).empty()) running.push_back(id);
   return running;
 }
 

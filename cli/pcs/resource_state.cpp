@@ -168,7 +168,7 @@ Status resource_restart(Arguments arguments) {
   if (!found) return pass(found.error());
   const auto limit = arguments.wait.value_or(std::chrono::minutes(10));
   if (!node.empty()) return restart_on(*session, *found, node, limit);
-  if (!running_on(*session).contains(id))
+  if (nodes_of(*session, id).empty())
     return fail("{} is not running and so cannot be restarted: 'relevo explain {}' says why", id, id);
   const auto before =
       cib::edit::pair_value(cib::edit::resource_pairs(session->document(), id, "meta_attributes"), "target-role");
@@ -177,7 +177,7 @@ Status resource_restart(Arguments arguments) {
   auto started = set_role(*session, id, before.value_or(""), limit);
   if (!stopped) return stopped;
   if (!started) return started;
-  if (!running_on(*session).contains(id))
+  if (nodes_of(*session, id).empty())
     return fail("{0} has stopped and did not start again: see 'relevo explain {0}'", id);
   fmt::print(stderr, "{} successfully restarted\n", id);
   return {};

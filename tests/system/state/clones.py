@@ -19,9 +19,18 @@ def check_restart_keeps_ban(lab):
     expect(lab.sh("nodo1", "cibadmin", "-Q", "-o", "constraints") == before, "the restart keeps the promotion ban")
 
 
+def check_member_of_cloned_group(lab):
+    for name in ("first", "second"):
+        pcs(lab, f"resource create {name} ocf:heartbeat:Dummy --group pair")
+    pcs(lab, "resource clone pair")
+    expect("successfully restarted" in pcs(lab, "resource restart second"), "a primitive inside a clone restarts")
+    expect("Attempting to stop: second... Stopped" in pcs(lab, "resource delete second"), "a primitive inside a clone stops before it is deleted")
+
+
 def test():
     with Lab(nodes=3) as lab:
         check_restart_keeps_ban(lab)
+        check_member_of_cloned_group(lab)
 
 
 if __name__ == "__main__":
