@@ -95,11 +95,17 @@ Change remove_fencing_levels(const Asked& asked, const std::string& level, const
   auto topology = draft.section("fencing-topology");
   bool found = false;
   const bool takes_all = level.empty() && !target && devices.empty();
+  auto wanted = target ? *target : FenceTarget{};
+  const auto matches = [&](const pugi::xml_node& old) {
+    return (level.empty() || xml::attribute_or(old, "index") == level) && (!target || is_for(old, wanted)) &&
+           (devices.empty() || xml::attribute_or(old, "devices") == join(devices, ","));
+  };
+  // An exact match takes precedence, so that a level that was stored with a short name can be deleted on its own.
+  if (target && wanted.kind == FenceTarget::Kind::node && !topology.find_child(matches))
+    if (const auto node = find_node(asked.document, wanted.name)) wanted.name = xml::attribute_or(*node, "uname");
   for (auto old = topology.child("fencing-level"); old;) {
     const auto next = old.next_sibling("fencing-level");
-    const bool fits = (level.empty() || xml::attribute_or(old, "index") == level) &&
-                      (!target || is_for(old, *target)) &&
-                      (devices.empty() || xml::attribute_or(old, "devices") == join(devices, ","));
+    const bool fits = matches(old);
     if (fits) topology.remove_child(old);
     found = found || fits;
     old = next;

@@ -22,6 +22,7 @@ Result<FenceTarget> read_fence_target(const std::string& word);
                                        const std::vector<std::string>& devices);
 /// Deletes the levels that match all given criteria. An empty `level`, a null `target` or an empty `devices` matches
 /// any level. It is an error if criteria are given and no level matches.
+/// A short node name is expanded, unless a level matches the name as given.
 [[nodiscard]] Change remove_fencing_levels(const Asked& asked, const std::string& level, const FenceTarget* target,
                                            const std::vector<std::string>& devices);
 /// Returns error messages for the nodes and devices that levels refer to but that are not configured.
