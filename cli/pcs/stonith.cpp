@@ -193,7 +193,7 @@ Status show_devices(const Arguments& arguments) {
       return fail(ErrorKind::not_found, "Unable to find stonith device '{}'", id);
     chosen.push_back(*found);
   }
-  for (const auto& resource : session->document().section("resources").children("primitive"))
+  for (const auto& resource : verbs::primitives_in(session->document().section("resources")))
     if (arguments.empty() && xml::attribute_or(resource, "class") == "stonith") chosen.push_back(resource);
   const auto format = arguments.option("--output-format");
   if (format == "cmd") {
