@@ -86,7 +86,7 @@ void print_config(const cib::Document& document, const Arguments& arguments) {
   const auto alerts = alerts_text(document), tags = tags_text(document);
   fmt::print("Cluster Name: {}\nCorosync Nodes:\n{}\nPacemaker Nodes:\n{}{}\n\n", membership.name, membership.nodes,
              nodes.empty() ? "" : " ", nodes);
-  fmt::print("Resources:\n{}\n", resources_text(document, false));
+  fmt::print("Resources:\n{}\n", resources_text(with_explicit_promotable(document), false));
   fmt::print("Stonith Devices:\n{}Fencing Levels:\n{}\n", resources_text(document, true),
              fencing_levels_text(document, "  "));
   fmt::print("{}\n", constraints_text(document, {.ids = true}));

@@ -7,7 +7,9 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/pcs/resource_parts.hpp"
+#include "cli/verbs/draft.hpp"
 #include "cli/verbs/lookup.hpp"
+#include "cli/verbs/pairs.hpp"
 #include "common/xml/tree.hpp"
 
 namespace relevo::cli::pcs {
@@ -150,6 +152,13 @@ std::vector<pugi::xml_node> in_order_of_kind(std::vector<pugi::xml_node> resourc
   return resources;
 }
 
+cib::Document with_explicit_promotable(const cib::Document& document) {
+  verbs::Draft draft(document);
+  for (const auto& master : draft.section("resources").children("master"))
+    verbs::update_block(draft, master, "meta_attributes", {{"promotable", "true"}});
+  return draft.document().clone();
+}
+
 Status resource_config(Arguments arguments) {
   auto session = Session::open(arguments);
   if (!session) return pass(session.error());
@@ -157,7 +166,8 @@ Status resource_config(Arguments arguments) {
   if (!format.empty() && format != "text" && format != "cmd" && format != "json")
     return fail(ErrorKind::invalid,
                 "Unknown value '{}' for '--output-format' option. Supported values are: 'cmd', 'json', 'text'", format);
-  const auto resources = chosen(session->document(), arguments.words);
+  const auto document = with_explicit_promotable(session->document());
+  const auto resources = chosen(document, arguments.words);
   if (!resources) return pass(resources.error());
   if (format == "json") {
     fmt::print("{}\n", resources_json(*resources).dump());

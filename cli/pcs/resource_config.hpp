@@ -15,6 +15,10 @@ namespace relevo::cli::pcs {
 /// words: [RESOURCE...]
 Status resource_config(Arguments arguments);
 
+/// Returns a copy of the CIB in which each legacy `master` element has the meta attribute promotable=true.
+/// The output formats show such an element as a clone, and a clone is not promotable by default.
+[[nodiscard]] cib::Document with_explicit_promotable(const cib::Document& document);
+
 /// A resource with all that is in it, each line `indent` spaces in.
 [[nodiscard]] std::string resource_text(const pugi::xml_node& resource, std::size_t indent);
 /// Single resources first, then groups, clones and bundles: the order in which people are shown them.
