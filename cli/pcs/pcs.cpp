@@ -29,7 +29,7 @@ namespace {
 
 using Command = std::function<Status(Arguments)>;
 
-const std::map<std::string, Command>& commands() {
+const std::map<std::string, Command>& top_level_commands() {
   static const std::map<std::string, Command> table{
       {"property", property_command}, {"resource", resource_command}, {"constraint", constraint_command},
       {"node", node_command},         {"status", status_command},     {"stonith", stonith_command},
@@ -59,7 +59,7 @@ std::optional<std::vector<std::string>> asks_for_help(const std::vector<std::str
 const std::vector<std::string>& verbs() {
   static const std::vector<std::string> names = [] {
     std::vector<std::string> list;
-    for (const auto& [name, command] : commands()) list.push_back(name);
+    for (const auto& [name, command] : top_level_commands()) list.push_back(name);
     return list;
   }();
   return names;
@@ -93,8 +93,8 @@ int run(const std::vector<std::string>& args) {
   // An agent that is run by hand ends the command with its own code.
   if (verb == "resource" && !arguments->empty() && arguments->words.front().starts_with("debug-"))
     return resource_debug(std::move(*arguments));
-  const auto found = commands().find(verb);
-  if (found == commands().end()) return report(unknown_word("", verb).value());
+  const auto found = top_level_commands().find(verb);
+  if (found == top_level_commands().end()) return report(unknown_word("", verb).value());
   const bool sets_attribute = verb == "node" && arguments->words.size() > 2 && arguments->words.front() == "attribute";
   const auto ok = found->second(std::move(*arguments));
   if (ok) return 0;
