@@ -174,9 +174,6 @@ OnFail effective_on_fail(const Facts& facts, const Resource& resource, const Ope
   return written.value_or(resource.options.container.empty() ? OnFail::restart : OnFail::restart_container);
 }
 
-namespace {
-
-/// Returns an operation that has no `op` element. It takes its timeout and on-fail from op_defaults.
 Operation unwritten_operation(const Facts& facts, const Resource& resource, std::string_view name,
                               Milliseconds interval) {
   Operation op;
@@ -193,8 +190,6 @@ Operation unwritten_operation(const Facts& facts, const Resource& resource, std:
   op.on_fail = effective_on_fail(facts, resource, op, on_fail ? parse_on_fail(*on_fail) : std::nullopt);
   return op;
 }
-
-}  // namespace
 
 Operation default_operation(const Facts& facts, ResourceIndex resource, std::string_view name) {
   return unwritten_operation(facts, facts.resources[resource], name, Milliseconds(0));

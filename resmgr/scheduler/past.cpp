@@ -148,15 +148,13 @@ OnFail Past::response_to(const Event& event) const {
   return event.task != AgentTask::stop ? OnFail::restart : facts_.options.fencing ? OnFail::fence : OnFail::block;
 }
 
-/// Returns the on-fail of the `op` with the entry's name and interval, or the built-in default if there is none.
+/// Returns the on-fail of the `op` with the entry's name and interval, or that of op_defaults if there is no `op`.
 OnFail Past::configured_response_to(const Event& event) const {
   for (const auto o : resource_.operations) {
     const auto& op = facts_.operations[o];
     if (op.name == event.operation && op.interval == event.interval) return op.on_fail;
   }
-  Operation unwritten;
-  unwritten.task = event.task;
-  return effective_on_fail(facts_, resource_, unwritten, std::nullopt);
+  return unwritten_operation(facts_, resource_, event.operation, event.interval).on_fail;
 }
 
 /// Returns true if a failure is older than failure-timeout. One with an explicit on-fail=block never expires.

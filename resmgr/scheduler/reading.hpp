@@ -80,6 +80,9 @@ void read_value(Reading& in, const std::vector<Attribute>& from, std::string_vie
 /// if that value is absent or does not apply to the operation.
 [[nodiscard]] OnFail effective_on_fail(const Facts& facts, const Resource& resource, const Operation& operation,
                                        std::optional<OnFail> written);
+/// Returns an operation that has no `op` element. It takes its timeout and on-fail from op_defaults.
+[[nodiscard]] Operation unwritten_operation(const Facts& facts, const Resource& resource, std::string_view name,
+                                            Milliseconds interval);
 /// Returns the utilization attributes of the elements, sorted by name. A unit suffix is ignored, so `2G` is read as 2.
 [[nodiscard]] std::vector<std::pair<std::string_view, int>> read_utilization(
     Reading& in, std::initializer_list<pugi::xml_node> owners, const Subject& subject);
