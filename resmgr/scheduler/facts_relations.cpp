@@ -155,9 +155,9 @@ void Relations::by_rule(const pugi::xml_node& reference, const Location& base, c
   std::vector<Attribute> parameters, meta;
   Subject subject;
   const auto& resource = facts_.resources[base.resource];
-  const auto by_node = [](const pugi::xml_node& element) {
+  const auto by_node = [&](const pugi::xml_node& element) {
     for (auto set = element.child("instance_attributes"); set; set = set.next_sibling("instance_attributes"))
-      if (set.child("rule")) return true;
+      if (in_.sets.resolve(set).child("rule")) return true;
     return false;
   };
   // value-source=param reads the resource's parameters, which can themselves depend on the node through rules.

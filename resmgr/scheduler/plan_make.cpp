@@ -195,17 +195,24 @@ class Parameters {
   std::optional<std::pair<Action, Known>> last_;  ///< The last lookup. A resource's probes are consecutive.
 };
 
-bool has_rules(const pugi::xml_node& element) {
-  return !element.find_node([](const pugi::xml_node& e) { return std::string_view(e.name()) == "rule"; }).empty();
+/// Returns true if the element contains a rule, or has or contains an `id-ref`, which can refer to a rule.
+bool may_have_rules(const pugi::xml_node& element) {
+  const auto is_candidate = [](const pugi::xml_node& e) {
+    return std::string_view(e.name()) == "rule" || !e.attribute("id-ref").empty();
+  };
+  return is_candidate(element) || !element.find_node(is_candidate).empty();
 }
 
-/// Returns true if the parameters are looked up per node: the primitive belongs to a bundle or guest node, or it or its
-/// template contains a rule.
+/// Returns true if the parameters are looked up per node. That is the case for a part of a bundle or guest node, and if
+/// the primitive, its template or the instance attributes of a parent may have a rule.
 bool Parameters::varies(ResourceIndex resource) {
   const auto [it, is_new] = varies_.try_emplace(resource.value, false);
   if (is_new) {
     const Resource& row = facts_.resources[resource];
-    it->second = row.part != Part::none || has_rules(row.element) || has_rules(row.template_element);
+    it->second = row.part != Part::none || may_have_rules(row.element) || may_have_rules(row.template_element);
+    for (auto parent = row.parent; parent; parent = facts_.resources[*parent].parent)
+      for (const pugi::xml_node& set : facts_.resources[*parent].element.children("instance_attributes"))
+        it->second = it->second || may_have_rules(set);
   }
   return it->second;
 }

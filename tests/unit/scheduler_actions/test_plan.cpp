@@ -219,6 +219,31 @@ TEST_CASE("plan: while a lost node is guarded, what may be active there is plann
   CHECK(text_of(guarded, guarded.placements[0].because) == "guard time after losing n1");
 }
 
+TEST_CASE("plan: each probe has the parameters of its own node") {
+  Cluster c{.options = no_fencing};
+  const std::string only_on_n2 =
+      "<instance_attributes id='set'><rule id='r' score='INFINITY'>"
+      "<expression id='e' attribute='#uname' operation='eq' value='n2'/></rule>"
+      "<nvpair id='p' name='fake' value='two'/></instance_attributes>";
+  SECTION("the rule is on the group") {
+    c.resources = "<group id='G'>" + only_on_n2;
+    c.primitive("A");
+    c.resources += "</group>";
+  }
+  SECTION("the rule is in a set that is included by id-ref") {
+    c.primitive("A", "<instance_attributes id-ref='set'/>");
+    c.primitive("B", only_on_n2);
+  }
+  const Plan plan = c.plan();
+  Names with_parameter;
+  for (const Action& action : plan.actions) {
+    if (action.task != Task::probe || plan.resources[action.resource].name != "A") continue;
+    for (const auto& attribute : attributes_of(plan, action))
+      if (attribute.first == "fake") with_parameter.push_back(name_of(plan, action));
+  }
+  CHECK(with_parameter == Names{"A probe n2"});
+}
+
 TEST_CASE("plan: operations that nobody has written have the defaults' time, a probe that of the monitor") {
   Cluster c{.options = no_fencing};
   c.primitive("A", "<operations><op id='a1' name='monitor' interval='10s' timeout='7s'/></operations>");
