@@ -436,6 +436,8 @@ void hold_guarded(const Decided& d, Steps& steps) {
       const bool is_copy = copied_by(d.facts, d.facts.instances[i].resource).has_value() && !resource.copies.unique &&
                            static_cast<std::ptrdiff_t>(resource.copies.max) >= members;
       if (!is_copy) hold(steps.paths[i].start);
+      // migrate_to already moves the resource, so it waits together with migrate_from.
+      if (!is_copy) hold(steps.paths[i].migrate_to);
       if (!is_copy) hold(steps.paths[i].migrate_from);
       hold(steps.paths[i].promote);
     }

@@ -244,6 +244,17 @@ TEST_CASE("plan: each probe has the parameters of its own node") {
   CHECK(with_parameter == Names{"A probe n2"});
 }
 
+TEST_CASE("plan: the guard time blocks both halves of a live migration") {
+  Cluster c{.options = no_fencing};
+  c.primitive("A", "<meta_attributes id='m'><nvpair id='m1' name='allow-migrate' value='true'/></meta_attributes>");
+  c.runs("A", "n1");
+  c.prefer("A", "n2");
+  c.histories["n3"] = "";
+  c.lost = "n3";
+  CHECK(done(c.plan()) == Names{"A migrate_from n2", "A migrate_to n1", "A stop n1"});
+  CHECK(done(c.plan({.guarded_nodes = {"n3"}})).empty());
+}
+
 TEST_CASE("plan: operations that nobody has written have the defaults' time, a probe that of the monitor") {
   Cluster c{.options = no_fencing};
   c.primitive("A", "<operations><op id='a1' name='monitor' interval='10s' timeout='7s'/></operations>");
