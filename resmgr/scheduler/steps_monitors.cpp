@@ -107,7 +107,7 @@ void Watching::begin(InstanceIndex i, NodeIndex n, OperationIndex o, int expecte
 /// cancels all of them. `restarts` means that the instance leaves or restarts on this node. `leads` means promoted.
 void Watching::cancel_old(InstanceIndex i, const Record& record, bool restarts, bool leads) {
   const Resource& resource = d_.facts.resources[record.resource];
-  if (resource.orphan || !ends_unknown_ones_ || !d_.facts.nodes[record.node].online) return;
+  if (resource.orphan || !d_.facts.nodes[record.node].online) return;
   const Node& node = d_.facts.nodes[record.node];
   const bool pause = resource.options.maintenance || node.maintenance;
   // A stop ends all monitors, so no cancel is needed on a node that is being vacated, or after a failed stop.
@@ -139,6 +139,8 @@ void Watching::cancel_old(InstanceIndex i, const Record& record, bool restarts, 
       wanted += stays ? 1U : 0U;
     }
     if (known > 1 || (known > 0 && restarts)) wanted = 1;
+    // stop-orphan-actions=false keeps only the monitors that are removed or disabled, and not in maintenance mode.
+    if (known == 0 && !ends_unknown_ones_) wanted = 1;
     if (wanted && !pause) continue;
     Action cancel = action(Task::cancel, i, record.node);
     cancel.interval = event.interval;
