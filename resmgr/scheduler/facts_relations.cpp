@@ -62,8 +62,8 @@ class Relations {
   std::optional<Role> role_of(const pugi::xml_node& element, const char* name, std::string_view id);
 
   void read_location(const pugi::xml_node& constraint);
-  /// `scored` is the element that has the score: the constraint or one of its sets.
-  void add_location(const pugi::xml_node& constraint, ResourceIndex resource, const pugi::xml_node& scored,
+  /// `set` is the resource set that names the resource. It is empty if the constraint itself names the resource.
+  void add_location(const pugi::xml_node& constraint, ResourceIndex resource, const pugi::xml_node& set,
                     const Groups* match);
   void by_rule(const pugi::xml_node& rule, const Location& base, const Groups* match);
   void read_colocation(const pugi::xml_node& constraint);
@@ -187,7 +187,7 @@ void Relations::by_rule(const pugi::xml_node& reference, const Location& base, c
   facts_.locations.add(std::move(location));
 }
 
-void Relations::add_location(const pugi::xml_node& constraint, ResourceIndex resource, const pugi::xml_node& scored,
+void Relations::add_location(const pugi::xml_node& constraint, ResourceIndex resource, const pugi::xml_node& set,
                              const Groups* match) {
   Location location;
   location.id = xml::attribute_or(constraint, "id");
@@ -198,7 +198,9 @@ void Relations::add_location(const pugi::xml_node& constraint, ResourceIndex res
                        : discovery == "exclusive" ? Discovery::exclusive
                                                   : Discovery::always;
   if (const auto name = xml::attribute(constraint, "node")) {
-    const auto score = score_of(scored, location.id, Score(0));
+    // As in Pacemaker, the role of a set applies only with `node`. A rule has its own role.
+    location.role = role_of(set, "role", location.id).value_or(location.role);
+    const auto score = score_of(xml::attribute(set, "score") ? set : constraint, location.id, Score(0));
     // The index also contains node IDs and is case-sensitive, so anything but an exact name needs the slow search.
     // A constraint for an unknown node scores nothing.
     const auto node = in_.nodes.find(*name);
@@ -213,10 +215,9 @@ void Relations::add_location(const pugi::xml_node& constraint, ResourceIndex res
 
 void Relations::read_location(const pugi::xml_node& constraint) {
   const auto id = xml::attribute_or(constraint, "id");
-  for (const auto resource : named_by(constraint, "rsc")) add_location(constraint, resource, constraint, nullptr);
+  for (const auto resource : named_by(constraint, "rsc")) add_location(constraint, resource, {}, nullptr);
   for (const auto& members : sets_of(constraint))
-    for (const auto resource : members.resources)
-      add_location(constraint, resource, xml::attribute(members.set, "score") ? members.set : constraint, nullptr);
+    for (const auto resource : members.resources) add_location(constraint, resource, members.set, nullptr);
   auto pattern = xml::attribute_or(constraint, "rsc-pattern");
   if (pattern.empty()) return;
   const bool inverted = pattern.starts_with('!');
@@ -232,7 +233,7 @@ void Relations::read_location(const pugi::xml_node& constraint) {
     const auto& resource = facts_.resources[r];
     if (resource.parent || resource.orphan || resource.part != Part::none) continue;
     const auto groups = expression->match(resource.id);
-    if (groups.has_value() != inverted) add_location(constraint, r, constraint, groups ? &*groups : nullptr);
+    if (groups.has_value() != inverted) add_location(constraint, r, {}, groups ? &*groups : nullptr);
   }
 }
 
