@@ -28,15 +28,19 @@ class Watching {
   void watch(InstanceIndex i);
 
  private:
-  /// Returns true if the operation is an enabled recurring monitor for the role. `leads` means promoted.
-  /// A monitor without a role does not run on a promoted instance.
-  [[nodiscard]] bool applies(const Resource& resource, const Operation& operation, bool leads) const {
-    if (!operation.enabled || operation.interval.count() == 0 || operation.task != AgentTask::monitor) return false;
-    // The history cannot distinguish two monitors with the same interval, so neither runs.
+  /// Returns true if the resource has another operation with the same name and interval, even a disabled one.
+  /// As in Pacemaker, that is a configuration error: neither monitor is started, and crm_verify reports it.
+  [[nodiscard]] bool is_duplicate(const Resource& resource, const Operation& operation) const {
     for (const OperationIndex o : resource.operations) {
       const Operation& other = d_.facts.operations[o];
-      if (&other != &operation && other.interval == operation.interval && other.name == operation.name) return false;
+      if (&other != &operation && other.interval == operation.interval && other.name == operation.name) return true;
     }
+    return false;
+  }
+  /// Returns true if the operation is an enabled recurring monitor for the role. `leads` means promoted.
+  /// A monitor without a role does not run on a promoted instance.
+  [[nodiscard]] static bool applies(const Resource& resource, const Operation& operation, bool leads) {
+    if (!operation.enabled || operation.interval.count() == 0 || operation.task != AgentTask::monitor) return false;
     const Role usual = resource.copies.promotable ? Role::unpromoted : Role::started;
     return operation.role.value_or(usual) == (leads ? Role::promoted : usual);
   }
@@ -273,8 +277,9 @@ void Watching::watch(InstanceIndex i) {
   const Record* record = record_at(d_.facts, i, *node);
   for (const OperationIndex o : resource.operations) {
     const Operation& operation = d_.facts.operations[o];
+    if (!applies(resource, operation, leads) || is_duplicate(resource, operation)) continue;
     // A resource that a failure has blocked is not monitored until cleanup.
-    if (!applies(resource, operation, leads) || (record != nullptr && record->response == OnFail::block)) continue;
+    if (record != nullptr && record->response == OnFail::block) continue;
     const bool anew = moved || alone_again || connected != no_entry || is_cancelled(*node, operation.interval);
     const Event* event = anew ? nullptr : last_run(record, operation.interval);
     // The monitor is running if its entry is newer than the last role change, has the current parameters, and is

@@ -255,6 +255,22 @@ TEST_CASE("plan: the guard time blocks both halves of a live migration") {
   CHECK(done(c.plan({.guarded_nodes = {"n3"}})).empty());
 }
 
+TEST_CASE("plan: a disabled duplicate does not cancel a running monitor") {
+  Cluster c{.options = no_fencing};
+  c.primitive("A",
+              "<operations><op id='a1' name='monitor' interval='10s' enabled='false'/>"
+              "<op id='a2' name='monitor' interval='10s'/></operations>");
+  c.runs("A", "n1");
+  c.prefer("A", "n1");
+  const std::string digest = model::operation_digest({}, std::chrono::seconds{10}, std::chrono::seconds{20});
+  std::string& history = c.histories["n1"];
+  history.insert(history.rfind("</lrm_resource>"),
+                 "<lrm_rsc_op id='A_monitor_10000' operation='monitor' interval='10000' call-id='9' rc-code='0' "
+                 "op-status='0' transition-key='9:1:0:x' op-digest='" +
+                     digest + "'/>");
+  CHECK(done(c.plan()).empty());
+}
+
 TEST_CASE("plan: operations that nobody has written have the defaults' time, a probe that of the monitor") {
   Cluster c{.options = no_fencing};
   c.primitive("A", "<operations><op id='a1' name='monitor' interval='10s' timeout='7s'/></operations>");
