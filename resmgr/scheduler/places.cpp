@@ -9,6 +9,7 @@
 #include "resmgr/scheduler/attribute_sets.hpp"
 #include "resmgr/scheduler/choosing.hpp"
 #include "resmgr/scheduler/past.hpp"
+#include "resmgr/scheduler/step_parts.hpp"
 
 namespace relevo::scheduler {
 namespace {
@@ -346,10 +347,12 @@ bool Choosing::may_run_unseen(InstanceIndex instance) const {
   const auto resource = facts_.instances[instance].resource;
   if (!facts_.options.startup_probes || is_running(resource)) return false;
   const auto is_asked = [&](NodeIndex node) {
-    return std::none_of(facts_.locations.begin(), facts_.locations.end(), [&](const Location& l) {
-      return l.resource == resource && l.discovery == Discovery::never &&
-             std::any_of(l.scores.begin(), l.scores.end(), [&](const NodeScore& s) { return s.node == node; });
-    });
+    // As in add_probes(), resource-discovery does not restrict implicit connections.
+    if (facts_.resources[resource].part == Part::connection) return true;
+    // Discoveries indexes all constraints, so it is built only if one of them restricts probes.
+    const bool is_restricted = std::any_of(facts_.locations.begin(), facts_.locations.end(),
+                                           [](const Location& l) { return l.discovery != Discovery::always; });
+    return !is_restricted || Discoveries(facts_).allow(resource, node);
   };
   for (const auto n : facts_.nodes.indexes())
     if (facts_.nodes[n].pending && is_out_of_reach(n) && record_at(facts_, instance, n) == nullptr && is_asked(n))
