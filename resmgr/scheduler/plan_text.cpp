@@ -199,7 +199,8 @@ std::string text_of(const Plan& plan, const Because& because) {
     case Why::join_refused:
       return "peer failed Pacemaker membership criteria";
     case Why::never_seen:
-      return "peer has not been seen by the cluster";
+      return because.subject == no_entry ? "peer has not been seen by the cluster"
+                                         : "peer pending timed out on joining the process group";
     case Why::asked_to_terminate:
       return "termination was requested";
     case Why::quorum_panic:

@@ -12,7 +12,9 @@ namespace relevo::scheduler {
 namespace {
 
 /// Translates a FenceCause into the reason that the plan reports. The array is indexed by FenceCause.
-Because why_fenced(const Fate& fate) {
+Because why_fenced(const Fate& fate, NodeIndex node) {
+  // With the node as its subject, Why::never_seen means that the node has exceeded node-pending-timeout.
+  if (fate.cause == FenceCause::pending_too_long) return {Why::never_seen, Task::start, node.value, no_entry};
   constexpr std::array in_order_of_causes{
       Why::peer_gone,    Why::peer_gone,       Why::process_gone, Why::join_refused,       Why::never_seen,
       Why::never_seen,   Why::active_there,    Why::failed_there, Why::asked_to_terminate, Why::ticket_lost,
@@ -139,7 +141,7 @@ void add_fences(const Decided& d, Steps& steps) {
   const std::vector<std::string> delays = delays_of(d.facts);
   for (const NodeIndex n : d.facts.nodes.indexes()) {
     if (!d.places.fates[n].fence || !is_fenced_by_device(d.facts.nodes[n])) continue;
-    const ActionId fence = steps.add(action(Task::fence, n, why_fenced(d.places.fates[n])));
+    const ActionId fence = steps.add(action(Task::fence, n, why_fenced(d.places.fates[n], n)));
     Attributes meta = how;
     if (!delays.empty()) meta.insert(meta.begin(), {"priority_fencing_delay", delays[n.value]});
     steps.actions[fence].meta = steps.add(std::move(meta));

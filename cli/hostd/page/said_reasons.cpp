@@ -116,6 +116,7 @@ std::span<const Sentence> said_of_reasons() {
       {"why_process_gone", "peer process is no longer available"},
       {"why_join_refused", "peer failed Pacemaker membership criteria"},
       {"why_never_seen", "peer has not been seen by the cluster"},
+      {"why_pending_timeout", "peer pending timed out on joining the process group"},
       {"why_terminate", "termination was requested"},
       {"why_panic", "cluster does not have quorum"},
       {"why_active_there", "{resource} is thought to be active there"},

@@ -25,6 +25,7 @@ struct Cluster {
   std::string joining{};                            // a node that nobody can ask yet
   std::string guests{};                             // status of nodes that resources make
   std::map<std::string, std::string> attributes{};  // of nodes, as XML
+  std::string joining_since = "true";               // `in_ccm` of the joining node: a boolean or a time
   int calls = 0;
 
   void primitive(const std::string& id, const std::string& inside = "") {
@@ -73,7 +74,7 @@ struct Cluster {
       const std::string number = std::to_string(++id);
       text += "<node_state id='" + number + "' uname='" + name + "' expected='member' " +
               (name == lost      ? "in_ccm='false' crmd='offline' join='down'"
-               : name == joining ? "in_ccm='true' crmd='online' join='pending'"
+               : name == joining ? "in_ccm='" + joining_since + "' crmd='online' join='pending'"
                                  : "in_ccm='true' crmd='online' join='member'") +
               "><lrm id='" + number + "'><lrm_resources>" + history + "</lrm_resources></lrm></node_state>";
     }
@@ -269,6 +270,18 @@ TEST_CASE("plan: a disabled duplicate does not cancel a running monitor") {
                  "op-status='0' transition-key='9:1:0:x' op-digest='" +
                      digest + "'/>");
   CHECK(done(c.plan()).empty());
+}
+
+TEST_CASE("plan: the reason for fencing a pending node names the timeout") {
+  Cluster c{.options = "<nvpair id='o2' name='node-pending-timeout' value='60s'/>", .resources = fence_device};
+  c.runs("F", "n1");
+  c.joining = "n2";
+  c.joining_since = "1699999000";
+  const Plan plan = c.plan();
+  Names reasons;
+  for (const Action& action : plan.actions)
+    if (action.task == Task::fence) reasons.push_back(text_of(plan, action.because));
+  CHECK(reasons == Names{"peer pending timed out on joining the process group"});
 }
 
 TEST_CASE("plan: operations that nobody has written have the defaults' time, a probe that of the monitor") {
