@@ -25,6 +25,7 @@ struct Cluster {
   std::string joining{};                            // a node that nobody can ask yet
   std::string guests{};                             // status of nodes that resources make
   std::map<std::string, std::string> attributes{};  // of nodes, as XML
+  std::string joining_since = "true";               // `in_ccm` of the joining node: a boolean or a time
   int calls = 0;
 
   void primitive(const std::string& id, const std::string& inside = "") {
@@ -73,7 +74,7 @@ struct Cluster {
       const std::string number = std::to_string(++id);
       text += "<node_state id='" + number + "' uname='" + name + "' expected='member' " +
               (name == lost      ? "in_ccm='false' crmd='offline' join='down'"
-               : name == joining ? "in_ccm='true' crmd='online' join='pending'"
+               : name == joining ? "in_ccm='" + joining_since + "' crmd='online' join='pending'"
                                  : "in_ccm='true' crmd='online' join='member'") +
               "><lrm id='" + number + "'><lrm_resources>" + history + "</lrm_resources></lrm></node_state>";
     }
@@ -217,6 +218,70 @@ TEST_CASE("plan: while a lost node is guarded, what may be active there is plann
   CHECK(done(guarded) == Names{"B start n2"});
   CHECK(guarded.placements[0].blocked);
   CHECK(text_of(guarded, guarded.placements[0].because) == "guard time after losing n1");
+}
+
+TEST_CASE("plan: each probe has the parameters of its own node") {
+  Cluster c{.options = no_fencing};
+  const std::string only_on_n2 =
+      "<instance_attributes id='set'><rule id='r' score='INFINITY'>"
+      "<expression id='e' attribute='#uname' operation='eq' value='n2'/></rule>"
+      "<nvpair id='p' name='fake' value='two'/></instance_attributes>";
+  SECTION("the rule is on the group") {
+    c.resources = "<group id='G'>" + only_on_n2;
+    c.primitive("A");
+    c.resources += "</group>";
+  }
+  SECTION("the rule is in a set that is included by id-ref") {
+    c.primitive("A", "<instance_attributes id-ref='set'/>");
+    c.primitive("B", only_on_n2);
+  }
+  const Plan plan = c.plan();
+  Names with_parameter;
+  for (const Action& action : plan.actions) {
+    if (action.task != Task::probe || plan.resources[action.resource].name != "A") continue;
+    for (const auto& attribute : attributes_of(plan, action))
+      if (attribute.first == "fake") with_parameter.push_back(name_of(plan, action));
+  }
+  CHECK(with_parameter == Names{"A probe n2"});
+}
+
+TEST_CASE("plan: the guard time blocks both halves of a live migration") {
+  Cluster c{.options = no_fencing};
+  c.primitive("A", "<meta_attributes id='m'><nvpair id='m1' name='allow-migrate' value='true'/></meta_attributes>");
+  c.runs("A", "n1");
+  c.prefer("A", "n2");
+  c.histories["n3"] = "";
+  c.lost = "n3";
+  CHECK(done(c.plan()) == Names{"A migrate_from n2", "A migrate_to n1", "A stop n1"});
+  CHECK(done(c.plan({.guarded_nodes = {"n3"}})).empty());
+}
+
+TEST_CASE("plan: a disabled duplicate does not cancel a running monitor") {
+  Cluster c{.options = no_fencing};
+  c.primitive("A",
+              "<operations><op id='a1' name='monitor' interval='10s' enabled='false'/>"
+              "<op id='a2' name='monitor' interval='10s'/></operations>");
+  c.runs("A", "n1");
+  c.prefer("A", "n1");
+  const std::string digest = model::operation_digest({}, std::chrono::seconds{10}, std::chrono::seconds{20});
+  std::string& history = c.histories["n1"];
+  history.insert(history.rfind("</lrm_resource>"),
+                 "<lrm_rsc_op id='A_monitor_10000' operation='monitor' interval='10000' call-id='9' rc-code='0' "
+                 "op-status='0' transition-key='9:1:0:x' op-digest='" +
+                     digest + "'/>");
+  CHECK(done(c.plan()).empty());
+}
+
+TEST_CASE("plan: the reason for fencing a pending node names the timeout") {
+  Cluster c{.options = "<nvpair id='o2' name='node-pending-timeout' value='60s'/>", .resources = fence_device};
+  c.runs("F", "n1");
+  c.joining = "n2";
+  c.joining_since = "1699999000";
+  const Plan plan = c.plan();
+  Names reasons;
+  for (const Action& action : plan.actions)
+    if (action.task == Task::fence) reasons.push_back(text_of(plan, action.because));
+  CHECK(reasons == Names{"peer pending timed out on joining the process group"});
 }
 
 TEST_CASE("plan: operations that nobody has written have the defaults' time, a probe that of the monitor") {
