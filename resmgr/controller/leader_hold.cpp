@@ -108,6 +108,12 @@ bool must_wait(const planner::Action& action, const Left& left) {
 void hold(planner::Action& action, const std::string& why, planner::Plan& plan) {
   action.runnable = false;
   action.reason = why;
+  // migrate_to already moves the resource, so it must not run ahead of a migrate_from that has to wait.
+  for (auto& other : plan.actions)
+    if (action.task == "migrate_from" && other.task == "migrate_to" && other.instance == action.instance) {
+      other.runnable = false;
+      other.reason = why;
+    }
   for (auto& placement : plan.placements)
     if (placement.resource == action.instance) placement.blocked = true, placement.reason = why;
 }

@@ -214,6 +214,19 @@ TEST_CASE("leaving: no instance is promoted while one on a node that has left ma
   CHECK_FALSE(may_promote({{"promote", 0}, {"start", 0}}));
 }
 
+TEST_CASE("leaving: a live migration is held as a whole", "[controller]") {
+  planner::Plan plan;
+  for (const char* task : {"migrate_to", "migrate_from"}) {
+    auto& action = plan.actions.emplace_back();
+    action.resource = action.instance = "vm";
+    action.node = plan.actions.size() == 1 ? "n1" : "n2";
+    action.task = task;
+  }
+  hold_starts("a node may have taken over", plan);
+  CHECK_FALSE(plan.actions[0].runnable);
+  CHECK_FALSE(plan.actions[1].runnable);
+}
+
 TEST_CASE("leaving: in maintenance a node leaves at once and touches nothing", "[controller]") {
   auto node = with(document(fmt::format(R"(<primitive id="a" {}/>)", dummy), "",
                             R"(<nvpair id="m" name="maintenance-mode" value="true"/>)"),
