@@ -11,6 +11,7 @@
 #include "cli/hosts/membership_check.hpp"
 #include "cli/hosts/names.hpp"
 #include "cli/hosts/node_list.hpp"
+#include "cli/hosts/quorum_loss.hpp"
 #include "cli/lowlevel/lowlevel.hpp"
 #include "cli/quorum/change.hpp"
 #include "cli/support/commands.hpp"
@@ -141,6 +142,10 @@ int remove(const Words& args) {
     const auto file = quorum::read_config_file(root);
     const auto text = file ? remove_node(file->text, name) : pass(file.error());
     if (!text) return print_errors(text.error());
+    // A destroyed node cannot be restored, so check first that the cluster can accept the new configuration.
+    const auto ring = cluster::ask_ring(root, 5s);
+    if (!ring) return print_errors(ring.error());
+    if (const auto quorate = check_quorum_for_removal(*ring, name); !quorate) return print_errors(quorate.error());
     if (const int code = on_all(root, "destroy", {name}); code != exit_ok) {
       if (!skip && !force) {
         print_warning("nothing else was changed; --skip-offline removes a host that cannot be reached");

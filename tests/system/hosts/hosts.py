@@ -205,6 +205,9 @@ def let_a_third_in(lab):
     refused = typed(lab, "nodo1", "", "pcs", "cluster", "stop", "nodo2", "nodo3", check=False)
     expect(refused.returncode == 1 and "loss of the quorum" in refused.stderr and lab.votes("nodo1") == 3, "two of three are not stopped: the last one would stop what it runs")
     lab.sh("nodo1", "pcs", "cluster", "stop", "nodo3")
+    wait_until("two votes", lambda: lab.votes("nodo1") == 2)
+    refused = typed(lab, "nodo1", "", "pcs", "cluster", "node", "remove", "nodo2", check=False)
+    expect(refused.returncode != 0 and "would lose quorum" in refused.stderr and lab.votes("nodo1") == 2, "a node that the quorum depends on is not removed")
     lab.sh("nodo1", "pcs", "cluster", "stop", "nodo2", "--force")
     wait_until("one is stopped without a question, the second one by force", lambda: lab.votes("nodo1") == 1)
 

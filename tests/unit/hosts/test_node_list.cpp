@@ -1,8 +1,10 @@
 // A node that comes or goes changes its own lines of the configuration, and what depends on how many there are.
 #include <catch2/catch.hpp>
+#include <nlohmann/json.hpp>
 
 #include "cli/hosts/new_cluster.hpp"
 #include "cli/hosts/node_list.hpp"
+#include "cli/hosts/quorum_loss.hpp"
 #include "common/config/cluster_config.hpp"
 
 using namespace relevo;
@@ -49,4 +51,24 @@ TEST_CASE("node list: a known name, an unknown one and the last node are refused
   REQUIRE(one);
   CHECK_FALSE(remove_node(*one, "b"));
   CHECK_FALSE(add_node("totem {\n}\n", "a", {"10.0.0.9"}));
+}
+
+TEST_CASE("node removal: the remaining nodes must have quorum", "[hosts]") {
+  // Two of three nodes are online.
+  auto report = nlohmann::json::parse(R"({"quorum": {"quorate": true, "total_votes": 2, "quorum": 2},
+    "members": [{"name": "a", "votes": 1}, {"name": "b", "votes": 1}]})");
+  CHECK_FALSE(check_quorum_for_removal(report, "b"));
+  CHECK(check_quorum_for_removal(report, "offline"));
+  SECTION("two_node needs one vote") {
+    report["quorum"]["quorum"] = 1;
+    CHECK(check_quorum_for_removal(report, "b"));
+  }
+  SECTION("auto_tie_breaker can keep quorum with half of the votes") {
+    report["quorum"]["auto_tie_breaker"] = true;
+    CHECK(check_quorum_for_removal(report, "b"));
+  }
+  SECTION("a cluster without quorum cannot remove any node") {
+    report["quorum"]["quorate"] = false;
+    CHECK_FALSE(check_quorum_for_removal(report, "offline"));
+  }
 }
