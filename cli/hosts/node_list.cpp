@@ -20,6 +20,7 @@ struct Layout {
   std::vector<Node> nodes;
   std::size_t list_end = 0;  ///< the closing brace of the nodelist
   std::optional<std::size_t> two_node, quorum_end;
+  bool has_device = false;  ///< a quorum device is configured
 };
 
 /// Returns the line of the brace that closes the section that opens at `line`.
@@ -50,6 +51,8 @@ Result<Layout> look_at(const std::string& text, const std::vector<std::string>& 
       out.quorum_end = closing(lines, section.line - 1);
       for (const auto& entry : section.entries)
         if (entry.key == "two_node") out.two_node = entry.line - 1;
+      for (const auto& inner : section.sections)
+        if (inner.name == "device" && !value_of(inner, "model").empty()) out.has_device = true;
     }
     if (section.name != "nodelist") continue;
     found = true;
@@ -66,8 +69,9 @@ Result<Layout> look_at(const std::string& text, const std::vector<std::string>& 
 }
 
 /// Adds or removes `two_node`, because a two-node cluster has its own quorum rule. Source: votequorum(5), "two_node".
+/// A quorum device replaces that rule, and the two cannot be combined.
 void fit_two_node(std::vector<std::string>& lines, const Layout& layout, std::size_t nodes) {
-  if (nodes == 2 && !layout.two_node && layout.quorum_end)
+  if (nodes == 2 && !layout.two_node && !layout.has_device && layout.quorum_end)
     lines.insert(lines.begin() + static_cast<std::ptrdiff_t>(*layout.quorum_end), "    two_node: 1");
   if (nodes != 2 && layout.two_node) lines.erase(lines.begin() + static_cast<std::ptrdiff_t>(*layout.two_node));
 }

@@ -8,8 +8,9 @@
 
 namespace relevo::cli::hosts {
 
-/// Adds a node with the lowest unused node ID, and returns the new text. Adds `two_node` if the result has two nodes,
-/// and removes it otherwise. Errors: exists; not_found, if there is no nodelist.
+/// Adds a node with the lowest unused node ID, and returns the new text. Adds `two_node` if the result has two nodes
+/// and no quorum device, and removes it for any other number of nodes. Errors: exists; not_found, if there is no
+/// nodelist.
 Result<std::string> add_node(const std::string& text, const std::string& name,
                              const std::vector<std::string>& addresses);
 /// Removes a node, and adjusts `two_node` in the same way. Errors: not_found; invalid, if it is the last node.

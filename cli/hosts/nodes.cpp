@@ -18,6 +18,7 @@
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
+#include "common/config/cluster_config.hpp"
 #include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hosts {
@@ -143,6 +144,10 @@ int remove(const Words& args) {
     const auto text = file ? remove_node(file->text, name) : pass(file.error());
     if (!text) return print_errors(text.error());
     // A destroyed node cannot be restored, so check first that the cluster can accept the new configuration.
+    if (const auto valid = config::parse_cluster_config(*text, file->path); !valid)
+      return print_errors(
+          {fmt::format("cannot remove {}: the new configuration would be invalid: {}", name, valid.error().message),
+           valid.error().kind});
     const auto ring = cluster::ask_ring(root, 5s);
     if (!ring) return print_errors(ring.error());
     if (const auto quorate = check_quorum_for_removal(*ring, name); !quorate) return print_errors(quorate.error());

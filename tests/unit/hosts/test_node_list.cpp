@@ -72,3 +72,16 @@ TEST_CASE("node removal: the remaining nodes must have quorum", "[hosts]") {
     CHECK_FALSE(check_quorum_for_removal(report, "offline"));
   }
 }
+
+TEST_CASE("node list: two_node is not added to a cluster with a quorum device", "[hosts]") {
+  auto three = add_node(two_nodes(), "d", {"10.0.0.3"});
+  REQUIRE(three);
+  const std::string quorum = "quorum {\n";
+  const auto at = three->find(quorum);
+  REQUIRE(at != std::string::npos);
+  three->insert(at + quorum.size(), "device {\nmodel: net\nnet {\nhost: 10.0.0.9\n}\n}\n");
+  const auto two = remove_node(*three, "d");
+  REQUIRE(two);
+  CHECK(two->find("two_node") == std::string::npos);
+  CHECK(config::parse_cluster_config(*two, "test"));
+}
