@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <set>
 
+#include "cli/hosts/node_list.hpp"
 #include "common/base/text.hpp"
 #include "common/config/syntax.hpp"
 
@@ -144,10 +145,8 @@ Result<std::string> remove_link(const std::string& text, std::uint64_t number) {
       if (entry.key == address_key(number)) edits.gone.insert(entry.line);
   if (const auto* totem = section_of(*file, "totem"))
     if (const auto* known = interface_of(*totem, number)) {
-      // This assumes that the closing brace is on the line after the last entry.
-      std::size_t last = known->line;
-      for (const auto& entry : known->entries) last = std::max(last, entry.line);
-      for (auto line = known->line; line <= last + 1; ++line) edits.gone.insert(line);
+      const auto last = closing_line(split(text, '\n'), known->line - 1) + 1;
+      for (auto line = known->line; line <= last; ++line) edits.gone.insert(line);
     }
   return edits.made(text);
 }

@@ -23,18 +23,6 @@ struct Layout {
   bool has_device = false;  ///< a quorum device is configured
 };
 
-/// Returns the line of the brace that closes the section that opens at `line`.
-std::size_t closing(const std::vector<std::string>& lines, std::size_t line) {
-  int depth = 0;
-  for (; line < lines.size(); ++line) {
-    const auto text = trim(lines[line]);
-    if (text.starts_with('#')) continue;
-    depth += text.ends_with('{') ? 1 : text == "}" ? -1 : 0;
-    if (depth == 0) break;
-  }
-  return line;
-}
-
 std::string value_of(const config::Section& section, std::string_view key) {
   for (const auto& entry : section.entries)
     if (entry.key == key) return entry.value;
@@ -48,7 +36,7 @@ Result<Layout> look_at(const std::string& text, const std::vector<std::string>& 
   bool found = false;
   for (const auto& section : file->sections) {
     if (section.name == "quorum") {
-      out.quorum_end = closing(lines, section.line - 1);
+      out.quorum_end = closing_line(lines, section.line - 1);
       for (const auto& entry : section.entries)
         if (entry.key == "two_node") out.two_node = entry.line - 1;
       for (const auto& inner : section.sections)
@@ -56,12 +44,12 @@ Result<Layout> look_at(const std::string& text, const std::vector<std::string>& 
     }
     if (section.name != "nodelist") continue;
     found = true;
-    out.list_end = closing(lines, section.line - 1);
+    out.list_end = closing_line(lines, section.line - 1);
     for (const auto& node : section.sections) {
       auto name = value_of(node, "name");
       if (name.empty()) name = value_of(node, "ring0_addr");
       out.nodes.push_back({std::move(name), parse_uint(value_of(node, "nodeid")).value_or(0), node.line - 1,
-                           closing(lines, node.line - 1) + 1});
+                           closing_line(lines, node.line - 1) + 1});
     }
   }
   if (!found) return fail(ErrorKind::not_found, "the configuration has no nodelist");
@@ -77,6 +65,17 @@ void fit_two_node(std::vector<std::string>& lines, const Layout& layout, std::si
 }
 
 }  // namespace
+
+std::size_t closing_line(const std::vector<std::string>& lines, std::size_t line) {
+  int depth = 0;
+  for (; line < lines.size(); ++line) {
+    const auto text = trim(lines[line]);
+    if (text.starts_with('#')) continue;
+    depth += text.ends_with('{') ? 1 : text == "}" ? -1 : 0;
+    if (depth == 0) break;
+  }
+  return line;
+}
 
 Result<std::string> add_node(const std::string& text, const std::string& name,
                              const std::vector<std::string>& addresses) {

@@ -8,6 +8,9 @@
 
 namespace relevo::cli::hosts {
 
+/// Returns the line of the brace that closes the section that opens at `line`. Line numbers start at 0.
+[[nodiscard]] std::size_t closing_line(const std::vector<std::string>& lines, std::size_t line);
+
 /// Adds a node with the lowest unused node ID, and returns the new text. Adds `two_node` if the result has two nodes
 /// and no quorum device, and removes it for any other number of nodes. Errors: exists; not_found, if there is no
 /// nodelist.

@@ -64,3 +64,13 @@ TEST_CASE("links: unknown nodes, unknown links and the last one are refused", "[
   CHECK_FALSE(remove_link(text, 0));
   CHECK_FALSE(links_in("totem {\n}\n"));
 }
+
+TEST_CASE("links: an interface section that ends with a comment and a blank line is removed completely", "[hosts]") {
+  const auto text = one_link("knet");
+  auto two = with_second(text);
+  const std::string last_entry = "knet_link_priority: 5\n";
+  two.insert(two.find(last_entry) + last_entry.size(), "        # backup network\n\n");
+  const auto back = remove_link(two, 1);
+  REQUIRE(back);
+  CHECK(*back == text);
+}
