@@ -121,12 +121,8 @@ using IsHidden = std::function<bool(const std::string& parameter)>;
 std::string command_of(const Order& order, const Word& word, const IsHidden& is_hidden) {
   std::vector<std::string> parts;
   // Fence devices use `pcs stonith` instead of `pcs resource`.
-  if (constexpr std::string_view fencing = "stonith:"; order.word("agent").starts_with(fencing)) {
-    auto plain = order;
-    plain.words["agent"] = order.word("agent").substr(fencing.size());
-    auto text = command_of(plain, word, is_hidden);
-    return text.replace(text.find("resource"), std::string_view("resource").size(), "stonith");
-  }
+  constexpr std::string_view fencing = "stonith:";
+  const bool is_device = order.word("agent").starts_with(fencing);
   for (const auto& part : split(word.command, ' ')) {
     std::string out;
     std::size_t at = 0;
@@ -140,11 +136,11 @@ std::string command_of(const Order& order, const Word& word, const IsHidden& is_
           pairs.push_back(quoted(fmt::format("{}={}", key, is_hidden(key) ? "..." : value)));
         out += join(pairs, " ");
       } else if (const auto value = order.word(name.c_str()); !value.empty()) {
-        out += quoted(value);
+        out += quoted(is_device && name == "agent" ? value.substr(fencing.size()) : value);
       }
       at = end + 1;
     }
-    out += part.substr(at);
+    out += is_device && part == "resource" ? std::string("stonith") : part.substr(at);
     if (!out.empty()) parts.push_back(std::move(out));
   }
   if (const auto group = order.word("group"); !group.empty()) parts.push_back("--group " + quoted(group));

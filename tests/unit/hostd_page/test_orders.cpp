@@ -386,3 +386,10 @@ TEST_CASE("orders: whatever the texts are, there is a plan or a reason, and the 
     }
   CHECK(planned_well > 20);
 }
+
+TEST_CASE("orders: a malformed fence agent name is refused", "[hostd_page]") {
+  for (const auto* agent : {"stonith:stonith:fence_x", "stonith:stonith:", "stonith:"}) {
+    INFO(agent);
+    CHECK_FALSE(planned({{"do", "create"}, {"id", "x"}, {"agent", agent}}, test::cluster()));
+  }
+}
