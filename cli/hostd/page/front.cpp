@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "cli/cluster/preflight.hpp"
 #include "cli/hostd/identity.hpp"
 #include "cli/hostd/page/answers.hpp"
 #include "cli/hostd/page/desk.hpp"
@@ -30,6 +31,25 @@ using nlohmann::json;
 std::string address_of(std::string_view host) {
   if (host.starts_with('[')) return std::string(host.substr(1, host.find(']') - 1));
   return std::string(host.substr(0, host.find(':')));
+}
+
+/// Returns the known host for a node name. The shared data may list a host by the short form of its node name.
+std::optional<std::string> host_of_node(const std::vector<std::string>& known, const std::string& node) {
+  if (std::ranges::find(known, node) != known.end()) return node;
+  const auto found = std::ranges::find_if(known, [&](const std::string& one) { return node.starts_with(one + "."); });
+  return found == known.end() ? std::nullopt : std::optional(*found);
+}
+
+/// Returns the nodes of the local cluster, or only this host if it has no cluster. The shared data is no substitute,
+/// because it can also list the hosts of other clusters. Errors: the configuration cannot be read.
+Result<std::vector<std::string>> local_cluster_nodes(const SiteSurroundings& around) {
+  const auto config = cluster::check_config(around.root);
+  if (!config && config.error().kind != ErrorKind::not_found) return pass(config.error());
+  if (!config || config::is_unfinished(*config)) return std::vector<std::string>{around.host};
+  std::vector<std::string> names;
+  names.reserve(config->nodes.size());
+  for (const auto& node : config->nodes) names.push_back(node.name);
+  return names;
 }
 
 }  // namespace
@@ -134,26 +154,28 @@ void Front::answer_asker(const Asker& asker, const Call& call) {
   }
 }
 
-/// Starts or stops the cluster on the named nodes, or on all known hosts if none is named.
+/// Starts or stops the cluster on the named nodes, or on all nodes of the local cluster if none is named.
 void Front::carry_out(const Asker& asker, const Call& call) {
   const auto verb = call.found.route->path.substr(call.found.route->path.find('/') + 1);
   auto known = around_.book().names("host/");
   // Before the first `pcs host auth`, the shared data does not list even this host.
   if (known.empty()) known.push_back(around_.host);
-  auto hosts = json(known);
+  auto hosts = json::array();
   if (const auto nodes = call.body.find("nodes"); nodes != call.body.end()) {
     if (!nodes->is_array() || nodes->empty())
       return call.browser.answer(error_answer(400, "invalid", "'nodes' is a list of names; without it all are meant"));
-    hosts = json::array();
     for (const auto& node : *nodes) {
-      // The shared data may list a host by the short form of its node name.
       const auto name = node.is_string() ? node.get<std::string>() : std::string();
-      const auto is_it = [&](const std::string& one) { return one == name || name.starts_with(one + "."); };
-      const auto found = std::find_if(known.begin(), known.end(), is_it);
-      if (found == known.end())
+      const auto found = host_of_node(known, name);
+      if (!found)
         return call.browser.answer(error_answer(404, "not_found", "No host is known by the name '" + name + "'"));
       hosts.push_back(*found);
     }
+  } else {
+    const auto names = local_cluster_nodes(around_);
+    if (!names) return call.browser.answer(error_answer(names.error()));
+    // A node that is not authenticated stays in the list, so that the response reports it.
+    for (const auto& name : *names) hosts.push_back(host_of_node(known, name).value_or(name));
   }
   const auto go = [=, this, browser = call.browser] {
     ask_hosts(asker, browser, "all", {{"verb", verb}, {"hosts", hosts}},

@@ -406,3 +406,22 @@ TEST_CASE("front: of many changes at once each bears the name of who sent it", "
   for (const auto& change : world.manager->changes)
     CHECK(change.operations.at(0).xml.find("value=\"" + change.user) != std::string::npos);
 }
+
+TEST_CASE("front: a start or stop without nodes affects only the local cluster", "[hostd_page]") {
+  World world;
+  const auto login = world.log_in("ana");
+  for (const auto* host : {"host/nodo1", "host/nodo2", "host/nodo2.example.com", "host/other"})
+    world.book.put(host, {{"key", "AAAA"}}, "nodo1");
+  CHECK(world.post("cluster/stop", json::object(), login).status == 200);
+  CHECK(world.last_hosts == json::array({"nodo1"}));
+  REQUIRE(io::make_directories(world.root().config_dir()));
+  REQUIRE(io::write_file_durably(world.root().cluster_conf(),
+                                 "totem {\nversion: 2\ncluster_name: shop\n}\nnodelist {\n"
+                                 "node {\nnodeid: 1\nname: nodo1.example.com\nring0_addr: 10.0.0.1\n}\n"
+                                 "node {\nnodeid: 2\nname: nodo2.example.com\nring0_addr: 10.0.0.2\n}\n}\n",
+                                 0644));
+  for (const auto* path : {"cluster/start", "cluster/stop"}) {
+    CHECK(world.post(path, json::object(), login).status == 200);
+    CHECK(world.last_hosts == json::array({"nodo1", "nodo2.example.com"}));
+  }
+}

@@ -138,6 +138,7 @@ class World {
               if (what == "links") return done(200, {{"text", links}});
               if (what == "history") return done(200, {{"text", journal}});
               carried_out.push_back(user + " " + what + " " + words.value("verb", words.value("address", "")));
+              last_hosts = words.value("hosts", json());
               done(200, what == "states" ? states : json::object());
             }};
   }
@@ -234,6 +235,7 @@ class World {
   cli::hostd::Book book;
   std::vector<std::string> carried_out;
   std::string journal, streamed, awaited, links;
+  json last_hosts;               ///< the hosts of the last administrative request
   json states = json::object();  ///< what hosts say of themselves
   int ended = 0;                 ///< endless answers that have
   std::unique_ptr<ResourceManager> manager;
