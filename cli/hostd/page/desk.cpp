@@ -7,8 +7,10 @@
 #include "cli/hostd/page/answers.hpp"
 #include "cli/hostd/page/preview.hpp"
 #include "cli/hostd/talk.hpp"
+#include "cli/verbs/lookup.hpp"
 #include "cli/view/text.hpp"
 #include "common/io/local_time.hpp"
+#include "common/log/log.hpp"
 #include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hostd::page {
@@ -16,7 +18,9 @@ namespace {
 
 using nlohmann::json;
 
-constexpr Duration answer_limit = 60s, rest_limit = 120s, foretell_limit = 1s;
+constexpr Duration answer_limit = 60s, foretell_limit = 1s;
+/// A move or a deletion may take as long as the slowest resource needs to stop and start.
+constexpr Duration rest_limit = std::chrono::minutes(30);
 constexpr const char* client_name = "web page";
 /// Fence devices are slow, and they are tried one after another.
 constexpr Duration fence_limit = 140s;
@@ -40,6 +44,21 @@ io::HttpResponse role_refusal(Role role, Role needed) {
 io::HttpResponse refusal_answer(const Refusal& refusal) {
   if (refusal.fields.empty()) return error_answer(refusal);
   return error_answer(refusal, {{"fields", refusal.fields}, {"rest", refusal.rest}});
+}
+
+/// Logs that the second step of a move or a deletion was not applied. The browser has already received its response.
+void log_unfinished(const Order& order, const std::string& reason) {
+  const auto resource = order.word("resource");
+  if (order.what == "move")
+    log::write(Level::error,
+               fmt::format("could not complete the move of {0}: {1}. Its temporary location constraint remains. "
+                           "Run 'pcs resource clear {0}' after the resource has moved",
+                           resource, reason));
+  else
+    log::write(Level::error,
+               fmt::format("could not complete the deletion of {0}: {1}. Check the resource with 'pcs status', "
+                           "and run 'pcs resource delete {0}'",
+                           resource, reason));
 }
 
 }  // namespace
@@ -182,13 +201,21 @@ void Desk::carry_out(const Asker& asker, const Browser& browser, const Job& job)
 }
 
 void Desk::follow_up(const std::string& user, const Order& order, const std::string& first_step) {
-  cluster_.request({{"op", "wait_idle"}}, rest_limit, [=, this](const Result<json>&) {
+  cluster_.request({{"op", "wait_idle"}}, rest_limit, [=, this](const Result<json>& idle) {
+    // Removing the constraint too early would cancel the move. For a deletion, second_step() checks the resource state.
+    if (!idle && order.what == "move")
+      return log_unfinished(order,
+                            fmt::format("could not wait for the cluster to become idle ({})", idle.error().message));
     look([=, this](const Result<std::string>& event) {
       const auto sight = event ? read_sight(*event) : Result<Sight>(pass(event.error()));
-      if (!sight) return;
-      if (const auto operations = second_step(order, sight->document, io::local_time(around_.loop.wall()));
-          !operations.empty())
-        send(user, {client_name, first_step}, operations, [](const auto&) {});
+      if (!sight) return log_unfinished(order, sight.error().message);
+      const auto operations = second_step(order, sight->document, io::local_time(around_.loop.wall()));
+      if (!operations.empty())
+        return send(user, {client_name, first_step}, operations, [order](const Result<json>& applied) {
+          if (!applied) log_unfinished(order, applied.error().message);
+        });
+      if (order.what == "delete" && verbs::find_resource(sight->document, order.word("resource")))
+        log_unfinished(order, "the resource has not stopped");
     });
   });
 }

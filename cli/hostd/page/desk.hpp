@@ -64,6 +64,7 @@ class Desk {
   void carry_out(const Asker& asker, const Browser& browser, const Job& job);
   /// Waits until the cluster is idle, and then applies the second step of a move or a deletion. `first_step` is the
   /// configuration version that the first step created. It links both steps, so that one undo reverts them.
+  /// Logs an error if the second step cannot be applied.
   void follow_up(const std::string& user, const Order& order, const std::string& first_step);
   void send(const std::string& user, const cib::ClientName& client, const std::vector<cib::Operation>& operations,
             ClusterLink::Done done);

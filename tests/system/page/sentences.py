@@ -59,7 +59,7 @@ NOT_FOR_THE_PAGE = {
     "in logs, or while something is read": [
         "the cluster's CIB", "nobody to ask", "listing the routes", "interface number", "the node list has changed", "connected to the membership",
         "the membership daemon answers", "the CIB sent by another", "'{}' is no step", "a trail of", "an agent run that nobody", "the scheduler does not know", "only root can run", "there is no user",
-        "passwd password"],
+        "passwd password", "could not complete the ", "could not wait for the cluster", "the resource has not stopped"],
     "what the page does not offer": [
         "Whose attributes", "The address of the remote", "The remote node that it makes", "How long a connection to the remote", "The name of the remote",
         "The port of the remote", "What the cluster keeps it in"],

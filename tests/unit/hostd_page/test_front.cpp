@@ -425,3 +425,17 @@ TEST_CASE("front: a start or stop without nodes affects only the local cluster",
     CHECK(world.last_hosts == json::array({"nodo1", "nodo2.example.com"}));
   }
 }
+
+TEST_CASE("front: a move removes its constraint only after the cluster has become idle", "[hostd_page]") {
+  for (const bool times_out : {false, true}) {
+    World world;
+    world.manager->fails_wait_idle = times_out;
+    const auto login = world.log_in("ana");
+    json order{{"do", "move"}, {"resource", "VIP"}, {"node", "nodo2"}};
+    order["digest"] = json::parse(world.post("plan", order, login).body)["digest"];
+    REQUIRE(world.post("apply", order, login).status == 200);
+    // The second step needs three requests. These queries use the same connection, so they finish after it.
+    for (int i = 0; i < 4; ++i) (void)world.get("explain/VIP", login);
+    CHECK(world.manager->changes.size() == (times_out ? 1U : 2U));
+  }
+}

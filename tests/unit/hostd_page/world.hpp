@@ -49,6 +49,7 @@ class ResourceManager {
   std::vector<resmgr::FenceOrder> fences;
   std::string fence_trouble;
   bool is_stuck = false;
+  bool fails_wait_idle = false;
 
   ResourceManager(io::Loop& loop, const std::string& socket) {
     auto server = io::UnixServer::listen(loop, socket, 0600, [this](std::unique_ptr<io::Connection> connection) {
@@ -77,6 +78,7 @@ class ResourceManager {
     json answer{{"id", (*request)["id"]}};
     const auto op = resmgr::text_of(*request, "op");
     if (op == "snapshot") answer["snapshot"] = snapshot();
+    if (op == "wait_idle" && fails_wait_idle) answer["error"] = resmgr::to_json(Error{"busy", ErrorKind::timeout});
     if (op == "fence") {
       fences.push_back(*resmgr::fence_order_from(*request));
       if (fence_trouble.empty())
