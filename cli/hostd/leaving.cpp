@@ -133,7 +133,8 @@ void Leaving::judge(Sight sight) {
   last_ = sight;
   if (sight == Sight::gone || (sight == Sight::unmarked && times_ >= never_begun)) return forget();
   if (sight == Sight::empty && times_ >= left_alone) stop_();
-  follow();
+  // stop_() calls forget() if the daemons have exited in the meantime.
+  if (party_) follow();
 }
 
 }  // namespace relevo::cli::hostd

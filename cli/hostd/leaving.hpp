@@ -37,7 +37,8 @@ void empty_nodes(const io::Root& root, const Party& party, Duration limit);
 /// Monitors a coordinated stop on one of the stopping nodes, and completes it if the coordinator fails.
 class Leaving {
  public:
-  /// `stop` must stop the local daemons, unless a stop is already in progress. It can be called repeatedly.
+  /// `stop` must stop the local daemons, unless a stop is already in progress. It can be called repeatedly, and
+  /// it may call forget().
   Leaving(io::Loop& loop, io::Root root, std::function<void()> stop);
 
   /// Records on disk that this node takes part in a stop, and starts to monitor it. Errors: the write fails.

@@ -29,11 +29,13 @@ class Manager {
       (std::filesystem::temp_directory_path() / ("relevo-leaving-" + std::to_string(::getpid()))).string()};
   std::map<std::string, std::string> marks;  ///< `shutdown`, by node
   bool idle = true;
+  int queries = 0;
 
  private:
   void answer(io::Connection& client, const io::Frame& frame) {
     const auto order = resmgr::read_json(as_text(frame.payload));
     REQUIRE(order);
+    ++queries;
     json out{{"id", resmgr::number_of(*order, "id")}, {"done", true}};
     if (resmgr::text_of(*order, "op") == "attribute")
       marks[resmgr::text_of(*order, "node")] = resmgr::text_of(*order, "value");
@@ -94,4 +96,23 @@ TEST_CASE("leaving: another stop's mark means nothing", "[hostd]") {
   // It is looked at ten times, and forgotten then.
   run_until(loop, [&] { return !io::file_exists(manager.root.run_dir() + "/leaving.json"); });
   CHECK_FALSE(manager.marks.contains("nodo1"));
+}
+
+TEST_CASE("leaving: no query follows a stop callback that ends the monitoring", "[hostd]") {
+  io::Loop loop;
+  Manager manager(loop);
+  manager.marks["nodo1"] = "1766000000";
+  std::function<void()> stop;
+  hostd::Leaving leaving(loop, manager.root, [&] { stop(); });
+  io::Timer timer(loop);
+  bool has_waited = false;
+  int queries_at_stop = 0;
+  stop = [&] {
+    leaving.forget();
+    queries_at_stop = manager.queries;
+    timer.after(std::chrono::milliseconds(1500), [&] { has_waited = true; });
+  };
+  REQUIRE(leaving.expect({{"nodo1", "nodo2"}, "1766000000"}));
+  run_until(loop, [&] { return has_waited; });
+  CHECK(manager.queries == queries_at_stop);
 }
