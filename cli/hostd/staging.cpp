@@ -16,7 +16,9 @@ namespace fs = std::filesystem;
 
 Status write_about(const std::string& file, const Prepared& what) {
   return io::write_file_durably(
-      file, resmgr::write_json({{"id", what.id}, {"from", what.from}, {"decided", what.decided}}), 0600);
+      file,
+      resmgr::write_json({{"id", what.id}, {"from", what.from}, {"decided", what.decided}, {"cleared", what.cleared}}),
+      0600);
 }
 
 }  // namespace
@@ -42,16 +44,24 @@ std::optional<Prepared> Staging::waiting() const {
   if (!text) return std::nullopt;
   const auto json = resmgr::read_json(*text);
   if (!json || !json->is_object()) return std::nullopt;
-  return Prepared{resmgr::text_of(*json, "id"), resmgr::text_of(*json, "from"), resmgr::flag_of(*json, "decided")};
+  return Prepared{resmgr::text_of(*json, "id"), resmgr::text_of(*json, "from"), resmgr::flag_of(*json, "decided"),
+                  resmgr::flag_of(*json, "cleared")};
 }
 
-Status Staging::put_in_place(const Prepared& what, const std::function<Status()>& clear_old) {
+Status Staging::put_in_place(Prepared what, const std::function<Status()>& clear_old) {
   const auto key = io::read_file(path("key"), 1U << 20);
   const auto config = io::read_file(path("config"));
   const auto cib = io::read_file(path("cib"));
   if (!key) return pass(key.error());
   if (!config) return pass(config.error());
-  if (auto cleared = clear_old(); !cleared) return cleared;
+  // A retry must not destroy the files that it has installed, because that would replace the backup of the previous
+  // cluster. The comparison alone is not sufficient: a node that rejoins receives the configuration that it had.
+  const auto installed = io::read_file(root_.corosync_conf());
+  if (!what.cleared || !installed || *installed != *config) {
+    if (auto cleared = clear_old(); !cleared) return cleared;
+    what.cleared = true;
+    if (auto written = write_about(path("about.json"), what); !written) return written;
+  }
   // Use Corosync's paths, where users of pcs expect the files.
   if (auto made = io::make_directories(fs::path(root_.corosync_conf()).parent_path().string(), 0755); !made)
     return made;

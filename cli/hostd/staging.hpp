@@ -16,6 +16,7 @@ struct Prepared {
   std::string id;        ///< the setup ID
   std::string from;      ///< the coordinator
   bool decided = false;  ///< `commit` has arrived, so the setup can no longer be aborted
+  bool cleared = false;  ///< the previous cluster has been destroyed
 };
 
 /// The staging directory, which holds at most one setup.
@@ -40,7 +41,7 @@ class Staging {
 
  private:
   [[nodiscard]] std::string path(const char* name) const;
-  Status put_in_place(const Prepared& what, const std::function<Status()>& clear_old);
+  Status put_in_place(Prepared what, const std::function<Status()>& clear_old);
 
   io::Root root_;
 };

@@ -1,6 +1,7 @@
 // What a set-up looks at before it changes anything.
 #include "cli/hostd/setup.hpp"
 
+#include "cli/hostd/staging.hpp"
 #include "tests/unit/hostd_hosts/neighbour.hpp"
 
 using namespace relevo;
@@ -137,4 +138,26 @@ TEST_CASE("setup: a node name that resolves to a loopback address is refused, ev
   check_refused(try_setup(resolved(one("172.31.0.11"), json::array()), false, config), "nodo2 does not resolve");
   check_refused(try_setup(resolved(one("172.31.0.99"), one("172.31.0.12")), false, config), "172.31.0.99");
   CHECK(try_setup(resolved(one("172.31.0.11"), one("172.31.0.12")), false, config).reply.is_good());
+}
+
+TEST_CASE("setup: a resumed commit does not destroy the files that it has installed", "[hostd]") {
+  const io::Root root{
+      (std::filesystem::temp_directory_path() / ("relevo-staging-" + std::to_string(::getpid()))).string()};
+  int destroys = 0;
+  const auto destroy = [&] {
+    ++destroys;
+    return Status{};
+  };
+  hostd::Staging staging(root);
+  REQUIRE(staging.prepare({"1a", "nodo1"}, config_text, "key", ""));
+  // A directory in place of this file makes the last write of the commit fail.
+  const auto obstacle = root.state_dir() + "/prepared/last";
+  std::filesystem::create_directories(obstacle);
+  CHECK_FALSE(staging.commit("1a", destroy));
+  CHECK(io::file_exists(root.corosync_conf()));
+  std::filesystem::remove(obstacle);
+  CHECK(staging.recover(destroy));
+  CHECK_FALSE(staging.waiting());
+  CHECK(destroys == 1);
+  std::filesystem::remove_all(root.prefix);
 }
