@@ -90,7 +90,12 @@ int change(const Words& args, bool is_return) {
       return print_error({"something has to be mended first (see above): nothing was changed", ErrorKind::invalid});
   }
   if (const auto moved = move(route, wishes); !moved) return print_error(moved.error().error, moved.error().next);
-  say("This node belongs to a {0} cluster now, and looks after its services again", route.to.name);
+  if (is_in_maintenance(route.to))
+    say("This node now belongs to a {} cluster. Maintenance mode is still on, so resources are not managed. To end it, "
+        "run 'pcs property set maintenance-mode=false'",
+        route.to.name);
+  else
+    say("This node belongs to a {0} cluster now, and looks after its services again", route.to.name);
   return exit_ok;
 }
 

@@ -26,6 +26,8 @@ constexpr const char* maintenance = "maintenance-mode";
 constexpr const char* marker = "relevo-migrate";
 /// The timeout for steps that wait for daemons and not for the user.
 constexpr std::chrono::seconds daemons_limit{300};
+/// How long to wait for the probes before a difference in the resource locations is reported as a warning.
+constexpr std::chrono::seconds probes_limit{60};
 
 bool is_on(const std::map<std::string, std::string>& options, const char* name) {
   const auto found = options.find(name);
@@ -78,6 +80,10 @@ class Mover {
   /// Waits until the new stack has found all resources on their previous nodes.
   Status find_all();
   Status let_go();
+  void warn_of_differences();
+  /// Compares the resource locations with those in `saved`, the text of the CIB from before the migration.
+  [[nodiscard]] Result<std::vector<std::string>> compare(const std::string& saved, const cib::Document& now,
+                                                         LocalTime time) const;
 
   // The conditions for Patience::wait(). Each returns what is still missing, or an empty string.
   Result<std::string> not_ready();
@@ -219,6 +225,16 @@ Status Mover::meet() {
   return ordered ? Status() : pass(ordered.error());
 }
 
+Result<std::vector<std::string>> Mover::compare(const std::string& saved, const cib::Document& now,
+                                                LocalTime time) const {
+  auto before = cib::Document::parse(saved);
+  if (!before) return pass(before.error());
+  for (const auto& node : wishes_.without)
+    if (const auto off = relevo::advice::suppose_node(*before, node, relevo::advice::NodeEvent::leave, time.at); !off)
+      return pass(off.error());
+  return differences(*before, now, time);
+}
+
 /// The condition for find_all(): all nodes are online, and ending maintenance mode would not disturb any resource.
 Result<std::string> Mover::not_found() {
   const auto now = read_cib(route_.to);
@@ -231,13 +247,9 @@ Result<std::string> Mover::not_found() {
   if (!text)
     return fmt::format("this node does not know how things were: type '{}' on one that was there when it began",
                        route_.command);
-  auto before = cib::Document::parse(*text);
-  if (!before) return pass(before.error());
-  for (const auto& node : wishes_.without)
-    if (const auto off = relevo::advice::suppose_node(*before, node, relevo::advice::NodeEvent::leave, time.at); !off)
-      return pass(off.error());
-  auto wrong = differences(*before, *now, time);
-  if (wrong.empty()) wrong = disturbances(*now, time);
+  const auto moved = compare(*text, *now, time);
+  if (!moved) return pass(moved.error());
+  const auto wrong = moved->empty() ? disturbances(*now, time) : *moved;
   return wrong.empty() ? std::string()
                        : fmt::format("{} has not found everything as it was: {}", route_.to.name, join(wrong, "; "));
 }
@@ -260,6 +272,25 @@ Status Mover::let_go() {
   });
 }
 
+/// Compares the resource locations if the user had enabled maintenance mode, in which case find_all() does not.
+/// A difference is not an error, because the user may have stopped or moved a service manually.
+void Mover::warn_of_differences() {
+  const auto text = io::read_file(before_);
+  if (!text || !is_in_maintenance(route_.to)) return;
+  const auto same = patience_.wait(probes_limit, [&]() -> Result<std::string> {
+    const auto now = read_cib(route_.to);
+    if (!now) return now.error().message;
+    const auto moved = compare(*text, *now, io::local_now());
+    if (!moved) return pass(moved.error());
+    return join(*moved, "; ");
+  });
+  if (!same)
+    print_warning(
+        fmt::format("could not confirm that all resources are on their previous nodes ({}). Check them with "
+                    "'crm_mon -1' before you end maintenance mode",
+                    same.error().message));
+}
+
 Status Mover::run() {
   if (is_active(route_.from.manager)) {
     if (auto ready = gather(); !ready) return ready;
@@ -279,12 +310,18 @@ Status Mover::run() {
   if (auto met = meet(); !met) return met;
   if (auto found = find_all(); !found) return found;
   if (auto ended = let_go(); !ended) return ended;
+  warn_of_differences();
   std::error_code ignored;
   std::filesystem::remove(before_, ignored);
   return {};
 }
 
 }  // namespace
+
+bool is_in_maintenance(const Stack& stack) {
+  const auto document = read_cib(stack);
+  return document && is_on(verbs::properties(*document), maintenance);
+}
 
 Moved move(const Route& route, const Wishes& wishes) {
   const auto stop = [](Error error, std::string next = {}) {

@@ -31,6 +31,9 @@ struct Halt {
 };
 using Moved = tl::expected<void, Halt>;
 
+/// Returns whether the cluster property `maintenance-mode` is on. Returns false if the stack does not answer.
+[[nodiscard]] bool is_in_maintenance(const Stack& stack);
+
 /// Migrates this node. The command must run on every node, and changes nothing until it does.
 ///
 /// The cluster is in maintenance mode while each node stops one stack and starts the other. After a failure or an

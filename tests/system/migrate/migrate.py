@@ -73,6 +73,14 @@ def moves(bed, words, units, former):
     expect("maintenance" not in cib and "relevo-migrate" not in cib, "maintenance mode is over")
 
 
+def keeps_maintenance_mode(bed):
+    bed.script("nodo1", "crm_attribute --name maintenance-mode --update true")
+    typed = {node: bed.type(node, "go") for node in bed.nodes()}
+    for node, one in typed.items():
+        said = finish(node, one, "go")
+        expect("Maintenance mode is still on" in said and "could not confirm" not in said, f"{node} reports that the user's maintenance mode is still on")
+
+
 def test():
     need_peers()
     with OldCluster(2) as bed:
@@ -86,6 +94,7 @@ def test():
         is_taken_back(bed)
         moves(bed, "go", NEW, OLD)
         moves(bed, "back", OLD, NEW)
+        keeps_maintenance_mode(bed)
 
 
 if __name__ == "__main__":
