@@ -213,7 +213,8 @@ void Door::know_hosts(const std::string& user, const json& hosts, const Answer& 
       wanted[name] = {{"address", text_of(first, "addr", name)},
                       {"port", resmgr::number_of(first, "port", usual_port)}};
     }
-  around_.carry_out(user, "look", {{"hosts", wanted}}, [answer](unsigned, const json& found) {
+  around_.carry_out(user, "look", {{"hosts", wanted}}, [answer](unsigned status, const json& found) {
+    if (const Reply reply{status, found}; !reply.is_good()) return answer(text(reply.message(), 400));
     std::vector<std::string> wrong;
     for (const auto& [name, host] : found.items())
       if (const auto error = text_of(host, "error"); !error.empty()) wrong.push_back(error);

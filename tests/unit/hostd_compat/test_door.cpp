@@ -85,6 +85,8 @@ class CompatWorld {
                       {},
                       [this](const std::string& user, const std::string& what, const json& words, const auto& done) {
                         asked.push_back(user + " " + what);
+                        if (what == "look" && words["hosts"].contains("-a"))
+                          return done(400, refuse(400, "invalid host name").answer);
                         auto out = json::object();
                         if (what == "look")
                           for (const auto& [name, host] : words["hosts"].items())
@@ -187,6 +189,9 @@ TEST_CASE("compat: a new member learns who the others are, and refuses a cluster
   const auto refused = world.send("POST", "known_hosts_change", body, cookie);
   CHECK(refused.status == 400);
   CHECK(refused.body.find("no relevo-hostd answers there") != std::string::npos);
+  const auto invalid = world.send("POST", "known_hosts_change", R"(data_json={"known_hosts_add":{"-a":{}}})", cookie);
+  CHECK(invalid.status == 400);
+  CHECK(invalid.body.find("invalid host name") != std::string::npos);
 }
 
 TEST_CASE("compat: files are an enumeration, never a path", "[hostd_compat]") {
