@@ -47,6 +47,23 @@ int switch_boot(const std::vector<std::string>& args, bool enabled) {
   return done ? exit_ok : print_error(done.error());
 }
 
+/// Moves a file or a directory. Errors: it cannot be copied. The source is then unchanged.
+Status move_to_backup(const std::string& from, const std::string& to) {
+  std::error_code error, ignored;
+  if (!fs::exists(from, error)) return {};
+  fs::rename(from, to, error);
+  if (!error) return {};
+  // rename(2) fails across file systems.
+  fs::copy(from, to, fs::copy_options::recursive | fs::copy_options::overwrite_existing, error);
+  if (error) {
+    fs::remove(to, ignored);  // a truncated copy
+    return fail("cannot back up {} to {}: {}. It was not removed. Correct the cause and run the command again", from,
+                to, error.message());
+  }
+  fs::remove_all(from, ignored);
+  return {};
+}
+
 /// Moves the node's state, keys and configuration to the directory `destroyed`, so that an accidental destroy can be
 /// recovered from. The configuration files are moved last. If the command is interrupted before that, the node still
 /// counts as configured, and the next run adds to the same backup.
@@ -63,22 +80,19 @@ Status set_aside(const io::Root& root) {
   for (const auto& file : {root.authkey(), root.corosync_authkey(), configs[0], configs[1]})
     if (fs::exists(file, error)) all.push_back(file);
   if (all.empty()) return {};
-  // A backup with a configuration file is the complete backup of an earlier destroy, and is replaced.
+  // The complete backup of an earlier destroy is replaced. It has a configuration file and no `incomplete` file.
+  const auto incomplete = aside + "/incomplete";
   const bool is_whole =
+      !fs::exists(incomplete, error) &&
       std::any_of(configs.begin(), configs.end(), [&](const auto& file) { return fs::exists(place(file), error); });
   if (is_whole) fs::remove_all(aside, error);
   if (auto made = io::make_directories(aside, 0700); !made) return made;
-  const auto move = [&](const std::string& from) {
-    if (!fs::exists(from, error)) return;
-    fs::rename(from, place(from), error);
-    if (!error) return;
-    // rename(2) fails across file systems.
-    fs::copy(from, place(from), fs::copy_options::recursive | fs::copy_options::overwrite_existing, error);
-    fs::remove_all(from, error);
-  };
-  for (const auto& path : all) move(path);
+  if (auto marked = io::write_file_durably(incomplete, "", 0600); !marked) return marked;
+  for (const auto& path : all)
+    if (auto moved = move_to_backup(path, place(path)); !moved) return moved;
   for (const auto& file : configs)
     if (fs::exists(file, error)) return fail(ErrorKind::permission, "{} cannot be removed", file);
+  fs::remove(incomplete, error);
   return {};
 }
 
