@@ -70,8 +70,12 @@ Status move_to_backup(const std::string& from, const std::string& to) {
 Status set_aside(const io::Root& root) {
   const auto aside = root.state_dir() + "/destroyed";
   const std::vector<std::string> configs = {root.cluster_conf(), root.corosync_conf()};
-  const auto place = [&](const std::string& from) { return aside + "/" + fs::path(from).filename().string(); };
   std::error_code error;
+  const auto place = [&](const std::string& from) {
+    const auto to = aside + "/" + fs::path(from).filename().string();
+    // Both keys have the file name `authkey`. Relevo's key is moved first.
+    return from == root.corosync_authkey() && fs::exists(to, error) ? aside + "/corosync-authkey" : to;
+  };
   std::vector<std::string> all;
   for (const auto& entry : fs::directory_iterator(root.state_dir(), error))
     // `prepared` holds the files of a pending cluster setup (hostd/staging.cpp).
