@@ -8,6 +8,7 @@
 #include <filesystem>
 #include <set>
 
+#include "cli/hosts/loopback.hpp"
 #include "common/base/address.hpp"
 #include "common/base/text.hpp"
 #include "common/config/cluster_config.hpp"
@@ -18,6 +19,8 @@
 
 namespace relevo::cli::hostd {
 namespace {
+
+using hosts::is_loopback_address;
 
 constexpr Duration look_limit = 5s, write_limit = 20s, place_limit = std::chrono::minutes(31);
 constexpr std::int64_t clock_difference = 5;
@@ -82,8 +85,6 @@ std::vector<std::string> address_names(const config::ClusterConfig& config) {
       if (!parse_ip(address)) names.push_back(address);
   return names;
 }
-
-bool is_loopback_address(const std::string& ip) { return (ip.starts_with("127.") && parse_ip(ip)) || ip == "::1"; }
 
 /// Returns the addresses that the other nodes could never reach. Debian's installer maps a host's name to 127.0.1.1.
 std::vector<std::string> loopback_addresses(const Plan& plan, const std::map<std::string, Reply>& states) {

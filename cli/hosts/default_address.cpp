@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "cli/hosts/ask.hpp"
+#include "cli/hosts/loopback.hpp"
 #include "common/base/address.hpp"
 
 namespace relevo::cli::hosts {
@@ -23,7 +24,7 @@ std::string default_node_address(const io::Root& root, const std::string& node, 
   std::string reachable;
   for (const auto& host : hosts)
     for (const auto& ip : facts_of(host).value("resolved", json::object()).value(address, std::vector<std::string>())) {
-      const bool is_loopback = ip.starts_with("127.") || ip == "::1";
+      const bool is_loopback = is_loopback_address(ip);
       has_loopback = has_loopback || is_loopback;
       if (!is_loopback && reachable.empty() && std::ranges::find(own, ip) != own.end()) reachable = ip;
     }

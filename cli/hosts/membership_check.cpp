@@ -7,6 +7,7 @@
 #include "cli/cluster/preflight.hpp"
 #include "cli/cluster/ring.hpp"
 #include "cli/hosts/ask.hpp"
+#include "cli/hosts/loopback.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/process.hpp"
 #include "common/base/text.hpp"
@@ -27,7 +28,7 @@ std::string why_not_member(const json& report, const std::string& node) {
       return fmt::format("its link to {} is up. Run 'relevo membership status' on both nodes for the cause", self);
     for (const auto& link : peer.value("links", json::array())) {
       const auto local = text_of(link, "local"), remote = text_of(link, "remote");
-      if (local.starts_with("127.") || local == "::1")
+      if (is_loopback_address(local))
         return fmt::format("{} uses the loopback address {}. Correct /etc/hosts there, and restart the cluster on it",
                            self, local);
       ports.push_back(fmt::format("UDP port {} between {} and {}", resmgr::number_of(link, "port"), local, remote));
