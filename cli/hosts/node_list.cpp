@@ -20,19 +20,8 @@ struct Layout {
   std::vector<Node> nodes;
   std::size_t list_end = 0;  ///< the closing brace of the nodelist
   std::optional<std::size_t> two_node, quorum_end;
+  bool has_device = false;  ///< a quorum device is configured
 };
-
-/// Returns the line of the brace that closes the section that opens at `line`.
-std::size_t closing(const std::vector<std::string>& lines, std::size_t line) {
-  int depth = 0;
-  for (; line < lines.size(); ++line) {
-    const auto text = trim(lines[line]);
-    if (text.starts_with('#')) continue;
-    depth += text.ends_with('{') ? 1 : text == "}" ? -1 : 0;
-    if (depth == 0) break;
-  }
-  return line;
-}
 
 std::string value_of(const config::Section& section, std::string_view key) {
   for (const auto& entry : section.entries)
@@ -47,18 +36,20 @@ Result<Layout> look_at(const std::string& text, const std::vector<std::string>& 
   bool found = false;
   for (const auto& section : file->sections) {
     if (section.name == "quorum") {
-      out.quorum_end = closing(lines, section.line - 1);
+      out.quorum_end = closing_line(lines, section.line - 1);
       for (const auto& entry : section.entries)
         if (entry.key == "two_node") out.two_node = entry.line - 1;
+      for (const auto& inner : section.sections)
+        if (inner.name == "device" && !value_of(inner, "model").empty()) out.has_device = true;
     }
     if (section.name != "nodelist") continue;
     found = true;
-    out.list_end = closing(lines, section.line - 1);
+    out.list_end = closing_line(lines, section.line - 1);
     for (const auto& node : section.sections) {
       auto name = value_of(node, "name");
       if (name.empty()) name = value_of(node, "ring0_addr");
       out.nodes.push_back({std::move(name), parse_uint(value_of(node, "nodeid")).value_or(0), node.line - 1,
-                           closing(lines, node.line - 1) + 1});
+                           closing_line(lines, node.line - 1) + 1});
     }
   }
   if (!found) return fail(ErrorKind::not_found, "the configuration has no nodelist");
@@ -66,13 +57,25 @@ Result<Layout> look_at(const std::string& text, const std::vector<std::string>& 
 }
 
 /// Adds or removes `two_node`, because a two-node cluster has its own quorum rule. Source: votequorum(5), "two_node".
+/// A quorum device replaces that rule, and the two cannot be combined.
 void fit_two_node(std::vector<std::string>& lines, const Layout& layout, std::size_t nodes) {
-  if (nodes == 2 && !layout.two_node && layout.quorum_end)
+  if (nodes == 2 && !layout.two_node && !layout.has_device && layout.quorum_end)
     lines.insert(lines.begin() + static_cast<std::ptrdiff_t>(*layout.quorum_end), "    two_node: 1");
   if (nodes != 2 && layout.two_node) lines.erase(lines.begin() + static_cast<std::ptrdiff_t>(*layout.two_node));
 }
 
 }  // namespace
+
+std::size_t closing_line(const std::vector<std::string>& lines, std::size_t line) {
+  int depth = 0;
+  for (; line < lines.size(); ++line) {
+    const auto text = trim(lines[line]);
+    if (text.starts_with('#')) continue;
+    depth += text.ends_with('{') ? 1 : text == "}" ? -1 : 0;
+    if (depth == 0) break;
+  }
+  return line;
+}
 
 Result<std::string> add_node(const std::string& text, const std::string& name,
                              const std::vector<std::string>& addresses) {

@@ -49,6 +49,7 @@ class ResourceManager {
   std::vector<resmgr::FenceOrder> fences;
   std::string fence_trouble;
   bool is_stuck = false;
+  bool fails_wait_idle = false;
 
   ResourceManager(io::Loop& loop, const std::string& socket) {
     auto server = io::UnixServer::listen(loop, socket, 0600, [this](std::unique_ptr<io::Connection> connection) {
@@ -77,6 +78,7 @@ class ResourceManager {
     json answer{{"id", (*request)["id"]}};
     const auto op = resmgr::text_of(*request, "op");
     if (op == "snapshot") answer["snapshot"] = snapshot();
+    if (op == "wait_idle" && fails_wait_idle) answer["error"] = resmgr::to_json(Error{"busy", ErrorKind::timeout});
     if (op == "fence") {
       fences.push_back(*resmgr::fence_order_from(*request));
       if (fence_trouble.empty())
@@ -138,6 +140,7 @@ class World {
               if (what == "links") return done(200, {{"text", links}});
               if (what == "history") return done(200, {{"text", journal}});
               carried_out.push_back(user + " " + what + " " + words.value("verb", words.value("address", "")));
+              last_hosts = words.value("hosts", json());
               done(200, what == "states" ? states : json::object());
             }};
   }
@@ -234,6 +237,7 @@ class World {
   cli::hostd::Book book;
   std::vector<std::string> carried_out;
   std::string journal, streamed, awaited, links;
+  json last_hosts;               ///< the hosts of the last administrative request
   json states = json::object();  ///< what hosts say of themselves
   int ended = 0;                 ///< endless answers that have
   std::unique_ptr<ResourceManager> manager;
