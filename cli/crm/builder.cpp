@@ -9,15 +9,18 @@
 
 namespace relevo::cli::crm {
 
+bool is_reference(const pugi::xml_node& element) {
+  const std::string_view name = element.name();
+  return name == "obj_ref" || name == "resource_ref" || name == "role";
+}
+
 pugi::xml_node Builder::begin(const char* section, const char* tag, const std::string& id, pugi::xml_node old) {
   if (id.empty()) {
     change_.refuse(fmt::format("{}: its name is missing", name_));
     return {};
   }
   auto parent = draft_.section(section);
-  if (!old)
-    old = parent.find_node(
-        [&](const auto& n) { return xml::attribute_or(n, "id") == id && std::string_view(n.name()) != "obj_ref"; });
+  if (!old) old = parent.find_node([&](const auto& n) { return xml::attribute_or(n, "id") == id && !is_reference(n); });
   // A node statement may always replace its element, because the cluster creates node elements itself.
   if (old && existing_ == Existing::refuse && std::string_view(tag) != "node") {
     change_.refuse(fmt::format("{} '{}': there is a {} of that name already; 'crm configure delete {}', or 'edit'",

@@ -6,6 +6,9 @@
 
 namespace relevo::cli::crm {
 
+/// Returns whether the `id` attribute of the element refers to another element, as in a tag or resource set.
+[[nodiscard]] bool is_reference(const pugi::xml_node& element);
+
 /// Parses the arguments of one statement. Each public method handles one type of statement and adds errors to `change`.
 class Builder {
  public:

@@ -11,6 +11,7 @@
 
 #include "cli/catalogue/catalogue.hpp"
 #include "cli/catalogue/services.hpp"
+#include "cli/crm/builder.hpp"
 #include "cli/support/output.hpp"
 #include "cli/verbs/lookup.hpp"
 #include "cli/verbs/references.hpp"
@@ -66,6 +67,13 @@ std::optional<std::string> edited(const std::string& text) {
   return result;
 }
 
+/// Returns the element that defines this ID, or an empty node. A resource takes precedence over a node with its ID.
+pugi::xml_node find_definition(const cib::Document& document, const std::string& id) {
+  if (const auto resource = verbs::find_resource(document, id)) return *resource;
+  return document.configuration().find_node(
+      [&](const auto& n) { return xml::attribute_or(n, "id") == id && !is_reference(n); });
+}
+
 /// Removes the ID from all tags, and deletes empty tags.
 void forget_in_tags(verbs::Draft& draft, const std::string& id) {
   auto tags = draft.section("tags");
@@ -78,9 +86,9 @@ void forget_in_tags(verbs::Draft& draft, const std::string& id) {
 }
 
 /// Deletes a group or clone but keeps its members. Its constraints then refer to the first member.
-/// Returns false if the resource is not a group or clone.
-bool dissolve(verbs::Draft& draft, const std::string& id) {
-  auto element = *verbs::find_resource(draft.document(), id);
+/// Returns false if the element is not a group or clone.
+bool dissolve(verbs::Draft& draft, pugi::xml_node element) {
+  const std::string id(xml::attribute_or(element, "id"));
   const std::string_view kind = element.name();
   if (kind != "group" && kind != "clone" && kind != "master") return false;
   auto parent = element.parent();
@@ -272,15 +280,14 @@ int Configure::remove(const Statement& words) {
   std::vector<std::string> resources;
   for (std::size_t i = 1; i < words.size(); ++i) {
     if (words[i] == "--force") continue;
-    if (verbs::find_resource(*document_, words[i])) {
+    if (const auto resource = verbs::find_resource(draft.document(), words[i])) {
       forget_in_tags(draft, words[i]);
-      if (!dissolve(draft, words[i])) resources.push_back(words[i]);
+      if (!dissolve(draft, *resource)) resources.push_back(words[i]);
       continue;
     }
-    const auto element = draft.document().configuration().find_node(
-        [&](const auto& n) { return xml::attribute_or(n, "id") == words[i]; });
-    if (!element) return complain(fmt::format("object {} does not exist", words[i]));
-    element.parent().remove_child(element);
+    if (!verbs::id_exists(*document_, words[i])) return complain(fmt::format("object {} does not exist", words[i]));
+    // An earlier argument may have deleted the element already.
+    if (const auto element = find_definition(draft.document(), words[i])) element.parent().remove_child(element);
   }
   auto document = draft.document().clone();
   if (!resources.empty()) {
