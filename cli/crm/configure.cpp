@@ -71,7 +71,7 @@ std::optional<std::string> edited(const std::string& text) {
 pugi::xml_node find_definition(const cib::Document& document, const std::string& id) {
   if (const auto resource = verbs::find_resource(document, id)) return *resource;
   return document.configuration().find_node(
-      [&](const auto& n) { return xml::attribute_or(n, "id") == id && !is_reference(n); });
+      [&](const auto& n) { return xml::attribute(n, "id") == id && !is_reference(n); });
 }
 
 /// Removes the ID from all tags, and deletes empty tags.
@@ -82,6 +82,22 @@ void forget_in_tags(verbs::Draft& draft, const std::string& id) {
     tag.remove_child(xml::child(tag, "obj_ref", id));
     if (!xml::first_element(tag)) tags.remove_child(tag);
     tag = next;
+  }
+}
+
+/// Replaces the ID `from` by `to` wherever the configuration refers to it.
+void rename_references(verbs::Draft& draft, const std::string& from, const std::string& to) {
+  verbs::rename_in_constraints(draft, from, to);
+  for (const auto& found : draft.document().configuration().select_nodes(".//*")) {
+    const auto element = found.node();
+    if (is_reference(element) && xml::attribute_or(element, "id") == from) xml::set_attribute(element, "id", to);
+    for (const auto* name : {"id-ref", "template", "reference"})
+      if (xml::attribute_or(element, name) == from) xml::set_attribute(element, name, to);
+  }
+  for (const auto& level : draft.document().section("fencing-topology").children("fencing-level")) {
+    auto devices = split(xml::attribute_or(level, "devices"), ',');
+    std::replace(devices.begin(), devices.end(), from, to);
+    xml::set_attribute(level, "devices", join(devices, ","));
   }
 }
 
@@ -307,11 +323,10 @@ int Configure::rename(const Statement& words) {
   if (words.size() != 3) return complain("usage: configure rename OLD NEW");
   if (verbs::id_exists(*document_, words[2])) return complain(fmt::format("{} exists already", words[2]));
   verbs::Draft draft(*document_);
-  auto element = draft.document().configuration().find_node(
-      [&](const auto& n) { return xml::attribute_or(n, "id") == words[1] && std::string_view(n.name()) != "obj_ref"; });
+  const auto element = find_definition(draft.document(), words[1]);
   if (!element) return complain(fmt::format("object {} does not exist", words[1]));
   xml::set_attribute(element, "id", words[2]);
-  verbs::rename_in_constraints(draft, words[1], words[2]);
+  rename_references(draft, words[1], words[2]);
   if (const auto valid = cib::validate(draft.document()); !valid) return complain(valid.error().message);
   document_.emplace(draft.document().clone());
   changed_ = true;
