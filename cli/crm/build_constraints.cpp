@@ -4,10 +4,27 @@
 #include <algorithm>
 
 #include "cli/crm/builder.hpp"
+#include "cli/verbs/pairs.hpp"
 #include "cli/verbs/rule_words.hpp"
 #include "common/xml/tree.hpp"
 
 namespace relevo::cli::crm {
+namespace {
+
+bool opens_set(const std::string& word) { return word == "(" || word == "["; }
+bool is_bracket(const std::string& word) { return opens_set(word) || word == ")" || word == "]"; }
+
+/// Returns the attributes of the resource sets that follow the bracket `members[at]`. Later pairs take precedence.
+verbs::Pairs bracket_options(const std::vector<std::string>& members, std::size_t at) {
+  verbs::Pairs options;
+  if (opens_set(members[at])) options.emplace_back("sequential", "false");
+  if (members[at] == "[") options.emplace_back("require-all", "false");
+  for (++at; at < members.size() && !is_bracket(members[at]); ++at)
+    if (const auto option = pair_of(members[at])) options.push_back(*option);
+  return options;
+}
+
+}  // namespace
 
 void Builder::location() {
   const auto id = words_.take(), resource = words_.take();
@@ -96,9 +113,12 @@ void Builder::rule(pugi::xml_node element) {
 
 std::vector<std::string> Builder::take_members(pugi::xml_node element) {
   std::vector<std::string> members;
+  bool in_brackets = false;
   while (!words_.done()) {
     const auto word = words_.take();
-    if (const auto option = pair_of(word))
+    if (is_bracket(word)) in_brackets = opens_set(word);
+    const bool is_set_option = in_brackets && (word.starts_with("sequential=") || word.starts_with("require-all="));
+    if (const auto option = pair_of(word); option && !is_set_option)
       xml::set_attribute(element, option->first, option->second);
     else
       members.push_back(word);
@@ -125,12 +145,14 @@ void Builder::relate(pugi::xml_node element, const char* first, const char* firs
 
 void Builder::add_sets(pugi::xml_node element, const std::vector<std::string>& members, const char* role_name) {
   pugi::xml_node set;
-  std::string open, role;
+  verbs::Pairs options;
+  std::string role;
   std::size_t number = 0;
-  for (const auto& word : members) {
-    if (word == "_rsc_set_") continue;
-    if (word == "(" || word == "[" || word == ")" || word == "]") {
-      open = word == "(" || word == "[" ? word : "";
+  for (std::size_t i = 0; i < members.size(); ++i) {
+    const auto& word = members[i];
+    if (word == "_rsc_set_" || pair_of(word)) continue;
+    if (is_bracket(word)) {
+      options = bracket_options(members, i);
       set = {};
       continue;
     }
@@ -139,8 +161,7 @@ void Builder::add_sets(pugi::xml_node element, const std::vector<std::string>& m
     if (!set || own_role != role) {
       set = element.append_child("resource_set");
       xml::set_attribute(set, "id", fmt::format("{}-{}", xml::attribute_or(element, "id"), number++));
-      if (!open.empty()) xml::set_attribute(set, "sequential", "false");
-      if (open == "[") xml::set_attribute(set, "require-all", "false");
+      for (const auto& [name, value] : options) xml::set_attribute(set, name, value);
       if (!own_role.empty()) xml::set_attribute(set, role_name, own_role);
       role = own_role;
     }

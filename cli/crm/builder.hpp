@@ -60,12 +60,14 @@ class Builder {
   /// Parses `rule [$role=ROLE] SCORE: EXPRESSION` up to the next `rule`, and appends it to the constraint.
   void rule(pugi::xml_node element);
   /// Returns the remaining words. NAME=VALUE words are left out and become attributes of the constraint.
+  /// The exceptions are `sequential` and `require-all` in brackets, which belong to a resource set.
   std::vector<std::string> take_members(pugi::xml_node element);
   /// Writes the resources of a colocation or ordering. Two resources go into the XML attributes that the parameters
   /// name. More than two, or any with brackets or `_rsc_set_`, become resource sets.
   void relate(pugi::xml_node element, const char* first, const char* first_role, const char* second,
               const char* second_role, const char* set_role);
   /// Appends resource sets. `( a b )` means sequential=false, and `[ a b ]` also means require-all=false.
+  /// A NAME=VALUE word in the brackets overrides these values.
   void add_sets(pugi::xml_node element, const std::vector<std::string>& members, const char* role_name);
 
   verbs::Draft& draft_;

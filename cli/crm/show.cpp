@@ -102,20 +102,35 @@ std::string with_role(std::string_view id, std::string_view role) {
   return role.empty() ? std::string(id) : fmt::format("{}:{}", id, role);
 }
 
+/// Returns whether the syntax can express all attributes of a resource set. `role` is as for sets_text().
+bool is_simple_resource_set(const pugi::xml_node& set, std::string_view role) {
+  const auto all = set.attributes();
+  return std::all_of(all.begin(), all.end(), [&](const pugi::xml_attribute& attribute) {
+    const std::string_view name = attribute.name(), value = attribute.value();
+    if (name == "sequential" || name == "require-all") return value == "true" || value == "false";
+    return name == "id" || name == role;
+  });
+}
+
 /// Formats the resource sets of a constraint as `a b`, `( a b )` for sequential=false, or `[ a b ]` for
-/// require-all=false. `role` is the name of the set attribute that follows each ID: role or action.
+/// require-all=false. A sequential set in brackets ends with `sequential=true`.
+/// `role` is the name of the set attribute that follows each ID: role or action.
 std::string sets_text(const pugi::xml_node& constraint, const char* role) {
   std::string out;
   std::size_t members = 0;
-  const auto sets = constraint.children("resource_set");
-  for (const auto& set : sets) {
+  pugi::xml_node unbracketed;  // the previous set, if it has no brackets
+  for (const auto& set : constraint.children("resource_set")) {
     const bool one_is_enough = of(set, "require-all") == "false", loose = of(set, "sequential") == "false";
-    if (one_is_enough || loose) out += one_is_enough ? " [" : " (";
+    // Without brackets, two adjacent sets with the same role would be parsed as one set.
+    const bool has_brackets = one_is_enough || loose || (unbracketed && of(unbracketed, role) == of(set, role));
+    if (has_brackets) out += one_is_enough ? " [" : " (";
     for (const auto& member : set.children("resource_ref")) {
       out += " " + with_role(of(member, "id"), of(set, role));
       ++members;
     }
-    if (one_is_enough || loose) out += one_is_enough ? " ]" : " )";
+    if (has_brackets && !loose) out += " sequential=true";
+    if (has_brackets) out += one_is_enough ? " ]" : " )";
+    unbracketed = has_brackets ? pugi::xml_node() : set;
   }
   // Without the marker, two resources would be parsed as a constraint without sets.
   const bool is_short = members <= 2 && out.find_first_of("([") == std::string::npos;
@@ -154,10 +169,12 @@ bool add_location(std::string& out, const pugi::xml_node& node) {
   return std::all_of(rules.begin(), rules.end(), [&](const auto& rule) { return add_rule(out, rule); });
 }
 
-/// Formats a colocation, ticket or ordering constraint. Returns an empty string for a colocation without a score.
+/// Formats a colocation, ticket or ordering constraint. Returns an empty string if the syntax cannot express it.
 std::string relation_text(const pugi::xml_node& node) {
   const std::string_view name = node.name();
   if (name == "rsc_colocation" && !node.attribute("score")) return {};
+  for (const auto& set : node.children("resource_set"))
+    if (!is_simple_resource_set(set, name == "rsc_order" ? "action" : "role")) return {};
   if (name == "rsc_colocation") {
     const auto who = node.attribute("rsc") ? fmt::format(" {} {}", with_role(of(node, "rsc"), of(node, "rsc-role")),
                                                          with_role(of(node, "with-rsc"), of(node, "with-rsc-role")))

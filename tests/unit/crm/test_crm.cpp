@@ -101,3 +101,22 @@ TEST_CASE("crm: what is wrong is refused with its reason", "[crm]") {
   CHECK_THAT(refusal("primitive b Dummy params x", document), Catch::Contains("no NAME=VALUE"));
   CHECK_THAT(refusal("primitive b \"Dummy", document), Catch::Contains("has no end"));
 }
+
+TEST_CASE("crm: resource sets keep their boundaries and options", "[crm]") {
+  const auto resources = read("primitive a Dummy\nprimitive b Dummy\nprimitive c Dummy\n");
+  const std::string adjacent = "order o a ( b sequential=true ) c\n";
+  const auto three_sets = read(adjacent, resources);
+  CHECK(three_sets.section("constraints").select_nodes(".//resource_set").size() == 3U);
+  CHECK(crm::configuration_text(three_sets, {"o"}) == adjacent);
+
+  const std::string any = "order o [ a b sequential=true ] c\n";
+  const auto two_sets = read(any, resources);
+  const auto first = xml::find(two_sets.configuration(), "resource_set");
+  CHECK(std::string(first.attribute("sequential").value()) == "true");
+  CHECK(std::string(first.attribute("require-all").value()) == "false");
+  CHECK(crm::configuration_text(two_sets, {"o"}) == any);
+
+  const std::string with_kind =
+      R"(xml <rsc_order id="o"><resource_set id="s" kind="Optional"><resource_ref id="a"/></resource_set></rsc_order>)";
+  CHECK(crm::configuration_text(read(with_kind, resources), {"o"}) == with_kind + "\n");
+}
