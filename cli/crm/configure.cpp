@@ -257,7 +257,7 @@ int Configure::load(const Statement& words) {
   }
   if (how == "replace") return take_over(*text, {});
   const auto statements = read_statements(*text);
-  return statements ? apply(*statements, Existing::replace) : complain(statements.error().message);
+  return statements ? apply(*statements, Existing::update) : complain(statements.error().message);
 }
 
 int Configure::edit(const Statement& words) {

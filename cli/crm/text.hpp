@@ -24,7 +24,8 @@ Result<std::vector<Statement>> read_statements(std::string_view text);
 
 /// What a statement does if its ID already exists: fail, or replace the element.
 /// With `refuse`, properties and defaults are merged into the existing set, and nodes are replaced.
-enum class Existing { refuse, replace };
+/// With `update`, properties and defaults are merged into the existing set, and all other elements are replaced.
+enum class Existing { refuse, replace, update };
 
 /// Expands an agent type to its full name: `IPaddr2` to `ocf:heartbeat:IPaddr2`.
 using FindAgent = std::function<std::string(const std::string& type)>;
