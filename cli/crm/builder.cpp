@@ -5,9 +5,45 @@
 
 #include <algorithm>
 
+#include "cli/verbs/lookup.hpp"
 #include "common/xml/tree.hpp"
 
 namespace relevo::cli::crm {
+namespace {
+
+/// Returns the section for a top-level element with this tag.
+const char* section_for_tag(std::string_view tag) {
+  if (tag == "node") return "nodes";
+  if (tag == "tag") return "tags";
+  if (tag == "cluster_property_set") return "crm_config";
+  return tag.starts_with("rsc_") ? "constraints" : "resources";
+}
+
+bool is_empty_collection(const pugi::xml_node& element) {
+  const std::string_view name = element.name();
+  return (name == "group" || name == "clone" || name == "master") && !element.child("primitive") &&
+         !element.child("group");
+}
+
+/// Copies the attributes, rules and values of the nvpair set `from` into `set`. The other values of `set` are kept.
+void merge_set(pugi::xml_node set, const pugi::xml_node& from) {
+  for (const auto& attribute : from.attributes()) xml::set_attribute(set, attribute.name(), attribute.value());
+  if (from.child("rule"))
+    while (set.child("rule")) set.remove_child("rule");
+  for (auto child = xml::first_element(from); child; child = xml::next_element(child)) {
+    const char* const key = child.attribute("name") ? "name" : "id-ref";
+    if (std::string_view(child.name()) == "rule") {
+      set.prepend_copy(child);
+    } else if (const auto old = set.find_child_by_attribute("nvpair", key, child.attribute(key).value())) {
+      set.insert_copy_after(child, old);
+      set.remove_child(old);
+    } else {
+      set.append_copy(child);
+    }
+  }
+}
+
+}  // namespace
 
 bool is_reference(const pugi::xml_node& element) {
   const std::string_view name = element.name();
@@ -80,15 +116,46 @@ void Builder::raw() {
     section.parent().remove_child(section);
     return;
   }
-  const char* section = name == "node"                   ? "nodes"
-                        : name == "tag"                  ? "tags"
-                        : name.starts_with("rsc_")       ? "constraints"
-                        : name == "cluster_property_set" ? "crm_config"
-                                                         : "resources";
-  auto made = begin(section, element.name(), std::string(xml::attribute_or(element, "id")));
+  if (name == "meta_attributes")
+    return change_.refuse(
+        "cannot load the xml statement: the section of <meta_attributes> is unknown. "
+        "Enclose the element in <rsc_defaults> or <op_defaults>");
+  if (name != "rsc_defaults" && name != "op_defaults") return insert(section_for_tag(name), element);
+  for (auto set = xml::first_element(element); set; set = xml::next_element(set)) insert(element.name(), set);
+}
+
+void Builder::insert(const char* section, const pugi::xml_node& element) {
+  auto parent = draft_.section(section);
+  if (const auto reference = element.attribute("id-ref")) {  // such a set has no ID
+    if (!parent.find_child_by_attribute("id-ref", reference.value())) parent.append_copy(element);
+    return;
+  }
+  const std::string_view name = element.name();
+  const std::string id(xml::attribute_or(element, "id"));
+  if (const auto set = xml::child(parent, name, id);
+      set && existing_ == Existing::update && (name == "cluster_property_set" || name == "meta_attributes"))
+    return merge_set(set, element);
+  if (existing_ != Existing::refuse) remove_definitions_of_members(element);
+  auto made = begin(section, element.name(), id, xml::child(parent, name, id));
   if (!made) return;
+  if (existing_ == Existing::update && name != "bundle") release_members(made, {});
+  // Delete the groups and clones whose last member has moved into the new element.
+  while (const auto empty = parent.find_node([&](const auto& n) { return n != made && is_empty_collection(n); }))
+    empty.parent().remove_child(empty);
   made.parent().insert_copy_after(element, made);
   made.parent().remove_child(made);
+}
+
+void Builder::remove_definitions_of_members(const pugi::xml_node& element) {
+  auto members = element.select_nodes(".//group | .//primitive");
+  members.sort();  // a group must precede its members
+  for (const auto& member : members) {
+    const auto old = verbs::find_resource(draft_.document(), member.node().attribute("id").value());
+    if (!old) continue;
+    if (existing_ == Existing::update)
+      for (const auto& inner : old->select_nodes("primitive")) draft_.section("resources").append_move(inner.node());
+    old->parent().remove_child(*old);
+  }
 }
 
 }  // namespace relevo::cli::crm

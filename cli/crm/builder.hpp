@@ -42,6 +42,7 @@ class Builder {
   /// The values are merged into an existing set. With Existing::replace, they replace the set.
   void options(const char* section, const char* tag, const char* usual_id);
   /// `xml TEXT`: inserts an element that the crm syntax cannot express.
+  /// A set of defaults must be enclosed in its section, `rsc_defaults` or `op_defaults`.
   void raw();
 
  private:
@@ -50,6 +51,11 @@ class Builder {
   /// Creates an element that replaces `old`, or else the element with this ID, and keeps its member resources.
   /// Adds an error and returns an empty node if the ID is empty, or if Existing::refuse forbids the replacement.
   pugi::xml_node begin(const char* section, const char* tag, const std::string& id, pugi::xml_node old = {});
+  /// Copies an XML element into a section, where it replaces the element with the same ID.
+  /// With Existing::update, nvpair sets are merged, and former members of a group or clone become top-level resources.
+  void insert(const char* section, const pugi::xml_node& element);
+  /// Removes from the draft the resources that `element` defines as its members.
+  void remove_definitions_of_members(const pugi::xml_node& element);
   /// Moves the former members that are not in `members` to the top level of the resources section.
   void release_members(pugi::xml_node element, const std::vector<std::string>& members);
   /// Parses the remaining words as blocks. Pairs before the first keyword belong to the block `parameters`.

@@ -261,16 +261,26 @@ class Writer {
     for (auto e = xml::first_element(section); e; e = xml::next_element(e)) {
       if (e.name() == name) add(e, statement_of(e));
       const std::string_view own = e.name();
-      // Do not descend into a bundle. Its xml statement already contains the primitive.
-      if (own == "group" || own == "clone" || own == "master") add_all(e, name);
+      // An xml statement already contains the members. A bundle is always an xml statement.
+      const bool is_collection = own == "group" || own == "clone" || own == "master";
+      if (is_collection && !(is_selected(e) && statement_of(e).empty())) add_all(e, name);
     }
+  }
+
+  [[nodiscard]] bool is_selected(const pugi::xml_node& element) const {
+    const auto id = of(element, element.attribute("uname") ? "uname" : "id");
+    return only_.empty() || std::find(only_.begin(), only_.end(), id) != only_.end();
   }
 
   /// Appends `text`, or an xml statement if `text` is empty. Skips elements that `only_` excludes.
   void add(const pugi::xml_node& element, const std::string& text) {
-    const std::string id(of(element, element.attribute("uname") ? "uname" : "id"));
-    if (!only_.empty() && std::find(only_.begin(), only_.end(), id) == only_.end()) return;
-    out_ += text.empty() ? fmt::format("xml {}\n", quoted_xml(element)) : text + "\n";
+    if (!is_selected(element)) return;
+    if (!text.empty())
+      out_ += text + "\n";
+    else if (std::string_view(element.name()) == "meta_attributes")  // only the section identifies the kind of defaults
+      out_ += fmt::format("xml <{0}>{1}</{0}>\n", element.parent().name(), quoted_xml(element));
+    else
+      out_ += fmt::format("xml {}\n", quoted_xml(element));
   }
 
   static std::string quoted_xml(const pugi::xml_node& element) {

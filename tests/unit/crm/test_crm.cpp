@@ -120,3 +120,18 @@ TEST_CASE("crm: resource sets keep their boundaries and options", "[crm]") {
       R"(xml <rsc_order id="o"><resource_set id="s" kind="Optional"><resource_ref id="a"/></resource_set></rsc_order>)";
   CHECK(crm::configuration_text(read(with_kind, resources), {"o"}) == with_kind + "\n");
 }
+
+TEST_CASE("crm: xml statements for groups and defaults can be loaded again", "[crm]") {
+  const std::string text =
+      R"(xml <group id="g"><primitive id="a" class="ocf" provider="heartbeat" type="Dummy"/><meta_attributes id="m" score="1"/></group>
+clone c g
+xml <rsc_defaults><meta_attributes id="r" score="1"/></rsc_defaults>
+xml <op_defaults><meta_attributes id="o" score="2"/></op_defaults>
+)";
+  const auto document = read(text);
+  CHECK(crm::configuration_text(document) == text);
+  CHECK(crm::configuration_text(document, {"a"}) == "primitive a Dummy\n");
+  CHECK(crm::configuration_text(read(text, document)) == text);
+  CHECK(crm::configuration_text(read("primitive a Dummy\n" + text)) == text);
+  CHECK_THAT(refusal("xml <meta_attributes id=\"x\"/>", document), Catch::Contains("<rsc_defaults> or <op_defaults>"));
+}
