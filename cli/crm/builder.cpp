@@ -16,6 +16,9 @@ const char* section_for_tag(std::string_view tag) {
   if (tag == "node") return "nodes";
   if (tag == "tag") return "tags";
   if (tag == "cluster_property_set") return "crm_config";
+  if (tag == "fencing-level") return "fencing-topology";
+  if (tag == "alert") return "alerts";
+  if (tag.starts_with("acl_")) return "acls";
   return tag.starts_with("rsc_") ? "constraints" : "resources";
 }
 

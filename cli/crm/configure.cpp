@@ -19,6 +19,7 @@
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/io/local_time.hpp"
+#include "common/xml/parse.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/advice/verify.hpp"
 #include "resmgr/model/unsupported_agents.hpp"
@@ -72,6 +73,27 @@ pugi::xml_node find_definition(const cib::Document& document, const std::string&
   if (const auto resource = verbs::find_resource(document, id)) return *resource;
   return document.configuration().find_node(
       [&](const auto& n) { return xml::attribute(n, "id") == id && !is_reference(n); });
+}
+
+/// Returns an xml statement for each top-level element in the configuration of a CIB.
+/// The CIB is not validated, because its elements may refer to elements of the current configuration.
+Result<std::vector<Statement>> xml_statements(const std::string& text) {
+  const auto tree = xml::parse(text);
+  if (!tree) return pass(tree.error());
+  const auto configuration = (*tree)->child("cib").child("configuration");
+  if (!configuration)
+    return fail(ErrorKind::invalid,
+                "cannot load the XML: it is not a CIB. Enclose the sections in <cib> and <configuration>");
+  std::vector<Statement> statements;
+  for (auto section = xml::first_element(configuration); section; section = xml::next_element(section)) {
+    if (std::string_view(section.name()).ends_with("_defaults")) {
+      statements.push_back({"xml", xml::print(section)});
+      continue;
+    }
+    for (auto element = xml::first_element(section); element; element = xml::next_element(element))
+      statements.push_back({"xml", xml::print(element)});
+  }
+  return statements;
 }
 
 /// Removes the ID from all tags, and deletes empty tags.
@@ -248,16 +270,19 @@ int Configure::load(const Statement& words) {
     return complain(fmt::format("'{}' is neither replace nor update", how));
   const auto text = io::read_file(words.back() == "-" ? "/dev/stdin" : words.back());
   if (!text) return complain(text.error().message);
-  if (words[1] == "xml") {
+  const bool is_xml = words[1] == "xml";
+  if (how == "update") {
+    const auto statements = is_xml ? xml_statements(*text) : read_statements(*text);
+    return statements ? apply(*statements, Existing::update) : complain(statements.error().message);
+  }
+  if (is_xml) {
     auto document = cib::Document::parse(*text);
     if (!document) return complain(document.error().message);
     document_.emplace(std::move(*document));
     changed_ = true;
     return 0;
   }
-  if (how == "replace") return take_over(*text, {});
-  const auto statements = read_statements(*text);
-  return statements ? apply(*statements, Existing::update) : complain(statements.error().message);
+  return take_over(*text, {});
 }
 
 int Configure::edit(const Statement& words) {
