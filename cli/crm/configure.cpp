@@ -45,12 +45,9 @@ std::string find_agent(const std::string& type) {
   return fmt::format("ocf:{}:{}", usual ? "heartbeat" : providers.front(), type);
 }
 
-/// Opens the text in $EDITOR, or else in vi, and returns the result. Returns nullopt if it is unchanged or on an error.
-std::optional<std::string> edited(const std::string& text) {
-  std::string path = "/tmp/relevo-crm-XXXXXX";
-  const int file = ::mkstemp(path.data());
-  if (file < 0) return std::nullopt;
-  ::close(file);
+/// Writes the text to `path`, opens the file in $EDITOR or else in vi, and returns the result.
+/// Returns nullopt if the text is unchanged or on an error.
+std::optional<std::string> edited(const std::string& path, const std::string& text) {
   const char* chosen = std::getenv("EDITOR");
   std::optional<std::string> result;
   if (io::write_file_durably(path, text, 0600)) {
@@ -64,7 +61,6 @@ std::optional<std::string> edited(const std::string& text) {
     if (child > 0) ::waitpid(child, &status, 0);
     if (auto now = io::read_file(path); status == 0 && now && *now != text) result = std::move(*now);
   }
-  ::unlink(path.c_str());
   return result;
 }
 
@@ -143,6 +139,27 @@ bool dissolve(verbs::Draft& draft, pugi::xml_node element) {
   parent.remove_child(element);
   verbs::rename_in_constraints(draft, id, first);
   return true;
+}
+
+/// A temporary attribute on the elements that were opened in the editor. A replaced element no longer has it.
+constexpr const char* edit_mark = "crm-edit";
+
+/// Sets `edit_mark` on the children of `parent` that have one of the IDs, and on such members of groups and clones.
+void mark_for_edit(const pugi::xml_node& parent, const std::vector<std::string>& ids) {
+  for (auto element = xml::first_element(parent); element; element = xml::next_element(element)) {
+    const std::string_view name = element.name();
+    if (verbs::collection_of(element) && name != "primitive" && name != "group") continue;
+    if (std::find(ids.begin(), ids.end(), xml::attribute_or(element, "id")) != ids.end())
+      xml::set_attribute(element, edit_mark, "true");
+    if (name == "group" || name == "clone" || name == "master") mark_for_edit(element, ids);
+  }
+}
+
+/// Deletes the elements that still have `edit_mark`. The unmarked members of a group or clone are kept.
+void delete_marked(verbs::Draft& draft) {
+  const auto is_marked = [](const pugi::xml_node& node) { return !node.attribute(edit_mark).empty(); };
+  while (const auto element = draft.document().configuration().find_node(is_marked))
+    if (!dissolve(draft, element)) element.parent().remove_child(element);
 }
 
 }  // namespace
@@ -287,29 +304,38 @@ int Configure::load(const Statement& words) {
 
 int Configure::edit(const Statement& words) {
   const std::vector<std::string> only(words.begin() + 1, words.end());
-  const auto text = edited(configuration_text(*document_, only));
-  return text ? take_over(*text, only) : 0;
+  std::string path = "/tmp/relevo-crm-XXXXXX";
+  const int file = ::mkstemp(path.data());
+  if (file < 0) return complain("cannot start the editor: cannot create a file in /tmp. Check that /tmp is writable");
+  ::close(file);
+  const auto text = edited(path, configuration_text(*document_, only));
+  if (text && take_over(*text, only) != 0)
+    return complain(
+        fmt::format("the edit was not applied because of the error above. Correct the saved text and run 'crm "
+                    "configure load {} {}'",
+                    only.empty() ? "replace" : "update", path));
+  ::unlink(path.c_str());
+  return 0;
 }
 
 int Configure::take_over(const std::string& text, const std::vector<std::string>& only) {
   const auto statements = read_statements(text);
   if (!statements) return complain(statements.error().message);
   verbs::Draft draft(*document_);
-  // Remove the old elements first, so that those missing from the text are deleted. The cluster manages the nodes.
+  // Elements that are missing from the text are deleted. The cluster manages the nodes.
+  // Selected elements stay until the text is applied, because the text may omit their members.
   for (const auto* section : {"resources", "constraints", "tags", "crm_config", "rsc_defaults", "op_defaults"}) {
-    auto parent = draft.section(section);
-    for (auto element = xml::first_element(parent); element;) {
-      const auto next = xml::next_element(element);
-      const std::string id(xml::attribute_or(element, "id"));
-      if (only.empty() || std::find(only.begin(), only.end(), id) != only.end()) parent.remove_child(element);
-      element = next;
-    }
+    if (only.empty())
+      draft.section(section).remove_children();
+    else
+      mark_for_edit(draft.section(section), only);
   }
   verbs::Change change;
   for (const auto& statement : *statements) {
     crm::apply(draft, statement, Existing::replace, find_agent, change);
     if (!change.refusals.empty()) return complain(join(change.refusals, "\nERROR: "));
   }
+  delete_marked(draft);
   if (const auto valid = cib::validate(draft.document()); !valid) return complain(valid.error().message);
   document_.emplace(draft.document().clone());
   changed_ = true;

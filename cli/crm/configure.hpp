@@ -42,7 +42,7 @@ class Configure {
   int remove(const Statement& words);
   int rename(const Statement& words);
   int verify() const;
-  /// Replaces the top-level elements with the IDs in `only` by the statements in `text`.
+  /// Replaces the elements with the IDs in `only` by the statements in `text`.
   /// If `only` is empty, replaces all resources, constraints, tags, properties and defaults.
   int take_over(const std::string& text, const std::vector<std::string>& only);
 
