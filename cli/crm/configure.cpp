@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <chrono>
 #include <cstdlib>
 #include <ctime>
 
@@ -169,6 +170,16 @@ int complain(const std::string& what) {
   return 1;
 }
 
+int wait_for_idle_cluster() {
+  auto session = access::Session::open({});
+  const auto idle = session ? session->client().wait_idle(std::chrono::hours(1)) : Status(pass(session.error()));
+  if (idle) return 0;
+  return complain(
+      fmt::format("the command succeeded, but waiting for the cluster to become idle failed: {}. Run 'crm status' to "
+                  "check the result",
+                  idle.error().message));
+}
+
 std::vector<std::string> Configure::commands() {
   std::vector<std::string> names = statement_names();
   names.insert(names.end(),
@@ -232,7 +243,7 @@ int Configure::commit() {
   manner.client = "crm";
   if (const int code = send(manner); code != 0) return code;
   changed_ = false;
-  return 0;
+  return waits_ && session_->live() ? wait_for_idle_cluster() : 0;
 }
 
 int Configure::plan() {

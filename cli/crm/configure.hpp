@@ -13,9 +13,15 @@ namespace relevo::cli::crm {
 /// Prints `ERROR: ...` on standard error and returns the exit code 1.
 int complain(const std::string& what);
 
+/// Waits up to one hour for the running cluster to become idle. Returns the exit code.
+int wait_for_idle_cluster();
+
 /// The state of the `configure` level. All methods that return an int return an exit code.
 class Configure {
  public:
+  /// If `waits` is true, each commit to the running cluster waits until the cluster is idle.
+  explicit Configure(bool waits = false) : waits_(waits) {}
+
   /// Runs one command, such as `show`, `primitive ...` or `commit`.
   int run(const Statement& words);
   /// Commits the pending changes, if there are any.
@@ -49,6 +55,7 @@ class Configure {
   std::optional<access::Session> session_;
   std::optional<cib::Document> document_;  ///< the CIB including the pending changes
   bool changed_ = false;
+  bool waits_;
 };
 
 }  // namespace relevo::cli::crm

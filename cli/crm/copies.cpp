@@ -89,6 +89,8 @@ std::string copy_in_use() {
   return name.empty() ? live : name;
 }
 
+bool live_is_cluster() { return original().empty(); }
+
 Verbs cib_verbs() {
   return {{"new", {"NAME [force]", new_copy}},
           {"use", {"[NAME]", [](const Words& w) { return use_copy(w.empty() ? live : w[0]); }}},

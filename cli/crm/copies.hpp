@@ -13,5 +13,7 @@ namespace relevo::cli::crm {
 int use_copy(const std::string& name);
 /// Returns the commands of the `cib` level.
 [[nodiscard]] Verbs cib_verbs();
+/// Returns whether `live` stands for the running cluster, and not for the file in CIB_file.
+[[nodiscard]] bool live_is_cluster();
 
 }  // namespace relevo::cli::crm

@@ -52,7 +52,7 @@ int unknown(const std::string& word, const Words& known) {
 /// The command interpreter. It keeps the current level and the pending changes of `configure`.
 class Shell {
  public:
-  explicit Shell(bool is_forced) : is_forced_(is_forced) {}
+  Shell(bool is_forced, bool waits) : configure_(waits), is_forced_(is_forced), waits_(waits) {}
 
   int run(const Words& words) {
     if (words.empty()) return 0;
@@ -88,9 +88,14 @@ class Shell {
 
  private:
   /// Runs a command of a level. `crm -F` skips the confirmation of `node fence`.
+  /// With `crm -w`, a command that can change the running cluster waits until the cluster is idle.
   int run_in(const std::string& level, const std::string& verb, Words words) {
     if (is_forced_ && level == "node" && verb == "fence" && !words.empty()) words.emplace_back("force");
-    return run_verb(level, verb, words);
+    if (const int code = run_verb(level, verb, words); code != 0 || !waits_) return code;
+    const bool used_cluster = level == "cib"
+                                  ? verb == "commit" && live_is_cluster()
+                                  : (level == "resource" || level == "node") && std::getenv("CIB_file") == nullptr;
+    return used_cluster ? wait_for_idle_cluster() : 0;
   }
   static Words names() {
     Words known{"status", "verify", "configure", "help", "quit"};
@@ -120,7 +125,7 @@ class Shell {
 
   std::string level_;
   Configure configure_;
-  bool ended_ = false, is_forced_ = false;
+  bool ended_ = false, is_forced_ = false, waits_ = false;
 };
 
 /// Limits the memory that one statement can take, including its continuation lines.
@@ -180,20 +185,21 @@ int run(const Words& args) {
     if (!words.empty()) words.erase(words.begin());
     return word;
   };
-  bool is_forced = false;
-  // -w, --wait and -D are accepted for compatibility and ignored.
+  bool is_forced = false, waits = false;
+  // -D is accepted for compatibility and ignored.
   for (constexpr std::array others = {"-F", "--force", "-w", "--wait", "-D"}; !words.empty();) {
     const auto& option = words.front();
     const bool is_file = option == "-f", is_copy = option == "-c", takes_value = is_file || is_copy || option == "-D";
     if (!is_file && !is_copy && std::find(others.begin(), others.end(), option) == others.end()) break;
     const auto word = take();
     is_forced = is_forced || word == "-F" || word == "--force";
+    waits = waits || word == "-w" || word == "--wait";
     const auto value = takes_value ? take() : std::string();
     if (is_copy && use_copy(value) != 0) return 1;
     if (is_file && value != "-" && std::freopen(value.c_str(), "re", stdin) == nullptr)
       return complain(fmt::format("{}: cannot be read", value));
   }
-  Shell shell(is_forced);
+  Shell shell(is_forced, waits);
   const int code = words.empty() ? 0 : shell.run(words);
   // A level without a command, as in `crm configure < FILE`, reads its commands from standard input.
   return words.empty() || shell.has_entered_level() ? read_commands(shell) : code;
