@@ -139,13 +139,16 @@ void Builder::insert(const char* section, const pugi::xml_node& element) {
       set && existing_ == Existing::update && (name == "cluster_property_set" || name == "meta_attributes"))
     return merge_set(set, element);
   if (existing_ != Existing::refuse) remove_definitions_of_members(element);
-  auto made = begin(section, element.name(), id, xml::child(parent, name, id));
+  // A node is identified by its name and keeps the ID that the cluster has assigned.
+  const auto node = parent.find_child_by_attribute("node", "uname", element.attribute("uname").value());
+  auto made = node ? begin(section, "node", node.attribute("id").value(), node)
+                   : begin(section, element.name(), id, xml::child(parent, name, id));
   if (!made) return;
   if (existing_ == Existing::update && name != "bundle") release_members(made, {});
   // Delete the groups and clones whose last member has moved into the new element.
   while (const auto empty = parent.find_node([&](const auto& n) { return n != made && is_empty_collection(n); }))
     empty.parent().remove_child(empty);
-  made.parent().insert_copy_after(element, made);
+  xml::set_attribute(made.parent().insert_copy_after(element, made), "id", xml::attribute_or(made, "id"));
   made.parent().remove_child(made);
 }
 
