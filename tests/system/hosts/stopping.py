@@ -66,12 +66,20 @@ def leave_a_dead_host(lab):
     expect("nodo3" in said and not any(is_running(lab, node) for node in ("nodo1", "nodo2")), f"a dead host is named, and the others stop: {time.monotonic() - begun:.1f} s")
 
 
+def check_crm_waits(lab):
+    for verb, runs in (("stop", False), ("start", True)):
+        lab.sh("nodo1", "crm", "-w", "resource", verb, "slow")
+        located = lab.sh("nodo1", "crm_resource", "--locate", "--resource", "slow", check=False)
+        expect(("is running on" in located) == runs, f"crm -w resource {verb} returns after the {verb} has finished")
+
+
 def test():
     parser = argparse.ArgumentParser()
     parser.add_argument("--moments", type=int, default=5)
     moments = parser.parse_args().moments
     with Lab(nodes=3) as lab:
         lab.sh("nodo1", "pcs", "resource", "create", "slow", "ocf:pacemaker:Dummy", "op_sleep=1")
+        check_crm_waits(lab)
         lose_the_leader(lab, moments)
         end_the_command(lab, signal.SIGINT, "Ctrl-C")
         end_the_command(lab, signal.SIGHUP, "a closed terminal")
