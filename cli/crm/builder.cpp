@@ -5,9 +5,53 @@
 
 #include <algorithm>
 
+#include "cli/verbs/lookup.hpp"
 #include "common/xml/tree.hpp"
 
 namespace relevo::cli::crm {
+namespace {
+
+/// Returns the section for a top-level element with this tag.
+const char* section_for_tag(std::string_view tag) {
+  if (tag == "node") return "nodes";
+  if (tag == "tag") return "tags";
+  if (tag == "cluster_property_set") return "crm_config";
+  if (tag == "fencing-level") return "fencing-topology";
+  if (tag == "alert") return "alerts";
+  if (tag.starts_with("acl_")) return "acls";
+  return tag.starts_with("rsc_") ? "constraints" : "resources";
+}
+
+bool is_empty_collection(const pugi::xml_node& element) {
+  const std::string_view name = element.name();
+  return (name == "group" || name == "clone" || name == "master") && !element.child("primitive") &&
+         !element.child("group");
+}
+
+/// Copies the attributes, rules and values of the nvpair set `from` into `set`. The other values of `set` are kept.
+void merge_set(pugi::xml_node set, const pugi::xml_node& from) {
+  for (const auto& attribute : from.attributes()) xml::set_attribute(set, attribute.name(), attribute.value());
+  if (from.child("rule"))
+    while (set.child("rule")) set.remove_child("rule");
+  for (auto child = xml::first_element(from); child; child = xml::next_element(child)) {
+    const char* const key = child.attribute("name") ? "name" : "id-ref";
+    if (std::string_view(child.name()) == "rule") {
+      set.prepend_copy(child);
+    } else if (const auto old = set.find_child_by_attribute("nvpair", key, child.attribute(key).value())) {
+      set.insert_copy_after(child, old);
+      set.remove_child(old);
+    } else {
+      set.append_copy(child);
+    }
+  }
+}
+
+}  // namespace
+
+bool is_reference(const pugi::xml_node& element) {
+  const std::string_view name = element.name();
+  return name == "obj_ref" || name == "resource_ref" || name == "role";
+}
 
 pugi::xml_node Builder::begin(const char* section, const char* tag, const std::string& id, pugi::xml_node old) {
   if (id.empty()) {
@@ -15,9 +59,7 @@ pugi::xml_node Builder::begin(const char* section, const char* tag, const std::s
     return {};
   }
   auto parent = draft_.section(section);
-  if (!old)
-    old = parent.find_node(
-        [&](const auto& n) { return xml::attribute_or(n, "id") == id && std::string_view(n.name()) != "obj_ref"; });
+  if (!old) old = parent.find_node([&](const auto& n) { return xml::attribute_or(n, "id") == id && !is_reference(n); });
   // A node statement may always replace its element, because the cluster creates node elements itself.
   if (old && existing_ == Existing::refuse && std::string_view(tag) != "node") {
     change_.refuse(fmt::format("{} '{}': there is a {} of that name already; 'crm configure delete {}', or 'edit'",
@@ -77,15 +119,49 @@ void Builder::raw() {
     section.parent().remove_child(section);
     return;
   }
-  const char* section = name == "node"                   ? "nodes"
-                        : name == "tag"                  ? "tags"
-                        : name.starts_with("rsc_")       ? "constraints"
-                        : name == "cluster_property_set" ? "crm_config"
-                                                         : "resources";
-  auto made = begin(section, element.name(), std::string(xml::attribute_or(element, "id")));
+  if (name == "meta_attributes")
+    return change_.refuse(
+        "cannot load the xml statement: the section of <meta_attributes> is unknown. "
+        "Enclose the element in <rsc_defaults> or <op_defaults>");
+  if (name != "rsc_defaults" && name != "op_defaults") return insert(section_for_tag(name), element);
+  for (auto set = xml::first_element(element); set; set = xml::next_element(set)) insert(element.name(), set);
+}
+
+void Builder::insert(const char* section, const pugi::xml_node& element) {
+  auto parent = draft_.section(section);
+  if (const auto reference = element.attribute("id-ref")) {  // such a set has no ID
+    if (!parent.find_child_by_attribute("id-ref", reference.value())) parent.append_copy(element);
+    return;
+  }
+  const std::string_view name = element.name();
+  const std::string id(xml::attribute_or(element, "id"));
+  if (const auto set = xml::child(parent, name, id);
+      set && existing_ == Existing::update && (name == "cluster_property_set" || name == "meta_attributes"))
+    return merge_set(set, element);
+  if (existing_ != Existing::refuse) remove_definitions_of_members(element);
+  // A node is identified by its name and keeps the ID that the cluster has assigned.
+  const auto node = parent.find_child_by_attribute("node", "uname", element.attribute("uname").value());
+  auto made = node ? begin(section, "node", node.attribute("id").value(), node)
+                   : begin(section, element.name(), id, xml::child(parent, name, id));
   if (!made) return;
-  made.parent().insert_copy_after(element, made);
+  if (existing_ == Existing::update && name != "bundle") release_members(made, {});
+  // Delete the groups and clones whose last member has moved into the new element.
+  while (const auto empty = parent.find_node([&](const auto& n) { return n != made && is_empty_collection(n); }))
+    empty.parent().remove_child(empty);
+  xml::set_attribute(made.parent().insert_copy_after(element, made), "id", xml::attribute_or(made, "id"));
   made.parent().remove_child(made);
+}
+
+void Builder::remove_definitions_of_members(const pugi::xml_node& element) {
+  auto members = element.select_nodes(".//group | .//primitive");
+  members.sort();  // a group must precede its members
+  for (const auto& member : members) {
+    const auto old = verbs::find_resource(draft_.document(), member.node().attribute("id").value());
+    if (!old) continue;
+    if (existing_ == Existing::update)
+      for (const auto& inner : old->select_nodes("primitive")) draft_.section("resources").append_move(inner.node());
+    old->parent().remove_child(*old);
+  }
 }
 
 }  // namespace relevo::cli::crm

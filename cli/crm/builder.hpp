@@ -6,6 +6,9 @@
 
 namespace relevo::cli::crm {
 
+/// Returns whether the `id` attribute of the element refers to another element, as in a tag or resource set.
+[[nodiscard]] bool is_reference(const pugi::xml_node& element);
+
 /// Parses the arguments of one statement. Each public method handles one type of statement and adds errors to `change`.
 class Builder {
  public:
@@ -39,6 +42,7 @@ class Builder {
   /// The values are merged into an existing set. With Existing::replace, they replace the set.
   void options(const char* section, const char* tag, const char* usual_id);
   /// `xml TEXT`: inserts an element that the crm syntax cannot express.
+  /// A set of defaults must be enclosed in its section, `rsc_defaults` or `op_defaults`.
   void raw();
 
  private:
@@ -47,6 +51,11 @@ class Builder {
   /// Creates an element that replaces `old`, or else the element with this ID, and keeps its member resources.
   /// Adds an error and returns an empty node if the ID is empty, or if Existing::refuse forbids the replacement.
   pugi::xml_node begin(const char* section, const char* tag, const std::string& id, pugi::xml_node old = {});
+  /// Copies an XML element into a section, where it replaces the element with the same ID.
+  /// With Existing::update, nvpair sets are merged, and former members of a group or clone become top-level resources.
+  void insert(const char* section, const pugi::xml_node& element);
+  /// Removes from the draft the resources that `element` defines as its members.
+  void remove_definitions_of_members(const pugi::xml_node& element);
   /// Moves the former members that are not in `members` to the top level of the resources section.
   void release_members(pugi::xml_node element, const std::vector<std::string>& members);
   /// Parses the remaining words as blocks. Pairs before the first keyword belong to the block `parameters`.
@@ -57,12 +66,14 @@ class Builder {
   /// Parses `rule [$role=ROLE] SCORE: EXPRESSION` up to the next `rule`, and appends it to the constraint.
   void rule(pugi::xml_node element);
   /// Returns the remaining words. NAME=VALUE words are left out and become attributes of the constraint.
+  /// The exceptions are `sequential` and `require-all` in brackets, which belong to a resource set.
   std::vector<std::string> take_members(pugi::xml_node element);
   /// Writes the resources of a colocation or ordering. Two resources go into the XML attributes that the parameters
   /// name. More than two, or any with brackets or `_rsc_set_`, become resource sets.
   void relate(pugi::xml_node element, const char* first, const char* first_role, const char* second,
               const char* second_role, const char* set_role);
   /// Appends resource sets. `( a b )` means sequential=false, and `[ a b ]` also means require-all=false.
+  /// A NAME=VALUE word in the brackets overrides these values.
   void add_sets(pugi::xml_node element, const std::vector<std::string>& members, const char* role_name);
 
   verbs::Draft& draft_;

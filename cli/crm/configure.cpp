@@ -6,11 +6,13 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <chrono>
 #include <cstdlib>
 #include <ctime>
 
 #include "cli/catalogue/catalogue.hpp"
 #include "cli/catalogue/services.hpp"
+#include "cli/crm/builder.hpp"
 #include "cli/lowlevel/fence_agents.hpp"
 #include "cli/support/output.hpp"
 #include "cli/verbs/lookup.hpp"
@@ -19,6 +21,7 @@
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/io/local_time.hpp"
+#include "common/xml/parse.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/advice/verify.hpp"
 #include "resmgr/model/fence_agent_traits.hpp"
@@ -56,12 +59,9 @@ std::string find_agent(const std::string& type) {
   return fmt::format("ocf:{}:{}", usual ? "heartbeat" : providers.front(), type);
 }
 
-/// Opens the text in $EDITOR, or else in vi, and returns the result. Returns nullopt if it is unchanged or on an error.
-std::optional<std::string> edited(const std::string& text) {
-  std::string path = "/tmp/relevo-crm-XXXXXX";
-  const int file = ::mkstemp(path.data());
-  if (file < 0) return std::nullopt;
-  ::close(file);
+/// Writes the text to `path`, opens the file in $EDITOR or else in vi, and returns the result.
+/// Returns nullopt if the text is unchanged or on an error.
+std::optional<std::string> edited(const std::string& path, const std::string& text) {
   const char* chosen = std::getenv("EDITOR");
   std::optional<std::string> result;
   if (io::write_file_durably(path, text, 0600)) {
@@ -75,8 +75,35 @@ std::optional<std::string> edited(const std::string& text) {
     if (child > 0) ::waitpid(child, &status, 0);
     if (auto now = io::read_file(path); status == 0 && now && *now != text) result = std::move(*now);
   }
-  ::unlink(path.c_str());
   return result;
+}
+
+/// Returns the element that defines this ID, or an empty node. A resource takes precedence over a node with its ID.
+pugi::xml_node find_definition(const cib::Document& document, const std::string& id) {
+  if (const auto resource = verbs::find_resource(document, id)) return *resource;
+  return document.configuration().find_node(
+      [&](const auto& n) { return xml::attribute(n, "id") == id && !is_reference(n); });
+}
+
+/// Returns an xml statement for each top-level element in the configuration of a CIB.
+/// The CIB is not validated, because its elements may refer to elements of the current configuration.
+Result<std::vector<Statement>> xml_statements(const std::string& text) {
+  const auto tree = xml::parse(text);
+  if (!tree) return pass(tree.error());
+  const auto configuration = (*tree)->child("cib").child("configuration");
+  if (!configuration)
+    return fail(ErrorKind::invalid,
+                "cannot load the XML: it is not a CIB. Enclose the sections in <cib> and <configuration>");
+  std::vector<Statement> statements;
+  for (auto section = xml::first_element(configuration); section; section = xml::next_element(section)) {
+    if (std::string_view(section.name()).ends_with("_defaults")) {
+      statements.push_back({"xml", xml::print(section)});
+      continue;
+    }
+    for (auto element = xml::first_element(section); element; element = xml::next_element(element))
+      statements.push_back({"xml", xml::print(element)});
+  }
+  return statements;
 }
 
 /// Removes the ID from all tags, and deletes empty tags.
@@ -90,10 +117,26 @@ void forget_in_tags(verbs::Draft& draft, const std::string& id) {
   }
 }
 
+/// Replaces the ID `from` by `to` wherever the configuration refers to it.
+void rename_references(verbs::Draft& draft, const std::string& from, const std::string& to) {
+  verbs::rename_in_constraints(draft, from, to);
+  for (const auto& found : draft.document().configuration().select_nodes(".//*")) {
+    const auto element = found.node();
+    if (is_reference(element) && xml::attribute_or(element, "id") == from) xml::set_attribute(element, "id", to);
+    for (const auto* name : {"id-ref", "template", "reference"})
+      if (xml::attribute_or(element, name) == from) xml::set_attribute(element, name, to);
+  }
+  for (const auto& level : draft.document().section("fencing-topology").children("fencing-level")) {
+    auto devices = split(xml::attribute_or(level, "devices"), ',');
+    std::replace(devices.begin(), devices.end(), from, to);
+    xml::set_attribute(level, "devices", join(devices, ","));
+  }
+}
+
 /// Deletes a group or clone but keeps its members. Its constraints then refer to the first member.
-/// Returns false if the resource is not a group or clone.
-bool dissolve(verbs::Draft& draft, const std::string& id) {
-  auto element = *verbs::find_resource(draft.document(), id);
+/// Returns false if the element is not a group or clone.
+bool dissolve(verbs::Draft& draft, pugi::xml_node element) {
+  const std::string id(xml::attribute_or(element, "id"));
   const std::string_view kind = element.name();
   if (kind != "group" && kind != "clone" && kind != "master") return false;
   auto parent = element.parent();
@@ -112,11 +155,42 @@ bool dissolve(verbs::Draft& draft, const std::string& id) {
   return true;
 }
 
+/// A temporary attribute on the elements that were opened in the editor. A replaced element no longer has it.
+constexpr const char* edit_mark = "crm-edit";
+
+/// Sets `edit_mark` on the children of `parent` that have one of the IDs, and on such members of groups and clones.
+void mark_for_edit(const pugi::xml_node& parent, const std::vector<std::string>& ids) {
+  for (auto element = xml::first_element(parent); element; element = xml::next_element(element)) {
+    const std::string_view name = element.name();
+    if (verbs::collection_of(element) && name != "primitive" && name != "group") continue;
+    if (std::find(ids.begin(), ids.end(), xml::attribute_or(element, "id")) != ids.end())
+      xml::set_attribute(element, edit_mark, "true");
+    if (name == "group" || name == "clone" || name == "master") mark_for_edit(element, ids);
+  }
+}
+
+/// Deletes the elements that still have `edit_mark`. The unmarked members of a group or clone are kept.
+void delete_marked(verbs::Draft& draft) {
+  const auto is_marked = [](const pugi::xml_node& node) { return !node.attribute(edit_mark).empty(); };
+  while (const auto element = draft.document().configuration().find_node(is_marked))
+    if (!dissolve(draft, element)) element.parent().remove_child(element);
+}
+
 }  // namespace
 
 int complain(const std::string& what) {
   fmt::print(stderr, "ERROR: {}\n", what);
   return 1;
+}
+
+int wait_for_idle_cluster() {
+  auto session = access::Session::open({});
+  const auto idle = session ? session->client().wait_idle(std::chrono::hours(1)) : Status(pass(session.error()));
+  if (idle) return 0;
+  return complain(
+      fmt::format("the command succeeded, but waiting for the cluster to become idle failed: {}. Run 'crm status' to "
+                  "check the result",
+                  idle.error().message));
 }
 
 std::vector<std::string> Configure::commands() {
@@ -184,7 +258,7 @@ int Configure::commit() {
   manner.client = "crm";
   if (const int code = send(manner); code != 0) return code;
   changed_ = false;
-  return 0;
+  return waits_ && session_->live() ? wait_for_idle_cluster() : 0;
 }
 
 int Configure::plan() {
@@ -239,43 +313,55 @@ int Configure::load(const Statement& words) {
     return complain(fmt::format("'{}' is neither replace nor update", how));
   const auto text = io::read_file(words.back() == "-" ? "/dev/stdin" : words.back());
   if (!text) return complain(text.error().message);
-  if (words[1] == "xml") {
+  const bool is_xml = words[1] == "xml";
+  if (how == "update") {
+    const auto statements = is_xml ? xml_statements(*text) : read_statements(*text);
+    return statements ? apply(*statements, Existing::update) : complain(statements.error().message);
+  }
+  if (is_xml) {
     auto document = cib::Document::parse(*text);
     if (!document) return complain(document.error().message);
     document_.emplace(std::move(*document));
     changed_ = true;
     return 0;
   }
-  if (how == "replace") return take_over(*text, {});
-  const auto statements = read_statements(*text);
-  return statements ? apply(*statements, Existing::replace) : complain(statements.error().message);
+  return take_over(*text, {});
 }
 
 int Configure::edit(const Statement& words) {
   const std::vector<std::string> only(words.begin() + 1, words.end());
-  const auto text = edited(configuration_text(*document_, only));
-  return text ? take_over(*text, only) : 0;
+  std::string path = "/tmp/relevo-crm-XXXXXX";
+  const int file = ::mkstemp(path.data());
+  if (file < 0) return complain("cannot start the editor: cannot create a file in /tmp. Check that /tmp is writable");
+  ::close(file);
+  const auto text = edited(path, configuration_text(*document_, only));
+  if (text && take_over(*text, only) != 0)
+    return complain(
+        fmt::format("the edit was not applied because of the error above. Correct the saved text and run 'crm "
+                    "configure load {} {}'",
+                    only.empty() ? "replace" : "update", path));
+  ::unlink(path.c_str());
+  return 0;
 }
 
 int Configure::take_over(const std::string& text, const std::vector<std::string>& only) {
   const auto statements = read_statements(text);
   if (!statements) return complain(statements.error().message);
   verbs::Draft draft(*document_);
-  // Remove the old elements first, so that those missing from the text are deleted. The cluster manages the nodes.
+  // Elements that are missing from the text are deleted. The cluster manages the nodes.
+  // Selected elements stay until the text is applied, because the text may omit their members.
   for (const auto* section : {"resources", "constraints", "tags", "crm_config", "rsc_defaults", "op_defaults"}) {
-    auto parent = draft.section(section);
-    for (auto element = xml::first_element(parent); element;) {
-      const auto next = xml::next_element(element);
-      const std::string id(xml::attribute_or(element, "id"));
-      if (only.empty() || std::find(only.begin(), only.end(), id) != only.end()) parent.remove_child(element);
-      element = next;
-    }
+    if (only.empty())
+      draft.section(section).remove_children();
+    else
+      mark_for_edit(draft.section(section), only);
   }
   verbs::Change change;
   for (const auto& statement : *statements) {
     crm::apply(draft, statement, Existing::replace, find_agent, change);
     if (!change.refusals.empty()) return complain(join(change.refusals, "\nERROR: "));
   }
+  delete_marked(draft);
   if (session_->live()) refuse_missing_plugins(*document_, draft.document(), change);
   if (!change.refusals.empty()) return complain(join(change.refusals, "\nERROR: "));
   if (const auto valid = cib::validate(draft.document()); !valid) return complain(valid.error().message);
@@ -289,15 +375,14 @@ int Configure::remove(const Statement& words) {
   std::vector<std::string> resources;
   for (std::size_t i = 1; i < words.size(); ++i) {
     if (words[i] == "--force") continue;
-    if (verbs::find_resource(*document_, words[i])) {
+    if (const auto resource = verbs::find_resource(draft.document(), words[i])) {
       forget_in_tags(draft, words[i]);
-      if (!dissolve(draft, words[i])) resources.push_back(words[i]);
+      if (!dissolve(draft, *resource)) resources.push_back(words[i]);
       continue;
     }
-    const auto element = draft.document().configuration().find_node(
-        [&](const auto& n) { return xml::attribute_or(n, "id") == words[i]; });
-    if (!element) return complain(fmt::format("object {} does not exist", words[i]));
-    element.parent().remove_child(element);
+    if (!verbs::id_exists(*document_, words[i])) return complain(fmt::format("object {} does not exist", words[i]));
+    // An earlier argument may have deleted the element already.
+    if (const auto element = find_definition(draft.document(), words[i])) element.parent().remove_child(element);
   }
   auto document = draft.document().clone();
   if (!resources.empty()) {
@@ -317,11 +402,10 @@ int Configure::rename(const Statement& words) {
   if (words.size() != 3) return complain("usage: configure rename OLD NEW");
   if (verbs::id_exists(*document_, words[2])) return complain(fmt::format("{} exists already", words[2]));
   verbs::Draft draft(*document_);
-  auto element = draft.document().configuration().find_node(
-      [&](const auto& n) { return xml::attribute_or(n, "id") == words[1] && std::string_view(n.name()) != "obj_ref"; });
+  const auto element = find_definition(draft.document(), words[1]);
   if (!element) return complain(fmt::format("object {} does not exist", words[1]));
   xml::set_attribute(element, "id", words[2]);
-  verbs::rename_in_constraints(draft, words[1], words[2]);
+  rename_references(draft, words[1], words[2]);
   if (const auto valid = cib::validate(draft.document()); !valid) return complain(valid.error().message);
   document_.emplace(draft.document().clone());
   changed_ = true;
