@@ -29,7 +29,8 @@ const std::string& original() {
 
 /// Sets CIB_file, from which all commands take their CIB.
 void point_at(const std::string& copy) {
-  const auto file = copy == live ? original() : lowlevel::shadow_file(copy);
+  const auto& live_file = original();  // its first call must come before CIB_file changes
+  const auto file = copy == live ? live_file : lowlevel::shadow_file(copy);
   file.empty() ? ::unsetenv("CIB_file") : ::setenv("CIB_file", file.c_str(), 1);
 }
 
