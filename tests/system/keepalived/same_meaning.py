@@ -1,5 +1,5 @@
 """A take-over keeps what the files meant under keepalived. One that fails gives the address back to keepalived."""
-from labkit import Lab, expect, main, wait_until
+from labkit import BIN, Lab, expect, main, wait_until
 from skips import need_program
 
 import files
@@ -59,6 +59,11 @@ def test() -> None:
                    "install -m 640 -g haclient /dev/null /tmp/for-group;"
                    "echo '(sleep 1; echo output; touch /tmp/survived) &' > /tmp/notify")
         wait_until("keepalived has the address", lambda: interface_with_address(lab, "nodo1") == "vrrp_ext", 60)
+
+        lab.sh("nodo1", "env", "OCF_ROOT=/usr/lib/ocf", "OCF_RESOURCE_INSTANCE=vip-scout-1", "OCF_RESKEY_scout=1",
+               f"{BIN}/../ocf/resource.d/relevo/tracker", "stop")
+        expect(lab.sh("nodo1", "pidof", "keepalived", check=False).strip() and interface_with_address(lab, "nodo1") == "vrrp_ext",
+               "stopping a preflight resource does not stop keepalived")
 
         write(lab, BAD_ROUTE)
         write_back = "sed -i /virtual_routes/d /etc/keepalived/keepalived.conf"

@@ -98,7 +98,12 @@ Answer start(const Call& call) {
 
 Answer stop(const Call& call) {
   if (tracker::is_balancer(call)) return tracker::stop_balancing(call);
-  if (tracker::is_scout(call)) return tracker::end_keepalived(call, rules_of(call).value_or(tracker::Rules{}));
+  if (tracker::is_scout(call)) {
+    // The cluster also stops a preflight resource to recover from a failed probe. That must not affect keepalived.
+    // A stop receives the parameters of the probe, so the import uses a separate resource ID for `ends`.
+    if (!call.parameter("ends")) return {};
+    return tracker::end_keepalived(call, rules_of(call).value_or(tracker::Rules{}));
+  }
   const auto path = lock_path(call);
   for (const int signal : {SIGTERM, SIGKILL}) {
     if (!is_running(call)) break;
