@@ -136,6 +136,7 @@ std::optional<Question> read_device(const Words& typed) {
 std::optional<Question> read_netcat(const Words& typed) {
   Words places;
   bool only_looks = false;
+  auto family = Question::Family::any;
   std::optional<std::uint64_t> seconds;
   for (std::size_t i = 1; i < typed.size(); ++i) {
     const auto& word = typed[i];
@@ -145,6 +146,8 @@ std::optional<Question> read_netcat(const Words& typed) {
     }
     for (std::size_t k = 1; k < word.size(); ++k) {
       only_looks = only_looks || word[k] == 'z';
+      if (word[k] == '4') family = Question::Family::v4;
+      if (word[k] == '6') family = Question::Family::v6;
       if (std::string_view("zvnN46").find(word[k]) != std::string_view::npos) continue;
       if (word[k] != 'w') return std::nullopt;
       const auto rest = word.substr(k + 1);
@@ -154,6 +157,7 @@ std::optional<Question> read_netcat(const Words& typed) {
     }
   }
   auto out = only_looks && places.size() == 2 ? connection_to(places[0], places[1]) : std::nullopt;
+  if (out) out->family = family;
   if (out && seconds) out->patience = std::chrono::seconds(*seconds);
   return out;
 }

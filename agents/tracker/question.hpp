@@ -28,6 +28,10 @@ struct Question {
   enum class Match { name, exact, partial, initial, kernel_name, pattern, whole_pattern };
   Match match = Match::name;
   std::uint64_t least = 1, most = UINT64_MAX;  ///< the allowed number of matching processes
+
+  /// The IP version that a connection must use, as selected by `nc -4` or `nc -6`.
+  enum class Family { any, v4, v6 };
+  Family family = Family::any;
 };
 
 /// Returns the built-in check that is equivalent to `script`, or nothing if there is none. It recognizes:

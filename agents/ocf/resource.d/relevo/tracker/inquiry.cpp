@@ -23,10 +23,17 @@ namespace {
 
 using Addresses = std::unique_ptr<addrinfo, void (*)(addrinfo*)>;
 
+/// Returns the address family for getaddrinfo(3).
+int address_family(Question::Family family) {
+  if (family == Question::Family::any) return AF_UNSPEC;
+  return family == Question::Family::v4 ? AF_INET : AF_INET6;
+}
+
 /// Wraps getaddrinfo(3). Fails if the name does not resolve, or if `flags` require a numeric address and it is a name.
-Result<Addresses> addresses_of(const std::string& host, const std::string& port, int flags) {
+Result<Addresses> addresses_of(const std::string& host, const std::string& port, int family, int flags) {
   addrinfo wanted{};
   addrinfo* first = nullptr;
+  wanted.ai_family = family;
   wanted.ai_socktype = SOCK_STREAM;
   wanted.ai_flags = flags;
   if (const int code = ::getaddrinfo(host.c_str(), port.c_str(), &wanted, &first); code != 0)
@@ -81,11 +88,12 @@ struct Inquiry::Impl : std::enable_shared_from_this<Inquiry::Impl> {
     timer.after(limit, [this] { finish(false); });
     if (question.kind == Question::Kind::unit) return ask_systemd(question.name);
     const auto port = std::to_string(question.port);
+    const int family = address_family(question.family);
     // `localhost` has the same addresses on every host, and its check must not depend on a name server.
     const auto hosts = question.name == "localhost" ? std::vector<std::string>{"::1", "127.0.0.1"}
                                                     : std::vector<std::string>{question.name};
     for (const auto& host : hosts)
-      if (const auto found = addresses_of(host, port, AI_NUMERICHOST | AI_NUMERICSERV)) {
+      if (const auto found = addresses_of(host, port, family, AI_NUMERICHOST | AI_NUMERICSERV)) {
         Target target{{}, found->get()->ai_addrlen};
         std::copy_n(reinterpret_cast<const char*>(found->get()->ai_addr), target.size,
                     reinterpret_cast<char*>(&target.address));
@@ -95,7 +103,7 @@ struct Inquiry::Impl : std::enable_shared_from_this<Inquiry::Impl> {
     // getaddrinfo() can block for a long time, so a child process resolves the name and connects.
     io::ChildSpec spec;
     spec.program = "/proc/self/exe";
-    spec.arguments = {to_reach, question.name, port};
+    spec.arguments = {to_reach, question.name, port, std::to_string(family)};
     child = io::Child::run(loop, spec, [this](const io::ChildResult& result) { finish(result.exit_code == 0); });
   }
 
@@ -178,8 +186,8 @@ bool ask_and_wait(const Question& question, Duration limit) {
   return is_well;
 }
 
-Result<io::Fd> connect_to(const std::string& host, const std::string& port) {
-  const auto all = addresses_of(host, port, 0);
+Result<io::Fd> connect_to(const std::string& host, const std::string& port, int family) {
+  const auto all = addresses_of(host, port, family, 0);
   if (!all) return pass(all.error());
   const timeval limit{30, 0};
   for (const auto* one = all->get(); one != nullptr; one = one->ai_next) {
@@ -191,6 +199,8 @@ Result<io::Fd> connect_to(const std::string& host, const std::string& port) {
   return fail("it does not answer");
 }
 
-int reach(const std::string& host, const std::string& port) { return connect_to(host, port) ? 0 : 1; }
+int reach(const std::string& host, const std::string& port, int family) {
+  return connect_to(host, port, family) ? 0 : 1;
+}
 
 }  // namespace relevo::agents::tracker

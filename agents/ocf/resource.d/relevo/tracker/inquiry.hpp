@@ -1,6 +1,8 @@
 // Asynchronous built-in health checks that depend on another process: TCP connections and the state of systemd units.
 #pragma once
 
+#include <sys/socket.h>
+
 #include <functional>
 #include <memory>
 #include <string>
@@ -33,8 +35,9 @@ class Inquiry {
 [[nodiscard]] bool ask_and_wait(const Question& question, Duration limit);
 /// Opens a blocking TCP connection to the first address of `host` that accepts it. Each attempt, and each later read or
 /// write, times out after 30 s. Fails if the name does not resolve or no address accepts the connection.
-[[nodiscard]] Result<io::Fd> connect_to(const std::string& host, const std::string& port);
+[[nodiscard]] Result<io::Fd> connect_to(const std::string& host, const std::string& port, int family = AF_UNSPEC);
 /// The main function of the child process that checks a port by host name. Returns 0 if it can connect, and 1 if not.
-[[nodiscard]] int reach(const std::string& host, const std::string& port);
+/// `family` is AF_INET, AF_INET6 or AF_UNSPEC.
+[[nodiscard]] int reach(const std::string& host, const std::string& port, int family);
 
 }  // namespace relevo::agents::tracker

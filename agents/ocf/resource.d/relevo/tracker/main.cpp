@@ -172,7 +172,8 @@ int stay() {
 int main(int argc, char** argv) {
   if (argc == 2 && std::string_view(argv[1]) == to_stay) return stay();
   if (argc == 2 && std::string_view(argv[1]) == tracker::to_mail) return tracker::send_mail();
-  if (argc == 4 && std::string_view(argv[1]) == tracker::to_reach) return tracker::reach(argv[2], argv[3]);
+  if (argc == 5 && std::string_view(argv[1]) == tracker::to_reach)
+    return tracker::reach(argv[2], argv[3], static_cast<int>(parse_int(argv[4]).value_or(AF_UNSPEC)));
   return run_agent(argc, argv, metadata(),
                    {{"start", start}, {"stop", stop}, {"monitor", monitor}, {"validate-all", validate}});
 }
