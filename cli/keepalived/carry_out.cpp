@@ -160,15 +160,19 @@ Status let_servers_look(access::Session& session, const Plan& plan, const Report
 }
 
 /// Waits for the scores and then stops keepalived on all nodes. On success, no node holds the addresses.
-/// If either step fails, the imported resources are removed.
-Status end_keepalived(access::Session& session, Scouts& scouts, const Plan& plan, const Reports& reports) {
+/// If either step fails, the import is reverted. `original` is the CIB before the import.
+Status end_keepalived(access::Session& session, const cib::Document& original, Scouts& scouts, const Plan& plan,
+                      const Reports& reports) {
   if (const auto ready = let_servers_look(session, plan, reports, Extent::silent_checks); !ready) {
-    // Importing an empty plan removes the tracker and every other imported resource.
-    if (session.refresh()) (void)send(session, take_over(session.document(), make_plan({}, false)).operations);
+    if (const auto undone = undo_import(session, original, plan); !undone)
+      return fail(ready.error().kind,
+                  "{}. keepalived is still running, but the import could not be rolled back: {}. Correct the cause and "
+                  "repeat the import",
+                  ready.error().message, undone.error().message);
     return fail(ready.error().kind, "{}. Nothing was taken over, and keepalived goes on", ready.error().message);
   }
   if (const auto ended = scouts.end_keepalived(); !ended)
-    return pass(roll_back(session, scouts, reports, ended.error()));
+    return pass(roll_back(session, original, plan, scouts, reports, ended.error()));
   return {};
 }
 
@@ -244,9 +248,10 @@ int carry_out(access::Session& session, Plan plan, const Wishes& wishes) {
   const bool is_new = has_new_address(session.document(), plan);
   std::vector<std::string> ended;  // the nodes on which keepalived was running
   Reports before;
+  const auto original = session.document().clone();
   // Once keepalived has been stopped, every failure must roll back, or no node would hold the addresses.
   const auto give_back = [&](Scouts& scouts, const Error& cause) {
-    return end_with(ended.empty() ? cause : roll_back(session, scouts, before, cause), plan, wishes);
+    return end_with(ended.empty() ? cause : roll_back(session, original, plan, scouts, before, cause), plan, wishes);
   };
   {
     // The destructor removes the temporary preflight resource at the end of this block.
@@ -282,7 +287,7 @@ int carry_out(access::Session& session, Plan plan, const Wishes& wishes) {
     }
     if (!ended.empty()) {
       if (const auto may = may_take_over(plan, *reports); !may) return end_with(may.error(), plan, wishes);
-      if (const auto done = end_keepalived(session, scouts, plan, *reports); !done)
+      if (const auto done = end_keepalived(session, original, scouts, plan, *reports); !done)
         return end_with(done.error(), plan, wishes);
     } else if (has_new_address(session.document(), plan)) {
       (void)let_servers_look(session, plan, *reports, Extent::checks);  // an address without a node is reported below

@@ -41,13 +41,9 @@ Status check_all_started(access::Session& session, const std::vector<std::string
   return {};
 }
 
-/// Removes the resources of this import and of all earlier imports, and waits until they have stopped.
-Status remove_imported_resources(access::Session& session) {
-  if (auto read = session.refresh(); !read) return read;
-  access::Manner manner;
-  manner.client = "import";
-  if (auto sent = session.commit(take_over(session.document(), make_plan({}, false)).operations, manner); !sent)
-    return sent;
+/// Reverts the import, and waits until the resources that it added have stopped.
+Status undo_and_wait(access::Session& session, const cib::Document& original, const Plan& plan) {
+  if (auto undone = undo_import(session, original, plan); !undone) return undone;
   if (auto stopped = session.client().wait_idle(std::chrono::seconds(60)); !stopped) return stopped;
   // The tracker runs the notify_stop scripts 1.5 s after its stop. They must not follow keepalived's own notifications.
   pause_for(std::chrono::seconds(2));
@@ -66,7 +62,15 @@ Status verify_started(access::Session& session, const std::vector<std::string>& 
   return result;
 }
 
-Error roll_back(access::Session& session, Scouts& scouts, const Reports& before, const Error& cause) {
+Status undo_import(access::Session& session, const cib::Document& original, const Plan& plan) {
+  if (auto read = session.refresh(); !read) return read;
+  access::Manner manner;
+  manner.client = "import";
+  return session.commit(undo_operations(session.document(), original, plan), manner);
+}
+
+Error roll_back(access::Session& session, const cib::Document& original, const Plan& plan, Scouts& scouts,
+                const Reports& before, const Error& cause) {
   std::vector<std::string> nodes;
   for (const auto& [node, report] : before)
     if (report.runs_keepalived) nodes.push_back(node);
@@ -75,12 +79,12 @@ Error roll_back(access::Session& session, Scouts& scouts, const Reports& before,
   const auto error = [&reason](const std::string& result) {
     return Error{fmt::format("the take-over failed: {}. {}", reason, result), ErrorKind::failed};
   };
-  // keepalived must not start while the cluster may still hold one of its addresses.
-  if (const auto removed = remove_imported_resources(session); !removed)
-    return error(
-        fmt::format("The import could not be rolled back: {}. Run 'relevo vip remove ADDRESS' for each address, and "
-                    "then 'systemctl enable --now keepalived' on {}",
-                    removed.error().message, join(nodes, ", ")));
+  // keepalived must not start while the cluster may still hold an address that this import added.
+  if (const auto removed = undo_and_wait(session, original, plan); !removed)
+    return error(fmt::format(
+        "The import could not be rolled back: {}. Run 'relevo vip remove ADDRESS' for each new address, and "
+        "then 'systemctl enable --now keepalived' on {}",
+        removed.error().message, join(nodes, ", ")));
   const auto after = scouts.restart_keepalived(nodes);
   auto stopped = nodes;
   std::erase_if(stopped, [&after](const std::string& node) {
@@ -88,11 +92,11 @@ Error roll_back(access::Session& session, Scouts& scouts, const Reports& before,
   });
   if (!stopped.empty())
     return error(
-        fmt::format("The imported resources were removed, but keepalived did not start again. Run 'systemctl enable "
+        fmt::format("The import was rolled back, but keepalived did not start again. Run 'systemctl enable "
                     "--now keepalived' on {}",
                     join(stopped, ", ")));
   return error(
-      fmt::format("The imported resources were removed, and keepalived runs again on {}. Correct the cause and repeat "
+      fmt::format("The import was rolled back, and keepalived runs again on {}. Correct the cause and repeat "
                   "the import",
                   join(nodes, ", ")));
 }

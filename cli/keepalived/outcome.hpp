@@ -13,8 +13,12 @@ namespace relevo::cli::keepalived {
 /// Errors: one is not started in time. The message names it, with the agent's reason if there is one.
 Status verify_started(access::Session& session, const std::vector<std::string>& resources);
 
-/// Removes the imported resources, and starts keepalived again on each node on which it ran according to `before`.
+/// Reverts the changes that the import of `plan` has made to the CIB. `original` is the CIB before the import.
+Status undo_import(access::Session& session, const cib::Document& original, const Plan& plan);
+
+/// Reverts the import, and starts keepalived again on each node on which it ran according to `before`.
 /// Returns `cause`, extended by the result and by what the administrator must do next.
-[[nodiscard]] Error roll_back(access::Session& session, Scouts& scouts, const Reports& before, const Error& cause);
+[[nodiscard]] Error roll_back(access::Session& session, const cib::Document& original, const Plan& plan, Scouts& scouts,
+                              const Reports& before, const Error& cause);
 
 }  // namespace relevo::cli::keepalived

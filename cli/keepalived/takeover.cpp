@@ -50,6 +50,8 @@ class Worker {
   Worker(const cib::Document& document, const Plan& plan, Extent extent, const Holders& holders)
       : document_(document), plan_(plan), extent_(extent), holders_(holders), draft_(document) {}
   Takeover run();
+  /// Returns the CIB with the changes that run() has made.
+  [[nodiscard]] const cib::Document& result() const { return draft_.document(); }
 
  private:
   [[nodiscard]] std::set<std::string> imported_before() const;
@@ -368,7 +370,46 @@ Takeover Worker::run() {
   return std::move(out_);
 }
 
+/// Returns the child of `parent` with this ID, or an empty node.
+pugi::xml_node child_with_id(const pugi::xml_node& parent, const std::string& id) {
+  return parent.find_child_by_attribute("id", id.c_str());
+}
+
+/// Adds to `ids` the top-level resources and the constraints that an import of `plan` would create, change or remove.
+void add_affected_ids(std::set<std::string>& ids, const cib::Document& document, const Plan& plan) {
+  const Holders none{};
+  Worker worker(document, plan, Extent::all, none);
+  (void)worker.run();
+  for (const auto* section : {"resources", "constraints"}) {
+    const auto before = document.section(section), after = worker.result().section(section);
+    for (const auto& one : before.children())
+      if (const auto other = child_with_id(after, id_of(one)); !other || !xml::equal(one, other))
+        ids.insert(id_of(one));
+    for (const auto& one : after.children())
+      if (!child_with_id(before, id_of(one))) ids.insert(id_of(one));
+  }
+}
+
 }  // namespace
+
+std::vector<cib::Operation> undo_operations(const cib::Document& current, const cib::Document& original,
+                                            const Plan& plan) {
+  std::set<std::string> ids;
+  add_affected_ids(ids, original, plan);
+  // An empty plan affects everything that is imported now. This includes the intermediate states of the import.
+  add_affected_ids(ids, current, make_plan({}, false));
+  verbs::Draft draft(current);
+  for (const auto* name : {"resources", "constraints"}) {
+    auto section = draft.section(name);
+    for (const auto& id : ids) {
+      const auto now = child_with_id(section, id), old = child_with_id(original.section(name), id);
+      if (old && now) section.insert_copy_before(old, now);
+      if (old && !now) section.append_copy(old);
+      if (now) section.remove_child(now);
+    }
+  }
+  return draft.operations();
+}
 
 bool is_carried(const Service& service) {
   const auto has_scripts = [](const auto* one) { return one != nullptr && !one->scripts.empty(); };

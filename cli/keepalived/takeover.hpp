@@ -37,6 +37,10 @@ struct Holders {
 /// A resource from `relevo vip add` with one of the plan's addresses is replaced. Other resources are not changed.
 [[nodiscard]] Takeover take_over(const cib::Document& document, const Plan& plan, Extent extent = Extent::all,
                                  const Holders& holders = {});
+/// Returns the change that reverts a complete or partial import of `plan`. `original` is the CIB before that import.
+/// The resources and constraints of earlier imports get their original definitions. Unrelated changes are preserved.
+[[nodiscard]] std::vector<cib::Operation> undo_operations(const cib::Document& current, const cib::Document& original,
+                                                          const Plan& plan);
 
 /// Returns the cluster node name for a Server::name of the plan.
 [[nodiscard]] std::string node_of(const Plan& plan, const std::string& server);

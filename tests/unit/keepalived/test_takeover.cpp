@@ -416,3 +416,32 @@ TEST_CASE("keepalived: a plan is fitted to what the servers say of themselves", 
   const auto all_fail = fitted(imported({{"a", text}, {"b", text}}), {{"a", report}, {"b", report}}, news);
   CHECK(verbs::value_or(tracker_parameters(all_fail, "b"), "check-c").ends_with(" sleeps"));
 }
+
+TEST_CASE("keepalived: a rollback restores the resources of earlier imports", "[keepalived]") {
+  const auto applied = [](const cib::Document& document, std::vector<cib::Operation> operations) {
+    auto result = cib::apply(document, {std::move(operations), "nodo1", "import", "root", WallTime{1}});
+    if (!result) FAIL(result.error().message);
+    return std::move(result->document);
+  };
+  const std::string route = "static_routes {\n10.8.0.0/16 via 10.0.0.254\n}\n";
+  const std::string added = "vrrp_instance NEW {\nvirtual_router_id 9\nvirtual_ipaddress {\n10.0.0.9\n}\n}\n";
+  const auto first = imported({{"nodo1", route + file_with(3)}});
+  const auto original = changed(three_nodes(), first);
+  // The second import adds an instance, converts VI_1 to a group and removes the route.
+  const auto second = imported({{"nodo1", file_with(4, "172.31.0.20\n172.31.0.21") + added}});
+  for (const auto extent : {Extent::silent_checks, Extent::all}) {
+    auto operations = take_over(original, second, extent).operations;
+    operations.push_back(
+        {cib::Verb::create, "resources", R"(<primitive id="other" class="ocf" provider="heartbeat" type="Dummy"/>)"});
+    const auto current = applied(original, std::move(operations));
+    const auto restored = applied(current, undo_operations(current, original, second));
+    CHECK(verbs::find_resource(restored, "VI_1"));
+    CHECK(verbs::find_resource(restored, "other"));
+    CHECK_FALSE(verbs::find_resource(restored, "NEW"));
+    CHECK_FALSE(verbs::find_resource(restored, "VI_1-group"));
+    CHECK(take_over(restored, first).operations.empty());
+  }
+  const auto empty = applied(original, undo_operations(original, three_nodes(), first));
+  CHECK_FALSE(empty.section("resources").first_child());
+  CHECK_FALSE(empty.section("constraints").first_child());
+}
