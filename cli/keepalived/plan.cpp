@@ -162,6 +162,7 @@ Plan make_plan(std::vector<Server> servers, bool checks_decide, bool was_quick) 
           fmt::format("the file has no vrrp_instance, so {} cannot hold any address. Check that the file is complete",
                       server.name));
   plan.findings.add(judge(plan.services, checks_decide));
+  plan.findings.add(route_conflicts(plan));
   if (was_quick && !plan.services.empty() && !wanted_pace(plan.services))
     plan.findings.add(Finding::Kind::note, plan.services.front().instances.front().front()->at,
                       "no advert_int is below 0.3 s any more: the servers look after each other as seldom as usual "

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <tuple>
 
 #include "cli/keepalived/takeover.hpp"
 #include "cli/vip/elements.hpp"
@@ -32,6 +33,48 @@ verbs::Pairs parameters_of(const Route& route) {
   if (route.destination == "default")
     pairs.emplace_back("family", route.gateway.find(':') == std::string::npos ? "ip4" : "ip6");
   return pairs;
+}
+
+/// The destination, table and family parameters, which together identify a route.
+using RouteKey = std::tuple<std::string, std::string, std::string>;
+/// Agent parameters, keyed by route and then by node.
+using RoutesByKey = std::map<RouteKey, std::map<std::string, verbs::Pairs>>;
+
+RouteKey route_key(const Route& route) {
+  return {route.destination, route.table, verbs::value_or(parameters_of(route), "family")};
+}
+
+/// Assigns a unique resource ID to each route. A route that is among the `existing` primitives keeps its ID, so that
+/// it is not restarted. A new ID consists of the prefix, the destination, the table and, if necessary, a number.
+Routes with_route_ids(RoutesByKey routes, const std::string& prefix, const std::vector<pugi::xml_node>& existing) {
+  Routes out;
+  for (const auto& primitive : existing) {
+    const auto found =
+        routes.find(RouteKey{vip::parameter_of(primitive, "destination"), vip::parameter_of(primitive, "table"),
+                             vip::parameter_of(primitive, "family")});
+    if (found == routes.end() || !id_of(primitive).starts_with(prefix)) continue;
+    out[id_of(primitive)] = std::move(found->second);
+    routes.erase(found);
+  }
+  for (auto& [key, by_server] : routes) {
+    const auto base = plain_name(fmt::format("{}{}{}", prefix, std::get<0>(key), std::get<1>(key)));
+    auto id = base;
+    for (int number = 2; out.contains(id); ++number) id = fmt::format("{}-{}", base, number);
+    out[id] = std::move(by_server);
+  }
+  return out;
+}
+
+/// Adds a warning for each route that a later route in the list replaces.
+void warn_of_replaced_routes(const std::vector<Route>& routes, Findings& findings) {
+  std::map<RouteKey, const Route*> last;
+  for (const auto& route : routes) last[route_key(route)] = &route;
+  for (const auto& route : routes)
+    if (const auto& kept = *last.at(route_key(route)); parameters_of(kept) != parameters_of(route))
+      findings.add(Finding::Kind::warning, route.at,
+                   fmt::format("the route {} is not imported, because the route at {} has the same destination and "
+                               "table. Remove one of them, or move it to another table",
+                               route_text(route), to_string(kept.at)));
 }
 
 /// Creates or updates the Route primitive `id` in a group or clone.
@@ -65,20 +108,21 @@ void set_servers(verbs::Draft& draft, const std::string& clone, const std::map<s
 
 std::vector<std::string> add_routes(verbs::Draft& draft, pugi::xml_node group, const Plan& plan,
                                     const Service& service) {
-  Routes routes;
+  RoutesByKey routes;
   for (std::size_t i = 0; i < service.candidates.size(); ++i)
     for (const auto* instance : service.instances[i])
       for (const auto& route : instance->routes) {
-        auto& by_server =
-            routes[plain_name(fmt::format("{}-to-{}{}", plain_name(service.name), route.destination, route.table))];
+        auto& by_server = routes[route_key(route)];
         // A route that only some files contain applies to all candidates, as an address does. A node's own
         // definition takes precedence.
         for (const auto& other : service.candidates)
           by_server.try_emplace(node_of(plan, other.server), parameters_of(route));
         by_server[node_of(plan, service.candidates[i].server)] = parameters_of(route);
       }
+  std::vector<pugi::xml_node> existing;
+  for (const auto& member : group.children("primitive")) existing.push_back(member);
   std::vector<std::string> ids;
-  for (const auto& [id, by_server] : routes) {
+  for (const auto& [id, by_server] : with_route_ids(std::move(routes), plain_name(service.name) + "-to-", existing)) {
     set_route(draft, group, id, by_server,
               {{"failure-timeout", "10s"}, {"multiple-active", worth::after_a_split}, {"resource-stickiness", "0"}});
     ids.push_back(id);
@@ -87,12 +131,14 @@ std::vector<std::string> add_routes(verbs::Draft& draft, pugi::xml_node group, c
 }
 
 void set_fixed_routes(verbs::Draft& draft, const Plan& plan) {
-  Routes routes;
+  RoutesByKey wanted;
   for (const auto& server : plan.servers)
     for (const auto& route : server.configuration.routes)
-      routes[plain_name(worth::fixed_route + route.destination + route.table)][node_of(plan, server.name)] =
-          parameters_of(route);
+      wanted[route_key(route)][node_of(plan, server.name)] = parameters_of(route);
   auto resources = draft.section("resources");
+  std::vector<pugi::xml_node> existing;
+  for (const auto& clone : resources.children("clone")) existing.push_back(clone.child("primitive"));
+  const auto routes = with_route_ids(std::move(wanted), worth::fixed_route, existing);
   std::vector<std::string> gone;
   for (const auto& clone : resources.children("clone"))
     if (const auto id = id_of(clone);
@@ -106,6 +152,19 @@ void set_fixed_routes(verbs::Draft& draft, const Plan& plan) {
     set_route(draft, element(resources, "clone", vip::clone_of(id)), id, by_server, {{"failure-timeout", "10s"}});
     set_servers(draft, vip::clone_of(id), by_server);
   }
+}
+
+Findings route_conflicts(const Plan& plan) {
+  Findings findings;
+  for (const auto& server : plan.servers) warn_of_replaced_routes(server.configuration.routes, findings);
+  for (const auto& service : plan.services)
+    for (const auto& instances : service.instances) {
+      std::vector<Route> routes;
+      for (const auto* instance : instances)
+        routes.insert(routes.end(), instance->routes.begin(), instance->routes.end());
+      warn_of_replaced_routes(routes, findings);
+    }
+  return findings;
 }
 
 std::string route_text(const Route& route) {

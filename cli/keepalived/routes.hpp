@@ -23,6 +23,10 @@ void set_servers(verbs::Draft& draft, const std::string& clone, const std::map<s
 /// Removes the static routes of earlier imports that are no longer in any file.
 void set_fixed_routes(verbs::Draft& draft, const Plan& plan);
 
+/// Returns a warning for each route that is not imported, because a later one has the same destination, table and
+/// address family. The Route agent sets no metric, so the kernel would reject the second route.
+[[nodiscard]] Findings route_conflicts(const Plan& plan);
+
 /// Formats a route for messages, such as `10.8.0.0/16 via 172.31.0.1 on eth0`.
 [[nodiscard]] std::string route_text(const Route& route);
 

@@ -445,3 +445,32 @@ TEST_CASE("keepalived: a rollback restores the resources of earlier imports", "[
   CHECK_FALSE(empty.section("resources").first_child());
   CHECK_FALSE(empty.section("constraints").first_child());
 }
+
+TEST_CASE("keepalived: IPv4 and IPv6 default routes are separate resources", "[keepalived]") {
+  const auto plan_with = [](const std::string& routes) {
+    return imported({{"nodo1", "static_routes {\n" + routes +
+                                   "}\nvrrp_instance V {\nvirtual_ipaddress {\n10.0.0.1\n}\nvirtual_routes {\n" +
+                                   routes + "}\n}\n"}});
+  };
+  const auto conflicts = [](const Plan& plan) {
+    int count = 0;
+    for (const auto& finding : plan.findings.list())
+      if (finding.text.find("same destination and table") != std::string::npos) ++count;
+    return count;
+  };
+  const std::string v4 = "default via 10.0.0.9\n", v6 = "default via fe80::1 dev eth0\n";
+  const auto both = plan_with(v4 + v6);
+  // The IPv6 route exists first, and keeps its ID when the IPv4 route is added.
+  const auto document = changed(changed(three_nodes(), plan_with(v6)), both);
+  for (const auto* id : {"vip-route-default", "V-to-default"}) {
+    const auto older = verbs::find_resource(document, id),
+               newer = verbs::find_resource(document, std::string(id) + "-2");
+    REQUIRE(older);
+    REQUIRE(newer);
+    CHECK(vip::parameter_of(*older, "gateway") == "fe80::1");
+    CHECK(vip::parameter_of(*newer, "gateway") == "10.0.0.9");
+  }
+  CHECK(take_over(document, both).operations.empty());
+  CHECK(conflicts(both) == 0);
+  CHECK(conflicts(plan_with(v4 + "default via 10.0.0.8\n")) == 2);
+}
