@@ -90,6 +90,16 @@ int looks_for(Seconds time, Seconds interval) {
   return static_cast<int>(std::min<std::int64_t>((time + interval - Seconds(1)) / interval, 998)) + 1;
 }
 
+/// Parses the interval or timeout of a check. A value of 0 produces a warning, and `otherwise` is returned.
+Seconds read_positive_time(Findings& findings, const Statement& line, Seconds otherwise) {
+  const auto time = read_time(findings, line, otherwise);
+  if (time > Seconds(0)) return time;
+  findings.add(Kind::warning, line.at,
+               fmt::format("{} must be greater than 0, so this line is ignored. Set a positive number of seconds",
+                           line.word(0)));
+  return otherwise;
+}
+
 /// Parses a keyword that is specific to vrrp_track_process. Returns false for any other keyword.
 bool read_process_line(Findings& findings, const Statement& line, Check& check) {
   const auto& word = line.word(0);
@@ -190,9 +200,9 @@ Check read_check(Findings& findings, const Statement& block, CheckKind kind) {
     else if (word == "process" || word == "file")
       check.command = all_words(line);
     else if (word == "interval")
-      check.interval = read_time(findings, line, check.interval);
+      check.interval = read_positive_time(findings, line, check.interval);
     else if (word == "timeout")
-      check.timeout = read_time(findings, line, check.interval);
+      check.timeout = read_positive_time(findings, line, check.interval);
     else if (word == "fall")
       check.fall = read_number(findings, line, 1, 1'000'000, 1);
     else if (word == "rise")

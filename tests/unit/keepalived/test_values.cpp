@@ -216,3 +216,13 @@ TEST_CASE("keepalived: servers with another advert_int understand each other in 
   CHECK(told(""));
   CHECK_FALSE(told("version 3\n"));
 }
+
+TEST_CASE("keepalived: an interval or timeout of 0 is ignored with a warning", "[keepalived]") {
+  const auto read = values("vrrp_track_process p {\nprocess x\ninterval 0\ntimeout 0\ndelay 1\n}\n" +
+                           instance("track_process {\np\n}"));
+  const auto& check = read.checks.at(CheckId{CheckKind::process, "p"});
+  CHECK(check.interval == std::chrono::seconds(1));
+  CHECK(check.fall == 2);
+  CHECK(said(read.findings, 3).starts_with("interval must be greater than 0"));
+  CHECK(said(read.findings, 4).starts_with("timeout must be greater than 0"));
+}
