@@ -79,8 +79,8 @@ void tell_scripts(const Plan& plan, const Server& server, const Report& report, 
 }
 
 /// Returns the location of a check's definition in the first file that has one.
-Place check_at(const Plan& plan, const CheckId& id) {
-  for (const auto& server : plan.servers)
+Place check_at(const std::vector<Server>& servers, const CheckId& id) {
+  for (const auto& server : servers)
     if (const auto found = server.configuration.checks.find(id); found != server.configuration.checks.end())
       return found->second.at;
   return {};
@@ -140,7 +140,7 @@ Plan fitted(Plan plan, const Reports& reports, Warnings& news) {
   }
   for (const auto& [id, where] : well)
     if (wanted.contains(id) && id.kind != CheckKind::file)
-      news.push_back({Finding::Kind::note, check_at(plan, id),
+      news.push_back({Finding::Kind::note, check_at(plan.servers, id),
                       fmt::format("{} was tried and is well on {}", id.name, join(where, ", "))});
   auto servers = std::move(plan.servers);
   for (auto& server : servers) {
@@ -154,7 +154,7 @@ Plan fitted(Plan plan, const Reports& reports, Warnings& news) {
   for (const auto& [id, where] : unwell)
     if (deciding.contains(id) && !well.contains(id))
       warn(
-          news, servers.front().configuration.checks[id].at,
+          news, check_at(servers, id),
           fmt::format("{} fails on every server, and would take the address from all of them. It counts on a server as "
                       "soon as it has been well there once",
                       id.name));

@@ -474,3 +474,14 @@ TEST_CASE("keepalived: IPv4 and IPv6 default routes are separate resources", "[k
   CHECK(conflicts(both) == 0);
   CHECK(conflicts(plan_with(v4 + "default via 10.0.0.8\n")) == 2);
 }
+
+TEST_CASE("keepalived: the warning about a failing check names the file that defines it", "[keepalived]") {
+  const std::string start = "vrrp_instance V {\nvirtual_ipaddress {\n10.0.0.1\n}\n";
+  auto plan =
+      imported({{"a", start + "}\n"}, {"b", "vrrp_script c {\nscript /c\n}\n" + start + "track_script {\nc\n}\n}\n"}});
+  std::vector<Finding> news;
+  (void)fitted(std::move(plan), {{"a", Report{}}, {"b", read_report(" check:c=fails")}}, news);
+  REQUIRE_FALSE(news.empty());
+  CHECK(news.back().text.starts_with("c fails on every"));
+  CHECK(to_string(news.back().at) == "b:1");
+}
