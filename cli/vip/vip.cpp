@@ -112,14 +112,14 @@ int invite(const Words& args) {
   return exit_ok;
 }
 
-/// Returns the change that prefers the nodes in the comma-separated `list`, in that order. Other nodes get the score 0.
+/// Returns the change that prefers the nodes in `list`, in that order. Other nodes get the score 0.
 /// With `stays`, the stickiness exceeds every preference, so the address does not fail back.
-verbs::Change prefer_servers(access::Session& session, const std::string& id, const std::string& list, bool stays) {
+verbs::Change prefer_servers(access::Session& session, const std::string& id, const Words& list, bool stays) {
   constexpr int step = 100;
   const verbs::Asked asked{session.document(), false, true};
   verbs::Change wrong;
   Words wanted;
-  for (const auto& server : verbs::each_once(split(list, ',')))
+  for (const auto& server : verbs::each_once(list))
     if (const auto node = verbs::find_node(asked.document, server))
       wanted.emplace_back(xml::attribute_or(*node, "uname"));
     else
@@ -275,8 +275,9 @@ int add(const Words& args) {
     return code;
   }
   (void)session->refresh();
-  if (!servers.empty() || stays)
-    if (const int wrong = send(*session, prefer_servers(*session, wanted.id, servers, stays)); wrong != exit_ok) {
+  const auto preferred = servers.empty() ? Words{} : split(servers, ',');
+  if (!preferred.empty() || stays)
+    if (const int wrong = send(*session, prefer_servers(*session, wanted.id, preferred, stays)); wrong != exit_ok) {
       print_warning(fmt::format("{} is shared all the same; 'relevo vip prefer' sets who should have it", text));
       return wrong;
     }
@@ -428,7 +429,7 @@ int prefer(const Words& args) {
                     "files of all servers again",
                     one.address));
     return is_imported(session.document(), one.together) ? std::move(refused)
-                                                         : prefer_servers(session, one.id, words[1], stays);
+                                                         : prefer_servers(session, one.id, split(words[1], ','), stays);
   });
 }
 

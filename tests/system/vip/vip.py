@@ -136,6 +136,9 @@ def test():
         install_anew(lab)
         lab.type("nodo1", f"relevo vip remove {ADDRESS}")
         wait_until("nobody has it", lambda: lab.owners(ADDRESS) == [])
+        lab.sh("nodo1", "relevo", "vip", "add", "172.31.0.21", "--stay")
+        stickiness = lab.sh("nodo1", "crm_resource", "-r", "address-172.31.0.21", "--meta", "-g", "resource-stickiness")
+        expect(int(stickiness) > 0, "--stay sets the stickiness without --prefer")
         found = INSIDES.findall(lab.said)
         expect(not found, f"people read of servers and addresses only {found or ''}")
 
