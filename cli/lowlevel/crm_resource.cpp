@@ -93,7 +93,7 @@ const std::vector<Option>& resource_options() {
       {'T', "timeout", true},
       {'r', "resource", true},
       {'N', "node", true},
-      {'H', "host-uname", true},
+      {'H', "host-uname", true, false, "node"},
       {'f', "force"},
       {'Q', "quiet"},
       {'V', "verbose"},

@@ -38,7 +38,7 @@ std::optional<int> read_placing(const Call& call, verbs::Placing& placing) {
     fmt::print("Ignoring --promoted option: {} is not promotable\n", call.id);
     placing.promoted = false;
   }
-  if (const auto name = arguments.value("node", arguments.value("host-uname")); !name.empty()) {
+  if (const auto name = arguments.value("node"); !name.empty()) {
     const auto node = verbs::find_node(call.source.document(), name);
     if (!node && !verbs::is_remote_node(call.source.document(), name)) return no_such("Node", name);
     placing.node = node ? xml::attribute_or(*node, "uname") : std::string_view(name);
