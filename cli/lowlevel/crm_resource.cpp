@@ -32,7 +32,7 @@ constexpr const char* resource_usage =
     "  -C, --cleanup                 forget the failures of -r (or of all) on -N (or everywhere)\n"
     "  -R, --refresh                 forget all that is known of it, and ask again\n"
     "  -D, --delete -t ELEMENT       take -r out of the configuration\n"
-    "      --restart                 stop and start -r\n"
+    "      --restart                 stop and start -r; with -N, only the clone instance on that node\n"
     "      --wait                    until the cluster has nothing to do\n"
     "      --force-start, --force-stop, --force-promote, --force-demote, --force-check, --validate\n"
     "                                run the agent of -r on this node without the cluster\n"

@@ -60,6 +60,7 @@ int cleanup(Call& call);
 /// Clears the whole operation history, so that the resource is probed again.
 int refresh(Call& call);
 /// Stops the resource by setting its target-role, and then restores the previous target-role.
+/// With --node, a clone or bundle is stopped only on that node, by a temporary ban.
 int restart(Call& call);
 
 /// Deletes the resource from the configuration. --resource-type must name its element type.

@@ -1,7 +1,10 @@
 // The crm_resource commands that need a running cluster (--wait, --cleanup, --refresh and --restart), and --delete.
+#include <vector>
+
 #include "cli/lowlevel/crm_resource.hpp"
 #include "cli/lowlevel/exit.hpp"
 #include "cli/verbs/lookup.hpp"
+#include "cli/verbs/placing.hpp"
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
@@ -19,18 +22,26 @@ resmgr::Client* cluster_of(Call& call, const char* what) {
 /// The default timeout for --wait and --restart.
 constexpr Duration patience = std::chrono::hours(1);
 
+/// Returns the full name of the node that --node names, or an empty string without that option.
+/// Returns nothing if the node does not exist.
+std::optional<std::string> node_option(const Call& call) {
+  auto name = call.arguments.value("node");
+  if (name.empty()) return name;
+  if (const auto found = verbs::find_node(call.source.document(), name))
+    return std::string(xml::attribute_or(*found, "uname"));
+  if (verbs::is_remote_node(call.source.document(), name)) return name;
+  return std::nullopt;
+}
+
 /// Implements --cleanup, or with `whole_history` --refresh.
 int forget(Call& call, bool whole_history) {
   if (call.arguments.has("operation")) return refuse_one_operation("crm_resource");
   auto* client = cluster_of(call, whole_history ? "--refresh" : "--cleanup");
   if (client == nullptr) return exit_usage;
   const auto& document = call.source.document();
-  auto node = call.arguments.value("node");
-  if (!node.empty()) {
-    const auto found = verbs::find_node(document, node);
-    if (!found && !verbs::is_remote_node(document, node)) return no_such("Node", node);
-    if (found) node = xml::attribute_or(*found, "uname");
-  }
+  const auto named = node_option(call);
+  if (!named) return no_such("Node", call.arguments.value("node"));
+  const auto& node = *named;
   if (auto cleaned = client->cleanup(call.id, node, whole_history); !cleaned)
     return report("crm_resource", cleaned.error());
   // Like Pacemaker, list every node, including those that had no failure to clear.
@@ -42,14 +53,56 @@ int forget(Call& call, bool whole_history) {
   return exit_ok;
 }
 
-/// Sets target-role, or removes it if `role` is empty, and waits until the cluster is idle.
-Status switch_role(Call& call, const std::optional<std::string>& role, Duration limit) {
-  const auto& document = call.source.document();
-  auto operations = role ? cib::edit::set_meta_attribute(document, call.id, "target-role", *role)
-                         : cib::edit::unset_meta_attribute(document, call.id, "target-role");
+/// Applies the operations, waits until the cluster is idle, and reads the CIB again.
+Status apply_and_wait(Call& call, std::vector<cib::Operation> operations, Duration limit) {
   if (!operations.empty())
     if (auto done = call.source.apply(std::move(operations), "crm_resource"); !done) return done;
-  return call.source.client()->wait_idle(limit);
+  if (auto idle = call.source.client()->wait_idle(limit); !idle) return idle;
+  return call.source.refresh();
+}
+
+/// Returns the operations that set target-role, or that remove it if `role` is empty.
+std::vector<cib::Operation> role_operations(const Call& call, const std::optional<std::string>& role) {
+  const auto& document = call.source.document();
+  return role ? cib::edit::set_meta_attribute(document, call.id, "target-role", *role)
+              : cib::edit::unset_meta_attribute(document, call.id, "target-role");
+}
+
+/// Returns the operations that revert verbs::ban(). They restore an existing ban that it would replace.
+std::vector<cib::Operation> unban_operations(const cib::Document& document, const verbs::Placing& ban) {
+  const auto id = fmt::format("cli-ban-{}-on-{}", ban.resource, ban.node);
+  std::vector<cib::Operation> operations;
+  operations.push_back(
+      {cib::Verb::remove, "constraints", fmt::format("<rsc_location id=\"{}\"/>", xml::escape(id)), false, true});
+  if (const auto old = xml::find(document.section("constraints"), "rsc_location", id))
+    operations.push_back({cib::Verb::create, "constraints", xml::print(old)});
+  return operations;
+}
+
+/// Returns the ID of the clone or bundle to ban in order to stop the resource on one node.
+/// Returns an empty string if the resource has only one instance.
+/// Errors: unsupported, if the ban would also stop other members of the clone or bundle.
+Result<std::string> resource_to_ban(const Call& call) {
+  const auto resource = verbs::find_resource(call.source.document(), call.id);
+  if (!resource) return pass(resource.error());
+  for (auto at = *resource; at; at = at.parent()) {
+    const std::string_view kind = at.name();
+    if (kind != "clone" && kind != "master" && kind != "bundle") continue;
+    std::string id(xml::attribute_or(at, "id"));
+    if (at == *resource || (kind != "bundle" && at == resource->parent())) return id;
+    return fail(
+        ErrorKind::unsupported,
+        "cannot restart {0} on one node, because it is only a part of {1}. Restart {1} on that node, or omit --node",
+        call.id, id);
+  }
+  return std::string();
+}
+
+/// Returns the nodes on which the resource is active. If `node` is not empty, other nodes are omitted.
+std::vector<ActiveAt> active_on(const Call& call, const std::string& node) {
+  auto places = active_places(call.source, call.id);
+  std::erase_if(places, [&node](const ActiveAt& at) { return !node.empty() && at.node != node; });
+  return places;
 }
 
 }  // namespace
@@ -76,20 +129,37 @@ int restart(Call& call) {
   if (cluster_of(call, "--restart") == nullptr) return exit_usage;
   const auto limit = time_limit(call, patience);
   if (!limit) return report("crm_resource", limit.error());
-  if (active_places(call.source, call.id).empty()) {
-    fmt::print(stderr, "{} is not running anywhere and so cannot be restarted\n", call.id);
+  const auto node = node_option(call);
+  if (!node) return no_such("Node", call.arguments.value("node"));
+  const auto banned = node->empty() ? Result<std::string>(std::string()) : resource_to_ban(call);
+  if (!banned) return report("crm_resource", banned.error());
+  if (active_on(call, *node).empty()) {
+    fmt::print(stderr, "{} is not running {} and so cannot be restarted\n", call.id,
+               node->empty() ? "anywhere" : "on " + *node);
     return exit_no_such_object;
   }
+  // A clone instance has no target-role of its own, so a temporary ban stops it.
+  const bool uses_ban = !banned->empty();
+  const verbs::Placing placing{*banned, *node};
+  const auto unban = uses_ban ? unban_operations(call.source.document(), placing) : std::vector<cib::Operation>();
   const auto before = cib::edit::pair_value(
       cib::edit::resource_pairs(call.source.document(), call.id, "meta_attributes"), "target-role");
-  const auto stopped = switch_role(call, "Stopped", *limit);
-  // Restore target-role even if the stop failed or timed out, so that the resource does not remain disabled.
+  const auto stopped = apply_and_wait(
+      call, uses_ban ? verbs::ban({call.source.document()}, placing).operations : role_operations(call, "Stopped"),
+      *limit);
+  const auto not_stopped = active_on(call, *node);
+  // Revert the change even if the stop failed or timed out, so that the resource does not remain disabled.
   if (auto read = call.source.refresh(); !read) return report("crm_resource", read.error());
-  const auto started = switch_role(call, before, *limit);
+  const auto started = apply_and_wait(call, uses_ban ? unban : role_operations(call, before), *limit);
   if (!stopped) return report("crm_resource", stopped.error());
   if (!started) return report("crm_resource", started.error());
-  if (auto read = call.source.refresh(); !read) return report("crm_resource", read.error());
-  const auto places = active_places(call.source, call.id);
+  if (!not_stopped.empty())
+    return report("crm_resource", {fmt::format("{0} was not restarted on {1}, because it did not stop. Check that it "
+                                               "is managed and not in maintenance mode, or run 'relevo explain {0}'",
+                                               call.id, not_stopped[0].node),
+                                   ErrorKind::failed});
+  // A resource with one instance may start on another node.
+  const auto places = active_on(call, uses_ban ? *node : std::string());
   if (places.empty())
     return report(
         "crm_resource",

@@ -94,6 +94,24 @@ def page_follows(lab):
     expect(True, "crm_mon keeps a page up to date in the background")
 
 
+def restart_honors_node(lab):
+    def last_start(node):
+        lines = lab.sh(HOST, "crm_resource", "--list-operations", "-r", "four", "-N", node).splitlines()
+        return [line.split("call=")[1].split(",")[0] for line in lines if "four_start_0" in line]
+
+    first, second = (f"{node}.example.com" for node in lab.nodes())
+    lab.sh(HOST, "pcs", "resource", "create", "four", "ocf:pacemaker:Dummy", "clone")
+    wait_until("both instances run", lambda: last_start(first) and last_start(second))
+    lab.sh(HOST, "crm_resource", "--wait")
+    before = last_start(first), last_start(second)
+    lab.sh(HOST, "crm_resource", "--restart", "-r", "four-clone", "-N", first)
+    expect(last_start(first) != before[0] and last_start(second) == before[1], "--restart --node restarts only one instance")
+    expect("cli-ban-four" not in configuration(lab), "the restart leaves no constraint")
+    lab.sh(HOST, "pcs", "resource", "unmanage", "four-clone")
+    output = lab.sh(HOST, "sh", "-c", "crm_resource --restart -r four-clone 2>&1; echo status $?")
+    expect("did not stop" in output and "status 1" in output, f"the restart of an unmanaged resource fails: {output}")
+
+
 def check():
     checks = [check for program, check in ((PCS, pcs_works), (PCS, stock_agents_are_promoted), (CRM, crm_works)) if os.access(program, os.X_OK)]
     if not checks:
@@ -104,7 +122,7 @@ def check():
             skip_part(f"{program} is missing (package {package})")
     with Lab(nodes=2) as lab:
         lab.sh(HOST, "sh", "-c", LAY_OVER)
-        for one in [*checks, page_follows]:
+        for one in [*checks, page_follows, restart_honors_node]:
             one(lab)
 
 
