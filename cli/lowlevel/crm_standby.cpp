@@ -69,11 +69,14 @@ Result<pugi::xml_node> chosen_node(const Source& source, const Arguments& argume
   return verbs::find_node(source.document(), name);
 }
 
-/// Prints the node's standby attribute. A permanent value takes precedence over a transient one.
-int query_standby(const Source& source, const pugi::xml_node& node, bool quiet) {
+/// Prints the node's standby attribute. `lifetime` is `forever`, `reboot` or empty.
+/// If it is empty, a permanent value takes precedence over a transient one.
+int query_standby(const Source& source, const pugi::xml_node& node, const std::string& lifetime, bool quiet) {
   const auto& document = source.document();
   const auto pairs = cib::edit::node_pairs(document, xml::attribute_or(node, "id"), "instance_attributes");
-  if (const auto value = cib::edit::pair_value(pairs, "standby")) return print_value(quiet, "nodes", "standby", *value);
+  const auto value = cib::edit::pair_value(pairs, "standby");
+  if (lifetime == "forever" || (lifetime.empty() && value))
+    return print_value(quiet, "nodes", "standby", value.value_or("off"));
   const auto passing = transient_value(document, std::string(xml::attribute_or(node, "uname")), "standby");
   return print_value(quiet, "status", "standby", passing && *passing ? **passing : "off");
 }
@@ -110,14 +113,22 @@ int crm_standby(const std::vector<std::string>& args) {
     fmt::print(stderr, "crm_standby: '{}' is neither on nor off\n", arguments.value("update"));
     return exit_usage;
   }
+  // Pacemaker ignores case here, and also accepts the names of the CIB sections.
+  auto lifetime = to_lower(arguments.value("lifetime"));
+  if (lifetime == "status") lifetime = "reboot";
+  if (lifetime == "nodes") lifetime = "forever";
+  if (arguments.has("lifetime") && lifetime != "reboot" && lifetime != "forever") {
+    fmt::print(stderr, "crm_standby: '{}' is not a valid lifetime. Use 'reboot' or 'forever'\n",
+               arguments.value("lifetime"));
+    return exit_usage;
+  }
   auto source = Source::open(arguments.value("root"));
   if (!source) return report("crm_standby", source.error());
   const auto node = chosen_node(*source, arguments);
   if (!node) return report("crm_standby", node.error());
-  if (arguments.has("query")) return query_standby(*source, *node, arguments.has("quiet"));
+  if (arguments.has("query")) return query_standby(*source, *node, lifetime, arguments.has("quiet"));
   const auto value = arguments.has("update") ? std::optional(arguments.value("update")) : std::nullopt;
   const std::string name(xml::attribute_or(*node, "uname")), id(xml::attribute_or(*node, "id"));
-  const auto lifetime = arguments.value("lifetime", "forever");
   Status done;
   if (lifetime == "reboot") {
     done = source->set_transient(name, "standby", value);
