@@ -54,8 +54,12 @@ int crm_report(const std::vector<std::string>& args) {
   // `relevo cluster report` always writes an archive, so unpack it for --as-directory.
   const auto folder = dest.find('/') == std::string::npos ? "." : dest.substr(0, dest.rfind('/') + 1);
   const auto opened = run_tool("tar", {"--extract", "--file", archive, "--directory", folder});
+  if (!opened)
+    return report("crm_report",
+                  {fmt::format("cannot extract {}: {}. The archive was kept. Correct the cause and extract it with tar",
+                               archive, opened.error().message),
+                   opened.error().kind});
   ::remove(archive.c_str());
-  if (!opened) return report("crm_report", opened.error());
   fmt::print("{}\n", dest);
   return exit_ok;
 }
