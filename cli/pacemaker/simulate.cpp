@@ -1,6 +1,9 @@
 // Runs crm_simulate: reads the CIB, injects events, computes the plan, simulates its execution and prints the result.
 #include "cli/pacemaker/simulate.hpp"
 
+#include <sys/stat.h>
+#include <unistd.h>
+
 #include <chrono>
 #include <cstdio>
 #include <ctime>
@@ -36,6 +39,19 @@ constexpr int exit_usage = 64, exit_data = 65, exit_no_input = 66, exit_cannot_w
 int complain(int code, std::string_view what) {
   fmt::print(stderr, "crm_simulate: {}\n", what);
   return code;
+}
+
+/// Replaces a file atomically, or the target if `path` is a symbolic link.
+/// A CIB can contain passwords, so the file keeps its mode. It also keeps its owner if the caller may set it.
+Status replace_input_file(const std::string& path, std::string_view text) {
+  std::error_code error;
+  const auto file = std::filesystem::canonical(path, error).string();
+  struct stat old{};
+  if (error || ::stat(file.c_str(), &old) != 0 || !S_ISREG(old.st_mode))
+    return fail("cannot replace {}: it is not a regular file. Use --save-output instead of --in-place", path);
+  if (auto written = io::write_file_durably(file, text, old.st_mode & 0777U); !written) return written;
+  (void)!::lchown(file.c_str(), old.st_uid, old.st_gid);
+  return {};
 }
 
 /// Collects the text output, normally as sections with headings and bullets.
@@ -295,9 +311,14 @@ class Simulation {
       text_.section("Executing Cluster Transition", executed_text(plan, enacted));
     show_status(true);
     const auto result = [&] { return text_with_comments(document_, original_); };
-    if (!options_.in_place || options_.file == "-" || options_.file.empty())
-      return save(options_.save_output, result) ? std::nullopt : std::optional(exit_cannot_write);
-    const auto written = io::write_file_durably(options_.file, result(), 0644);
+    if (!save(options_.save_output, result)) return exit_cannot_write;
+    if (!options_.in_place) return std::nullopt;
+    if (options_.file == "-" || options_.file.empty()) {
+      fmt::print(stderr,
+                 "warning: --in-place has no effect without an input file. Use --save-output to save the result\n");
+      return std::nullopt;
+    }
+    const auto written = replace_input_file(options_.file, result());
     return written ? std::nullopt : std::optional(complain(exit_cannot_write, written.error().message));
   }
 
