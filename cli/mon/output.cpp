@@ -1,11 +1,13 @@
 // Reads the cluster status for crm_mon, renders it in the selected format, and writes the output file.
 #include "cli/mon/output.hpp"
 
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
 #include <cerrno>
 #include <cstdio>
-#include <filesystem>
 
-#include "cli/pacemaker/input.hpp"
 #include "cli/view/json.hpp"
 #include "cli/view/xml.hpp"
 #include "common/io/fd.hpp"
@@ -14,6 +16,27 @@
 #include "common/io/root.hpp"
 
 namespace relevo::cli::mon {
+namespace {
+
+/// Opens `path` with the additional `flags` and writes `text`. If `old` is not null, the file gets its mode and, if
+/// permitted, its owner and group. Otherwise the umask determines the mode of a new file.
+Status write_status_file(const std::string& path, std::string_view text, int flags, const struct stat* old) {
+  const auto error = [&path] { return fail("{}: cannot write: {}", path, io::errno_text(errno)); };
+  const io::Fd file(::open(path.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC | flags, old != nullptr ? 0600 : 0666));
+  if (!file.valid()) return error();
+  if (old != nullptr) {
+    (void)!::fchown(file.get(), old->st_uid, old->st_gid);
+    (void)::fchmod(file.get(), old->st_mode & 0777U);
+  }
+  while (!text.empty()) {
+    const auto size = ::write(file.get(), text.data(), text.size());
+    if (size < 0 && errno != EINTR) return error();
+    if (size > 0) text.remove_prefix(static_cast<std::size_t>(size));
+  }
+  return {};
+}
+
+}  // namespace
 
 Result<resmgr::Snapshot> read_snapshot(const Options& options) {
   if (!options.cib_file.empty()) {
@@ -59,12 +82,12 @@ std::string text_of(const view::ClusterView& cluster, const Options& options) {
 
 Status write_page(const std::string& path, const std::string& text) {
   // Replace only regular files. A device such as /dev/null, a pipe or a symbolic link is written in place.
-  std::error_code error;
-  const auto there = std::filesystem::symlink_status(path, error);
-  if (std::filesystem::exists(there) && !std::filesystem::is_regular_file(there))
-    return pacemaker::write_output(path, text);
+  struct stat old{};
+  const bool exists = ::lstat(path.c_str(), &old) == 0;
+  if (exists && !S_ISREG(old.st_mode)) return write_status_file(path, text, O_TRUNC, nullptr);
   const auto fresh = path + ".new";
-  if (auto ok = pacemaker::write_output(fresh, text); !ok) return ok;
+  ::unlink(fresh.c_str());
+  if (auto ok = write_status_file(fresh, text, O_EXCL, exists ? &old : nullptr); !ok) return ok;
   if (std::rename(fresh.c_str(), path.c_str()) == 0) return {};
   return fail("{}: cannot write: {}", path, io::errno_text(errno));
 }

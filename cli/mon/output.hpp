@@ -15,6 +15,7 @@ Result<view::ClusterView> view_of(const resmgr::Snapshot& snapshot, const Option
 /// Renders the view as text, XML, JSON or HTML, according to `options.format`.
 [[nodiscard]] std::string text_of(const view::ClusterView& cluster, const Options& options);
 /// Writes `text` to `path`. A regular file is replaced atomically, so a reader never sees partial content.
+/// An existing file keeps its mode. The umask determines the mode of a new file.
 Status write_page(const std::string& path, const std::string& text);
 
 }  // namespace relevo::cli::mon
