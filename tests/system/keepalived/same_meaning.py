@@ -1,7 +1,7 @@
 """A take-over keeps what the files meant under keepalived. One that fails gives the address back to keepalived."""
 import re
 
-from labkit import Lab, expect, main, wait_until
+from labkit import BIN, Lab, expect, main, wait_until
 from skips import has_program, need_program
 
 import files
@@ -76,6 +76,11 @@ def test() -> None:
         refused = files.bring(lab, "nodo1=/tmp/nodo1.conf", "nodo2=/tmp/nodo2.conf", "--take-over")
         expect(refused.returncode == 1 and "the included file is missing" in refused.stderr and interface_with_address(lab, "nodo1") == "vrrp_ext",
                f"a take-over with a missing include is refused: {refused.stderr}")
+
+        lab.sh("nodo1", "env", "OCF_ROOT=/usr/lib/ocf", "OCF_RESOURCE_INSTANCE=vip-scout-1", "OCF_RESKEY_scout=1",
+               f"{BIN}/../ocf/resource.d/relevo/tracker", "stop")
+        expect(lab.sh("nodo1", "pidof", "keepalived", check=False).strip() and interface_with_address(lab, "nodo1") == "vrrp_ext",
+               "stopping a preflight resource does not stop keepalived")
 
         write(lab, BAD_ROUTE)
         write_back = "sed -i /virtual_routes/d /etc/keepalived/keepalived.conf"

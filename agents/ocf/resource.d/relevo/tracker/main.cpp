@@ -98,7 +98,12 @@ Answer start(const Call& call) {
 
 Answer stop(const Call& call) {
   if (tracker::is_balancer(call)) return tracker::stop_balancing(call);
-  if (tracker::is_scout(call)) return tracker::end_keepalived(call, rules_of(call).value_or(tracker::Rules{}));
+  if (tracker::is_scout(call)) {
+    // The cluster also stops a preflight resource to recover from a failed probe. That must not affect keepalived.
+    // A stop receives the parameters of the probe, so the import uses a separate resource ID for `ends`.
+    if (!call.parameter("ends")) return {};
+    return tracker::end_keepalived(call, rules_of(call).value_or(tracker::Rules{}));
+  }
   const auto path = lock_path(call);
   for (const int signal : {SIGTERM, SIGKILL}) {
     if (!is_running(call)) break;
@@ -167,7 +172,8 @@ int stay() {
 int main(int argc, char** argv) {
   if (argc == 2 && std::string_view(argv[1]) == to_stay) return stay();
   if (argc == 2 && std::string_view(argv[1]) == tracker::to_mail) return tracker::send_mail();
-  if (argc == 4 && std::string_view(argv[1]) == tracker::to_reach) return tracker::reach(argv[2], argv[3]);
+  if (argc == 5 && std::string_view(argv[1]) == tracker::to_reach)
+    return tracker::reach(argv[2], argv[3], static_cast<int>(parse_int(argv[4]).value_or(AF_UNSPEC)));
   return run_agent(argc, argv, metadata(),
                    {{"start", start}, {"stop", stop}, {"monitor", monitor}, {"validate-all", validate}});
 }
