@@ -8,6 +8,7 @@
 #include "cli/lowlevel/lowlevel.hpp"
 #include "cli/support/process.hpp"
 #include "cli/support/self.hpp"
+#include "common/io/local_time.hpp"
 #include "common/io/root.hpp"
 
 namespace relevo::cli::lowlevel {
@@ -39,7 +40,7 @@ int crm_report(const std::vector<std::string>& args) {
   const CommandLine line{"crm_report", report_usage, report_options, exit_usage};
   if (const auto ended = line.begin(args, arguments)) return *ended;
   auto dest = arguments.value("dest", arguments.words().empty() ? "" : arguments.words().front());
-  if (dest.empty()) dest = fmt::format("report-{:%Y-%m-%d-%H%M%S}", fmt::localtime(std::time(nullptr)));
+  if (dest.empty()) dest = fmt::format("report-{:%Y-%m-%d-%H%M%S}", io::local_calendar(WallTime{std::time(nullptr)}));
   std::vector<std::string> words{"cluster", "report", dest};
   for (const auto* option : {"from", "to"})
     if (arguments.has(option)) words.insert(words.end(), {fmt::format("--{}", option), arguments.value(option)});

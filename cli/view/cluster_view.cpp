@@ -14,6 +14,7 @@
 #include "cli/pacemaker/status_text.hpp"
 #include "cli/view/resource_view.hpp"
 #include "common/base/text.hpp"
+#include "common/io/local_time.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/client_name.hpp"
 #include "resmgr/cib/notices.hpp"
@@ -264,7 +265,7 @@ void announce_safe_mode(const cib::Document& document) {
 }
 
 std::string date_text(std::int64_t seconds) {
-  return fmt::format("{:%a %b %e %H:%M:%S %Y}", fmt::localtime(static_cast<std::time_t>(seconds)));
+  return fmt::format("{:%a %b %e %H:%M:%S %Y}", io::local_calendar(WallTime{seconds}));
 }
 
 Result<ClusterView> build(const cib::Document& document, const resmgr::Snapshot& snapshot, LocalTime now) {

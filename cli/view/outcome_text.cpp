@@ -7,6 +7,8 @@
 #include <cstdlib>
 #include <utility>
 
+#include "common/io/local_time.hpp"
+
 namespace relevo::cli::view {
 
 std::string readable_ms(std::int64_t ms) {
@@ -22,7 +24,7 @@ std::string readable_ms(std::int64_t ms) {
 }
 
 std::string stamp_text(std::int64_t seconds) {
-  const auto local = fmt::localtime(static_cast<std::time_t>(seconds));
+  const auto local = io::local_calendar(WallTime{seconds});
   if (local.tm_gmtoff == 0) return fmt::format("{:%F %T}Z", local);
   const auto minutes = std::abs(local.tm_gmtoff) / 60;
   return fmt::format("{:%F %T} {}{:02}:{:02}", local, local.tm_gmtoff < 0 ? '-' : '+', minutes / 60, minutes % 60);

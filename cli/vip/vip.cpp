@@ -11,6 +11,7 @@
 #include "cli/access/session.hpp"
 #include "cli/access/surroundings.hpp"
 #include "cli/hosts/ask.hpp"
+#include "cli/hosts/loopback.hpp"
 #include "cli/pcs/agent_catalogue.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
@@ -240,7 +241,7 @@ int add(const Words& args) {
   const auto prefix = text == words[0] ? longest : parse_uint(words[0].substr(text.size() + 1)).value_or(0);
   if (!address || prefix == 0 || prefix > longest)
     return print_error({fmt::format("'{}' is no IP address", words[0]), ErrorKind::invalid});
-  if (text.starts_with("127.") || ip_text(*address) == "::1")
+  if (hosts::is_loopback_address(ip_text(*address)))
     return print_error(
         {fmt::format("{} is known to each server as itself: nobody else could reach it", text), ErrorKind::invalid});
   const bool is_first = needs_setup();

@@ -5,12 +5,14 @@
 
 namespace relevo::io {
 
-std::chrono::seconds utc_offset(WallTime at) {
+std::tm local_calendar(WallTime at) {
   const std::time_t seconds = at.seconds;
   std::tm local{};
   localtime_r(&seconds, &local);
-  return std::chrono::seconds(local.tm_gmtoff);
+  return local;
 }
+
+std::chrono::seconds utc_offset(WallTime at) { return std::chrono::seconds(local_calendar(at).tm_gmtoff); }
 
 LocalTime local_time(WallTime at) { return {at, utc_offset(at)}; }
 
