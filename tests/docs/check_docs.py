@@ -22,10 +22,6 @@ from skips import need_program
 
 HERE = Path(__file__).resolve().parent
 SOURCE_DIRECTORIES = ("agents", "cli", "common", "membership", "packaging", "resmgr", "tests")
-# These developer pages predate the writing rules. Remove a page from the list when you rewrite it.
-NOT_CHECKED_FOR_WORDING = {
-    "docs/ARCHITECTURE.md",
-}
 
 
 def broken_links(page: Path) -> Iterator[str]:
@@ -76,8 +72,7 @@ def check_links() -> Iterator[str]:
 
 def check_wording() -> Iterator[str]:
     for page in all_pages():
-        if page.relative_to(SOURCE).as_posix() not in NOT_CHECKED_FOR_WORDING:
-            yield from discouraged_wording(page)
+        yield from discouraged_wording(page)
 
 
 def check_spelling() -> Iterator[str]:
