@@ -1,5 +1,5 @@
-// Fuzz target: any text as the head of a request: a head whose names are in lower case and stand once, or a refusal
-// with its code.
+// Fuzz target for the parser of HTTP request headers. An accepted request must have unique, lowercase header names.
+// A rejected request must have a 4xx status and a reason.
 #include <algorithm>
 #include <cstdint>
 #include <cstdlib>

@@ -1,5 +1,5 @@
-// Fuzz target: any text as the body of an order that the page sends, for a small cluster. An order that is taken leaves
-// a configuration that can be read.
+// Fuzz target for the JSON body of a change request from the web UI. The request is evaluated against a small cluster.
+// If it is accepted, the resulting CIB must be parsable.
 #include <cstdint>
 #include <cstdlib>
 #include <string>

@@ -1,5 +1,5 @@
-// Fuzz target: any text as a whole request, taken apart as far as it goes before anybody does something for it:
-// address, cookies, forms of pcs clients, JSON.
+// Fuzz target for a complete HTTP request. It runs the parsers that precede the request handlers: those for the URL,
+// cookies, pcs form data and JSON.
 #include <cstdint>
 #include <cstdlib>
 #include <string>
