@@ -1,10 +1,11 @@
-// Whether everything that the scheduler decides can be explained: each place follows from scores, each score from its
-// contributions, each contribution and each action names its cause.
+// Checks that every decision of the scheduler can be explained. Each placement must follow from the scores, and each
+// score must be the sum of its contributions. Each contribution and each action must name its cause.
 //
 //   check_reasons FOLDER [--names LIST]... [--arguments TSV]
 //
-// FOLDER holds CIBs (NAME.xml); LISTs name some of them, else all are taken. TSV: lines `NAME -t TIME`, as
-// crm_simulate takes it. The exit status is 1 when something has no reason.
+// FOLDER is a directory of CIB files (NAME.xml). Each LIST is a file with one NAME per line. If no option is given, all
+// CIBs are checked. TSV has tab-separated lines `NAME -t TIME`, which set the time as `crm_simulate -t` does.
+// The exit status is 1 if a check fails or if no CIB was read.
 #include <algorithm>
 #include <filesystem>
 #include <map>
@@ -29,7 +30,7 @@ namespace {
 
 struct Tally {
   std::size_t scores = 0, places = 0, actions = 0;
-  std::map<std::string, std::vector<std::string>> faults;  ///< kind of fault: where
+  std::map<std::string, std::vector<std::string>> faults;  ///< the occurrences of each kind of fault
 };
 
 class Check {
@@ -54,7 +55,8 @@ class Check {
     tally_.faults[kind].push_back(fmt::format("{}: {}", name_, where));
   }
 
-  /// Adds up by itself: bans, then musts, then the plain sum.
+  /// Recomputes a score and compares it with the scheduler's total. -INFINITY takes precedence over INFINITY, which
+  /// takes precedence over the sum of the finite scores.
   void check_score(const Instance& instance, NodeIndex node, Question question) {
     std::int64_t plain = 0;
     bool banned = false, bound = false;
@@ -89,13 +91,14 @@ class Check {
     }
   }
 
-  /// Whose scores decided may be the group's first member or the clone.
+  /// Checks that a placement follows from the scores. These may be the scores of the first group member or the clone.
   void check_place(InstanceIndex at) {
     const auto& place = places_.places[at];
     const auto& instance = facts_.instances[at];
     ++tally_.places;
     if (place.outcome == Outcome::best && place.wanted) {
-      const bool is_part = facts_.resources[instance.resource].part != Part::none;  // goes where its replica is
+      // A part of a bundle is placed with its replica.
+      const bool is_part = facts_.resources[instance.resource].part != Part::none;
       const auto resource = is_part ? instance.resource : place.chosen_by.value_or(instance.resource);
       const auto score = [&](NodeIndex node) { return places_.ledger.total(resource, instance.copy, node); };
       if (score_alone(resource, instance.copy, *place.wanted).value < 0)
@@ -114,7 +117,8 @@ class Check {
     if (place.outcome == Outcome::not_wanted && !place.wanted) fault("stopped for no reason", instance.name);
   }
 
-  /// What others only wish for takes no place away.
+  /// Returns the score without the colocation preferences, which cannot ban a node. Of the colocation contributions,
+  /// only -INFINITY from a primary resource is counted.
   [[nodiscard]] Score score_alone(ResourceIndex resource, std::uint32_t copy, NodeIndex node) const {
     Sum sum;
     for (const auto& one : places_.ledger.contributions(resource, copy, node)) {
@@ -130,8 +134,8 @@ class Check {
     if (text.find("another resource") != std::string::npos) fault("a reason that names nothing", where);
   }
 
-  /// What is started because it is wanted, asked for the first time or watched needs no further word, nor does a node
-  /// that has asked for its shutdown.
+  /// Checks that placements and actions have a reason. An ordinary start needs none. Neither do the tasks in `plain`,
+  /// or an action that is already explained by the placement of its resource.
   void check_plan(const Plan& plan) {
     static const std::set<Task> plain = {Task::probe,  Task::monitor, Task::cancel,
                                          Task::notify, Task::forget,  Task::shutdown};
@@ -161,7 +165,7 @@ class Check {
   Tally& tally_;
 };
 
-/// The time that a case wants, else the one that its document was saved at.
+/// Returns the time `wanted` if it is a valid date, otherwise the CIB's execution-date, otherwise a fixed time.
 WallTime time_of(const cib::Document& document, const std::string& wanted) {
   if (const auto date = rules::parse_date(wanted); !wanted.empty() && date) return *date;
   return WallTime{parse_int(xml::attribute_or(document.root(), "execution-date")).value_or(1'700'000'000)};

@@ -1,4 +1,5 @@
-// Any CIB in: whatever is valid gets a plan that can be carried out, and planning says the same twice.
+// Fuzz target for the scheduler. The input is a CIB. Each plan must be executable, and a second run must plan the same
+// number of actions. The input is also passed to verify() and explain().
 #include <cstdint>
 #include <string_view>
 
@@ -12,7 +13,7 @@ using namespace relevo;
 
 namespace {
 
-/// Each action stands behind those that it waits for, and nothing that is done waits for what is not.
+/// Asserts that each action is listed after its dependencies, and that no runnable action depends on a blocked one.
 void check(const scheduler::Plan& plan) {
   for (scheduler::ActionId id = 0; id < plan.actions.size(); ++id)
     for (const auto before : plan.actions[id].after) {
