@@ -1,6 +1,5 @@
-// Quorum in the simulation: majorities, two nodes of which one is enough, and an arbiter's vote for one of two halves.
-// What the real one does is in membership/quorum and membership/arbiter; here is only what a resource manager sees of
-// it.
+// Simulated quorum: majorities, two_node, and the arbiter's vote for one half of a split. It models only what a
+// resource manager can observe. The real implementation is in membership/quorum and membership/arbiter.
 #include <algorithm>
 
 #include "tests/sim_cluster/bus.hpp"
@@ -30,7 +29,7 @@ void Bus::set_quorum(BusDaemon& daemon, const std::vector<NodeId>& members, bool
   auto view = count(daemon, members);
   const auto& before = daemon.quorum;
   if (only_withdraw && (view.quorate || !before.quorate)) return;
-  // Until the arbiter has chosen, what a half has had goes on.
+  // A half that had quorum is in doubt until the arbiter decides. Its resources keep running in the meantime.
   const bool is_half = 2 * members.size() == daemons_.size();
   view.in_doubt = arbiter_ && is_half && !view.quorate && (before.quorate || before.in_doubt);
   daemon.quorum = view;
@@ -43,7 +42,7 @@ std::vector<NodeId> Bus::undecided() const {
   if (holds_ > 0) return waiting;
   for (const auto& [id, daemon] : daemons_) {
     if (!daemon.up || daemon.paused) continue;
-    // Somebody has not noticed the end of its ring, or not heard the last word: that is waited for.
+    // The arbiter waits until every daemon has noticed the loss of its ring and has received the previous vote.
     if (daemon.ring->frozen || daemon.delivered < daemon.ring->voted) return {};
     const bool is_half = 2 * daemon.ring->members.size() == daemons_.size();
     if (daemon.quorum.quorate && daemon.quorum.device_vote) return {};
@@ -52,7 +51,8 @@ std::vector<NodeId> Bus::undecided() const {
   return waiting;
 }
 
-/// One step: who loses is told first, and the winner only when nobody else may still act.
+/// Sends one decision of the arbiter. The losing half is notified first. The winning half gets the vote only after no
+/// other half is in doubt.
 void Bus::arbitrate() {
   const auto waiting = undecided();
   if (waiting.empty()) return;
