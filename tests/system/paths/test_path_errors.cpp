@@ -1,4 +1,4 @@
-// What a router says of one packet is not held against the next.
+// Tests that an ICMP error for one UDP packet does not make the next send fail. Requires root for network namespaces.
 #include <catch2/catch.hpp>
 
 #include <unistd.h>
@@ -12,7 +12,8 @@ using namespace relevo::test;
 TEST_CASE("udp: a probe that is too large for the path costs the packet after it nothing", "[io]") {
   if (!can_make_hosts()) return;
   const Hosts hosts;
-  // The peer is a router with a narrow network behind it. Nobody has to live there: it answers before it looks for him.
+  // The peer routes to a network with an MTU of 1400. The destination does not need to exist, because the router
+  // rejects an oversized packet before it resolves the address.
   hosts.peer(
       "echo 1 > /proc/sys/net/ipv4/ip_forward; ip link add na type veth peer name nb; ip addr add 10.2.0.2/24 dev na; "
       "ip link set na mtu 1400 up; ip link set nb up");
@@ -28,7 +29,7 @@ TEST_CASE("udp: a probe that is too large for the path costs the packet after it
   const auto packet = [&](std::size_t size) { return io::Outgoing{far, BytesView(bytes).first(size)}; };
   const auto probe = [&] {
     (*socket)->send(far, bytes);
-    ::usleep(100'000);  // the router's answer is on the socket before anything else is sent
+    ::usleep(100'000);  // let the ICMP error reach the socket before the next send
   };
   probe();
   (*socket)->send(far, BytesView(bytes).first(100));
