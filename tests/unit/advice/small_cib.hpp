@@ -1,4 +1,4 @@
-// A cluster of two nodes, small enough to read in a test.
+// Builds the CIB of a two-node cluster for the tests of resmgr/advice.
 #pragma once
 
 #include <string>
@@ -20,7 +20,8 @@ inline std::string node_state(int number, const std::string& inside = "") {
       number, inside);
 }
 
-/// Fencing is off and quorum ignored unless `options` (nvpairs) says otherwise.
+/// Returns a CIB with the nodes n1 and n2. Both are online if `status` is empty. Fencing is disabled, and the cluster
+/// has quorum. `options` contains additional cluster properties as nvpair elements.
 inline cib::Document small_cib(const std::string& resources, const std::string& constraints = "",
                                const std::string& status = "", const std::string& options = "") {
   const auto text = fmt::format(
@@ -38,7 +39,7 @@ inline std::string dummy(const std::string& id, const std::string& inside = "") 
   return fmt::format(R"(<primitive id="{}" class="ocf" provider="pacemaker" type="Dummy">{}</primitive>)", id, inside);
 }
 
-/// Everything started where the cluster puts it.
+/// Simulates transitions until the cluster is stable, and returns the resulting CIB. Returns an empty CIB on failure.
 inline cib::Document at_rest(const cib::Document& document) {
   auto settled = settle(document, here);
   if (settled && settled->at_rest) return std::move(settled->document);

@@ -1,4 +1,4 @@
-// Why an action is planned, and what it waits for.
+// Tests for explain_action(), which reports why an action is planned and which actions it depends on.
 #include <catch2/catch.hpp>
 
 #include "resmgr/advice/action.hpp"

@@ -1,4 +1,4 @@
-// What a cluster comes to, and whether a configuration is sound.
+// Tests for the simulation of plans (settle() and enact()) and for the configuration checks of verify().
 #include <algorithm>
 
 #include <catch2/catch.hpp>
@@ -68,7 +68,7 @@ TEST_CASE("verify: a sound configuration without a status has no findings", "[ad
   auto text = document.text();
   text.replace(text.find(R"(value="false")"), 13, R"(value="true")");
   REQUIRE(text.find("<status") != std::string::npos);
-  CHECK(exit_code(verify(text, here)) == 78);  // with an empty one nobody knows what the nodes do
+  CHECK(exit_code(verify(text, here)) == 78);  // an empty status section leaves the state of the nodes unknown
   text.replace(text.find("<status"), text.find("</cib>") - text.find("<status"), "");
   const auto findings = verify(text, here);
   for (const auto& one : findings) UNSCOPED_INFO(one.text);

@@ -1,4 +1,4 @@
-// Why a resource is where it is, and what would bring it to another node.
+// Tests for the explanation of a resource's placement, and for the remedies that would move it to another node.
 #include <algorithm>
 
 #include <catch2/catch.hpp>

@@ -1,4 +1,4 @@
-// What results of operations leave behind in the status section.
+// Tests for StatusRecord, which writes simulated operation results to the status section of the CIB.
 #include <catch2/catch.hpp>
 
 #include "common/xml/tree.hpp"

@@ -1,4 +1,4 @@
-// Events that a user supposes.
+// Tests for the injection of node events, operation results and ticket events into a CIB, as crm_simulate does it.
 #include <catch2/catch.hpp>
 
 #include "common/xml/tree.hpp"

@@ -1,4 +1,4 @@
-// The options of `relevo simulate`: what each does to the cluster, and what is told of it.
+// Tests for the simulated events of `relevo simulate`: their effect on placement, their descriptions and their errors.
 #include <catch2/catch.hpp>
 
 #include "resmgr/advice/record.hpp"
@@ -16,7 +16,7 @@ using relevo::advice::test::small_cib;
 
 namespace {
 
-/// Where the resource is when the cluster has come to rest with that.
+/// Applies the events, simulates the cluster until it is stable, and returns the state of the resource.
 std::string after(const cib::Document& start, std::initializer_list<Supposition> all,
                   const std::string& resource = "a") {
   auto document = start.clone();
@@ -56,7 +56,7 @@ TEST_CASE("supposition: resources, constraints and options", "[advice]") {
   CHECK(after(document, {{Supposed::unmanage, "a"}, {Supposed::disable, "a"}}) == "Started n1");
   CHECK(after(document, {{Supposed::location, "a=n2"}}) == "Started n2");
   CHECK(after(document, {{Supposed::location, "a=n2:50"}}) == "Started n1");
-  CHECK(after(document, {{Supposed::location, "a=n1:-1"}}) == "Started n2");  // takes the place of `l`
+  CHECK(after(document, {{Supposed::location, "a=n1:-1"}}) == "Started n2");  // replaces the constraint `l`
   CHECK(after(document, {{Supposed::remove, "l"}, {Supposed::location, "a=n2:1"}}) == "Started n2");
   CHECK(after(document, {{Supposed::meta, "a:target-role=Stopped"}}) == "Stopped");
   CHECK(after(document, {{Supposed::property, "stop-all-resources=true"}}) == "Stopped");
