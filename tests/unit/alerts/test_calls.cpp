@@ -1,4 +1,4 @@
-// Which programs an event leads to, and with which environment.
+// Tests that check which alert agents are called for an event, and with which environment variables.
 #include <catch2/catch.hpp>
 
 #include "resmgr/alerts/calls.hpp"
@@ -19,7 +19,7 @@ cib::Document with_alerts(const std::string& alerts) {
   return std::move(*cib);
 }
 
-/// `mail:ops, log` for the alerts and their recipients that are called.
+/// Returns the alerts and recipients that are called for the event, in the form `log, mail:ops`.
 std::string called(const std::string& alerts, const Event& event) {
   std::string text;
   for (const auto& call : calls_for(event, with_alerts(alerts), now))

@@ -1,4 +1,4 @@
-// What a controller has told, and what it does not tell twice.
+// Tests that check which events the controller sends to alert agents, and that it sends no event twice.
 #include <catch2/catch.hpp>
 
 #include "resmgr/cib/notices.hpp"
@@ -14,7 +14,7 @@ namespace {
 constexpr const char* alert =
     R"(<alerts><alert id="a" path="/p"><select><select_nodes/><select_resources/><select_fencing/><select_attributes/></select></alert></alerts>)";
 
-/// In the words that matter, one event after the other.
+/// Returns a comma-separated summary of the alerts since the last call.
 std::string told(Alone& node) {
   std::string text;
   for (auto& call : std::exchange(node.alerts, {})) {
@@ -28,6 +28,8 @@ std::string told(Alone& node) {
   return text;
 }
 
+/// Returns a synced node with an alert for all kinds of events. `goes_on` simulates a restart of the resource manager
+/// on a node that stayed in the cluster. `remembered` lists the resources that the previous process had started.
 Alone told_of_everything(bool goes_on, const std::vector<executor::Operation>& remembered = {}) {
   Alone node;
   Started started;
@@ -40,7 +42,7 @@ Alone told_of_everything(bool goes_on, const std::vector<executor::Operation>& r
                                          alert))
                     .value();
   node.feed(std::move(started));
-  // What it remembers runs.
+  // The probes find all remembered resources running.
   for (std::size_t i = 0; i < remembered.size(); ++i) node.feed(done(std::get<Execute>(node.commands[i]).operation, 0));
   node.feed(Connected{NodeId(1), 1, {{NodeId(1), "n1"}, {NodeId(2), "n2"}}});
   node.feed(Configuration{Configuration::Kind::regular, {NodeId(1), 4}, {NodeId(1)}});
@@ -89,7 +91,7 @@ TEST_CASE("alerts: a node that is lost or comes back is told once, one whose pro
   Alerting alerting;
   alerting.start(true, {});
   CHECK(alerting.look(state(1, true), "n1").empty());
-  CHECK(alerting.look(state(2, true), "n1").empty());  // offline, but in the ring
+  CHECK(alerting.look(state(2, true), "n1").empty());  // crmd is offline, but n2 is still a member
   CHECK(alerting.look(state(3, false), "n1") == std::vector{alerts::node_event({"n2", "2"}, false)});
   CHECK(alerting.look(state(4, false), "n1").empty());
   CHECK(alerting.look(state(5, true), "n1") == std::vector{alerts::node_event({"n2", "2"}, true)});
@@ -105,7 +107,7 @@ TEST_CASE("alerts: operations are told, but not probes, nor a monitor that says 
   CHECK(told(node) == "web start 0 0, web monitor 10000 0");
   node.feed(done(operation("monitor", 10), 1));
   node.feed(done(operation("monitor", 10), 0));
-  // The failure is counted, and that is an attribute.
+  // The failure also increments the fail count, which causes an attribute alert.
   const auto all = told(node);
   CHECK(all.starts_with("web monitor 10000 1, "));
   CHECK(all.find("fail-count-web#monitor_10000=1") != std::string::npos);
