@@ -1,4 +1,4 @@
-// Patches: their text is what crm_diff writes, and carried out they lead from one document to the other.
+// Tests for CIB patches. A patch must have the format of crm_diff, and applying it must yield the target document.
 #include <utility>
 
 #include "common/base/rng.hpp"
@@ -26,7 +26,7 @@ std::string patch_text(const Document& from, const Document& to) {
   return *text;
 }
 
-/// `from` after the patch, once as a tree and once through the cluster's own way to change a CIB.
+/// Checks that the patch turns `from` into `to`, both when applied to the XML tree and when converted to operations.
 void check_both_ways(const Document& from, const Document& to, const std::string& text) {
   const auto patch = xml::parse(text);
   REQUIRE(patch);
