@@ -1,4 +1,5 @@
-// Files that people bring from Corosync: what it takes is taken with the same meaning, or refused with what to write.
+// Tests for existing corosync.conf files. A file that Corosync accepts must have the same meaning in Relevo, or must be
+// rejected with instructions for correcting it.
 #include <catch2/catch.hpp>
 
 #include "common/config/plain_text.hpp"
@@ -9,7 +10,7 @@ using namespace relevo::config_test;
 
 namespace {
 
-/// Without ids, as guides for PostgreSQL and Corosync 2 have them.
+/// Returns a configuration without node IDs, as found in guides for PostgreSQL and Corosync 2.
 std::string without_ids(const std::string& totem, const std::string& addresses = "10.9.1.1 192.168.41.12") {
   std::string out = "totem {\nversion: 2\n" + totem + "}\nnodelist {\n";
   for (const auto& address : words(addresses)) out += "node {\nring0_addr: " + address + "\n}\n";

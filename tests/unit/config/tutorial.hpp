@@ -1,4 +1,4 @@
-// The configuration of two nodes that the tutorial makes.
+// The configuration file of the two-node cluster that the tutorial creates.
 #pragma once
 
 namespace relevo::config::test {
