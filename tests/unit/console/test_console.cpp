@@ -1,4 +1,5 @@
-// The live view's board and picture: trouble first, nothing longer than the screen, what is left out is told.
+// Tests for the live status display in the terminal. Failures must be listed first, the output must fit the screen,
+// and omitted rows must be indicated.
 #include <catch2/catch.hpp>
 
 #include "cli/console/picture.hpp"
@@ -75,6 +76,7 @@ TEST_CASE("console: it fits every screen, follows the cursor, and says how much 
       for (const auto& line : lines) CHECK(line.text.size() <= width);
     }
   Look look;
+  // The two node rows precede the resource rows.
   look.cursor = 2 + 321;
   const auto lines = draw(board, look, 80, 23);
   const auto at = std::find_if(lines.begin(), lines.end(), [](const Line& line) { return line.selected; });
