@@ -1,4 +1,4 @@
-// One controller against a scripted surrounding: a cluster of one node, whose bus gives back what it sends.
+// A test fixture that runs one controller with scripted inputs and a simulated clock.
 #pragma once
 
 #include <algorithm>
@@ -12,17 +12,18 @@
 
 namespace relevo::controller::testing {
 
-/// A node alone in a cluster of one: the bus gives back what it sends.
+/// The controller of the only running node. Its multicasts are delivered back to it while `connected` is true.
+/// The other members record its outputs.
 struct Alone {
   Controller core;
   Instant now = Instant{} + std::chrono::hours(1);
   std::vector<Reply> replies;
   std::vector<ExecutorCommand> commands;
   std::optional<Persist> persist;
-  std::vector<std::set<std::string>> unmanaged;  ///< as told, one after the other
+  std::vector<std::set<std::string>> unmanaged;  ///< each reported set of unmanaged resources, oldest first
   std::vector<std::string> left_running;
   std::vector<alerts::Call> alerts;
-  RestartState saved;  ///< for the next process
+  RestartState saved;  ///< the state that a restarted process would receive
   std::vector<executor::Operation> actives;
   std::string log;
   Output last;
@@ -88,7 +89,7 @@ struct Alone {
       feed(Tick{});
     }
   }
-  /// Urgent orders to this node's executor since the last look: "demote db, stop db".
+  /// Returns the urgent executor commands since the last call, such as "demote db, stop db". Discards other commands.
   std::string urgent() {
     std::string text;
     for (const auto& command : std::exchange(commands, {}))
@@ -99,7 +100,7 @@ struct Alone {
     return text;
   }
   std::map<std::string, executor::Operation> orders;
-  /// That urgent order ended with this code.
+  /// Completes an urgent command, such as "stop db", with the exit code `rc`. urgent() must have returned the command.
   void end(const std::string& order, int rc = 0) {
     executor::OperationResult result;
     result.operation = orders.at(order);
@@ -151,7 +152,7 @@ inline Alone in_sync(std::vector<executor::Operation> remembered = {}) {
   return node;
 }
 
-/// One node of a cluster of `nodes`, the others being down, with these resources and constraints.
+/// Returns node n1 of a cluster with `nodes` nodes and the given configuration. The other nodes are down.
 inline Alone with_configuration(const std::string& resources, const std::string& constraints, std::uint32_t nodes) {
   Alone node;
   Started started;
@@ -174,7 +175,8 @@ inline Alone with_configuration(const std::string& resources, const std::string&
   return node;
 }
 
-/// Ends what was asked for, and what follows from that, as agents without trouble do: "monitor VIP, start VIP".
+/// Completes all pending and subsequent operations with their expected exit codes. Returns the operations, such as
+/// "monitor VIP, start VIP".
 inline std::string obey(Alone& node) {
   std::string text;
   while (!node.commands.empty()) {

@@ -1,4 +1,5 @@
-// A host that stood still is alone when it wakes up, and takes nothing back that the others may have by then.
+// Tests for a node that resumes after a pause and has lost its peer. The node must wait before it restarts a resource,
+// because the peer may have taken it over.
 #include <catch2/catch.hpp>
 
 #include "tests/unit/controller/alone.hpp"
@@ -9,7 +10,7 @@ using namespace relevo::controller::testing;
 
 namespace {
 
-/// n1 of two nodes, which runs VIP.
+/// Returns node n1 of a two-node cluster, with VIP running on it.
 Alone holder() {
   auto node = with_configuration(R"(<primitive id="VIP" class="ocf" provider="heartbeat" type="Dummy"/>)", "", 2);
   node.pass(std::chrono::seconds(5));
@@ -41,6 +42,7 @@ void lose_address(Alone& node) {
 
 TEST_CASE("apart: who stood still stops what has failed, and waits a second before it starts it", "[controller]") {
   auto node = holder();
+  // Advancing the clock without a Tick simulates a pause of the process.
   node.now += std::chrono::seconds(4);
   lose_other(node);
   lose_address(node);

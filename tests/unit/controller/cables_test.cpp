@@ -1,4 +1,4 @@
-// Failures that a missing carrier explains end with it.
+// Tests that the controller clears a failure caused by a missing network link after the link has returned.
 #include <catch2/catch.hpp>
 
 #include "common/base/link_words.hpp"

@@ -1,4 +1,4 @@
-// Attributes that were published with a delay.
+// Tests for node attributes that are set with a delay. The value is stored at once, but the next plan is postponed.
 #include <catch2/catch.hpp>
 
 #include "resmgr/controller/messages.hpp"

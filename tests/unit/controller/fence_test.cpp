@@ -1,4 +1,4 @@
-// A controller that fences: when it begins, whom it asks, how often it tries, what clients hear.
+// Tests for fencing in the controller: when it starts, which device is called, retries, and the replies to clients.
 #include <catch2/catch.hpp>
 
 #include "tests/unit/controller/alone.hpp"
@@ -14,10 +14,11 @@ constexpr const char* resources =
        <nvpair id="pr" name="pcmk_reboot_retries" value="1"/></instance_attributes></primitive>
        <primitive id="VIP" class="ocf" provider="heartbeat" type="IPaddr2"/>)";
 
-/// n1 is up and n2 has never been seen.
+/// Returns node n1 of a two-node cluster with fencing enabled. Node n2 has never been seen.
 Alone with_fencing() {
   auto node = with_configuration(resources, "", 2);
   auto enabled = property("stonith-enabled", "true");
+  // Use the ID of the existing nvpair, so that the change replaces stonith-enabled=false.
   auto& xml = enabled.change.operations[0].xml;
   xml.replace(xml.find("o-stonith-enabled"), std::string_view("o-stonith-enabled").size(), "s");
   node.ask(1, std::move(enabled));
@@ -25,7 +26,8 @@ Alone with_fencing() {
   return node;
 }
 
-/// Orders to fence agents since the last look, answered with `rc`; others end well.
+/// Completes the pending fence calls with `rc`, and other operations with their expected exit codes. Returns the fence
+/// calls, such as "reboot n2".
 std::string fence_calls(Alone& node, int rc) {
   std::string text;
   while (!node.commands.empty()) {

@@ -1,4 +1,4 @@
-// Fences in the replicated state: what is true of a node after each way that a fence can go.
+// Tests for fences in the replicated state. They check the state of the target node after each possible outcome.
 #include <catch2/catch.hpp>
 
 #include "resmgr/attributes/transient.hpp"
@@ -65,7 +65,7 @@ void lose(Replica& replica, NodeId node) { replica.depart({{node, 1}, groups::Re
 
 Standing standing_of(const Replica& replica, const char* uuid) { return standing(replica.cib(), uuid); }
 
-/// The number of the entry, or 0.
+/// Begins a fence and returns its number, or 0 if the request is refused.
 std::uint64_t begin(Replica& replica, const FenceRequest& asked) { return replica.begin_fence(asked).value_or(0); }
 
 Fenced success(std::uint64_t number) { return {number, true, "n1", "power", "", {1700000009}}; }

@@ -1,5 +1,5 @@
-// How one node gives up what it runs: cut off, asked to leave, in maintenance; and what the others make of what it left
-// behind.
+// Tests for how a node stops its resources when it is cut off or shuts down, including in maintenance mode. They also
+// cover how the DC treats resources that a departed node has left running.
 #include <catch2/catch.hpp>
 
 #include "resmgr/controller/leader_hold.hpp"
@@ -27,7 +27,8 @@ cib::Document document(const std::string& resources, const std::string& constrai
   return std::move(*parsed);
 }
 
-/// In sync, and running what an earlier process had: each probe gives its code.
+/// Returns a synced node whose resource manager has restarted. `found` lists the resources that the previous process
+/// had started, each with the exit code of its probe.
 Alone with(cib::Document cib, const std::vector<std::pair<executor::Operation, int>>& found) {
   Alone node;
   Started started;
@@ -304,7 +305,7 @@ TEST_CASE("leaving: what a node left running is started nowhere else until its r
   REQUIRE(node.core.is_synced());
   const auto started_here = [&] {
     std::string text;
-    for (std::size_t i = 0; i < node.commands.size(); ++i) {  // grows: each answer brings the next order
+    for (std::size_t i = 0; i < node.commands.size(); ++i) {  // each result can append further commands
       const auto* order = std::get_if<Execute>(&node.commands[i]);
       if (order == nullptr) continue;
       const auto op = order->operation;
@@ -324,7 +325,7 @@ TEST_CASE("leaving: what a node left running is started nowhere else until its r
 }
 
 TEST_CASE("controller: who cleans up a bundle means the parts that it made, not what is named alike", "[controller]") {
-  // In maintenance, so that nobody stops what this test only pretends to run.
+  // Maintenance mode keeps the controller from stopping the resources that this test reports as running.
   std::vector<std::pair<executor::Operation, int>> found;
   for (const char* name :
        {"web-0", "web-1-db", "web-db", "web-docker-0", "web-ip-192.168.122.5", "web-ip-check", "app:0"})
@@ -345,7 +346,7 @@ TEST_CASE("controller: the end of an earlier stop does not hide that the resourc
           "[controller]") {
   auto node = with_configuration(R"(<primitive id="VIP" class="ocf" provider="heartbeat" type="IPaddr2"/>)", "", 1);
   REQUIRE(obey(node) == "monitor VIP, start VIP");
-  // Quorum goes for a moment: the node stops VIP by itself, and the DC, which is there again, asks for the same.
+  // Quorum is lost briefly. The node starts a local stop of VIP. After quorum returns, the DC requests a second stop.
   node.quorum(false);
   REQUIRE(node.urgent() == "stop VIP");
   node.quorum(true);
@@ -369,7 +370,7 @@ TEST_CASE("controller: after a short cut no address stays because its agent is s
   REQUIRE(obey(node) == "monitor VIP, start VIP");
   node.quorum(false);
   REQUIRE(node.urgent() == "stop VIP");
-  CHECK_FALSE(node.dropped_addresses);  // the agent has half of the guard time
+  CHECK_FALSE(node.dropped_addresses);  // the agent gets half of the guard time to stop the address
   node.quorum(true);
   CHECK(node.dropped_addresses);
 }

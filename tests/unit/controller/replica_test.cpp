@@ -1,4 +1,5 @@
-// The replicated state by itself: what members of two releases must answer alike.
+// Tests for the replicated state without a controller: cleanups, unproven nodes and the lineage. Members of different
+// releases must compute the same results.
 #include <catch2/catch.hpp>
 
 #include "resmgr/controller/history.hpp"
@@ -11,7 +12,8 @@ namespace {
 
 const groups::Member here{NodeId(1), 1};
 
-/// Node 1 is a member that speaks `level`; node 2 is away, and a failure of `d` stands in its record.
+/// Returns a state in which node 1 is a member with the protocol level `level`. Node 2 is offline, and its history has
+/// a failed start of `d`.
 Replica with_absent_failure(std::uint8_t level) {
   cib::Document cib;
   set_standing(cib, "2", "n2", Standing::member);
@@ -87,7 +89,7 @@ TEST_CASE("replica: what only an absent node may know is waited for before anyth
     return std::holds_alternative<Error>(outcome.answer);
   };
   CHECK_FALSE(refused({true, true}));
-  CHECK(refused({true, false}));         // one of three came with an empty disk, and the third is away
+  CHECK(refused({true, false}));         // one of three nodes has a new disk, and another is offline
   CHECK_FALSE(refused({false, false}));  // a new cluster, before its third node has started
 }
 

@@ -1,4 +1,5 @@
-// What goes into the journals: the same mark on all hosts for what they got in the agreed order, and whose view it is.
+// Tests for the events that the controller writes to the event history. A totally ordered event must have the same
+// mark on all nodes. Any other event must be attributed to the node that observed it.
 #include <catch2/catch.hpp>
 
 #include "resmgr/model/choice.hpp"

@@ -1,4 +1,4 @@
-// Which configuration holds what the other one was given.
+// Tests for Trail, which shows whether one configuration contains all changes of another.
 #include <catch2/catch.hpp>
 
 #include "resmgr/controller/trail.hpp"
@@ -42,7 +42,7 @@ TEST_CASE("trail: parts of a breaking ring are places of their own", "[controlle
 }
 
 TEST_CASE("trail: what lies before the first step is taken as known", "[controller]") {
-  Trail old;  // of a release without trails, or placed by a person
+  Trail old;  // from a release without trails, or installed by an administrator
   Trail young;
   young.changed(9, version(40), version(41));
   CHECK(young.holds(old));
