@@ -1,4 +1,4 @@
-// The language of crmsh: what is written can be read again, and means the same.
+// Tests for the crmsh configuration syntax. Parsing a configuration and printing it again must preserve its meaning.
 #include <catch2/catch.hpp>
 
 #include "cli/crm/text.hpp"

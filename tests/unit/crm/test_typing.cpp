@@ -1,4 +1,4 @@
-// A line typed at crm's prompt: its keys, and what TAB offers.
+// Tests for line editing and tab completion at the interactive crm prompt.
 #include <algorithm>
 
 #include <catch2/catch.hpp>
@@ -25,7 +25,7 @@ const char* const shop_cib =
 <resources><primitive id="VIP" class="ocf" provider="heartbeat" type="Dummy"/></resources>
 <constraints><rsc_location id="near" rsc="VIP" node="n1" score="1"/></constraints></configuration><status/></cib>)";
 
-/// Whether TAB offers the word, with the shop's configuration.
+/// Returns whether tab completion offers `word` after the input `begun`, for the cluster in `shop_cib`.
 bool offers(const std::string& begun, const std::string& word, const std::string& level = "") {
   const auto document = cib::Document::parse(shop_cib);
   REQUIRE(document);
