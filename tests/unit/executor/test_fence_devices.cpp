@@ -1,4 +1,4 @@
-// Fence devices: the runs of their agents, what these are told, and what their ends mean.
+// Tests for fence devices in the executor: when their agents run, their input, and the meaning of their exit codes.
 #include <catch2/catch.hpp>
 
 #include "common/base/text.hpp"
@@ -28,7 +28,7 @@ constexpr const char* describes_itself = R"(<?xml version="1.0" ?>
 <resource-agent name="fence_pdu"><parameters><parameter name="plug"/><parameter name="ip"/></parameters>
 <actions><action name="on"/><action name="off"/><action name="list"/><action name="monitor"/></actions></resource-agent>)";
 
-/// A script whose agent has said already what it can do.
+/// An executor fixture in which the device has started and the agent's metadata is cached.
 struct Asked : Script {
   explicit Asked(const char* metadata = describes_itself) {
     execute(of_device("start"));
@@ -79,7 +79,7 @@ TEST_CASE("executor: a fence device is watched until it is stopped", "[executor]
   CHECK(s.execute(of_device("monitor", 60s)) == "run power monitor");
   CHECK(s.done(0) == "power monitor rc=0 status=0");
   CHECK(s.after(60s) == "run power monitor");
-  CHECK(s.done(1) == "run power monitor");  // once more: some devices take one connection at a time
+  CHECK(s.done(1) == "run power monitor");  // retried, because some devices allow only one connection
   CHECK(s.done(1) == "power monitor rc=1 status=0");
   CHECK(s.execute(of_device("stop")) == "power stop rc=0 status=0");
   CHECK(s.after(60s).empty());
@@ -110,7 +110,7 @@ TEST_CASE("executor: what an agent does not know is not tried", "[executor]") {
   CHECK(s.execute(of_device("reboot")) == "power reboot rc=3 status=3");
   CHECK(s.results.back().exit_reason == "fence_pdu knows no action 'reboot'");
   Asked silent("no XML");
-  CHECK(silent.execute(of_device("reboot")) == "run power reboot");  // asks it again what it knows
+  CHECK(silent.execute(of_device("reboot")) == "run power reboot");  // requests the metadata again
   CHECK(silent.done(1) == "run power reboot");
   CHECK(silent.spawned.back().input.starts_with("action=reboot\n"));
 }

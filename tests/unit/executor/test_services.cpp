@@ -1,4 +1,5 @@
-// Services of the host as resources: the command of each operation, and what its end means.
+// Tests for resources of the classes systemd, lsb and service: the command for each operation, and the translation of
+// its exit status into an OCF code.
 #include <catch2/catch.hpp>
 
 #include "resmgr/executor/outcome.hpp"

@@ -1,4 +1,4 @@
-// What agents say as notes: levels, whose words they are, and recurring operations that repeat themselves.
+// Tests for the logging of agent output: log levels, the resource prefix, and limits on repeated or excessive output.
 #include <catch2/catch.hpp>
 
 #include "resmgr/executor/agent_words.hpp"
