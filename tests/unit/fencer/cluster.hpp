@@ -1,4 +1,4 @@
-// A cluster of three nodes with fence devices as text, and a job whose calls are answered by hand or by a table.
+// Fixtures for the fencer tests: a three-node CIB with fence devices, and a driver that supplies the agents' results.
 #pragma once
 
 #include <catch2/catch.hpp>
@@ -15,7 +15,8 @@ namespace relevo::fencer::testing {
 
 inline const std::vector<std::string> all_nodes{"n1", "n2", "n3"};
 
-/// A device of type fence_ID. `options`: `name=value` words, where a blank in a value is written `_`.
+/// Returns the XML of a device of type fence_ID. `options` and `meta` are space-separated `name=value` pairs. Write `_`
+/// for a space within a value.
 inline std::string device(const std::string& id, const std::string& options = {}, const std::string& meta = {}) {
   const auto set = [&](const char* kind, const std::string& pairs) {
     std::string text = fmt::format("<{0} id='{1}-{0}'>", kind, id);
@@ -33,7 +34,7 @@ inline std::string device(const std::string& id, const std::string& options = {}
                      set("instance_attributes", options), set("meta_attributes", meta));
 }
 
-/// `rest`: what stands behind the resources: constraints, a topology.
+/// Returns a CIB with the nodes n1 to n3. `rest` is the XML after the resources: constraints and a fencing topology.
 inline cib::Document cluster(const std::string& devices, const std::string& rest = "<constraints/>",
                              const std::string& status = {}) {
   auto document = cib::Document::parse(fmt::format(
@@ -47,7 +48,7 @@ inline cib::Document cluster(const std::string& devices, const std::string& rest
   return std::move(*document);
 }
 
-/// One `fencing-level`. `whose`: `target='n2'` or the like.
+/// Returns one `fencing-level` element. `whose` selects the target, for example `target='n2'`.
 inline std::string level(int index, const std::string& whose, const std::string& devices) {
   return fmt::format("<fencing-level id='l{0}-{2}' {1} index='{0}' devices='{3}'/>", index, whose, devices.front(),
                      devices);
@@ -56,7 +57,7 @@ inline std::string topology(const std::string& levels) {
   return "<constraints/><fencing-topology>" + levels + "</fencing-topology>";
 }
 
-/// How an agent ends: the executor's words for it.
+/// The result of an agent call, as the executor reports it.
 struct End {
   int rc = 0;
   executor::OpStatus status = executor::OpStatus::done;
@@ -66,14 +67,14 @@ inline const End works{}, fails{1, executor::OpStatus::done, "no answer"}, is_no
 inline const End cannot{3, executor::OpStatus::not_supported, "it knows no such action"};
 inline const End missing{5, executor::OpStatus::not_installed, "is not installed on this node"};
 
-/// Carries a job out. `answer` says how each call ends.
+/// Drives a fencing job with a simulated clock. An Answer supplies the result of each call.
 class Carrier {
  public:
   using Answer = std::function<End(const Call&)>;
   Carrier(const cib::Document& document, Order order, std::vector<std::string> online = {"n1", "n3"})
       : job(document, std::move(order), online, "key", 1) {}
 
-  /// All calls as `power reboot on n1`, until there is an outcome.
+  /// Runs the job until it has an outcome. Returns its calls, each in the form `power reboot on n1`.
   std::string run(const Answer& answer) {
     auto calls = job.start(now);
     while (!job.outcome()) {

@@ -1,4 +1,4 @@
-// What must hold for any devices, topology and ends of agents, drawn from a seed.
+// Randomized test of the fencer's invariants. A seed determines the devices, the topology and the agents' results.
 #include <algorithm>
 #include <map>
 #include <set>
@@ -50,7 +50,7 @@ Draw draw(Rng& rng) {
   return d;
 }
 
-/// What a job did: each call with whether it worked.
+/// The record of one job. Each call is paired with whether it succeeded.
 struct Course {
   std::vector<std::pair<Call, bool>> calls;
   relevo::fencer::Outcome outcome;

@@ -1,4 +1,4 @@
-// The order of calls, what follows from their ends, and the time they get.
+// Tests for a fencing job: the order of its agent calls, retries, delays and timeouts.
 #include "cluster.hpp"
 
 using namespace relevo::fencer::testing;

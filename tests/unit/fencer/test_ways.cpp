@@ -1,4 +1,4 @@
-// Which devices are tried for a node, and who runs them.
+// Tests that check which fence devices are selected for a target, and on which node each device runs.
 #include "cluster.hpp"
 
 using namespace relevo::fencer::testing;
