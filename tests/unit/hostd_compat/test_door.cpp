@@ -1,4 +1,4 @@
-// What a pcs outside the cluster may ask: nothing unless it was allowed, and then what the table says.
+// Tests for the pcsd-compatible API. It must be disabled by default, and each route must enforce its minimum role.
 #include <unistd.h>
 
 #include <catch2/catch.hpp>
@@ -15,7 +15,7 @@ using nlohmann::json;
 
 namespace {
 
-/// The password is the user's name twice.
+/// Fake user accounts. Each password is the user name written twice.
 class CompatPeople : public People {
  public:
   std::map<std::string, Role> roles{{"hacluster", Role::admin}, {"olga", Role::operating}, {"vera", Role::viewer}};
@@ -32,7 +32,7 @@ class CompatPeople : public People {
   }
 };
 
-/// A host whose privileged half writes down what it is asked, and does it.
+/// The API of one host. A fake privileged helper records each request in `asked` and replies with `answer`.
 class CompatWorld {
  public:
   explicit CompatWorld(const std::string& conf = "# old clients\ncompat-pcsd: yes\n")
@@ -68,7 +68,7 @@ class CompatWorld {
   Attempts attempts;
   Book book;
   std::vector<std::string> asked;
-  std::string missing;  ///< a host at which another program answers
+  std::string missing;  ///< a host that does not run relevo-hostd
   Reply answer{200, {{"running", true}, {"configured", true}, {"outcome", "written"}, {"text", "the text"}}};
 
  private:

@@ -1,4 +1,5 @@
-// A cluster's files on one host, put there one at a time: checked first, and nowhere else than where they belong.
+// Tests for the installation of cluster files that a pcs client sends. Each file must be validated first, and must be
+// written only to its fixed path.
 #include <unistd.h>
 
 #include <catch2/catch.hpp>

@@ -1,4 +1,4 @@
-// What lets somebody in without the password: tokens of pcs clients, and invitations for hosts.
+// Tests for the credentials that replace a password: the tokens of pcs clients and the invitations for new hosts.
 #include <sodium/utils.h>
 
 #include <catch2/catch.hpp>
@@ -27,7 +27,7 @@ int compared = 0;
 
 }  // namespace
 
-/// In the place of the library's: how long that takes tells nothing of what is equal.
+/// Replaces libsodium's constant-time comparison, so that a test can check that it is called.
 extern "C" int sodium_memcmp(const void* const a, const void* const b, std::size_t size) {
   ++compared;
   return std::memcmp(a, b, size) == 0 ? 0 : -1;
