@@ -1,5 +1,5 @@
-// A host of its own on a loopback address: real TLS, a folder for its files, and a helper that only writes down what it
-// is asked.
+// A test fixture that runs relevo-hostd on a loopback address, with real TLS and a temporary root directory. A fake
+// privileged helper records the requests and returns preset replies.
 #pragma once
 
 #include <unistd.h>
@@ -50,29 +50,29 @@ class Neighbour {
     std::filesystem::remove_all(folder_, ignored);
   }
 
-  /// With what stands in `book`.
+  /// Writes `book` to disk and starts the daemon.
   void start(std::uint16_t port = 0) {
     REQUIRE(io::write_file_durably(hostd::book_file(root()), book.text(), 0600));
     auto made = hostd::Host::make(loop_, {root(), name_, *parse_ip(address_, port)});
     REQUIRE(made);
     host = std::move(*made);
     REQUIRE(host->listen());
-    // Who else comes to this port is a browser: only so do other hosts know it for one of theirs.
+    // The daemon must serve HTTP too. Only then does it negotiate the protocol by which other hosts recognize it.
     host->serve_web(io::make_web_door(browse, limits));
   }
   [[nodiscard]] io::Root root() const { return {folder_.string()}; }
   [[nodiscard]] std::string identity_file() const { return root().hostd_dir() + "/identity"; }
   [[nodiscard]] std::uint16_t port() const { return host->server().port(); }
-  /// How another one knows it.
+  /// Returns this host's entry for the shared data of another host, with the port `at`.
   [[nodiscard]] json entry(std::uint16_t at) const { return {{"key", key}, {"address", address_}, {"port", at}}; }
 
   std::string key;
-  hostd::Book book;                     ///< on its disk before it starts
-  std::vector<std::string> asked;       ///< the helper, in this order
-  std::map<std::string, json> told;     ///< with which words last
-  std::map<std::string, json> answers;  ///< of the helper, by what it is asked
-  io::HttpHandler browse = [](const io::HttpRequest&, const io::HttpExchange&) {};  ///< what browsers ask
-  io::HttpLimits limits;                                                            ///< of that
+  hostd::Book book;                     ///< the shared data that start() writes to disk
+  std::vector<std::string> asked;       ///< the requests to the helper, oldest first
+  std::map<std::string, json> told;     ///< the latest arguments of each request
+  std::map<std::string, json> answers;  ///< the helper's reply to each request
+  io::HttpHandler browse = [](const io::HttpRequest&, const io::HttpExchange&) {};  ///< handles HTTP requests
+  io::HttpLimits limits;                                                            ///< the limits for `browse`
   std::unique_ptr<hostd::Host> host;
 
  private:
@@ -94,7 +94,7 @@ class Neighbour {
   std::vector<std::unique_ptr<io::Connection>> asking_;
 };
 
-/// Runs the loop until it is so.
+/// Runs the event loop until the condition is true. Fails the test after 30 s.
 template <class Condition>
 void run_until(io::Loop& loop, const Condition& is_so) {
   io::Timer look(loop), limit(loop);

@@ -1,4 +1,4 @@
-// The one certificate that all hosts show to browsers: for whom it is made, and when there is another one.
+// Tests for the web certificate that all hosts share: which names it contains, and when it is replaced.
 #include "common/io/certificate.hpp"
 #include "tests/unit/hostd_hosts/neighbour.hpp"
 
@@ -11,14 +11,14 @@ std::string shown(const Neighbour& host) {
   return resmgr::text_of(host.host->book().get("web/certificate"), "certificate");
 }
 
-/// With days left, as a host has made it long ago.
+/// Returns a self-signed certificate that expires in `days` days, as an entry for the shared data.
 json old_one(int days) {
   const auto made = io::make_certificate({"nodo1"}, days);
   REQUIRE(made);
   return {{"certificate", made->certificate}, {"key", made->key}};
 }
 
-/// Not made by a host.
+/// A certificate that Relevo did not generate, as an administrator would install it.
 constexpr const char* site_certificate = R"(-----BEGIN CERTIFICATE-----
 MIIBjDCCATGgAwIBAgIULqB2csu3MkDkL+D1IKnbE+uFpc4wCgYIKoZIzj0EAwIw
 GjEYMBYGA1UEAwwPd3d3LmV4YW1wbGUuY29tMCAXDTI2MTIyMjA1MTc0NloYDzIx

@@ -1,4 +1,4 @@
-// The half with root's rights: whom it listens to, and that it knows a few words and no command.
+// Tests for the privileged helper of relevo-hostd. It must accept only permitted users and a fixed set of requests.
 #include <sys/wait.h>
 
 #include "cli/hostd/helper.hpp"
@@ -25,7 +25,7 @@ struct HelperWorld {
   }
 };
 
-/// Whether a process of this user is sent away.
+/// Returns whether the helper closes a connection from a process of this user.
 bool is_sent_away(HelperWorld& world, uid_t user) {
   const auto path = world.root.hostd_helper_socket();
   const auto child = ::fork();

@@ -1,4 +1,4 @@
-// One of several hosts that stop together, with a resource manager that only says what it is told to say.
+// Tests for one host's part in the coordinated stop of several hosts. A fake resource manager reports a preset state.
 #include "cli/hostd/leaving.hpp"
 
 #include "tests/unit/hostd_hosts/neighbour.hpp"
@@ -27,7 +27,7 @@ class Manager {
 
   const io::Root root{
       (std::filesystem::temp_directory_path() / ("relevo-leaving-" + std::to_string(::getpid()))).string()};
-  std::map<std::string, std::string> marks;  ///< `shutdown`, by node
+  std::map<std::string, std::string> marks;  ///< the `shutdown` attribute of each node
   bool idle = true;
   int queries = 0;
 
@@ -93,7 +93,7 @@ TEST_CASE("leaving: another stop's mark means nothing", "[hostd]") {
   manager.marks["nodo2"] = "1";
   hostd::Leaving leaving(loop, manager.root, [] { FAIL("it was told to stop"); });
   REQUIRE(leaving.expect({{"nodo1", "nodo2"}, "1766000000"}));
-  // It is looked at ten times, and forgotten then.
+  // The host abandons the stop after ten checks that find no node with this stop's mark.
   run_until(loop, [&] { return !io::file_exists(manager.root.run_dir() + "/leaving.json"); });
   CHECK_FALSE(manager.marks.contains("nodo1"));
 }

@@ -1,4 +1,4 @@
-// What happened without being seen here: the others of the cluster are asked for what they have otherwise.
+// Tests that a host fetches the events that it has missed from the other nodes of its cluster, and from no other host.
 #include "tests/unit/hostd_hosts/neighbour.hpp"
 
 using namespace relevo;

@@ -1,4 +1,4 @@
-// What hostd.conf may say, and what is said against the rest.
+// Tests for hostd.conf: its defaults, valid settings, error messages, and changes while the daemon runs.
 #include <catch2/catch.hpp>
 #include <filesystem>
 

@@ -1,4 +1,4 @@
-// What a set-up looks at before it changes anything.
+// Tests for the checks that a cluster setup makes before it changes anything, and for resuming an interrupted commit.
 #include "cli/hostd/setup.hpp"
 
 #include "cli/hostd/staging.hpp"
@@ -42,7 +42,7 @@ Outcome run_setup(io::Loop& loop, Neighbour& host, const json& words) {
   return outcome;
 }
 
-/// `differs`: from a host with which all is well.
+/// Runs a setup on one host. `differs` overrides fields in the state report of an otherwise suitable host.
 Outcome try_setup(const json& differs, bool force = false, const std::string& config = config_text) {
   io::Loop loop;
   Neighbour host(loop, "nodo1");

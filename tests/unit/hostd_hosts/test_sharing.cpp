@@ -1,4 +1,5 @@
-// Hosts and the book that they share: one that was away hears first, and ports that have moved are found.
+// Tests for the synchronization of the shared data. A host must catch up at startup before it accepts sessions, and
+// hosts must find each other after their port has changed.
 #include "tests/unit/hostd_hosts/neighbour.hpp"
 
 #include <sys/socket.h>
@@ -31,7 +32,7 @@ TEST_CASE("sharing: a host that was away hears what it missed before it lets any
 TEST_CASE("sharing: a host whose neighbours say nothing does not wait for them for ever", "[hostd]") {
   io::Loop loop;
   Neighbour host(loop, "nodo1");
-  // It takes connections and never speaks.
+  // This socket accepts connections but never responds.
   const io::Fd silent(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
   auto name = io::to_sockaddr(*parse_ip("127.0.0.1", 0));
   REQUIRE(::bind(silent.get(), name.get(), name.length) == 0);
@@ -44,7 +45,7 @@ TEST_CASE("sharing: a host whose neighbours say nothing does not wait for them f
   host.host->when_caught_up([&] { is_in = true; });
   CHECK_FALSE(is_in);
   run_until(loop, [&] { return is_in; });
-  // That one may still answer: nobody has given it up, which takes longer than the wait for it.
+  // The connection to the silent host must still be open, because its timeout is longer than the wait at startup.
   const io::Fd asked(::accept4(silent.get(), nullptr, nullptr, SOCK_NONBLOCK | SOCK_CLOEXEC));
   std::array<char, 4096> hello{};
   ssize_t size = 1;

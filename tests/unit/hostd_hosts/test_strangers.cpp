@@ -1,4 +1,4 @@
-// Hosts that nobody here knows, and hosts that are not who they were.
+// Tests for authentication between hosts: unknown hosts, the permissions of known hosts, and changed host keys.
 #include "tests/unit/hostd_hosts/neighbour.hpp"
 
 using namespace relevo;
@@ -34,7 +34,7 @@ TEST_CASE("strangers: a host that is not known is refused whatever it asks, and 
         "outcome", "key",  "adopt", "invited", "seen",   "nothing", "release", "leave", "empty",   "account", "put"})
     CHECK(ask(loop, peers, to, what, json::object()).status == 401);
   for (const auto& what : host.asked)
-    CHECK((what == "node" || what == "names" || what == "known-past"));  // the host's own questions
+    CHECK((what == "node" || what == "names" || what == "known-past"));  // requests that the daemon makes on its own
   CHECK(host.host->book().names("host/").empty());
 }
 
@@ -48,7 +48,7 @@ TEST_CASE("strangers: a known host may ask, but not for the cluster's key, and n
   const hostd::Destination to{"nodo1", "127.0.0.1", host.port(), host.key};
   CHECK(ask(loop, peers, to, "stop", json::object()).is_good());
   CHECK(std::count(host.asked.begin(), host.asked.end(), "stop") == 1);
-  // What the helper knows besides is for this host alone.
+  // These requests are available only locally, not to other hosts.
   for (const auto* what : {"key", "account", "vouch", "put", "config", "names", "links", "history", "client-hosts",
                            "quorum", "reload", "forget", "certificate", "setup", "invite", "tokens", "all"}) {
     const auto before = std::count(host.asked.begin(), host.asked.end(), what);

@@ -1,4 +1,4 @@
-// What several hosts do at once.
+// Tests for operations that involve several hosts, such as stopping the cluster and adding or removing a host.
 #include "tests/unit/hostd_hosts/neighbour.hpp"
 
 using namespace relevo;
@@ -137,7 +137,7 @@ TEST_CASE("together: a host that lets a new one in stays known by its address", 
   io::Loop loop;
   Neighbour old(loop, "nodo1"), fresh(loop, "nodo3", "127.0.0.3");
   old.book.put("host/nodo1", old.entry(1), "nodo0");
-  // The new one's entry of it gets the same count, and the later name wins.
+  // The new host's entry for nodo1 gets the same counter. The greater host name wins such a tie.
   fresh.book.put("host/nodo1", nullptr, "nodo3");
   old.start();
   fresh.start();

@@ -1,4 +1,4 @@
-// The port that everybody may come to: what one visitor may take of the server, and for how long.
+// Tests for the limits on unauthenticated clients of relevo-hostd: timeouts, request sizes and connection counts.
 #include <atomic>
 #include <set>
 
@@ -74,7 +74,7 @@ TEST_CASE("visitors: who asks and does not take the answer is out, and so is who
       visitor->send(many);
     });
     run_until(loop, [&] { return !asked.empty() && asked.front().is_gone(); });
-    CHECK(asked.size() < 10);  // the system takes some of it for him
+    CHECK(asked.size() < 10);  // the kernel's socket buffers can absorb some responses
   }
 }
 
@@ -99,7 +99,8 @@ TEST_CASE("visitors: who sends on and on while one request waits for its answer 
 TEST_CASE("visitors: of hundreds of requests at once each gets its answer, one after the other", "[hostd]") {
   io::Loop loop;
   Neighbour host(loop, "nodo1");
-  std::set<std::uintptr_t> places;  // on the stack: one that is answered inside another one stands deeper
+  // Stack addresses of the handler. They would spread if each request were handled recursively within the previous one.
+  std::set<std::uintptr_t> places;
   host.browse = [&](const io::HttpRequest&, const io::HttpExchange& exchange) {
     const char here = 0;
     places.insert(reinterpret_cast<std::uintptr_t>(&here));
@@ -140,9 +141,10 @@ TEST_CASE("visitors: a request that is not read any further is answered as all o
   CHECK(refused.starts_with("HTTP/1.1 413 "));
   CHECK(refused.find("X-Own: yes\r\n") != std::string::npos);
   CHECK(refused.ends_with("the request is too long"));
-  CHECK(answer(length(300'000) + std::string(300'000, 'x')).starts_with("HTTP/1.1 413 "));  // he sends it all first
+  // This client sends the whole body before it reads the response.
+  CHECK(answer(length(300'000) + std::string(300'000, 'x')).starts_with("HTTP/1.1 413 "));
   CHECK(answer(std::string(21'000, 'a')).starts_with("HTTP/1.1 431 "));
-  // Nobody answers: the host has lost the one who knows.
+  // The default handler drops the request without a response, so the server generates an error response.
   CHECK(answer(length(10) + "0123456789").find("X-Own: yes\r\n") != std::string::npos);
 }
 

@@ -1,5 +1,5 @@
-// Somebody who comes to the web server's port: a connection of its own, which sends what it likes and waits as it
-// likes. For a thread beside the loop.
+// A blocking TLS client that can send arbitrary bytes to the web server. Use it on a thread other than the event
+// loop's, for example through beside().
 #pragma once
 
 #include <openssl/ssl.h>
@@ -21,7 +21,7 @@ namespace relevo::test {
 
 class Visitor {
  public:
-  /// `newest`: of the versions of TLS that it offers. With 0 it says nothing at all.
+  /// Connects from the address `from`. `newest` is the highest TLS version to offer. With 0, no handshake is started.
   explicit Visitor(std::uint16_t port, const std::string& from = "127.0.0.1", int newest = TLS1_3_VERSION)
       : socket_(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0)) {
     std::signal(SIGPIPE, SIG_IGN);
@@ -38,9 +38,9 @@ class Visitor {
     is_in_ = SSL_connect(tls_.get()) == 1;
   }
   [[nodiscard]] bool is_in() const { return is_in_; }
-  /// False when the connection is closed.
+  /// Sends the text. Returns false if the connection is closed.
   bool send(std::string_view text) { return SSL_write(tls_.get(), text.data(), static_cast<int>(text.size())) > 0; }
-  /// All that comes until the server has closed the connection. It ends with `...` when the server did not.
+  /// Returns all data until the server closes the connection. Appends `...` if the read times out instead.
   std::string hear() {
     std::string heard;
     char piece[16384];
@@ -64,7 +64,7 @@ class Visitor {
   bool is_in_ = false;
 };
 
-/// Runs the loop while `work` is done beside it.
+/// Runs `work` on another thread, and runs the event loop until `work` returns.
 template <class Work>
 void beside(io::Loop& loop, const Work& work) {
   std::thread thread([&] {
