@@ -1,4 +1,4 @@
-// Two nodes with an address and a web server on the first, as a CIB.
+// The CIB for the web UI tests: a two-node cluster in which the resources VIP and web run on the first node.
 #pragma once
 
 #include <catch2/catch.hpp>
@@ -50,7 +50,7 @@ inline std::string cluster_text(const std::string& constraints = "") {
          node_state("1", "nodo1.example.com", true) + node_state("2", "nodo2.example.com", false) + "</status></cib>";
 }
 
-/// The same while the agent of a resource on the first node has not answered yet: `task` is start or stop.
+/// Returns the cluster with a pending operation of `resource` on the first node. `task` is "start" or "stop".
 inline cib::Document busy_cluster(const std::string& resource, const std::string& task) {
   auto text = cluster_text();
   const auto entry = text.find(resource + "_last_0");

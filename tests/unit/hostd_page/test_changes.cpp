@@ -1,4 +1,4 @@
-// What is new in a state, put into the state before as a browser does it.
+// Randomized test of the web UI's incremental state updates. Applying each update must reproduce the full state.
 #include <catch2/catch.hpp>
 
 #include "cli/hostd/page/changes.hpp"
@@ -9,7 +9,7 @@ using nlohmann::json;
 
 namespace {
 
-/// As cli/hostd/web/live.ts.
+/// Applies an update to the state in the same way as cli/hostd/web/live.ts.
 void put_in(json& state, const json& news) {
   for (const auto& [name, value] : news.items()) {
     if (value.is_null()) {

@@ -1,4 +1,4 @@
-// What forms send: constraints that get other values, and what is wrong with a value told at its field.
+// Tests for the forms of the web UI: editing constraints, applying remedies, and validation errors for each field.
 #include <catch2/catch.hpp>
 
 #include "cli/hostd/page/constraints.hpp"

@@ -1,4 +1,4 @@
-// The page's server as a browser meets it: who gets in, who may do what, and what comes of it.
+// Tests for the HTTP API of the web UI: logins, sessions, roles, configuration changes and the event stream.
 #include <catch2/catch.hpp>
 
 #include "cli/hostd/page/routes.hpp"
@@ -17,7 +17,7 @@ std::string id_of(const io::HttpResponse& answer) {
   return body.is_object() && body.contains("error") ? body["error"]["id"].get<std::string>() : "";
 }
 
-/// A body that each route takes; nothing for GET.
+/// Returns a request body that the route accepts, or null for a GET route.
 json body_for(const page::Route& route) {
   if (route.method == "GET") return {};
   if (route.page == page::Page::plan || route.page == page::Page::apply)
@@ -73,12 +73,12 @@ TEST_CASE("front: an account that is gone is out, with whatever session", "[host
   World world;
   const auto login = world.log_in("vera");
   world.accounts.roles.erase("vera");
-  World other;  // where the role was never asked before
+  World other;  // a second server, which has not cached the role
   other.accounts.roles.erase("vera");
   other.book = world.book;
   CHECK(other.get("state", login).status == 401);
   other.accounts.is_busy = true;
-  CHECK(other.get("state", login).status == 503);  // it may be in order: the page asks again
+  CHECK(other.get("state", login).status == 503);  // the account may be valid, so the web UI should retry
 }
 
 TEST_CASE("front: changes from elsewhere are refused", "[hostd_page]") {
@@ -95,7 +95,7 @@ TEST_CASE("front: changes from elsewhere are refused", "[hostd_page]") {
     INFO(route.path);
     CHECK(id_of(world.send(bare)) == "origin");
   }
-  CHECK(world.get("state", login).status == 200);  // also not the logout
+  CHECK(world.get("state", login).status == 200);  // the logout was refused too
   CHECK(world.carried_out.empty());
   CHECK(world.manager->changes.empty());
 }
@@ -165,7 +165,7 @@ TEST_CASE("front: an operator may not configure, also where the address is open 
 TEST_CASE("front: who has pressed no key for a quarter of an hour may look, and changes after a password",
           "[hostd_page]") {
   World world;
-  (void)world.log_in("ana");  // makes the key of the seal
+  (void)world.log_in("ana");  // the first login creates the session key
   const auto now = world.loop.wall().seconds;
   const auto login_with = [&](std::int64_t typed, std::int64_t change_until) {
     const page::Session session{"ana", "1", page::digest_of("page key"), {typed}, {change_until}, {now + 1000}};
@@ -206,7 +206,7 @@ TEST_CASE("front: an open page hears nothing more after its logout, without its 
   while (world.ended < 3 && in_time) world.loop.run();
   CHECK(world.ended == 3);
   world.streamed.clear();
-  world.await("event: beat");  // olga's
+  world.await("event: beat");  // only olga's stream is still open
 }
 
 TEST_CASE("front: an address takes the members that it knows, and no others", "[hostd_page]") {
@@ -237,7 +237,7 @@ TEST_CASE("front: a stream begins with the state and follows each change", "[hos
   world.await("\"revision\":\"0.8.3\"");
   const auto change = world.streamed.rfind("event: change");
   REQUIRE(change != std::string::npos);
-  CHECK(world.streamed.substr(change).find("\"web\"") == std::string::npos);  // it is as it was
+  CHECK(world.streamed.substr(change).find("\"web\"") == std::string::npos);  // unchanged resources are omitted
   world.await("event: beat");
   for (int i = 0; i < 7; ++i) CHECK(world.get("live", login).status == 200);
   CHECK(world.get("live", login).status == 429);

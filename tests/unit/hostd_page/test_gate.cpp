@@ -1,4 +1,4 @@
-// What the gate remembers of people: how often they guessed, and the roles that an admin gave them.
+// Tests for authentication in the web UI: the delay after failed logins, and the assignment of roles.
 #include <catch2/catch.hpp>
 
 #include "tests/unit/hostd_page/world.hpp"

@@ -1,4 +1,4 @@
-// Orders: what they are called, what they change, what is said before.
+// Tests for the change requests of the web UI: their validation, their effect on the CIB, and their previews.
 #include <algorithm>
 #include <catch2/catch.hpp>
 
@@ -304,7 +304,7 @@ TEST_CASE("orders: a new address that the page's certificate does not have is to
       {"do", "create"}, {"id", "new"}, {"agent", "ocf:heartbeat:IPaddr2"}, {"parameters", {{"ip", "10.0.0.7"}}}};
   CHECK(told(create, {"nodo1"}) == 1);
   CHECK(told(create, {"10.0.0.7", "nodo1"}) == 0);
-  CHECK(told(create, {}) == 0);  // the site's own names whom the site wants
+  CHECK(told(create, {}) == 0);  // no warning for an administrator's certificate
   CHECK(told({{"do", "disable"}, {"resource", "VIP"}}, {"nodo1"}) == 0);
 }
 

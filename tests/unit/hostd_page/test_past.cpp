@@ -1,4 +1,4 @@
-// What the journal says to the page.
+// Tests for the event history in the web UI: hidden secrets, paging, undo, resource moves and downtime estimates.
 #include <catch2/catch.hpp>
 
 #include "cli/access/secrets.hpp"
@@ -17,7 +17,7 @@ namespace {
 
 journal::Entry event(std::int64_t at, const std::string& sentence) { return journal::event_entry({at}, {sentence}); }
 
-/// As today's resource managers write it.
+/// Returns an event with millisecond timestamps, which the first release did not record.
 journal::Entry timed(std::int64_t at_ms, const std::string& sentence, std::int64_t took_ms = 0) {
   auto entry = event(at_ms / 1000, sentence);
   entry.ms = at_ms % 1000;
@@ -61,8 +61,8 @@ TEST_CASE("past: so is what an agent calls private, also of a resource that is g
   REQUIRE(events.size() == 5);
   CHECK(events[4]["what"][0] == "VIP: seed has another value");
   CHECK(events[3]["what"][0] == "old: seed has another value");
-  CHECK(events[2]["what"][0] == "web: seed is 1");  // its agent does not mind
-  CHECK(events[1]["what"][0] == "l: seed is 1");    // no resource
+  CHECK(events[2]["what"][0] == "web: seed is 1");  // not private for this agent
+  CHECK(events[1]["what"][0] == "l: seed is 1");    // not a resource
   (void)events_of(past, {}, {}, cli::access::secrets_in(ask, &document, past));
   CHECK(asked == 3);
 }
@@ -146,13 +146,13 @@ TEST_CASE("past: the next move takes as long as the last one that waited for nob
   const auto outage = [&past](bool is_failure) {
     return Outages(test::cluster(), moves_in(past, 300ms), 300ms).ms("VIP", is_failure);
   };
-  CHECK(outage(false) == 40);  // by its operations
+  CHECK(outage(false) == 40);  // estimated from the duration of its operations
   const auto failover = outage(true);
   past.insert(past.end(), {timed(100'000, "VIP stopped on n1", 100), timed(109'000, "db stopped on n1", 8900),
                            timed(109'500, "VIP started on n2", 400)});
   CHECK(outage(false) == 9600);
   CHECK(outage(true) == failover);
-  // No node could take it for a minute.
+  // In this move, no node could run the resource for a minute. That wait must not affect the estimate.
   past.insert(past.end(), {timed(200'000, "VIP stopped on n2", 100), timed(260'000, "VIP started on n1", 400)});
   CHECK(moves_in(past, {}).back().out_ms == 60'100);
   CHECK(outage(false) == 9600);

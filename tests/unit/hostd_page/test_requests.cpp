@@ -1,4 +1,4 @@
-// What may be asked, by whom and in what form; and what every answer bears.
+// Tests for the HTTP layer of the web UI: routes, request parsing, response headers, status codes and the origin check.
 #include <catch2/catch.hpp>
 
 #include <algorithm>

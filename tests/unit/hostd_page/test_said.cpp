@@ -1,4 +1,4 @@
-// English sentences read backwards, for pages in other languages.
+// Tests for matching English messages to their IDs and placeholder values, which the web UI uses for translation.
 #include <catch2/catch.hpp>
 #include <string>
 
@@ -18,7 +18,7 @@ std::string sample(std::string_view part) {
   return kind == '?' ? "" : "x1";
 }
 
-/// A sentence as somebody would say it.
+/// Returns an example message for the pattern, with a sample value for each placeholder.
 std::string example(std::string_view pattern) {
   std::string text;
   for (auto open = pattern.find('{'); open != std::string_view::npos; open = pattern.find('{')) {

@@ -1,4 +1,4 @@
-// Logins: what the cookie holds, who gets in with it, and how fast passwords may be tried.
+// Tests for the encrypted session cookie, the rate limit on password attempts, and the cache of user roles.
 #include <catch2/catch.hpp>
 
 #include "cli/hostd/attempts.hpp"
@@ -85,7 +85,7 @@ TEST_CASE("roles: an account that is locked or removed is out after seconds, unl
   CHECK_FALSE(roles.in_doubt("ana", start));
   roles.learn("ana", Role::admin, start);
   CHECK(roles.recent("ana", start + 3s) == Role::admin);
-  // An open page is looked at every 5 s, and 10 s are the most.
+  // An open event stream is checked every 5 s, and a removed account must lose access within 10 s.
   CHECK_FALSE(roles.recent("ana", start + 4s));
   CHECK(roles.in_doubt("ana", start + 50s) == Role::admin);
   CHECK(roles.recent("ana", start + 53s) == Role::admin);

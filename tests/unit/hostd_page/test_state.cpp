@@ -1,4 +1,4 @@
-// The picture of the cluster that the page draws from.
+// Tests for the JSON cluster state and the resource details that the web UI displays.
 #include <fmt/format.h>
 #include <unistd.h>
 
@@ -81,7 +81,7 @@ TEST_CASE("state: a resource that nobody runs is down, and stands first", "[host
   CHECK(down["resources"][0]["id"] == "web");
   CHECK(down["resources"][0]["state"] == "stopped");
   CHECK(down["troubles"][0]["id"] == "resource_stopped");
-  CHECK(picture(*document, false)["resources"][0]["state"] == "starting");  // nobody has ever started it
+  CHECK(picture(*document, false)["resources"][0]["state"] == "starting");  // the cluster is not idle yet
 }
 
 TEST_CASE("state: what takes its time to stop, or is about to start elsewhere, is under way and not down",
@@ -147,7 +147,7 @@ TEST_CASE("state: a copy for a node that is not there is not missed", "[hostd_pa
   auto text = test::cluster_text();
   const std::string web = R"(<primitive id="web" class="ocf" provider="heartbeat" type="Dummy"/>)";
   text.replace(text.find(web), web.size(), "<clone id=\"webs\">" + web + "</clone>");
-  // nodo2 has gone.
+  // nodo2 is offline.
   const std::string there = R"(uname="nodo2.example.com" in_ccm="true" crmd="online")";
   text.replace(text.find(there), there.size(), R"(uname="nodo2.example.com" in_ccm="false" crmd="offline")");
   const auto document = cib::Document::parse(text);
@@ -207,7 +207,8 @@ TEST_CASE("state: a node that could not be fenced is told until it is back; what
   INFO(state.dump(2));
   CHECK(state["troubles"][0]["id"] == "fence_failed");
   CHECK(state["troubles"][0]["values"]["why"] == "no answer");
-  for (const auto& trouble : state["troubles"]) CHECK(trouble["id"] != "warning");  // it would say the same again
+  // A general warning would duplicate fence_failed.
+  for (const auto& trouble : state["troubles"]) CHECK(trouble["id"] != "warning");
   CHECK(state["cluster"]["can_fence"] == true);
   CHECK(state["cluster"]["verdict"] == "down");
   const auto& vip = *std::find_if(state["resources"].begin(), state["resources"].end(),

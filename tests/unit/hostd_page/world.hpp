@@ -1,5 +1,5 @@
-// A page's server with everything around it made up: accounts, the document of the hosts, and a resource manager on a
-// local socket that applies changes to a CIB and moves nothing.
+// A test fixture for the web UI's server, with fake accounts, shared data and resource manager. The resource manager
+// listens on a local socket and applies changes to a CIB, but it runs no resources.
 #pragma once
 
 #include <unistd.h>
@@ -22,7 +22,7 @@ namespace relevo::test {
 using cli::hostd::Role;
 using nlohmann::json;
 
-/// The password is the user's name twice.
+/// Fake user accounts. Each password is the user name written twice.
 class Accounts : public cli::hostd::People {
  public:
   bool is_busy = false;
@@ -145,7 +145,7 @@ class World {
             }};
   }
 
-  /// A request as the page sends it; with an empty body a GET.
+  /// Builds a request as the web UI sends it. A null body makes it a GET request.
   [[nodiscard]] io::HttpRequest request(const std::string& path, const json& body, const Login& login = {}) const {
     io::HttpRequest request;
     request.method = body.is_null() ? "GET" : "POST";
@@ -161,7 +161,7 @@ class World {
     return request;
   }
 
-  /// The answer, or for an endless one its head.
+  /// Sends a request and returns the response. For a stream it returns only the headers; the data goes to `streamed`.
   io::HttpResponse send(const io::HttpRequest& request) {
     std::optional<io::HttpResponse> got;
     const auto take = [&](io::HttpResponse answer) {
@@ -184,7 +184,7 @@ class World {
     REQUIRE(got);
     return *got;
   }
-  /// All at once; the answers' bodies in the order of the requests.
+  /// Sends all requests concurrently. Returns the response bodies in the order of the requests.
   std::vector<json> send_all(const std::vector<io::HttpRequest>& requests) {
     std::vector<json> answers(requests.size());
     std::size_t missing = requests.size();
@@ -207,7 +207,7 @@ class World {
     return send(request(path, body, login));
   }
 
-  /// `before`: what the browser has from another login.
+  /// Logs in and returns the credentials. `before` has the credentials of an earlier login, which are sent along.
   Login log_in(const std::string& user, const Login& before = {}) {
     const auto answer = post("login", {{"user", user}, {"password", user + user}}, before);
     REQUIRE(answer.status == 200);
@@ -217,7 +217,7 @@ class World {
     return login;
   }
 
-  /// Until the open stream has said it.
+  /// Runs the event loop until `streamed` contains the text. Fails the test if the text does not arrive.
   void await(const std::string& text) {
     awaited = text;
     if (streamed.find(text) == std::string::npos) {
@@ -238,8 +238,8 @@ class World {
   std::vector<std::string> carried_out;
   std::string journal, streamed, awaited, links;
   json last_hosts;               ///< the hosts of the last administrative request
-  json states = json::object();  ///< what hosts say of themselves
-  int ended = 0;                 ///< endless answers that have
+  json states = json::object();  ///< the reply to a request for the hosts' states
+  int ended = 0;                 ///< the number of streams that have ended
   std::unique_ptr<ResourceManager> manager;
   std::unique_ptr<cli::hostd::page::Front> front;
 
