@@ -1,4 +1,4 @@
-// What all hosts know alike: whoever meets whom in whatever order, all end with the same.
+// Tests for the shared data of relevo-hostd. All copies must converge, regardless of the order of the merges.
 #include <catch2/catch.hpp>
 
 #include "cli/hostd/book.hpp"
@@ -70,7 +70,7 @@ TEST_CASE("book: hosts that change and meet at random end with the same entries,
       for (auto& book : books)
         for (const auto& other : books) book.merge(Book(other));
     for (const auto& book : books) CHECK(book == books[0]);
-    // Nothing comes from nowhere: each value is one that some host had.
+    // Each final value must have existed on some host before the final merges.
     for (const auto& name : books[0].names("")) {
       bool found = false;
       for (const auto& book : before) found = found || book.get(name) == books[0].get(name);

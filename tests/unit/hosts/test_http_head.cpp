@@ -1,4 +1,4 @@
-// Heads of requests: what is read, and what is refused with which code.
+// Tests for the parser of HTTP request headers: accepted requests, size limits, and the status of each rejection.
 #include <catch2/catch.hpp>
 
 #include "common/io/http/head.hpp"

@@ -1,4 +1,4 @@
-// A link that comes, changes or goes touches its own lines of the configuration only.
+// Tests for adding, changing and removing a link in cluster.conf. Unrelated lines must stay unchanged.
 #include <catch2/catch.hpp>
 
 #include "cli/hosts/link_list.hpp"

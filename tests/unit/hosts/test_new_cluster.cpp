@@ -1,4 +1,4 @@
-// The words of `pcs cluster setup` and the file that comes of them.
+// Tests for the arguments of `pcs cluster setup` and the configuration file that is generated from them.
 #include <catch2/catch.hpp>
 
 #include "cli/hosts/new_cluster.hpp"

@@ -1,4 +1,5 @@
-// A node that comes or goes changes its own lines of the configuration, and what depends on how many there are.
+// Tests for adding and removing a node in cluster.conf, and for the quorum check before a removal. An edit may change
+// only the node's own lines and the settings that depend on the number of nodes.
 #include <catch2/catch.hpp>
 #include <nlohmann/json.hpp>
 
