@@ -1,5 +1,5 @@
-// That a file survives a power cut cannot be tried here. What it depends on can: the order in which the kernel is
-// asked.
+// Tests for write_file_durably(). A unit test cannot cause a power failure, so it checks the order of the system calls
+// on which durability depends.
 #include <fcntl.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
@@ -16,7 +16,7 @@ namespace {
 std::vector<std::string> asked;
 }
 
-// These take the place of the C library's.
+// These functions replace those of the C library and record each call.
 extern "C" int fsync(int fd) {
   struct stat status{};
   asked.emplace_back(fstat(fd, &status) == 0 && S_ISDIR(status.st_mode) ? "sync folder" : "sync content");

@@ -1,4 +1,5 @@
-// Where programs find each other: the build tree, an installation under any prefix, and one that lacks parts.
+// Tests that programs locate each other in the build tree, under any installation prefix, and in a partial
+// installation.
 #include <catch2/catch.hpp>
 
 #include "common/io/file.hpp"

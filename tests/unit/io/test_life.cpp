@@ -1,5 +1,5 @@
-// Signs of life on the membership daemon's socket: who hangs at either end is noticed, who knows no signs is left
-// alone.
+// Tests for the heartbeats on the membership daemon's local socket. Each side must detect a peer that hangs. A peer
+// that does not support heartbeats must stay connected.
 #include <atomic>
 #include <catch2/catch.hpp>
 #include <optional>
@@ -21,8 +21,8 @@ const membership::Welcome hello{NodeId(2), 1, "c", {{NodeId(2), "two", {"10.0.0.
 
 void send(io::Connection& to, Frame type, const Bytes& payload) { to.send(static_cast<std::uint16_t>(type), payload); }
 
-/// A daemon made of a socket: it welcomes, and answers the first ping with the given text. Then it says nothing any
-/// more.
+/// A fake membership daemon. It sends the welcome message, answers the first ping with the given text, and then sends
+/// nothing more.
 struct SilentDaemon {
   io::Loop loop;
   Scratch dir;
@@ -53,7 +53,7 @@ TEST_CASE("life: a silence is over with a word, and a gap of our own accuses nob
   io::Silence silence(1s, 200ms);
   Instant now{};
   CHECK_FALSE(silence.too_long(now));
-  CHECK_FALSE(silence.too_long(now += 60s));  // we stood still, not they
+  CHECK_FALSE(silence.too_long(now += 60s));  // this process was paused, not the peer
   for (int i = 0; i < 3; ++i) CHECK_FALSE(silence.too_long(now += 200ms));
   silence.heard();
   for (int i = 0; i < 5; ++i) CHECK_FALSE(silence.too_long(now += 200ms));
@@ -122,7 +122,7 @@ TEST_CASE("life: the daemon ends who agreed to a watch and reads nothing any mor
   hooks.step = [&](const stack::Input& input) {
     if (const auto* it = std::get_if<stack::ClientGone>(&input)) gone.push_back(it->client);
   };
-  hooks.has_ring = [] { return false; };  // signs of life need none
+  hooks.has_ring = [] { return false; };  // heartbeats do not need a ring
   membership::Sessions sessions(hello, std::move(hooks));
   REQUIRE(sessions.listen(loop, dir / "s"));
 
@@ -137,7 +137,7 @@ TEST_CASE("life: the daemon ends who agreed to a watch and reads nothing any mor
     return program;
   };
   std::string told_old, told_hanging;
-  const auto old = connect(told_old);  // it says nothing either, but never promised to
+  const auto old = connect(told_old);  // this client is silent too, but never enables heartbeats
   const auto hanging = connect(told_hanging);
   membership::Handlers handlers;
   std::unique_ptr<membership::Client> works;
@@ -147,7 +147,7 @@ TEST_CASE("life: the daemon ends who agreed to a watch and reads nothing any mor
   send(*hanging, Frame::ping, ipc::encode(ipc::NumberedRequest{0, ipc::sign_of_life(600ms)}));
   REQUIRE(run_until(loop, [&] { return ipc::longest_silence(told_hanging).has_value(); }));
   run_until(loop, [] { return false; }, 1s);
-  CHECK(gone.empty());  // it says nothing, and reads
+  CHECK(gone.empty());  // a silent client stays connected while it reads
   hanging->pause_reading(true);
   REQUIRE(run_until(loop, [&] { return !gone.empty(); }));
   hanging->pause_reading(false);
@@ -180,7 +180,7 @@ TEST_CASE("life: a program sleeps while the daemon lives, and is woken when it h
   run_until(programs, [] { return false; }, 2s);
   CHECK(lost.empty());
   CHECK(signs >= 1);
-  CHECK(signs <= 5);  // of ten
+  CHECK(signs <= 5);  // the daemon wakes the client for only some of its heartbeats
   works = false;
   daemon.join();
   CHECK(run_until(programs, [&] { return !lost.empty(); }));
