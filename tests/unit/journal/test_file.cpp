@@ -1,4 +1,4 @@
-// The journal on the disk: read from its end, written by two.
+// Tests for the event history file: reading it from the end, and concurrent access by two writers.
 #include <unistd.h>
 
 #include <catch2/catch.hpp>
@@ -63,7 +63,7 @@ TEST_CASE("journal file: a change that another host has told of is not written a
   (void)add_line(place.file(), event(1001));
   (void)add_line(place.file(), change);
   CHECK(written() == std::vector<std::int64_t>{1000, 1001});
-  // Made while the hosts were apart; both hear of it at the same time.
+  // A change that was made during a split. Both writers of the file receive it at the same time.
   change.to = "another";
   change.at = {1002};
   REQUIRE(rewrite(place.file(), 0, [&](const std::string& text) {

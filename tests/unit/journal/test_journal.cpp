@@ -1,4 +1,5 @@
-// What a change reads as, the way back, and which changes still stand.
+// Tests for configuration changes in the event history: their descriptions, their undo patches, and which changes are
+// still in effect.
 #include <catch2/catch.hpp>
 
 #include "resmgr/cib/apply.hpp"
@@ -80,7 +81,7 @@ TEST_CASE("journal: in a history of an earlier release, what was stopped to be d
   for (auto& entry : entries) entry.digest_before = entry.digest_after = "";
   REQUIRE(standing_changes(entries).size() == 2);
   CHECK(fingerprint(undone(three, standing_changes(entries).back())) == fingerprint(one));
-  entries.back().at.seconds = 3600;  // somebody had stopped it long before
+  entries.back().at.seconds = 3600;  // the stop was long before the deletion, so it is a separate change
   CHECK(standing_changes(entries).size() == 3);
 }
 

@@ -1,4 +1,5 @@
-// Hosts that saw different things of one past end with the same journal, in which each thing stands once.
+// Tests for merging the event histories of several hosts. All hosts must end up with the same history, without
+// duplicates.
 #include <algorithm>
 #include <catch2/catch.hpp>
 #include <random>
@@ -16,7 +17,7 @@ namespace {
 constexpr std::int64_t begin = 1'766'000'000;
 constexpr std::size_t much = 1U << 20;
 
-/// As the first release wrote them: without a mark.
+/// Returns an event without a mark, as the first release wrote it.
 Entry old_event(std::int64_t at, std::vector<std::string> what) { return event_entry({begin + at}, std::move(what)); }
 
 Entry event(std::int64_t at, const std::string& mark, const std::string& sentence, const std::string& by = {}) {
@@ -26,7 +27,7 @@ Entry event(std::int64_t at, const std::string& mark, const std::string& sentenc
   return entry;
 }
 
-/// From one configuration to the next, both by their numbers.
+/// Returns a change from the configuration number `from` to the number `to`. `has_way_back` adds an undo patch.
 Entry change(std::int64_t at, int from, int to, bool has_way_back = true) {
   auto entry = old_event(at, {std::to_string(from) + " became " + std::to_string(to)});
   entry.version = "0." + std::to_string(to);
@@ -52,7 +53,7 @@ std::vector<std::string> told(const std::string& text) {
   return out;
 }
 
-/// What one host learns when it asks another one.
+/// Returns the history `own` after it has fetched and merged the differing entries of `other`.
 std::string asked(const std::string& own, const std::string& other, std::size_t most = much) {
   const WallTime now{begin + 100'000};
   auto text = own;
@@ -63,7 +64,7 @@ std::string asked(const std::string& own, const std::string& other, std::size_t 
   }
 }
 
-/// A cluster whose hosts are cut off, off, and back, in any order.
+/// A simulated cluster whose hosts become unreachable and return in random order.
 class World {
  public:
   explicit World(unsigned seed) : random_(seed), hosts_(3 + seed % 3) {
@@ -130,13 +131,13 @@ class World {
     write(host, event(now_, "m" + std::to_string(++count_), sentence, name));
   }
   void all_see(const Entry& entry) {
-    // Somebody is always there, or it would not have happened.
+    // An event requires at least one host that is online.
     if (std::all_of(hosts_.begin(), hosts_.end(), [](const Host& host) { return host.is_away; }))
       hosts_.front().is_away = false;
     for (auto& host : hosts_)
       if (!host.is_away) write(host, entry);
   }
-  /// Whoever comes back gets all changes at once, and writes that down as one without a way back.
+  /// Updates a returning host. It records several missed changes as one combined change without an undo patch.
   void catch_up(Host& host) {
     if (host.configuration + 1 < configuration_)
       write(host, change(now_ + 10, host.configuration, configuration_, false));
@@ -215,11 +216,11 @@ TEST_CASE("shared past: lines of the first release are taken over, and are not t
                                                 "101 VIP started on n2", "5000 db started on n1",
                                                 "5002 db stopped on n1"});
   CHECK(put_together(whole, other) == whole);
-  // A host that is new in the cluster has it, too, and does not ask again.
+  // A new host receives these entries too, and does not request them again.
   const auto guest = asked({}, other);
   CHECK(told(guest).front() == "12 VIP started on n1");
   CHECK(lines_for(other, known_of(guest, {begin + 100'000}), much, {begin + 100'000}).text.empty());
-  // Where a host has the same line with a mark that one stays.
+  // If an event exists both with and without a mark, the entry with the mark is kept.
   CHECK(told(put_together(own, text_of({event(11, "c", "VIP started on n1")}))) ==
         std::vector<std::string>{"10 quorum gained: 2 of 2", "11 VIP started on n1", "5000 db started on n1"});
 }
@@ -293,7 +294,7 @@ TEST_CASE("shared: the slowest clock gives all times, so the time between two ev
     start.choice = "only";
     return text_of({stop, start});
   };
-  // As texts 105 would come before 95.
+  // The times must be compared as numbers. As strings, 105 would sort before 95.
   const auto slow = journal_of(0), quick = journal_of(10);
   CHECK(asked(quick, slow) == slow);
   CHECK(asked(slow, quick) == slow);
