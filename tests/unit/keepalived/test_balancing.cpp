@@ -1,4 +1,5 @@
-// Load balancing: what keepalived goes on with, and what is left when the last address goes.
+// Tests for the import of a keepalived.conf with load balancing. keepalived keeps running that part, and its resource
+// is removed with the last virtual IP.
 #include <catch2/catch.hpp>
 
 #include "cli/keepalived/balancing.hpp"
@@ -90,7 +91,7 @@ TEST_CASE("keepalived: an address that is removed by hand takes along what came 
   CHECK(verbs::id_exists(one, "vip-balancing-clone"));
   CHECK_FALSE(vip::is_imported(one, "A"));
   CHECK(vip::is_imported(one, "B"));
-  // The same as if the files had never had the other one.
+  // The result must equal an import of files that never contained A.
   auto only_b = pair_plan(balancing);
   std::erase_if(only_b.services, [](const Service& service) { return service.name == "A"; });
   CHECK(take_over(one, only_b).operations.empty());

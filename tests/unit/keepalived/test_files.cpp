@@ -1,4 +1,5 @@
-// Files of real servers: none is misread, and who holds the address after which event. Skipped without them.
+// Tests the import with keepalived.conf files from real servers: parsing, and which node holds the virtual IP after
+// each event. The tests are skipped if the files are missing.
 #include <catch2/catch.hpp>
 #include <filesystem>
 
@@ -13,7 +14,8 @@ using namespace relevo::cli::keepalived;
 
 namespace {
 
-/// The folder with the files, beside the repository or its worktrees; empty when it is not there.
+/// Returns the data directory, which is next to the repository or its worktrees. If it is missing, reports a skip and
+/// returns an empty string.
 std::string data_folder() {
   for (const auto* up : {"/../shared/data/keepalived", "/../../shared/data/keepalived"})
     if (std::filesystem::exists(std::string(RELEVO_SOURCE_DIR) + up + "/expected.tsv"))
@@ -30,7 +32,7 @@ std::vector<std::vector<std::string>> table(const std::string& path) {
   return rows;
 }
 
-/// The event of a row, as trouble for each server.
+/// Converts the event of a row in expected.tsv to the check results of each node.
 std::vector<Trouble> troubles_of(const std::string& event, const Service& service) {
   std::vector<Trouble> out(service.candidates.size());
   if (event == "all good") return out;
@@ -71,7 +73,7 @@ TEST_CASE("keepalived: the address is held by whom it should be", "[keepalived]"
     const auto holder = next_holder(service.candidates, troubles, before, false);
     REQUIRE(holder);
     CHECK(service.candidates[*holder].server == row.at(4).substr(row.at(4).size() - 1));
-    // Without preemption it stays there when all is well again.
+    // With nopreempt, the virtual IP does not fail back when all checks pass again.
     if (service.candidates[0].nopreempt) CHECK(next_holder(service.candidates, well, holder, false) == holder);
   }
 }

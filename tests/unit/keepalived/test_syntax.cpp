@@ -1,4 +1,4 @@
-// Each rule of reading a keepalived.conf, with a small text of its own.
+// Tests for the syntax of keepalived.conf: blocks, comments, conditional lines, parameters, sequences and includes.
 #include <catch2/catch.hpp>
 #include <map>
 
@@ -20,7 +20,7 @@ Text read(const std::string& text, const std::string& host = "n1",
   });
 }
 
-/// `a b{c{d}}`: words with blanks between, statements with `;`.
+/// Formats statements compactly, as in `a b{c;d}`. Spaces separate words, and semicolons separate statements.
 std::string outline(const std::vector<Statement>& statements) {
   std::string out;
   for (const auto& statement : statements) {
@@ -73,7 +73,7 @@ TEST_CASE("keepalived: sequences and lists repeat a line", "[keepalived]") {
   CHECK(outline(read("~SEQx(S, 0x90, 0x10, 0xa0) ip ${S}").statements) == "ip 90;ip a0");
   CHECK(outline(read("~LST({A, B}, {1,2}, {3,4}) ip ${A}.${B}").statements) == "ip 1.2;ip 3.4");
   CHECK(first_error(read("~SEQ(S, 1, 0, 5) x")) == "dir/main.conf:1 a sequence with the step 0 never ends");
-  // A few words that stand for more than anybody writes end soon.
+  // The parser must stop early when a short line expands to a huge number of lines.
   CHECK(first_error(read("~SEQ(A,1,65000) ~SEQ(B,1,65000) ~SEQ(C,1,65000) x")).find("reading ends here") !=
         std::string::npos);
 }

@@ -1,4 +1,4 @@
-// What an import makes of the configuration, and that a second one finds nothing to do.
+// Tests for the CIB changes that a keepalived import makes. Importing the same files again must change nothing.
 #include <catch2/catch.hpp>
 
 #include "agents/tracker/judge.hpp"
@@ -66,7 +66,7 @@ TEST_CASE("keepalived: an import is made once, and then there is nothing to do",
   const auto first = changed(three_nodes(), plan);
   CHECK(verbs::find_resource(first, "VI_1")->name() == std::string_view("primitive"));
   CHECK(take_over(first, plan).operations.empty());
-  // Another priority on one server touches nothing but the checks.
+  // A changed priority on one node must affect only the tracker, not the virtual IP or the constraints.
   const auto other = imported({{"nodo1", file_with(3)}, {"nodo2", file_with(2)}, {"nodo3", file_with(200)}});
   const auto second = changed(first, other);
   CHECK(xml::equal(*verbs::find_resource(first, "VI_1"), *verbs::find_resource(second, "VI_1")));
@@ -97,7 +97,7 @@ TEST_CASE("keepalived: with preempt_delay a better server takes nothing while it
   for (const auto& pair : verbs::find_resource(document, "V")->child("meta_attributes").children("nvpair"))
     if (xml::attribute_or(pair, "name") == "resource-stickiness")
       stays = parse_int(xml::attribute_or(pair, "value")).value_or(0);
-  // What each server's tracker says so long after its start.
+  // Returns the score that a node's tracker publishes at the time `after` from its start.
   const auto says = [&plan](const std::string& server, std::chrono::seconds after) {
     const auto pairs = tracker_parameters(plan, server);
     agents::tracker::Judge judge(agents::tracker::read_rules({pairs.begin(), pairs.end()}).value());
@@ -118,7 +118,7 @@ TEST_CASE("keepalived: addresses come and go with the files", "[keepalived]") {
   const auto both = changed(three_nodes(), two);
   CHECK(members_of(both, "VI_1") == "VI_1-172.31.0.20 VI_1-fd00--2");
   const auto shrunk = changed(both, one);
-  // Taken out of its group the address would go and come back.
+  // The remaining address stays in its group, because moving it out would restart it.
   CHECK(verbs::find_resource(shrunk, "VI_1-172.31.0.20"));
   CHECK_FALSE(verbs::find_resource(shrunk, "VI_1-fd00--2"));
   const auto other = changed(shrunk, none);
@@ -132,7 +132,7 @@ TEST_CASE("keepalived: an address that gets company stays what it is", "[keepali
   const auto two = with("172.31.0.19\n172.31.0.20");
   const auto grown = changed(alone, two);
   CHECK(members_of(grown, "VI_1-group") == "VI_1 VI_1-172.31.0.19");
-  // With its stickiness: the new one runs nowhere yet, and would keep nothing in its place.
+  // The existing address keeps its stickiness. The new address is not active yet, so its stickiness would not count.
   CHECK(xml::equal(*verbs::find_resource(alone, "VI_1"), *verbs::find_resource(grown, "VI_1")));
   CHECK(vip::instance_of(grown, "VI_1-group") == "VI_1");
   CHECK(take_over(grown, two).operations.empty());
@@ -291,7 +291,7 @@ TEST_CASE("keepalived: a quick advert_int makes the servers quick, unless somebo
   };
   CHECK(wanted_pace(plan("version 3\nadvert_int 0.05").services) == 50ms);
   CHECK(wanted_pace(plan("version 3\nadvert_int 0.25").services) == 100ms);
-  CHECK_FALSE(wanted_pace(plan("advert_int 0.1").services));  // whole seconds in version 2
+  CHECK_FALSE(wanted_pace(plan("advert_int 0.1").services));  // VRRP version 2 allows only whole seconds
   CHECK_FALSE(wanted_pace(plan("").services));
   const std::string usual = "totem {\n    version: 2\n}\n", own = "totem {\n    token: 5000\n}\n",
                     chosen = "totem {\n    profile: fast\n}\n";
@@ -300,7 +300,7 @@ TEST_CASE("keepalived: a quick advert_int makes the servers quick, unless somebo
         std::string::npos);
   CHECK(with_pace(with_pace(usual, 100ms).value(), 50ms).value() == quick);
   CHECK(with_pace(own, 50ms).value() == own);
-  // Later files without such an advert_int: what an import has written goes again, and nothing else.
+  // If later files have no short advert_int, the import removes its own timers and keeps those of the administrator.
   CHECK(with_pace(quick, std::nullopt).value() == usual);
   for (const auto& text : {usual, own, chosen}) CHECK(with_pace(text, std::nullopt).value() == text);
   const auto told = [](const Plan& after) {
@@ -365,7 +365,7 @@ TEST_CASE("keepalived: an address that was shared by hand before is taken over, 
   const auto after = changed(document, plan);
   CHECK_FALSE(verbs::find_resource(after, "address-172.31.0.20"));
   CHECK(verbs::find_resource(after, "VI_1"));
-  // With another name it is somebody's own.
+  // With another ID, the resource belongs to the administrator, so the import is refused.
   xml::set_attribute(other, "id", "mine");
   CHECK(take_over(document, plan).refusals.size() == 1);
 }
@@ -400,7 +400,7 @@ TEST_CASE("keepalived: a plan is fitted to what the servers say of themselves", 
   CHECK(report.runs_keepalived);
   CHECK(has_broken_program(report));
   std::vector<Finding> news;
-  // What others may change root does not run where the file forbids it.
+  // With enable_script_security, a script that other users can modify must not run as root.
   const auto open = read_report(" open:c=/opt/c");
   CHECK(forbidden_program(imported({{"a", text}}), {{"a", open}}).empty());
   CHECK(forbidden_program(imported({{"a", "global_defs {\nenable_script_security\n}\n" + text}}), {{"a", open}})

@@ -1,4 +1,4 @@
-// Values of a file, the arithmetic of priorities, and several servers together.
+// Tests for the values in keepalived.conf, the calculation of priorities, and combining the files of several nodes.
 #include <catch2/catch.hpp>
 
 #include "cli/keepalived/plan.hpp"
@@ -14,7 +14,7 @@ Configuration values(const std::string& text) {
   return read_values("k.conf", read_text({"k.conf", text}, "n1", none));
 }
 
-/// What is said about a line.
+/// Returns the text of all findings for a line.
 std::string said(const Findings& findings, std::size_t line) {
   std::string out;
   for (const auto& finding : findings.list())
@@ -111,7 +111,7 @@ TEST_CASE("keepalived: points of a check, by its weight and direction", "[keepal
     INFO(row.weight.points << " " << row.weight.reverse);
     CHECK(stands(100, row.weight, false).priority == row.good);
     CHECK(stands(100, row.weight, true).priority == row.failed);
-    // The worse state is the one with fewer points.
+    // The state with the lower priority counts as unhealthy, even if the check passes in that state.
     CHECK(stands(100, row.weight, true).is_hurt == (row.failed < row.good));
     CHECK(stands(100, row.weight, false).is_hurt == (row.good < row.failed));
   }
