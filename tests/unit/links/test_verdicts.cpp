@@ -1,5 +1,5 @@
-// How far apart the two ends of a cut notice it. What a cut-off node runs must be stopped before others start it, and
-// the guard time of the resource manager has to cover that difference.
+// Tests how far apart in time two nodes detect a link failure. An isolated node must stop its resources before the
+// other node starts them, so the resource manager's guard time must cover this difference.
 #include <catch2/catch.hpp>
 
 #include <cmath>
@@ -11,10 +11,11 @@ using namespace relevo;
 namespace {
 
 struct Verdicts {
-  Duration first, second;  ///< after the cut
+  Duration first, second;  ///< the earlier and the later detection, measured from the failure
 };
 
-/// Two nodes with the default profile are cut at `phase` after some time; `cut` says what does not pass any more.
+/// Breaks the link between two nodes with the default profile, and returns the detection times. `phase` shifts the
+/// failure relative to the heartbeats. `cut` returns true for the directions in which packets are dropped.
 Verdicts verdicts(Duration phase, bool icmp, const std::function<bool(std::uint32_t from, std::uint32_t to)>& cut) {
   test::Net net(2);
   net.icmp = icmp;
