@@ -1,4 +1,4 @@
-// Whoever chooses a name writes no line of his own into a log.
+// Tests that untrusted text, such as a user name, cannot inject lines or control characters into a log.
 #include <catch2/catch.hpp>
 
 #include "common/log/plain_line.hpp"
