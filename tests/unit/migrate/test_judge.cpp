@@ -1,4 +1,5 @@
-// What speaks against a move is named with its remedy; a sound cluster has nothing against it.
+// Tests for the checks of a migration from Pacemaker and of its rollback. They must report each obstacle, and must
+// pass a supported cluster.
 #include <catch2/catch.hpp>
 
 #include <algorithm>
@@ -13,7 +14,7 @@ namespace {
 
 constexpr LocalTime now{WallTime{1'800'000'000}, std::chrono::seconds(0)};
 
-/// Two nodes; `web` runs on the one that is given, on both, or nowhere.
+/// Returns a two-node CIB. `web_on` is the node on which `web` runs, "both", or empty if `web` is stopped.
 cib::Document cluster(const std::string& options, const std::string& more = {}, const std::string& web_on = "nodo1") {
   std::string states;
   for (const std::string id : {"1", "2"}) {
