@@ -1,4 +1,4 @@
-// Which text is taken, and that all of it can be read again.
+// Tests for the validation of names and values. Accepted text must survive a round trip through XML.
 #include <catch2/catch.hpp>
 
 #include "common/xml/parse.hpp"
