@@ -1,5 +1,6 @@
-// What an older release writes is read, what a newer one adds is left alone. The bytes of release 6fc7e33 stand in a
-// file beside this one; nobody may change them: docs/internals/releases.md.
+// Tests for message compatibility between releases. This build must read the messages of an older release, and must
+// ignore fields that a newer release appends. 6fc7e33.txt has the messages of that release and must never be edited.
+// See docs/internals/releases.md.
 #include <catch2/catch.hpp>
 
 #include <fstream>
@@ -24,15 +25,15 @@ namespace {
 const RingId ring{NodeId{1}, 0x1234};
 const std::vector<NodeId> nodes{NodeId{1}, NodeId{2}, NodeId{7}};
 
-/// A message and how this build reads it: the bytes that it makes of what it has read, nothing when it refuses.
+/// An encoded message and its decoder. `read` decodes and re-encodes bytes, and returns nothing if decoding fails.
 struct Example {
   Bytes written;
   std::function<std::optional<Bytes>(BytesView)> read;
-  bool ends = true;  ///< false: its last field takes all that is there, so nothing can be added
+  bool ends = true;  ///< false if the last field extends to the end, so that no field can be appended
 };
 using Examples = std::map<std::string, Example>;
 
-using ipc::encode;  // some of its messages are values of everybody
+using ipc::encode;  // argument-dependent lookup does not find it for types outside ipc
 
 template <class T, class Decode>
 Example example(const T& value, Decode decode, bool ends = true) {
@@ -79,8 +80,8 @@ void add_ring(Examples& all) {
 }
 
 void add_links(Examples& all) {
-  const std::vector<seal::KeyTag> keys(seal::max_keys,
-                                       {0x01020304});  // all that there may be: only then something may follow
+  // A field can be appended only after a key list of the maximum length.
+  const std::vector<seal::KeyTag> keys(seal::max_keys, {0x01020304});
   all["links hello"] = example(links::Hello{{1, 2, 3}}, [](BytesView bytes) {
     const auto challenge = links::decode_challenge(bytes);
     return challenge ? std::optional(links::Hello{*challenge}) : std::nullopt;
@@ -210,7 +211,7 @@ Bytes from_hex(const std::string& text) {
   return out;
 }
 
-/// {message: its bytes} as that release wrote them: lines of `bytes name`.
+/// Returns the messages of release 6fc7e33 by name. Each line of the file has the bytes in hex, followed by the name.
 std::map<std::string, Bytes> written_by_release() {
   std::ifstream file(RELEVO_TEST_DATA "/6fc7e33.txt");
   std::map<std::string, Bytes> out;
@@ -221,7 +222,7 @@ std::map<std::string, Bytes> written_by_release() {
 
 }  // namespace
 
-/// Hidden: `test_unit_releases [write]` prints the file of the release that is being made.
+/// A hidden test case. `test_unit_releases '[write]'` prints the data file for a new release.
 TEST_CASE("releases: the bytes of this build", "[.][write]") {
   for (const auto& [name, message] : examples()) fmt::print("{} {}\n", hex(message.written), name);
 }
@@ -273,7 +274,8 @@ TEST_CASE("releases: who cannot read what was ordered leaves, and names the newe
     return world.leaves_because;
   };
   CHECK(told(groups::encode(groups::ClientMessage{"g", 7, to_bytes("text")})).empty());
-  CHECK_THAT(told({200, 1, 2, 3}), Catch::StartsWith("node 3 runs a newer release"));  // a type of groups' messages
-  CHECK_THAT(told(groups::encode(groups::Control{{200, 1, 2, 3}})),
-             Catch::StartsWith("node 3 runs a newer release"));  // a kind of the stack's
+  // 200 is an unknown message type of the process group layer.
+  CHECK_THAT(told({200, 1, 2, 3}), Catch::StartsWith("node 3 runs a newer release"));
+  // Here, 200 is an unknown kind of control message.
+  CHECK_THAT(told(groups::encode(groups::Control{{200, 1, 2, 3}})), Catch::StartsWith("node 3 runs a newer release"));
 }
