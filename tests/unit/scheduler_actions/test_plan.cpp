@@ -1,4 +1,4 @@
-// Whole plans for small clusters: what is done, and what waits for what.
+// Tests for complete plans of small clusters: which actions are scheduled, and in which order.
 #include <catch2/catch.hpp>
 
 #include <algorithm>
@@ -15,16 +15,16 @@ using namespace relevo::scheduler;
 
 namespace {
 
-/// A cluster in a few words: nodes, primitives, constraints as XML, and what runs where.
+/// Builds a CIB from XML fragments and operation results, and runs the scheduler on it.
 struct Cluster {
   std::string options{}, resources{}, constraints{};
   std::map<std::string, std::string> histories{{"n1", ""}, {"n2", ""}};  // by node
-  std::string lost{};                                                    // a node that has vanished
-  std::string defaults{};                                                // of operations
+  std::string lost{};                                                    // a node that has failed
+  std::string defaults{};                                                // the op_defaults section
   std::string standby{};
-  std::string joining{};                            // a node that nobody can ask yet
-  std::string guests{};                             // status of nodes that resources make
-  std::map<std::string, std::string> attributes{};  // of nodes, as XML
+  std::string joining{};                            // a node whose join is pending
+  std::string guests{};                             // the node_state elements of guest nodes
+  std::map<std::string, std::string> attributes{};  // nvpair elements, by node
   std::string joining_since = "true";               // `in_ccm` of the joining node: a boolean or a time
   int calls = 0;
 
@@ -86,13 +86,14 @@ struct Cluster {
   }
 };
 
-/// `A start n1`, without milestones and probes.
+/// Returns the name of an action, such as `A start n1`.
 std::string name_of(const Plan& plan, const Action& action) {
   const std::string resource = action.resource == no_entry ? "" : plan.resources[action.resource].name + " ";
   const std::string task = action.task == Task::probe ? "probe" : std::string(operation_name(action.task));
   return resource + task + (action.node == no_entry ? "" : " " + plan.nodes[action.node].name);
 }
 
+/// Returns the sorted names of the runnable actions, without milestones and probes.
 std::vector<std::string> done(const Plan& plan) {
   std::vector<std::string> all;
   for (const Action& action : plan.actions)
@@ -102,7 +103,7 @@ std::vector<std::string> done(const Plan& plan) {
   return all;
 }
 
-/// Whether `then` waits for `first`, directly or over others.
+/// Returns whether `then` depends on `first`, directly or indirectly.
 bool waits(const Plan& plan, const std::string& then, const std::string& first) {
   const std::function<bool(const Action&)> reaches = [&](const Action& action) {
     return std::any_of(action.after.begin(), action.after.end(), [&](ActionId id) {
@@ -182,6 +183,7 @@ TEST_CASE("plan: of machines that wait for each other's room the last one does n
     c.primitive(id, "<meta_attributes id='m" + id + "'><nvpair id='n" + id +
                         "' name='allow-migrate' value='true'/></meta_attributes><utilization id='u" + id +
                         "'><nvpair id='v" + id + "' name='memory' value='1'/></utilization>");
+  // plan() wraps this text in instance_attributes. Closing that element makes room for a utilization element.
   for (const std::string node : {"n1", "n2"})
     c.attributes[node] = "</instance_attributes><utilization id='u" + node + "'><nvpair id='v" + node +
                          "' name='memory' value='2'/></utilization><instance_attributes id='w" + node + "'>";
@@ -552,7 +554,7 @@ TEST_CASE("plan: a monitor for a role that a resource never has does not run") {
     std::string& history = c.histories["n1"];
     const std::string digest =
         model::operation_digest({}, std::chrono::milliseconds{11000}, std::chrono::milliseconds{20000});
-    const std::string begins =  // it was asked for, and its first result is not there yet
+    const std::string begins =  // a pending monitor, which has no result yet
         "<lrm_rsc_op id='A-watch' operation_key='A_monitor_11000' operation='monitor' interval='11000' call-id='-1' "
         "rc-code='193' op-status='-1' transition-key='9:9:0:0a1b2c3d-0000-4000-8000-0123456789ab' op-digest='" +
         digest + "'/>";

@@ -1,4 +1,4 @@
-// The worklist alone: states and rules without a cluster.
+// Tests for the scheduler's dependency solver, settle(). They use abstract states and rules instead of a CIB.
 #include <catch2/catch.hpp>
 
 #include "resmgr/scheduler/rules.hpp"
@@ -7,7 +7,7 @@ using namespace relevo::scheduler;
 
 namespace {
 
-/// States by letter; `lean("A", "B")` means that B needs A.
+/// Builds the input of settle(). `lean(a, b)` makes b depend on a, like a mandatory symmetrical order constraint.
 struct Small {
   Rules rules;
 
