@@ -1,4 +1,4 @@
-// Which nodes there are, and what becomes of a remote node that is down while its history shows something running.
+// Tests for how the scheduler reads node states, and when it fences an offline cluster node or remote node.
 #include <catch2/catch.hpp>
 
 #include <fmt/format.h>
@@ -10,7 +10,7 @@ namespace {
 
 using namespace relevo::scheduler;
 
-/// n1 runs a fence device; `states` is what else the status section says.
+/// Returns a CIB with the online node n1 and a fence device. `states` contains further node_state elements.
 relevo::cib::Document cluster(const std::string& resources, const std::string& states,
                               const std::string& fencing = "true") {
   auto document = relevo::cib::Document::parse(fmt::format(
@@ -34,10 +34,11 @@ std::string running(const std::string& resource) {
 }
 
 struct Remote {
-  bool is_unclean = false, is_fenced = false, runs = false;  ///< `runs`: A, as far as is known
+  bool is_unclean = false, is_fenced = false, runs = false;  ///< `runs`: A is considered active
 };
 
-/// A remote node r1 that is down, with A running in its history. `connection`: the resource that makes it, or nothing.
+/// Evaluates an offline remote node r1 whose history shows A running. `connection` is the XML of its connection
+/// resource, and may be empty.
 Remote remote_with(const std::string& connection, const std::string& fencing = "true") {
   const auto document =
       cluster("<primitive id='A' class='ocf' provider='heartbeat' type='Dummy'/>" + connection,
@@ -95,7 +96,7 @@ TEST_CASE("nodes: who waits before it connects again has the remote node fenced 
   };
   CHECK(is_fenced("node_fenced='0'"));
   CHECK_FALSE(is_fenced("node_fenced='1700000000'"));
-  CHECK_FALSE(is_fenced(""));  // nobody would ever say that it was
+  CHECK_FALSE(is_fenced(""));  // without node_fenced, a completed fence would never be recorded
 }
 
 TEST_CASE("nodes: without fencing a remote node that is down runs nothing") {

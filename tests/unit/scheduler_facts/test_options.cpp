@@ -1,4 +1,5 @@
-// Defaults stand in the shared tables alone: what is written with its default changes nothing.
+// Tests that the scheduler takes its defaults from the shared option tables. Setting an option to its default value
+// must change nothing.
 #include <catch2/catch.hpp>
 
 #include <fmt/format.h>
@@ -17,7 +18,7 @@ std::string pair_of(std::string_view name, std::string_view value) {
   return fmt::format("<nvpair id='one' name='{}' value='{}'/>", name, value);
 }
 
-/// A promotable clone, with one option of the cluster and one meta attribute.
+/// Returns a CIB with a promotable clone. `option` and `meta` are nvpairs for a cluster option and a meta attribute.
 relevo::cib::Document promotable(const std::string& option, const std::string& meta) {
   auto document = relevo::cib::Document::parse(fmt::format(
       "<cib have-quorum='1'><configuration><crm_config><cluster_property_set "
@@ -76,7 +77,7 @@ TEST_CASE("options: a meta attribute that is written with its default changes no
     const auto facts = read_facts(document, {});
     CHECK(facts.notes.empty());
     auto clone = facts.resources[ResourceIndex(0)];
-    clone.options.target_role.reset();  // Started keeps nothing from being promoted
+    clone.options.target_role.reset();  // target-role=Started allows promotion, like no target-role
     return std::pair(clone.options, clone.copies);
   };
   const auto nothing = of_clone("");

@@ -1,4 +1,4 @@
-// What a node's history says of a resource: whether it may run there.
+// Tests that check whether the scheduler considers a resource possibly active, given a node's operation history.
 #include <catch2/catch.hpp>
 
 #include "resmgr/cib/document.hpp"
@@ -6,7 +6,8 @@
 
 namespace {
 
-/// One `lrm_rsc_op`. What is in progress has no call-id and no result yet.
+/// One `lrm_rsc_op`. A pending operation has no call-id and no result. `plan` and `planner` are the transition number
+/// and the DC's identifier in the transition key.
 struct Entry {
   std::string operation;
   int interval = 0, result = 0, expected = 0, plan = 1;
