@@ -1,4 +1,4 @@
-// Small clusters for tests: a few nodes, resources and constraints in short words, and where everything goes then.
+// A builder of small CIBs for the placement tests. It returns the scheduler's results as short strings.
 #pragma once
 
 #include <fmt/format.h>
@@ -31,7 +31,7 @@ class Cluster {
     resources_ += element;
     return *this;
   }
-  /// `meta`: "name=value name=value"
+  /// Adds a primitive. `meta` has the form "name=value name=value".
   Cluster& primitive(const std::string& id, const std::string& meta = "") { return add(primitive_text(id, meta)); }
   Cluster& group(const std::string& id, const std::vector<std::string>& members, const std::string& meta = "") {
     std::string text;
@@ -41,21 +41,21 @@ class Cluster {
   Cluster& clone(const std::string& id, const std::string& content, const std::string& meta = "") {
     return add("<clone id='" + id + "'>" + metas(id, meta) + content + "</clone>");
   }
-  /// "A n1 100"
+  /// Adds a location constraint. `text` has the resource, the node and the score, as in "A n1 100".
   Cluster& prefers(const std::string& text, const std::string& more = "") {
     const auto w = words(text);
     constraints_ +=
         fmt::format("<rsc_location id='l{}' rsc='{}' node='{}' score='{}' {}/>", ++ids_, w[0], w[1], w[2], more);
     return *this;
   }
-  /// "B A INFINITY": B with A
+  /// Adds a colocation constraint. "B A INFINITY" places B with A.
   Cluster& with(const std::string& text, const std::string& more = "") {
     const auto w = words(text);
     constraints_ +=
         fmt::format("<rsc_colocation id='c{}' rsc='{}' with-rsc='{}' score='{}' {}/>", ++ids_, w[0], w[1], w[2], more);
     return *this;
   }
-  /// A ticket that is not granted.
+  /// Makes the resource depend on a ticket that is not granted.
   Cluster& needs(const std::string& id, const std::string& loss_policy) {
     constraints_ += fmt::format("<rsc_ticket id='t{}' rsc='{}' ticket='T' loss-policy='{}'/>", ++ids_, id, loss_policy);
     return *this;
@@ -64,7 +64,8 @@ class Cluster {
     attributes_[node] += nvpair(fmt::format("a{}", node), name, value);
     return *this;
   }
-  /// An entry in a node's history: "A start 0" (result), "A monitor 7" is a recurring one, "A probe 7" is not.
+  /// Adds an operation to a node's history. `text` has the resource, the operation and the exit code: "A start 0".
+  /// "monitor" is a recurring monitor, and "probe" is a one-time monitor.
   Cluster& past(int node, const std::string& text, std::int64_t when = 1'000'000, const std::string& more = "") {
     const auto w = words(text);
     const int interval = w[1] == "monitor" ? 10'000 : 0;
@@ -74,7 +75,7 @@ class Cluster {
         w[0], w[1], interval, ++calls_, w[2], when, more, w[1] == "probe" ? "monitor" : w[1]);
     return *this;
   }
-  /// Vanished without a word.
+  /// Marks the node as failed: it is offline but still expected to be a member.
   Cluster& lost(int node) {
     lost_ = node;
     return *this;
@@ -109,7 +110,7 @@ class Cluster {
         options, nodes, resources_, constraints_, defaults_, states);
   }
 
-  /// "A=n1 B=n2 C=-": each instance in the order of the configuration; `*` behind the node of a promoted one.
+  /// Returns the node of each instance in configuration order, as in "A=n1 B=n2 C=-". `*` marks a promoted instance.
   [[nodiscard]] std::string places(WallTime now = {1'000'100}) const {
     const auto document = cib::Document::parse(text());
     if (!document) return document.error().message;
@@ -124,7 +125,7 @@ class Cluster {
     }
     return result;
   }
-  /// "0 100 -INFINITY": totals by node.
+  /// Returns the resource's total score on each node, as in "0 100 -INFINITY".
   [[nodiscard]] std::string totals(const std::string& id) const {
     const auto document = cib::Document::parse(text());
     if (!document) return document.error().message;
@@ -136,7 +137,7 @@ class Cluster {
     return result;
   }
 
-  /// "n1 n2": where it may run, and has failed.
+  /// Returns the nodes on which the resource has failed and may be active, as in "n1 n2".
   [[nodiscard]] std::string failed(const std::string& id) const {
     const auto document = cib::Document::parse(text());
     if (!document) return document.error().message;
@@ -148,7 +149,7 @@ class Cluster {
     return result;
   }
 
-  /// "n1 n2": nodes to be fenced.
+  /// Returns the nodes to be fenced, as in "n1 n2".
   [[nodiscard]] std::string fences() const {
     const auto document = cib::Document::parse(text());
     if (!document) return document.error().message;

@@ -1,5 +1,5 @@
-// Prints the facts and places of CIB files, a line for each thing, parts separated by tabs: for people who look for a
-// difference, and for programs that compare.
+// Prints the node states, placements and scores that the scheduler computes for CIB files. The output is tab-separated,
+// with one item per line, for manual or automated comparison. `--repeat N` with N > 1 prints the mean run time instead.
 #include <chrono>
 #include <cstdio>
 #include <ctime>

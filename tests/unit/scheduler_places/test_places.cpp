@@ -1,4 +1,4 @@
-// Where everything goes, in clusters small enough to follow by hand.
+// Tests for resource placement and promotion, in clusters that are small enough to verify manually.
 #include <catch2/catch.hpp>
 
 #include "tests/unit/scheduler_places/cluster.hpp"
