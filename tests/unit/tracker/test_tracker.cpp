@@ -1,4 +1,5 @@
-// Results of checks in, priorities out: the rules of keepalived, without its traps.
+// Tests for the tracker, which computes node priorities from health checks by keepalived's rules. They also cover
+// notify scripts and the checks that the tracker performs without starting a program.
 #include <catch2/catch.hpp>
 
 #include "agents/tracker/judge.hpp"
@@ -18,7 +19,7 @@ Judge judge_of(std::map<std::string, std::string> parameters) {
   return Judge(std::move(*rules));
 }
 
-/// The priority that is published, 0 for "never", -1 for nothing new.
+/// Returns the newly published score. Returns 0 if the node must not hold the address, and -1 if nothing has changed.
 std::int64_t said(Judge& judge) {
   const auto changes = judge.changes();
   if (changes.empty()) return -1;
@@ -48,7 +49,7 @@ TEST_CASE("tracker: nothing is said before all checks have answered, then only w
   judge.has_ended("b", true);
   CHECK(said(judge) == 155'000);
   CHECK(said(judge) == -1);
-  CHECK(judge.next() == Instant{} + 2s);  // b, every second
+  CHECK(judge.next() == Instant{} + 2s);  // b has the default interval of 1 s
   CHECK(judge.due(Instant{} + 2s).size() == 1);
   judge.has_ended("b", false);
   CHECK(said(judge) == 150'000);
@@ -97,7 +98,7 @@ TEST_CASE("tracker: scripts hear of each event once, a backup before it is a mas
   Teller teller(std::map<std::string, std::string>{});
   CHECK(teller.look("V", true, Held::all) == Events{"BACKUP", "MASTER"});
   CHECK(teller.look("V", true, Held::all).empty());
-  // It was away for a moment that nobody saw.
+  // The address was removed and added again between two checks.
   CHECK(teller.look("V", true, Held::all, true) == Events{"MASTER"});
   CHECK(teller.look("V", true, Held::none) == Events{"BACKUP"});
   CHECK(teller.look("V", false, Held::none) == Events{"FAULT"});
@@ -166,7 +167,7 @@ TEST_CASE("tracker: it tells why a priority is what it is, and since when a chec
   CHECK(judge.reasons(120) == worth::AllReasons{{"V", {150, {{"a", 5, 0}}}}});
   auto reversed = judge_of({{"check-a", ""}, {"script-a", "a"}, {"instance-V", "priority=99 checks=a:-50r"}});
   reversed.has_ended("a", true);
-  CHECK(reversed.reasons(130).empty());  // well, and no reason for anything
+  CHECK(reversed.reasons(130).empty());  // the check passes and does not change the priority
 }
 
 TEST_CASE("tracker: questions that need no program, and texts that do", "[tracker]") {
@@ -245,7 +246,7 @@ TEST_CASE("tracker: what is watched is looked at when there is news, or when it 
   CHECK_FALSE(looks(Instant{} + 100s, true));
   judge.has_news(Instant{} + 101s);
   CHECK(looks(Instant{} + 101s, false));
-  judge.has_news(Instant{} + 102s);  // of another file beside it: that is no second failure
+  judge.has_news(Instant{} + 102s);  // another file changed, which must not count as a second failure
   CHECK_FALSE(looks(Instant{} + 102s, false));
   CHECK(judge.standing("V")->may_have);
   CHECK(looks(judge.next().value(), false));
@@ -279,7 +280,7 @@ TEST_CASE("tracker: who comes back waits behind the others, and not with the add
       {"check-a", ""}, {"script-a", "x"}, {"instance-V", "priority=150 checks=a delay=30"}};
   auto judge = judge_of(parameters);
   judge.has_ended("a", true);
-  // Less than the least priority of anybody else, and than what keeps the address where it is.
+  // During the delay, the score is below that of any priority and below the stickiness of the address.
   CHECK(judge.changes(Instant{} + 1s).at("V") == 150);
   CHECK(judge.changes(Instant{} + 30s).empty());
   CHECK(judge.changes(Instant{} + 31s).at("V") == 150'000);
@@ -294,9 +295,10 @@ TEST_CASE("tracker: who comes back waits behind the others, and not with the add
 
 namespace {
 
-/// Two servers with priorities 150 and 140 look at the same thing every 2 s. They start at different moments, and the
-/// clock of the first one is ahead by so much. Where the address goes while that thing is away from the 5th to the 15th
-/// second on both, or on one.
+/// Simulates two nodes with priorities 150 and 140, and returns the sequence of nodes that hold the address.
+///
+/// The nodes start at different times and run the same check every 2 s. The first node's clock is ahead by `ahead`.
+/// The check fails from second 5 to second 15 on the first node, and with `is_away_on_second` on the second node too.
 std::vector<int> places_of_address(bool is_away_on_second, Duration ahead) {
   struct Server {
     Judge judge;
@@ -368,7 +370,7 @@ TEST_CASE("tracker: new rules for all servers move nothing on the way", "[tracke
     (void)look(0ms);
     return look(when);
   };
-  // Who has the address says last that it is worth less, and first that it is worth more.
+  // The node that holds the address is the last to publish a lower score, and the first to publish a higher one.
   CHECK((says(150, 110, true, 100ms) == 150 && says(140, 105, false, 100ms) == 105));
   CHECK((says(110, 150, true, 100ms) == 150 && says(105, 140, false, 100ms) == 105));
   CHECK((says(150, 110, true, 1s) == 110 && says(105, 140, false, 1s) == 140));
@@ -395,7 +397,7 @@ TEST_CASE("tracker: of servers that start together the best one has what it keep
   CHECK(first.next() <= Instant{} + 4s);
   const auto later = says(best, 5s, true);
   CHECK(later == best_asks);
-  // Who starts later takes nothing, nor does a change of the rules give anything away.
+  // A node that starts later does not take the address. A change of the rules does not make the holder yield it.
   auto late = server(200), changed = server(140, false);
   CHECK(says(late, 9s, false) < later + keeps);
   CHECK(says(changed, 9s, true) == first_waits);
