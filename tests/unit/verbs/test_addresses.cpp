@@ -1,4 +1,4 @@
-// Virtual addresses are looked at before they are taken.
+// Tests for the validation of a new virtual IP: its syntax, duplicates in the CIB, and conflicts on the network.
 #include <catch2/catch.hpp>
 
 #include "cli/verbs/addresses.hpp"

@@ -1,4 +1,4 @@
-// The operations of a draft make the draft out of the original, whatever was moved about in it.
+// Tests for Draft, an editable copy of the CIB. Its operations must transform the original into the edited copy.
 #include <catch2/catch.hpp>
 
 #include "cli/verbs/draft.hpp"

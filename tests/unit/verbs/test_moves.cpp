@@ -1,4 +1,4 @@
-// The sentence that a person reads after a change.
+// Tests for the summary of started, moved and stopped resources that is printed after a change.
 #include <catch2/catch.hpp>
 
 #include "cli/verbs/moves.hpp"

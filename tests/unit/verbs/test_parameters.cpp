@@ -1,4 +1,4 @@
-// What an agent requires of a new resource.
+// Tests for the validation of a new fence device's parameters: required, deprecated and pcmk_* parameters.
 #include <catch2/catch.hpp>
 
 #include "cli/verbs/parameters.hpp"
