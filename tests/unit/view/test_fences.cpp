@@ -1,4 +1,4 @@
-// What was fenced, in the words and elements of the field's tools.
+// Tests for the fencing history in the cluster status: text and XML in the format of crm_mon, and JSON.
 #include <catch2/catch.hpp>
 
 #include <cstdlib>
