@@ -1,4 +1,4 @@
-// Checks as people type them, and what becomes of them in the configuration.
+// Tests for the health checks of `relevo vip`: their syntax, their representation in the CIB, and their status output.
 #include <catch2/catch.hpp>
 
 #include "agents/tracker/judge.hpp"
@@ -35,7 +35,7 @@ cib::Document with_checks(const cib::Document& document, const std::string& id, 
   return std::move(applied->document);
 }
 
-/// What a server says of `a` that has these results.
+/// Returns the score that a node publishes for the address `a` when all checks pass, or when all checks fail.
 std::int64_t worth_with(const cib::Document& document, bool all_well) {
   std::map<std::string, std::string> parameters;
   for (const auto& pair : xml::find(document.section("resources"), "primitive", "vip-checks")
@@ -90,7 +90,7 @@ TEST_CASE("vip: a failed check weighs more than any preference, and forbids noth
   const auto document = with_checks(two_nodes(), "a", {"process nginx", "file /x"});
   const auto well = worth_with(document, true), failed = worth_with(document, false);
   CHECK(failed > 0);
-  CHECK(well - failed > 64 * 100 + 100);  // 'relevo vip prefer' gives 100 for each place in a list of servers
+  CHECK(well - failed > 64 * 100 + 100);  // `relevo vip prefer` adds 100 per position in its node list
 }
 
 TEST_CASE("vip: people read how a priority comes about", "[vip]") {
