@@ -91,7 +91,10 @@ TEST_CASE("patch: from any list of resources to any other", "[cib]") {
   };
   for (int i = 0; i < 200; ++i) {
     const auto from = some(), to = some();
-    if (const auto text = patch_text(from, to); !text.empty()) check_both_ways(from, to, text);
+    if (const auto text = patch_text(from, to); !text.empty())
+      check_both_ways(from, to, text);
+    else
+      CHECK(sample::section_text(from, "resources") == sample::section_text(to, "resources"));
   }
 }
 

@@ -268,10 +268,11 @@ TEST_CASE("leaving: a stop may take as long as its time-out says", "[controller]
     CHECK(node.left_running == std::vector<std::string>{"vm"});
   }
   SECTION("a stop that fails is tried again, and not for ever") {
-    for (int i = 0; i < 3 && !node.exited; ++i) {
+    for (int i = 0; i < 3; ++i) {
+      REQUIRE_FALSE(node.exited);
       node.end("stop vm", 1);
       node.pass(2500ms);
-      node.urgent();
+      CHECK(node.urgent() == (i < 2 ? "stop vm" : ""));
     }
     CHECK(node.exited);
     CHECK(node.left_running == std::vector<std::string>{"vm"});
