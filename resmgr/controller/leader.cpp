@@ -35,9 +35,9 @@ constexpr Duration found_again_within = std::chrono::seconds(1);
 
 constexpr Duration retry_refused_after = std::chrono::seconds(5);
 
-/// A monitor that is started while its resource is being stopped would run after the stop, and fail. The result of the
-/// stop causes another plan.
-void hold_monitors_behind_stops(const cib::Document& cib, planner::Plan& plan) {
+/// A monitor or demote that is requested while its resource is being stopped would run after the stop, and fail. The
+/// result of the stop would also replace its pending entry in the history. That result causes another plan.
+void hold_actions_behind_stops(const cib::Document& cib, planner::Plan& plan) {
   std::set<std::pair<std::string_view, std::string_view>> stopping;
   for (const auto& state : cib.section("status").children("node_state"))
     for (const auto& resource : state.child("lrm").child("lrm_resources").children("lrm_resource"))
@@ -45,7 +45,7 @@ void hold_monitors_behind_stops(const cib::Document& cib, planner::Plan& plan) {
         if (xml::attribute_or(entry, "operation") == "stop" && xml::attribute_or(entry, "op-status") == "-1")
           stopping.emplace(xml::attribute_or(state, "uname"), xml::attribute_or(resource, "id"));
   for (auto& action : plan.actions)
-    if (action.kind == planner::ActionKind::resource && action.interval.count() > 0 &&
+    if (action.kind == planner::ActionKind::resource && (action.interval.count() > 0 || action.task == "demote") &&
         stopping.contains({action.node, action.resource}))
       action.runnable = false;
 }
@@ -298,7 +298,7 @@ void Leader::plan(const Replica& replica, Instant now, WallTime wall, Duties& du
     if (const auto name = replica.name_of(node); absent.unseen && guarded_before_.contains(name))
       hold_starts(fmt::format("this node stood still, and {} may have taken over", name), *plan);
   hold_unsafe_starts(replica, now, *plan);
-  hold_monitors_behind_stops(replica.cib(), *plan);
+  hold_actions_behind_stops(replica.cib(), *plan);
   await_fences(*plan, delayed, now);
   engine_.set_plan(*plan, limits_of(plan->pace), nothing_happened);
   tell_plan(*plan, duties);
