@@ -82,9 +82,9 @@ void Fencing::advance(Task& task, const FenceEntry& entry, Instant now, WallTime
     messages.emplace_back(
         Fenced{entry.number, outcome->success, outcome->node, outcome->devices, outcome->reason, wall});
     task.reported = true;
-  } else if (!entry.dispatched || now >= resume_at_ || !job.is_about_to_fence()) {
-    // The condition holds back one case: a further `off` or `reboot` of a dispatched fence, just after quorum has
-    // returned. The target then gets a full grace period to rejoin.
+  } else if ((!entry.dispatched && !entry.planned) || now >= resume_at_ || !job.is_about_to_fence()) {
+    // The condition holds back an `off` or `reboot` just after quorum has returned or a long pause has ended. The
+    // target then gets a full grace period to rejoin. The first call of an administrator's fence does not wait.
     job.send(messages, wall);
   }
 }

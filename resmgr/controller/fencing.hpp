@@ -24,6 +24,11 @@ class Fencing {
   void set_grace(Duration grace) { grace_ = grace; }
   /// Starts that wait. The target may be about to rejoin, because the fault that cost quorum has just ended.
   void on_quorum(Instant now) { resume_at_ = now + grace_; }
+  /// A paused host hears no node. After a long pause, the target gets another grace period to show that it is back.
+  /// Short pauses are ignored, so that an overloaded node still fences.
+  void on_pause(Duration length, Instant now) {
+    if (2 * length > grace_) resume_at_ = now + grace_;
+  }
 
   /// Starts and advances the jobs. Returns the messages to send: OpRequest for a call, and Fenced for an outcome.
   [[nodiscard]] std::vector<Message> perform(const Replica& replica, Instant now, WallTime wall);

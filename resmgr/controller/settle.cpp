@@ -15,6 +15,7 @@ void Controller::Impl::notice_pause(Turn& turn) {
     grace.on_pause(last_step + longest_rest(), turn.now);  // before `paused` shortens the rest
     paused = true;
     leader.on_pause(replica, last_step, turn.now);
+    fencing.on_pause(turn.now - last_step, turn.now);
     turn.out.ping = true;
     turn.say(Level::warning, "this process did not run for {} ms: no lease is renewed until the membership answers",
              to_ms(turn.now - last_step));
