@@ -53,7 +53,7 @@ void Controller::Impl::say_hello(Turn& turn) {
   hello.name = name;
   hello.instance = instance;
   hello.lineage = lineage_to_announce(replica);
-  hello.version = replica.cib().version();
+  hello.version = replica.ranked_version();
   hello.shutting_down = shutdown_since.has_value();
   hello.history = local.entries();
   send(hello, turn);
@@ -115,7 +115,7 @@ void Controller::Impl::heard(const groups::Member& from, Image&& m, Turn& turn) 
   if (!round.is_active() || !round.is_complete() || round.is_mute(me()) || round.chosen() != from) return;
   // What is known of absent nodes counts only when nothing could be done behind this node's back since.
   const bool acted = replica.may_act();
-  const auto before = replica.cib().version();
+  const auto before = replica.ranked_version();
   const auto own_trail = replica.trail();
   auto own_text = own_trail.is_empty() ? std::string() : replica.disk_text();
   reconcile_attributes(m);

@@ -79,6 +79,10 @@ std::vector<NodeId> Replica::set_ring(const Configuration& ring) {
 }
 
 bool Replica::set_quorum(const QuorumView& quorum) {
+  if (quorum.members.size() != 1)
+    was_unblocked_ = false;
+  else if (quorum.quorate && !quorum_.quorate && quorum_.members.size() == 1)
+    was_unblocked_ = true;
   quorum_ = quorum;
   const bool changed = refresh_rights();
   if (!quorum_.quorate) review_fences();
@@ -196,6 +200,7 @@ bool Replica::refresh_rights() {
       count_configuration(cib_);
       touch();
     }
+    track_unseen_peer();
     refresh_attributes();
   }
   return before != may_act();

@@ -133,8 +133,12 @@ class Replica {
   [[nodiscard]] std::optional<NodeId> unfenced_peer() const;
   /// With fencing and a quorum device, the other of two nodes if it may have held the device's vote since the two were
   /// last in sync. It may then have acknowledged changes that this node lacks, and one side's changes would be lost.
-  /// With `two_node`, a peer that was only cut off from its storage and can still power this node off.
+  /// With `two_node`, a peer that was only cut off from its storage and can still power this node off, or one that
+  /// this process has not met since it was restarted.
   [[nodiscard]] std::optional<NodeId> peer_that_may_be_ahead() const;
+  /// Returns the version by which a sync ranks this state. Attributes that were stored while an unseen peer may be ahead
+  /// do not count, because they must not outrank the changes that the peer has acknowledged.
+  [[nodiscard]] cib::Version ranked_version() const;
   /// This partition runs agents although it may not change the configuration: it ignores quorum, or its peer may be
   /// ahead. It stores the attributes that those agents write.
   [[nodiscard]] bool takes_only_attributes() const;
@@ -199,6 +203,7 @@ class Replica {
   /// One of two nodes, which acts by the vote of a quorum device, with fencing on.
   [[nodiscard]] bool is_alone_with_arbiter() const;
   void track_currency();
+  void track_unseen_peer();
   bool refresh_rights();
   void refresh_attributes();
   /// `are_new`: they were added to a running cluster, so they have never run a resource.
@@ -243,6 +248,10 @@ class Replica {
   Currency currency_ = Currency::unknown;
   /// See can_still_fence(). Only a node that is alone has one, so it is not part of the shared state.
   std::optional<NodeId> still_fencing_peer_;
+  /// See track_unseen_peer(). It is not part of the shared state either.
+  std::optional<NodeId> unseen_peer_;
+  cib::Version version_without_peer_;  ///< the version when `unseen_peer_` was set
+  bool was_unblocked_ = false;  ///< this node gained quorum alone, because an administrator ended wait_for_all
   bool in_sync_ = false;
   /// What a synced member brought with it.
   struct Peer {

@@ -33,7 +33,7 @@ bool has_fence_device(const cib::Document& cib) {
 std::optional<NodeId> Replica::unfenced_peer() const {
   if (!quorum_.two_node || quorum_.members.size() != 1 || level() < safe_fencing_level || !is_fencing_enabled())
     return std::nullopt;
-  // With wait_for_all, a node that this one has never seen cannot have quorum on its own.
+  // With wait_for_all, track_unseen_peer() covers a node that this process has never seen.
   const bool unseen_may_act = !quorum_.wait_for_all && cib::bool_option(cib_, "startup-fencing");
   for (const auto& [node, name] : names_) {
     if (node == quorum_.members.front() || is_member(node)) continue;
@@ -71,8 +71,32 @@ void Replica::track_currency() {
   if (currency_ == Currency::newest) lineage_ = std::max(lineage_, ring_.ring.seq);
 }
 
+// Detects a process that is alone with the quorum that its membership daemon had before the process started.
+//
+// While the process was down, its peer could acknowledge changes alone. Fencing the peer does not bring them here.
+void Replica::track_unseen_peer() {
+  if (seniority_.size() > 1 || (unseen_peer_ && !names_.contains(*unseen_peer_))) unseen_peer_.reset();
+  const bool is_alone = quorum_.quorate && quorum_.members.size() == 1 && quorum_.ring == ring_.ring;
+  // Without wait_for_all, or after `pcs quorum unblock`, the administrator has chosen to start without the peer.
+  if (!is_alone || !quorum_.two_node || !quorum_.wait_for_all || was_unblocked_ || !is_fencing_enabled()) return;
+  // If the lineage equals the number of this ring, the previous process has won the fence race in it.
+  if (unseen_peer_ || level() < safe_fencing_level || lineage_ == ring_.ring.seq) return;
+  for (const auto& [node, name] : names_) {
+    if (node == quorum_.members.front() || has_standing(cib_, uuid_of(node)) || !has_fence_device(cib_)) continue;
+    unseen_peer_ = node;
+    version_without_peer_ = cib_.version();
+  }
+}
+
+cib::Version Replica::ranked_version() const {
+  const auto version = cib_.version();
+  if (!unseen_peer_) return version;
+  return {version_without_peer_.admin_epoch, version_without_peer_.epoch, version.num_updates};
+}
+
 std::optional<NodeId> Replica::peer_that_may_be_ahead() const {
   if (still_fencing_peer_) return still_fencing_peer_;
+  if (unseen_peer_) return unseen_peer_;
   if (currency_ != Currency::unknown || !is_alone_with_arbiter()) return std::nullopt;
   for (const auto& [node, name] : names_)
     if (node != quorum_.members.front()) return node;
@@ -168,6 +192,7 @@ Result<std::uint64_t> Replica::confirm_fence(const FenceRequest& request, NodeId
   auto& entry = pending != nullptr ? *pending : fences_.add({}, ring_.ring.seq);
   // The administrator accepts the risk that the peer has newer changes, so a lone node may accept changes again.
   if (still_fencing_peer_ == node) still_fencing_peer_.reset();
+  if (unseen_peer_ == node) unseen_peer_.reset();
   if (peer_that_may_be_ahead()) currency_ = Currency::confirmed;
   entry.record = record;
   // No incarnation is barred from rejoining.
@@ -355,7 +380,8 @@ void Replica::take_down(NodeId node) {
   // nothing is lost if this configuration outranks the peer's. That does not hold for a peer that was never seen,
   // whose configuration may be newer, or for a peer that can still win the race.
   const bool wins_race = quorum_.two_node && level() >= safe_fencing_level && has_standing(cib_, uuid_of(node));
-  if (wins_race && !still_fencing_peer_ && in_sync_ && !is_in_ring(node)) lineage_ = std::max(lineage_, ring_.ring.seq);
+  if (wins_race && !still_fencing_peer_ && !unseen_peer_ && in_sync_ && !is_in_ring(node))
+    lineage_ = std::max(lineage_, ring_.ring.seq);
   // The scheduler recovers the node's resources once the node is cleanly down and has no operation history.
   mark(node, Standing::left);
   attributes::node_state(cib_, uuid_of(node)).remove_child("lrm");

@@ -13,7 +13,7 @@ QuorumView Bus::count(const BusDaemon& daemon, const std::vector<NodeId>& member
   view.expected_votes = static_cast<std::uint32_t>(daemons_.size()) + device;
   view.quorum = two_node ? 1U : view.expected_votes / 2 + 1;
   view.total_votes = static_cast<std::uint32_t>(members.size());
-  view.two_node = two_node;
+  view.two_node = view.wait_for_all = two_node;
   view.device_configured = arbiter_;
   view.device_votes = device;
   view.members = members;
