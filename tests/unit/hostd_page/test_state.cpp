@@ -219,10 +219,9 @@ TEST_CASE("state: a node that could not be fenced is told until it is back; what
   text.replace(text.find(stopped), stopped.size(), started);
   const auto both = cib::Document::parse(text);
   REQUIRE(both);
-  const auto resources = picture(*both)["resources"];
-  const auto moved =
-      std::find_if(resources.begin(), resources.end(), [](const json& one) { return one["id"] == "VIP"; });
-  REQUIRE(moved != resources.end());
+  const auto shown = picture(*both)["resources"];
+  const auto moved = std::find_if(shown.begin(), shown.end(), [](const json& one) { return one["id"] == "VIP"; });
+  REQUIRE(moved != shown.end());
   CHECK((*moved)["nodes"] == json::array({"nodo2.example.com"}));
   for (const auto& other : {picture(*lost, true, all_votes, {}, done), picture(*healthy, true, all_votes, {}, failed)})
     for (const auto& trouble : other["troubles"]) CHECK(trouble["id"] != "fence_failed");
