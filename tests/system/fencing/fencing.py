@@ -102,6 +102,8 @@ def halves(lab):
     """Two nodes that do not hear each other both have quorum, and both fence."""
     def lives():
         return {node["name"]: node["pid"] for node in lab.status()["nodes"] if node["power"] == "on"}
+    # Without a head start, both nodes can lose power.
+    lab.sh("nodo1", "pcs", "stonith", "update", "power", f"pcmk_delay_base={full('nodo2')}:3s")
     before = lives()
     lab.lab("partition", "1:2")
     wait_until("one of them is switched off", lambda: lives() != before, 60)

@@ -268,12 +268,13 @@ TEST_CASE("leaving: a stop may take as long as its time-out says", "[controller]
     CHECK(node.left_running == std::vector<std::string>{"vm"});
   }
   SECTION("a stop that fails is tried again, and not for ever") {
-    for (int i = 0; i < 3; ++i) {
-      REQUIRE_FALSE(node.exited);
+    for (int retry = 0; retry < 2; ++retry) {
       node.end("stop vm", 1);
       node.pass(2500ms);
-      CHECK(node.urgent() == (i < 2 ? "stop vm" : ""));
+      REQUIRE_FALSE(node.exited);
+      REQUIRE(node.urgent() == "stop vm");
     }
+    node.end("stop vm", 1);
     CHECK(node.exited);
     CHECK(node.left_running == std::vector<std::string>{"vm"});
   }
