@@ -56,7 +56,8 @@ std::string random_bytes(std::size_t size) {
 
 std::string new_id() {
   std::string out;
-  for (const auto byte : as_bytes(random_bytes(12))) out += fmt::format("{:02x}", byte);
+  const auto bytes = random_bytes(12);
+  for (const auto byte : as_bytes(bytes)) out += fmt::format("{:02x}", byte);
   return out;
 }
 
