@@ -73,7 +73,10 @@ void forget_cancelled(cib::Document& cib, std::string_view uuid, const executor:
 }  // namespace
 
 bool hides(std::string_view task, bool is_pending, const OperationResult& result) {
-  return is_pending && task != "monitor" && result.operation.task == "monitor" && result.operation.interval.count() == 0;
+  const auto& op = result.operation;
+  if (!is_pending || task == "monitor" || task == op.task || op.interval.count() != 0) return false;
+  // A node runs the operations of a resource in order, so a finished operation is older than a pending one.
+  return op.task == "monitor" || result.status != OpStatus::pending;
 }
 
 bool is_record_only(std::string_view task) { return task == clear_failures_task || task == forget_task; }

@@ -31,7 +31,7 @@ inline constexpr std::string_view clear_failures_task = "clear_failcount", forge
 /// An operation that was asked for and has not ended.
 [[nodiscard]] executor::OperationResult pending(const executor::Operation& operation, WallTime at);
 
-/// A pending start or stop stays when the answer of a probe comes that had been asked for before it.
+/// Returns whether the entry of a pending `task` must be kept, because `result` belongs to an earlier operation.
 [[nodiscard]] bool hides(std::string_view task, bool is_pending, const executor::OperationResult& result);
 
 /// Writes a result (or a pending operation) into the node's history. A stop ends the recurring entries.

@@ -11,7 +11,7 @@ add_test(NAME "sim_cluster: without fencing, seeds 1 to 100 pass all checks" COM
 add_test(NAME "sim_cluster: without fencing, seeds 101 to 200 pass all checks" COMMAND relevo_sim_cluster 101 200)
 add_test(NAME "sim_cluster: with fencing, seeds 1 to 60 pass all checks" COMMAND relevo_sim_cluster --fencing 1 60)
 # Each of these long runs once found a bug.
-foreach(seed 141 183 244 249 260 283 486 613 657 712 766 966 978 1009 1037 1206 10182 10289 10560 11076)
+foreach(seed 141 183 244 249 260 283 486 613 657 712 766 966 978 1009 1037 1206 10182 10289 10560 11076 11780)
   add_test(NAME "sim_cluster: the long run of seed ${seed} passes all checks" COMMAND relevo_sim_cluster --fencing --long ${seed})
 endforeach()
 add_test(NAME "sim_cluster: 1000 starts of a promotable clone never have two primaries"
