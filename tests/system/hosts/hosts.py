@@ -134,6 +134,8 @@ def exercise_one(lab):
     lab.lab("power-on", "nodo2")
     wait_until("nodo2 is back by itself", lambda: "2 of 2 nodes" in lab.sh("nodo1", "pcs", "cluster", "status", check=False))
     expect(True, "pcs cluster enable --all: a host that boots comes back by itself")
+    connect = "exec 3<>/dev/tcp/172.31.0.12/2224 && echo open"
+    wait_until("relevo-hostd listens on nodo2", lambda: "open" in lab.sh("nodo1", "bash", "-c", connect, check=False))
     for verb in ("stop", "destroy"):
         lab.sh("nodo1", "pcs", "cluster", verb, "--all")
     gone = all("No such file" in typed(lab, node, "", "cat", CONF, check=False).stderr for node in ("nodo1", "nodo2"))
