@@ -131,13 +131,14 @@ def faults(lab):
     expect(hears(lab, "nodo1", "172.31.0.12"), "heal ends a partition")
     expect(lab.status()["faults"] == [], "and status shows no fault")
 
-    capture = "import socket;s=socket.socket(17,3,socket.htons(3));s.settimeout(0.4)\nn=0\ntry:\n while n<9:\n  n+=s.recv(99)[6:12]==bytes.fromhex('%s')\nexcept OSError: pass\nprint(n)"
+    capture = "import socket;s=socket.socket(17,3,socket.htons(3));s.settimeout(5)\nn=0\ntry:\n while n<1:\n  n+=s.recv(99)[6:12]==bytes.fromhex('%s')\nexcept OSError: pass\nprint(n)"
     lab.lab("one-way", "1:2")
     expect(answers(lab, "nodo2", "172.31.0.11") == 0, "one-way: no answer comes when one direction is lost")
     listener = subprocess.Popen([RELEVO, "lab", "exec", "--name", lab.name, "nodo1", "--", "python3", "-c",
                                  capture % "0200ac1f000c"], stdout=subprocess.PIPE, text=True)
-    time.sleep(0.2)
-    answers(lab, "nodo2", "172.31.0.11", 2)
+    deadline = time.monotonic() + 10
+    while listener.poll() is None and time.monotonic() < deadline:
+        answers(lab, "nodo2", "172.31.0.11", 2)
     expect(int(listener.communicate(timeout=10)[0]) > 0, "one-way: the other direction still passes")
     lab.lab("heal")
 
