@@ -129,7 +129,7 @@ Plan fitted(Plan plan, const Reports& reports, Warnings& news) {
       const bool is_well = trouble == report->second.troubles.end();
       (is_well ? well : unwell)[id].push_back(server.name);
       tell_open(server, report->second, tracker_name(id), check.at, news);
-      // The failure of a reversed or unused check is no problem. A check that cannot run always gets a warning.
+      // A reversed or unused check may fail without a warning. A check that cannot run always gets one.
       if (!is_well && (wanted.contains(id) || trouble->second != "fails"))
         warn(news, check.at, fmt::format("{} on {}: {}", id.name, server.name, trouble_text(trouble->second)));
     }

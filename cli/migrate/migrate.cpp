@@ -91,11 +91,11 @@ int change(const Words& args, bool is_return) {
   }
   if (const auto moved = move(route, wishes); !moved) return print_error(moved.error().error, moved.error().next);
   if (is_in_maintenance(route.to))
-    say("This node now belongs to a {} cluster. Maintenance mode is still on, so resources are not managed. To end it, "
+    say("This node was migrated to {}. Maintenance mode is still on, so resources are not managed. To turn it off, "
         "run 'pcs property set maintenance-mode=false'",
         route.to.name);
   else
-    say("This node belongs to a {0} cluster now, and looks after its services again", route.to.name);
+    say("This node was migrated to {0}. Its resources are managed again", route.to.name);
   return exit_ok;
 }
 

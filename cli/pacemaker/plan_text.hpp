@@ -26,8 +26,8 @@ struct ScoreOptions {
 /// in an opt-in cluster, or if the node is a bundle node that cannot run this resource.
 [[nodiscard]] bool has_score(const scheduler::Facts& facts, const scheduler::Places& places,
                              scheduler::ResourceIndex resource, std::uint32_t copy, scheduler::NodeIndex node);
-/// Returns score and utilization lines such as `pcmk__primitive_assign: A allocation score on n1: 10`.
-/// Scripts depend on their wording.
+/// Returns the score and utilization lines that `crm_simulate` prints.
+/// Scripts parse these lines, so their format must not change.
 [[nodiscard]] std::string scores_text(const scheduler::Facts& facts, const scheduler::Places& places,
                                       const ScoreOptions& options);
 

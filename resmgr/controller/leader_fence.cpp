@@ -62,7 +62,7 @@ void Leader::await_fences(const planner::Plan& plan, const Delays& delays, Insta
 
 void Leader::on_fenced(const Replica& replica, const FenceEntry& entry, FenceEffect effect, Instant now) {
   const auto& target = entry.record.target;
-  // An outdated fence is no success for the transition. Its target has rejoined and may be running resources, so the
+  // An outdated fence does not count as successful. Its target has rejoined and may be running resources, so the
   // actions that waited for the fence must not run. The DC plans again instead.
   const bool success = effect == FenceEffect::down || effect == FenceEffect::let_in;
   const auto verdict = engine_.on_fenced(target, effect == FenceEffect::let_in, success);

@@ -246,7 +246,7 @@ std::optional<std::uint64_t> Replica::apply(const PoweredOff& proof) {
 }
 
 bool Replica::has_rebooted(const FenceEntry& entry, NodeId node) const {
-  // An unknown boot ID is no evidence of a reboot.
+  // If a boot ID is unknown, do not assume that the node has rebooted.
   const auto known = incarnations_.find(node);
   return known != incarnations_.end() && !known->second.boot.empty() && !entry.victim.boot.empty() &&
          known->second.boot != entry.victim.boot;

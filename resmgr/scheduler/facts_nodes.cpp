@@ -191,7 +191,7 @@ void read_membership(Reading& in, Node& node, const pugi::xml_node& state) {
     // The controller has exited unexpectedly. The node cannot be fenced, but it is shown as unclean.
     if (member && !process && expected && !node.shutdown) lose(node, FenceCause::process_gone);
   } else if (node.shutdown) {
-    node.online = process;  // The node has requested a shutdown, so leaving is no reason to fence it.
+    node.online = process;  // The node has requested a shutdown, so it is not fenced when it leaves.
   } else if (!here) {
     if (in.facts.options.is_on("startup-fencing")) lose(node, FenceCause::never_seen);
   } else if (join == "banned") {

@@ -20,7 +20,7 @@ void find_migrations(Facts& facts);
 /// Returns nothing if no monitor has failed or `reconnect_interval` is not set.
 [[nodiscard]] std::optional<WallTime> reconnects_at(const Facts& facts, InstanceIndex connection);
 /// Returns true if this record of a remote connection failed in its start or probe. The connection was never up there,
-/// so the failure says nothing about the remote node and is no reason to fence it.
+/// so the failure says nothing about the remote node and does not cause fencing.
 [[nodiscard]] bool never_connected(const Facts& facts, RecordIndex connection);
 /// Marks nodes as unclean or in standby where the histories or no-quorum-policy require it. Also derives the state of
 /// remote, guest and bundle nodes from their connections.

@@ -94,7 +94,7 @@ std::optional<Choosing::Candidate> Choosing::candidate(InstanceIndex i, const st
     for (const auto r : facts_.instances[instance].active) {
       const auto& record = facts_.records[r];
       fails |= record.failed() && record.response != OnFail::demote;
-      // After a failed promote, the instance is no candidate until it has been recovered.
+      // After a failed promote, the instance cannot be promoted until it has been recovered.
       if (!record.failed() || facts_.events[*record.failure].task != AgentTask::promote) continue;
       tell(ScoreCause::not_promoted, Score(-Score::infinity), first);
       return std::nullopt;

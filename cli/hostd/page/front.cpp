@@ -40,8 +40,8 @@ std::optional<std::string> host_of_node(const std::vector<std::string>& known, c
   return found == known.end() ? std::nullopt : std::optional(*found);
 }
 
-/// Returns the nodes of the local cluster, or only this host if it has no cluster. The shared data is no substitute,
-/// because it can also list the hosts of other clusters. Errors: the configuration cannot be read.
+/// Returns the nodes of the local cluster, or only this host if it has no cluster. This does not use the shared
+/// data, which can also list the hosts of other clusters. Errors: the configuration cannot be read.
 Result<std::vector<std::string>> local_cluster_nodes(const SiteSurroundings& around) {
   const auto config = cluster::check_config(around.root);
   if (!config && config.error().kind != ErrorKind::not_found) return pass(config.error());

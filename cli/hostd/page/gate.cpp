@@ -184,7 +184,7 @@ void Gate::give_role(const Asker& asker, const Browser& browser, const json& bod
   const auto is_plain = [](char c) { return c > ' ' && c != '/' && c != ':' && c != '\x7f'; };
   if (user.empty() || user.size() > longest_user || !std::all_of(user.begin(), user.end(), is_plain))
     return browser.answer(error_answer(400, "invalid", "This is no name of an account"));
-  // These two accounts always remain administrators, so that somebody can still assign roles.
+  // These two accounts are always administrators, which prevents a lockout from role management.
   if (user == "root" || user == "hacluster")
     return browser.answer(error_answer(400, "invalid", user + " may always do everything"));
   const auto wanted = role_from(role);
