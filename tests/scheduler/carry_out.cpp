@@ -62,6 +62,13 @@ void write_fence(cib::Document& document, const planner::Action& fence, const st
   attributes::node_state(document, uuid).remove_child("lrm");
 }
 
+/// Records the request and then the result, as the replica does. The request replaces an older pending operation.
+void write_operation(cib::Document& document, const std::string& uuid, const transition::Firing& firing) {
+  const executor::OperationResult result = success(firing);
+  controller::record(document, uuid, firing.action.node, controller::pending(result.operation, some_time));
+  controller::record(document, uuid, firing.action.node, result);
+}
+
 void write(cib::Document& document, const transition::Firing& firing) {
   const planner::Action& action = firing.action;
   const std::string uuid = id_of(document, action.node);
@@ -76,7 +83,7 @@ void write(cib::Document& document, const transition::Firing& firing) {
   else if (action.kind == planner::ActionKind::clear_failures)
     forget_failures(document, uuid, action.resource);
   else
-    controller::record(document, uuid, action.node, success(firing));
+    write_operation(document, uuid, firing);
 }
 
 /// What an older plan had in flight and this one does not care about ends well, too.
