@@ -72,11 +72,11 @@ void forget_cancelled(cib::Document& cib, std::string_view uuid, const executor:
 
 }  // namespace
 
-bool hides(std::string_view task, bool is_pending, const OperationResult& result) {
+bool hides(std::string_view task, bool is_pending, const OperationResult& result, KeepPending rule) {
   const auto& op = result.operation;
   if (!is_pending || task == "monitor" || task == op.task || op.interval.count() != 0) return false;
   // A node runs the operations of a resource in order, so a finished operation is older than a pending one.
-  return op.task == "monitor" || result.status != OpStatus::pending;
+  return op.task == "monitor" || (rule == KeepPending::after_any_operation && result.status != OpStatus::pending);
 }
 
 bool is_record_only(std::string_view task) { return task == clear_failures_task || task == forget_task; }
@@ -129,7 +129,7 @@ OperationResult pending(const executor::Operation& operation, WallTime at) {
 }
 
 void record(cib::Document& cib, std::string_view uuid, std::string_view node, const OperationResult& result,
-            std::string_view feature_set) {
+            std::string_view feature_set, KeepPending rule) {
   const auto& op = result.operation;
   if (!is_recorded(op.task)) return;
   if (result.status == OpStatus::cancelled) return forget_cancelled(cib, uuid, op);
@@ -140,8 +140,8 @@ void record(cib::Document& cib, std::string_view uuid, std::string_view node, co
   if (is_failure(result)) remove_pending(resource, op);
   for (const auto& id : entry_ids(result)) {
     auto entry = xml::child(resource, "lrm_rsc_op", id);
-    if (entry && hides(xml::attribute_or(entry, "operation"), xml::attribute_or(entry, "op-status") == "-1", result))
-      continue;
+    const bool is_pending = xml::attribute_or(entry, "op-status") == "-1";
+    if (hides(xml::attribute_or(entry, "operation"), is_pending, result, rule)) continue;
     if (entry) resource.remove_child(entry);
     write_entry(resource.append_child("lrm_rsc_op"), id, node, result, feature_set);
   }

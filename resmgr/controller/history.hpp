@@ -31,13 +31,20 @@ inline constexpr std::string_view clear_failures_task = "clear_failcount", forge
 /// An operation that was asked for and has not ended.
 [[nodiscard]] executor::OperationResult pending(const executor::Operation& operation, WallTime at);
 
+/// The results that leave the entry of a pending operation in place. All members must use the same rule.
+enum class KeepPending {
+  after_probe,         ///< only a probe's result; the rule below safe_fencing_level
+  after_any_operation  ///< also the result of any other earlier operation
+};
+
 /// Returns whether the entry of a pending `task` must be kept, because `result` belongs to an earlier operation.
-[[nodiscard]] bool hides(std::string_view task, bool is_pending, const executor::OperationResult& result);
+[[nodiscard]] bool hides(std::string_view task, bool is_pending, const executor::OperationResult& result,
+                         KeepPending rule = KeepPending::after_any_operation);
 
 /// Writes a result (or a pending operation) into the node's history. A stop ends the recurring entries.
 /// `feature_set` is written into the entry.
 void record(cib::Document& cib, std::string_view uuid, std::string_view node, const executor::OperationResult& result,
-            std::string_view feature_set = model::feature_set);
+            std::string_view feature_set = model::feature_set, KeepPending rule = KeepPending::after_any_operation);
 /// Puts `history` in place of all that the node's history said.
 void replace_history(cib::Document& cib, std::string_view uuid, std::string_view node,
                      const std::vector<executor::OperationResult>& history,

@@ -191,7 +191,8 @@ bool Replica::apply(const OpResult& message) {
   const auto uuid = uuid_of(*node);
   // A fenced node may still be reporting. Its history must stay empty, or its resources would not be recovered.
   if (level() >= safe_fencing_level && !is_member(*node) && standing(cib_, uuid) == Standing::left) return false;
-  record(cib_, uuid, message.node, message.result, feature_set());
+  record(cib_, uuid, message.node, message.result, feature_set(),
+         level() >= safe_fencing_level ? KeepPending::after_any_operation : KeepPending::after_probe);
   const bool counted = count_failure(cib_, uuid, message.result);
   touch();
   return counted || is_failure(message.result);

@@ -193,6 +193,24 @@ TEST_CASE("history: the late answer of a probe does not hide a start in flight",
   CHECK(local.entries()[0].operation.task == "start");
 }
 
+TEST_CASE("history: the result of a start does not replace the promote that is queued behind it", "[controller]") {
+  auto cib = with_member();
+  LocalHistory local;
+  for (const char* task : {"start", "promote"}) {
+    record(cib, "1", "nodo1", pending(operation(task), {}));
+    local.began(operation(task), {});
+  }
+  record(cib, "1", "nodo1", ended(operation("start"), 0));
+  local.ended(ended(operation("start"), 0));
+  CHECK(entry(cib, "VIP_last_0", "operation") == "promote");
+  CHECK(has_pending(cib, "1"));
+  REQUIRE(local.entries().size() == 1);
+  CHECK(local.entries()[0].operation.task == "promote");
+
+  record(cib, "1", "nodo1", ended(operation("promote"), 0, 6));
+  CHECK_FALSE(has_pending(cib, "1"));
+}
+
 TEST_CASE("history: an operation that was dropped is not pending any more", "[controller]") {
   auto cib = with_member();
   LocalHistory local;

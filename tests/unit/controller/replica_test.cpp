@@ -16,6 +16,7 @@ const groups::Member here{NodeId(1), 1};
 /// a failed start of `d`.
 Replica with_absent_failure(std::uint8_t level) {
   cib::Document cib;
+  set_standing(cib, "1", "n1", Standing::member);
   set_standing(cib, "2", "n2", Standing::member);
   executor::OperationResult failure;
   failure.operation.resource = "d";
@@ -58,6 +59,23 @@ TEST_CASE("replica: what an absent node has failed is forgotten when somebody na
 TEST_CASE("replica: beside a node of the first release, which cleans members only, nobody does more", "[controller]") {
   auto replica = with_absent_failure(0);
   CHECK(cleaned(replica, "n2") == 0);
+}
+
+TEST_CASE("replica: a pending promote survives an earlier result only if all members use that rule", "[controller]") {
+  const auto stays_pending = [](std::uint8_t level) {
+    auto replica = with_absent_failure(level);
+    executor::OperationResult result;
+    result.operation.resource = "d";
+    result.operation.task = "promote";
+    replica.apply(OpResult{"n1", pending(result.operation, {})});
+    REQUIRE(has_pending(replica.cib(), "1"));
+    result.operation.task = "start";
+    result.status = executor::OpStatus::done;
+    replica.apply(OpResult{"n1", result});
+    return has_pending(replica.cib(), "1");
+  };
+  CHECK(stays_pending(safe_fencing_level));
+  CHECK_FALSE(stays_pending(fencing_level));
 }
 
 TEST_CASE("replica: what only an absent node may know is waited for before anything is changed", "[controller]") {
