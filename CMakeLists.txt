@@ -31,21 +31,13 @@ include(RelevoLibrary)
 
 enable_testing()
 
-# A room is built when it has a CMakeLists.txt. Who may use whom is not said by
-# this order but by the DEPS of each room and by ARROWS in tests/tidy/tidy.py.
-foreach(room IN ITEMS
-    common/base common/xml common/config common/ipc common/log common/io common/io/tls common/io/http common/net common/systemd
-    membership/wire membership/seal membership/links membership/totem membership/quorum
-    membership/keys membership/reload membership/arbiter membership/arbiterd
-    membership/groups membership/stack membership/client membership/daemon
-    resmgr/model resmgr/rules resmgr/cib resmgr/scheduler resmgr/planner resmgr/transition
-    resmgr/executor resmgr/alerts resmgr/alerts/run resmgr/attributes resmgr/fencer resmgr/controller resmgr/client resmgr/journal resmgr/journal/file resmgr/daemon resmgr/advice
-    agents
-    cli/support cli/view cli/ask cli/verbs cli/access cli/catalogue cli/pcs cli/mon cli/lowlevel cli/membership cli/lab cli/cluster cli/quorum cli/pacemaker cli/advice cli/history cli/console cli/crm cli/vip cli/keepalived cli/migrate cli/hosts cli/hostd/settings cli/hostd/web cli/hostd/page cli/hostd/compat cli/hostd cli)
-  if(EXISTS ${CMAKE_SOURCE_DIR}/${room}/CMakeLists.txt)
-    add_subdirectory(${room})
-  endif()
+# Each directory with a CMakeLists.txt is a module. tests/tidy/dependencies.py defines which module may use which.
+file(GLOB_RECURSE modules CONFIGURE_DEPENDS common/CMakeLists.txt membership/CMakeLists.txt resmgr/CMakeLists.txt cli/CMakeLists.txt)
+foreach(file IN LISTS modules)
+  cmake_path(GET file PARENT_PATH module)
+  add_subdirectory(${module})
 endforeach()
+add_subdirectory(agents)
 
 if(RELEVO_TESTS)
   add_subdirectory(tests)

@@ -57,7 +57,7 @@ demo: deps
 
 test: deps-tests
 	@$(CONFIGURE_WITH_TESTS)
-	@ninja -C $(BUILD) -j$(JOBS) all relevo_house
+	@ninja -C $(BUILD) -j$(JOBS) all relevo_link_tests
 	@python3 tests/support/run_tests.py $(BUILD) $(if $(ALLOWED_SKIPS),--allowed-skips $(ALLOWED_SKIPS)) $(if $(ONLY),-- -R '$(ONLY)')
 
 # Runs each service through all faults. A test that is skipped counts as a failure.

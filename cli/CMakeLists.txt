@@ -1,8 +1,12 @@
 # The multi-call binary, and the links under the field's names.
 add_executable(relevo main.cpp)
 target_compile_definitions(relevo PRIVATE RELEVO_VERSION="${PROJECT_VERSION}")
-target_link_libraries(relevo PRIVATE relevo_cli_support relevo_cli_lab relevo_cli_cluster relevo_cli_pcs relevo_cli_mon
-  relevo_cli_lowlevel relevo_cli_membership relevo_cli_quorum relevo_cli_pacemaker relevo_cli_advice relevo_cli_history relevo_cli_crm relevo_cli_console relevo_cli_hosts relevo_cli_vip relevo_cli_keepalived relevo_cli_migrate relevo_resmgr_client)
+target_link_libraries(relevo PRIVATE relevo_cli_commands_cluster relevo_cli_commands_explain
+  relevo_cli_commands_history relevo_cli_commands_hosts relevo_cli_commands_membership relevo_cli_commands_mon
+  relevo_cli_commands_quorum relevo_cli_commands_vip relevo_cli_compat_corosync relevo_cli_compat_crmsh
+  relevo_cli_compat_pacemaker relevo_cli_compat_pacemaker_crm_mon relevo_cli_compat_pacemaker_crm_simulate
+  relevo_cli_compat_pcs relevo_cli_import_keepalived relevo_cli_import_pacemaker relevo_cli_lab relevo_cli_support
+  relevo_common_base relevo_common_io)
 
 # The one list of these names: the program reads it, too.
 set(RELEVO_FIELD_NAMES

@@ -7,28 +7,29 @@
 #include <string>
 #include <vector>
 
-#include "cli/advice/explain.hpp"
-#include "cli/cluster/cluster.hpp"
-#include "cli/console/console.hpp"
-#include "cli/crm/crm.hpp"
-#include "cli/history/history.hpp"
-#include "cli/hosts/hosts.hpp"
-#include "cli/keepalived/import.hpp"
+#include "cli/commands/cluster/cluster.hpp"
+#include "cli/commands/explain/explain.hpp"
+#include "cli/commands/history/history.hpp"
+#include "cli/commands/hosts/hosts.hpp"
+#include "cli/commands/membership/membership.hpp"
+#include "cli/commands/mon/console.hpp"
+#include "cli/commands/quorum/quorum.hpp"
+#include "cli/commands/vip/vip.hpp"
+#include "cli/compat/corosync/programs.hpp"
+#include "cli/compat/crmsh/crm.hpp"
+#include "cli/compat/pacemaker/crm_mon/mon.hpp"
+#include "cli/compat/pacemaker/crm_simulate/simulate.hpp"
+#include "cli/compat/pacemaker/programs.hpp"
+#include "cli/compat/pcs/cluster_cib.hpp"
+#include "cli/compat/pcs/completion.hpp"
+#include "cli/compat/pcs/manual.hpp"
+#include "cli/compat/pcs/pcs.hpp"
+#include "cli/import/keepalived/import.hpp"
+#include "cli/import/pacemaker/migrate.hpp"
 #include "cli/lab/lab.hpp"
-#include "cli/lowlevel/lowlevel.hpp"
-#include "cli/membership/membership.hpp"
-#include "cli/migrate/migrate.hpp"
-#include "cli/mon/mon.hpp"
-#include "cli/pacemaker/simulate.hpp"
-#include "cli/pcs/cluster_cib.hpp"
-#include "cli/pcs/completion.hpp"
-#include "cli/pcs/manual.hpp"
-#include "cli/pcs/pcs.hpp"
-#include "cli/quorum/quorum.hpp"
 #include "cli/support/commands.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/output.hpp"
-#include "cli/vip/vip.hpp"
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/io/root.hpp"
@@ -63,8 +64,8 @@ Args with_word(const std::string& word, const Args& args) {
 int run_cluster(Args args) {
   // Of pcs: hosts that do not answer are noticed without it.
   std::erase_if(args, [](const auto& word) { return word.starts_with("--request-timeout="); });
-  if (hosts::is_for_many(args)) return hosts::cluster_main(args);
-  const bool is_pcs = !args.empty() && (pcs::is_cib_word(args[0]) || pcs::is_absent("cluster " + args[0]));
+  if (hosts::targets_other_hosts(args)) return hosts::cluster_main(args);
+  const bool is_pcs = !args.empty() && (pcs::is_cib_subcommand(args[0]) || pcs::is_unimplemented("cluster " + args[0]));
   return is_pcs ? pcs::run(with_word("cluster", args)) : cluster::run(args, hosts::cluster_commands());
 }
 
@@ -78,7 +79,7 @@ int run_pcs(const Args& args) {
 
 /// `pcs cluster stop` succeeds on a node that has stopped already, as scripts written for pcs expect.
 int run_pcs_cluster(Args args) {
-  if (!args.empty() && args[0] == "stop" && !hosts::is_for_many(args)) args.emplace_back("--if-running");
+  if (!args.empty() && args[0] == "stop" && !hosts::targets_other_hosts(args)) args.emplace_back("--if-running");
   return run_cluster(std::move(args));
 }
 
@@ -89,11 +90,12 @@ int run_as(const std::string& name, const Args& args) {
   if (name == "pcs" && !args.empty() && args[0] == "host") return hosts::host_main({args.begin() + 1, args.end()});
   if (name == "pcs" && !args.empty() && args[0] == "pcsd") return hosts::pcsd_main({args.begin() + 1, args.end()});
   if (name == "pcs") return run_pcs(args);
-  if (name == "crm") return crm::run(args);
-  if (name == "crm_mon") return mon::run(args);
-  if (name == "crm_simulate") return pacemaker::crm_simulate(args);
+  if (name == "crm") return crmsh::run(args);
+  if (name == "crm_mon") return crm_mon::run(args);
+  if (name == "crm_simulate") return crm_simulate::crm_simulate(args);
   if (name == "corosync-keygen") return cluster::corosync_keygen(args);
-  if (const auto program = lowlevel::find(name)) return program(args);
+  if (const auto program = pacemaker::find(name)) return program(args);
+  if (const auto program = corosync::find(name)) return program(args);
   return not_available(name);
 }
 
@@ -122,8 +124,8 @@ void add_pcs_verbs(CommandTable& table) {
 
 /// Without words the view to work in; with crm_mon's options, and into a file, crm_mon.
 int live_view(const Args& args) {
-  return args.empty() && ::isatty(STDOUT_FILENO) == 1 && ::isatty(STDIN_FILENO) == 1 ? console::run("")
-                                                                                     : mon::run(args);
+  return args.empty() && ::isatty(STDOUT_FILENO) == 1 && ::isatty(STDIN_FILENO) == 1 ? mon::run("")
+                                                                                     : crm_mon::run(args);
 }
 
 int run_vip(const Args& args) {
@@ -150,8 +152,8 @@ CommandTable verbs() {
   table.push_back({"membership", "ring, quorum and links: status, a table, a live view", membership_view::run});
   table.push_back({"quorum", "votes, expected votes, the end of a wait; the arbiter", quorum::run});
   add_pcs_verbs(table);
-  table.push_back({"explain", "why a resource is where it is, why an action is planned", advice::explain});
-  table.push_back({"simulate", "what if: a node fails, a constraint goes ...", advice::simulate});
+  table.push_back({"explain", "why a resource is where it is, why an action is planned", explain::explain});
+  table.push_back({"simulate", "what if: a node fails, a constraint goes ...", explain::simulate});
   table.push_back({"history", "who changed what, and what came of it", history::show});
   table.push_back({"undo", "take back the last change", history::undo});
   table.push_back({"vip", "an address that servers share, without a word about clusters", run_vip});
@@ -168,7 +170,7 @@ CommandTable verbs() {
 }
 
 int dispatch(const std::string& called_as, const Args& args) {
-  lowlevel::use_shadow();
+  pacemaker::use_shadow();
   if (is_field_name(called_as)) return run_as(called_as, args);
   if (args.size() == 1 && (args[0] == "--version" || args[0] == "version")) {
     say("relevo {}", RELEVO_VERSION);

@@ -1,10 +1,11 @@
-# Every folder below tests/ with a CMakeLists.txt is taken: a room's tests stand beside those of the others.
-file(GLOB test_rooms CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*/CMakeLists.txt ${CMAKE_CURRENT_SOURCE_DIR}/*/*/CMakeLists.txt)
-foreach(file IN LISTS test_rooms)
+# Every directory below tests/ that has a CMakeLists.txt is built. tests/unit mirrors the source tree.
+file(GLOB_RECURSE test_lists CONFIGURE_DEPENDS CMakeLists.txt)
+list(REMOVE_ITEM test_lists ${CMAKE_CURRENT_LIST_FILE})
+foreach(file IN LISTS test_lists)
   cmake_path(GET file PARENT_PATH folder)
   add_subdirectory(${folder})
   # These tests only compute. tests/support/run_tests.py runs them in the background.
-  if(folder MATCHES "/tests/(sim|sim_stack|sim_cluster|corpus|plan_check|scheduler_next)$")
+  if(folder MATCHES "/tests/(sim/[a-z]+|corpus|plan_check|scheduler/crm_simulate)$")
     set_property(DIRECTORY ${folder} PROPERTY LABELS compute)
   endif()
 endforeach()

@@ -4,18 +4,18 @@
 #include <algorithm>
 #include <array>
 
-#include "agents/tracker/question.hpp"
+#include "agents/tracker/builtin_check.hpp"
 #include "common/base/text.hpp"
 
 namespace relevo::agents::tracker {
 namespace {
 
-tl::unexpected<Error> wrong(const std::string& parameter, const std::string& word) {
+tl::unexpected<Error> invalid_value(const std::string& parameter, const std::string& word) {
   return fail(ErrorKind::invalid, "{}: '{}' cannot be understood", parameter, word);
 }
 
 /// Splits a word at the first `at`. The second part is empty if the word has no such character.
-std::pair<std::string, std::string> halves(const std::string& word, char at) {
+std::pair<std::string, std::string> split_once(const std::string& word, char at) {
   const auto place = word.find(at);
   if (place == std::string::npos) return {word, ""};
   return {word.substr(0, place), word.substr(place + 1)};
@@ -23,7 +23,7 @@ std::pair<std::string, std::string> halves(const std::string& word, char at) {
 
 /// Parses seconds with up to three decimal places, such as `0.5`. The maximum is one day.
 std::optional<Duration> seconds_of(const std::string& text) {
-  const auto [whole, part] = halves(text, '.');
+  const auto [whole, part] = split_once(text, '.');
   const auto seconds = parse_uint(whole.empty() ? "0" : whole);
   if (!seconds || *seconds > 86'400 || part.size() > 3) return std::nullopt;
   const auto rest = parse_uint((part + "000").substr(0, 3));
@@ -35,7 +35,7 @@ Result<Check> read_check(const std::string& parameter, const std::string& text) 
   Check check;
   check.name = parameter.substr(6);
   for (const auto& word : words(text)) {
-    const auto [name, value] = halves(word, '=');
+    const auto [name, value] = split_once(word, '=');
     const auto time = seconds_of(value);
     const auto number = parse_uint(value);
     if (name == "interval" && time && *time > Duration{})
@@ -49,13 +49,13 @@ Result<Check> read_check(const std::string& parameter, const std::string& text) 
     else if (name == "user" && !value.empty())
       check.user = value;
     else if (word == "init-fail")
-      check.begins_failed = true;
+      check.init_fail = true;
     else if (word == "sleeps")
-      check.sleeps = true;
+      check.ignores_initial_failures = true;
     else if (word == "number")
-      check.is_number = true;
+      check.is_tracked_file = true;
     else
-      return wrong(parameter, word);
+      return invalid_value(parameter, word);
   }
   if (check.timeout == Duration{}) check.timeout = check.interval;
   return check;
@@ -65,12 +65,12 @@ Result<Instance> read_instance(const std::string& parameter, const std::string& 
   Instance instance;
   instance.name = parameter.substr(9);
   for (const auto& word : words(text)) {
-    const auto [name, value] = halves(word, '=');
+    const auto [name, value] = split_once(word, '=');
     const auto number = parse_int(value);
     if (name == "priority" && number && *number >= 1 && *number <= 255)
       instance.priority = *number;
     else if (word == "nopreempt")
-      instance.keeps = true;
+      instance.nopreempt = true;
     else if (name == "addresses" && !value.empty())
       instance.addresses = split(value, ',');
     else if (const auto delay = seconds_of(value); name == "delay" && delay)
@@ -78,32 +78,33 @@ Result<Instance> read_instance(const std::string& parameter, const std::string& 
     else if (word == "checks-decide")
       instance.checks_decide = true;
     else if (name != "checks")
-      return wrong(parameter, word);
+      return invalid_value(parameter, word);
     if (name != "checks") continue;
     for (const auto& one : split(value, ',')) {
-      auto [check, weight] = halves(one, ':');
-      Use use{check, 0, weight.ends_with('r')};
-      if (use.reverse) weight.pop_back();
+      auto [check, weight] = split_once(one, ':');
+      CheckWeight weighted{check, 0, weight.ends_with('r')};
+      if (weighted.reverse) weight.pop_back();
       if (weight.starts_with('+')) weight.erase(0, 1);
-      const auto heavy = weight.empty() ? std::optional<std::int64_t>(0) : parse_int(weight);
-      if (check.empty() || !heavy || *heavy > heaviest || *heavy < -heaviest) return wrong(parameter, one);
-      use.weight = *heavy;
-      instance.uses.push_back(std::move(use));
+      const auto parsed_weight = weight.empty() ? std::optional<std::int64_t>(0) : parse_int(weight);
+      if (check.empty() || !parsed_weight || *parsed_weight > max_weight || *parsed_weight < -max_weight)
+        return invalid_value(parameter, one);
+      weighted.weight = *parsed_weight;
+      instance.check_weights.push_back(std::move(weighted));
     }
   }
   return instance;
 }
 
 /// Splits `notify-NAME-master` into `{NAME, master}`. NAME may contain hyphens.
-std::pair<std::string, std::string> event_in(const std::string& parameter) {
+std::pair<std::string, std::string> split_notify_parameter(const std::string& parameter) {
   const auto begin = parameter.find('-') + 1, end = std::max(parameter.rfind('-'), begin);
   return {parameter.substr(begin, end - begin), end < parameter.size() ? parameter.substr(end + 1) : ""};
 }
 
-Listener* find_listener(Rules& rules, const std::string& name) {
+NotifyTarget* find_notify_target(Rules& rules, const std::string& name) {
   for (auto& instance : rules.instances)
-    for (auto& listener : instance.listeners)
-      if (listener.name == name) return &listener;
+    for (auto& target : instance.notify_targets)
+      if (target.name == name) return &target;
   return nullptr;
 }
 
@@ -115,14 +116,14 @@ Instance* find_instance(Rules& rules, const std::string& name) {
 
 Status read_mail(Mail& mail, const std::string& text) {
   for (const auto& word : words(text)) {
-    const auto [name, value] = halves(word, '=');
+    const auto [name, value] = split_once(word, '=');
     auto* place = name == "from"     ? &mail.from
                   : name == "server" ? &mail.server
                   : name == "port"   ? &mail.port
                   : name == "helo"   ? &mail.helo
-                  : name == "about"  ? &mail.about
+                  : name == "about"  ? &mail.subject_prefix
                                      : nullptr;
-    if (value.empty() || (place == nullptr && name != "to")) return wrong("mail", word);
+    if (value.empty() || (place == nullptr && name != "to")) return invalid_value("mail", word);
     if (place != nullptr)
       *place = value;
     else
@@ -132,23 +133,23 @@ Status read_mail(Mail& mail, const std::string& text) {
 }
 
 /// Parses the remaining parameters. Some refer to checks and instances, so those must have been read first.
-Status read_rest(Rules& rules, const std::string& name, const std::string& text) {
-  const auto whose = name.substr(std::min(name.find('-'), name.size() - 1) + 1);
+Status read_other_parameter(Rules& rules, const std::string& name, const std::string& text) {
+  const auto suffix = name.substr(std::min(name.find('-'), name.size() - 1) + 1);
   if (name == "mail") return read_mail(rules.mail, text);
-  if (name.starts_with("pipe-")) rules.pipes[whose].path = text;
-  if (name.starts_with("reader-")) rules.pipes[whose].reader = text;
+  if (name.starts_with("pipe-")) rules.fifos[suffix].path = text;
+  if (name.starts_with("reader-")) rules.fifos[suffix].reader = text;
   if (name.starts_with("mail-"))
-    if (auto* instance = find_instance(rules, whose)) instance->sends_mail = text == "yes";
-  if (const auto check = rules.checks.find(whose); name.starts_with("init-") && check != rules.checks.end()) {
-    const auto typed = words(text);
-    if (typed.empty() || !parse_int(typed[0])) return wrong(name, text);
-    check->second.first_number = typed[0];
-    check->second.is_overwritten = typed.size() > 1 && typed[1] == "overwrite";
+    if (auto* instance = find_instance(rules, suffix)) instance->sends_mail = text == "yes";
+  if (const auto check = rules.checks.find(suffix); name.starts_with("init-") && check != rules.checks.end()) {
+    const auto fields = words(text);
+    if (fields.empty() || !parse_int(fields[0])) return invalid_value(name, text);
+    check->second.initial_value = fields[0];
+    check->second.overwrites_file = fields.size() > 1 && fields[1] == "overwrite";
   }
   if (!name.starts_with("notify-")) return {};
-  const auto [listener, event] = event_in(name);
+  const auto [target, event] = split_notify_parameter(name);
   constexpr std::array known = {"master", "backup", "fault", "stop", "any"};
-  auto* found = find_listener(rules, listener);
+  auto* found = find_notify_target(rules, target);
   if (found == nullptr || std::find(known.begin(), known.end(), event) == known.end())
     return fail(ErrorKind::invalid, "{} belongs to nothing that is known", name);
   found->scripts[event].command = text;
@@ -169,8 +170,8 @@ Result<Rules> read_rules(const std::map<std::string, std::string>& parameters) {
       if (script == parameters.end() || trim(script->second).empty())
         return fail(ErrorKind::invalid, "{}: there is no script-{}", name, check->name);
       check->script = script->second;
-      const auto question = read_question(check->script);
-      check->blinks = question && question->kind == Question::Kind::file && !question->is_negated;
+      const auto builtin = parse_builtin_check(check->script);
+      check->requires_file = builtin && builtin->kind == BuiltinCheck::Kind::file && !builtin->is_negated;
       rules.checks.emplace(check->name, std::move(*check));
     } else if (name.starts_with("instance-")) {
       auto instance = read_instance(name, text);
@@ -178,24 +179,24 @@ Result<Rules> read_rules(const std::map<std::string, std::string>& parameters) {
       const auto members = parameters.find("members-" + instance->name);
       const bool is_group = members != parameters.end();
       if (is_group)
-        for (const auto& member : words(members->second)) instance->listeners.push_back({member});
-      instance->listeners.push_back({instance->name, is_group});
+        for (const auto& member : words(members->second)) instance->notify_targets.push_back({member});
+      instance->notify_targets.push_back({instance->name, is_group});
       rules.instances.push_back(std::move(*instance));
     }
   }
   for (const auto& [name, text] : parameters)
-    if (const auto done = read_rest(rules, name, text); !done) return pass(done.error());
+    if (const auto done = read_other_parameter(rules, name, text); !done) return pass(done.error());
   // A `user-` parameter applies to a notify script, so it is read after all scripts are known.
   for (const auto& [name, text] : parameters)
     if (name.starts_with("user-")) {
-      const auto [listener, event] = event_in(name);
-      if (auto* found = find_listener(rules, listener); found != nullptr && found->scripts.contains(event))
+      const auto [target, event] = split_notify_parameter(name);
+      if (auto* found = find_notify_target(rules, target); found != nullptr && found->scripts.contains(event))
         found->scripts[event].user = text;
     }
   for (const auto& instance : rules.instances)
-    for (const auto& use : instance.uses)
-      if (!rules.checks.contains(use.check))
-        return fail(ErrorKind::invalid, "instance-{}: there is no check-{}", instance.name, use.check);
+    for (const auto& weighted : instance.check_weights)
+      if (!rules.checks.contains(weighted.check))
+        return fail(ErrorKind::invalid, "instance-{}: there is no check-{}", instance.name, weighted.check);
   return rules;
 }
 

@@ -12,7 +12,7 @@
 namespace relevo::agents::tracker {
 
 /// The largest weight. A tracked file that subtracts this many points forbids the address on the node.
-constexpr std::int64_t heaviest = 254;
+constexpr std::int64_t max_weight = 254;
 
 /// A health check. The parameter `script-NAME` holds the command, and `check-NAME` holds the options, such as
 /// `interval=2 timeout=2 fall=1 rise=1 init-fail sleeps user=root`.
@@ -22,18 +22,19 @@ struct Check {
   Duration interval = std::chrono::seconds(1);  ///< from the start of one run to the start of the next
   Duration timeout{0};                          ///< defaults to the interval
   std::uint32_t fall = 1, rise = 1;             ///< consecutive failures or successes that change the state
-  bool begins_failed = false;                   ///< `init-fail`: the state is "failed" when the cluster starts
-  bool sleeps = false;                          ///< failures count only after the check has passed once
-  bool blinks = false;     ///< the check requires a file, which may be missing briefly while it is replaced
-  bool is_number = false;  ///< `number`: `script` is the path of a tracked file, whose number multiplies the weight
+  bool init_fail = false;                       ///< `init-fail`: the state is "failed" when the cluster starts
+  bool ignores_initial_failures = false;        ///< failures count only after the check has passed once
+  bool requires_file = false;  ///< the check requires a file, which may be missing briefly while it is replaced
+  bool is_tracked_file =
+      false;  ///< `number`: `script` is the path of a tracked file, whose number multiplies the weight
   /// The initial content of the tracked file, from `init-NAME`, such as `0 overwrite`. The tracker creates the file if
   /// it is missing. With `overwrite`, it also resets the file each time the cluster starts.
-  std::string first_number;
-  bool is_overwritten = false;
+  std::string initial_value;
+  bool overwrites_file = false;
 };
 
 /// The effect of a check on one instance. With weight 0, a failure forbids the address on the node.
-struct Use {
+struct CheckWeight {
   std::string check;
   std::int64_t weight = 0;
   bool reverse = false;  ///< negates the weight; with weight 0, a passing check forbids the address
@@ -47,7 +48,7 @@ struct Script {
 
 /// A name under which events are reported, with its notify scripts. An instance has one listener. A sync group has one
 /// for each member and one for the group.
-struct Listener {
+struct NotifyTarget {
   std::string name;
   bool is_group = false;
   std::map<std::string, Script> scripts{};  ///< by event: `master`, `backup`, `fault`, `stop`, `any`
@@ -64,32 +65,32 @@ struct Listener {
 struct Instance {
   std::string name;
   std::vector<std::string> addresses{};
-  std::vector<Listener> listeners{};  ///< the members come before the group
+  std::vector<NotifyTarget> notify_targets{};  ///< the members come before the group
   std::int64_t priority = 100;
-  std::vector<Use> uses;
-  bool keeps = false;          ///< `nopreempt`: no failback while the active node is healthy
+  std::vector<CheckWeight> check_weights;
+  bool nopreempt = false;      ///< `nopreempt`: no failback while the active node is healthy
   Duration preempt_delay{0};   ///< `delay=30`: the wait before this node takes the address from another node
   bool checks_decide = false;  ///< `checks-decide`: any failed check causes a failover, whatever the priorities
   bool sends_mail = false;
 };
 
 /// A notify FIFO. `pipe-N` holds its path. `reader-N` holds an optional program, which is started with that path.
-struct Pipe {
+struct NotifyFifo {
   std::string path, reader;
 };
 
 /// The parameter `mail`, such as `to=a@x,b@x from=c@x server=127.0.0.1 port=25 helo=NAME about=NAME`.
-/// `about` is the prefix of the subject.
+/// `subject_prefix` is the prefix of the subject.
 struct Mail {
   std::vector<std::string> to;
-  std::string from, server = "127.0.0.1", port = "25", helo, about;
+  std::string from, server = "127.0.0.1", port = "25", helo, subject_prefix;
 };
 
 /// The complete configuration.
 struct Rules {
   std::map<std::string, Check> checks;
   std::vector<Instance> instances;
-  std::map<std::string, Pipe> pipes;
+  std::map<std::string, NotifyFifo> fifos;
   Mail mail;
 };
 

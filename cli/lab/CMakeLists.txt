@@ -1,1 +1,2 @@
-relevo_library(cli_lab SHELL DEPS relevo_cli_support relevo_resmgr_model relevo_common_io relevo_common_base nlohmann_json::nlohmann_json fmt::fmt)
+relevo_library(cli_lab SHELL DEPS relevo_cli_support relevo_common_base relevo_common_io relevo_resmgr_model
+  nlohmann_json::nlohmann_json)

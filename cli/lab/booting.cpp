@@ -31,13 +31,13 @@ constexpr const char* systemd = "/lib/systemd/systemd";
 constexpr const char* units = "/etc/systemd/system/";
 
 /// Returns the machine's cgroup v2 mount point, in the hybrid or the unified layout, or an empty string.
-std::string group_tree() {
-  for (const auto* place : {"/sys/fs/cgroup/unified", "/sys/fs/cgroup"})
-    if (io::file_exists(std::string(place) + "/cgroup.procs")) return place;
+std::string cgroup_mount() {
+  for (const auto* path : {"/sys/fs/cgroup/unified", "/sys/fs/cgroup"})
+    if (io::file_exists(std::string(path) + "/cgroup.procs")) return path;
   return {};
 }
 
-std::string group_of(const std::string& lab) { return group_tree() + "/relevo-lab-" + lab; }
+std::string cgroup_of(const std::string& lab) { return cgroup_mount() + "/relevo-lab-" + lab; }
 
 Status mount_at(const char* what, const char* type, const std::string& where, unsigned long flags,
                 const char* options) {
@@ -60,7 +60,7 @@ Status make_devices() {
       return fail("/dev/{}: {}", device.name, io::errno_text(errno));
   ::umask(mask);
   std::error_code error;
-  for (const auto* folder : {"/dev/pts", "/dev/shm"}) fs::create_directory(folder, error);
+  for (const auto* directory : {"/dev/pts", "/dev/shm"}) fs::create_directory(directory, error);
   fs::create_symlink("pts/ptmx", "/dev/ptmx", error);
   fs::create_symlink("null", "/dev/console", error);
   fs::create_symlink("/proc/self/fd", "/dev/fd", error);
@@ -113,15 +113,15 @@ Status write_units() {
     if (!text) return pass(text.error());
     if (auto done = write_unit(name, *text); !done) return done;
     // The programs may be in a build tree in a home directory. They must stay visible, even after dropping root.
-    std::string looser = "[Service]\nProtectHome=no\nPrivateTmp=no\n";
+    std::string drop_in = "[Service]\nProtectHome=no\nPrivateTmp=no\n";
     if (unit == "relevo-hostd") {
-      looser += "User=root\nCapabilityBoundingSet=CAP_SETUID CAP_SETGID CAP_CHOWN CAP_FOWNER CAP_DAC_OVERRIDE\n";
+      drop_in += "User=root\nCapabilityBoundingSet=CAP_SETUID CAP_SETGID CAP_CHOWN CAP_FOWNER CAP_DAC_OVERRIDE\n";
       // systemd would give a StateDirectory and its files to root at each start, and the daemon could not read them.
       const auto state = io::Root{}.hostd_dir();
       if (auto made = io::make_directories(state, 0700); !made) return made;
-      looser += fmt::format("StateDirectory=\nReadWritePaths={}\n", state);
+      drop_in += fmt::format("StateDirectory=\nReadWritePaths={}\n", state);
     }
-    if (auto done = write_unit(name + ".d/lab.conf", looser); !done) return done;
+    if (auto done = write_unit(name + ".d/lab.conf", drop_in); !done) return done;
   }
   fs::create_directories(std::string(units) + "multi-user.target.wants", error);
   fs::create_symlink("../relevo-hostd.service", std::string(units) + "multi-user.target.wants/relevo-hostd.service",
@@ -133,12 +133,12 @@ Status write_units() {
 
 bool boots_systemd(const Lab& lab, const Host& host) { return lab.systemd && host.role == Host::Role::node; }
 
-Status enter_group(const Lab& lab, const Host& host) {
+Status enter_cgroup(const Lab& lab, const Host& host) {
   if (!io::file_exists(systemd))
     return fail(ErrorKind::unsupported, "there is no {}: --systemd needs the package systemd", systemd);
-  if (group_tree().empty())
+  if (cgroup_mount().empty())
     return fail(ErrorKind::unsupported, "this machine has no cgroup v2 tree, which --systemd needs");
-  const auto group = group_of(lab.name) + "/" + host.name;
+  const auto group = cgroup_of(lab.name) + "/" + host.name;
   if (auto made = io::make_directories(group, 0755); !made) return made;
   const io::Fd file(::open((group + "/cgroup.procs").c_str(), O_WRONLY | O_CLOEXEC));
   if (!file.valid() || ::write(file.get(), "0", 1) != 1) return fail("{}: {}", group, io::errno_text(errno));
@@ -160,8 +160,8 @@ Status prepare_boot(const Host& host) {
 
 void boot() {
   // Drop the capabilities that could affect the underlying machine.
-  for (const int right : {CAP_SYS_MODULE, CAP_SYS_TIME, CAP_SYS_RAWIO, CAP_MKNOD, CAP_SYS_PTRACE})
-    ::prctl(PR_CAPBSET_DROP, right);
+  for (const int capability : {CAP_SYS_MODULE, CAP_SYS_TIME, CAP_SYS_RAWIO, CAP_MKNOD, CAP_SYS_PTRACE})
+    ::prctl(PR_CAPBSET_DROP, capability);
   sigset_t none;
   sigemptyset(&none);
   ::sigprocmask(SIG_SETMASK, &none, nullptr);
@@ -173,20 +173,20 @@ void boot() {
 }
 
 Status wait_for_boot(const Lab& lab, const Host& host) {
-  std::string said;
+  std::string state;
   const auto is_up = [&] {
     const auto answer = capture_in(lab, host, {"systemctl", "is-system-running"}, std::chrono::seconds(5));
-    said = answer ? std::string(trim(answer->out)) : answer.error().message;
-    return said == "running" || said == "degraded";
+    state = answer ? std::string(trim(answer->out)) : answer.error().message;
+    return state == "running" || state == "degraded";
   };
   if (wait_until(is_up, std::chrono::seconds(60), std::chrono::milliseconds(100))) return {};
-  return fail(ErrorKind::timeout, "systemd does not come up on {}: {}", host.name, said);
+  return fail(ErrorKind::timeout, "systemd does not come up on {}: {}", host.name, state);
 }
 
-void remove_groups(const std::string& lab) {
-  if (group_tree().empty()) return;
+void remove_cgroups(const std::string& lab) {
+  if (cgroup_mount().empty()) return;
   std::error_code error;
-  std::vector<fs::path> groups = {group_of(lab)};
+  std::vector<fs::path> groups = {cgroup_of(lab)};
   for (const auto& entry : fs::recursive_directory_iterator(groups.front(), error))
     if (entry.is_directory(error)) groups.push_back(entry.path());
   for (auto group = groups.rbegin(); group != groups.rend(); ++group) ::rmdir(group->c_str());

@@ -10,7 +10,7 @@ namespace relevo::cli::lab {
 
 /// Moves the calling process into the host's own cgroup and a new cgroup namespace. Call it inside the host, before the
 /// host's file systems are mounted.
-Status enter_group(const Lab& lab, const Host& host);
+Status enter_cgroup(const Lab& lab, const Host& host);
 /// Sets up /dev, the cgroup mount and the units. Call it inside the host, after its file systems are mounted.
 Status prepare_boot(const Host& host);
 /// Replaces the calling process with systemd.
@@ -19,6 +19,6 @@ Status prepare_boot(const Host& host);
 /// Waits until the host's units have started, and fails with `timeout` after 60 s. Call it outside the host.
 Status wait_for_boot(const Lab& lab, const Host& host);
 /// Removes the cgroups of a lab. Call it outside the hosts, after they have stopped.
-void remove_groups(const std::string& lab);
+void remove_cgroups(const std::string& lab);
 
 }  // namespace relevo::cli::lab

@@ -181,7 +181,7 @@ int run_demo(const std::vector<std::string>& args) {
   Options options("relevo demo", "A cluster of three hosts on this machine loses the active one; a client measures.");
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   if (!check_rights()) run_again_in_user_namespace();
-  note_interrupts();
+  defer_interrupts();
   Status told;
   {
     Demo demo(demo_lab());

@@ -108,7 +108,7 @@ Result<std::size_t> take_down(const std::string& name) {
     if (auto done = run_tool("ip", {"netns", "del", netns}); !done) return pass(done.error());
     ++removed;
   }
-  remove_groups(name);
+  remove_cgroups(name);
   removed += remove_folder(name);
   return removed;
 }

@@ -30,7 +30,7 @@ constexpr const char* metadata = R"(<?xml version="1.0" ?>
 )";
 
 /// Reads the parameters from standard input, where the cluster passes them as lines like `action=off` and `port=nodo2`.
-void hear(std::string& action, std::string& node) {
+void read_stdin_parameters(std::string& action, std::string& node) {
   for (const auto& line : split(read_to_end(0), '\n')) {
     const auto equals = std::min(line.find('='), line.size());
     const auto name = trim(std::string_view(line).substr(0, equals));
@@ -41,7 +41,7 @@ void hear(std::string& action, std::string& node) {
 }
 
 /// Sends one request to the power switch. The reply is the line `ok` followed by the result, or an error message.
-Result<std::string> ask(const std::string& request) {
+Result<std::string> send_power_request(const std::string& request) {
   const io::Fd socket(::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0));
   const auto address = io::unix_path(power_socket);
   if (!address || ::connect(socket.get(), address->get(), sizeof address->address) != 0)
@@ -53,7 +53,7 @@ Result<std::string> ask(const std::string& request) {
   return fail("{}", answer.empty() ? "the power switch gave no answer" : answer);
 }
 
-int refuse(const std::string& text) {
+int fail_with_usage(const std::string& text) {
   print_usage_error(text);
   return exit_failed;
 }
@@ -66,16 +66,16 @@ int fence_agent_main(const std::vector<std::string>& args) {
   options.value("-o,--action", "ACTION", "on, off, reboot, status, list, monitor, metadata", action);
   options.value("-n,--plug", "NODE", "which one", node);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended == exit_ok ? exit_ok : exit_failed;
-  if (args.empty()) hear(action, node);
+  if (args.empty()) read_stdin_parameters(action, node);
   if (action == "metadata") {
     fmt::print("{}", metadata);
     return exit_ok;
   }
   const bool needs_node = action == "on" || action == "off" || action == "reboot" || action == "status";
   if (!needs_node && action != "list" && action != "monitor")
-    return refuse(fmt::format("'{}' is no action: on, off, reboot, status, list, monitor", action));
-  if (needs_node && node.empty()) return refuse("which node? -n nodo2");
-  const auto answer = ask(needs_node ? action + " " + node : "list");
+    return fail_with_usage(fmt::format("'{}' is no action: on, off, reboot, status, list, monitor", action));
+  if (needs_node && node.empty()) return fail_with_usage("which node? -n nodo2");
+  const auto answer = send_power_request(needs_node ? action + " " + node : "list");
   if (!answer) {
     print_error(answer.error());
     return exit_failed;  // the exit code of some errors is 2, which would mean "off"

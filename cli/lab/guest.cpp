@@ -136,9 +136,9 @@ void start_services(const Lab& lab, const Host& host) {
   sigprocmask(SIG_BLOCK, &children, nullptr);
   ::umask(022);
   const bool has_systemd = boots_systemd(lab, host);
-  auto done = has_systemd ? enter_group(lab, host) : Status{};
+  auto done = has_systemd ? enter_cgroup(lab, host) : Status{};
   if (done) done = become_host(lab, host);
-  if (done && host.role == Host::Role::node) done = name_power_socket(power);
+  if (done && host.role == Host::Role::node) done = bind_power_socket(power);
   if (done && has_systemd) done = prepare_boot(host);
   const auto text = done ? std::string("ready") : done.error().message;
   static_cast<void>(!::write(report, text.data(), text.size()));

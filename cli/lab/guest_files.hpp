@@ -12,7 +12,7 @@
 namespace relevo::cli::lab {
 
 /// Programs that only a lab's hosts have: before all others in their PATH.
-inline constexpr const char* guest_programs = model::fence_agent_folders[1];
+inline constexpr const char* guest_programs = model::fence_agent_dirs[1];
 
 struct GuestFile {
   std::string path;

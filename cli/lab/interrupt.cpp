@@ -6,18 +6,18 @@
 namespace relevo::cli::lab {
 namespace {
 
-volatile sig_atomic_t asked_to_end = 0;
+volatile sig_atomic_t interrupt_received = 0;
 
-void on_end(int) { asked_to_end = 1; }
+void on_interrupt_signal(int) { interrupt_received = 1; }
 
 }  // namespace
 
-void note_interrupts() {
+void defer_interrupts() {
   struct sigaction action{};
-  action.sa_handler = on_end;
+  action.sa_handler = on_interrupt_signal;
   for (const int signal : {SIGINT, SIGTERM, SIGHUP}) ::sigaction(signal, &action, nullptr);
 }
 
-bool interrupted() { return asked_to_end != 0; }
+bool interrupted() { return interrupt_received != 0; }
 
 }  // namespace relevo::cli::lab

@@ -4,7 +4,7 @@
 namespace relevo::cli::lab {
 
 /// Makes SIGINT, SIGTERM and SIGHUP set a flag instead of terminating the process.
-void note_interrupts();
+void defer_interrupts();
 /// Returns whether one of these signals has arrived.
 [[nodiscard]] bool interrupted();
 

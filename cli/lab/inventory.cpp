@@ -14,7 +14,7 @@ namespace relevo::cli::lab {
 namespace {
 
 /// Returns the script that replaces ssh. Ansible calls it with ssh options, the host name, and a shell command.
-std::string stand_in(const Lab& lab) {
+std::string ssh_wrapper_script(const Lab& lab) {
   return fmt::format(
       "#!/bin/sh\n"
       "while :; do case $1 in -[oplbcmiFEJS]) shift 2 ;; -*) shift ;; *) break ;; esac; done\n"
@@ -32,11 +32,11 @@ int inventory_main(const std::vector<std::string>& args) {
                               "that start services make the lab with --systemd."},
                              name);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
-  if (auto rights = check_rights(); !rights) return print_error(rights.error());
+  if (auto permitted = check_rights(); !permitted) return print_error(permitted.error());
   const auto lab = load(name);
   if (!lab) return print_error(lab.error());
   const auto script = folder_of(name) + "/ssh";
-  if (const auto written = io::write_file_durably(script, stand_in(*lab), 0755); !written)
+  if (const auto written = io::write_file_durably(script, ssh_wrapper_script(*lab), 0755); !written)
     return print_error(written.error());
   nlohmann::json groups;
   for (const auto& host : hosts_of(*lab)) {

@@ -21,13 +21,13 @@ namespace relevo::cli::lab {
 namespace {
 
 /// Returns a line such as `nodo2.example.com,nodo2,ON`: both names of the node, and its power state.
-std::string line_about(const Lab& lab, const Host& host) {
+std::string power_status_line(const Lab& lab, const Host& host) {
   return fmt::format("{},{},{}\n", full_name(host), host.name, machine_of(lab, host) ? "ON" : "OFF");
 }
 
-/// Powers a host on or off while holding the lab's lock. `asker` is the node that sent the request. It is null for the
-/// second half of a reboot, which must proceed even if that node is off.
-Status turn(const Lab& lab, const Host& host, bool on, const Host* asker) {
+/// Powers a host on or off while holding the lab's lock. `requester` is the node that sent the request. It is null for
+/// the second half of a reboot, which must proceed even if that node is off.
+Status set_power(const Lab& lab, const Host& host, bool on, const Host* requester) {
   auto lock = Lock::take(lab.name, std::chrono::seconds(60));
   if (!lock) return pass(lock.error());
   if (!load(lab.name)) {
@@ -35,17 +35,18 @@ Status turn(const Lab& lab, const Host& host, bool on, const Host* asker) {
     return fail(ErrorKind::not_found, "the lab is gone");
   }
   // If two nodes fence each other, the first request wins. The second comes from a node that is now off.
-  if (asker && !machine_of(lab, *asker)) return fail("{} is off itself", asker->name);
+  if (requester && !machine_of(lab, *requester)) return fail("{} is off itself", requester->name);
   if (machine_of(lab, host).has_value() == on) return {};
   return on ? switch_on(lab, host) : switch_off(lab, host);
 }
 
 /// Performs a request and returns the text of the reply. For `reboot`, it only powers the node off.
-Result<std::string> obey(const Lab& lab, const Host& asker, const std::string& action, const std::string& target) {
+Result<std::string> execute_power_request(const Lab& lab, const Host& requester, const std::string& action,
+                                          const std::string& target) {
   if (action == "list") {
     std::string all;
     for (const auto& host : hosts_of(lab))
-      if (host.role == Host::Role::node) all += line_about(lab, host);
+      if (host.role == Host::Role::node) all += power_status_line(lab, host);
     return all;
   }
   if (action != "on" && action != "off" && action != "reboot" && action != "status")
@@ -54,22 +55,22 @@ Result<std::string> obey(const Lab& lab, const Host& asker, const std::string& a
   if (!host) return pass(host.error());
   if (host->role != Host::Role::node) return fail(ErrorKind::invalid, "{} is no node", host->name);
   if (action != "status")
-    if (auto done = turn(lab, *host, action == "on", &asker); !done) return pass(done.error());
-  return line_about(lab, *host);
+    if (auto done = set_power(lab, *host, action == "on", &requester); !done) return pass(done.error());
+  return power_status_line(lab, *host);
 }
 
 /// Handles one connection in a child process, which outlives the requesting host. A node can thus reboot itself.
-void answer(const Lab& lab, const Host& asker, const io::Fd& connection) {
-  auto asked = words(read_to_end(connection.get()));
-  asked.resize(2);
-  const auto done = obey(lab, asker, asked[0], asked[1]);
+void handle_power_connection(const Lab& lab, const Host& requester, const io::Fd& connection) {
+  auto request = words(read_to_end(connection.get()));
+  request.resize(2);
+  const auto done = execute_power_request(lab, requester, request[0], request[1]);
   const auto text = done ? "ok\n" + *done : done.error().message;
   ::send(connection.get(), text.data(), text.size(), MSG_NOSIGNAL);
   ::shutdown(connection.get(), SHUT_WR);
-  if (!done || (asked[0] != "on" && asked[0] != "reboot")) return;
+  if (!done || (request[0] != "on" && request[0] != "reboot")) return;
   // The reply has been sent already, because fencing waits only for the node to go down, not for it to return.
-  const auto host = find_host(lab, asked[1]);
-  if (host && turn(lab, *host, true, nullptr) && !lab.bare) static_cast<void>(start_cluster_on(lab, *host));
+  const auto host = find_host(lab, request[1]);
+  if (host && set_power(lab, *host, true, nullptr) && !lab.bare) static_cast<void>(start_cluster_on(lab, *host));
 }
 
 }  // namespace
@@ -88,7 +89,7 @@ Result<io::Fd> make_power_socket() {
   return socket;
 }
 
-Status name_power_socket(int socket) {
+Status bind_power_socket(int socket) {
   const std::string path = power_socket;
   if (auto made = io::make_directories(std::filesystem::path(path).parent_path().string(), 0700); !made) return made;
   const auto address = io::unix_path(path);
@@ -98,18 +99,18 @@ Status name_power_socket(int socket) {
   return {};
 }
 
-void serve_power_switch(const Lab& lab, const Host& asker, const io::Fd& socket, pid_t init) {
-  const io::Fd end(static_cast<int>(::syscall(SYS_pidfd_open, init, 0)));
+void serve_power_switch(const Lab& lab, const Host& requester, const io::Fd& socket, pid_t init) {
+  const io::Fd init_pidfd(static_cast<int>(::syscall(SYS_pidfd_open, init, 0)));
   // Only nodes listen on the socket. On other hosts, poll() would report the unconnected socket continuously.
   std::array<pollfd, 2> watched{
-      {{end.get(), POLLIN, 0}, {asker.role == Host::Role::node ? socket.get() : -1, POLLIN, 0}}};
-  while (end.valid()) {
+      {{init_pidfd.get(), POLLIN, 0}, {requester.role == Host::Role::node ? socket.get() : -1, POLLIN, 0}}};
+  while (init_pidfd.valid()) {
     if (::poll(watched.data(), watched.size(), -1) < 0) continue;
     if (watched[0].revents != 0) return;
     while (::waitpid(-1, nullptr, WNOHANG) > 0) continue;  // reap the processes of earlier requests
     const io::Fd connection(::accept4(socket.get(), nullptr, nullptr, SOCK_CLOEXEC));
     if (!connection.valid() || ::fork() != 0) continue;
-    answer(lab, asker, connection);
+    handle_power_connection(lab, requester, connection);
     ::_exit(0);
   }
 }

@@ -17,9 +17,9 @@ constexpr const char* power_socket = "/run/relevo-lab-power/socket";  ///< the p
 /// Creates an unbound socket. The keeper creates it and accepts connections, and the host binds it in its file system.
 Result<io::Fd> make_power_socket();
 /// Binds the socket to `power_socket` and listens on it. Call it inside the host, after its /run is mounted.
-Status name_power_socket(int socket);
-/// Serves the requests of the host `asker` until its init process exits. Call it outside the host.
-void serve_power_switch(const Lab& lab, const Host& asker, const io::Fd& socket, pid_t init);
+Status bind_power_socket(int socket);
+/// Serves the requests of the host `requester` until its init process exits. Call it outside the host.
+void serve_power_switch(const Lab& lab, const Host& requester, const io::Fd& socket, pid_t init);
 
 /// Reads from a descriptor until end of file or an error.
 [[nodiscard]] std::string read_to_end(int fd);

@@ -91,7 +91,7 @@ int up_main(const std::vector<std::string>& args) {
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   if (lab.bare && !lab.vip.empty())
     return print_usage_error("--vip makes a cluster resource and --bare makes no cluster: choose one");
-  note_interrupts();
+  defer_interrupts();
   const auto up = bring_up(lab, [](const std::string& line) { print_line(line); });
   if (interrupted() && !up) return print_error({"interrupted; what was made of the lab is removed again"});
   if (!up) return print_error(up.error());

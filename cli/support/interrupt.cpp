@@ -9,19 +9,19 @@
 namespace relevo::cli {
 namespace {
 
-const char* words_at_the_end = "";
+const char* interrupt_message = "";
 
-extern "C" void end_with_words(int number) {
-  (void)!::write(STDERR_FILENO, words_at_the_end, std::strlen(words_at_the_end));
+extern "C" void print_and_reraise(int number) {
+  (void)!::write(STDERR_FILENO, interrupt_message, std::strlen(interrupt_message));
   ::signal(number, SIG_DFL);
   ::raise(number);
 }
 
 }  // namespace
 
-void tell_when_interrupted(const char* text) {
-  words_at_the_end = text;
-  ::signal(SIGINT, end_with_words);
+void print_on_interrupt(const char* text) {
+  interrupt_message = text;
+  ::signal(SIGINT, print_and_reraise);
 }
 
 }  // namespace relevo::cli

@@ -4,6 +4,6 @@
 namespace relevo::cli {
 
 /// Makes Ctrl-C print `text` to standard error before it terminates the process. `text` must stay valid until exit.
-void tell_when_interrupted(const char* text);
+void print_on_interrupt(const char* text);
 
 }  // namespace relevo::cli

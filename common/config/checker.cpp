@@ -9,7 +9,7 @@
 namespace relevo::config {
 namespace {
 
-std::string in_words(std::string_view path) { return path.empty() ? std::string("the file") : std::string(path); }
+std::string section_label(std::string_view path) { return path.empty() ? std::string("the file") : std::string(path); }
 
 class Checker {
  public:
@@ -45,12 +45,12 @@ class Checker {
     if (row->use == Use::accepted && !asks_for_encryption && !asks_for_timestamps)
       out_.notes.push_back(
           note(Level::info, "{}: line {}: '{}' has no effect: {}", file_, entry.line, entry.key, row->why));
-    if (path == "uidgid") return take_access(entry);
+    if (path == "uidgid") return add_access_entry(entry);
     if (path != "nodelist.node") out_.raw[raw_prefix(section, path) + entry.key] = entry.value;
     return {};
   }
 
-  Status take_access(const Entry& entry) {
+  Status add_access_entry(const Entry& entry) {
     (entry.key == "uid" ? out_.access.users : out_.access.groups).push_back(entry.value);
     out_.raw.insert_or_assign(fmt::format("uidgid.config.{}.{}", entry.key, entry.value), std::string(1, '1'));
     return {};
@@ -87,7 +87,7 @@ class Checker {
 
   /// An unsupported, misplaced or misspelled section is an error. Any other unknown section causes a warning.
   Status unknown_section(const Section& child, const std::string& path) {
-    const auto where = in_words(path);
+    const auto where = section_label(path);
     if (path == "resources")
       return fail(ErrorKind::unsupported,
                   "{}: line {}: section '{}' in resources: the membership daemon watches no resources: remove it",
@@ -100,11 +100,11 @@ class Checker {
       const auto dot = section.rfind('.');
       known.emplace_back(section.substr(dot == std::string_view::npos ? 0 : dot + 1));
       if (known.back() != child.name) continue;
-      const auto home = in_words(section.substr(0, dot == std::string_view::npos ? 0 : dot));
+      const auto expected_parent = section_label(section.substr(0, dot == std::string_view::npos ? 0 : dot));
       return fail(
           ErrorKind::invalid,
           "{}: line {}: section '{}' stands in {} and belongs in {}: is a '}}' missing before it, or one too many?",
-          file_, child.line, child.name, where, home);
+          file_, child.line, child.name, where, expected_parent);
     }
     if (const auto near = did_you_mean(child.name, known))
       return fail(ErrorKind::invalid, "{}: line {}: unknown section '{}' in {} (did you mean '{}'?)", file_, child.line,

@@ -9,7 +9,7 @@ namespace relevo::config {
 namespace {
 
 /// Returns whether a section may occur several times, each time for a different object.
-bool is_one_of_many(std::string_view section) {
+bool is_repeatable(std::string_view section) {
   return section == "node" || section == "interface" || section == "logger_subsys" || section == "logging_daemon" ||
          section == "uidgid" || section == "service" || section == "member";
 }
@@ -18,7 +18,7 @@ void merge_sections(Section& section, std::string_view file, Notes& notes) {
   std::vector<Section> kept;
   for (auto& child : section.sections) {
     const auto first = std::find_if(kept.begin(), kept.end(), [&](const Section& s) { return s.name == child.name; });
-    if (first == kept.end() || is_one_of_many(child.name)) {
+    if (first == kept.end() || is_repeatable(child.name)) {
       kept.push_back(std::move(child));
       continue;
     }

@@ -5,7 +5,7 @@
 
 #include "common/base/text.hpp"
 #include "common/config/cluster_config.hpp"
-#include "common/config/plain_text.hpp"
+#include "common/config/normalize_text.hpp"
 
 namespace relevo::config {
 namespace {
@@ -81,7 +81,7 @@ class Parser {
 Result<Section> parse_sections(std::string_view text, std::string_view file) {
   if (text.size() > max_config_size)
     return fail(ErrorKind::invalid, "{}: larger than {} bytes", file, max_config_size);
-  const auto plain = plain_text(text, file);
+  const auto plain = normalize_text(text, file);
   if (!plain) return pass(plain.error());
   return Parser(*plain, file).run();
 }

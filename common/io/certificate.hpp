@@ -18,11 +18,11 @@ struct Certificate {
 Result<Certificate> make_certificate(const std::vector<std::string>& names, int days);
 
 /// The properties of a certificate that decide whether it must be renewed.
-struct CertificateFacts {
-  WallTime until;                 ///< the expiry time
-  bool is_of_our_making = false;  ///< it comes from make_certificate(), not from the administrator or an authority
+struct CertificateInfo {
+  WallTime expires_at;        ///< the expiry time
+  bool is_generated = false;  ///< it comes from make_certificate(), not from the administrator or an authority
 };
 /// Parses a certificate in PEM format. Fails with `invalid` if the text is not a certificate.
-Result<CertificateFacts> read_certificate(const std::string& certificate);
+Result<CertificateInfo> read_certificate(const std::string& certificate);
 
 }  // namespace relevo::io

@@ -47,9 +47,9 @@ class HttpExchange {
   /// Completes a streamed response.
   void end() const;
   /// Returns whether the connection is closed.
-  [[nodiscard]] bool is_gone() const;
+  [[nodiscard]] bool is_disconnected() const;
   /// Sets a handler that is called once if the connection closes before the response is complete.
-  void on_gone(std::function<void()> handler) const;
+  void on_disconnect(std::function<void()> handler) const;
 
   struct Impl;
   explicit HttpExchange(std::shared_ptr<Impl> impl) : impl_(std::move(impl)) {}
@@ -68,13 +68,13 @@ struct HttpLimits {
   /// requests. `idle_time` also limits how long a client may take to read a response.
   Duration head_time = 10s, body_time = 30s, idle_time = 75s;
   /// Returns a lower body limit for a request, based on its headers. For example, it can restrict anonymous clients.
-  std::function<std::size_t(const HttpRequest&)> body_of;
+  std::function<std::size_t(const HttpRequest&)> body_limit_for;
   /// Builds the response to a rejected request. By default, the reason is sent as plain text.
-  std::function<HttpResponse(unsigned status, const std::string& why)> refusal;
+  std::function<HttpResponse(unsigned status, const std::string& why)> error_response;
 };
 
-/// The HTTP service to pass to TlsServer::serve_web(). Callers of make_web_door() must link relevo_common_io_http.
-class WebDoor;
-[[nodiscard]] std::shared_ptr<const WebDoor> make_web_door(HttpHandler handler, HttpLimits limits);
+/// The HTTP service to pass to TlsServer::serve_web(). Callers of make_http_service() must link relevo_common_io_http.
+class HttpService;
+[[nodiscard]] std::shared_ptr<const HttpService> make_http_service(HttpHandler handler, HttpLimits limits);
 
 }  // namespace relevo::io

@@ -10,25 +10,26 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// Returns the first of `places` that exists relative to `folder`. If none exists, returns the first.
-std::string first_of(const fs::path& folder, std::initializer_list<const char*> places) {
+/// Returns the first of `candidates` that exists relative to `directory`. If none exists, returns the first.
+std::string first_existing(const fs::path& directory, std::initializer_list<const char*> candidates) {
   std::error_code error;
-  for (const auto* place : places)
-    if (const auto path = (folder / place).lexically_normal(); fs::exists(path, error)) return path.string();
-  return (folder / *places.begin()).lexically_normal().string();
+  for (const auto* candidate : candidates)
+    if (const auto path = (directory / candidate).lexically_normal(); fs::exists(path, error)) return path.string();
+  return (directory / *candidates.begin()).lexically_normal().string();
 }
 
 }  // namespace
 
 Installation installation_of(const std::string& program) {
-  const auto folder = fs::path(program).parent_path();
+  const auto directory = fs::path(program).parent_path();
   Installation found;
-  found.tool = first_of(folder, {"../bin/relevo", "relevo"});
-  found.daemons = fs::path(first_of(folder, {"../sbin/relevo-resmgrd", "../bin/relevo-resmgrd", "relevo-resmgrd"}))
-                      .parent_path()
-                      .string();
-  found.links = first_of(folder, {"../lib/relevo/compat", "../bin/compat", "compat"});
-  found.agents = first_of(folder, {"../lib/relevo/ocf", "../ocf"});
+  found.tool = first_existing(directory, {"../bin/relevo", "relevo"});
+  found.daemons =
+      fs::path(first_existing(directory, {"../sbin/relevo-resmgrd", "../bin/relevo-resmgrd", "relevo-resmgrd"}))
+          .parent_path()
+          .string();
+  found.links = first_existing(directory, {"../lib/relevo/compat", "../bin/compat", "compat"});
+  found.agents = first_existing(directory, {"../lib/relevo/ocf", "../ocf"});
   return found;
 }
 

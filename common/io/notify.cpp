@@ -25,25 +25,25 @@ std::string take_variable(const char* name) {
 ServiceNotifier::ServiceNotifier(Loop& loop) : loop_(loop), socket_(take_variable("NOTIFY_SOCKET")) {
   const auto us = parse_uint(take_variable("WATCHDOG_USEC"));
   const auto pid = take_variable("WATCHDOG_PID");
-  const bool is_meant = pid.empty() || pid == std::to_string(::getpid());
-  if (us && is_meant) watchdog_ = std::chrono::microseconds(std::min<std::uint64_t>(*us, 86'400'000'000));
+  const bool is_for_this_process = pid.empty() || pid == std::to_string(::getpid());
+  if (us && is_for_this_process) watchdog_ = std::chrono::microseconds(std::min<std::uint64_t>(*us, 86'400'000'000));
 }
 
 void ServiceNotifier::ready() {
-  say("READY=1");
+  send_message("READY=1");
   if (socket_.empty() || watchdog_ == Duration{}) return;
-  say("WATCHDOG=1");
-  signs_.emplace(loop_, std::max<Duration>(watchdog_ / 4, 50ms), [this] { say("WATCHDOG=1"); });
+  send_message("WATCHDOG=1");
+  watchdog_timer_.emplace(loop_, std::max<Duration>(watchdog_ / 4, 50ms), [this] { send_message("WATCHDOG=1"); });
 }
 
-void ServiceNotifier::status(const std::string& text) { say("STATUS=" + text); }
-void ServiceNotifier::stopping() { say("STOPPING=1"); }
+void ServiceNotifier::status(const std::string& text) { send_message("STATUS=" + text); }
+void ServiceNotifier::stopping() { send_message("STOPPING=1"); }
 
-void ServiceNotifier::say(const std::string& words) const {
+void ServiceNotifier::send_message(const std::string& message) const {
   if (socket_.empty()) return;
   const Fd fd(::socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0));
   const auto send = [&](const sockaddr_un& to, std::size_t size) {
-    (void)::sendto(fd.get(), words.data(), words.size(), MSG_DONTWAIT | MSG_NOSIGNAL,
+    (void)::sendto(fd.get(), message.data(), message.size(), MSG_DONTWAIT | MSG_NOSIGNAL,
                    reinterpret_cast<const sockaddr*>(&to), static_cast<socklen_t>(size));
   };
   if (socket_.front() == '@') {  // an abstract socket: a leading zero byte, and no terminating one

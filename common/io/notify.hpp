@@ -22,12 +22,12 @@ class ServiceNotifier {
   void stopping();
 
  private:
-  void say(const std::string& words) const;
+  void send_message(const std::string& message) const;
 
   Loop& loop_;
   std::string socket_;
   Duration watchdog_{};
-  std::optional<Steady> signs_;  ///< the timer for the watchdog messages
+  std::optional<Steady> watchdog_timer_;  ///< the timer for the watchdog messages
 };
 
 }  // namespace relevo::io

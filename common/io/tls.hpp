@@ -74,7 +74,7 @@ class TlsServer {
   [[nodiscard]] std::uint16_t port() const;
   /// Browsers on the same port: whoever does not offer to speak frames. `on_client` hears of them as connections that
   /// end with an empty reason. One address has at most `per_address` connections from then on.
-  void serve_web(std::shared_ptr<const WebDoor> door, std::size_t per_address);
+  void serve_web(std::shared_ptr<const HttpService> door, std::size_t per_address);
   /// What new connections are shown instead of the certificate made at the start. Errors: it cannot be used.
   Status use_certificate(const Certificate& certificate);
 

@@ -62,7 +62,7 @@ struct MulticastRequest {
 };
 /// ping and flush (text empty), report (what), control (command). The number comes back in the pong, flushed or answer.
 /// A flushed comes when every join, leave and multicast before the flush was taken or rejected.
-/// A ping whose text is a sign_of_life() asks for a watch in both directions; see there.
+/// A ping whose text is a heartbeat_text() asks for a watch in both directions; see there.
 struct NumberedRequest {
   std::uint32_t number = 0;
   std::string text;
@@ -133,9 +133,9 @@ struct Answer {
 /// The text of a ping, and of the pongs that answer it: whoever sends it speaks often enough from now on, and hangs
 /// when nothing was heard of it for `longest`. The number of such frames is 0. A side that does not know
 /// it leaves the text of its pong empty; then nobody is watched.
-[[nodiscard]] std::string sign_of_life(Duration longest);
+[[nodiscard]] std::string heartbeat_text(Duration longest);
 /// What such a text says; nothing for any other.
-[[nodiscard]] std::optional<Duration> longest_silence(std::string_view text);
+[[nodiscard]] std::optional<Duration> parse_heartbeat_timeout(std::string_view text);
 /// The text of a pong that follows the first sign: the daemon sees by itself whether its signs are read, so none has to
 /// be given in return. Each of those would wake it up.
 constexpr std::string_view reading_will_do = "reading-will-do";

@@ -15,9 +15,9 @@
 
 #include "common/base/assert.hpp"
 #include "common/base/text.hpp"
+#include "common/log/escape_line.hpp"
 #include "common/log/file_outlet.hpp"
 #include "common/log/outlet.hpp"
-#include "common/log/plain_line.hpp"
 
 namespace relevo::log {
 namespace {
@@ -187,7 +187,7 @@ void finish() {
 }
 
 void write(Level level, std::string_view raw) {
-  const auto text = plain_line(raw);
+  const auto text = escape_log_line(raw);
   auto& s = state();
   const std::lock_guard lock(s.mutex);
   auto& entry = s.ring[s.next++ % black_box_size];

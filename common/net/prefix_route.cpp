@@ -27,7 +27,7 @@ bool host_owns_prefix_route(const InterfaceAddress& address) {
   if (!netlink) return false;
   // A route that expires this soon belongs to another leased address, which may move away. Router advertisements and
   // DHCPv6 give longer lifetimes.
-  constexpr long longest_lease = 60;
+  constexpr long max_lease_seconds = 60;
   Request request(RTM_GETROUTE, NLM_F_DUMP);
   request.extra<rtmsg>()->rtm_family = AF_INET6;
   bool is_found = false;
@@ -42,7 +42,7 @@ bool host_owns_prefix_route(const InterfaceAddress& address) {
         attributes.u32(RTA_OIF) != static_cast<std::uint32_t>(address.interface))
       return;
     const auto seconds = seconds_until_expiry(attributes);
-    is_found = is_found || !seconds || *seconds > longest_lease;
+    is_found = is_found || !seconds || *seconds > max_lease_seconds;
   });
   return is_found;
 }

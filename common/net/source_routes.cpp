@@ -96,23 +96,23 @@ bool change_route(Netlink& netlink, std::uint16_t type, std::uint16_t flags, con
   return netlink.change(request).has_value();
 }
 
-std::string saved_routes_path(const std::string& folder, const Address& ip) {
-  return folder + "/routes-" + ip_text(ip);
+std::string saved_routes_path(const std::string& directory, const Address& ip) {
+  return directory + "/routes-" + ip_text(ip);
 }
 
-void save_routes(const std::string& folder, const Address& ip, const std::vector<SourceRoute>& routes) {
+void save_routes(const std::string& directory, const Address& ip, const std::vector<SourceRoute>& routes) {
   if (routes.empty()) return;
   // Without the file the routes still survive, but their source address is not restored.
   const int file =
-      ::open(saved_routes_path(folder, ip).c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC | O_NOFOLLOW, 0600);
+      ::open(saved_routes_path(directory, ip).c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC | O_NOFOLLOW, 0600);
   if (file < 0) return;
   for (const auto& route : routes)
     if (::write(file, route.message.data(), route.message.size()) < 0) break;
   ::close(file);
 }
 
-std::vector<SourceRoute> take_saved_routes(const std::string& folder, const Address& ip) {
-  const auto path = saved_routes_path(folder, ip);
+std::vector<SourceRoute> take_saved_routes(const std::string& directory, const Address& ip) {
+  const auto path = saved_routes_path(directory, ip);
   std::vector<SourceRoute> routes;
   const int file = ::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NOFOLLOW);
   if (file < 0) return routes;
@@ -159,7 +159,7 @@ std::vector<SourceRoute> routes_depending_on(const InterfaceAddress& address, co
   return dependent;
 }
 
-std::size_t detach_routes(const std::string& folder, const InterfaceAddress& address,
+std::size_t detach_routes(const std::string& directory, const InterfaceAddress& address,
                           const std::vector<SourceRoute>& routes) {
   if (std::ranges::find(routes, address.ip, &SourceRoute::source) == routes.end()) return 0;
   auto netlink = Netlink::open();
@@ -172,11 +172,11 @@ std::size_t detach_routes(const std::string& folder, const InterfaceAddress& add
     change_route(*netlink, RTM_DELROUTE, 0, route, route.source);
     replaced.push_back(route);
   }
-  save_routes(folder, address.ip, replaced);
+  save_routes(directory, address.ip, replaced);
   return replaced.size();
 }
 
-void restore_routes(const std::string& folder, const Address& ip, const std::vector<SourceRoute>& deleted) {
+void restore_routes(const std::string& directory, const Address& ip, const std::vector<SourceRoute>& deleted) {
   auto netlink = Netlink::open();
   const auto all = addresses();
   if (!netlink || !all) return;
@@ -187,11 +187,11 @@ void restore_routes(const std::string& folder, const Address& ip, const std::vec
     const std::uint16_t flags = was_kept ? NLM_F_CREATE : NLM_F_CREATE | NLM_F_EXCL;
     if (change_route(*netlink, RTM_NEWROUTE, flags, route, replacement_source(route, *all))) restored.push_back(route);
   }
-  save_routes(folder, ip, restored);
+  save_routes(directory, ip, restored);
 }
 
-void reattach_routes(const std::string& folder, const Address& ip) {
-  const auto saved = take_saved_routes(folder, ip);
+void reattach_routes(const std::string& directory, const Address& ip) {
+  const auto saved = take_saved_routes(directory, ip);
   if (saved.empty()) return;
   auto netlink = Netlink::open();
   const auto all = addresses();
@@ -225,11 +225,11 @@ int open_route_events(bool with_removals) {
 
 std::optional<std::vector<Address>> read_route_events(int socket) {
   // A routing daemon can produce events without pause, and the caller has other work.
-  constexpr int most_events = 256;
+  constexpr int max_events = 256;
   std::vector<char> buffer(Request::capacity);
   std::vector<SourceRoute> added;
   bool is_complete = true;
-  for (int count = 0; count < most_events; ++count) {
+  for (int count = 0; count < max_events; ++count) {
     const auto size = ::recv(socket, buffer.data(), buffer.size(), MSG_DONTWAIT);
     if (size > 0)
       collect_source_routes(buffer, static_cast<std::size_t>(size), added);

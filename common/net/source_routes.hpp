@@ -29,16 +29,16 @@ Result<std::vector<SourceRoute>> source_routes();
                                                            const std::vector<InterfaceAddress>& all);
 
 /// Replaces the routes that depend on `address` with routes that do not. Call it just before the address is removed.
-/// The originals are saved in `folder`. Returns how many routes were replaced.
-std::size_t detach_routes(const std::string& folder, const InterfaceAddress& address,
+/// The originals are saved in `directory`. Returns how many routes were replaced.
+std::size_t detach_routes(const std::string& directory, const InterfaceAddress& address,
                           const std::vector<SourceRoute>& routes);
 
 /// Adds replacements for the routes that the kernel has deleted together with `ip`, and saves the originals in
-/// `folder`. It leaves out a route that has been replaced in the meantime.
-void restore_routes(const std::string& folder, const Address& ip, const std::vector<SourceRoute>& deleted);
+/// `directory`. It leaves out a route that has been replaced in the meantime.
+void restore_routes(const std::string& directory, const Address& ip, const std::vector<SourceRoute>& deleted);
 
 /// Gives `ip` back as the source to the routes that were replaced when it left. Call it after the address is added.
-void reattach_routes(const std::string& folder, const Address& ip);
+void reattach_routes(const std::string& directory, const Address& ip);
 
 /// Returns a non-blocking netlink socket that reports changes of IPv4 routes, or -1. The caller owns it.
 /// With `with_removals`, it also reports removed routes and removed addresses.

@@ -14,7 +14,7 @@ namespace {
 
 using namespace relevo;
 
-int refuse(const Error& error) {
+int log_failure(const Error& error) {
   log::write(Level::error, error.message);
   return 1;
 }
@@ -27,7 +27,7 @@ int run(arbiterd::Settings settings, bool debug) {
   std::signal(SIGPIPE, SIG_IGN);
   io::Loop loop;
   auto arbiter = arbiterd::Arbiter::create(loop, std::move(settings));
-  if (!arbiter) return refuse(arbiter.error());
+  if (!arbiter) return log_failure(arbiter.error());
   loop.on_signals({SIGTERM, SIGINT}, [&](int) { loop.stop(); });
   loop.on_signals({SIGHUP}, [&](int) { (*arbiter)->reload(); });
   log::write(Level::notice, fmt::format("waiting for clusters on port {}", (*arbiter)->port()));
@@ -63,13 +63,13 @@ int status(const arbiterd::Paths& paths, bool json) {
 }
 
 int add(const arbiterd::Paths& paths, const std::string& cluster) {
-  if (auto done = arbiterd::add_cluster(paths, cluster); !done) return refuse(done.error());
+  if (auto done = arbiterd::add_cluster(paths, cluster); !done) return log_failure(done.error());
   fmt::print("{}\nCopy this file to every node of the cluster, as /etc/relevo/arbiter.token, mode 0600.\n", paths.token(cluster));
   return 0;
 }
 
 int remove(const arbiterd::Paths& paths, const std::string& cluster) {
-  if (auto done = arbiterd::remove_cluster(paths, cluster); !done) return refuse(done.error());
+  if (auto done = arbiterd::remove_cluster(paths, cluster); !done) return log_failure(done.error());
   fmt::print("The token is gone. A running relevo-arbiter takes notice at SIGHUP.\n");
   return 0;
 }
@@ -100,7 +100,7 @@ int main(int argc, char** argv) {
   auto* shows = app.add_subcommand("status", "clusters, nodes and votes of the running arbiter");
   shows->add_flag("--json", json, "as JSON");
   CLI11_PARSE(app, argc, argv);
-  if (sodium_init() < 0) return refuse(Error{"libsodium cannot start", ErrorKind::failed});
+  if (sodium_init() < 0) return log_failure(Error{"libsodium cannot start", ErrorKind::failed});
   arbiterd::Settings settings;
   settings.paths.root = io::find_root(root);
   if (*adds) return add(settings.paths, cluster);
@@ -110,7 +110,7 @@ int main(int argc, char** argv) {
   settings.lease = std::chrono::milliseconds(lease_ms);
   if (!listen.empty()) {
     const auto address = parse_ip(listen, port);
-    if (!address) return refuse(Error{"--listen: '" + listen + "' is no IP address", ErrorKind::invalid});
+    if (!address) return log_failure(Error{"--listen: '" + listen + "' is no IP address", ErrorKind::invalid});
     settings.listen = *address;
   }
   return run(std::move(settings), debug);

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "common/io/alarm.hpp"
-#include "common/io/silence.hpp"
+#include "common/io/heartbeat_timeout.hpp"
 #include "common/io/unix_socket.hpp"
 #include "common/ipc/membership.hpp"
 #include "membership/client/convert.hpp"
@@ -45,7 +45,7 @@ struct Client::Impl : std::enable_shared_from_this<Client::Impl> {
   std::map<std::uint32_t, std::function<void()>> pings, flushes;
   std::map<std::uint32_t, std::function<void(Result<std::string>)>> answers;
   bool watches = false;                // keep_watch was called
-  std::optional<io::Silence> silence;  // of the daemon, once it has agreed
+  std::optional<io::HeartbeatTimeout> silence;  // of the daemon, once it has agreed
   Duration limit{};                    // of that silence
   std::unique_ptr<io::Alarm> life;     // rings when a sign is missing; who gives them moves it, too
   bool owes_signs = true;              // the daemon does not see what is read
@@ -64,7 +64,7 @@ struct Client::Impl : std::enable_shared_from_this<Client::Impl> {
 
   void give_sign() {
     sign_given = loop->now();
-    send(Type::ping, ipc::encode(ipc::NumberedRequest{0, ipc::sign_of_life(own_silence)}));
+    send(Type::ping, ipc::encode(ipc::NumberedRequest{0, ipc::heartbeat_text(own_silence)}));
   }
 
   /// The first sign takes the alarm along. A daemon that moves it wakes this process up only now and then.
@@ -73,18 +73,18 @@ struct Client::Impl : std::enable_shared_from_this<Client::Impl> {
       if (const auto self = weak.lock()) self->look_for_signs();
     });
     sign_given = loop->now();
-    const auto sign = ipc::encode(ipc::NumberedRequest{0, ipc::sign_of_life(own_silence)});
+    const auto sign = ipc::encode(ipc::NumberedRequest{0, ipc::heartbeat_text(own_silence)});
     if (connection) connection->send(static_cast<std::uint16_t>(Type::ping), sign, life->descriptor());
   }
 
   void on_pong(const ipc::NumberedRequest& pong) {
     if (pong.number != 0) return answer_one(pings, pong.number);
     if (pong.text == ipc::reading_will_do) owes_signs = false;
-    const auto longest = ipc::longest_silence(pong.text);
+    const auto longest = ipc::parse_heartbeat_timeout(pong.text);
     if (!longest) return;
     const auto now = loop->now();
     silence.emplace(*longest, *longest / 3);
-    silence->heard(now);
+    silence->on_heartbeat(now);
     limit = *longest;
     is_asked = false;
     // The daemon's signs keep the time: only when one is missing this side wakes up for itself.
@@ -97,15 +97,15 @@ struct Client::Impl : std::enable_shared_from_this<Client::Impl> {
     if (!connection || !owned || !silence) return;
     const auto now = loop->now();
     if (!std::exchange(is_asked, true)) {
-      silence->heard(now - ipc::sign_missing(limit));  // that is when the alarm was moved last
+      silence->on_heartbeat(now - ipc::sign_missing(limit));  // that is when the alarm was moved last
       give_sign();
     }
-    if (silence->too_long(now)) return lost("it hangs: its socket is open and it says nothing");
+    if (silence->has_expired(now)) return lost("it hangs: its socket is open and it says nothing");
     life->set(now + limit / 4);
   }
 
   void on_frame(const io::Frame& frame) {
-    if (silence) silence->heard();
+    if (silence) silence->on_heartbeat();
     const auto handled = dispatch(static_cast<Type>(frame.type), frame.payload);
     if (!handled && owned) lost(handled.error().message);
   }

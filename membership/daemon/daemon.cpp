@@ -139,7 +139,7 @@ void Daemon::act(stack::Output output) {
 void Daemon::after_steps() {
   in_turn_ = true;
   sessions_->retry();
-  sessions_->speak_along();
+  sessions_->send_heartbeats_early();
   // What became due by the steps of this turn, a heartbeat that answers one above all, leaves with them: arming the
   // timer for it would cost another turn of the loop.
   auto next = next_tick();

@@ -11,12 +11,12 @@
 #include "common/io/echo.hpp"
 #include "common/io/loop.hpp"
 #include "common/io/udp.hpp"
+#include "membership/daemon/arbiter_link.hpp"
 #include "membership/daemon/cmap.hpp"
-#include "membership/daemon/report.hpp"
-#include "membership/daemon/reload.hpp"
 #include "membership/daemon/misses.hpp"
 #include "membership/daemon/outbox.hpp"
-#include "membership/daemon/arbiter_link.hpp"
+#include "membership/daemon/reload.hpp"
+#include "membership/daemon/report.hpp"
 #include "membership/daemon/ring_store.hpp"
 #include "membership/daemon/sessions.hpp"
 #include "membership/daemon/setup.hpp"
@@ -103,7 +103,7 @@ class Daemon {
   void mend_file(const Reply& reply);
   void answer(const reload::Id& id, Result<std::string> words);
   void stand_aside(const std::string& words);
-  // names.cpp
+  // name_cache.cpp
   void keep_names();
   void look_for_names();
   void names_are_back(NodeAddresses found);

@@ -100,7 +100,7 @@ HostFacts host_facts() {
   return facts;
 }
 
-Result<NodeAddresses> resolve_nodes(const config::ClusterConfig& config, const KnownNames& known,
+Result<NodeAddresses> resolve_nodes(const config::ClusterConfig& config, const NameCache& known,
                                     std::vector<std::string>* remembered) {
   NodeAddresses out;
   // A name server that does not answer takes its time for each question.

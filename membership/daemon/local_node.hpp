@@ -8,7 +8,7 @@
 #include "common/base/address.hpp"
 #include "common/base/result.hpp"
 #include "common/config/cluster_config.hpp"
-#include "membership/daemon/names.hpp"
+#include "membership/daemon/name_cache.hpp"
 
 namespace relevo::membership {
 
@@ -25,7 +25,7 @@ using NodeAddresses = std::map<NodeId, std::vector<Address>>;
 /// Resolves every ringN_addr; each link gets its port. Errors: a name that does not resolve, named with its node
 /// and key (try_again when no name server answers); nodes of one link with addresses of different kinds.
 /// A name that does not resolve has the address that `known` has for it, and is told in `remembered`.
-Result<NodeAddresses> resolve_nodes(const config::ClusterConfig& config, const KnownNames& known = {},
+Result<NodeAddresses> resolve_nodes(const config::ClusterConfig& config, const NameCache& known = {},
                                     std::vector<std::string>* remembered = nullptr);
 
 /// The entry whose name is the host's, whole or up to the first dot; else the one that has an address of this host.

@@ -33,7 +33,7 @@ class SystemRandom : public stack::Random {
   void fill(std::span<std::uint8_t> out) override { randombytes_buf(out.data(), out.size()); }
 };
 
-int refuse(const Error& error) {
+int log_failure(const Error& error) {
   log::write(Level::error, error.message);
   return error.kind == ErrorKind::try_again ? exit_try_again : exit_refused;
 }
@@ -45,12 +45,12 @@ void start_log(const membership::Setup& setup) {
 
 /// All that a start looks at before it opens a socket, and what the file says without effect.
 int test(const membership::CommandLine& line) {
-  if (sodium_init() < 0) return refuse(Error{"libsodium cannot start", ErrorKind::failed});
+  if (sodium_init() < 0) return log_failure(Error{"libsodium cannot start", ErrorKind::failed});
   const auto setup = membership::prepare(line);
-  if (!setup) return refuse(setup.error());
+  if (!setup) return log_failure(setup.error());
   SystemRandom random;
   const auto stack = stack::Stack::create({setup->self, setup->config, setup->addresses, setup->key, setup->config_text}, random);
-  if (!stack) return refuse(in_context(stack.error(), setup->config_path).value());
+  if (!stack) return log_failure(in_context(stack.error(), setup->config_path).value());
   for (const auto& note : setup->config.notes) fmt::print("{}: {}\n", log::to_string(note.level), note.text);
   fmt::print("{}: good; this host is node {}\n", setup->config_path, setup->self);
   return 0;
@@ -58,9 +58,9 @@ int test(const membership::CommandLine& line) {
 
 int run(const membership::CommandLine& line, bool debug) {
   membership::protect_memory();
-  if (sodium_init() < 0) return refuse(Error{"libsodium cannot start", ErrorKind::failed});
+  if (sodium_init() < 0) return log_failure(Error{"libsodium cannot start", ErrorKind::failed});
   auto setup = membership::prepare(line);
-  if (!setup) return refuse(setup.error());
+  if (!setup) return log_failure(setup.error());
   setup->debug = debug;
   start_log(*setup);
   log::write(membership::raise_priority(setup->config.system));
@@ -71,14 +71,14 @@ int run(const membership::CommandLine& line, bool debug) {
   io::Loop loop;
   SystemRandom random;
   auto daemon = membership::Daemon::create(loop, std::move(*setup), random);
-  if (!daemon) return refuse(daemon.error());
+  if (!daemon) return log_failure(daemon.error());
   loop.on_signals({SIGTERM, SIGINT}, [&](int signal) {
     (*daemon)->stop(signal == SIGTERM ? "SIGTERM" : "SIGINT");
   });
   loop.on_signals({SIGHUP}, [&](int) { (*daemon)->reload([](const Result<std::string>&) {}); });  // the log has it
   io::ServiceNotifier manager(loop);
   (*daemon)->on_quorum([&](const QuorumView& quorum) { manager.status(quorum_line(quorum)); });
-  if (auto started = (*daemon)->start(); !started) return refuse(started.error());
+  if (auto started = (*daemon)->start(); !started) return log_failure(started.error());
   manager.ready();
   loop.run();
   if ((*daemon)->was_stopped()) manager.stopping();

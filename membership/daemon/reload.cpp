@@ -2,7 +2,7 @@
 #include "membership/daemon/reload.hpp"
 
 #include "common/base/text.hpp"
-#include "common/config/plain_text.hpp"
+#include "common/config/normalize_text.hpp"
 #include "common/io/file.hpp"
 #include "common/log/log.hpp"
 #include "membership/daemon/config_file.hpp"
@@ -29,7 +29,7 @@ Reply Daemon::remembered(Reply reply) {
 
 Result<Daemon::Candidate> Daemon::compared(std::string written) const {
   // As it travels: others edit its lines, and nodes of an older release read nothing else.
-  auto plain = config::plain_text(written, setup_.config_path);
+  auto plain = config::normalize_text(written, setup_.config_path);
   if (!plain) return pass(plain.error());
   auto& text = *plain;
   auto config = config::parse_cluster_config(text, setup_.config_path);

@@ -8,7 +8,7 @@
 #include <variant>
 
 #include "common/io/fd.hpp"
-#include "common/io/silence.hpp"
+#include "common/io/heartbeat_timeout.hpp"
 #include "membership/daemon/sessions.hpp"
 
 namespace relevo::membership {
@@ -27,7 +27,7 @@ struct Sessions::Session {
   std::deque<Postponed> postponed;  ///< reading is paused until they are taken
   SessionFacts facts;
   std::uint64_t taken_before = 0;  ///< bytes the kernel had taken when breath() looked last
-  std::optional<io::Silence> silence;  ///< of a program that wants to be watched
+  std::optional<io::HeartbeatTimeout> silence;  ///< of a program that wants to be watched
   io::Fd alarm;                        ///< that wakes it up when this daemon is silent
   Instant told{};                      ///< when it got a sign that it reads
   Duration in_vain{};              ///< how long it has stood still for it since it read anything

@@ -124,8 +124,8 @@ Status Sessions::take(Id id, const io::Frame& frame) {
       auto v = ipc::decode_numbered_request(frame.payload);
       if (!v) return pass(v.error());
       if (static_cast<Type>(frame.type) == Type::ping) {
-        if (const auto longest = ipc::longest_silence(v->text))
-          on_sign_of_life(id, *longest);
+        if (const auto longest = ipc::parse_heartbeat_timeout(v->text))
+          on_heartbeat(id, *longest);
         else
           on_ping(id, v->number);
       } else if (static_cast<Type>(frame.type) == Type::flush) {

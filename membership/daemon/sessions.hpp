@@ -62,7 +62,7 @@ class Sessions {
   /// The node list has changed: tells all, and those who come later.
   void set_nodes(const Welcome& welcome);
   /// Something else has woken the daemon: a sign of life that is due soon leaves now, and costs no turn of its own.
-  void speak_along();
+  void send_heartbeats_early();
   /// Ends all connections with a reason. New ones are taken.
   void disconnect_all(const std::string& reason);
   /// How long the daemon should stand still now so that programs which read too slowly can catch up: the closer one of them
@@ -104,11 +104,11 @@ class Sessions {
   [[nodiscard]] bool may_linger(const Session& session);
   void end_slow();
   void on_ping(Id id, std::uint32_t number);
-  // sessions_life.cpp
-  void on_sign_of_life(Id id, Duration longest);
-  void give_sign(Id id, bool is_asked = false);
-  void look_for_signs();
-  [[nodiscard]] Duration sign_pace() const;
+  // sessions_heartbeat.cpp
+  void on_heartbeat(Id id, Duration longest);
+  void send_heartbeat(Id id, bool is_asked = false);
+  void check_heartbeats();
+  [[nodiscard]] Duration heartbeat_interval() const;
   void on_flush(Id id, std::uint32_t number);
   void send(Id id, ipc::MembershipFrame type, const Bytes& payload);
   bool is_refusal_of_offer(const stack::ClientEvent& event);

@@ -42,7 +42,7 @@ void Sessions::on_frame(Id id, const io::Frame& frame) {
   if (found == sessions_.end()) return;
   auto& session = *found->second;
   ++session.facts.requests;
-  if (session.silence) session.silence->heard();
+  if (session.silence) session.silence->on_heartbeat();
   if (!session.postponed.empty() || is_behind(*session.connection)) return postpone(id, session, frame);
   if (auto taken = take(id, frame); !taken) end(id, taken.error().message);
 }

@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "common/base/text.hpp"
-#include "common/config/plain_text.hpp"
+#include "common/config/normalize_text.hpp"
 #include "common/io/file.hpp"
 #include "membership/daemon/key_file.hpp"
 #include "membership/daemon/reload.hpp"
@@ -37,7 +37,7 @@ Result<Setup> prepare(const CommandLine& line) {
   setup.config_path = *path;
   auto text = io::read_file(*path, config::max_config_size);
   if (!text) return pass(text.error());
-  auto plain = config::plain_text(*text, *path);
+  auto plain = config::normalize_text(*text, *path);
   if (!plain) return pass(plain.error());
   auto config = config::parse_cluster_config(*plain, *path);
   if (!config) return pass(config.error());

@@ -75,8 +75,8 @@ struct Stack::Impl {
   void on(const SetExpectedVotes& input, Instant now);
   void on(const CancelWaitForAll& input, Instant now);
   // level.cpp
-  void settle_level(const groups::Synced& synced);
-  void stand_aside(NodeId newer);
+  void compute_level(const groups::Synced& synced);
+  void leave_as_too_old(NodeId newer);
   // remote.cpp: what one node asks of another
   void on(const AskToLeave& input, Instant now);
   [[nodiscard]] bool on_leave_node(NodeId from, BytesView payload);

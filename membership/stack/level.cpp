@@ -11,13 +11,13 @@ namespace relevo::stack {
 
 /// Sets the level to the lowest of all members. Every member does this at the same point in the total order, from the
 /// same sync notes. Messages that depend on the level are sent only afterwards.
-void Stack::Impl::settle_level(const groups::Synced& synced) {
+void Stack::Impl::compute_level(const groups::Synced& synced) {
   std::vector<std::string> older;
   level = own_level;
   for (const auto& [node, bytes] : synced.notes) {
-    const auto its = decode_sync_note(bytes).level;
-    level = std::min(level, its);
-    if (its < own_level) older.push_back(fmt::format("{}", node));
+    const auto node_level = decode_sync_note(bytes).level;
+    level = std::min(level, node_level);
+    if (node_level < own_level) older.push_back(fmt::format("{}", node));
   }
   if (!older.empty())
     out.notes.push_back(note(Level::notice, "node {} runs an older release: until it is updated, all speak as it does",
@@ -26,7 +26,7 @@ void Stack::Impl::settle_level(const groups::Synced& synced) {
 
 /// Makes this node leave the cluster. All members must apply every ordered message. A node that cannot decode one
 /// would have a different state from then on.
-void Stack::Impl::stand_aside(NodeId newer) {
+void Stack::Impl::leave_as_too_old(NodeId newer) {
   out.reload.emplace_back(MustLeave{
       fmt::format(
           "node {} runs a newer release, and sends what this one cannot read: update this node, then start it again",

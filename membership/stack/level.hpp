@@ -12,6 +12,6 @@ namespace relevo::stack {
 constexpr std::uint8_t own_level = 1;
 
 /// Returns whether releases of these levels may run in one cluster. Each level is tested only with the previous one.
-constexpr bool are_neighbours(unsigned a, unsigned b) { return (a < b ? b - a : a - b) <= 1; }
+constexpr bool are_compatible(unsigned a, unsigned b) { return (a < b ? b - a : a - b) <= 1; }
 
 }  // namespace relevo::stack

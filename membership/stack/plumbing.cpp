@@ -81,7 +81,7 @@ void Stack::Impl::take(std::vector<groups::Event> events) {
       on_configuration_of_groups(*configuration);
       tell_all(std::move(*configuration));
     } else if (const auto* synced = std::get_if<groups::Synced>(&event)) {
-      settle_level(*synced);
+      compute_level(*synced);
       on_synced(*synced);
       settle_configuration(*synced);
       compare_keys(*synced);
@@ -89,7 +89,7 @@ void Stack::Impl::take(std::vector<groups::Event> events) {
     } else if (const auto* controlled = std::get_if<groups::Controlled>(&event)) {
       on_controlled(*controlled);
     } else if (const auto* unreadable = std::get_if<groups::Unreadable>(&event)) {
-      stand_aside(unreadable->from);
+      leave_as_too_old(unreadable->from);
     } else if (auto* told = std::get_if<groups::ToClients>(&event)) {
       ClientEvent e{false, std::move(told->clients), {}};
       std::visit([&](auto& body) { e.body = std::move(body); }, told->body);
@@ -104,7 +104,7 @@ void Stack::Impl::on_controlled(const groups::Controlled& controlled) {
   if (on_leave_node(controlled.from, controlled.payload)) return;
   if (on_device_control(controlled.from, controlled.payload)) return;
   if (on_quorum_control(controlled.from, controlled.payload)) return;
-  stand_aside(controlled.from);
+  leave_as_too_old(controlled.from);
 }
 
 /// Feeds the ring until it is full. What it refuses stays first in line.

@@ -1,12 +1,12 @@
 # relevo_library(name PURE|SHELL SOURCES ... DEPS ...)
 #
-# One folder, one static library called relevo_<name>, with the tests every room gets:
-#   link.<name>    the whole archive linked into an empty main: an undeclared dependency fails
-#   purity.<name>  (PURE) the archive asks the system for no clock, socket, file, thread or random source
-# SOURCES may be left out: then all *.cpp of the folder are taken. ALONE names sources that keep names to
-# themselves which others of the room use too: they are compiled by themselves (`ALONE *.cpp`: all of them).
+# Builds one directory as the static library relevo_<name>, and adds these tests:
+#   link.<name>    links the whole archive into an empty program, so that an undeclared dependency fails
+#   purity.<name>  (PURE only) checks that the archive uses no clock, socket, file, thread or random source
+# SOURCES defaults to the *.cpp files of the directory. WITH_SUBDIRECTORIES adds those of its subdirectories.
+# ALONE lists the sources that must not be part of a unity build, because their private names collide with others.
 set(RELEVO_SUPPORT ${CMAKE_SOURCE_DIR}/tests/support)
-add_custom_target(relevo_house)  # what the link tests need built
+add_custom_target(relevo_link_tests)  # the programs of the link.* tests
 add_custom_target(relevo_unit_tests)  # the programs of the tests with the label "unit"
 
 # The sanitizer build compiles nearly everything a second time in CI, so it precompiles the headers that most files include.
@@ -31,15 +31,17 @@ function(relevo_reuse_headers target provider)
 endfunction()
 
 function(relevo_library name kind)
-  cmake_parse_arguments(ARG "" "" "SOURCES;DEPS;ALONE" ${ARGN})
+  cmake_parse_arguments(ARG "WITH_SUBDIRECTORIES" "" "SOURCES;DEPS;ALONE" ${ARGN})
   if(NOT kind MATCHES "^(PURE|SHELL)$")
     message(FATAL_ERROR "relevo_library(${name}): second word must be PURE or SHELL, not '${kind}'")
   endif()
-  if(NOT ARG_SOURCES)
+  if(ARG_WITH_SUBDIRECTORIES)
+    file(GLOB_RECURSE ARG_SOURCES CONFIGURE_DEPENDS *.cpp)
+  elseif(NOT ARG_SOURCES)
     file(GLOB ARG_SOURCES CONFIGURE_DEPENDS *.cpp)
   endif()
   if(ARG_ALONE)
-    file(GLOB_RECURSE alone ${ARG_ALONE})
+    file(GLOB alone ${ARG_ALONE})
     set_source_files_properties(${alone} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
   endif()
   set(lib relevo_${name})
@@ -47,7 +49,6 @@ function(relevo_library name kind)
   target_link_libraries(${lib} PUBLIC ${ARG_DEPS})
   set_target_properties(${lib} PROPERTIES LINKER_LANGUAGE CXX)
   relevo_reuse_headers(${lib} relevo_library_headers)
-  set_property(GLOBAL APPEND PROPERTY RELEVO_ROOMS ${name})
   if(NOT RELEVO_TESTS)
     return()
   endif()
@@ -55,8 +56,8 @@ function(relevo_library name kind)
   add_executable(${lib}_linktest EXCLUDE_FROM_ALL ${RELEVO_SUPPORT}/empty_main.cpp)
   target_link_libraries(${lib}_linktest PRIVATE -Wl,--whole-archive $<TARGET_FILE:${lib}> -Wl,--no-whole-archive ${ARG_DEPS})
   add_dependencies(${lib}_linktest ${lib})
-  set_target_properties(${lib}_linktest PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/house)
-  add_dependencies(relevo_house ${lib}_linktest)
+  set_target_properties(${lib}_linktest PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/link_tests)
+  add_dependencies(relevo_link_tests ${lib}_linktest)
   add_test(NAME link.${name} COMMAND ${lib}_linktest)
 
   if(kind STREQUAL PURE)

@@ -48,9 +48,9 @@ if(MOLD_PROGRAM AND NOT RELEVO_FUZZ)
 endif()
 include_directories(${CMAKE_SOURCE_DIR})
 
-# Most of a file's compile time is its headers: the sources of a room share them. The presets `dev` and `tidy` compile each
+# Most of a file's compile time is its headers: the sources of a module share them. The presets `dev` and `tidy` compile each
 # file alone, so that a missing include is still found.
-option(RELEVO_UNITY "compile the sources of a room together" ON)
+option(RELEVO_UNITY "compile the sources of a module together" ON)
 set(CMAKE_UNITY_BUILD ${RELEVO_UNITY})
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 24)
 if(RELEVO_UNITY)

@@ -24,18 +24,18 @@ std::vector<pugi::xml_node> children_of(const pugi::xml_node& node) {
 
 /// Returns, for each element of `wanted`, the element of `old` with the same name and ID, or an empty node.
 /// Each element of `old` is used at most once.
-std::vector<pugi::xml_node> partners_of(const std::vector<pugi::xml_node>& wanted,
-                                        const std::vector<pugi::xml_node>& old) {
+std::vector<pugi::xml_node> match_elements(const std::vector<pugi::xml_node>& wanted,
+                                           const std::vector<pugi::xml_node>& old) {
   using Key = std::pair<std::string_view, std::optional<std::string_view>>;
-  std::multimap<Key, pugi::xml_node> free;
-  for (const auto& node : old) free.emplace(Key{node.name(), xml::attribute(node, "id")}, node);
-  std::vector<pugi::xml_node> partners;
+  std::multimap<Key, pugi::xml_node> unmatched;
+  for (const auto& node : old) unmatched.emplace(Key{node.name(), xml::attribute(node, "id")}, node);
+  std::vector<pugi::xml_node> matched;
   for (const auto& node : wanted) {
-    const auto found = free.find({node.name(), xml::attribute(node, "id")});
-    partners.push_back(found == free.end() ? pugi::xml_node{} : found->second);
-    if (found != free.end()) free.erase(found);
+    const auto found = unmatched.find({node.name(), xml::attribute(node, "id")});
+    matched.push_back(found == unmatched.end() ? pugi::xml_node{} : found->second);
+    if (found != unmatched.end()) unmatched.erase(found);
   }
-  return partners;
+  return matched;
 }
 
 /// Walks both trees and collects the deletions, attribute changes, creations and moves.
@@ -46,37 +46,37 @@ class Comparison {
   void compare(const pugi::xml_node& from, const pugi::xml_node& to) {
     compare_attributes(from, to);
     const auto wanted = children_of(to);
-    auto standing = children_of(from);
-    const auto partners = partners_of(wanted, standing);
-    const std::set<pugi::xml_node> stay(partners.begin(), partners.end());
-    std::erase_if(standing, [&](const auto& node) {
-      if (stay.contains(node)) return false;
+    auto current = children_of(from);
+    const auto matched = match_elements(wanted, current);
+    const std::set<pugi::xml_node> kept(matched.begin(), matched.end());
+    std::erase_if(current, [&](const auto& node) {
+      if (kept.contains(node)) return false;
       add(deleted_, "delete", xml::path_of(node));
       return true;
     });
     // The positions are filled from first to last, so applying the changes in order gives the wanted order.
-    // `standing` tracks the children as they would be after the changes so far.
+    // `current` tracks the children as they would be after the changes so far.
     for (std::size_t at = 0; at < wanted.size(); ++at) {
-      if (at < standing.size() && partners[at] == standing[at]) continue;
-      if (partners[at]) {
-        standing.erase(std::find(standing.begin(), standing.end(), partners[at]));
-        add(placed_, "move", xml::path_of(partners[at])).append_attribute("position") = static_cast<unsigned>(at);
+      if (at < current.size() && matched[at] == current[at]) continue;
+      if (matched[at]) {
+        current.erase(std::find(current.begin(), current.end(), matched[at]));
+        add(placed_, "move", xml::path_of(matched[at])).append_attribute("position") = static_cast<unsigned>(at);
       } else {
         auto change = add(placed_, "create", xml::path_of(from));
         change.append_attribute("position") = static_cast<unsigned>(at);
         change.append_copy(wanted[at]);
       }
-      standing.insert(standing.begin() + static_cast<std::ptrdiff_t>(std::min(at, standing.size())), partners[at]);
+      current.insert(current.begin() + static_cast<std::ptrdiff_t>(std::min(at, current.size())), matched[at]);
     }
     for (std::size_t at = 0; at < wanted.size(); ++at)
-      if (partners[at]) compare(partners[at], wanted[at]);
+      if (matched[at]) compare(matched[at], wanted[at]);
   }
 
   /// Returns the patch. Deletions come first, or an element that has moved to another parent would exist twice.
   [[nodiscard]] std::string text(const pugi::xml_node& from, const pugi::xml_node& to) const {
     if (!deleted_.first_child() && !modified_.first_child() && !placed_.first_child()) return {};
-    pugi::xml_document whole;
-    auto diff = whole.append_child("diff");
+    pugi::xml_document patch;
+    auto diff = patch.append_child("diff");
     diff.append_attribute("format") = "2";
     if (versions_) {
       auto version = diff.append_child("version");
@@ -99,24 +99,24 @@ class Comparison {
     return change;
   }
 
-  [[nodiscard]] bool counts(const pugi::xml_node& node, std::string_view attribute) const {
+  [[nodiscard]] bool is_compared(const pugi::xml_node& node, std::string_view attribute) const {
     return versions_ || std::string_view(node.name()) != "cib" || !is_version_number(attribute);
   }
 
   void compare_attributes(const pugi::xml_node& from, const pugi::xml_node& to) {
     pugi::xml_document holder;
     auto list = holder.append_child("change-list");
-    const auto tell = [&](const char* name, const char* operation) {
+    const auto add_change = [&](const char* name, const char* operation) {
       auto one = list.append_child("change-attr");
       one.append_attribute("name") = name;
       one.append_attribute("operation") = operation;
       return one;
     };
     for (auto a = to.first_attribute(); a; a = a.next_attribute())
-      if (counts(to, a.name()) && xml::attribute(from, a.name()) != std::string_view(a.value()))
-        tell(a.name(), "set").append_attribute("value") = a.value();
+      if (is_compared(to, a.name()) && xml::attribute(from, a.name()) != std::string_view(a.value()))
+        add_change(a.name(), "set").append_attribute("value") = a.value();
     for (auto a = from.first_attribute(); a; a = a.next_attribute())
-      if (counts(to, a.name()) && !to.attribute(a.name())) tell(a.name(), "unset");
+      if (is_compared(to, a.name()) && !to.attribute(a.name())) add_change(a.name(), "unset");
     if (!list.first_child()) return;
     auto change = add(modified_, "modify", xml::path_of(from));
     change.append_copy(list);

@@ -38,11 +38,11 @@ std::vector<std::string> notices(const Document& cib) {
                         "plan, fence or send alerts. Run 'relevo undo' or correct the configuration",
                         node, value));
       if (name == repeating_plan_notice) all.push_back(repeating_plan_text(value));
-      if (name == apart_notice)
+      if (name == discarded_configuration_notice)
         all.push_back(fmt::format(
             "changes that {0} took while it was apart from the others were not kept: they are in {1} beside its "
             "cib.xml; 'crm_attribute -N {0} -l reboot -n {2} -D' ends this notice",
-            node, value, apart_notice));
+            node, value, discarded_configuration_notice));
     }
   }
   return all;

@@ -14,7 +14,7 @@ namespace relevo::cib {
 inline constexpr std::string_view disk_notice = "relevo-disk";
 /// Set when the node's configuration was discarded after a split. Its value names the file, next to the node's cib.xml,
 /// in which that configuration was saved.
-inline constexpr std::string_view apart_notice = "relevo-apart";
+inline constexpr std::string_view discarded_configuration_notice = "relevo-apart";
 
 /// Set while the node cannot run an alert agent. Its value names the alerts and the reasons.
 inline constexpr std::string_view alert_notice = "relevo-alerts";

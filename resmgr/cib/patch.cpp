@@ -19,9 +19,9 @@ bool is_written_by_cluster(std::string_view name) {
 }
 
 /// Applies a patch to a tree, and records for each step the operation that has the same effect on another copy.
-class Patching {
+class PatchApplier {
  public:
-  explicit Patching(pugi::xml_node root) : root_(root) {}
+  explicit PatchApplier(pugi::xml_node root) : root_(root) {}
 
   /// Applies the deletions, then the attribute changes, then the creations and moves, whatever their order in the
   /// patch.
@@ -31,13 +31,13 @@ class Patching {
     for (const auto* stage : {"delete", "modify", "create", "move"}) {
       for (const auto& change : patch.children("change"))
         if (xml::attribute_or(change, "operation") == stage)
-          if (auto ok = take(change, stage); !ok) return ok;
-      for (const auto& node : rewritten_) note(Verb::replace, xml::path_of(node), node);
+          if (auto ok = apply_change(change, stage); !ok) return ok;
+      for (const auto& node : rewritten_) record(Verb::replace, xml::path_of(node), node);
       rewritten_.clear();
     }
-    for (auto& filling : fillings_) fill(filling);
+    for (auto& batch : batches_) insert_children(batch);
     // A reordered parent is written last, because its descendants may have received new children too.
-    for (const auto& parent : reordered_) note(Verb::replace, xml::path_of(parent), parent);
+    for (const auto& parent : reordered_) record(Verb::replace, xml::path_of(parent), parent);
     return {};
   }
 
@@ -45,15 +45,15 @@ class Patching {
 
  private:
   /// An element that is created in a parent, or moved within it.
-  struct Newcomer {
+  struct Insertion {
     std::size_t position = 0;
     pugi::xml_node node;  ///< in the patch if it is created, in the tree if it is moved
     bool moves = false;
   };
   /// All insertions into one parent.
-  struct Filling {
+  struct ParentInsertions {
     pugi::xml_node parent;
-    std::vector<Newcomer> newcomers;
+    std::vector<Insertion> insertions;
   };
 
   /// The position of a deleted element. An insertion there can turn the deletion into a replacement.
@@ -62,16 +62,16 @@ class Patching {
     std::size_t operation = 0;    ///< the index of the deletion in `operations_`
   };
 
-  Result<pugi::xml_node> at(std::string_view path) {
+  Result<pugi::xml_node> find_element(std::string_view path) {
     auto found = xml::select(root_.root(), path);
     if (!found) return pass(found.error());
     if (found->empty()) return fail(ErrorKind::not_found, "there is no {}", path);
     return found->front();
   }
 
-  Status take(const pugi::xml_node& change, std::string_view stage) {
+  Status apply_change(const pugi::xml_node& change, std::string_view stage) {
     const auto path = xml::attribute_or(change, "path");
-    auto node = at(path);
+    auto node = find_element(path);
     if (!node && node.error().kind == ErrorKind::not_found && stage == "delete") return {};
     if (!node) return pass(node.error());
     if (*node == root_ && (stage == "delete" || stage == "move"))
@@ -90,15 +90,15 @@ class Patching {
     const bool moves = stage == "move";
     const auto content = moves ? *node : xml::first_element(change);
     if (!content) return fail(ErrorKind::invalid, "the patch creates nothing in {}", path);
-    filling_of(moves ? node->parent() : *node).newcomers.push_back({position, content, moves});
+    batch_for(moves ? node->parent() : *node).insertions.push_back({position, content, moves});
     return {};
   }
 
-  Filling& filling_of(const pugi::xml_node& parent) {
-    for (auto& filling : fillings_)
-      if (filling.parent == parent) return filling;
-    fillings_.push_back({parent, {}});
-    return fillings_.back();
+  ParentInsertions& batch_for(const pugi::xml_node& parent) {
+    for (auto& batch : batches_)
+      if (batch.parent == parent) return batch;
+    batches_.push_back({parent, {}});
+    return batches_.back();
   }
 
   Status set_attributes(pugi::xml_node node, const pugi::xml_node& change) {
@@ -109,71 +109,73 @@ class Patching {
     bool sets = false, unsets = false;
     for (const auto& one : change.child("change-list").children("change-attr")) {
       const auto name = xml::attribute_or(one, "name"), value = xml::attribute_or(one, "value");
-      const bool counts = !is_root || !is_written_by_cluster(name);
+      const bool is_recorded = !is_root || !is_written_by_cluster(name);
       if (xml::attribute_or(one, "operation") == "unset") {
         node.remove_attribute(std::string(name).c_str());
-        unsets = unsets || (counts && !is_root);
+        unsets = unsets || (is_recorded && !is_root);
         continue;
       }
       xml::set_attribute(node, name, value);
-      if (counts) xml::set_attribute(part, name, value);
-      sets = sets || counts;
+      if (is_recorded) xml::set_attribute(part, name, value);
+      sets = sets || is_recorded;
     }
     // `modify` cannot remove an attribute, so the whole element is replaced in that case.
     if (unsets)
       rewritten_.push_back(node);
     else if (sets)
-      note(Verb::modify, xml::path_of(node), part);
+      record(Verb::modify, xml::path_of(node), part);
     return {};
   }
 
   /// Inserts the children by ascending position, so that all earlier siblings are already in place for each.
-  void fill(Filling& filling) {
-    auto& newcomers = filling.newcomers;
-    std::stable_sort(newcomers.begin(), newcomers.end(),
-                     [](const Newcomer& a, const Newcomer& b) { return a.position < b.position; });
-    const auto path = xml::path_of(filling.parent);
+  void insert_children(ParentInsertions& batch) {
+    auto& insertions = batch.insertions;
+    std::stable_sort(insertions.begin(), insertions.end(),
+                     [](const Insertion& a, const Insertion& b) { return a.position < b.position; });
+    const auto path = xml::path_of(batch.parent);
     // The moved elements are detached first, so that they do not count towards the positions.
-    auto aside = root_.root().append_child("aside");
-    for (const auto& newcomer : newcomers)
-      if (newcomer.moves) aside.append_move(newcomer.node);
-    const bool moves = !aside.first_child().empty();
-    auto next = xml::first_element(filling.parent);
+    auto detached = root_.root().append_child("aside");
+    for (const auto& insertion : insertions)
+      if (insertion.moves) detached.append_move(insertion.node);
+    const bool moves = !detached.first_child().empty();
+    auto next = xml::first_element(batch.parent);
     std::size_t passed = 0;
-    std::vector<pugi::xml_node> followers;  // for each inserted element, the next sibling that stays in place
-    for (const auto& newcomer : newcomers) {
-      for (; next && passed < newcomer.position; ++passed) next = xml::next_element(next);
-      followers.push_back(next);
-      put(newcomer, filling.parent, next);
+    std::vector<pugi::xml_node> next_siblings;  // for each inserted element, the next sibling that stays in place
+    for (const auto& insertion : insertions) {
+      for (; next && passed < insertion.position; ++passed) next = xml::next_element(next);
+      next_siblings.push_back(next);
+      insert_node(insertion, batch.parent, next);
       ++passed;
     }
-    root_.root().remove_child(aside);
+    root_.root().remove_child(detached);
     // The order of the sections has no meaning, so a new section is simply appended.
-    if (std::string_view(filling.parent.name()) == "configuration") {
-      for (const auto& newcomer : newcomers)
-        if (!newcomer.moves) note(Verb::create, path, newcomer.node);
-    } else if (moves || !add_alone(filling, followers, path)) {
-      reordered_.push_back(filling.parent);
+    if (std::string_view(batch.parent.name()) == "configuration") {
+      for (const auto& insertion : insertions)
+        if (!insertion.moves) record(Verb::create, path, insertion.node);
+    } else if (moves || !record_insertions(batch, next_siblings, path)) {
+      reordered_.push_back(batch.parent);
     }
   }
 
   /// Records the insertions without replacing their parent, which preserves concurrent changes to the siblings.
   /// That is possible only if each new element is appended or takes the place of a deleted one. Otherwise nothing is
   /// recorded, and the result is false.
-  bool add_alone(const Filling& filling, const std::vector<pugi::xml_node>& followers, const std::string& path) {
-    std::vector<std::size_t> deletions(followers.size());
-    for (std::size_t i = 0; i < followers.size(); ++i) {
-      if (!followers[i]) continue;
+  bool record_insertions(const ParentInsertions& batch, const std::vector<pugi::xml_node>& next_siblings,
+                         const std::string& path) {
+    std::vector<std::size_t> deletions(next_siblings.size());
+    for (std::size_t i = 0; i < next_siblings.size(); ++i) {
+      if (!next_siblings[i]) continue;
       const auto gap = std::find_if(gaps_.begin(), gaps_.end(), [&](const Gap& one) {
-        return one.parent == filling.parent && one.next == followers[i];
+        return one.parent == batch.parent && one.next == next_siblings[i];
       });
-      if (gap == gaps_.end() || std::count(followers.begin(), followers.end(), followers[i]) > 1) return false;
+      if (gap == gaps_.end() || std::count(next_siblings.begin(), next_siblings.end(), next_siblings[i]) > 1)
+        return false;
       deletions[i] = gap->operation;
     }
-    for (std::size_t i = 0; i < followers.size(); ++i) {
-      const auto& node = filling.newcomers[i].node;
-      if (!followers[i]) {
-        note(Verb::create, path, node);
+    for (std::size_t i = 0; i < next_siblings.size(); ++i) {
+      const auto& node = batch.insertions[i].node;
+      if (!next_siblings[i]) {
+        record(Verb::create, path, node);
       } else {
         auto& deletion = operations_[deletions[i]];
         deletion = {Verb::replace, deletion.target, xml::print(node, xml::Style::compact)};
@@ -182,52 +184,52 @@ class Patching {
     return true;
   }
 
-  static void put(const Newcomer& newcomer, pugi::xml_node parent, const pugi::xml_node& next) {
-    if (newcomer.moves)
-      next ? parent.insert_move_before(newcomer.node, next) : parent.append_move(newcomer.node);
+  static void insert_node(const Insertion& insertion, pugi::xml_node parent, const pugi::xml_node& next) {
+    if (insertion.moves)
+      next ? parent.insert_move_before(insertion.node, next) : parent.append_move(insertion.node);
     else
-      next ? parent.insert_copy_before(newcomer.node, next) : parent.append_copy(newcomer.node);
+      next ? parent.insert_copy_before(insertion.node, next) : parent.append_copy(insertion.node);
   }
 
-  void note(Verb verb, const std::string& path, const pugi::xml_node& node) {
+  void record(Verb verb, const std::string& path, const pugi::xml_node& node) {
     operations_.push_back({verb, path, xml::print(node, xml::Style::compact)});
   }
 
   pugi::xml_node root_;
   std::vector<Operation> operations_;
   std::vector<pugi::xml_node> rewritten_;  ///< elements that have lost an attribute and must be replaced
-  std::vector<Filling> fillings_;
+  std::vector<ParentInsertions> batches_;
   std::vector<Gap> gaps_;
   std::vector<pugi::xml_node> reordered_;  ///< parents that must be replaced to get the order of their children right
 };
 
 /// Checks that a patch with a source version is applied to that configuration version. num_updates is ignored, because
 /// the status changes constantly.
-Status check_start(const Document& document, const pugi::xml_node& patch) {
+Status check_source_version(const Document& document, const pugi::xml_node& patch) {
   const auto source = patch.child("version").child("source");
   if (!source) return {};
   const auto number = [&](const char* name) { return parse_uint(xml::attribute_or(source, name)).value_or(0); };
-  const auto now = document.version();
-  if (std::tuple(number("admin_epoch"), number("epoch")) == std::tuple(now.admin_epoch, now.epoch)) return {};
+  const auto current = document.version();
+  if (std::tuple(number("admin_epoch"), number("epoch")) == std::tuple(current.admin_epoch, current.epoch)) return {};
   return fail(
       ErrorKind::invalid,
       "the patch is for the configuration {}.{}, the present one is {}.{}; crm_diff --no-version makes one for any",
-      number("admin_epoch"), number("epoch"), now.admin_epoch, now.epoch);
+      number("admin_epoch"), number("epoch"), current.admin_epoch, current.epoch);
 }
 
 }  // namespace
 
-Status apply_patch(pugi::xml_node root, const pugi::xml_node& patch) { return Patching(root).run(patch); }
+Status apply_patch(pugi::xml_node root, const pugi::xml_node& patch) { return PatchApplier(root).run(patch); }
 
 Result<std::vector<Operation>> patch_operations(const Document& document, const pugi::xml_node& patch) {
-  if (auto ok = check_start(document, patch); !ok) return pass(ok.error());
+  if (auto ok = check_source_version(document, patch); !ok) return pass(ok.error());
   auto copy = document.clone();
-  Patching patching(copy.root());
-  if (auto ok = patching.run(patch); !ok) return pass(ok.error());
-  return std::move(patching).operations();
+  PatchApplier applier(copy.root());
+  if (auto ok = applier.run(patch); !ok) return pass(ok.error());
+  return std::move(applier).operations();
 }
 
-bool guard(const Document& document, std::vector<Operation>& operations) {
+bool add_version_guard(const Document& document, std::vector<Operation>& operations) {
   const bool rewrites = std::any_of(operations.begin(), operations.end(), [](const Operation& one) {
     return one.target.starts_with('/') && (one.verb == Verb::replace || one.verb == Verb::remove);
   });
@@ -237,8 +239,9 @@ bool guard(const Document& document, std::vector<Operation>& operations) {
 }
 
 Operation version_guard(const Document& document) {
-  const auto now = document.version();
-  return {Verb::modify, fmt::format("/cib[@admin_epoch='{}'][@epoch='{}']", now.admin_epoch, now.epoch), "<cib/>"};
+  const auto current = document.version();
+  return {Verb::modify, fmt::format("/cib[@admin_epoch='{}'][@epoch='{}']", current.admin_epoch, current.epoch),
+          "<cib/>"};
 }
 
 }  // namespace relevo::cib

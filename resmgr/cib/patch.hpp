@@ -30,7 +30,7 @@ Result<std::vector<Operation>> patch_operations(const Document& document, const 
 /// A patch that removes an attribute, inserts between siblings or moves an element replaces whole elements with the
 /// content from `document`. That would overwrite a concurrent change. The guard is therefore added if any operation
 /// replaces or removes an element by its path. All releases understand the guard.
-bool guard(const Document& document, std::vector<Operation>& operations);
+bool add_version_guard(const Document& document, std::vector<Operation>& operations);
 
 /// Returns an operation that changes nothing, and fails with not_found once the configuration version has changed.
 [[nodiscard]] Operation version_guard(const Document& document);

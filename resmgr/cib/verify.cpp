@@ -39,7 +39,7 @@ void check_options(const Document& document, Notes& notes) {
   for (const auto& set : document.section("crm_config").children("cluster_property_set"))
     for (const auto& pair : set.children("nvpair"))
       if (const auto* option = model::find_option(model::cluster_options(), xml::attribute_or(pair, "name")))
-        if (const auto ok = model::check_written(*option, xml::attribute_or(pair, "value")); !ok)
+        if (const auto ok = model::check_configured(*option, xml::attribute_or(pair, "value")); !ok)
           notes.push_back(note(Level::error, "{}: {}", xml::path_of(pair), ok.error().message));
 }
 

@@ -6,11 +6,11 @@
 #include <utility>
 
 #include "common/xml/tree.hpp"
-#include "resmgr/attributes/private.hpp"
-#include "resmgr/attributes/transient.hpp"
+#include "resmgr/cib/attributes/private.hpp"
+#include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/notices.hpp"
-#include "resmgr/controller/history.hpp"
 #include "resmgr/controller/impl.hpp"
+#include "resmgr/controller/replica/history.hpp"
 #include "resmgr/executor/fence_agent.hpp"
 
 namespace relevo::controller {
@@ -29,45 +29,46 @@ std::map<std::string, std::string> added(const std::map<std::string, std::string
 
 }  // namespace
 
-void Alerting::start(bool goes_on, const std::vector<executor::Operation>& found) {
-  is_new_ = !goes_on;
-  for (const auto& operation : found) well_.insert(operation.resource);
+void Alerting::start(bool is_restart, const std::vector<executor::Operation>& found) {
+  just_joined_ = !is_restart;
+  for (const auto& operation : found) healthy_.insert(operation.resource);
 }
 
-std::optional<alerts::Event> Alerting::ended(std::string_view node, const executor::OperationResult& result) {
+std::optional<alerts::Event> Alerting::event_for_result(std::string_view node,
+                                                        const executor::OperationResult& result) {
   const auto& op = result.operation;
-  const bool is_over = result.status != executor::OpStatus::pending && result.status != executor::OpStatus::cancelled;
-  if (!is_over || !is_recorded(op.task) || executor::is_about_target(op)) return std::nullopt;
-  const bool is_well = op.task == "monitor" && !is_failure(result);
-  if (is_well && (op.interval.count() == 0 || !well_.insert(op.resource).second)) return std::nullopt;
-  if (!is_well) well_.erase(op.resource);
+  const bool has_ended = result.status != executor::OpStatus::pending && result.status != executor::OpStatus::cancelled;
+  if (!has_ended || !is_recorded(op.task) || executor::is_fence_call(op)) return std::nullopt;
+  const bool is_healthy = op.task == "monitor" && !is_failure(result);
+  if (is_healthy && (op.interval.count() == 0 || !healthy_.insert(op.resource).second)) return std::nullopt;
+  if (!is_healthy) healthy_.erase(op.resource);
   return alerts::resource_event(node, result);
 }
 
-Alerting::Seen Alerting::see(const cib::Document& cib, std::string_view self) {
-  Seen seen;
+Alerting::ObservedState Alerting::read_state(const cib::Document& cib, std::string_view self) {
+  ObservedState observed;
   for (const auto& state : cib.section("status").children("node_state")) {
     const std::string name(xml::attribute_or(state, "uname")), id(xml::attribute_or(state, "id"));
-    if (xml::attribute_or(state, "in_ccm") == "true") seen.members.emplace(name, id);
+    if (xml::attribute_or(state, "in_ccm") == "true") observed.members.emplace(name, id);
     if (name != self) continue;
-    seen.id = id;
+    observed.id = id;
     for (const auto& attribute : attributes::transient_names(cib, id, ""))
       if (!attributes::is_private_name(attribute))
-        seen.attributes.emplace(attribute, attributes::transient(cib, id, attribute).value_or(""));
+        observed.attributes.emplace(attribute, attributes::transient(cib, id, attribute).value_or(""));
   }
-  return seen;
+  return observed;
 }
 
-std::vector<alerts::Event> Alerting::look(const cib::Document& cib, std::string_view self) {
-  looked_at_ = cib.version();
-  const bool is_new = std::exchange(is_new_, false);
+std::vector<alerts::Event> Alerting::collect_changes(const cib::Document& cib, std::string_view self) {
+  last_version_ = cib.version();
+  const bool just_joined = std::exchange(just_joined_, false);
   if (!cib.section("alerts").child("alert")) {
-    seen_.reset();
+    observed_.reset();
     return {};
   }
-  const auto now = see(cib, self);
-  auto before = std::exchange(seen_, now).value_or(now);
-  if (is_new) before.members.clear();
+  const auto now = read_state(cib, self);
+  auto before = std::exchange(observed_, now).value_or(now);
+  if (just_joined) before.members.clear();
   std::vector<alerts::Event> events;
   for (const auto& [name, id] : before.members)
     if (!now.members.contains(name)) events.push_back(alerts::node_event({name, id}, false));
@@ -87,11 +88,11 @@ void Controller::Impl::alert(const alerts::Event& event, Turn& turn) {
   std::move(calls.begin(), calls.end(), std::back_inserter(turn.out.alerts));
 }
 
-void Controller::Impl::watch_alerts(Turn& turn) {
+void Controller::Impl::check_alerts(Turn& turn) {
   if (!synced) return;  // the state of the other nodes may be out of date
-  tell_alert_trouble(turn);
-  if (in_safe_mode() || !alerting.has_news(replica.cib())) return;
-  for (const auto& event : alerting.look(replica.cib(), name)) alert(event, turn);
+  publish_alert_error(turn);
+  if (in_safe_mode() || !alerting.has_cib_changed(replica.cib())) return;
+  for (const auto& event : alerting.collect_changes(replica.cib(), name)) alert(event, turn);
   auto programs = alerts::programs(replica.cib(), {turn.wall, leader.utc_offset()});
   if (programs != alert_programs) turn.out.alert_programs = alert_programs = std::move(programs);
 }
@@ -102,7 +103,7 @@ void Controller::Impl::on(AlertTrouble&& input, Turn&) {
 }
 
 /// Publishes this node's alert error as a transient attribute, so that the status tools on every node show it.
-void Controller::Impl::tell_alert_trouble(Turn& turn) {
+void Controller::Impl::publish_alert_error(Turn& turn) {
   if (std::exchange(alert_trouble_told, true)) return;
   const auto known = attributes::transient(replica.cib(), replica.uuid_of(self), cib::alert_notice);
   if (known.value_or("") == alert_trouble) return;

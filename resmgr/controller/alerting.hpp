@@ -1,6 +1,6 @@
 // Detects the events for which this node sends alerts, and reports each of them once.
-// A node reports its own operations and attributes, and the membership changes that it sees. resmgr/alerts selects the
-// agents and recipients.
+// A node reports its own operations and attributes, and the membership changes that it sees. resmgr/events/alerts
+// selects the agents and recipients.
 #pragma once
 
 #include <map>
@@ -10,40 +10,40 @@
 #include <string_view>
 #include <vector>
 
-#include "resmgr/alerts/event.hpp"
 #include "resmgr/cib/document.hpp"
+#include "resmgr/events/alerts/event.hpp"
 
 namespace relevo::controller {
 
 /// Derives alert events from local operation results and from changes of the CIB status.
 class Alerting {
  public:
-  /// Initializes the state. `goes_on` is true after a restart within the cluster (see Started), so the current members
-  /// are not reported as new. `found` lists the resources that the previous process may have left running.
-  void start(bool goes_on, const std::vector<executor::Operation>& found);
+  /// Initializes the state. `is_restart` is true after a restart within the cluster (see Started), so the current
+  /// members are not reported as new. `found` lists the resources that the previous process may have left running.
+  void start(bool is_restart, const std::vector<executor::Operation>& found);
   /// Returns the event for an operation that has ended on this node.
   /// Returns nothing for a probe that has not failed, or for a monitor that repeats a success.
-  std::optional<alerts::Event> ended(std::string_view node, const executor::OperationResult& result);
-  /// Returns whether the CIB version has changed since the last look().
-  [[nodiscard]] bool has_news(const cib::Document& cib) const { return looked_at_ != cib.version(); }
+  std::optional<alerts::Event> event_for_result(std::string_view node, const executor::OperationResult& result);
+  /// Returns whether the CIB version has changed since the last collect_changes().
+  [[nodiscard]] bool has_cib_changed(const cib::Document& cib) const { return last_version_ != cib.version(); }
   /// Returns the changes of the membership and of this node's attributes since the last call.
   ///
   /// Comparing states means that a sync or a resent message causes no duplicate alert. No state is kept while the
   /// configuration has no alerts.
-  std::vector<alerts::Event> look(const cib::Document& cib, std::string_view self);
+  std::vector<alerts::Event> collect_changes(const cib::Document& cib, std::string_view self);
 
  private:
-  struct Seen {
+  struct ObservedState {
     std::map<std::string, std::string> members;     ///< node IDs by node name
     std::string id;                                 ///< this node's ID
     std::map<std::string, std::string> attributes;  ///< this node's transient attributes, except private ones
   };
-  static Seen see(const cib::Document& cib, std::string_view self);
+  static ObservedState read_state(const cib::Document& cib, std::string_view self);
 
-  std::set<std::string> well_;  ///< resources whose next successful monitor needs no alert
-  bool is_new_ = false;         ///< this node has just joined, so all members are reported
-  std::optional<cib::Version> looked_at_;
-  std::optional<Seen> seen_;
+  std::set<std::string> healthy_;  ///< resources whose next successful monitor needs no alert
+  bool just_joined_ = false;       ///< this node has just joined, so all members are reported
+  std::optional<cib::Version> last_version_;
+  std::optional<ObservedState> observed_;
 };
 
 }  // namespace relevo::controller

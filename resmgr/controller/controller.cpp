@@ -15,13 +15,13 @@ Controller& Controller::operator=(Controller&&) noexcept = default;
 Output Controller::step(Input input, Instant now, WallTime wall) {
   Turn turn{now, wall, {}};
   impl_->notice_pause(turn);
-  impl_->tell({}, false, turn);
-  const auto mark = impl_->ordered_mark(input);
+  impl_->record_events({}, false, turn);
+  const auto mark = impl_->event_id_of(input);
   std::visit([&](auto&& value) { impl_->on(std::move(value), turn); }, std::move(input));
   impl_->report_cancelled_fences(turn);
-  impl_->tell(mark, mark.has_value(), turn);
+  impl_->record_events(mark, mark.has_value(), turn);
   if (impl_->started) impl_->settle(turn);
-  impl_->tell({}, false, turn);
+  impl_->record_events({}, false, turn);
   return std::move(turn.out);
 }
 

@@ -9,24 +9,24 @@
 #include <vector>
 
 #include "resmgr/controller/alerting.hpp"
-#include "resmgr/controller/cables.hpp"
 #include "resmgr/controller/controller.hpp"
-#include "resmgr/controller/disks.hpp"
-#include "resmgr/controller/fencing.hpp"
-#include "resmgr/controller/grace_period.hpp"
-#include "resmgr/controller/leader.hpp"
-#include "resmgr/controller/local.hpp"
-#include "resmgr/controller/local_fence_calls.hpp"
-#include "resmgr/controller/local_plan.hpp"
-#include "resmgr/controller/local_stop.hpp"
-#include "resmgr/controller/own_attributes.hpp"
-#include "resmgr/controller/packets.hpp"
-#include "resmgr/controller/power_checks.hpp"
-#include "resmgr/controller/replica.hpp"
-#include "resmgr/controller/requests.hpp"
+#include "resmgr/controller/dc/leader.hpp"
+#include "resmgr/controller/fencing/fencing.hpp"
+#include "resmgr/controller/fencing/local_fence_calls.hpp"
+#include "resmgr/controller/fencing/power_checks.hpp"
+#include "resmgr/controller/link_state.hpp"
+#include "resmgr/controller/local/grace_period.hpp"
+#include "resmgr/controller/local/local.hpp"
+#include "resmgr/controller/local/local_plan.hpp"
+#include "resmgr/controller/local/local_stop.hpp"
+#include "resmgr/controller/local/own_attributes.hpp"
+#include "resmgr/controller/replica/replica.hpp"
+#include "resmgr/controller/replica/ticket_revocations.hpp"
 #include "resmgr/controller/safe_mode.hpp"
-#include "resmgr/controller/sync.hpp"
-#include "resmgr/controller/ticket_revocations.hpp"
+#include "resmgr/controller/sync/disks.hpp"
+#include "resmgr/controller/sync/packets.hpp"
+#include "resmgr/controller/sync/requests.hpp"
+#include "resmgr/controller/sync/sync.hpp"
 
 namespace relevo::controller {
 
@@ -89,7 +89,7 @@ struct Controller::Impl {
 
   // ---- fences (on_fence.cpp)
   /// What becomes due: agents to be asked, outcomes to be told, clients to be answered.
-  void fence(Turn&);
+  void advance_fencing(Turn&);
   /// An ordered call of a fence agent.
   void on_fence_call(OpRequest&& m, Turn&);
   /// Takes back the calls that wait in this node's executor and are no longer justified.
@@ -97,9 +97,9 @@ struct Controller::Impl {
   void report_cancelled_fences(Turn&);
   /// This node has learned that it was fenced: `fence-reaction`.
   void react_to_own_fence(Turn&);
-  void tell_fence(std::uint64_t number, Turn&);
+  void log_fence_request(std::uint64_t number, Turn&);
   /// Nothing while it is at work.
-  [[nodiscard]] std::optional<Answer> what_came_of(std::uint64_t number) const;
+  [[nodiscard]] std::optional<Answer> fence_answer(std::uint64_t number) const;
 
   // ---- joining (joining.cpp)
   void begin_round(Turn&);
@@ -121,14 +121,14 @@ struct Controller::Impl {
   void join_when_ready(Turn&);
   void watch_round(Turn&);
   void send_commands(Turn&);
-  void forgive_cables(Turn&);
+  void clean_up_link_failures(Turn&);
   void lead(Turn&);
-  void watch_local(Turn&);
-  void watch_cut(Turn&);
+  void update_local_state(Turn&);
+  void stop_if_cut_off(Turn&);
   void advance_shutdown(Turn&);
   void answer_waiting(Turn&);
-  void watch_alerts(Turn&);
-  void tell_alert_trouble(Turn&);
+  void check_alerts(Turn&);
+  void publish_alert_error(Turn&);
   void push_changes(Turn&);
   [[nodiscard]] std::optional<Instant> next_deadline() const;
   /// How long nothing needs to be looked at that has no deadline of its own.
@@ -154,17 +154,17 @@ struct Controller::Impl {
 
   // ---- safe mode (safe_mode.cpp)
   void start_safe_mode(std::optional<CrashLoop> loop, Turn&);
-  void watch_safe_mode(Turn&);
+  void update_safe_mode(Turn&);
   void refuse_fences(Turn&);
   /// While this is true, nothing may run the scheduler or evaluate rules.
   [[nodiscard]] bool in_safe_mode() const { return safe_mode.covers(configuration_version); }
   [[nodiscard]] bool is_dc_in_safe_mode() const;
 
-  // ---- the journal (telling.cpp)
+  // ---- the journal (record_events.cpp)
   /// A name for an input that all members of the ring get at the same place; else nothing.
-  [[nodiscard]] std::optional<std::uint64_t> ordered_mark(const Input&);
+  [[nodiscard]] std::optional<std::uint64_t> event_id_of(const Input&);
   /// Tells what was said since the last call. Without a mark no other host says it. `for_all`: it is true for all.
-  void tell(std::optional<std::uint64_t> mark, bool for_all, Turn&) const;
+  void record_events(std::optional<std::uint64_t> mark, bool for_all, Turn&) const;
 
   // ---- small things
   void send(const Message& message, Turn&, groups::Guarantee guarantee = groups::Guarantee::agreed);
@@ -175,14 +175,14 @@ struct Controller::Impl {
   /// To whom it may concern.
   void alert(const alerts::Event& event, Turn&);
   /// By this node itself, in the order in which a DC would do it; what is still there later, once more.
-  void stop_everything(const std::string& why, Turn&);
+  void stop_local_resources(const std::string& why, Turn&);
   /// Something runs or may run here that the cluster has to stop before this node leaves.
   [[nodiscard]] bool has_to_stop() const { return local.has_actives_besides(unmanaged); }
   [[nodiscard]] LocalView local_view(const Turn&) const;
   void configuration_changed();
   void confirm_stored(Turn&);
   /// Lets the others know when this node's disk fails, and when it works again.
-  void tell_trouble(Turn&);
+  void publish_disk_error(Turn&);
   void reply(ConnectionId connection, std::uint64_t id, Answer answer, Turn& turn) {
     turn.out.replies.push_back({connection, id, std::move(answer)});
   }
@@ -206,7 +206,7 @@ struct Controller::Impl {
   LocalHistory local;
   PendingCommands commands;
   Disks disks;
-  Cables cables;
+  LinkState cables;
   Leader leader;
   Fencing fencing;
   PowerChecks power_checks;

@@ -13,7 +13,7 @@ namespace {
 /// does not store a later lineage for that: the peer may still power it off and then acknowledge changes.
 std::uint64_t lineage_to_announce(const Replica& replica) {
   const bool has_fenced_peer = std::ranges::any_of(replica.fences().entries(), [](const FenceEntry& entry) {
-    return entry.record.state == model::FenceState::success && entry.victim != Incarnation{};
+    return entry.record.state == model::FenceState::success && entry.fenced_incarnation != Incarnation{};
   });
   return replica.lineage() + (replica.quorum().two_node && has_fenced_peer ? 1 : 0);
 }
@@ -126,7 +126,7 @@ void Controller::Impl::heard(const groups::Member& from, Image&& m, Turn& turn) 
         turn);
   if (!replica.is_member(self)) return react_to_own_fence(turn);
   damage.clear();
-  if (!replica.trail().holds(own_trail)) disks.set_apart({apart_file(before), std::move(own_text)});
+  if (!replica.trail().contains(own_trail)) disks.set_apart({apart_file(before), std::move(own_text)});
   tell_apart(turn);
   const auto& kept = m.seniority;
   end_round(!acted || std::find(kept.begin(), kept.end(), me()) == kept.end(), turn);
@@ -134,7 +134,7 @@ void Controller::Impl::heard(const groups::Member& from, Image&& m, Turn& turn) 
 
 void Controller::Impl::tell_apart(Turn& turn) {
   for (const auto& [member, hello] : round.hellos())
-    if (!replica.trail().holds(hello.details.trail))
+    if (!replica.trail().contains(hello.details.trail))
       turn.say(
           Level::warning,
           "{} comes with changes of its own, made while it was apart: version {} is kept, {}'s {} is saved there as {}",

@@ -1,10 +1,10 @@
 // Transient attributes on a node that is not in sync. Agents write them in probes and stops, so a write must not wait
 // for the cluster: the node may have to finish that very operation before it can join.
-#include "resmgr/attributes/private.hpp"
+#include "resmgr/cib/attributes/private.hpp"
 #include "resmgr/cib/notices.hpp"
-#include "resmgr/controller/history.hpp"
 #include "resmgr/controller/impl.hpp"
-#include "resmgr/model/text_rule.hpp"
+#include "resmgr/controller/replica/history.hpp"
+#include "resmgr/model/text_validation.hpp"
 
 namespace relevo::controller {
 namespace {
@@ -27,7 +27,7 @@ void Controller::Impl::serve_own_attributes(Turn& turn) {
   for (auto& write : own_attributes.take_unsent(name))
     commands.add(nobody, 0, Command{instance, 0, std::move(write)}, turn.now + settings.request_limit);
   if (!commands.has_attribute_write(nobody)) own_attributes.confirm_writes();
-  own_attributes.follow(replica.cib(), replica.uuid_of(self));
+  own_attributes.update_from(replica.cib(), replica.uuid_of(self));
 }
 
 void Controller::Impl::answer_without_cluster(Turn& turn) {
@@ -52,7 +52,7 @@ void Controller::Impl::reconcile_attributes(const Image& image) {
   // Other nodes can have changed this node's attributes unseen only if it has restarted or was not a member.
   const bool was_absent = std::ranges::find(image.seniority, me()) == image.seniority.end();
   if (!own_attributes.values() || (!own_attributes.is_restored() && !was_absent)) return;
-  if (const auto cluster = cib::Document::parse(model::readable(image.cib)))
+  if (const auto cluster = cib::Document::parse(model::replace_invalid_bytes(image.cib)))
     own_attributes.reconcile(*cluster, node_uuid(*cluster, self, name));
 }
 

@@ -1,8 +1,8 @@
 // What local clients ask for.
 #include "resmgr/cib/limits.hpp"
-#include "resmgr/controller/attribute_changes.hpp"
 #include "resmgr/controller/impl.hpp"
-#include "resmgr/model/text_rule.hpp"
+#include "resmgr/controller/replica/attribute_changes.hpp"
+#include "resmgr/model/text_validation.hpp"
 
 namespace relevo::controller {
 namespace {
@@ -130,14 +130,14 @@ void Controller::Impl::send_commands(Turn& turn) {
     for (auto& refused : commands.refuse_changes({std::string(missing_memory), ErrorKind::no_quorum}))
       turn.out.replies.push_back(std::move(refused));
   }
-  tell_trouble(turn);
+  publish_disk_error(turn);
   // With quorum but too few resource managers, changes wait for the others. The status belongs to every partition: what
   // its agents say of their resources, and what a person cleans up, counts there at once.
   for (auto& command : commands.take_unsent(replica.may_change() || takes_attributes)) {
     const bool is_change = std::holds_alternative<cib::Change>(command.what);
     const bool is_fence =
         std::holds_alternative<FenceRequest>(command.what) || std::holds_alternative<FenceCleanupRequest>(command.what);
-    if (const auto older = replica.knows_no_fencing(); is_fence && older) {
+    if (const auto older = replica.member_without_fencing(); is_fence && older) {
       Error refused{fmt::format("{} runs an older release, which cannot fence: update it first", *older),
                     ErrorKind::unsupported};
       if (auto told = commands.finish(command.id, std::move(refused))) turn.out.replies.push_back(std::move(*told));

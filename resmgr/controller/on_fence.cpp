@@ -5,13 +5,13 @@
 namespace relevo::controller {
 namespace {
 
-std::string by_whom(const model::Fence& record) {
+std::string delegate_suffix(const model::Fence& record) {
   return record.delegate.empty() ? std::string() : " by " + record.delegate;
 }
 
 }  // namespace
 
-void Controller::Impl::tell_fence(std::uint64_t number, Turn& turn) {
+void Controller::Impl::log_fence_request(std::uint64_t number, Turn& turn) {
   const auto* entry = replica.fences().find(number);
   if (entry == nullptr) return;
   const auto& [target, action, state, client, origin, delegate, at, reason] = entry->record;
@@ -34,7 +34,7 @@ void Controller::Impl::heard(const groups::Member& from, FencePlanned&& m, Turn&
     turn.say(Level::warning, "{} is not fenced: {}", m.request.order.node, number.error().message);
     return leader.on_fence_dropped(m.request.order.node);
   }
-  if (!known) tell_fence(*number, turn);
+  if (!known) log_fence_request(*number, turn);
 }
 
 void Controller::Impl::heard(const groups::Member&, Fenced&& m, Turn& turn) {
@@ -46,7 +46,7 @@ void Controller::Impl::heard(const groups::Member&, Fenced&& m, Turn& turn) {
   if (effect == FenceEffect::failed)
     turn.say(Level::error, "{} could not be fenced ({}): {}", record.target, record.action, m.reason);
   else
-    turn.say(Level::notice, "{} was fenced ({}){}{}{}", record.target, record.action, by_whom(record),
+    turn.say(Level::notice, "{} was fenced ({}){}{}{}", record.target, record.action, delegate_suffix(record),
              m.devices.empty() ? "" : " with ", m.devices);
   alert(alerts::fencing_event(record), turn);
   leader.on_fenced(replica, entry, effect, turn.now);
@@ -61,7 +61,7 @@ void Controller::Impl::heard(const groups::Member& from, PoweredOff&& m, Turn& t
   if (!number) return;
   const auto entry = *replica.fences().find(*number);
   const auto& record = entry.record;
-  turn.say(Level::notice, "{} was fenced ({}){}{}{}", record.target, record.action, by_whom(record), " with ",
+  turn.say(Level::notice, "{} was fenced ({}){}{}{}", record.target, record.action, delegate_suffix(record), " with ",
            m.devices);
   turn.say(Level::info, "{} had already lost power, so its resources are recovered without a grace period",
            record.target);
@@ -125,7 +125,7 @@ void Controller::Impl::react_to_own_fence(Turn& turn) {
   if (!shutdown_since) shutdown_since = turn.now;
 }
 
-void Controller::Impl::fence(Turn& turn) {
+void Controller::Impl::advance_fencing(Turn& turn) {
   // A node that has lost the cluster drops its jobs. Another member takes over the pending fences.
   if (!connected || !left_out.empty()) fencing.clear();
   if (!connected || !left_out.empty()) power_checks.clear();
@@ -138,17 +138,17 @@ void Controller::Impl::fence(Turn& turn) {
       send(message, turn, is_proof ? groups::Guarantee::safe : groups::Guarantee::agreed);
     }
     // Only the DC queries the power status, because only its wait is shortened by the answer.
-    const auto suspects = leads() ? leader.suspects(replica, turn.now) : std::map<NodeId, Instant>{};
-    for (const auto& message : power_checks.perform(replica, suspects, turn.now, turn.wall)) send(message, turn);
+    const auto awaited_nodes = leads() ? leader.suspects(replica, turn.now) : std::map<NodeId, Instant>{};
+    for (const auto& message : power_checks.perform(replica, awaited_nodes, turn.now, turn.wall)) send(message, turn);
   }
   std::erase_if(fence_waiters, [&](const FenceWaiter& waiter) {
-    auto answer = what_came_of(waiter.number);
+    auto answer = fence_answer(waiter.number);
     if (answer) reply(waiter.connection, waiter.request, std::move(*answer), turn);
     return answer.has_value();
   });
 }
 
-std::optional<Answer> Controller::Impl::what_came_of(std::uint64_t number) const {
+std::optional<Answer> Controller::Impl::fence_answer(std::uint64_t number) const {
   // A disconnected node cannot learn the outcome. The error says that the fence may still take effect.
   if (!connected || !left_out.empty())
     return Error{"this node is cut off from the cluster: the fencing may go on, and the history will tell",

@@ -15,15 +15,15 @@ void Controller::Impl::on(Started&& input, Turn& turn) {
   damage = std::move(input.damage);
   if (!damage.empty())
     why_cut_off = "what this node's disk has cannot be used (" + damage + "): another node's copy is needed";
-  auto trail = Trail::parse(input.trail);
+  auto trail = ConfigAncestry::parse(input.trail);
   if (!trail) turn.say(Level::warning, "where the configuration has been is not known: {}", trail.error().message);
-  replica.start(std::move(input.cib), input.lineage, trail.value_or(Trail{}));
+  replica.start(std::move(input.cib), input.lineage, trail.value_or(ConfigAncestry{}));
   start_safe_mode(std::move(input.crash_loop), turn);
   resume(input, turn);
 }
 
 void Controller::Impl::execute(executor::Operation operation, Turn& turn) {
-  if (!executor::is_about_target(operation)) local.began(operation, turn.wall);
+  if (!executor::is_fence_call(operation)) local.began(operation, turn.wall);
   turn.out.commands.emplace_back(Execute{std::move(operation)});
 }
 
@@ -40,11 +40,11 @@ void Controller::Impl::claim(const std::string& resource, bool was_contested, Tu
 void Controller::Impl::on(executor::OperationResult&& result, Turn& turn) {
   // Two stops, its own and the DC's: the first one's end was enough for the DC to go on.
   const bool is_outdated = local.is_outdated(result);
-  if (!executor::is_about_target(result.operation)) local.ended(result);
+  if (!executor::is_fence_call(result.operation)) local.ended(result);
   local_fence_calls.ended(result.operation);
   own_stop.on_result(result);
   if (!is_outdated)
-    if (const auto event = alerting.ended(name, result)) alert(*event, turn);
+    if (const auto event = alerting.event_for_result(name, result)) alert(*event, turn);
   if (spoken && !is_outdated) send(OpResult{name, std::move(result)}, turn);
 }
 

@@ -1,9 +1,9 @@
 // The group's messages as they are ordered, when this node is in sync. Joining has its own file.
-#include "resmgr/controller/history.hpp"
 #include "resmgr/controller/impl.hpp"
-#include "resmgr/controller/limits.hpp"
+#include "resmgr/controller/local/limits.hpp"
+#include "resmgr/controller/replica/history.hpp"
 #include "resmgr/executor/fence_agent.hpp"
-#include "resmgr/model/choice.hpp"
+#include "resmgr/model/placement_reason.hpp"
 
 namespace relevo::controller {
 namespace {
@@ -58,7 +58,7 @@ void Controller::Impl::heard(const groups::Member& from, Command&& m, Turn& turn
     for (const auto& item : cleaned->items)
       if (item.node == name) forget_history(item.resource, turn);
   if (outcome.fence != 0 && !outcome.repeated) {
-    tell_fence(outcome.fence, turn);
+    log_fence_request(outcome.fence, turn);
     // An administrator may have confirmed that the node is off, which ends every wait for it.
     if (const auto* entry = replica.fences().find(outcome.fence); entry->record.state == model::FenceState::success)
       if (const auto node = replica.node_of(entry->record.target);
@@ -104,7 +104,7 @@ void Controller::Impl::heard(const groups::Member& from, OnDisk&& m, Turn& turn)
 }
 
 void Controller::Impl::heard(const groups::Member& from, OpRequest&& m, Turn& turn) {
-  if (executor::is_about_target(m.operation)) return on_fence_call(std::move(m), turn);
+  if (executor::is_fence_call(m.operation)) return on_fence_call(std::move(m), turn);
   if (!synced || !replica.follows(from)) return;  // the leader plans anew after the sync
   if (const auto violation =
           replica.level() >= safe_fencing_level ? find_limit_violation(replica.cib(), m) : std::nullopt) {
@@ -135,7 +135,7 @@ void Controller::Impl::heard(const groups::Member& from, OpRequest&& m, Turn& tu
 
 void Controller::Impl::heard(const groups::Member& from, OpResult&& m, Turn& turn) {
   // A fence agent's answer changes no shared state, so it need not wait for a sync, in which it could be lost.
-  if (executor::is_about_target(m.result.operation)) {
+  if (executor::is_fence_call(m.result.operation)) {
     fencing.on_result(m, turn.now);
     return power_checks.on_result(m, turn.now);
   }
@@ -155,7 +155,8 @@ void Controller::Impl::heard(const groups::Member& from, OpResult&& m, Turn& tur
     turn.say(Level::notice, "{} {} on {}", result.operation.resource, done, m.node);
   if (turn.out.notes.size() > turn.looked_at) {
     turn.ended.took = result.exec_time;
-    if (const auto choice = result.operation.meta.find(model::choice_attribute); choice != result.operation.meta.end())
+    if (const auto choice = result.operation.meta.find(model::placement_reason_attribute);
+        choice != result.operation.meta.end())
       turn.ended.choice = choice->second;
   }
   if (result.operation.task == "stop" && m.node != name && !is_failure(result))

@@ -1,15 +1,15 @@
 // Resumes from the state that the previous resource manager process saved, and saves that state for the next one.
 // docs/internals/daemons.md, "Restart of the resource manager", gives the reasons.
-#include "resmgr/controller/history.hpp"
 #include "resmgr/controller/impl.hpp"
+#include "resmgr/controller/replica/history.hpp"
 #include "resmgr/executor/outcome.hpp"
 
 namespace relevo::controller {
 namespace {
 
 /// Returns a probe for a resource that the previous process may have left running.
-executor::Operation probe_of(const executor::Operation& remembered) {
-  auto probe = remembered;
+executor::Operation probe_of(const executor::Operation& saved) {
+  auto probe = saved;
   probe.task = "monitor";
   probe.interval = std::chrono::milliseconds(0);
   probe.start_delay = std::chrono::milliseconds(0);
@@ -56,7 +56,7 @@ void Controller::Impl::resume(Started& input, Turn& turn) {
     local.report(result);
     turn.say(Level::warning, "{} of {} on {} failed: rc {}, {}", operation.task, operation.resource, name, result.rc,
              result.exit_reason);
-    if (const auto event = alerting.ended(name, result)) alert(*event, turn);
+    if (const auto event = alerting.event_for_result(name, result)) alert(*event, turn);
   }
   std::erase_if(input.remembered, [&](const auto& operation) { return interrupted.contains(operation.resource); });
   if (input.remembered.empty()) return;

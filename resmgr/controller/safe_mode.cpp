@@ -1,7 +1,7 @@
 // Enters and leaves safe mode, reports it in the log and the status, and refuses fences while it lasts.
 #include "resmgr/controller/safe_mode.hpp"
 
-#include "resmgr/attributes/transient.hpp"
+#include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/notices.hpp"
 #include "resmgr/controller/impl.hpp"
 
@@ -32,7 +32,7 @@ void Controller::Impl::start_safe_mode(std::optional<CrashLoop> loop, Turn& turn
            safe_mode.cause().value_or(""));
 }
 
-void Controller::Impl::watch_safe_mode(Turn& turn) {
+void Controller::Impl::update_safe_mode(Turn& turn) {
   configuration_version = on_disk(replica.cib().version());
   if (safe_mode.update(configuration_version, synced)) {
     turn.say(Level::notice, "the configuration has changed: the resource manager leaves safe mode");

@@ -1,8 +1,8 @@
 // What follows at the end of every step, in a fixed order, from the state that the input left behind.
 #include <algorithm>
 
-#include "resmgr/controller/history.hpp"
 #include "resmgr/controller/impl.hpp"
+#include "resmgr/controller/replica/history.hpp"
 
 namespace relevo::controller {
 namespace {
@@ -24,25 +24,25 @@ void Controller::Impl::notice_pause(Turn& turn) {
 }
 
 void Controller::Impl::settle(Turn& turn) {
-  watch_safe_mode(turn);
+  update_safe_mode(turn);
   grace.observe(replica, connected, synced, turn.now);
   turn.out.lease_extension = grace.lease_extension();
-  watch_local(turn);
+  update_local_state(turn);
   join_when_ready(turn);
   watch_round(turn);
-  forgive_cables(turn);
+  clean_up_link_failures(turn);
   report_repeating_plan(turn);
   serve_own_attributes(turn);
   send_commands(turn);
   lead(turn);
-  fence(turn);
+  advance_fencing(turn);
   // A node that runs resources without quorum must keep them through the sync that follows when quorum comes.
   if (synced && (replica.may_act() || (replica.runs_exempt_resources() && !waits_for_others(turn.now))))
     has_acted = true;
-  watch_cut(turn);
+  stop_if_cut_off(turn);
   advance_shutdown(turn);
   answer_waiting(turn);
-  watch_alerts(turn);
+  check_alerts(turn);
   turn.out.persist = disks.take_write(turn.now);
   save_restart_state(turn);
   push_changes(turn);
@@ -67,9 +67,9 @@ void Controller::Impl::lead(Turn& turn) {
   if (!leads() || in_safe_mode() || waits_for_others(turn.now)) return;
   auto duties = leader.perform(replica, turn.now, turn.wall);
   for (const auto& message : duties.messages) send(message, turn);
-  tell({}, false, turn);
+  record_events({}, false, turn);
   turn.out.notes.insert(turn.out.notes.end(), duties.notes.begin(), duties.notes.end());
-  tell({}, true, turn);
+  record_events({}, true, turn);
 }
 
 std::optional<Instant> Controller::Impl::waits_for_others(Instant now) const {

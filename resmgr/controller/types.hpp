@@ -13,9 +13,9 @@
 #include "common/base/note.hpp"
 #include "common/base/view.hpp"
 #include "membership/groups/types.hpp"
-#include "resmgr/alerts/calls.hpp"
-#include "resmgr/attributes/private.hpp"
 #include "resmgr/cib/apply.hpp"
+#include "resmgr/cib/attributes/private.hpp"
+#include "resmgr/events/alerts/calls.hpp"
 #include "resmgr/executor/operation.hpp"
 #include "resmgr/model/fence.hpp"
 
@@ -55,7 +55,7 @@ struct CrashLoop {
 struct Started {
   cib::Document cib;           ///< from disk, or an empty one
   std::uint64_t lineage = 0;   ///< stored beside it; 0 = placed there by a person, or nothing there
-  std::string trail;           ///< stored beside it, see trail.hpp
+  std::string trail;           ///< stored beside it, see config_ancestry.hpp
   bool proven = false;         ///< stored beside it, see Details in messages.hpp
   /// Why what the disk had cannot be used, if so: then `cib` is empty and tells nothing, and another node's copy is
   /// needed.

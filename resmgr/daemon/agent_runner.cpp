@@ -9,7 +9,7 @@
 #include "common/io/installation.hpp"
 #include "resmgr/daemon/agent_process.hpp"
 #include "resmgr/daemon/unit_runner.hpp"
-#include "resmgr/executor/agent_words.hpp"
+#include "resmgr/executor/agent_output.hpp"
 #include "resmgr/executor/core.hpp"
 #include "resmgr/executor/fence_agent.hpp"
 #include "resmgr/model/fence_agents.hpp"
@@ -66,14 +66,14 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
         units(l, [this](Note note) { say(std::move(note)); }) {
     if (options.ocf_folders.empty()) options.ocf_folders = default_ocf_folders();
     if (options.fence_folders.empty())
-      options.fence_folders.assign(model::fence_agent_folders.begin(), model::fence_agent_folders.end());
+      options.fence_folders.assign(model::fence_agent_dirs.begin(), model::fence_agent_dirs.end());
   }
 
   io::Loop& loop;
   AgentRunnerOptions options;
   std::string state_folder;
   executor::Core core;
-  executor::AgentWords words;
+  executor::AgentOutputFilter words;
   io::Timer timer;
   AgentEnvironment environment;
   UnitRunner units;
@@ -155,8 +155,8 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
                                               std::shared_ptr<io::Child>(std::exchange(children[token], nullptr));
                                           children.erase(token);
                                           loop.post([child] {});
-                                          result.err = executor::without(std::move(result.err), secrets);
-                                          for (auto& note : words.take(resource, task, recurring, result.err))
+                                          result.err = executor::redact(std::move(result.err), secrets);
+                                          for (auto& note : words.filter(resource, task, recurring, result.err))
                                             say(std::move(note));
                                           step(done_of(token, program, std::move(result)));
                                         });

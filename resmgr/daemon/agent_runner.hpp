@@ -24,7 +24,7 @@ struct AgentRunnerOptions {
   std::string node_id;    ///< CRM_meta_on_node_uuid
   /// Folders that hold PROVIDER/TYPE, first match wins. Empty = default_ocf_folders().
   std::vector<std::string> ocf_folders;
-  /// Folders that hold fence agents, first match wins. Empty = model::fence_agent_folders.
+  /// Folders that hold fence agents, first match wins. Empty = model::fence_agent_dirs.
   std::vector<std::string> fence_folders{};
   /// Added to the environment of every agent.
   std::map<std::string, std::string> environment;

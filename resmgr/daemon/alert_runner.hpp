@@ -1,4 +1,5 @@
-// Runs alert agents, several at a time, and checks that this host can execute them. resmgr/alerts builds the calls.
+// Runs alert agents, several at a time, and checks that this host can execute them. resmgr/events/alerts builds the
+// calls.
 #pragma once
 
 #include <cstdint>
@@ -14,8 +15,8 @@
 #include "common/io/child.hpp"
 #include "common/io/loop.hpp"
 #include "common/io/root.hpp"
-#include "resmgr/alerts/calls.hpp"
 #include "resmgr/daemon/agent_process.hpp"
+#include "resmgr/events/alerts/calls.hpp"
 
 namespace relevo::resmgr {
 
@@ -26,11 +27,11 @@ class AlertRunner {
 
   /// Restores the sequence number. Returns true if the previous process did not exit cleanly, in which case it has
   /// already reported the current members. Call this once, at startup.
-  [[nodiscard]] bool goes_on();
+  [[nodiscard]] bool restore_sequence();
   /// Sets the configured agent paths, by alert ID, and checks that each is executable.
-  void watch(std::map<std::string, std::string> programs);
+  void set_agents(std::map<std::string, std::string> programs);
   /// Sets the handler for changes of that check's result. It gets the errors as text, which is empty if there are none.
-  void on_trouble(std::function<void(const std::string&)> handler) { on_trouble_ = std::move(handler); }
+  void on_errors_changed(std::function<void(const std::string&)> handler) { on_errors_changed_ = std::move(handler); }
   /// Starts the calls in the given order. Up to eight run at a time for each alert and recipient, so an agent that
   /// hangs delays only the calls for the same recipient.
   void run(std::vector<alerts::Call> calls);
@@ -38,31 +39,31 @@ class AlertRunner {
   void finish(std::function<void()> done);
 
  private:
-  /// The calls for one recipient of one alert. The key in `lanes_` is also the name in the log.
-  struct Lane {
+  /// The calls for one recipient of one alert. The key in `queues_` is also the name in the log.
+  struct RecipientQueue {
     std::deque<io::ChildSpec> waiting;
     std::map<std::uint64_t, std::unique_ptr<io::Child>> running;
   };
 
   /// Checks the agent paths, and schedules another check while any is unusable.
-  void look();
-  void say_once(const std::string& text);
-  void start(const std::string& lane);
-  void on_end(const std::string& lane, std::uint64_t number);
+  void check_agents();
+  void log_once(const std::string& text);
+  void start(const std::string& queue);
+  void on_end(const std::string& queue, std::uint64_t number);
   void save_sequence() const;
 
   io::Loop& loop_;
   io::Root root_;
   AgentEnvironment environment_;
   std::string file_;  ///< stores the sequence number; exists until the daemon exits cleanly
-  std::uint64_t sequence_ = 0, children_ = 0;
-  std::map<std::string, Lane> lanes_;
-  std::set<std::string> said_;  ///< the errors that have been logged
+  std::uint64_t sequence_ = 0, last_child_id_ = 0;
+  std::map<std::string, RecipientQueue> queues_;
+  std::set<std::string> logged_errors_;  ///< the errors that have been logged
   std::map<std::string, std::string> programs_;
-  std::string trouble_;
-  std::function<void(const std::string&)> on_trouble_ = [](const std::string&) {};
+  std::string errors_;
+  std::function<void(const std::string&)> on_errors_changed_ = [](const std::string&) {};
   std::function<void()> on_idle_;
-  io::Timer look_again_, patience_;
+  io::Timer recheck_timer_, exit_timer_;
 };
 
 }  // namespace relevo::resmgr

@@ -5,7 +5,7 @@
 
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
-#include "resmgr/controller/digest.hpp"
+#include "resmgr/controller/replica/digest.hpp"
 
 namespace relevo::resmgr {
 namespace {

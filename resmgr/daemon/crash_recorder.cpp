@@ -121,7 +121,8 @@ CrashRecorder::CrashRecorder(const std::string& path, const controller::Controll
   recorder.file.reset(::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600));
   if (!recorder.file.valid())
     log::write(Level::error, "cannot open {}: {}. Crashes will not lead to safe mode", path, io::errno_text(errno));
-  if (::pread(recorder.file.get(), &recorder.earlier, sizeof recorder.earlier, 0) != sizeof recorder.earlier) forget();
+  if (::pread(recorder.file.get(), &recorder.earlier, sizeof recorder.earlier, 0) != sizeof recorder.earlier)
+    reset_count();
   recorder.controller = &controller;
   stack_t stack{};
   stack.ss_sp = recorder.stack.data();
@@ -144,7 +145,7 @@ CrashRecorder::~CrashRecorder() {
 
 std::optional<controller::CrashLoop> CrashRecorder::crash_loop() const { return recorder.earlier.crash_loop(); }
 
-void CrashRecorder::forget() {
+void CrashRecorder::reset_count() {
   recorder.earlier = {};
   store(recorder.earlier);
 }

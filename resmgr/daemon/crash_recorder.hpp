@@ -24,7 +24,7 @@ class CrashRecorder {
   /// Returns the crash loop that earlier processes have recorded, if there is one.
   [[nodiscard]] std::optional<controller::CrashLoop> crash_loop() const;
   /// Resets the count.
-  void forget();
+  void reset_count();
 
   /// Exists for the duration of one step of the controller.
   class Step {

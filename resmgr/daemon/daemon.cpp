@@ -38,7 +38,7 @@ Daemon::Daemon(io::Loop& loop, io::Root root)
     : loop_(loop),
       root_(std::move(root)),
       store_(root_.cib_file()),
-      journal_(std::make_shared<JournalFile>(fmt::format("{}/{}", root_.state_dir(), journal::file_name))),
+      journal_(std::make_shared<EventLogWriter>(fmt::format("{}/{}", root_.state_dir(), events::file_name))),
       clients_(
           loop, [this](controller::Input input) { feed(std::move(input)); }, [this] { return controller_.snapshot(); }),
       alerts_(loop, root_),
@@ -63,7 +63,7 @@ void Daemon::start() {
                native);
   auto stored = store_.load();
   log::write(stored.notes);
-  if (auto text = io::read_file(root_.cib_file())) journal_->changed_to(std::move(*text), {});
+  if (auto text = io::read_file(root_.cib_file())) journal_->record_configuration(std::move(*text), {});
   controller::Started started;
   started.cib = std::move(stored.cib);
   started.lineage = stored.lineage;
@@ -75,7 +75,7 @@ void Daemon::start() {
   started.boot_id = io::boot_id();
   take_over(started);
   feed(std::move(started));
-  alerts_.on_trouble([this](const std::string& text) { feed(controller::AlertTrouble{text}); });
+  alerts_.on_errors_changed([this](const std::string& text) { feed(controller::AlertTrouble{text}); });
   auto links = LinkWatch::start(loop_, [this](const auto& up) { on_links(up); });
   if (links)
     links_ = std::move(*links);
@@ -86,7 +86,7 @@ void Daemon::start() {
 
 /// Reads what the previous process left behind, and kills the agents that it was running.
 void Daemon::take_over(controller::Started& started) {
-  started.goes_on = restart_files_.open(alerts_.goes_on());
+  started.goes_on = restart_files_.open(alerts_.restore_sequence());
   orphans_ = std::make_unique<OrphanedAgents>(
       loop_, restart_files_.agents_directory(), [this](const controller::ExecutorCommand& c) { carry_out(c); },
       [this](const executor::OperationResult& result) { feed(result); });
@@ -181,7 +181,7 @@ void Daemon::perform(controller::Output& output) {
   if (output.restart_state)
     if (auto saved = restart_files_.save(*output.restart_state); !saved)
       log::write(Level::error, "{}", saved.error().message);
-  if (output.left_safe_mode) crashes_->forget();
+  if (output.left_safe_mode) crashes_->reset_count();
   if (output.join && membership_) membership_->join(controller::group_name);
   if (output.ping && membership_) membership_->ping([this] { feed(controller::PingAnswered{}); });
   for (auto& multicast : output.multicasts) waiting_.push_back(std::move(multicast));
@@ -189,8 +189,8 @@ void Daemon::perform(controller::Output& output) {
   if (output.drop_addresses && leases_) leases_->drop_addresses();
   for (const auto& command : output.commands) perform(command);
   if (claims_)
-    for (const auto& claim : output.claims) claims_->make(claim);
-  if (output.alert_programs) alerts_.watch(std::move(*output.alert_programs));
+    for (const auto& claim : output.claims) claims_->announce_claim(claim);
+  if (output.alert_programs) alerts_.set_agents(std::move(*output.alert_programs));
   alerts_.run(std::move(output.alerts));
   for (const auto& reply : output.replies) clients_.answer(reply);
   clients_.push(output.pushes);
@@ -244,7 +244,7 @@ void Daemon::make_executor(const std::string& node_name, const std::string& node
   runner_ = std::make_unique<AgentRunner>(loop_, options);
   runner_->on_result([this](const executor::OperationResult& result) { feed(result); });
   runner_->on_note([](const Note& n) { log::write(n); });
-  claims_ = std::make_unique<Claims>(loop_, runner_->state_folder());
+  claims_ = std::make_unique<AddressAnnouncer>(loop_, runner_->state_folder());
   leases_ = std::make_unique<LeaseKeeper>(loop_, LeaseKeeperOptions{runner_->state_folder()});
   lease_backup_ = std::make_unique<LeaseBackup>(root_.membership_socket(), runner_->state_folder());
   route_watch_ = std::make_unique<RouteWatch>(loop_, native_ipaddr2(), runner_->state_folder());
@@ -272,8 +272,8 @@ void Daemon::persist(controller::Persist what) {
           loop_.offload(
               [job, journal = journal_, at = loop_.wall()] {
                 for (auto& earlier : job->what.superseded)
-                  journal->changed_to(std::move(earlier.cib), at, earlier.is_single_change);
-                journal->changed_to(std::move(job->what.cib), at, job->what.is_single_change);
+                  journal->record_configuration(std::move(earlier.cib), at, earlier.is_single_change);
+                journal->record_configuration(std::move(job->what.cib), at, job->what.is_single_change);
               },
               [] {}, io::Loop::Helping::configuration);
       });
@@ -283,13 +283,13 @@ void Daemon::persist(controller::Persist what) {
 void Daemon::write_down(const std::vector<controller::Told>& told) {
   if (told.empty()) return;
   const auto now_ms = to_ms(std::chrono::system_clock::now().time_since_epoch());
-  std::vector<journal::Entry> entries;
+  std::vector<events::Entry> entries;
   for (const auto& one : told) {
-    auto& entry = entries.emplace_back(journal::event_entry({now_ms / 1000}, {one.text}));
+    auto& entry = entries.emplace_back(events::event_entry({now_ms / 1000}, {one.text}));
     entry.ms = now_ms % 1000;
-    entry.mark = one.mark;
-    entry.took_ms = one.took.count();
-    entry.choice = one.choice;
+    entry.event_id = one.mark;
+    entry.duration_ms = one.took.count();
+    entry.placement_reason = one.choice;
     if (!one.by_all) entry.origin = node_name_.empty() ? host_name() : node_name_;
   }
   loop_.offload(

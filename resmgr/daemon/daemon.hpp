@@ -14,14 +14,14 @@
 #include "common/io/root.hpp"
 #include "membership/client/client.hpp"
 #include "resmgr/controller/controller.hpp"
+#include "resmgr/daemon/address_announcer.hpp"
 #include "resmgr/daemon/agent_records.hpp"
 #include "resmgr/daemon/agent_runner.hpp"
 #include "resmgr/daemon/alert_runner.hpp"
 #include "resmgr/daemon/cib_store.hpp"
-#include "resmgr/daemon/claims.hpp"
 #include "resmgr/daemon/clients.hpp"
 #include "resmgr/daemon/crash_recorder.hpp"
-#include "resmgr/daemon/journal_file.hpp"
+#include "resmgr/daemon/event_log_writer.hpp"
 #include "resmgr/daemon/lease_backup.hpp"
 #include "resmgr/daemon/lease_keeper.hpp"
 #include "resmgr/daemon/link_watch.hpp"
@@ -80,7 +80,7 @@ class Daemon {
   io::Root root_;
   std::function<void(const std::string&)> on_state_ = [](const std::string&) {};
   CibStore store_;
-  std::shared_ptr<JournalFile> journal_;
+  std::shared_ptr<EventLogWriter> journal_;
   controller::Controller controller_;
   Clients clients_;
   std::unique_ptr<membership::Client> membership_;
@@ -93,7 +93,7 @@ class Daemon {
   std::unique_ptr<LeaseKeeper> leases_;
   std::unique_ptr<LeaseBackup> lease_backup_;
   std::unique_ptr<RouteWatch> route_watch_;
-  std::unique_ptr<Claims> claims_;
+  std::unique_ptr<AddressAnnouncer> claims_;
   std::unique_ptr<LinkWatch> links_;
   std::optional<std::set<std::string>> links_up_;
   std::string node_name_;

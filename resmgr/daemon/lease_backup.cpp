@@ -28,9 +28,9 @@ void set_period(const io::Fd& timer, long nanoseconds) {
 
 }  // namespace
 
-LeaseBackup::LeaseBackup(std::string membership_socket, std::string record_folder)
+LeaseBackup::LeaseBackup(std::string membership_socket, std::string record_dir)
     : membership_socket_(std::move(membership_socket)),
-      record_folder_(std::move(record_folder)),
+      record_dir_(std::move(record_dir)),
       timer_(::timerfd_create(CLOCK_MONOTONIC, TFD_CLOEXEC)) {}
 
 LeaseBackup::~LeaseBackup() {
@@ -105,7 +105,7 @@ void LeaseBackup::renew() {
   const auto lease_end = std::chrono::steady_clock::now() + AgentRunnerOptions{}.lease + expiry_margin;
   if (lease_end > *step_start_ + takeover_time_) return;
   io::Loop loop;
-  LeaseKeeper keeper(loop, LeaseKeeperOptions{record_folder_});
+  LeaseKeeper keeper(loop, LeaseKeeperOptions{record_dir_});
   keeper.set_resources(resources_);
   keeper.allow(true);  // renews once; the loop never runs
 }

@@ -20,8 +20,8 @@ namespace relevo::resmgr {
 /// the quorum have not changed, and each lease must expire before the other nodes can declare this process lost.
 class LeaseBackup {
  public:
-  /// `record_folder` is the same as for the LeaseKeeper.
-  LeaseBackup(std::string membership_socket, std::string record_folder);
+  /// `record_dir` is the same as for the LeaseKeeper.
+  LeaseBackup(std::string membership_socket, std::string record_dir);
   ~LeaseBackup();
   LeaseBackup(const LeaseBackup&) = delete;
   LeaseBackup& operator=(const LeaseBackup&) = delete;
@@ -47,7 +47,7 @@ class LeaseBackup {
   void renew();
   [[nodiscard]] std::optional<Permit> ask_membership() const;
 
-  std::string membership_socket_, record_folder_;
+  std::string membership_socket_, record_dir_;
   io::Fd timer_;
   std::thread thread_;  ///< started with the first resource
 

@@ -19,10 +19,10 @@ namespace {
 
 /// The delay between a notification and the query. A shorter carrier loss causes no failover. The delay also limits the
 /// rate of queries on a host where many interfaces are created and deleted.
-constexpr auto lasting = std::chrono::milliseconds(250);
+constexpr auto link_debounce_time = std::chrono::milliseconds(250);
 /// The interval for polling the networks. Address notifications are not used, because each lease renewal would cause
 /// one. Only the cleanup of failures depends on the networks, so the delay is harmless.
-constexpr auto look_again_after = std::chrono::seconds(5);
+constexpr auto network_poll_interval = std::chrono::seconds(5);
 
 Result<controller::LinksUp> links_up() {
   const auto links = net::links();
@@ -49,29 +49,30 @@ struct LinkWatch::Impl : std::enable_shared_from_this<LinkWatch::Impl> {
   io::Readable socket;
   io::Timer timer;
   Handler handler;
-  std::optional<controller::LinksUp> told;
+  std::optional<controller::LinksUp> reported;
 
   void wait() {
     socket.wait([weak = weak_from_this()] {
-      if (const auto self = weak.lock()) self->timer.after(lasting, [self = self.get()] { self->look(); });
+      if (const auto self = weak.lock())
+        self->timer.after(link_debounce_time, [self = self.get()] { self->refresh(); });
     });
   }
 
   /// Discards the notifications and queries the full state, because the kernel drops notifications in a burst.
-  void look() {
-    std::array<char, 32768> news{};
-    while (::recv(socket.fd(), news.data(), news.size(), MSG_DONTWAIT) > 0 || errno == ENOBUFS) {
+  void refresh() {
+    std::array<char, 32768> buffer{};
+    while (::recv(socket.fd(), buffer.data(), buffer.size(), MSG_DONTWAIT) > 0 || errno == ENOBUFS) {
     }
     wait();
-    tell();
+    report_changes();
   }
 
-  void tell() {
-    timer.after(look_again_after, [this] { tell(); });
+  void report_changes() {
+    timer.after(network_poll_interval, [this] { report_changes(); });
     auto up = links_up();
-    if (!up || told == *up) return;
-    told = std::move(*up);
-    handler(*told);
+    if (!up || reported == *up) return;
+    reported = std::move(*up);
+    handler(*reported);
   }
 };
 
@@ -84,7 +85,7 @@ Result<std::unique_ptr<LinkWatch>> LinkWatch::start(io::Loop& loop, Handler hand
     return fail("changes of the interfaces are not heard of: {}", io::errno_text(errno));
   auto impl = std::make_shared<Impl>(loop, std::move(fd), std::move(handler));
   loop.post([weak = std::weak_ptr(impl)] {
-    if (const auto self = weak.lock()) self->look();
+    if (const auto self = weak.lock()) self->refresh();
   });
   return std::unique_ptr<LinkWatch>(new LinkWatch(std::move(impl)));
 }

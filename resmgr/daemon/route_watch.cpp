@@ -10,8 +10,8 @@
 
 namespace relevo::resmgr {
 
-RouteWatch::RouteWatch(io::Loop& loop, std::string agent, std::string record_folder)
-    : loop_(loop), agent_(std::move(agent)), record_folder_(std::move(record_folder)), timer_(loop) {
+RouteWatch::RouteWatch(io::Loop& loop, std::string agent, std::string record_dir)
+    : loop_(loop), agent_(std::move(agent)), record_dir_(std::move(record_dir)), timer_(loop) {
   if (io::Fd socket(net::open_route_events(false)); socket.valid()) {
     events_.emplace(loop_, std::move(socket));
     wait_for_events();
@@ -22,7 +22,7 @@ void RouteWatch::set_resources(const std::vector<std::string>& resources) {
   auto sorted = resources;
   std::ranges::sort(sorted);
   for (const auto& resource : sorted) {
-    if (std::ranges::binary_search(resources_, resource) || !net::read_lease(record_folder_, resource)) continue;
+    if (std::ranges::binary_search(resources_, resource) || !net::read_lease(record_dir_, resource)) continue;
     must_check_all_ = true;
     schedule_check();
   }
@@ -50,8 +50,8 @@ void RouteWatch::schedule_check() {
 void RouteWatch::check() {
   is_check_scheduled_ = false;
   if (is_starter_running_) return schedule_check();
-  const bool is_needed = std::ranges::any_of(net::leased_resources(record_folder_), [&](const std::string& resource) {
-    const auto record = net::read_lease(record_folder_, resource);
+  const bool is_needed = std::ranges::any_of(net::leased_resources(record_dir_), [&](const std::string& resource) {
+    const auto record = net::read_lease(record_dir_, resource);
     return record && record->ip.family == Address::Family::v4 &&
            (must_check_all_ || std::ranges::find(new_sources_, record->ip) != new_sources_.end());
   });
@@ -61,7 +61,7 @@ void RouteWatch::check() {
   // The guard keeps this daemon's OOM score: the node's routes depend on it.
   is_starter_running_ = true;
   starter_ = io::Child::run(
-      loop_, {agent_, {net::route_guard_option, record_folder_}, {}}, [this](const io::ChildResult& result) {
+      loop_, {agent_, {net::route_guard_option, record_dir_}, {}}, [this](const io::ChildResult& result) {
         is_starter_running_ = false;
         if (result.exit_code != 0)
           log::write(Level::warning,

@@ -17,8 +17,8 @@ namespace relevo::resmgr {
 /// Listens for new routes, and starts the route guard if a leased address may be their source.
 class RouteWatch {
  public:
-  /// `agent` is the path of Relevo's IPaddr2. `record_folder` is the same as for the LeaseKeeper.
-  RouteWatch(io::Loop& loop, std::string agent, std::string record_folder);
+  /// `agent` is the path of Relevo's IPaddr2. `record_dir` is the same as for the LeaseKeeper.
+  RouteWatch(io::Loop& loop, std::string agent, std::string record_dir);
 
   /// Sets the active resources. A new one may have an address with routes that are older than this process.
   void set_resources(const std::vector<std::string>& resources);
@@ -29,7 +29,7 @@ class RouteWatch {
   void check();
 
   io::Loop& loop_;
-  std::string agent_, record_folder_;
+  std::string agent_, record_dir_;
   std::vector<std::string> resources_;
   std::optional<io::Readable> events_;
   io::Timer timer_;

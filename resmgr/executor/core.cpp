@@ -110,11 +110,11 @@ void Core::on(const Execute& in, Turn& turn) {
   if (auto reason = missing_secret(in.operation); !reason.empty()) {
     // Probes, monitors and stops still run: the resource may be active, and most agents need no secret for them.
     const auto& task = in.operation.task;
-    if (task == "start" || task == "migrate_from" || task.starts_with("reload") || is_about_target(in.operation))
+    if (task == "start" || task == "migrate_from" || task.starts_with("reload") || is_fence_call(in.operation))
       return answer(job, ocf_not_configured, OpStatus::done, std::move(reason), turn);
     turn.out.notes.push_back(note(Level::warning, "{}: {}", in.operation.resource, reason));
   }
-  if (is_about_target(in.operation)) return fence_calls_[in.operation.resource].queue.push_back(std::move(job));
+  if (is_fence_call(in.operation)) return fence_calls_[in.operation.resource].queue.push_back(std::move(job));
   auto& resource = resources_[in.operation.resource];
   if (in.operation.task == "cancel") return execute_cancel(resource, std::move(job), turn);
   if (!is_supported(in.operation)) return refuse(job, turn);

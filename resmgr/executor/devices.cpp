@@ -46,8 +46,8 @@ std::optional<Core::Refusal> Core::spawn_fence_agent(Run& run, Turn& turn) {
     spawn.arguments = {"-o", "metadata"};
   }
   // The metadata query and all attempts share the operation's timeout.
-  spawn.timeout =
-      std::max<milliseconds>(std::chrono::ceil<milliseconds>(run.started + time_of(op) - turn.now), shortest_attempt);
+  spawn.timeout = std::max<milliseconds>(std::chrono::ceil<milliseconds>(run.started + timeout_of(op) - turn.now),
+                                         shortest_attempt);
   if (is_probe(op)) spawn.timeout = std::min<milliseconds>(spawn.timeout, probe_metadata_timeout);
   spawn.output_limit = fence_output_limit;
   spawn.resource = op.resource;
@@ -85,7 +85,7 @@ bool Core::continue_device(Resource& resource, Run& run, const ChildDone& done, 
   if (!run.agent) {
     run.agent = remember_agent(op.type, done);
   } else if (done.exit_code == 0 || run.attempt >= attempts_of(op) ||
-             turn.now + shortest_attempt > run.started + time_of(op)) {
+             turn.now + shortest_attempt > run.started + timeout_of(op)) {
     return false;
   }
   resource.run = std::move(run);

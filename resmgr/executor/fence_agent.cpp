@@ -7,7 +7,7 @@
 #include "common/base/text.hpp"
 #include "common/xml/parse.hpp"
 #include "common/xml/tree.hpp"
-#include "resmgr/executor/agent_words.hpp"
+#include "resmgr/executor/agent_output.hpp"
 #include "resmgr/executor/outcome.hpp"
 #include "resmgr/executor/power_status.hpp"
 #include "resmgr/model/cluster_options.hpp"
@@ -22,7 +22,7 @@ using model::value_in;
 
 /// Returns whether the parameter configures the cluster's use of the device. Such parameters are not passed to the
 /// agent.
-bool is_for_cluster(const std::string& name) {
+bool is_cluster_parameter(const std::string& name) {
   return name.starts_with("pcmk_") || name == "priority" || name == "provides" || name == "stonith-timeout";
 }
 
@@ -32,7 +32,7 @@ std::string_view reason_in(std::string_view err) {
   std::string_view last;
   while (!err.empty()) {
     const auto end = std::min(err.find('\n'), err.size());
-    const auto line = without_time(trim(err.substr(0, end)));
+    const auto line = strip_timestamp(trim(err.substr(0, end)));
     if (!line.empty()) last = line;
     if (constexpr std::string_view error = "ERROR:"; equals_ignoring_case(line.substr(0, error.size()), error))
       return trim(line.substr(error.size()));
@@ -56,7 +56,7 @@ bool contains_name(const std::string& lower_case_list, std::string_view name) {
 }
 
 /// Returns whether the list contains the target's name or all of its plugs.
-bool lists(std::string_view out, const Operation& op) {
+bool lists_target(std::string_view out, const Operation& op) {
   const auto list = to_lower(out);
   const auto port = value_in(op.meta, "port");
   // A power check is about the plugs. The name beside another plug would make a mistake in the host map look valid.
@@ -79,7 +79,7 @@ void prepare_glue_call(const Operation& op, Spawn& spawn) {
                                                    std::string(port.empty() ? value_in(op.meta, "target") : port)});
   }
   for (const auto& [name, value] : op.parameters)
-    if (!is_for_cluster(name) && !name.empty() && name.find('=') == std::string::npos)
+    if (!is_cluster_parameter(name) && !name.empty() && name.find('=') == std::string::npos)
       spawn.environment.emplace(name, value);
 }
 
@@ -94,10 +94,12 @@ std::optional<std::string_view> parameter_of(const Operation& op, std::string na
 
 bool is_fence_device(const Operation& op) { return op.klass == "stonith"; }
 
-bool is_about_target(const Operation& op) {
+bool is_fence_call(const Operation& op) {
   static constexpr std::array<std::string_view, 5> tasks{"list", "status", "off", "on", "reboot"};
   return is_fence_device(op) && std::find(tasks.begin(), tasks.end(), op.task) != tasks.end();
 }
+
+bool is_off_or_reboot(const Operation& op) { return op.task == "off" || op.task == "reboot"; }
 
 Result<FenceAgent> read_fence_agent(std::string_view metadata) {
   xml::Limits limits;
@@ -125,7 +127,7 @@ Result<FenceAgent> read_fence_agent(std::string_view metadata) {
 FenceAgent glue_plugin_agent() { return {{"list", "monitor", "off", "on", "reboot"}}; }
 
 std::string action_of(const Operation& op) {
-  return model::agent_action(op.parameters, is_about_target(op) ? op.task : "monitor");
+  return model::agent_action(op.parameters, is_fence_call(op) ? op.task : "monitor");
 }
 
 std::string port_argument_of(const Operation& op, const FenceAgent& agent) {
@@ -136,7 +138,7 @@ std::string port_argument_of(const Operation& op, const FenceAgent& agent) {
 Status check_action(const Operation& op, const FenceAgent& agent, const std::string& local_node) {
   const auto action = action_of(op);
   // An action that the administrator has named is tried even if the metadata omits it, as it does `enable`.
-  const bool is_standard = action == (is_about_target(op) ? op.task : "monitor") || model::is_glue_plugin(op.type);
+  const bool is_standard = action == (is_fence_call(op) ? op.task : "monitor") || model::is_glue_plugin(op.type);
   if (is_standard && !agent.actions.empty() && !agent.actions.contains(action))
     return fail("{} knows no action '{}'", op.type, action);
   if (has_purpose(op, model::call_purpose::check_power) || has_purpose(op, model::call_purpose::restore_power))
@@ -169,9 +171,9 @@ Result<std::string> input_of(const Operation& op, const FenceAgent& agent) {
   const auto is_plug = [](const std::string& name) { return name == "port" || name == "plug"; };
   // The value `dynamic` is a placeholder for the target, not the name of a plug.
   std::erase_if(parameters, [&](const auto& p) {
-    return is_for_cluster(p.first) || ((is_plug(p.first) || p.first == argument) && p.second == "dynamic");
+    return is_cluster_parameter(p.first) || ((is_plug(p.first) || p.first == argument) && p.second == "dynamic");
   });
-  if (is_about_target(op)) {
+  if (is_fence_call(op)) {
     parameters["nodename"] = value_in(op.meta, "target");
     if (const auto port = value_in(op.meta, "port"); !argument.empty() && !port.empty()) {
       // `port` and `plug` are two names of one option, and the agent would use whichever comes last.
@@ -203,30 +205,30 @@ std::vector<std::string> secrets_of(const Operation& op) {
   return secrets;
 }
 
-std::string without(std::string text, const std::vector<std::string>& secrets) {
-  constexpr std::string_view instead = "***";
+std::string redact(std::string text, const std::vector<std::string>& secrets) {
+  constexpr std::string_view mask = "***";
   for (const auto& secret : secrets)
-    for (auto at = text.find(secret); at != std::string::npos; at = text.find(secret, at + instead.size()))
-      text.replace(at, secret.size(), instead);
+    for (auto at = text.find(secret); at != std::string::npos; at = text.find(secret, at + mask.size()))
+      text.replace(at, secret.size(), mask);
   return text;
 }
 
-milliseconds time_of(const Operation& op) {
-  if (is_about_target(op)) return op.timeout;
+milliseconds timeout_of(const Operation& op) {
+  if (is_fence_call(op)) return op.timeout;
   return parse_duration(value_in(op.parameters, "pcmk_monitor_timeout")).value_or(op.timeout);
 }
 
 int attempts_of(const Operation& op) {
-  if (is_about_target(op)) return 1;  // the fencer retries the call, possibly from another node
+  if (is_fence_call(op)) return 1;  // the fencer retries the call, possibly from another node
   const auto given = value_in(op.parameters, "pcmk_monitor_retries");
   const auto* option = model::find_option(model::fence_device_options(), "pcmk_monitor_retries");
-  return static_cast<int>(parse_int(given.empty() ? option->fallback : given).value_or(1));
+  return static_cast<int>(parse_int(given.empty() ? option->default_value : given).value_or(1));
 }
 
-ChildDone as_resource_agent(ChildDone done, const Operation& op) {
+ChildDone fence_to_ocf_result(ChildDone done, const Operation& op) {
   if (!done.found || !done.started || done.timed_out || done.signal != 0) return done;
   if (done.exit_code == 0) {
-    if (op.task != "list" || lists(done.out, op)) return done;
+    if (op.task != "list" || lists_target(done.out, op)) return done;
     done.exit_code = ocf_not_running;
     // Truncated output does not show that the target is absent.
     if (done.out.size() >= fence_output_limit) {

@@ -27,7 +27,9 @@ constexpr std::size_t fence_output_limit = std::size_t{16} << 20;
 ///
 /// The meta attribute `target` names the node, and `port` is the device's name for it. Fence calls are not recorded in
 /// the device's operation history.
-[[nodiscard]] bool is_about_target(const Operation& op);
+[[nodiscard]] bool is_fence_call(const Operation& op);
+/// Returns whether the operation is an `off` or `reboot`, which takes power or storage away from a node.
+[[nodiscard]] bool is_off_or_reboot(const Operation& op);
 
 /// Parses the output of `-o metadata`. Fails if it is not valid XML or lists no actions.
 Result<FenceAgent> read_fence_agent(std::string_view metadata);
@@ -50,15 +52,15 @@ Result<std::string> input_of(const Operation& op, const FenceAgent& agent);
 /// Returns the values of the secret parameters, which must not appear in a log.
 [[nodiscard]] std::vector<std::string> secrets_of(const Operation& op);
 /// Returns `text` with each secret replaced by `***`.
-[[nodiscard]] std::string without(std::string text, const std::vector<std::string>& secrets);
+[[nodiscard]] std::string redact(std::string text, const std::vector<std::string>& secrets);
 
 /// Returns the timeout. For an operation on the device itself, `pcmk_monitor_timeout` overrides the operation's.
-[[nodiscard]] milliseconds time_of(const Operation& op);
+[[nodiscard]] milliseconds timeout_of(const Operation& op);
 /// Returns the maximum number of attempts: `pcmk_monitor_retries` for an operation on the device itself, otherwise 1.
 [[nodiscard]] int attempts_of(const Operation& op);
 
 /// Translates a fence agent's exit code and error output into an OCF code and an exit reason.
 /// "Not running" means that `list` does not contain the target, or that `status` reports it off.
-[[nodiscard]] ChildDone as_resource_agent(ChildDone done, const Operation& op);
+[[nodiscard]] ChildDone fence_to_ocf_result(ChildDone done, const Operation& op);
 
 }  // namespace relevo::executor

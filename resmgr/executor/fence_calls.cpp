@@ -76,7 +76,7 @@ bool Core::end_fence_call(const ChildDone& done, Turn& turn) {
       run.agent = remember_agent(op.type, done);
       run_fence_call(calls, std::move(run), turn);
     } else {
-      auto result = result_of(run, done, outcome_of(as_resource_agent(done, op), op));
+      auto result = result_of(run, done, outcome_of(fence_to_ocf_result(done, op), op));
       if (is_power_check(op) && op.task == "status" && run.agent && reports_off(done)) mark_power_off(result);
       turn.out.effects.emplace_back(std::move(result));
     }

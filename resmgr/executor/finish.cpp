@@ -40,8 +40,8 @@ void Core::on(const ChildDone& in, Turn& turn) {
   if (is_fence_device(run.job.operation) && continue_device(resource, run, in, turn)) return;
 
   const auto& op = run.job.operation;
-  auto outcome = outcome_of(is_service(op)        ? as_agent(in, op)
-                            : is_fence_device(op) ? as_resource_agent(in, op)
+  auto outcome = outcome_of(is_service(op)        ? to_ocf_result(in, op)
+                            : is_fence_device(op) ? fence_to_ocf_result(in, op)
                                                   : in,
                             op);
   if (run.killed) outcome = {ocf_unknown, OpStatus::cancelled, "ended to make room for an urgent stop"};

@@ -13,7 +13,7 @@ namespace {
 using model::value_in;
 
 /// Agents accept `missing_as_off` and `missing-as-off` alike. A value that is not clearly false counts as set.
-bool is_switched_on(const Operation& op, const FenceAgent& agent, const std::string& name) {
+bool is_flag_set(const Operation& op, const FenceAgent& agent, const std::string& name) {
   auto value = parameter_of(op, name);
   if (const auto known = agent.parameters.find(name); !value && known != agent.parameters.end()) value = known->second;
   return value && !value->empty() && parse_bool(*value).value_or(true);
@@ -37,7 +37,7 @@ Status check_reports_power(const Operation& op, const FenceAgent& agent) {
   if (model::has_unreliable_status(op.type) || agent.parameters.contains("status_file"))
     return fail("{} can report a running node as off", op.type);
   for (const auto* name : {"missing_as_off", "network_fencing"})
-    if (is_switched_on(op, agent, name)) return fail("with {}, {} can report a running node as off", name, op.type);
+    if (is_flag_set(op, agent, name)) return fail("with {}, {} can report a running node as off", name, op.type);
   // An inverted relay is configured with pcmk_off_action=on. Its "off" means that the node has power.
   for (const auto* task : {"status", "off", "on"})
     if (model::agent_action(op.parameters, task) != task) return fail("the device's '{}' action is replaced", task);

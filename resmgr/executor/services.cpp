@@ -9,24 +9,25 @@ namespace relevo::executor {
 namespace {
 
 /// Returns whether the operation queries the state of the service.
-bool looks(const Operation& op) { return op.task == "monitor" || op.task == "status"; }
+bool is_status_query(const Operation& op) { return op.task == "monitor" || op.task == "status"; }
 
 /// Translates the exit code of `status`. LSB defines 1 to 3 as kinds of "not running", and 4 as "unknown".
 /// service(8) returns 4 for a unit that does not exist.
-int state_of_script(int exit_code, bool is_script) {
+int lsb_status_to_ocf(int exit_code, bool is_script) {
   if (exit_code == 4 && !is_script) return ocf_not_installed;
   return exit_code >= 1 && exit_code <= 3 ? ocf_not_running : exit_code == 0 ? ocf_ok : ocf_error;
 }
 
 /// Returns whether the result shows that the service is not installed on this host.
-bool is_absent(const ChildDone& done, const Operation& op) {
+bool is_not_installed(const ChildDone& done, const Operation& op) {
   constexpr int no_such_program = 5;  // the LSB code of a start or stop, from scripts and from service(8)
-  const auto says = [&](std::string_view words) { return done.err.find(words) != std::string::npos; };
-  return (!looks(op) && done.exit_code == no_such_program) || (op.klass == "service" && says("unrecognized service"));
+  const auto stderr_has = [&](std::string_view text) { return done.err.find(text) != std::string::npos; };
+  return (!is_status_query(op) && done.exit_code == no_such_program) ||
+         (op.klass == "service" && stderr_has("unrecognized service"));
 }
 
 /// Makes the first line of standard error the exit reason of a failure, unless the script has given a reason.
-void tell_why(ChildDone& done) {
+void set_exit_reason(ChildDone& done) {
   if (done.exit_code == 0 || done.err.find(exit_reason_prefix) != std::string::npos) return;
   const auto first = trim(std::string_view(done.err).substr(0, done.err.find('\n')));
   if (!first.empty()) done.err = std::string(exit_reason_prefix) + std::string(first);
@@ -38,26 +39,26 @@ bool is_service(const Operation& op) { return op.klass == "systemd" || op.klass 
 
 bool is_service_task(const Operation& op) {
   // service(8) would take a leading dash for an option.
-  return (op.task == "start" || op.task == "stop" || looks(op)) && op.type.find('/') == std::string::npos &&
+  return (op.task == "start" || op.task == "stop" || is_status_query(op)) && op.type.find('/') == std::string::npos &&
          (op.klass == "systemd" || !op.type.starts_with('-'));
 }
 
 Command command_of(const Operation& op) {
   if (!is_service_task(op) || op.klass == "systemd") return {};
-  if (op.klass == "lsb") return {"/etc/init.d/" + op.type, {looks(op) ? "status" : op.task}};
-  return {"/usr/sbin/service", {op.type, looks(op) ? "status" : op.task}};
+  if (op.klass == "lsb") return {"/etc/init.d/" + op.type, {is_status_query(op) ? "status" : op.task}};
+  return {"/usr/sbin/service", {op.type, is_status_query(op) ? "status" : op.task}};
 }
 
-ChildDone as_agent(ChildDone done, const Operation& op) {
+ChildDone to_ocf_result(ChildDone done, const Operation& op) {
   if (done.is_unit_result || !done.found || !done.started || done.timed_out || done.signal != 0) return done;
-  if (is_absent(done, op)) {
+  if (is_not_installed(done, op)) {
     // A service that is not installed is not running, so its stop succeeds. A failed stop would get the node fenced.
     done.exit_code = op.task == "stop" ? ocf_ok : ocf_not_installed;
-  } else if (looks(op)) {
-    done.exit_code = state_of_script(done.exit_code, op.klass == "lsb");
+  } else if (is_status_query(op)) {
+    done.exit_code = lsb_status_to_ocf(done.exit_code, op.klass == "lsb");
   }
   // Other exit codes are passed on unchanged. OCF adopted them from LSB, and 5 and 7 have the same meaning in both.
-  tell_why(done);
+  set_exit_reason(done);
   return done;
 }
 

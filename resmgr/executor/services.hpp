@@ -24,6 +24,6 @@ struct Command {
 [[nodiscard]] Command command_of(const Operation& op);
 
 /// Translates the result of that command into the exit code and exit reason of an OCF agent.
-[[nodiscard]] ChildDone as_agent(ChildDone done, const Operation& op);
+[[nodiscard]] ChildDone to_ocf_result(ChildDone done, const Operation& op);
 
 }  // namespace relevo::executor

@@ -25,7 +25,7 @@ constexpr Duration early_unit_wait = std::chrono::seconds(3);
 constexpr Duration shortest_retry_delay = std::chrono::milliseconds(20);
 constexpr Duration longest_retry_delay = std::chrono::milliseconds(250);
 
-bool lists(const std::vector<std::string>& names, std::string_view name) {
+bool list_contains(const std::vector<std::string>& names, std::string_view name) {
   return std::ranges::find(names, name) != names.end();
 }
 
@@ -45,13 +45,13 @@ bool is_down(const UnitState& unit) {
 bool is_missing(const UnitState& unit) { return unit.load_state == "not-found" && is_down(unit); }
 
 bool restarts_itself(const UnitState& unit) { return !unit.restart.empty() && unit.restart != "no"; }
-bool has_drop_in(const UnitState& unit) { return lists(unit.drop_in_paths, drop_in_path(unit.id)); }
+bool has_drop_in(const UnitState& unit) { return list_contains(unit.drop_in_paths, drop_in_path(unit.id)); }
 
 /// Returns false if Before= would create an ordering cycle, which systemd breaks by dropping one of the jobs.
 bool can_be_ordered(const UnitState& unit) {
   return std::ranges::none_of(
       std::initializer_list<std::string_view>{manager_unit, "multi-user.target", "graphical.target"},
-      [&](std::string_view later) { return unit.id == later || lists(unit.after, later); });
+      [&](std::string_view later) { return unit.id == later || list_contains(unit.after, later); });
 }
 
 /// Returns whether the unit is ordered before the resource manager by its own dependencies, as sockets and mounts are.
@@ -60,7 +60,7 @@ bool is_early_unit(const UnitState& unit) {
       std::initializer_list<std::string_view>{"basic.target", "sysinit.target", "sockets.target", "paths.target",
                                               "slices.target", "local-fs.target", "swap.target", "network.target",
                                               "network-online.target", "nss-lookup.target", "time-sync.target"},
-      [&](std::string_view target) { return lists(unit.before, target); });
+      [&](std::string_view target) { return list_contains(unit.before, target); });
 }
 
 std::string drop_in_text(const UnitState& unit, bool is_ordered) {
@@ -75,7 +75,7 @@ std::string drop_in_text(const UnitState& unit, bool is_ordered) {
 }
 
 bool needs_reload_for_drop_in(const UnitState& unit) {
-  return !has_drop_in(unit) || (can_be_ordered(unit) && !lists(unit.before, manager_unit));
+  return !has_drop_in(unit) || (can_be_ordered(unit) && !list_contains(unit.before, manager_unit));
 }
 
 std::string failure_text(const UnitState& unit) {
@@ -222,7 +222,8 @@ void UnitOperation::begin_start(const UnitState& state, Output& out) {
     out.drop_in = drop_in_text(state, false);
     // systemd unloads an inactive unit that nothing refers to. The next query then reads the drop-in without a reload.
     out.call = Call::query;
-  } else if (!has_reloaded_ && (restarts_itself(state) || (has_drop_in(state) && lists(state.before, manager_unit)))) {
+  } else if (!has_reloaded_ &&
+             (restarts_itself(state) || (has_drop_in(state) && list_contains(state.before, manager_unit)))) {
     // systemd still has the old settings: the unit's own Restart=, or the ordering from an earlier start.
     has_reloaded_ = true;
     out.call = Call::reload;

@@ -1,4 +1,4 @@
-// Evaluates one fence device: whether it can fence a node, and which nodes may run it. ways.cpp orders the devices.
+// Evaluates one fence device: whether it can fence a node, and which nodes may run it. levels.cpp orders the devices.
 #include "resmgr/fencer/devices.hpp"
 
 #include <algorithm>
@@ -7,20 +7,20 @@
 #include "resmgr/model/cluster_options.hpp"
 #include "resmgr/model/fence_agent_traits.hpp"
 #include "resmgr/model/fence_parameters.hpp"
-#include "resmgr/scheduler/facts.hpp"
-#include "resmgr/scheduler/unfencing.hpp"
+#include "resmgr/scheduler/actions/unfencing.hpp"
+#include "resmgr/scheduler/input/cluster_state.hpp"
 
 namespace relevo::fencer {
 namespace {
 
-using scheduler::Facts;
+using scheduler::ClusterState;
 using scheduler::NodeIndex;
 using scheduler::ResourceIndex;
 
 /// Returns the device's parameters on that node. Rules can give them different values on each node.
-Parameters parameters_at(const Facts& facts, ResourceIndex device, NodeIndex node) {
+Parameters parameters_at(const ClusterState& cluster, ResourceIndex device, NodeIndex node) {
   Parameters all;
-  for (const auto& [name, value] : scheduler::parameters(facts, facts.resources[device].instances[0], node))
+  for (const auto& [name, value] : scheduler::parameters(cluster, cluster.resources[device].instances[0], node))
     all.emplace(name, value);
   return all;
 }
@@ -29,45 +29,47 @@ Parameters parameters_at(const Facts& facts, ResourceIndex device, NodeIndex nod
 ///
 /// A negative total score forbids the node. With symmetric-cluster=false, so does the absence of a constraint.
 /// The device does not have to be started on the node.
-bool may_run(const Facts& facts, ResourceIndex device, NodeIndex node) {
+bool may_run(const ClusterState& cluster, ResourceIndex device, NodeIndex node) {
   std::optional<model::Score> score;
-  for (const auto& location : facts.locations) {
-    bool is_meant = false;
-    for (std::optional at = device; at && !is_meant; at = facts.resources[*at].parent)
-      is_meant = location.resource == *at;
-    if (!is_meant) continue;
+  for (const auto& location : cluster.locations) {
+    bool applies = false;
+    for (std::optional at = device; at && !applies; at = cluster.resources[*at].parent)
+      applies = location.resource == *at;
+    if (!applies) continue;
     for (const auto& [where, value] : location.scores)
       if (where == node) score = score ? *score + value : value;
   }
-  return score ? score->value >= 0 : facts.options.symmetric;
+  return score ? score->value >= 0 : cluster.options.symmetric;
 }
 
-bool is_active_on(const Facts& facts, ResourceIndex device, NodeIndex node) {
-  for (const auto instance : facts.resources[device].instances)
-    for (const auto record : facts.instances[instance].active)
-      if (facts.records[record].node == node) return true;
+bool is_active_on(const ClusterState& cluster, ResourceIndex device, NodeIndex node) {
+  for (const auto instance : cluster.resources[device].instances)
+    for (const auto record : cluster.instances[instance].active)
+      if (cluster.histories[record].node == node) return true;
   return false;
 }
 
 /// Returns the nodes that may run the device, in order of preference.
 ///
 /// Nodes on which the device is active come first, because their monitor shows that they can reach it.
-std::vector<Runner> runners_of(const Facts& facts, ResourceIndex device, const Goal& goal, bool unfences) {
-  std::vector<Runner> active, others, itself;
-  for (const auto& name : goal.online) {
-    const auto node = scheduler::find_node(facts, name);
-    if (!node || !may_run(facts, device, *node)) continue;
-    auto& list = equals_ignoring_case(name, goal.target) ? itself
-                 : is_active_on(facts, device, *node)    ? active
-                                                         : others;
-    list.push_back({name, parameters_at(facts, device, *node)});
+std::vector<Runner> runners_of(const ClusterState& cluster, ResourceIndex device, const FenceTarget& fence_target,
+                               bool unfences) {
+  std::vector<Runner> active, others, on_target;
+  for (const auto& name : fence_target.online) {
+    const auto node = scheduler::find_node(cluster, name);
+    if (!node || !may_run(cluster, device, *node)) continue;
+    auto& list = equals_ignoring_case(name, fence_target.node) ? on_target
+                 : is_active_on(cluster, device, *node)        ? active
+                                                               : others;
+    list.push_back({name, parameters_at(cluster, device, *node)});
   }
   // A node unfences itself if it may run the device. The executor refuses other nodes if the metadata says on_target.
-  if (goal.on && unfences && (!itself.empty() || model::unfences_on_target(facts.resources[device].type)))
-    return itself;
+  if (fence_target.unfence && unfences &&
+      (!on_target.empty() || model::unfences_on_target(cluster.resources[device].type)))
+    return on_target;
   active.insert(active.end(), others.begin(), others.end());
   // The target is the last resort. It may be faulty, and it cannot report a result after it has lost power.
-  return active.empty() && !goal.on ? itself : active;
+  return active.empty() && !fence_target.unfence ? on_target : active;
 }
 
 /// Returns the device's name for the target, or an empty string if the device has a fixed plug.
@@ -84,49 +86,49 @@ std::string port_of(const Parameters& parameters, const std::string& target) {
 }
 
 /// Interprets `pcmk_host_check`. Returns nothing if a static list excludes the target.
-std::optional<Device::Reach> reach_of(const Parameters& parameters, const std::string& target) {
+std::optional<Device::HostCheck> host_check_of(const Parameters& parameters, const std::string& target) {
   const auto named = named_hosts(parameters);
   const bool has_names = !option(parameters, "pcmk_host_list").empty() || !option(parameters, "pcmk_host_map").empty();
-  const auto written = parameters.find("pcmk_host_check");
-  auto check = written == parameters.end() ? "" : to_lower(trim(written->second));
+  const auto configured = parameters.find("pcmk_host_check");
+  auto check = configured == parameters.end() ? "" : to_lower(trim(configured->second));
   if (check.empty() && has_names) check = "static-list";
-  if (check == "none") return Device::Reach::known;
-  if (check == "status") return Device::Reach::by_its_status;
-  if (check != "static-list") return Device::Reach::in_its_list;
-  return named.contains(to_lower(target)) ? std::optional(Device::Reach::known) : std::nullopt;
+  if (check == "none") return Device::HostCheck::known;
+  if (check == "status") return Device::HostCheck::status;
+  if (check != "static-list") return Device::HostCheck::dynamic_list;
+  return named.contains(to_lower(target)) ? std::optional(Device::HostCheck::known) : std::nullopt;
 }
 
 }  // namespace
 
-Result<Device> device_for(const Facts& facts, ResourceIndex resource, const Goal& goal) {
-  const auto& row = facts.resources[resource];
-  if (row.options.target_role == scheduler::Role::stopped) return fail("{} is disabled", row.id);
-  Device device{std::string(row.id), std::string(row.type), row.options.priority};
-  device.unfences = scheduler::provides_unfencing(facts, resource);
-  if (!row.instances.empty()) device.runners = runners_of(facts, resource, goal, device.unfences);
-  if (device.runners.empty()) return fail("{} may run on no node that is online", row.id);
+Result<Device> device_for(const ClusterState& cluster, ResourceIndex resource, const FenceTarget& fence_target) {
+  const auto& config = cluster.resources[resource];
+  if (config.options.target_role == scheduler::Role::stopped) return fail("{} is disabled", config.id);
+  Device device{std::string(config.id), std::string(config.type), config.options.priority};
+  device.unfences = scheduler::provides_unfencing(cluster, resource);
+  if (!config.instances.empty()) device.runners = runners_of(cluster, resource, fence_target, device.unfences);
+  if (device.runners.empty()) return fail("{} may run on no node that is online", config.id);
   const auto& parameters = device.runners.front().parameters;
-  const auto reach = reach_of(parameters, goal.target);
-  if (!reach) return fail("{} names other nodes", row.id);
-  device.reach = *reach;
-  device.port = port_of(parameters, goal.target);
+  const auto host_check = host_check_of(parameters, fence_target.node);
+  if (!host_check) return fail("{} names other nodes", config.id);
+  device.host_check = *host_check;
+  device.port = port_of(parameters, fence_target.node);
   // Older configurations give the priority as a parameter.
   if (device.priority == 0)
     device.priority = static_cast<int>(
         std::clamp<std::int64_t>(parse_int(option(parameters, "priority")).value_or(0), -1'000'000, 1'000'000));
   const auto named = named_hosts(parameters);
-  device.shared = named != std::set{to_lower(goal.target)};
+  device.shared = named != std::set{to_lower(fence_target.node)};
   // Only a static list excludes the empty name. Any other device may be asked to fence every node.
-  const auto targets = reach_of(parameters, "") ? facts.nodes.size() : named.size();
+  const auto targets = host_check_of(parameters, "") ? cluster.nodes.size() : named.size();
   device.other_targets = std::max<std::size_t>(targets, 1) - 1;
   return device;
 }
 
-bool may_reach(const Facts& facts, ResourceIndex resource, const std::string& node) {
-  const auto& row = facts.resources[resource];
-  const auto at = scheduler::find_node(facts, node);
-  return at && !row.instances.empty() && row.options.target_role != scheduler::Role::stopped &&
-         reach_of(parameters_at(facts, resource, *at), node);
+bool may_target(const ClusterState& cluster, ResourceIndex resource, const std::string& node) {
+  const auto& config = cluster.resources[resource];
+  const auto at = scheduler::find_node(cluster, node);
+  return at && !config.instances.empty() && config.options.target_role != scheduler::Role::stopped &&
+         host_check_of(parameters_at(cluster, resource, *at), node);
 }
 
 std::vector<std::string> entries_of(std::string_view text, std::string_view separators) {
@@ -153,7 +155,7 @@ std::optional<std::string> entry_for(std::string_view map, std::string_view node
 std::string_view option(const Parameters& parameters, const std::string& name) {
   if (const auto it = parameters.find(name); it != parameters.end()) return it->second;
   const auto* known = model::find_option(model::fence_device_options(), name);
-  return known ? known->fallback : std::string_view();
+  return known ? known->default_value : std::string_view();
 }
 
 }  // namespace relevo::fencer

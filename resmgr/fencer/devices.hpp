@@ -12,7 +12,7 @@
 #include "common/base/result.hpp"
 #include "common/base/time.hpp"
 #include "resmgr/cib/document.hpp"
-#include "resmgr/scheduler/facts.hpp"
+#include "resmgr/scheduler/input/cluster_state.hpp"
 
 namespace relevo::fencer {
 
@@ -28,11 +28,11 @@ struct Runner {
 /// A fence device, as it applies to one target.
 struct Device {
   /// How to determine whether the device can fence the target: from the configuration, by `list`, or by `status`.
-  enum class Reach { known, in_its_list, by_its_status };
+  enum class HostCheck { known, dynamic_list, status };
 
   std::string id, type;
   int priority = 0;  ///< without a topology, devices with a higher priority are tried first
-  Reach reach = Reach::known;
+  HostCheck host_check = HostCheck::known;
   std::string port{};  ///< the device's name for the target; empty if the parameters have a fixed plug
   /// The nodes that may run the agent, starting with those on which the device is active.
   /// For `off` and `reboot`, the target is listed only if no other node may run the device.
@@ -47,29 +47,32 @@ struct Device {
 using Level = std::vector<Device>;
 
 /// The target for which devices are selected, and the nodes that are available to run them.
-struct Goal {
-  std::string target;
-  bool on = false;                  ///< true to power on or unfence the target, false to fence it
+struct FenceTarget {
+  std::string node;
+  bool unfence = false;             ///< true to power on or unfence the target, false to fence it
   std::vector<std::string> online;  ///< the nodes that can run an agent
 };
 
 /// The usable fencing levels of one target.
-struct Ways {
+struct FencingLevels {
   std::vector<Level> levels;         ///< tried in this order until one succeeds
   std::vector<std::string> reasons;  ///< why other levels or devices cannot be used
 };
 
 /// Returns the fencing levels for the target. Without a topology for it, each eligible device is a level of its own.
 /// To unfence an online node, the result is one level with all devices that provide unfencing for it, if any do.
-[[nodiscard]] Ways ways_to(const cib::Document& document, const Goal& goal, WallTime now);
+[[nodiscard]] FencingLevels fencing_levels_for(const cib::Document& document, const FenceTarget& fence_target,
+                                               WallTime now);
 
 // ---- A single device
 
 /// Evaluates the fence device `resource` for the target.
 /// Fails if the device is disabled, may run on no online node, or has a static host list without the target.
-Result<Device> device_for(const scheduler::Facts& facts, scheduler::ResourceIndex resource, const Goal& goal);
+Result<Device> device_for(const scheduler::ClusterState& cluster, scheduler::ResourceIndex resource,
+                          const FenceTarget& fence_target);
 /// Returns whether the device is enabled and its `pcmk_host_*` parameters do not exclude the node.
-[[nodiscard]] bool may_reach(const scheduler::Facts& facts, scheduler::ResourceIndex resource, const std::string& node);
+[[nodiscard]] bool may_target(const scheduler::ClusterState& cluster, scheduler::ResourceIndex resource,
+                              const std::string& node);
 
 // ---- Device parameters
 

@@ -1,5 +1,5 @@
 // Runs a fencing job. A job consists of levels, a level of steps, and a step of attempts.
-// ways.cpp selects the levels. docs/internals/agents.md, "The job", lists the rules.
+// levels.cpp selects the levels. docs/internals/agents.md, "The job", lists the rules.
 #include "resmgr/fencer/fencer.hpp"
 
 #include <algorithm>
@@ -28,9 +28,9 @@ constexpr std::chrono::seconds shortest_attempt{1};
 constexpr int not_running = 7;  ///< `list` does not contain the target, or `status` reports it off
 
 /// Returns whether the task only queries the device.
-bool is_question(const std::string& task) { return task == "list" || task == "status"; }
+bool is_query(const std::string& task) { return task == "list" || task == "status"; }
 /// Returns whether the task takes power or storage away from the target.
-bool cuts_off(const std::string& task) { return task == "off" || task == "reboot"; }
+bool is_fencing_task(const std::string& task) { return task == "off" || task == "reboot"; }
 
 /// Returns whether the administrator wants a fenced node to stay off.
 bool stays_off(const Device& device) {
@@ -38,15 +38,15 @@ bool stays_off(const Device& device) {
 }
 
 /// Returns the executor's name for the purpose of a call. It decides which devices the executor refuses.
-std::string_view purpose_of(const Order& order, const std::string& task) {
-  if (order.purpose == Purpose::check_power) return model::call_purpose::check_power;
-  if (order.purpose == Purpose::restore_power) return model::call_purpose::restore_power;
-  return task == "on" && order.action != "on" ? model::call_purpose::complete_reboot : std::string_view();
+std::string_view purpose_of(const JobRequest& request, const std::string& task) {
+  if (request.purpose == Purpose::check_power) return model::call_purpose::check_power;
+  if (request.purpose == Purpose::restore_power) return model::call_purpose::restore_power;
+  return task == "on" && request.action != "on" ? model::call_purpose::complete_reboot : std::string_view();
 }
 
-milliseconds time_option(const Parameters& parameters, const std::string& name, milliseconds otherwise) {
+milliseconds time_option(const Parameters& parameters, const std::string& name, milliseconds fallback) {
   const auto it = parameters.find(name);
-  return it == parameters.end() ? otherwise : parse_duration(it->second).value_or(otherwise);
+  return it == parameters.end() ? fallback : parse_duration(it->second).value_or(fallback);
 }
 
 /// Returns the maximum number of attempts, including the first one (`pcmk_TASK_retries`).
@@ -56,30 +56,31 @@ int attempts_of(const Parameters& parameters, const std::string& task) {
 }
 
 /// Returns the text that describes a failed call.
-std::string words_of(const OperationResult& result) {
+std::string failure_text(const OperationResult& result) {
   return result.exit_reason.empty() ? fmt::format("result {}", result.rc) : result.exit_reason;
 }
 
 /// Removes `node` from the nodes that may run the device.
-void forget(Device& device, const std::string& node) {
+void remove_runner(Device& device, const std::string& node) {
   std::erase_if(device.runners, [&](const Runner& runner) { return runner.node == node; });
 }
 
 }  // namespace
 
-Job::Job(const cib::Document& document, Order order, const std::vector<std::string>& online, std::string key,
+Job::Job(const cib::Document& document, JobRequest request, const std::vector<std::string>& online, std::string key,
          std::uint64_t seed)
-    : order_(std::move(order)), key_(std::move(key)), rng_(seed) {
-  const bool is_fence = order_.purpose == Purpose::fence;
-  Goal goal{order_.target, is_fence && order_.action == "on", online};
+    : request_(std::move(request)), key_(std::move(key)), rng_(seed) {
+  const bool is_fence = request_.purpose == Purpose::fence;
+  FenceTarget fence_target{request_.target, is_fence && request_.action == "on", online};
   // The target of a power check or of a power-on is unreachable, so it cannot run the agent.
   if (!is_fence)
-    std::erase_if(goal.online, [&](const std::string& node) { return equals_ignoring_case(node, order_.target); });
-  auto ways = ways_to(document, goal, order_.at);
-  levels_ = std::move(ways.levels);
-  reasons_ = std::move(ways.reasons);
-  if (order_.timeout.count() <= 0)
-    order_.timeout = std::chrono::duration_cast<milliseconds>(cib::duration_option(document, "stonith-timeout"));
+    std::erase_if(fence_target.online,
+                  [&](const std::string& node) { return equals_ignoring_case(node, request_.target); });
+  auto selection = fencing_levels_for(document, fence_target, request_.at);
+  levels_ = std::move(selection.levels);
+  reasons_ = std::move(selection.reasons);
+  if (request_.timeout.count() <= 0)
+    request_.timeout = std::chrono::duration_cast<milliseconds>(cib::duration_option(document, "stonith-timeout"));
 }
 
 std::vector<Call> Job::start(Instant now) {
@@ -88,19 +89,19 @@ std::vector<Call> Job::start(Instant now) {
 }
 
 void Job::plan_fence(const Level& level) {
-  const bool reboots = order_.action == "reboot";
+  const bool reboots = request_.action == "reboot";
   // With redundant power supplies, all outlets must be off before the first is switched on again. A `reboot` of one
   // outlet after the other would succeed although the node never lost power.
   const bool off_then_on = reboots && level.size() > 1;
   for (std::size_t d = 0; d < level.size(); ++d) {
     // If the configuration does not say that the device can fence the target, the device is asked first.
-    if (level[d].reach != Device::Reach::known)
-      steps_.push_back({d, level[d].reach == Device::Reach::in_its_list ? "list" : "status"});
+    if (level[d].host_check != Device::HostCheck::known)
+      steps_.push_back({d, level[d].host_check == Device::HostCheck::dynamic_list ? "list" : "status"});
     // A node that is cut off from its storage keeps running. It is unfenced only when it has joined again.
     const bool has_own_action =
         !level[d].runners.empty() && model::agent_action(level[d].runners.front().parameters, "reboot") != "reboot";
     const bool only_off = reboots && level[d].unfences && !has_own_action;
-    steps_.push_back({d, off_then_on || only_off ? "off" : order_.action});
+    steps_.push_back({d, off_then_on || only_off ? "off" : request_.action});
   }
   // The target is fenced once all devices are off. A failure to switch it on again therefore does not fail the level.
   for (std::size_t d = 0; off_then_on && d < level.size(); ++d)
@@ -110,8 +111,8 @@ void Job::plan_fence(const Level& level) {
 void Job::plan_power_steps(const Level& level) {
   for (std::size_t d = 0; d < level.size(); ++d) {
     // Some agents report an unknown plug as off, so a device that names no nodes must first list the target.
-    if (level[d].reach == Device::Reach::in_its_list) steps_.push_back({d, "list"});
-    if (order_.purpose == Purpose::check_power)
+    if (level[d].host_check == Device::HostCheck::dynamic_list) steps_.push_back({d, "list"});
+    if (request_.purpose == Purpose::check_power)
       steps_.push_back({d, "status"});
     else if (!stays_off(level[d]))
       steps_.push_back({d, "on", true});
@@ -122,7 +123,7 @@ std::vector<Call> Job::enter_level(Instant now) {
   steps_.clear();
   done_by_.clear();
   list_failed_ = level_failed_ = false;
-  while (order_.purpose != Purpose::fence && !levels_.empty()) {
+  while (request_.purpose != Purpose::fence && !levels_.empty()) {
     // A storage or fabric device says nothing about power, so a level that contains one cannot prove a power loss.
     // Such a level is not used to restore power either: its `on` would give the node its storage back.
     const auto& level = levels_.front();
@@ -136,7 +137,7 @@ std::vector<Call> Job::enter_level(Instant now) {
     finish(false);
     return {};
   }
-  if (order_.purpose == Purpose::fence)
+  if (request_.purpose == Purpose::fence)
     plan_fence(levels_.front());
   else
     plan_power_steps(levels_.front());
@@ -152,7 +153,7 @@ std::vector<Call> Job::enter_step(Instant now) {
   call_at_.reset();
   if (steps_.empty()) {
     // A failed `on` is harmless after a fence. When restoring power is the whole purpose, the next level is tried.
-    if (order_.purpose == Purpose::restore_power && level_failed_) return leave_level(now);
+    if (request_.purpose == Purpose::restore_power && level_failed_) return leave_level(now);
     finish(!is_withdrawn_);
     return {};
   }
@@ -162,7 +163,7 @@ std::vector<Call> Job::enter_step(Instant now) {
   if (device.runners.empty()) return fail_step("no node is left that may run it", now);
   // Only `off` and `reboot` are delayed, and the timeout starts after the delay. No call is issued during the delay,
   // so the fence can still be canceled safely.
-  const auto begins = cuts_off(step.task) ? std::max(now, end_of_delay(device, now)) : now;
+  const auto begins = is_fencing_task(step.task) ? std::max(now, end_of_delay(device, now)) : now;
   step_ends_ = begins + timeout_of(device.runners.front().parameters, step.task);
   if (begins == now) return call(now);
   call_at_ = begins;
@@ -176,34 +177,34 @@ std::vector<Call> Job::next_step(Instant now) {
 
 /// The delays decide which of two nodes survives when each tries to fence the other.
 Instant Job::end_of_delay(const Device& device, Instant now) {
-  if (order_.delay.count() < 0) return now;
+  if (request_.delay.count() < 0) return now;
   // Each device is delayed once, even if it appears in several levels or falls back from `reboot` to `off`.
   if (const auto known = delays_.find(device.id); known != delays_.end()) return known->second;
   const auto& parameters = device.runners.front().parameters;
   // pcmk_delay_base is either one duration or a map from node names to durations.
-  const auto written = option(parameters, "pcmk_delay_base");
-  auto base =
-      parse_duration(entry_for(written, order_.target).value_or(std::string(written))).value_or(milliseconds(0));
+  const auto configured = option(parameters, "pcmk_delay_base");
+  auto base = parse_duration(entry_for(configured, request_.target).value_or(std::string(configured)))
+                  .value_or(milliseconds(0));
   // pcmk_delay_max limits the sum of the fixed and the random delay.
-  if (const auto most = time_option(parameters, "pcmk_delay_max", milliseconds(0)); most.count() > 0)
-    base = milliseconds(rng_.between(std::min(base, most).count(), most.count()));
+  if (const auto max_delay = time_option(parameters, "pcmk_delay_max", milliseconds(0)); max_delay.count() > 0)
+    base = milliseconds(rng_.between(std::min(base, max_delay).count(), max_delay.count()));
   // The order's delay applies once. The first delay includes the time that `list` and `status` have taken.
-  const auto ends = (delays_.empty() ? started_ + order_.delay : now) + base;
+  const auto ends = (delays_.empty() ? started_ + request_.delay : now) + base;
   return delays_[device.id] = ends;
 }
 
 milliseconds Job::timeout_of(const Parameters& parameters, const std::string& task) const {
-  auto timeout = order_.timeout;
-  if (order_.purpose == Purpose::check_power) timeout = std::min<milliseconds>(timeout, power_check_timeout);
+  auto timeout = request_.timeout;
+  if (request_.purpose == Purpose::check_power) timeout = std::min<milliseconds>(timeout, power_check_timeout);
   // An `off` in place of a reboot gets the reboot's time unless it has its own.
-  if (task == "off" && order_.action == "reboot") timeout = time_option(parameters, "pcmk_reboot_timeout", timeout);
+  if (task == "off" && request_.action == "reboot") timeout = time_option(parameters, "pcmk_reboot_timeout", timeout);
   return time_option(parameters, "pcmk_" + task + "_timeout", timeout);
 }
 
 Duration Job::longest_queue_time(const Device& device, const Parameters& parameters) const {
-  if (order_.purpose == Purpose::check_power) return {};
+  if (request_.purpose == Purpose::check_power) return {};
   // The queue is first in, first out, and each other target has at most one call in it.
-  auto longest = order_.timeout;
+  auto longest = request_.timeout;
   for (const auto* task : {"reboot", "off", "on", "list", "status"})
     longest = std::max(longest, timeout_of(parameters, task));
   return longest * static_cast<std::int64_t>(device.other_targets / model::action_limit(parameters));
@@ -227,11 +228,11 @@ std::vector<Call> Job::call(Instant now) {
   // The executing node enforces the timeout. The job's own deadline only covers a result that never arrives.
   run_ = Run{runner.node, std::to_string(++calls_),
              now + longest_queue_time(device, runner.parameters) + operation.timeout + transit_time};
-  operation.meta = {{"target", order_.target}, {"port", device.port}, {"call", run_->number}};
-  if (const auto purpose = purpose_of(order_, step.task); !purpose.empty()) operation.meta["purpose"] = purpose;
+  operation.meta = {{"target", request_.target}, {"port", device.port}, {"call", run_->number}};
+  if (const auto purpose = purpose_of(request_, step.task); !purpose.empty()) operation.meta["purpose"] = purpose;
   // The executor accepts the power status of a shared device only if the call selects the target by its plug.
-  if (order_.purpose != Purpose::fence && device.shared) operation.meta["shared"] = "true";
-  has_sent_fence_call_ = has_sent_fence_call_ || cuts_off(step.task);
+  if (request_.purpose != Purpose::fence && device.shared) operation.meta["shared"] = "true";
+  has_sent_fence_call_ = has_sent_fence_call_ || is_fencing_task(step.task);
   return {{runner.node, std::move(operation)}};
 }
 
@@ -247,23 +248,23 @@ std::vector<Call> Job::on_result(const std::string& node, const OperationResult&
   step_ends_ += result.queue_time;  // waiting behind pcmk_action_limit does not use up the timeout
   const auto step = steps_.front();
   auto& device = levels_.front()[step.device];
-  const auto reason = fmt::format("'{}' on {}: {}", step.task, node, words_of(result));
+  const auto reason = fmt::format("'{}' on {}: {}", step.task, node, failure_text(result));
   if (result.status == OpStatus::not_installed) {
     // The agent is missing on that node only. The device was not contacted, so this does not count as an attempt.
-    forget(device, node);
+    remove_runner(device, node);
     if (device.runners.empty()) return fail_step(reason, now);
     return call(now);
   }
   if (result.status == OpStatus::not_supported) return on_unsupported(result.exit_reason, now);
   const bool ended = result.status == OpStatus::done;
-  if (ended && order_.purpose == Purpose::check_power && step.task == "status")
+  if (ended && request_.purpose == Purpose::check_power && step.task == "status")
     return on_power_status(node, result, now);
   // During a fence, `status` only tests whether the device knows the target. Both "on" and "off" show that it does.
   if (ended && (result.rc == 0 || (step.task == "status" && result.rc == not_running))) {
-    if (!is_question(step.task)) {
+    if (!is_query(step.task)) {
       last_node_ = node;
       has_cut_off_storage_ = has_cut_off_storage_ || device.unfences;
-      if (!step.may_fail || order_.purpose == Purpose::restore_power) done_by_.push_back(device.id);
+      if (!step.may_fail || request_.purpose == Purpose::restore_power) done_by_.push_back(device.id);
     }
     return next_step(now);
   }
@@ -276,7 +277,7 @@ std::vector<Call> Job::on_power_status(const std::string& node, const OperationR
   // A wrong proof would run resources twice. The result code is not enough, because an executor of an earlier release
   // reports every exit code 2 as "off". Only the mark shows that the executor has validated the device and its output.
   if (result.rc != not_running || !result.operation.meta.contains(model::power_off_mark))
-    return fail_step(fmt::format("'status' on {}: {}", node, words_of(result)), now);
+    return fail_step(fmt::format("'status' on {}: {}", node, failure_text(result)), now);
   last_node_ = node;
   done_by_.push_back(levels_.front()[steps_.front().device].id);
   return next_step(now);
@@ -284,7 +285,7 @@ std::vector<Call> Job::on_power_status(const std::string& node, const OperationR
 
 std::vector<Call> Job::on_failure(const std::string& reason, Instant now) {
   // A power check is not retried here. The controller repeats the whole check, and fences the node if none succeeds.
-  if (order_.purpose == Purpose::check_power) return fail_step(reason, now);
+  if (request_.purpose == Purpose::check_power) return fail_step(reason, now);
   auto& step = steps_.front();
   const auto& device = levels_.front()[step.device];
   const auto& parameters = device.runners.front().parameters;
@@ -295,7 +296,7 @@ std::vector<Call> Job::on_failure(const std::string& reason, Instant now) {
   }
   // An account may be allowed to switch a machine but not to list all machines. A failed `list` therefore falls back
   // to `status`, unless the administrator has chosen the method with pcmk_host_check.
-  if (step.task == "list" && order_.purpose == Purpose::fence && !parameters.contains("pcmk_host_check")) {
+  if (step.task == "list" && request_.purpose == Purpose::fence && !parameters.contains("pcmk_host_check")) {
     reasons_.push_back(fmt::format("{}: {}", device.id, reason));
     list_failed_ = true;
     step.task = "status";
@@ -307,7 +308,7 @@ std::vector<Call> Job::on_failure(const std::string& reason, Instant now) {
 /// Handles an action that the agent lacks or the executor refuses, by using a substitute where one exists.
 std::vector<Call> Job::on_unsupported(const std::string& reason, Instant now) {
   auto& step = steps_.front();
-  if (order_.purpose != Purpose::fence) return fail_step(reason, now);
+  if (request_.purpose != Purpose::fence) return fail_step(reason, now);
   // Two steps are skipped. A refused `on` after a reboot belongs to a storage device, which must stay off. An agent
   // with neither `list` nor `status` is assumed to reach every node. That is safe, because its `off` or `reboot` must
   // still succeed. The assumption does not apply to an agent that has `list` and failed to run it.
@@ -334,7 +335,7 @@ std::vector<Call> Job::fail_step(const std::string& reason, Instant now) {
 
 std::vector<Call> Job::on_node_lost(const std::string& node, Instant now) {
   for (auto& level : levels_)
-    for (auto& device : level) forget(device, node);
+    for (auto& device : level) remove_runner(device, node);
   if (!run_ || run_->node != node) return {};
   // The lost node may or may not have reached the device. Repeating the call can reboot the target twice, but it never
   // reports a fence that did not happen. The repeat does not count as a failed attempt.
@@ -349,7 +350,7 @@ std::vector<Call> Job::on_time(Instant now) {
     step_ends_ += now - *call_at_;  // a late timer does not shorten the call's timeout
     return call(now);
   }
-  if (!run_ || now < run_->gives_up_at) return {};
+  if (!run_ || now < run_->deadline) return {};
   // The effect of the call is unknown, so it counts as a failure.
   const auto node = std::exchange(run_, std::nullopt)->node;
   return fail_step(node + " did not answer", now);
@@ -368,7 +369,7 @@ std::vector<Call> Job::withdraw(Instant now) {
   return enter_step(now);
 }
 
-std::optional<Instant> Job::next_deadline() const { return run_ ? std::optional(run_->gives_up_at) : call_at_; }
+std::optional<Instant> Job::next_deadline() const { return run_ ? std::optional(run_->deadline) : call_at_; }
 
 void Job::finish(bool success) { outcome_ = Outcome{success, join(done_by_, ","), last_node_, join(reasons_, "; ")}; }
 
@@ -377,7 +378,7 @@ bool can_fence(const cib::Document& document, const std::string& target) {
   const auto nodes = document.section("nodes");
   for (auto node = nodes.child("node"); node; node = node.next_sibling("node"))
     all.emplace_back(xml::attribute_or(node, "uname"));
-  return !ways_to(document, {target, false, std::move(all)}, {}).levels.empty();
+  return !fencing_levels_for(document, {target, false, std::move(all)}, {}).levels.empty();
 }
 
 }  // namespace relevo::fencer

@@ -28,7 +28,7 @@ enum class Purpose {
 };
 
 /// The request that a job carries out.
-struct Order {
+struct JobRequest {
   std::string target;                    ///< the name of the node to fence
   std::string action;                    ///< "reboot", "off" or "on"
   std::chrono::milliseconds delay{0};    ///< priority-fencing-delay; a negative value also disables the devices' delays
@@ -63,7 +63,7 @@ class Job {
   ///
   /// `online` lists the nodes that can run an agent. `key` must be unique, because it identifies the job's results.
   /// `seed` determines the random delay of `pcmk_delay_max`.
-  Job(const cib::Document& document, Order order, const std::vector<std::string>& online, std::string key,
+  Job(const cib::Document& document, JobRequest request, const std::vector<std::string>& online, std::string key,
       std::uint64_t seed);
 
   /// Starts the first level. If there is no usable device, the job fails at once.
@@ -97,7 +97,7 @@ class Job {
   /// The outstanding call.
   struct Run {
     std::string node, number;
-    Instant gives_up_at;
+    Instant deadline;
   };
 
   /// Fills `steps_` for Purpose::fence.
@@ -123,7 +123,7 @@ class Job {
   /// Returns how long a call may wait on its node behind calls for other targets.
   [[nodiscard]] Duration longest_queue_time(const Device& device, const Parameters& parameters) const;
 
-  Order order_;
+  JobRequest request_;
   std::string key_;
   Rng rng_;
   std::vector<Level> levels_;  ///< the remaining levels; the first is the current one

@@ -32,7 +32,7 @@ std::string allowed(const ClusterOption& option) {
   return "any text";
 }
 
-bool fits(const ClusterOption& option, const std::string& value) {
+bool is_valid_value(const ClusterOption& option, const std::string& value) {
   switch (option.type) {
     case boolean:
       return parse_bool(value).has_value();
@@ -59,9 +59,9 @@ const ClusterOption& option_named(std::string_view name) {
 }
 
 template <class Parse>
-auto value_or_default(std::string_view name, std::optional<std::string_view> written, Parse parse) {
-  const auto value = written ? parse(trim(*written)) : std::nullopt;
-  return value ? *value : parse(option_named(name).fallback).value();
+auto value_or_default(std::string_view name, std::optional<std::string_view> configured, Parse parse) {
+  const auto value = configured ? parse(trim(*configured)) : std::nullopt;
+  return value ? *value : parse(option_named(name).default_value).value();
 }
 
 }  // namespace
@@ -153,51 +153,51 @@ const std::vector<ClusterOption>& cluster_options() {
 
 std::string_view canonical_name(std::string_view name) {
   const auto* option = find_option(cluster_options(), name);
-  return option != nullptr && !option->same_as.empty() ? option->same_as : name;
+  return option != nullptr && !option->alias_of.empty() ? option->alias_of : name;
 }
 
 std::vector<std::string_view> accepted_names(std::string_view name) {
   const auto canonical = canonical_name(name);
   std::vector<std::string_view> names;
   for (const auto& option : cluster_options())
-    if (!option.same_as.empty() && option.same_as == canonical) names.push_back(option.name);
+    if (!option.alias_of.empty() && option.alias_of == canonical) names.push_back(option.name);
   names.push_back(canonical);
   return names;
 }
 
-std::string_view text_of(std::string_view name, std::optional<std::string_view> written) {
+std::string_view text_of(std::string_view name, std::optional<std::string_view> configured) {
   const auto& option = option_named(name);
-  if (!written) return option.fallback;
-  if (option.type != choice) return *written;
+  if (!configured) return option.default_value;
+  if (option.type != choice) return *configured;
   for (auto rest = option.choices; !rest.empty();) {
     const auto word = rest.substr(0, rest.find('|'));
-    if (equals_ignoring_case(word, trim(*written))) return word;
+    if (equals_ignoring_case(word, trim(*configured))) return word;
     rest.remove_prefix(std::min(rest.size(), word.size() + 1));
   }
-  return option.fallback;
+  return option.default_value;
 }
 
-bool bool_of(std::string_view name, std::optional<std::string_view> written) {
-  return value_or_default(name, written, parse_bool);
+bool bool_of(std::string_view name, std::optional<std::string_view> configured) {
+  return value_or_default(name, configured, parse_bool);
 }
 
-Score score_of(std::string_view name, std::optional<std::string_view> written) {
-  return value_or_default(name, written, parse_score);
+Score score_of(std::string_view name, std::optional<std::string_view> configured) {
+  return value_or_default(name, configured, parse_score);
 }
 
-std::chrono::milliseconds duration_of(std::string_view name, std::optional<std::string_view> written) {
-  return value_or_default(name, written, parse_duration);
+std::chrono::milliseconds duration_of(std::string_view name, std::optional<std::string_view> configured) {
+  return value_or_default(name, configured, parse_duration);
 }
 
 Status check_value(const ClusterOption& option, const std::string& value) {
-  if (fits(option, value)) return {};
+  if (is_valid_value(option, value)) return {};
   return fail(ErrorKind::invalid, "'{}' is not a valid {} value, use {}", value, option.name, allowed(option));
 }
 
-Status check_written(const ClusterOption& option, std::string_view value) {
+Status check_configured(const ClusterOption& option, std::string_view value) {
   const auto ok = check_value(option, option.type == choice ? to_lower(trim(value)) : std::string(trim(value)));
   if (ok) return {};
-  return fail(ErrorKind::invalid, "{}; the default '{}' is taken", ok.error().message, option.fallback);
+  return fail(ErrorKind::invalid, "{}; the default '{}' is taken", ok.error().message, option.default_value);
 }
 
 const ClusterOption* find_option(const std::vector<ClusterOption>& table, std::string_view name) {
@@ -215,9 +215,9 @@ std::vector<std::string> names_of(const std::vector<ClusterOption>& table) {
 Status check_option(const std::string& name, const std::string& value) {
   if (const auto* option = find_option(cluster_options(), name)) return check_value(*option, value);
   const auto names = names_of(cluster_options());
-  const auto near = did_you_mean(name, names);
+  const auto suggestion = did_you_mean(name, names);
   return fail(ErrorKind::invalid, "invalid cluster property option '{}'{}, allowed options are: {}", name,
-              near ? fmt::format(" (did you mean '{}'?)", *near) : "", quoted(names));
+              suggestion ? fmt::format(" (did you mean '{}'?)", *suggestion) : "", quoted(names));
 }
 
 }  // namespace relevo::model

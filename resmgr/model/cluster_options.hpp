@@ -20,10 +20,10 @@ enum class OptionType { boolean, integer, score, duration, text, choice };
 struct ClusterOption {
   std::string_view name;
   OptionType type;
-  std::string_view fallback;      ///< the default value
-  std::string_view choices;       ///< the allowed values of a `choice`, separated by '|'
-  std::string_view about;         ///< the description, as one sentence without a final period
-  std::string_view same_as = {};  ///< if set, this entry is an alias of that option, which has the description
+  std::string_view default_value;  ///< the default value
+  std::string_view choices;        ///< the allowed values of a `choice`, separated by '|'
+  std::string_view description;    ///< the description, as one sentence without a final period
+  std::string_view alias_of = {};  ///< if set, this entry is an alias of that option, which has the description
 };
 
 /// Returns all cluster options, sorted by name.
@@ -45,10 +45,10 @@ template <class Lookup>
 
 // These functions return the effective value of a cluster option, given its configured value. If that is missing or
 // invalid, they return the default. `name` must be in cluster_options().
-[[nodiscard]] std::string_view text_of(std::string_view name, std::optional<std::string_view> written);
-[[nodiscard]] bool bool_of(std::string_view name, std::optional<std::string_view> written);
-[[nodiscard]] Score score_of(std::string_view name, std::optional<std::string_view> written);
-[[nodiscard]] std::chrono::milliseconds duration_of(std::string_view name, std::optional<std::string_view> written);
+[[nodiscard]] std::string_view text_of(std::string_view name, std::optional<std::string_view> configured);
+[[nodiscard]] bool bool_of(std::string_view name, std::optional<std::string_view> configured);
+[[nodiscard]] Score score_of(std::string_view name, std::optional<std::string_view> configured);
+[[nodiscard]] std::chrono::milliseconds duration_of(std::string_view name, std::optional<std::string_view> configured);
 
 /// Returns the `pcmk_*` parameters that every fence device accepts. Names and defaults follow pacemaker-fenced(7).
 [[nodiscard]] const std::vector<ClusterOption>& fence_device_options();
@@ -59,7 +59,7 @@ template <class Lookup>
 Status check_value(const ClusterOption& option, const std::string& value);
 /// Like check_value(), for a value that is already in a configuration. Surrounding white space and the case of a choice
 /// are ignored. The error message also names the default that applies instead.
-Status check_written(const ClusterOption& option, std::string_view value);
+Status check_configured(const ClusterOption& option, std::string_view value);
 /// Checks the name and the value of a cluster option. For an unknown name, the error suggests a similar name and lists
 /// all options.
 Status check_option(const std::string& name, const std::string& value);

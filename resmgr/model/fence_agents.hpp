@@ -6,6 +6,6 @@
 namespace relevo::model {
 
 /// The directories in search order: the system's, then one that exists only on lab hosts.
-constexpr std::array fence_agent_folders{"/usr/sbin", "/etc/relevo-lab"};
+constexpr std::array fence_agent_dirs{"/usr/sbin", "/etc/relevo-lab"};
 
 }  // namespace relevo::model

@@ -19,7 +19,9 @@ struct FenceTable {
 
 /// Adds pcmk_ACTION_action, pcmk_ACTION_timeout and pcmk_ACTION_retries for each action.
 void add_actions(FenceTable& table) {
-  const auto keep = [&](std::string made) -> std::string_view { return table.texts.emplace_back(std::move(made)); };
+  const auto keep = [&](std::string generated) -> std::string_view {
+    return table.texts.emplace_back(std::move(generated));
+  };
   for (const std::string_view action : {"reboot", "off", "on", "list", "monitor", "status"}) {
     table.options.push_back({keep(fmt::format("pcmk_{}_action", action)), text, action, "",
                              keep(fmt::format("What the agent is asked for when '{}' is meant", action))});

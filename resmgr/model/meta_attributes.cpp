@@ -46,14 +46,16 @@ const std::vector<ClusterOption>& meta_attributes() {
   return table;
 }
 
-std::string doubt_about_meta(const std::string& name, const std::string& value) {
+std::string meta_attribute_warning(const std::string& name, const std::string& value) {
   if (value.empty()) return {};  // an empty value removes the attribute
   if (const auto* attribute = find_option(meta_attributes(), name)) {
     const auto ok = check_value(*attribute, value);
     return ok ? std::string() : ok.error().message;
   }
-  const auto near = did_you_mean(name, names_of(meta_attributes()));
-  return near ? fmt::format("'{}' is no meta attribute that the cluster knows (did you mean '{}'?)", name, *near) : "";
+  const auto suggestion = did_you_mean(name, names_of(meta_attributes()));
+  return suggestion
+             ? fmt::format("'{}' is no meta attribute that the cluster knows (did you mean '{}'?)", name, *suggestion)
+             : "";
 }
 
 }  // namespace relevo::model

@@ -13,6 +13,6 @@ namespace relevo::model {
 [[nodiscard]] const std::vector<ClusterOption>& meta_attributes();
 /// Returns a warning about an invalid value or a probably misspelled name, or an empty string.
 /// Other unknown names are accepted, because administrators may define their own meta attributes.
-[[nodiscard]] std::string doubt_about_meta(const std::string& name, const std::string& value);
+[[nodiscard]] std::string meta_attribute_warning(const std::string& name, const std::string& value);
 
 }  // namespace relevo::model

@@ -37,12 +37,12 @@ std::string_view resource_of(pugi::xml_node node) {
 }  // namespace
 
 bool is_secret(std::string_view parameter) {
-  constexpr std::array signs{"passw",      "passphrase",  "secret",  "token",
-                             "credential", "private_key", "api_key", "apikey"};
+  constexpr std::array keywords{"passw",      "passphrase",  "secret",  "token",
+                                "credential", "private_key", "api_key", "apikey"};
   const auto name = to_lower(parameter);
   return name == "pwd" || name == "pass" || name.ends_with("_pass") || name == "community" ||
-         std::any_of(signs.begin(), signs.end(),
-                     [&](std::string_view sign) { return name.find(sign) != std::string::npos; });
+         std::any_of(keywords.begin(), keywords.end(),
+                     [&](std::string_view keyword) { return name.find(keyword) != std::string::npos; });
 }
 
 std::string without_embedded_secrets(std::string_view text) {
@@ -67,27 +67,27 @@ std::string without_embedded_secrets(std::string_view text) {
   return out.append(text);
 }
 
-std::string without_secrets(const std::string& sentence, const IsSecret& is_known) {
+std::string without_secrets(const std::string& sentence, const IsSecret& is_private) {
   const auto colon = sentence.find(": ");
   const auto is = colon == std::string::npos ? colon : sentence.find(" is ", colon + 2);
   if (is == std::string::npos) return without_embedded_secrets(sentence);
   const auto name = std::string_view(sentence).substr(colon + 2, is - colon - 2);
-  if (!is_secret(name) && !(is_known && is_known(std::string_view(sentence).substr(0, colon), name)))
+  if (!is_secret(name) && !(is_private && is_private(std::string_view(sentence).substr(0, colon), name)))
     return without_embedded_secrets(sentence);
-  const bool is_gone = sentence.find(" is not set any more", colon) == is;
-  return sentence.substr(0, is) + (is_gone ? " is not set any more" : " has another value");
+  const bool is_unset = sentence.find(" is not set any more", colon) == is;
+  return sentence.substr(0, is) + (is_unset ? " is not set any more" : " has another value");
 }
 
-void hide_secrets(pugi::xml_node top, const IsSecret& is_known) {
+void hide_secrets(pugi::xml_node top, const IsSecret& is_private) {
   if (const auto value = xml::attribute(top, "value")) {
     // A patch has the new value of a pair in <change-attr>, and the name of the pair in <change-result>.
     const bool is_in_patch = std::string_view(top.name()) == "change-attr" && xml::attribute(top, "name") == "value";
     const auto pair = is_in_patch ? top.parent().parent().child("change-result").child("nvpair") : top;
     const auto name = std::string_view(pair.name()) == "nvpair" ? xml::attribute_or(pair, "name") : "";
-    const bool is_hidden = !name.empty() && (is_secret(name) || (is_known && is_known(resource_of(pair), name)));
+    const bool is_hidden = !name.empty() && (is_secret(name) || (is_private && is_private(resource_of(pair), name)));
     xml::set_attribute(top, "value", is_hidden ? std::string(hidden_secret) : without_embedded_secrets(*value));
   }
-  for (auto child = xml::first_element(top); child; child = xml::next_element(child)) hide_secrets(child, is_known);
+  for (auto child = xml::first_element(top); child; child = xml::next_element(child)) hide_secrets(child, is_private);
 }
 
 }  // namespace relevo::model

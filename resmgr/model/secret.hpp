@@ -17,15 +17,15 @@ inline constexpr std::string_view hidden_secret = "(hidden)";
 /// Returns whether the name of a parameter suggests a secret. Few agents mark their secrets.
 [[nodiscard]] bool is_secret(std::string_view parameter);
 /// Returns whether the agent of the resource `thing` marks the parameter as private.
-using IsSecret = std::function<bool(std::string_view thing, std::string_view parameter)>;
+using IsSecret = std::function<bool(std::string_view resource, std::string_view parameter)>;
 
 /// Returns the text with the values of secret options and the passwords of URLs replaced by `hidden_secret`.
 [[nodiscard]] std::string without_embedded_secrets(std::string_view text);
 
 /// Hides the values in a history sentence such as `fence1: passwd is hunter2, was hunter1`.
-[[nodiscard]] std::string without_secrets(const std::string& sentence, const IsSecret& is_known = {});
+[[nodiscard]] std::string without_secrets(const std::string& sentence, const IsSecret& is_private = {});
 
 /// Replaces the secrets in a CIB, a part of one, or a patch by `hidden_secret`.
-void hide_secrets(pugi::xml_node top, const IsSecret& is_known = {});
+void hide_secrets(pugi::xml_node top, const IsSecret& is_private = {});
 
 }  // namespace relevo::model

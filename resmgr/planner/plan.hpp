@@ -24,13 +24,13 @@ struct Placement {
   std::string reason;     ///< The reason as a short phrase. It can be empty.
   bool blocked = false;   ///< The change is wanted but is not executed in this plan.
   std::string details{};  ///< The text in the summary's parentheses: `n1 -> n2`, `Unpromoted -> Promoted n1`.
-  std::vector<std::string> inside{};  ///< The groups, clones and bundles that contain it, innermost first.
+  std::vector<std::string> parents{};  ///< The groups, clones and bundles that contain it, innermost first.
 };
 
 /// How an action is executed. `resource` runs an agent, and `fence` uses a fence device to fence or unfence a node.
 /// `pseudo` is a milestone and runs nothing. `shutdown` lets a node leave, and `cancel` ends a recurring operation.
-/// `clear_failures` and `forget` only change the CIB: they clear fail counts and delete a history.
-enum class ActionKind : std::uint8_t { resource, pseudo, fence, shutdown, cancel, clear_failures, forget };
+/// `clear_failures` and `delete_history` only change the CIB: they clear fail counts and delete a history.
+enum class ActionKind : std::uint8_t { resource, pseudo, fence, shutdown, cancel, clear_failures, delete_history };
 
 /// One action of the transition.
 struct Action {
@@ -49,14 +49,14 @@ struct Action {
   std::map<std::string, std::string> meta;        ///< The CRM_meta_* attributes without the prefix.
   std::string klass, provider, type;              ///< The resource agent.
   bool runnable = true;                           ///< If false, the action is shown but not executed.
-  int priority = 0;             ///< INFINITY for post-notifications and the milestones before them. Otherwise 0.
-  std::vector<ActionId> after;  ///< The actions that this one waits for.
-  std::string reason;           ///< Why the action is in the plan, or why it is not runnable.
-  std::string choice{};         ///< For a start outside a clone: why this node was chosen. See model::choices.
+  int priority = 0;                ///< INFINITY for post-notifications and the milestones before them. Otherwise 0.
+  std::vector<ActionId> after;     ///< The actions that this one waits for.
+  std::string reason;              ///< Why the action is in the plan, or why it is not runnable.
+  std::string placement_reason{};  ///< For a start outside a clone: why this node was chosen. See model::choices.
 };
 
 /// The cluster options that limit and time the execution of a plan.
-struct Pace {
+struct ExecutionLimits {
   int batch_limit{};        ///< The maximum of concurrent actions in the cluster. 0 or less means no limit.
   int node_action_limit{};  ///< The maximum of concurrent actions per node. With 0 or less, the controller decides.
   int migration_limit{};    ///< The maximum of concurrent live migrations from or to a node. Negative means no limit.
@@ -68,7 +68,7 @@ struct Pace {
 struct Plan {
   std::vector<Placement> placements;  ///< One per instance, including those that do not change.
   std::vector<Action> actions;        ///< Sorted so that each action follows those in its `after`.
-  Pace pace;
+  ExecutionLimits limits;
   std::vector<std::string> warnings;
   std::optional<WallTime> recheck_at;  ///< When the plan may change without any change to the CIB.
 };

@@ -12,7 +12,7 @@
 #include "common/base/text.hpp"
 #include "resmgr/fencer/fencer.hpp"
 #include "resmgr/model/score.hpp"
-#include "resmgr/planner/choices.hpp"
+#include "resmgr/planner/placement_reasons.hpp"
 #include "resmgr/scheduler/scheduler.hpp"
 
 namespace relevo::planner {
@@ -38,7 +38,7 @@ ActionKind kind_of(scheduler::Task task) {
     case scheduler::Task::clear_failures:
       return ActionKind::clear_failures;
     case scheduler::Task::forget:
-      return ActionKind::forget;
+      return ActionKind::delete_history;
     default:
       return ActionKind::resource;
   }
@@ -90,7 +90,7 @@ Placement placement_of(const scheduler::Plan& plan, const scheduler::Placement& 
   const auto& resource = plan.resources[from.resource];
   Placement to;
   to.resource = resource.instance;
-  to.inside = resource.inside;
+  to.parents = resource.inside;
   to.from = node_name(plan, from.from);
   to.to = node_name(plan, from.to);
   to.verdict = from.verdict == scheduler::Verdict::leave ? "Leave" : std::string(scheduler::word(from.verdict));
@@ -103,19 +103,21 @@ Placement placement_of(const scheduler::Plan& plan, const scheduler::Placement& 
 }
 
 /// Returns why a fence action cannot run now, if there is a reason. Unfencing (`on`) skips the check for a device.
-std::optional<Obstacle> obstacle_to(const cib::Document& document, const Action& fence, const PlanOptions& options) {
-  if (const auto known = options.not_fenced.find(fence.node); known != options.not_fenced.end()) return known->second;
-  const auto how = fence.meta.find("stonith_action");
-  const bool lets_in = how != fence.meta.end() && how->second == "on";
-  if (lets_in || fencer::can_fence(document, fence.node)) return std::nullopt;
-  return Obstacle{
+std::optional<FencingBlocker> fencing_blocker(const cib::Document& document, const Action& fence,
+                                              const PlanOptions& options) {
+  if (const auto known = options.fencing_blockers.find(fence.node); known != options.fencing_blockers.end())
+    return known->second;
+  const auto fence_action = fence.meta.find("stonith_action");
+  const bool is_unfencing = fence_action != fence.meta.end() && fence_action->second == "on";
+  if (is_unfencing || fencer::can_fence(document, fence.node)) return std::nullopt;
+  return FencingBlocker{
       "no fence device reaches it",
       fmt::format("Create one: pcs stonith create. If it is surely off, say so: pcs stonith confirm {}", fence.node)};
 }
 
 /// Marks a fence action as not runnable during the node's guard time, or if there is an obstacle. An obstacle also adds
 /// a warning.
-void hold_fencing(const cib::Document& document, const PlanOptions& options, Plan& plan) {
+void block_fencing(const cib::Document& document, const PlanOptions& options, Plan& plan) {
   for (Action& action : plan.actions) {
     if (action.kind != ActionKind::fence || !action.runnable) continue;
     if (options.guarded_nodes.contains(action.node)) {
@@ -123,13 +125,13 @@ void hold_fencing(const cib::Document& document, const PlanOptions& options, Pla
       action.reason = "it may come back by itself";
       continue;
     }
-    const auto obstacle = obstacle_to(document, action, options);
-    if (!obstacle) continue;
+    const auto blocker = fencing_blocker(document, action, options);
+    if (!blocker) continue;
     action.runnable = false;
-    action.reason = obstacle->why;
+    action.reason = blocker->why;
     plan.warnings.push_back(
         fmt::format("{} should be fenced, and what may run there is started nowhere else before: {}{}{}", action.node,
-                    obstacle->why, obstacle->advice.empty() ? "" : ". ", obstacle->advice));
+                    blocker->why, blocker->advice.empty() ? "" : ". ", blocker->advice));
   }
 }
 
@@ -141,7 +143,7 @@ std::string name_of(const Action& action) {
 
 /// Marks each action that waits for a non-runnable action as not runnable. The actions are sorted, so one pass is
 /// enough.
-void drop_dependents(Plan& plan) {
+void block_dependents(Plan& plan) {
   for (Action& action : plan.actions) {
     if (!action.runnable) continue;
     const auto blocked =
@@ -155,7 +157,7 @@ void drop_dependents(Plan& plan) {
 
 /// Gives the milestones before a post-notification its priority, so that the transition engine keeps them when the plan
 /// is replaced. The actions are sorted, so one backward pass covers chains of milestones.
-void hurry_milestones(Plan& plan) {
+void prioritize_milestones(Plan& plan) {
   for (auto action = plan.actions.rbegin(); action != plan.actions.rend(); ++action) {
     if (action->priority < model::Score::infinity) continue;
     for (const ActionId id : action->after)
@@ -164,7 +166,7 @@ void hurry_milestones(Plan& plan) {
 }
 
 /// Marks a placement as blocked if its start, promote or migrate_from is not runnable, and copies the reason.
-void tell_what_is_held(Plan& plan) {
+void mark_blocked_placements(Plan& plan) {
   std::map<std::pair<std::string_view, std::string_view>, const Action*> held;
   for (const Action& action : plan.actions)
     if (!action.runnable && (action.task == "start" || action.task == "promote" || action.task == "migrate_from"))
@@ -177,30 +179,30 @@ void tell_what_is_held(Plan& plan) {
   }
 }
 
-Pace pace_of(const scheduler::Pace& from) {
+ExecutionLimits limits_of(const scheduler::Pace& from) {
   return {from.batch_limit, from.node_action_limit, from.migration_limit, from.cluster_delay, from.recheck_interval};
 }
 
 }  // namespace
 
 Result<Plan> plan(const cib::Document& document, WallTime now, const PlanOptions& options) {
-  scheduler::PlanOptions wishes;
-  wishes.guarded_nodes = options.guarded_nodes;
-  wishes.utc_offset = options.utc_offset;
-  const auto facts = scheduler::read_facts(document, now, options.utc_offset);
-  auto decided = scheduler::plan(facts, wishes);
+  scheduler::PlanOptions scheduler_options;
+  scheduler_options.guarded_nodes = options.guarded_nodes;
+  scheduler_options.utc_offset = options.utc_offset;
+  const auto cluster = scheduler::read_cluster_state(document, now, options.utc_offset);
+  auto scheduled = scheduler::plan(cluster, scheduler_options);
   Plan plan;
-  for (std::size_t i = 0; i < decided.actions.size(); ++i)
-    plan.actions.push_back(action_of(decided, decided.actions[i], static_cast<ActionId>(i)));
-  for (const auto& placement : decided.placements) plan.placements.push_back(placement_of(decided, placement));
-  plan.pace = pace_of(decided.pace);
-  plan.warnings = std::move(decided.warnings);
-  plan.recheck_at = decided.recheck_at;
-  tell_choices(facts, decided, plan);
-  hurry_milestones(plan);
-  hold_fencing(document, options, plan);
-  drop_dependents(plan);
-  tell_what_is_held(plan);
+  for (std::size_t i = 0; i < scheduled.actions.size(); ++i)
+    plan.actions.push_back(action_of(scheduled, scheduled.actions[i], static_cast<ActionId>(i)));
+  for (const auto& placement : scheduled.placements) plan.placements.push_back(placement_of(scheduled, placement));
+  plan.limits = limits_of(scheduled.pace);
+  plan.warnings = std::move(scheduled.warnings);
+  plan.recheck_at = scheduled.recheck_at;
+  record_placement_reasons(cluster, scheduled, plan);
+  prioritize_milestones(plan);
+  block_fencing(document, options, plan);
+  block_dependents(plan);
+  mark_blocked_placements(plan);
   return plan;
 }
 

@@ -15,7 +15,7 @@
 namespace relevo::planner {
 
 /// Why a node cannot be fenced now.
-struct Obstacle {
+struct FencingBlocker {
   std::string why;
   std::string advice{};  ///< A sentence that tells the administrator what to do. It can be empty.
 };
@@ -26,7 +26,7 @@ struct PlanOptions {
   /// and resources that may be active on them do not start elsewhere.
   std::set<std::string> guarded_nodes;
   /// The nodes that cannot be fenced now, by name.
-  std::map<std::string, Obstacle> not_fenced{};
+  std::map<std::string, FencingBlocker> fencing_blockers{};
   /// The offset of local time from UTC. Date rules are evaluated in local time.
   std::chrono::seconds utc_offset{0};
 };

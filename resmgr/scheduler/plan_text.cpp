@@ -11,8 +11,8 @@ namespace relevo::scheduler {
 namespace {
 
 const std::string& node_name(const Plan& plan, std::uint32_t node) {
-  static const std::string nowhere;
-  return node < plan.nodes.size() ? plan.nodes[node].name : nowhere;
+  static const std::string no_node;
+  return node < plan.nodes.size() ? plan.nodes[node].name : no_node;
 }
 
 std::string resource_name(const Plan& plan, std::uint32_t resource) {
@@ -20,7 +20,7 @@ std::string resource_name(const Plan& plan, std::uint32_t resource) {
 }
 
 /// Returns the fence action, such as `reboot`, `off` or `on`.
-std::string fencing_word(const Plan& plan, const Action& action) {
+std::string fence_action_name(const Plan& plan, const Action& action) {
   if (action.meta < plan.attributes.size())
     for (const auto& [name, value] : plan.attributes[action.meta])
       if (name == "stonith_action") return value;
@@ -35,7 +35,7 @@ void add(const Plan& plan, std::uint32_t set, std::string_view prefix, Attribute
 
 /// Returns the word for a required action in a reason such as "required A start". A milestone stands for a group, clone
 /// or bundle as a whole.
-std::string_view step_word(Task task) {
+std::string_view action_word(Task task) {
   return task == Task::stop        ? "stop"
          : task == Task::promote   ? "promoted"
          : task == Task::demote    ? "demote"
@@ -46,19 +46,19 @@ std::string_view step_word(Task task) {
 }  // namespace
 
 std::string_view operation_name(Task task) {
-  constexpr std::string_view in_order_of_tasks[] = {
-      "monitor",         "monitor",    "start",        "stop",         "promote",  "demote",
-      "notify",          "migrate_to", "migrate_from", "reload-agent", "cancel",   "delete",
-      "clear_failcount", "stonith",    "stonith",      "do_shutdown",  "milestone"};
-  static_assert(std::size(in_order_of_tasks) == static_cast<std::size_t>(Task::milestone) + 1);
-  return in_order_of_tasks[static_cast<std::size_t>(task)];
+  constexpr std::string_view names[] = {"monitor",     "monitor",  "start",           "stop",         "promote",
+                                        "demote",      "notify",   "migrate_to",      "migrate_from", "reload-agent",
+                                        "cancel",      "delete",   "clear_failcount", "stonith",      "stonith",
+                                        "do_shutdown", "milestone"};
+  static_assert(std::size(names) == static_cast<std::size_t>(Task::milestone) + 1);
+  return names[static_cast<std::size_t>(task)];
 }
 
 std::string operation_key(const Plan& plan, const Action& action) {
   switch (action.task) {
     case Task::fence:
     case Task::unfence:
-      return fmt::format("stonith-{}-{}", node_name(plan, action.node), fencing_word(plan, action));
+      return fmt::format("stonith-{}-{}", node_name(plan, action.node), fence_action_name(plan, action));
     case Task::shutdown:
       return fmt::format("do_shutdown-{}", node_name(plan, action.node));
     default:
@@ -113,10 +113,10 @@ Attributes attributes_of(const Plan& plan, const Action& action) {
 }
 
 std::string_view word(Verdict verdict) {
-  constexpr std::string_view in_order_of_verdicts[] = {"Leave",   "Start",  "Stop",    "Move",   "Migrate",   "Restart",
-                                                       "Recover", "Reload", "Promote", "Demote", "Re-promote"};
-  static_assert(std::size(in_order_of_verdicts) == static_cast<std::size_t>(Verdict::repromote) + 1);
-  return in_order_of_verdicts[static_cast<std::size_t>(verdict)];
+  constexpr std::string_view names[] = {"Leave",   "Start",  "Stop",    "Move",   "Migrate",   "Restart",
+                                        "Recover", "Reload", "Promote", "Demote", "Re-promote"};
+  static_assert(std::size(names) == static_cast<std::size_t>(Verdict::repromote) + 1);
+  return names[static_cast<std::size_t>(verdict)];
 }
 
 std::string details(const Plan& plan, const Placement& placement) {
@@ -154,9 +154,9 @@ std::string text_of(const Plan& plan, const Because& because) {
       if (because.node == no_entry || because.task == Task::milestone) return "its failure";
       return fmt::format("its failed {} on {}", operation_name(because.task), node_name(plan, because.node));
     case Why::needs_restart:
-      return fmt::format("required {} {}", resource(), step_word(because.task));
+      return fmt::format("required {} {}", resource(), action_word(because.task));
     case Why::needs_missing:
-      return fmt::format("unrunnable {} {}", resource(), step_word(because.task));
+      return fmt::format("unrunnable {} {}", resource(), action_word(because.task));
     case Why::node_lost:
       return fmt::format("the loss of {}", node());
     case Why::node_standby:

@@ -15,7 +15,7 @@ class Document;
 
 namespace relevo::scheduler {
 
-struct Facts;
+struct ClusterState;
 
 struct PlanOptions {
   /// Lost nodes that were not fenced and whose guard time still runs: what may be active there is planned elsewhere,
@@ -33,6 +33,6 @@ struct PlanOptions {
 /// What shall be done now. Errors: invalid (a document that says nothing about nodes or resources in a readable way).
 [[nodiscard]] Result<Plan> plan(const cib::Document& document, WallTime now, const PlanOptions& options = {});
 /// The same for who has read the facts already.
-[[nodiscard]] Plan plan(const Facts& facts, const PlanOptions& options = {});
+[[nodiscard]] Plan plan(const ClusterState& facts, const PlanOptions& options = {});
 
 }  // namespace relevo::scheduler

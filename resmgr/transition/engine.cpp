@@ -28,7 +28,7 @@ std::string_view task_in_results(const Action& action) {
   switch (action.kind) {
     case ActionKind::cancel: return "cancel";
     case ActionKind::clear_failures: return "clear_failcount";
-    case ActionKind::forget: return "lrm_delete";
+    case ActionKind::delete_history: return "lrm_delete";
     default: return action.task;
   }
 }

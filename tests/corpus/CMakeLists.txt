@@ -1,5 +1,5 @@
 # The public scheduler regression data in ../shared. The second word is the percentage of a tier's plans that must match.
-# tests/scheduler_next/differences.txt gives the reason for each plan that does not.
+# tests/scheduler/crm_simulate/differences.txt gives the reason for each plan that does not.
 foreach(case IN ITEMS "tier1 100" "tier2 98" "tier3 95" "reasons")
   string(REPLACE " " ";" words ${case})
   list(GET words 0 name)

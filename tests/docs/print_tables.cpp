@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "cli/pcs/manual.hpp"
+#include "cli/compat/pcs/manual.hpp"
 #include "resmgr/model/cluster_options.hpp"
 #include "resmgr/model/meta_attributes.hpp"
 
@@ -35,10 +35,10 @@ nlohmann::json rows_of(const std::vector<ClusterOption>& table) {
   for (const auto& option : table)
     rows.push_back({{"name", option.name},
                     {"type", type_name(option.type)},
-                    {"default", option.fallback},
+                    {"default", option.default_value},
                     {"choices", option.choices},
-                    {"description", option.about},
-                    {"alias_of", option.same_as}});
+                    {"description", option.description},
+                    {"alias_of", option.alias_of}});
   return rows;
 }
 

@@ -7,7 +7,7 @@ target_link_libraries(check_plans PRIVATE relevo_plan_check relevo_resmgr_schedu
 set_target_properties(check_plans PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 
 relevo_test(plan_check
-  SOURCES test_extreme_cibs.cpp test_planted_bugs.cpp test_scheduler_safety.cpp ../scheduler/random_cib.cpp
+  SOURCES test_extreme_cibs.cpp test_planted_bugs.cpp test_scheduler_safety.cpp ../scheduler/planner/random_cib.cpp
   DEPS relevo_plan_check relevo_resmgr_planner relevo_resmgr_scheduler relevo_resmgr_model)
 
 # Pacemaker's regression data is not part of the project. These tests are skipped unless it is beside the tree.
@@ -18,5 +18,5 @@ add_test(NAME plan_check.mutations
 add_test(NAME plan_check.missed_cases
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/missed_cases.sh ${CMAKE_BINARY_DIR}/bin/compat/crm_simulate ${corpus}/..)
 add_test(NAME plan_check.random_clusters
-  COMMAND python3 -B ${CMAKE_SOURCE_DIR}/tests/scheduler_next/safety.py $<TARGET_FILE:check_plans>)
+  COMMAND python3 -B ${CMAKE_SOURCE_DIR}/tests/scheduler/crm_simulate/safety.py $<TARGET_FILE:check_plans>)
 set_tests_properties(plan_check.corpus plan_check.mutations plan_check.missed_cases PROPERTIES SKIP_RETURN_CODE 77)

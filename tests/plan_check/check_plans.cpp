@@ -3,7 +3,7 @@
 //   check_plans FOLDER... [--mutations COUNT] [--seed FIRST] [--save FOLDER | --save-all FOLDER]
 //
 // Without --mutations, each NAME.xml is checked as it is. --save writes each CIB with an unsafe plan to a folder.
-// --save-all writes every CIB, as input for tests/scheduler_next/differential.py.
+// --save-all writes every CIB, as input for tests/scheduler/crm_simulate/differential.py.
 // Exit status: 0 if all plans are safe, 1 if not, 2 for wrong usage, 77 if a folder does not exist.
 #include <algorithm>
 #include <filesystem>

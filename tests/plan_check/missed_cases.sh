@@ -1,12 +1,12 @@
 #!/bin/sh
 # Compares the plans for the cases in corpus/scheduler/missed.txt with the expected ones.
 # Usage: missed_cases.sh CRM_SIMULATE SHARED_DIRECTORY
-# Cases that tests/scheduler_next/differences.txt lists are left out. At least 14 must remain, and all of them must match.
+# Cases that tests/scheduler/crm_simulate/differences.txt lists are left out. At least 14 must remain, and all of them must match.
 set -eu
 simulate=$1
 checker=$2/tools/check_plan.py
 corpus=$2/corpus/scheduler
-differences=$(dirname "$0")/../scheduler_next/differences.txt
+differences=$(dirname "$0")/../scheduler/crm_simulate/differences.txt
 
 if [ ! -f "$checker" ] || [ ! -f "$corpus/missed.txt" ]; then
   echo "skipped: the scheduler corpus is not in $2"

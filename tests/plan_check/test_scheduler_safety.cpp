@@ -5,7 +5,7 @@
 #include "tests/plan_check/mutate.hpp"
 #include "tests/plan_check/plan_check.hpp"
 #include "tests/plan_check/test_cib.hpp"
-#include "tests/scheduler/random_cib.hpp"
+#include "tests/scheduler/planner/random_cib.hpp"
 
 namespace relevo::plan_check::testing {
 namespace {

@@ -54,8 +54,20 @@ def git(*arguments: str) -> list[str]:
 
 
 def added_since(commit: str) -> set[str]:
-    """Returns the files that are new since a commit, committed or not. A renamed file is not new."""
-    return {*git("diff", "--name-only", "--find-renames", "-l0", "--diff-filter=A", commit), *git("ls-files", "--others", "--exclude-standard")}
+    """Returns the files that are new since a commit, committed or not. A renamed file is not new.
+
+    Renames since release 00b17e40 are followed one commit at a time, because later edits make a file less similar to its
+    old version.
+    """
+    old = set(git("ls-tree", "-r", "--name-only", SCRIPT_BASELINE))
+    old -= set(git("diff", "--name-only", "--find-renames", "-l0", "--diff-filter=A", commit, SCRIPT_BASELINE))
+    renames = ("--name-status", "--find-renames=35%", "-l0", "--diff-filter=R")
+    for line in git("log", "--reverse", "--format=", *renames, f"{SCRIPT_BASELINE}..HEAD") + git("diff", *renames, "HEAD"):
+        _, source, target = line.split("\t")
+        if source in old:
+            old.remove(source)
+            old.add(target)
+    return set(git("ls-files", "--cached", "--others", "--exclude-standard")) - old
 
 
 @functools.cache

@@ -5,27 +5,16 @@ import tidy
 
 HEAD = "// A file.\n"
 BAD = [
-    ("membership/totem/a.cpp", '#include "resmgr/cib/document.hpp"\n'),
-    ("membership/totem/a.cpp", '#include "membership/daemon/main.hpp"\n'),
-    ("resmgr/cib/a.cpp", '#include "membership/client/client.hpp"\n'),
-    ("cli/pcs/a.cpp", '#include "resmgr/daemon/server.hpp"\n'),
-    ("agents/ocf/a.cpp", '#include "resmgr/executor/operation.hpp"\n'),
-    ("common/base/a.cpp", '#include "common/io/loop.hpp"\n'),
-    ("resmgr/cib/a.cpp", '#include "tests/support/x.hpp"\n'),
-    ("resmgr/cib/a.cpp", '#include "document.hpp"\n'),
     ("membership/daemon/a.cpp", "#include <boost/asio.hpp>\n"),
-    ("cli/pcs/a.cpp", 'int x() { return system("ls"); }\n'),
-    ("cli/pcs/a.cpp", 'auto* x = popen("ls", "r");\n'),
-    ("cli/pcs/a.cpp", "thread_local int who;\n"),
-    ("cli/pcs/a.cpp", "// TODO: later\n"),
-    ("resmgr/unknown/a.cpp", "int x;\n"),
-    ("cli/view/a.cpp", 'auto x = cib::property(document, "no-quorum-policy").value_or("stop");\n'),
+    ("cli/compat/pcs/a.cpp", 'int x() { return system("ls"); }\n'),
+    ("cli/compat/pcs/a.cpp", 'auto* x = popen("ls", "r");\n'),
+    ("cli/compat/pcs/a.cpp", "thread_local int who;\n"),
+    ("cli/compat/pcs/a.cpp", "// TODO: later\n"),
+    ("resmgr/status/a.cpp", 'auto x = cib::property(document, "no-quorum-policy").value_or("stop");\n'),
 ]
 GOOD = [
-    ("membership/totem/a.cpp", '#include "membership/wire/packet.hpp"\n#include "membership/groups/types.hpp"\n'),
     ("common/io/a.cpp", "#include <boost/asio.hpp>\n"),
-    ("resmgr/daemon/a.cpp", '#include "membership/client/client.hpp"\n'),
-    ("cli/pcs/a.cpp", 'const char* x = "system(1)";  // a system (in words)\n'),
+    ("cli/compat/pcs/a.cpp", 'const char* x = "system(1)";  // a system (in words)\n'),
 ]
 
 wrong = [f"not found: {path}: {text!r}" for path, text in BAD if not list(tidy.check_file(path, HEAD + text))]

@@ -5,13 +5,13 @@
 
 namespace relevo::cli::hostd {
 
-const Settings& LiveSettings::now() {
+const Settings& LiveSettings::current() {
   const auto read = read_settings(root_);
-  const auto complaint = read ? std::string() : read.error().message;
+  const auto error = read ? std::string() : read.error().message;
   if (read) settings_ = *read;
-  if (!complaint.empty() && complaint != complaint_)
-    log::write(Level::error, "{}; until that is mended, what it said before counts", complaint);
-  complaint_ = complaint;
+  if (!error.empty() && error != last_error_)
+    log::write(Level::error, "{}; until that is mended, what it said before counts", error);
+  last_error_ = error;
   return settings_;
 }
 

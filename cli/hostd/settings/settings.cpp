@@ -13,16 +13,16 @@ namespace {
 
 using namespace std::chrono;
 
-bool take_time(const std::string& value, seconds least, seconds most, std::int64_t& out) {
+bool parse_seconds(const std::string& value, seconds minimum, seconds maximum, std::int64_t& out) {
   const auto time = parse_duration(value);
-  if (!time || *time < least || *time > most) return false;
+  if (!time || *time < minimum || *time > maximum) return false;
   out = duration_cast<seconds>(*time).count();
   return true;
 }
 
 struct Option {
-  const char *name, *fits;  ///< `fits` describes the accepted values, for error messages
-  bool (*take)(const std::string& value, Settings& settings);  ///< returns false if the value is invalid
+  const char *name, *expected;  ///< `expected` describes the accepted values, for error messages
+  bool (*apply_option)(const std::string& value, Settings& settings);  ///< returns false if the value is invalid
 };
 
 constexpr std::array<Option, 5> options{{
@@ -47,28 +47,28 @@ constexpr std::array<Option, 5> options{{
     // The web UI reports user activity once a minute, so the minimum must be longer than that.
     {"change-for", "a time from 2min to 24h",
      [](const std::string& value, Settings& settings) {
-       return take_time(value, minutes(2), hours(24), settings.change_seconds);
+       return parse_seconds(value, minutes(2), hours(24), settings.change_seconds);
      }},
     {"watch-for", "a time from 5min to 720h",
      [](const std::string& value, Settings& settings) {
-       return take_time(value, minutes(5), hours(720), settings.watch_seconds);
+       return parse_seconds(value, minutes(5), hours(720), settings.session_seconds);
      }},
 }};
 
-Status take(const config::Entry& entry, std::string_view file, Settings& settings) {
+Status apply_option(const config::Entry& entry, std::string_view file, Settings& settings) {
   const auto option =
       std::find_if(options.begin(), options.end(), [&](const Option& one) { return entry.key == one.name; });
   if (option == options.end()) {
     std::vector<std::string> known;
     known.reserve(options.size());
     for (const auto& one : options) known.emplace_back(one.name);
-    const auto near = did_you_mean(entry.key, known);
+    const auto suggestion = did_you_mean(entry.key, known);
     return fail(ErrorKind::invalid, "{}: line {}: unknown word '{}'{}: {} are known", file, entry.line, entry.key,
-                near ? fmt::format(" (did you mean '{}'?)", *near) : "", join(known, ", "));
+                suggestion ? fmt::format(" (did you mean '{}'?)", *suggestion) : "", join(known, ", "));
   }
   const std::string value(trim(std::string_view(entry.value).substr(0, entry.value.find(" #"))));
-  if (option->take(value, settings)) return {};
-  return fail(ErrorKind::invalid, "{}: line {}: '{}' is {}, not '{}'", file, entry.line, entry.key, option->fits,
+  if (option->apply_option(value, settings)) return {};
+  return fail(ErrorKind::invalid, "{}: line {}: '{}' is {}, not '{}'", file, entry.line, entry.key, option->expected,
               value);
 }
 
@@ -82,7 +82,7 @@ Result<Settings> parse_settings(std::string_view text, std::string_view file) {
                 read->sections.front().line, read->sections.front().name);
   Settings settings;
   for (const auto& entry : read->entries)
-    if (auto taken = take(entry, file, settings); !taken) return pass(taken.error());
+    if (auto applied = apply_option(entry, file, settings); !applied) return pass(applied.error());
   return settings;
 }
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "cli/hosts/wire.hpp"
+#include "cli/hostd/protocol/wire.hpp"
 #include "common/base/address.hpp"
 #include "common/base/result.hpp"
 #include "common/io/root.hpp"
@@ -14,11 +14,11 @@
 namespace relevo::cli::hostd {
 
 struct Settings {
-  std::uint16_t port = hosts::usual_port;
+  std::uint16_t port = protocol::default_port;
   std::optional<Address> bind;  ///< if not set, all addresses of this host, including those added later
   bool compat_pcsd = false;     ///< enables the API for the original pcs client
   /// How long a session may make changes after the last password entry or user activity, and its total lifetime.
-  std::int64_t change_seconds = 900, watch_seconds = 43'200;
+  std::int64_t change_seconds = 900, session_seconds = 43'200;
 };
 
 /// Errors: invalid. The message names `file`, the line, the option and the accepted values.
@@ -33,12 +33,12 @@ class LiveSettings {
   explicit LiveSettings(io::Root root) : root_(std::move(root)) {}
   /// Returns the current settings. While the file is invalid or unreadable, returns the last valid settings. Each new
   /// error is logged once.
-  const Settings& now();
+  const Settings& current();
 
  private:
   io::Root root_;
   Settings settings_;
-  std::string complaint_;  ///< the last error, so that it is not logged again
+  std::string last_error_;  ///< the last error, so that it is not logged again
 };
 
 }  // namespace relevo::cli::hostd

@@ -1,4 +1,4 @@
-// What the server sends, as types. The server's side: cli/hostd/page.
+// What the server sends, as types. The server's side: cli/hostd/api.
 
 export type Role = "viewer" | "operating" | "admin";
 export type Verdict = "ok" | "attention" | "down";

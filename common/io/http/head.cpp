@@ -58,7 +58,7 @@ std::optional<HttpRefusal> take_headers(const http::fields& fields, HttpRequest&
 }  // namespace
 
 std::variant<HttpHead, HttpRefusal> read_head(std::string_view head, const HttpLimits& limits) {
-  if (const auto wrong = check_text(head, limits)) return *wrong;
+  if (const auto refusal = check_text(head, limits)) return *refusal;
   http::request_parser<http::empty_body> parser;
   parser.header_limit(static_cast<std::uint32_t>(limits.line + limits.headers));
   parser.body_limit(boost::none);
@@ -70,9 +70,9 @@ std::variant<HttpHead, HttpRefusal> read_head(std::string_view head, const HttpL
   HttpHead out;
   out.request.method = std::string(message.method_string());
   out.request.target = std::string(message.target());
-  if (const auto wrong = take_headers(message, out.request)) return *wrong;
-  out.closes = message.version() < 11 || !message.keep_alive();
-  out.waits = to_lower(out.request.header("expect")) == "100-continue";
+  if (const auto refusal = take_headers(message, out.request)) return *refusal;
+  out.close_connection = message.version() < 11 || !message.keep_alive();
+  out.expects_continue = to_lower(out.request.header("expect")) == "100-continue";
   if (const auto length = out.request.header("content-length"); !length.empty()) {
     const auto number = parse_uint(length);
     if (!number) return HttpRefusal{400, "no length"};

@@ -10,10 +10,10 @@ namespace relevo::io {
 
 /// A valid request head.
 struct HttpHead {
-  HttpRequest request;       ///< without its body
-  std::uint64_t length = 0;  ///< the length of the body
-  bool closes = false;       ///< this is the last request on the connection
-  bool waits = false;        ///< the client waits for `100 Continue` before it sends the body
+  HttpRequest request;            ///< without its body
+  std::uint64_t length = 0;       ///< the length of the body
+  bool close_connection = false;  ///< this is the last request on the connection
+  bool expects_continue = false;  ///< the client waits for `100 Continue` before it sends the body
 };
 
 /// The status code and the reason with which a request is rejected.

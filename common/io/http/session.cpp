@@ -21,8 +21,9 @@ using Code = boost::system::error_code;
 
 namespace {
 
-constexpr Duration goodbye_time = 1s;             // the time allowed for the TLS shutdown
-constexpr std::size_t most_waiting = 256U << 10;  // the most bytes of a streamed response to queue for a slow client
+constexpr Duration tls_shutdown_timeout = 1s;  // the time allowed for the TLS shutdown
+constexpr std::size_t max_queued_bytes = 256U
+                                         << 10;  // the most bytes of a streamed response to queue for a slow client
 constexpr std::string_view head_end = "\r\n\r\n";
 
 std::string head_text(const HttpResponse& response, std::string_view length) {
@@ -39,29 +40,29 @@ struct Service {
 
 class Session : public std::enable_shared_from_this<Session> {
  public:
-  Session(Loop& loop, WebClient client, std::shared_ptr<const Service> door)
-      : client_(std::move(client)), door_(std::move(door)), timer_(loop) {}
+  Session(Loop& loop, WebClient client, std::shared_ptr<const Service> service)
+      : client_(std::move(client)), service_(std::move(service)), timer_(loop) {}
 
   void start() {
     // A client that loses its network does not close the connection. Without this timeout, a streamed response would
     // occupy a connection slot for a long time.
-    constexpr unsigned unheard_ms = 10'000;
-    (void)::setsockopt(client_.stream.next_layer().native_handle(), IPPROTO_TCP, TCP_USER_TIMEOUT, &unheard_ms,
-                       sizeof unheard_ms);
-    limit_time(door_->limits.head_time);
+    constexpr unsigned user_timeout_ms = 10'000;
+    (void)::setsockopt(client_.stream.next_layer().native_handle(), IPPROTO_TCP, TCP_USER_TIMEOUT, &user_timeout_ms,
+                       sizeof user_timeout_ms);
+    set_timeout(service_->limits.head_time);
     read();
   }
 
   // ---- called by HttpExchange
   void answer(const HttpResponse& response) {
-    if (dead_) return;
+    if (closed_) return;
     write(head_text(response, fmt::format("content-length: {}\r\n", response.body.size())) +
           (is_head_ ? "" : response.body));
     finish();
   }
   void begin(const HttpResponse& head) { write(head_text(head, "transfer-encoding: chunked\r\n")); }
   bool push(std::string_view piece) {
-    if (dead_ || queued_ > most_waiting) return false;
+    if (closed_ || queued_ > max_queued_bytes) return false;
     if (!piece.empty()) write(fmt::format("{:x}\r\n{}\r\n", piece.size(), piece));
     return true;
   }
@@ -71,64 +72,65 @@ class Session : public std::enable_shared_from_this<Session> {
   }
   /// Sends an error response and then closes the connection.
   void refuse(const HttpRefusal& refusal) {
-    busy_ = closes_ = true;
-    auto told = door_->limits.refusal
-                    ? door_->limits.refusal(refusal.status, refusal.why)
-                    : HttpResponse{refusal.status, {{"content-type", "text/plain"}}, fmt::format("{}\n", refusal.why)};
-    told.headers.emplace_back("connection", "close");
-    answer(told);
+    busy_ = is_last_request_ = true;
+    auto notification =
+        service_->limits.error_response
+            ? service_->limits.error_response(refusal.status, refusal.why)
+            : HttpResponse{refusal.status, {{"content-type", "text/plain"}}, fmt::format("{}\n", refusal.why)};
+    notification.headers.emplace_back("connection", "close");
+    answer(notification);
   }
-  [[nodiscard]] bool is_dead() const { return dead_; }
-  void on_gone(std::function<void()> handler) { gone_ = std::move(handler); }
+  [[nodiscard]] bool is_closed() const { return closed_; }
+  void on_disconnect(std::function<void()> handler) { on_disconnect_ = std::move(handler); }
 
  private:
-  void limit_time(Duration time) {
+  void set_timeout(Duration time) {
     timer_.after(time, [weak = weak_from_this()] {
       if (const auto self = weak.lock()) self->drop();
     });
   }
   void drop() {
-    if (dead_) return;
-    dead_ = true;
+    if (closed_) return;
+    closed_ = true;
     timer_.cancel();
     Code ignored;
     client_.stream.next_layer().close(ignored);
-    if (const auto told = std::exchange(gone_, nullptr)) told();
+    if (const auto notification = std::exchange(on_disconnect_, nullptr)) notification();
   }
 
   /// Returns whether the input exceeds the largest allowed head, or the length of the expected body.
-  [[nodiscard]] bool has_enough() const {
-    return in_.size() > (request_ ? length_ : door_->limits.line + door_->limits.headers);
+  [[nodiscard]] bool is_buffer_full() const {
+    return in_.size() > (request_ ? length_ : service_->limits.line + service_->limits.headers);
   }
   void read() {
-    if (reading_ || dead_ || leaving_) return;
+    if (reading_ || closed_ || closing_) return;
     // Reading pauses while the input buffer is full and output is being sent. A client that fills the buffer while no
     // output is pending is misbehaving, and is disconnected.
-    if (has_enough()) return out_.empty() ? drop() : void();
+    if (is_buffer_full()) return out_.empty() ? drop() : void();
     reading_ = true;
     client_.stream.async_read_some(asio::buffer(chunk_), [self = shared_from_this()](const Code& error, std::size_t n) {
       self->reading_ = false;
       if (error) return self->drop();
       self->in_.append(self->chunk_.data(), n);
-      self->look();
+      self->parse_input();
       self->read();
     });
   }
 
   /// Parses the buffered input, and passes the request to the handler once it is complete.
-  void look() {
-    if (busy_ || dead_ || leaving_ || in_.empty()) return;
+  void parse_input() {
+    if (busy_ || closed_ || closing_ || in_.empty()) return;
     if (!request_) {
       const auto end = in_.find(head_end);
       if (end == std::string::npos) {
-        if (is_idle_) limit_time(door_->limits.head_time);
+        if (is_idle_) set_timeout(service_->limits.head_time);
         is_idle_ = false;
-        if (has_enough()) refuse({431, "the headers are too long"});
+        if (is_buffer_full()) refuse({431, "the headers are too long"});
         return;
       }
-      if (const auto wrong = take_head(in_.substr(0, end + head_end.size()))) return refuse(*wrong);
+      if (const auto refusal = take_head(in_.substr(0, end + head_end.size()))) return refuse(*refusal);
       in_.erase(0, end + head_end.size());
-      limit_time(door_->limits.body_time);
+      set_timeout(service_->limits.body_time);
     }
     if (in_.size() < length_) return;
     request_->body = in_.substr(0, length_);
@@ -137,45 +139,46 @@ class Session : public std::enable_shared_from_this<Session> {
     busy_ = true;
     auto request = std::move(*request_);
     request_.reset();
-    hand_over(std::move(request));
+    dispatch(std::move(request));
   }
-  void hand_over(HttpRequest request);
+  void dispatch(HttpRequest request);
 
   std::optional<HttpRefusal> take_head(const std::string& head) {
-    auto read = read_head(head, door_->limits);
-    if (const auto* wrong = std::get_if<HttpRefusal>(&read)) return *wrong;
+    auto read = read_head(head, service_->limits);
+    if (const auto* refusal = std::get_if<HttpRefusal>(&read)) return *refusal;
     auto& found = std::get<HttpHead>(read);
     found.request.peer = client_.peer;
-    const auto most =
-        door_->limits.body_of ? std::min(door_->limits.body_of(found.request), door_->limits.body) : door_->limits.body;
-    if (found.length > most) return HttpRefusal{413, "the request is too long"};
+    const auto max_body = service_->limits.body_limit_for
+                              ? std::min(service_->limits.body_limit_for(found.request), service_->limits.body)
+                              : service_->limits.body;
+    if (found.length > max_body) return HttpRefusal{413, "the request is too long"};
     is_head_ = found.request.method == "HEAD";
-    closes_ = found.closes;
+    is_last_request_ = found.close_connection;
     length_ = static_cast<std::size_t>(found.length);
-    if (found.waits) write("HTTP/1.1 100 Continue\r\n\r\n");
+    if (found.expects_continue) write("HTTP/1.1 100 Continue\r\n\r\n");
     request_ = std::move(found.request);
     return std::nullopt;
   }
 
   /// Marks the response as completely queued.
   void finish() {
-    gone_ = nullptr;
+    on_disconnect_ = nullptr;
     is_complete_ = true;
-    leaving_ = closes_;
-    limit_time(door_->limits.idle_time);  // also limits a client that does not read the response
+    closing_ = is_last_request_;
+    set_timeout(service_->limits.idle_time);  // also limits a client that does not read the response
   }
   /// Continues with the next request, or closes, once the whole response has been sent. A client that pipelines
   /// requests without reading therefore has at most one response queued.
-  void go_on() {
-    if (leaving_) return leave();
+  void on_response_sent() {
+    if (closing_) return shut_down();
     is_complete_ = busy_ = is_head_ = false;
     is_idle_ = true;
-    look();
+    parse_input();
     read();
   }
 
   void write(std::string bytes) {
-    if (dead_) return;
+    if (closed_) return;
     queued_ += bytes.size();
     out_.push_back(std::move(bytes));
     if (out_.size() == 1) write_next();
@@ -187,24 +190,24 @@ class Session : public std::enable_shared_from_this<Session> {
                         self->queued_ -= self->out_.front().size();
                         self->out_.pop_front();
                         if (!self->out_.empty()) return self->write_next();
-                        if (self->is_complete_) self->go_on();
+                        if (self->is_complete_) self->on_response_sent();
                       });
   }
-  void leave() {
-    limit_time(goodbye_time);
+  void shut_down() {
+    set_timeout(tls_shutdown_timeout);
     client_.stream.async_shutdown([self = shared_from_this()](const Code&) { self->drop(); });
   }
 
   WebClient client_;
-  std::shared_ptr<const Service> door_;
+  std::shared_ptr<const Service> service_;
   Timer timer_;
   std::array<char, 16384> chunk_{};
   std::string in_;
   std::deque<std::string> out_;
   std::size_t queued_ = 0, length_ = 0;
   std::optional<HttpRequest> request_;  ///< the request whose body is being received
-  std::function<void()> gone_;
-  bool reading_ = false, busy_ = false, dead_ = false, leaving_ = false, closes_ = false, is_head_ = false,
+  std::function<void()> on_disconnect_;
+  bool reading_ = false, busy_ = false, closed_ = false, closing_ = false, is_last_request_ = false, is_head_ = false,
        is_idle_ = false, is_complete_ = false;
 };
 
@@ -216,20 +219,20 @@ struct HttpExchange::Impl {
 
   ~Impl() {
     // The handler has dropped the exchange without completing it. The client must not be left waiting.
-    const auto alive = session.lock();
-    if (!alive || ended) return;
+    const auto locked = session.lock();
+    if (!locked || ended) return;
     if (begun)
-      alive->end();
+      locked->end();
     else
-      alive->refuse({500, "this host cannot answer that now"});
+      locked->refuse({500, "this host cannot answer that now"});
   }
 };
 
 namespace {
-void Session::hand_over(HttpRequest request) {
+void Session::dispatch(HttpRequest request) {
   auto exchange = std::make_shared<HttpExchange::Impl>();
   exchange->session = weak_from_this();
-  door_->handler(std::move(request), HttpExchange(std::move(exchange)));
+  service_->handler(std::move(request), HttpExchange(std::move(exchange)));
 }
 }  // namespace
 
@@ -259,19 +262,19 @@ void HttpExchange::end() const {
   const auto session = impl_->session.lock();
   if (session && impl_->begun && !std::exchange(impl_->ended, true)) session->end();
 }
-bool HttpExchange::is_gone() const {
+bool HttpExchange::is_disconnected() const {
   const auto session = impl_->session.lock();
-  return !session || session->is_dead();
+  return !session || session->is_closed();
 }
-void HttpExchange::on_gone(std::function<void()> handler) const {
-  if (const auto session = impl_->session.lock()) session->on_gone(std::move(handler));
+void HttpExchange::on_disconnect(std::function<void()> handler) const {
+  if (const auto session = impl_->session.lock()) session->on_disconnect(std::move(handler));
 }
 
 namespace {
 
-class HttpDoor : public WebDoor {
+class HttpServiceImpl : public HttpService {
  public:
-  explicit HttpDoor(Service service) : service_(std::make_shared<const Service>(std::move(service))) {}
+  explicit HttpServiceImpl(Service service) : service_(std::make_shared<const Service>(std::move(service))) {}
   void serve(Loop& loop, WebClient client) const override {
     std::make_shared<Session>(loop, std::move(client), service_)->start();
   }
@@ -282,8 +285,8 @@ class HttpDoor : public WebDoor {
 
 }  // namespace
 
-std::shared_ptr<const WebDoor> make_web_door(HttpHandler handler, HttpLimits limits) {
-  return std::make_shared<const HttpDoor>(Service{std::move(handler), std::move(limits)});
+std::shared_ptr<const HttpService> make_http_service(HttpHandler handler, HttpLimits limits) {
+  return std::make_shared<const HttpServiceImpl>(Service{std::move(handler), std::move(limits)});
 }
 
 }  // namespace relevo::io

@@ -19,15 +19,15 @@ namespace relevo::io {
 namespace {
 
 template <auto Free>
-struct Freeing {
+struct OpenSslDeleter {
   template <class T>
   void operator()(T* p) const {
     Free(p);
   }
 };
-using Key = std::unique_ptr<EVP_PKEY, Freeing<EVP_PKEY_free>>;
-using X509Certificate = std::unique_ptr<X509, Freeing<X509_free>>;
-using Memory = std::unique_ptr<BIO, Freeing<BIO_free>>;
+using Key = std::unique_ptr<EVP_PKEY, OpenSslDeleter<EVP_PKEY_free>>;
+using X509Certificate = std::unique_ptr<X509, OpenSslDeleter<X509_free>>;
+using Bio = std::unique_ptr<BIO, OpenSslDeleter<BIO_free>>;
 
 constexpr const char* own_subject = "relevo";
 
@@ -40,19 +40,19 @@ bool add_names(X509* certificate, const std::vector<std::string>& names) {
     text += fmt::format("{}{}:{}", text.empty() ? "" : ",", parse_ip(name) ? "IP" : "DNS", name);
   }
   if (text.empty()) return true;
-  const std::unique_ptr<X509_EXTENSION, Freeing<X509_EXTENSION_free>> extension(
+  const std::unique_ptr<X509_EXTENSION, OpenSslDeleter<X509_EXTENSION_free>> extension(
       X509V3_EXT_conf_nid(nullptr, nullptr, NID_subject_alt_name, text.c_str()));
   return extension && X509_add_ext(certificate, extension.get(), -1) == 1;
 }
 
 /// Apple's systems reject a server certificate without this extension.
 bool add_server_usage(X509* certificate) {
-  const std::unique_ptr<X509_EXTENSION, Freeing<X509_EXTENSION_free>> extension(
+  const std::unique_ptr<X509_EXTENSION, OpenSslDeleter<X509_EXTENSION_free>> extension(
       X509V3_EXT_conf_nid(nullptr, nullptr, NID_ext_key_usage, "serverAuth"));
   return extension && X509_add_ext(certificate, extension.get(), -1) == 1;
 }
 
-std::string text_in(BIO* memory) {
+std::string bio_text(BIO* memory) {
   char* data = nullptr;
   const auto size = BIO_get_mem_data(memory, &data);
   return {data, static_cast<std::size_t>(size)};
@@ -62,11 +62,11 @@ std::string text_in(BIO* memory) {
 
 Result<Certificate> make_certificate(const std::vector<std::string>& names, int days) {
   const Key key(EVP_EC_gen("P-256"));
-  const X509Certificate made(X509_new());
+  const X509Certificate created(X509_new());
   std::uint32_t number = 0;
-  if (!key || !made || RAND_bytes(reinterpret_cast<unsigned char*>(&number), sizeof number) != 1)
+  if (!key || !created || RAND_bytes(reinterpret_cast<unsigned char*>(&number), sizeof number) != 1)
     return fail("TLS: no key could be made");
-  auto* c = made.get();
+  auto* c = created.get();
   auto* subject = X509_get_subject_name(c);
   const auto* name = reinterpret_cast<const unsigned char*>(own_subject);
   // Version 2 means X.509 v3. The validity begins one day ago, to allow for clients whose clock is behind.
@@ -77,15 +77,15 @@ Result<Certificate> make_certificate(const std::vector<std::string>& names, int 
       X509_NAME_add_entry_by_txt(subject, "CN", MBSTRING_ASC, name, -1, -1, 0) == 1 &&
       X509_set_issuer_name(c, subject) == 1 && add_names(c, names) && add_server_usage(c) &&
       X509_sign(c, key.get(), EVP_sha256()) > 0;
-  const Memory certificate_text(BIO_new(BIO_s_mem())), key_text(BIO_new(BIO_s_mem()));
+  const Bio certificate_text(BIO_new(BIO_s_mem())), key_text(BIO_new(BIO_s_mem()));
   if (!good || PEM_write_bio_X509(certificate_text.get(), c) != 1 ||
       PEM_write_bio_PKCS8PrivateKey(key_text.get(), key.get(), nullptr, nullptr, 0, nullptr, nullptr) != 1)
     return fail("TLS: no certificate could be made");
-  return Certificate{text_in(certificate_text.get()), text_in(key_text.get())};
+  return Certificate{bio_text(certificate_text.get()), bio_text(key_text.get())};
 }
 
-Result<CertificateFacts> read_certificate(const std::string& certificate) {
-  const Memory text(BIO_new_mem_buf(certificate.data(), static_cast<int>(certificate.size())));
+Result<CertificateInfo> read_certificate(const std::string& certificate) {
+  const Bio text(BIO_new_mem_buf(certificate.data(), static_cast<int>(certificate.size())));
   const X509Certificate read(text ? PEM_read_bio_X509(text.get(), nullptr, nullptr, nullptr) : nullptr);
   tm end{};
   if (!read || ASN1_TIME_to_tm(X509_get0_notAfter(read.get()), &end) != 1)
@@ -96,7 +96,7 @@ Result<CertificateFacts> read_certificate(const std::string& certificate) {
                        X509_NAME_get_text_by_NID(subject, NID_commonName, name.data(), name.size()) > 0 &&
                        std::string_view(name.data()) == own_subject &&
                        X509_NAME_cmp(subject, X509_get_issuer_name(read.get())) == 0;
-  return CertificateFacts{{timegm(&end)}, is_ours};
+  return CertificateInfo{{timegm(&end)}, is_ours};
 }
 
 }  // namespace relevo::io

@@ -32,7 +32,7 @@ struct TlsConnection::Impl : std::enable_shared_from_this<TlsConnection::Impl> {
   Timer timer;
   Handlers handlers;
   std::shared_ptr<void> place;  ///< in the server's count
-  std::shared_ptr<const WebDoor> door;
+  std::shared_ptr<const HttpService> door;
   std::string host;  ///< client: where to
   std::uint16_t port = 0;
   std::array<std::uint8_t, 16384> chunk{};
@@ -224,7 +224,7 @@ Address TlsConnection::peer() const { return impl_->remote; }
 
 std::unique_ptr<TlsConnection> adopt_tls(Loop& loop, tcp::socket socket, std::shared_ptr<ssl::context> context,
                                          const TlsLimits& limits, std::shared_ptr<void> place,
-                                         std::shared_ptr<const WebDoor> door) {
+                                         std::shared_ptr<const HttpService> door) {
   auto impl = std::make_shared<TlsConnection::Impl>(loop, std::move(socket), std::move(context), limits, true);
   impl->place = std::move(place);
   impl->door = std::move(door);

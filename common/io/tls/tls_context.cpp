@@ -11,16 +11,16 @@ namespace ssl = boost::asio::ssl;
 namespace {
 
 /// Encodes a list of ALPN protocol names, each preceded by its length.
-std::string offer(std::initializer_list<std::string_view> names) {
+std::string encode_alpn_list(std::initializer_list<std::string_view> names) {
   std::string out;
   for (const auto name : names) out += static_cast<char>(name.size()) + std::string(name);
   return out;
 }
 
 /// The ALPN selection callback. If the client offers no known protocol, the handshake continues without one.
-int choose(SSL* /*connection*/, const unsigned char** out, unsigned char* out_size, const unsigned char* in,
-           unsigned in_size, void* /*unused*/) {
-  static const auto known = offer({frames_protocol, "http/1.1"});
+int select_alpn(SSL* /*connection*/, const unsigned char** out, unsigned char* out_size, const unsigned char* in,
+                unsigned in_size, void* /*unused*/) {
+  static const auto known = encode_alpn_list({frames_protocol, "http/1.1"});
   unsigned char* chosen = nullptr;
   const int agreed = SSL_select_next_proto(&chosen, out_size, reinterpret_cast<const unsigned char*>(known.data()),
                                            static_cast<unsigned>(known.size()), in, in_size);
@@ -53,9 +53,9 @@ Status try_handshake(ssl::context& context) {
     return fail("TLS: OpenSSL cannot start");
   SSL_set_bio(server.get(), server_end, server_end);
   SSL_set_bio(client.get(), client_end, client_end);
-  constexpr int most_rounds = 16;  // a long chain needs several, because the buffers are small
+  constexpr int max_rounds = 16;  // a long chain needs several, because the buffers are small
   bool is_done = false;
-  for (int i = 0; i < most_rounds && !is_done; ++i) {
+  for (int i = 0; i < max_rounds && !is_done; ++i) {
     const bool is_connected = SSL_connect(client.get()) == 1;
     is_done = SSL_accept(server.get()) == 1 && is_connected;
   }
@@ -65,7 +65,9 @@ Status try_handshake(ssl::context& context) {
 
 }  // namespace
 
-void choose_protocols(ssl::context& context) { SSL_CTX_set_alpn_select_cb(context.native_handle(), choose, nullptr); }
+void choose_protocols(ssl::context& context) {
+  SSL_CTX_set_alpn_select_cb(context.native_handle(), select_alpn, nullptr);
+}
 
 std::string_view chosen_protocol(const SSL* connection) {
   const unsigned char* name = nullptr;
@@ -74,7 +76,7 @@ std::string_view chosen_protocol(const SSL* connection) {
   return {reinterpret_cast<const char*>(name), size};
 }
 
-Result<std::shared_ptr<ssl::context>> make_tls_context(bool server, const Certificate* shown) {
+Result<std::shared_ptr<ssl::context>> make_tls_context(bool server, const Certificate* server_cert) {
   auto* raw = SSL_CTX_new(server ? TLS_server_method() : TLS_client_method());
   if (raw == nullptr) return fail("TLS: OpenSSL cannot start");
   auto context = std::make_shared<ssl::context>(raw);
@@ -84,13 +86,14 @@ Result<std::shared_ptr<ssl::context>> make_tls_context(bool server, const Certif
   SSL_CTX_set_num_tickets(raw, 0);
   SSL_CTX_set_verify(raw, SSL_VERIFY_NONE, nullptr);
   if (server) {
-    constexpr int a_century = 36500;
-    const auto certificate = shown != nullptr ? Result<Certificate>(*shown) : make_certificate({}, a_century);
+    constexpr int validity_days = 36500;
+    const auto certificate =
+        server_cert != nullptr ? Result<Certificate>(*server_cert) : make_certificate({}, validity_days);
     if (!certificate) return pass(certificate.error());
     if (auto ok = use_certificate(*context, *certificate); !ok) return pass(ok.error());
-    if (auto ok = shown != nullptr ? try_handshake(*context) : Status{}; !ok) return pass(ok.error());
+    if (auto ok = server_cert != nullptr ? try_handshake(*context) : Status{}; !ok) return pass(ok.error());
   } else {
-    const auto offered = offer({frames_protocol});
+    const auto offered = encode_alpn_list({frames_protocol});
     SSL_CTX_set_alpn_protos(raw, reinterpret_cast<const unsigned char*>(offered.data()),
                             static_cast<unsigned>(offered.size()));
   }

@@ -14,10 +14,11 @@ namespace relevo::io {
 
 /// Returns a context for TLS 1.3 only, without certificate verification and without session resumption.
 ///
-/// A server presents `shown`, or a generated certificate if `shown` is null. To change the certificate, create a new
-/// context: a context keeps one certificate for each key type, so clients could still select the old one.
+/// A server presents `server_cert`, or a generated certificate if `server_cert` is null. To change the certificate,
+/// create a new context: a context keeps one certificate for each key type, so clients could still select the old one.
 /// Fails if the certificate cannot be used.
-Result<std::shared_ptr<boost::asio::ssl::context>> make_tls_context(bool server, const Certificate* shown = nullptr);
+Result<std::shared_ptr<boost::asio::ssl::context>> make_tls_context(bool server,
+                                                                    const Certificate* server_cert = nullptr);
 
 /// The ALPN name (RFC 7301) of Relevo's framed protocol, which distinguishes it from HTTP on a shared port.
 /// Relevo's clients always offer it.

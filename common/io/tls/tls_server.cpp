@@ -20,7 +20,7 @@ struct TlsServer::Impl : std::enable_shared_from_this<TlsServer::Impl> {
   TlsLimits limits;
   std::size_t max_connections = 0, connections = 0, per_address = SIZE_MAX;
   std::map<std::string, std::size_t> from;  ///< connections by address
-  std::shared_ptr<const WebDoor> door;
+  std::shared_ptr<const HttpService> door;
   std::function<void(std::unique_ptr<TlsConnection>)> on_client;
   bool closed = false, waiting = false;
 
@@ -73,7 +73,7 @@ std::uint16_t TlsServer::port() const {
   return impl_->acceptor.local_endpoint(ignored).port();
 }
 
-void TlsServer::serve_web(std::shared_ptr<const WebDoor> door, std::size_t per_address) {
+void TlsServer::serve_web(std::shared_ptr<const HttpService> door, std::size_t per_address) {
   choose_protocols(*impl_->context);
   impl_->door = std::move(door);
   impl_->per_address = per_address;

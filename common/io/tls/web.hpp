@@ -19,13 +19,13 @@ struct WebClient {
   TlsStream stream;
   std::shared_ptr<boost::asio::ssl::context> context;
   Address peer;
-  std::shared_ptr<void> place;  ///< the connection's slot in the server's limits, which is freed with this object
+  std::shared_ptr<void> slot;  ///< the connection's slot in the server's limits, which is freed with this object
 };
 
-/// Receives the HTTP connections. A program that creates no WebDoor does not need to link the HTTP code.
-class WebDoor {
+/// Receives the HTTP connections. A program that creates no HttpService does not need to link the HTTP code.
+class HttpService {
  public:
-  virtual ~WebDoor() = default;
+  virtual ~HttpService() = default;
   virtual void serve(Loop& loop, WebClient client) const = 0;
 };
 

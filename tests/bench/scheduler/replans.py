@@ -13,7 +13,7 @@ from programs import run
 
 TURNS = int(os.environ.get("RELEVO_BENCH_TURNS", "3"))
 PLANS = {"ours": 40, "peer": 3}  # of one turn; times are told in hundredths of a second
-STORED = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "fuzz", "corpus", "scheduler_next")
+STORED = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "fuzz", "corpus", "scheduler")
 
 CASES = "scheduler.cases"
 NAMES = [f"scheduler.replan.{event}.1000p" for event in EVENTS] + [CASES]

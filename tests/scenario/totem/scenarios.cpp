@@ -9,7 +9,7 @@
 #include <memory>
 
 #include "common/base/text.hpp"
-#include "tests/sim/world.hpp"
+#include "tests/sim/totem/world.hpp"
 
 using namespace relevo;
 

@@ -1,9 +1,9 @@
 // How fast the supervisor starts a daemon again.
 #include <catch2/catch.hpp>
 
-#include "cli/cluster/supervisor.hpp"
+#include "cli/supervisor/supervisor.hpp"
 
-using relevo::cli::cluster::restart_delay;
+using relevo::cli::supervisor::restart_delay;
 using std::chrono::milliseconds;
 
 TEST_CASE("supervisor: a daemon that died is started again after 50 ms, and later with each quick death", "[cli]") {

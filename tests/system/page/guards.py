@@ -13,7 +13,7 @@ from kit import VIP, Client, Login, changes, cluster, routes_of_the_guide
 from labkit import Lab, expect, main, wait_until
 
 ROLES = ["nobody", "viewer", "operating", "admin"]
-ROUTES = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../../cli/hostd/page/routes.cpp")
+ROUTES = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../../cli/hostd/api/routes.cpp")
 ONE = "172.31.0.11"  # nodo1's own address
 POLICY = ("default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; form-action 'none'; "
           "base-uri 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types 'none'")
@@ -87,7 +87,7 @@ def check_text(lab, client, login):
 
 def check_roles(lab, client, admin, routes):
     source = {(method, path.replace("explain/", "explain/ID").replace("resource/", "resource/ID").replace("agents/", "agents/NAME")): role
-              for method, path, role in re.findall(r'\{Page::\w+, "(\w+)", "([^"]+)", Role::(\w+)', open(ROUTES, encoding="utf-8").read())}
+              for method, path, role in re.findall(r'\{Endpoint::\w+, "(\w+)", "([^"]+)", Role::(\w+)', open(ROUTES, encoding="utf-8").read())}
     expect(source == routes, f"11: the guide has each address with its role {sorted(set(source.items()) ^ set(routes.items())) or ''}")
     expect(client.api("roles", {"user": "vera", "role": "viewer"}, admin).status == 200, "an admin lets somebody look")
     logins = {"nobody": None, "viewer": client.log_in("vera", "veravera"), "operating": client.log_in("olga", "olgaolga"), "admin": admin}

@@ -12,18 +12,18 @@ import sys
 from rules import read_words
 
 SPEAKERS = """
-cli/hostd/page/*.cpp cli/hostd/peers.cpp cli/hostd/host.cpp cli/hostd/helper.cpp cli/hostd/together.cpp
-cli/verbs/addresses.cpp cli/verbs/change.hpp cli/verbs/constraint_parts.cpp cli/verbs/create.cpp cli/verbs/groups.cpp cli/verbs/location.cpp
-cli/verbs/lookup.cpp cli/verbs/nodes.cpp cli/verbs/operations.cpp cli/verbs/pairs.cpp cli/verbs/parameters.cpp cli/verbs/placing.cpp
-cli/verbs/properties.cpp cli/verbs/references.cpp cli/verbs/relations.cpp cli/verbs/relations_end.cpp cli/verbs/removal.cpp
-cli/verbs/switches.cpp cli/verbs/update.cpp
-cli/pcs/move_outcome.cpp cli/catalogue/catalogue.cpp cli/access/surroundings.cpp cli/console/board.cpp cli/view/cluster_view.cpp
+cli/hostd/api/*.cpp cli/hostd/daemon/peers.cpp cli/hostd/daemon/host.cpp cli/hostd/helper/helper.cpp cli/hostd/daemon/multi_host.cpp
+resmgr/edit/addresses.cpp resmgr/edit/change.hpp resmgr/edit/constraint_checks.cpp resmgr/edit/create.cpp resmgr/edit/groups.cpp resmgr/edit/location.cpp
+resmgr/edit/lookup.cpp resmgr/edit/nodes.cpp resmgr/edit/operations.cpp resmgr/edit/pairs.cpp resmgr/edit/parameters.cpp resmgr/edit/move_constraints.cpp
+resmgr/edit/properties.cpp resmgr/edit/references.cpp resmgr/edit/constraints.cpp resmgr/edit/constraint_removal.cpp resmgr/edit/removal.cpp
+resmgr/edit/enable_manage.cpp resmgr/edit/update.cpp
+cli/session/move_simulation.cpp resmgr/metadata/catalogue.cpp cli/session/address_conflicts.cpp resmgr/status/dashboard.cpp resmgr/status/cluster_view.cpp
 common/net/find_interface.cpp membership/quorum/quorum.cpp membership/quorum/quorum.hpp membership/quorum/reason.cpp
-resmgr/advice/explain.cpp resmgr/advice/words.cpp resmgr/advice/remedy.cpp resmgr/advice/remedy_steps.cpp resmgr/advice/verify_constraints.cpp
-resmgr/advice/verify_safety.cpp resmgr/journal/journal.cpp resmgr/journal/undo.cpp
-resmgr/alerts/run/child.cpp resmgr/cib/notices.cpp resmgr/controller/*.[ch]pp resmgr/executor/core.cpp resmgr/executor/devices.cpp resmgr/executor/finish.cpp
-resmgr/executor/outcome.cpp resmgr/executor/urgent.cpp resmgr/fencer/*.cpp resmgr/journal/describe.cpp resmgr/model/secret.cpp
-resmgr/model/meta_attributes.cpp resmgr/planner/*.cpp resmgr/scheduler/*.cpp
+resmgr/explain/explain.cpp resmgr/explain/text.cpp resmgr/explain/remedy.cpp resmgr/explain/remedy_steps.cpp resmgr/explain/verify_constraints.cpp
+resmgr/explain/verify_safety.cpp resmgr/events/log/event_log.cpp resmgr/events/log/undo.cpp
+resmgr/events/alerts/run/child.cpp resmgr/cib/notices.cpp resmgr/controller/*.[ch]pp resmgr/controller/*/*.[ch]pp resmgr/executor/core.cpp resmgr/executor/devices.cpp resmgr/executor/finish.cpp
+resmgr/executor/outcome.cpp resmgr/executor/urgent.cpp resmgr/fencer/*.cpp resmgr/events/log/describe.cpp resmgr/model/secret.cpp
+resmgr/model/meta_attributes.cpp resmgr/planner/*.cpp resmgr/scheduler/*.cpp resmgr/scheduler/*/*.cpp
 """.split()
 
 # Texts begin so.
@@ -68,7 +68,7 @@ NOT_FOR_THE_PAGE = {
 TEXT = r'"(?:[^"\\\n]|\\.)*"'
 TEXTS = re.compile(rf"{TEXT}(?:\s*{TEXT})*")
 ROW = re.compile(rf'\{{"(\w+)",\s*({TEXT}(?:\s*{TEXT})*)\}}')
-TROUBLE = re.compile(r'trouble\("(\w+)"|\{"id", (?:\w+ \? )?"(\w+)"(?: : "(\w+)")?\}')
+TROUBLE = re.compile(r'add_problem\(\s*"(\w+)"|\{"id", (?:\w+ \? )?"(\w+)"(?: : "(\w+)")?\}')
 WARNING = re.compile(rf'(?:push_back\(|return(?= fmt::format\(\s*"(?:an earlier|the cluster repeats)))\s*fmt::format\(\s*({TEXT}(?:\s*{TEXT})*)')
 COMMENT = re.compile(r"(?m)^\s*(?:///?[^\n]*|#include[^\n]*)$|(?<=[;{},)])\s+//[^\n]*$")
 
@@ -80,7 +80,7 @@ def unquoted(texts):
 def read_table(folder):
     """By id the patterns."""
     table = {}
-    for path in glob.glob(f"{folder}/cli/hostd/page/said_*.cpp"):
+    for path in glob.glob(f"{folder}/cli/hostd/api/said_*.cpp"):
         for name, texts in ROW.findall(open(path, encoding="utf-8").read()):
             table.setdefault(name, []).append(unquoted(texts))
     return table
@@ -109,7 +109,7 @@ def check_sources(folder, table):
             text = unquoted(match.group())
             is_sentence = re.search(r"[A-Za-z]{2,}[,:;]? [a-z('{]", text)
             if is_sentence and not text.startswith(left_out) and not is_known(text, said):
-                yield f"{os.path.relpath(path, folder)}: no words for \"{text}\": see cli/hostd/page/said_table.hpp, or say here why no page shows it"
+                yield f"{os.path.relpath(path, folder)}: no words for \"{text}\": see cli/hostd/api/said_table.hpp, or say here why no page shows it"
     if len(files) < 80:
         yield f"only {len(files)} files were looked at"
 
@@ -131,10 +131,10 @@ def check_troubles(folder, table):
         return [match for path in paths for match in pattern.findall(open(f"{folder}/{path}", encoding="utf-8").read())]
 
     words = read_words(f"{folder}/cli/hostd/web", "en")
-    troubles = {name for names in found(TROUBLE, "cli/hostd/page/state.cpp", "cli/hostd/page/links.cpp") for name in names} - {"", "warning"}
+    troubles = {name for names in found(TROUBLE, "cli/hostd/api/state.cpp", "cli/hostd/api/links.cpp") for name in names} - {"", "warning"}
     yield from (f"en.json: trouble.{name} is missing" for name in sorted(troubles) if f"trouble.{name}" not in words)
     warnings = set()
-    for text in map(unquoted, found(WARNING, "cli/view/cluster_view.cpp", "resmgr/cib/notices.cpp", "resmgr/advice/verify_safety.cpp")):
+    for text in map(unquoted, found(WARNING, "resmgr/status/cluster_view.cpp", "resmgr/cib/notices.cpp", "resmgr/explain/verify_safety.cpp")):
         names = [name for name, patterns in table.items() if is_known(text, as_said({name: patterns}))]
         warnings.update(names)
         if len(names) != 1:

@@ -8,7 +8,7 @@
 #include "agents/ocf/resource.d/heartbeat/IPaddr2/announcer.hpp"
 #include "agents/ocf/resource.d/heartbeat/IPaddr2/presence.hpp"
 #include "agents/ocf/resource.d/heartbeat/IPaddr2/record.hpp"
-#include "common/base/link_words.hpp"
+#include "common/base/link_exit_reasons.hpp"
 #include "common/net/lease.hpp"
 
 namespace relevo::agents::ipaddr2 {
@@ -64,7 +64,7 @@ Answer monitor(const Call& call) {
     case Condition::good:
       break;
   }
-  adopt(*s, presence->address, presence->link.name);
+  adopt_address(*s, presence->address, presence->link.name);
   // Refreshing the neighbours is a courtesy: that it failed does not make the address fail.
   if (s->arp_count_refresh > 0 && !call.is_probe()) (void)announce_burst(*s, presence->link, s->arp_count_refresh);
   return {};

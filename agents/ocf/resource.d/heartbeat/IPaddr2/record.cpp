@@ -20,7 +20,7 @@ Answer record_lease(const Settings& s, const net::InterfaceAddress& address, con
   return {};
 }
 
-void adopt(const Settings& s, const net::InterfaceAddress& address, const std::string& interface_name) {
+void adopt_address(const Settings& s, const net::InterfaceAddress& address, const std::string& interface_name) {
   if (!s.lease || net::read_lease(s.state_folder, s.resource)) return;
   (void)record_lease(s, address, interface_name);  // after a failure, the next monitor tries again
 }

@@ -12,7 +12,7 @@ Answer record_lease(const Settings& settings, const net::InterfaceAddress& addre
 
 /// Writes a lease record for an address that this agent did not start, such as one added by Pacemaker or by an
 /// administrator. The resource manager then gives the address a lease. An existing record is left unchanged.
-void adopt(const Settings& settings, const net::InterfaceAddress& address, const std::string& interface_name);
+void adopt_address(const Settings& settings, const net::InterfaceAddress& address, const std::string& interface_name);
 /// Call this before a leased address is removed, so that the routes with the address as their source survive.
 void detach_routes(const Settings& s, const net::InterfaceAddress& address);
 

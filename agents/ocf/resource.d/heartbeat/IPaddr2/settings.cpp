@@ -1,7 +1,7 @@
 // See settings.hpp.
 #include "agents/ocf/resource.d/heartbeat/IPaddr2/settings.hpp"
 
-#include "agents/ocf/resource.d/heartbeat/IPaddr2/hand_over.hpp"
+#include "agents/ocf/resource.d/heartbeat/IPaddr2/delegate.hpp"
 #include "common/base/text.hpp"
 #include "common/net/addresses.hpp"
 
@@ -32,7 +32,7 @@ std::optional<std::uint8_t> read_netmask(const std::string& text, Address::Famil
 }
 
 std::optional<Answer> find_unsupported(const Call& call) {
-  if (const auto asked = foreign_parameter(call)) {
+  if (const auto asked = unsupported_parameter(call)) {
     return Answer{
         Exit::not_configured,
         fmt::format("{} needs the IPaddr2 of the package resource-agents: install that on every node", *asked)};

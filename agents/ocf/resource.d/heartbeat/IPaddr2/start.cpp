@@ -9,7 +9,7 @@
 #include "agents/ocf/resource.d/heartbeat/IPaddr2/announcer.hpp"
 #include "agents/ocf/resource.d/heartbeat/IPaddr2/presence.hpp"
 #include "agents/ocf/resource.d/heartbeat/IPaddr2/record.hpp"
-#include "common/base/link_words.hpp"
+#include "common/base/link_exit_reasons.hpp"
 #include "common/net/prefix_route.hpp"
 #include "common/net/source_routes.hpp"
 

@@ -16,6 +16,6 @@ namespace relevo::agents::tracker {
 /// Stops the keepalived that the agent started, unless the resource is restarting only to change its configuration.
 [[nodiscard]] Answer stop_balancing(const Call& call);
 /// Implements the monitor action.
-[[nodiscard]] Answer look_at_balancing(const Call& call);
+[[nodiscard]] Answer monitor_balancing(const Call& call);
 
 }  // namespace relevo::agents::tracker

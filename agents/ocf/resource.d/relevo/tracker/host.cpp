@@ -20,7 +20,7 @@ namespace {
 namespace fs = std::filesystem;
 
 /// Returns an identifier of the network namespace of a process, which is given as `/proc/PID`.
-std::string network_of(const std::string& process) {
+std::string network_namespace_of(const std::string& process) {
   std::error_code error;
   return fs::read_symlink(process + "/ns/net", error).string();
 }
@@ -32,23 +32,23 @@ bool is_zombie(const std::string& process) {
   return status.find("\nState:\tZ") != std::string::npos && status.find("\nThreads:\t1\n") != std::string::npos;
 }
 
-bool is_meant(const Question& question, const std::string& process) {
+bool matches_process(const BuiltinCheck& builtin, const std::string& process) {
   const auto comm = io::read_file(process + "/comm", 64);
-  return comm && is_meant(question, std::string(trim(*comm)), command_line(process)) && !is_zombie(process);
+  return comm && matches_process(builtin, std::string(trim(*comm)), command_line(process)) && !is_zombie(process);
 }
 
-/// Counts the matching processes, and stops early if there is no upper limit. `known` caches the last match as
+/// Counts the matching processes, and stops early if there is no upper limit. `cached_process` caches the last match as
 /// `/proc/PID`, which avoids a scan of /proc in the common case that one process is enough.
-std::uint64_t count_processes(const Question& question, std::string& known) {
-  const bool is_one_enough = question.least == 1 && question.most == UINT64_MAX;
-  if (is_one_enough && !known.empty() && is_meant(question, known)) return 1;
+std::uint64_t count_processes(const BuiltinCheck& builtin, std::string& cached_process) {
+  const bool is_one_enough = builtin.min_count == 1 && builtin.max_count == UINT64_MAX;
+  if (is_one_enough && !cached_process.empty() && matches_process(builtin, cached_process)) return 1;
   std::uint64_t count = 0;
   std::error_code error;
   for (const auto& entry : fs::directory_iterator("/proc", error)) {
-    if (!parse_uint(entry.path().filename().string()) || !is_meant(question, entry.path().string())) continue;
+    if (!parse_uint(entry.path().filename().string()) || !matches_process(builtin, entry.path().string())) continue;
     ++count;
-    known = entry.path().string();
-    if (count >= question.least && question.most == UINT64_MAX) break;
+    cached_process = entry.path().string();
+    if (count >= builtin.min_count && builtin.max_count == UINT64_MAX) break;
   }
   return count;
 }
@@ -61,12 +61,12 @@ std::vector<std::string> command_line(const std::string& process) {
   return parts;
 }
 
-std::map<std::string, Birthday> own_addresses(const std::vector<Instance>& instances) {
+std::map<std::string, CreationTime> local_addresses(const std::vector<Instance>& instances) {
   // Looking up the names costs a system call for each address, so it is done only where they are needed.
   const bool with_interfaces = std::ranges::any_of(instances, [](const Instance& instance) {
     return std::ranges::any_of(instance.addresses, [](const auto& one) { return one != without_interface(one); });
   });
-  std::map<std::string, Birthday> out;
+  std::map<std::string, CreationTime> out;
   if (const auto all = net::addresses())
     for (const auto& one : *all) {
       out[ip_text(one.ip)] = one.created;
@@ -77,73 +77,74 @@ std::map<std::string, Birthday> own_addresses(const std::vector<Instance>& insta
   return out;
 }
 
-std::optional<Question> question_for(const std::string& script) {
-  auto question = read_question(script);
-  if (question && question->kind == Question::Kind::unit && !io::file_exists(systemd_socket)) return std::nullopt;
-  return question;
+std::optional<BuiltinCheck> builtin_check_for(const std::string& script) {
+  auto builtin = parse_builtin_check(script);
+  if (builtin && builtin->kind == BuiltinCheck::Kind::unit && !io::file_exists(systemd_socket)) return std::nullopt;
+  return builtin;
 }
 
-bool answer(const Question& question, std::string* known) {
+bool run_local_check(const BuiltinCheck& builtin, std::string* cached_process) {
   std::error_code error;
   // sysfs reports the page size as the size of a file, so the read limit must be at least that large.
-  if (question.kind == Question::Kind::carrier)
-    return trim(io::read_file("/sys/class/net/" + question.name + "/carrier", 1U << 16).value_or("")) == "1";
-  if (question.kind == Question::Kind::file)
-    return (question.is_plain ? fs::is_regular_file(question.name, error) : fs::exists(question.name, error)) !=
-           question.is_negated;
-  std::string nobody;
-  const auto count = count_processes(question, known != nullptr ? *known : nobody);
-  return count >= question.least && count <= question.most;
+  if (builtin.kind == BuiltinCheck::Kind::carrier)
+    return trim(io::read_file("/sys/class/net/" + builtin.name + "/carrier", 1U << 16).value_or("")) == "1";
+  if (builtin.kind == BuiltinCheck::Kind::file)
+    return (builtin.needs_regular_file ? fs::is_regular_file(builtin.name, error) : fs::exists(builtin.name, error)) !=
+           builtin.is_negated;
+  std::string unused_cache;
+  const auto count = count_processes(builtin, cached_process != nullptr ? *cached_process : unused_cache);
+  return count >= builtin.min_count && count <= builtin.max_count;
 }
 
-void sleep_for(std::chrono::milliseconds span) {
-  struct timespec time{span.count() / 1000, (span.count() % 1000) * 1'000'000L};
+void sleep_for(std::chrono::milliseconds duration) {
+  struct timespec time{duration.count() / 1000, (duration.count() % 1000) * 1'000'000L};
   ::nanosleep(&time, nullptr);
 }
 
-std::vector<pid_t> keepalived_processes(Duty duty, const std::string& file) {
+std::vector<pid_t> keepalived_processes(KeepalivedRole role, const std::string& file) {
   std::vector<pid_t> out;
-  const auto own = network_of("/proc/self");
+  const auto own_namespace = network_namespace_of("/proc/self");
   std::error_code error;
   for (const auto& entry : fs::directory_iterator("/proc", error)) {
     const auto path = entry.path().string();
     const auto pid = parse_int(entry.path().filename().string());
     const auto name = pid ? io::read_file(path + "/comm", 64) : fail("no process");
-    if (!name || trim(*name) != "keepalived" || network_of(path) != own) continue;
+    if (!name || trim(*name) != "keepalived" || network_namespace_of(path) != own_namespace) continue;
     const auto line = command_line(path);
     const auto has = [&line](const std::string& word) {
       return std::find(line.begin(), line.end(), word) != line.end();
     };
-    const auto does = has("--check") || has("-C") ? Duty::balancing : Duty::addresses;
-    if (does == duty && (file.empty() || has(file))) out.push_back(static_cast<pid_t>(*pid));
+    const auto actual_role = has("--check") || has("-C") ? KeepalivedRole::balancing : KeepalivedRole::addresses;
+    if (actual_role == role && (file.empty() || has(file))) out.push_back(static_cast<pid_t>(*pid));
   }
   return out;
 }
 
-std::string user_for(const std::string& named) {
-  constexpr const char* usual = "keepalived_script";
-  if (!named.empty()) return named;
-  return ::getpwnam(usual) != nullptr ? usual : "root";
+std::string script_user(const std::string& configured_user) {
+  constexpr const char* default_user = "keepalived_script";
+  if (!configured_user.empty()) return configured_user;
+  return ::getpwnam(default_user) != nullptr ? default_user : "root";
 }
 
-io::ChildSpec shell_for(const std::string& command, const std::string& user, const std::vector<std::string>& more) {
+io::ChildSpec shell_process_for(const std::string& command, const std::string& user,
+                                const std::vector<std::string>& extra_arguments) {
   io::ChildSpec spec;
-  const auto who = user_for(user);
-  const auto colon = who.find(':');
-  spec.program = who == "root" ? "/bin/sh" : "/usr/sbin/runuser";
-  if (who != "root") {
-    spec.arguments = {"-u", who.substr(0, colon)};
-    if (colon != std::string::npos) spec.arguments.insert(spec.arguments.end(), {"-g", who.substr(colon + 1)});
+  const auto account = script_user(user);
+  const auto colon = account.find(':');
+  spec.program = account == "root" ? "/bin/sh" : "/usr/sbin/runuser";
+  if (account != "root") {
+    spec.arguments = {"-u", account.substr(0, colon)};
+    if (colon != std::string::npos) spec.arguments.insert(spec.arguments.end(), {"-g", account.substr(colon + 1)});
     spec.arguments.insert(spec.arguments.end(), {"--", "/bin/sh"});
   }
   // The command is passed in the environment: in the shell's arguments, 'pgrep -f NAME' would always find NAME.
   // A pipe for the output would be closed when the script exits, and SIGPIPE would kill its background jobs.
   spec.arguments.insert(spec.arguments.end(), {"-c", "exec >/dev/null 2>&1; eval \"$RELEVO_SCRIPT\"", "sh"});
-  spec.arguments.insert(spec.arguments.end(), more.begin(), more.end());
+  spec.arguments.insert(spec.arguments.end(), extra_arguments.begin(), extra_arguments.end());
   spec.environment = {
       {"PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"}, {"HOME", "/"}, {"LC_ALL", "C.UTF-8"}};
   // The extra arguments go to the last program of the command, as if they had been typed at its end.
-  spec.environment["RELEVO_SCRIPT"] = more.empty() ? command : command + " \"$@\"";
+  spec.environment["RELEVO_SCRIPT"] = extra_arguments.empty() ? command : command + " \"$@\"";
   return spec;
 }
 

@@ -16,7 +16,7 @@ namespace {
 std::string restart_script_path(const std::string& folder) { return folder + "/restart-keepalived"; }
 
 bool succeeds_as_root(const std::string& command) {
-  auto spec = shell_for(command, "root");
+  auto spec = shell_process_for(command, "root");
   spec.timeout = std::chrono::seconds(20);
   return io::run_and_wait(spec).exit_code == 0;
 }
@@ -31,7 +31,7 @@ std::string quoted_for_shell(const std::string& text) {
 std::string manual_start_commands() {
   std::set<std::vector<std::string>> seen;
   std::string script;
-  for (const auto pid : keepalived_processes(Duty::addresses)) {
+  for (const auto pid : keepalived_processes(KeepalivedRole::addresses)) {
     const auto process = fmt::format("/proc/{}", pid);
     const auto arguments = command_line(process);
     if (arguments.empty() || !seen.insert(arguments).second) continue;
@@ -46,7 +46,8 @@ std::string manual_start_commands() {
 
 void wait_for_keepalived(bool is_running) {
   constexpr int attempts = 50;
-  for (int i = 0; i < attempts && keepalived_processes(Duty::addresses).empty() == is_running; ++i) sleep_for(a_tenth);
+  for (int i = 0; i < attempts && keepalived_processes(KeepalivedRole::addresses).empty() == is_running; ++i)
+    sleep_for(poll_interval);
 }
 
 }  // namespace

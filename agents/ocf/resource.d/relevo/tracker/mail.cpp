@@ -10,23 +10,23 @@
 #include <cstdlib>
 #include <ctime>
 
-#include "agents/ocf/resource.d/relevo/tracker/inquiry.hpp"
+#include "agents/ocf/resource.d/relevo/tracker/async_check.hpp"
 #include "common/base/text.hpp"
 #include "common/io/fd.hpp"
 
 namespace relevo::agents::tracker {
 namespace {
 
-constexpr Duration longest = std::chrono::seconds(90);
+constexpr Duration mail_timeout = std::chrono::seconds(90);
 
-std::string variable(const char* name) {
+std::string environment_variable(const char* name) {
   const auto* value = std::getenv(name);
   return value == nullptr ? "" : value;
 }
 
 /// Reads one SMTP reply, and fails unless its code begins with `code`. In a multi-line reply, all lines but the last
 /// have a hyphen after the code.
-Status hear(const io::Fd& socket, std::string_view code) {
+Status expect_reply(const io::Fd& socket, std::string_view code) {
   std::string line;
   char c = 0;
   while (line.size() < 4096 && ::recv(socket.get(), &c, 1, 0) == 1) {
@@ -44,12 +44,12 @@ Status hear(const io::Fd& socket, std::string_view code) {
 }
 
 /// Waits for the server's greeting, then sends each command and checks its reply against the expected code.
-Status speak(const io::Fd& socket, const std::vector<std::pair<std::string, const char*>>& lines) {
-  if (const auto greeted = hear(socket, "220"); !greeted) return greeted;
+Status run_smtp_session(const io::Fd& socket, const std::vector<std::pair<std::string, const char*>>& lines) {
+  if (const auto banner = expect_reply(socket, "220"); !banner) return banner;
   for (const auto& [line, code] : lines) {
     const auto text = line + "\r\n";
     if (::send(socket.get(), text.data(), text.size(), MSG_NOSIGNAL) < 0) return fail("it ended in the middle");
-    if (const auto answer = hear(socket, code); !answer) return answer;
+    if (const auto reply = expect_reply(socket, code); !reply) return reply;
   }
   return {};
 }
@@ -70,36 +70,38 @@ std::string date() {
 
 }  // namespace
 
-io::ChildSpec mail_about(const Mail& mail, const Instance& instance, const std::string& event) {
+io::ChildSpec mail_process_for(const Mail& mail, const Instance& instance, const std::string& event) {
   const auto host = host_name(), what = instance.addresses.empty() ? instance.name : join(instance.addresses, ", ");
-  const auto subject = fmt::format("[{}] {}: {}", mail.about.empty() ? host : mail.about, instance.name, event);
+  const auto subject =
+      fmt::format("[{}] {}: {}", mail.subject_prefix.empty() ? host : mail.subject_prefix, instance.name, event);
   const auto text = event == "MASTER"   ? fmt::format("{} has {} now.", host, what)
                     : event == "BACKUP" ? fmt::format("{} does not have {}, and is ready to take over.", host, what)
                     : event == "FAULT"  ? fmt::format("{} cannot have {}: 'relevo vip' says why.", host, what)
                                         : fmt::format("{} was stopped, and leaves {} to the others.", host, what);
   io::ChildSpec spec;
   spec.program = "/proc/self/exe";
-  spec.arguments = {to_mail};
+  spec.arguments = {send_mail_argument};
   spec.environment = {{"TO", join(mail.to, ",")}, {"FROM", mail.from}, {"SERVER", mail.server}, {"PORT", mail.port},
                       {"HELO", mail.helo},        {"TEXT", text},      {"SUBJECT", subject}};
-  spec.timeout = longest;
+  spec.timeout = mail_timeout;
   return spec;
 }
 
 int send_mail() {
-  const auto server = variable("SERVER"), to = variable("TO"), helo = variable("HELO");
-  const auto from = variable("FROM").empty() ? "relevo@" + host_name() : variable("FROM");
+  const auto server = environment_variable("SERVER"), to = environment_variable("TO"),
+             helo = environment_variable("HELO");
+  const auto from = environment_variable("FROM").empty() ? "relevo@" + host_name() : environment_variable("FROM");
   std::vector<std::pair<std::string, const char*>> lines = {{"HELO " + (helo.empty() ? host_name() : helo), "250"},
                                                             {"MAIL FROM:<" + from + ">", "250"}};
   // Both 250 and 251 accept a recipient.
   for (const auto& one : split(to, ',')) lines.emplace_back("RCPT TO:<" + one + ">", "25");
   lines.emplace_back("DATA", "354");
   lines.emplace_back(fmt::format("From: {}\r\nTo: {}\r\nSubject: {}\r\nDate: {}\r\n\r\n{}\r\n.", from, to,
-                                 variable("SUBJECT"), date(), variable("TEXT")),
+                                 environment_variable("SUBJECT"), date(), environment_variable("TEXT")),
                      "250");
   lines.emplace_back("QUIT", "221");
-  const auto socket = connect_to(server, variable("PORT"));
-  const auto done = socket ? speak(*socket, lines) : Status(pass(socket.error()));
+  const auto socket = connect_to(server, environment_variable("PORT"));
+  const auto done = socket ? run_smtp_session(*socket, lines) : Status(pass(socket.error()));
   if (done) return 0;
   ::openlog("relevo-tracker", 0, LOG_DAEMON);
   ::syslog(LOG_WARNING, "no mail to %s: the mail server %s says: %s", to.c_str(), server.c_str(),

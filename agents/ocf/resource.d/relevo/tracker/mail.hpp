@@ -9,10 +9,10 @@
 namespace relevo::agents::tracker {
 
 /// The internal command-line argument that makes the agent run send_mail().
-constexpr const char* to_mail = "mail";
+constexpr const char* send_mail_argument = "mail";
 
 /// Returns the child process that sends the mail about `event`. The message is passed in its environment.
-[[nodiscard]] io::ChildSpec mail_about(const Mail& mail, const Instance& instance, const std::string& event);
+[[nodiscard]] io::ChildSpec mail_process_for(const Mail& mail, const Instance& instance, const std::string& event);
 /// The main function of that process. It uses plain SMTP (RFC 5321) without authentication, and logs a failure to
 /// syslog. Returns the exit code.
 int send_mail();

@@ -1,6 +1,6 @@
 // ocf:relevo:tracker runs health checks on every node and computes the node's priority for each virtual IP.
-// The agent starts, monitors and stops the process that does this (keeper.cpp). It also has modes for the keepalived
-// import (scout.hpp, balancer.hpp).
+// The agent starts, monitors and stops the process that does this (tracker_process.cpp). It also has modes for the
+// keepalived import (preflight.hpp, balancer.hpp).
 #include <fcntl.h>
 #include <signal.h>
 #include <sys/file.h>
@@ -10,11 +10,11 @@
 #include <cstdlib>
 
 #include "agents/lib/ocf.hpp"
+#include "agents/ocf/resource.d/relevo/tracker/async_check.hpp"
 #include "agents/ocf/resource.d/relevo/tracker/balancer.hpp"
-#include "agents/ocf/resource.d/relevo/tracker/inquiry.hpp"
-#include "agents/ocf/resource.d/relevo/tracker/keeper.hpp"
 #include "agents/ocf/resource.d/relevo/tracker/mail.hpp"
-#include "agents/ocf/resource.d/relevo/tracker/scout.hpp"
+#include "agents/ocf/resource.d/relevo/tracker/preflight.hpp"
+#include "agents/ocf/resource.d/relevo/tracker/tracker_process.hpp"
 #include "common/base/text.hpp"
 #include "common/io/fd.hpp"
 #include "common/io/file.hpp"
@@ -24,10 +24,10 @@ namespace {
 using namespace relevo;
 using namespace relevo::agents;
 
-constexpr const char* to_stay = "keep";  // the internal command-line argument that selects stay()
+constexpr const char* daemon_argument = "keep";  // the internal command-line argument that selects daemon_main()
 constexpr std::string_view prefix = "OCF_RESKEY_";
 /// Environment variable with the pid of the daemon that ran the agent. The pid identifies one run of the cluster.
-constexpr const char* caller = "RELEVO_TRACKER_CALLER";
+constexpr const char* caller_variable = "RELEVO_TRACKER_CALLER";
 
 Metadata metadata() {
   Metadata m{"tracker",
@@ -82,7 +82,7 @@ Answer start(const Call& call) {
   if (is_running(call)) return {};
   if (const auto rules = rules_of(call); !rules) return {Exit::not_configured, rules.error().message};
   if (auto made = io::make_directories(call.state_folder(), 0755); !made) return {Exit::error, made.error().message};
-  ::setenv(caller, std::to_string(::getppid()).c_str(), 1);
+  ::setenv(caller_variable, std::to_string(::getppid()).c_str(), 1);
   const auto child = ::fork();
   if (child < 0) return {Exit::error, "fork: " + io::errno_text(errno)};
   if (child == 0) {
@@ -90,7 +90,7 @@ Answer start(const Call& call) {
     const int null = ::open("/dev/null", O_RDWR);
     for (const int fd : {0, 1, 2}) ::dup2(null, fd);
     ::close_range(3, ~0U, 0);
-    ::execl("/proc/self/exe", "tracker", to_stay, nullptr);
+    ::execl("/proc/self/exe", "tracker", daemon_argument, nullptr);
     ::_exit(127);
   }
   return wait_for(true, call, 50) ? Answer{} : Answer{Exit::error, "the checks do not start"};
@@ -98,11 +98,11 @@ Answer start(const Call& call) {
 
 Answer stop(const Call& call) {
   if (tracker::is_balancer(call)) return tracker::stop_balancing(call);
-  if (tracker::is_scout(call)) {
+  if (tracker::is_preflight(call)) {
     // The cluster also stops a preflight resource to recover from a failed probe. That must not affect keepalived.
     // A stop receives the parameters of the probe, so the import uses a separate resource ID for `ends`.
     if (!call.parameter("ends")) return {};
-    return tracker::end_keepalived(call, rules_of(call).value_or(tracker::Rules{}));
+    return tracker::stop_keepalived(call, rules_of(call).value_or(tracker::Rules{}));
   }
   const auto path = lock_path(call);
   for (const int signal : {SIGTERM, SIGKILL}) {
@@ -118,10 +118,10 @@ Answer stop(const Call& call) {
 }
 
 Answer monitor(const Call& call) {
-  if (tracker::is_balancer(call)) return tracker::look_at_balancing(call);
-  if (!tracker::is_scout(call)) return {is_running(call) ? Exit::ok : Exit::not_running, ""};
+  if (tracker::is_balancer(call)) return tracker::monitor_balancing(call);
+  if (!tracker::is_preflight(call)) return {is_running(call) ? Exit::ok : Exit::not_running, ""};
   const auto rules = rules_of(call);
-  return rules ? tracker::look_around(call, *rules) : Answer{Exit::not_configured, rules.error().message};
+  return rules ? tracker::run_preflight(call, *rules) : Answer{Exit::not_configured, rules.error().message};
 }
 
 Answer validate(const Call& call) {
@@ -134,9 +134,9 @@ Answer validate(const Call& call) {
 /// On SIGTERM it releases the lock at once, so that the stop action does not wait for notify scripts. If a new tracker
 /// process holds the lock a moment later, the resource was restarted with new rules. Otherwise the cluster is stopping
 /// on this node, and the scripts get the event STOP.
-int stay() {
-  constexpr Duration moment = std::chrono::milliseconds(1500), longest_goodbye = std::chrono::minutes(2);
-  const auto call = Call::from_environment(to_stay);
+int daemon_main() {
+  constexpr Duration restart_window = std::chrono::milliseconds(1500), shutdown_timeout = std::chrono::minutes(2);
+  const auto call = Call::from_environment(daemon_argument);
   auto lock = try_lock(lock_path(call));
   auto rules = rules_of(call);
   if (!lock.valid() || !rules) return 1;
@@ -144,25 +144,25 @@ int stay() {
   if (::ftruncate(lock.get(), 0) != 0 || ::write(lock.get(), pid.data(), pid.size()) < 0) return 1;
   io::Loop loop;
   io::Timer wait(loop), limit(loop);
-  const auto memory = lock_path(call) + ".told";
+  const auto state_file = lock_path(call) + ".told";
   const auto instance = call.instance();
-  tracker::Keeper keeper(
+  tracker::TrackerProcess process(
       loop, std::move(*rules),
       {instance.substr(0, instance.find(':')), call.variable("HA_SBIN_DIR").value_or("/usr/sbin") + "/attrd_updater",
-       call.state_folder(), memory, call.variable(caller).value_or("0")});
+       call.state_folder(), state_file, call.variable(caller_variable).value_or("0")});
   loop.on_signals({SIGTERM, SIGINT}, [&](int) {
-    keeper.pause();
+    process.cancel_checks();
     lock.reset();
-    limit.after(longest_goodbye, [&] { loop.stop(); });
-    wait.after(moment, [&] {
+    limit.after(shutdown_timeout, [&] { loop.stop(); });
+    wait.after(restart_window, [&] {
       const bool is_replaced = is_running(call);
-      keeper.end(!is_replaced, [&, is_replaced] {
-        if (!is_replaced) ::unlink(memory.c_str());
+      process.shut_down(!is_replaced, [&, is_replaced] {
+        if (!is_replaced) ::unlink(state_file.c_str());
         loop.stop();
       });
     });
   });
-  keeper.begin();
+  process.start();
   loop.run();
   return 0;
 }
@@ -170,10 +170,10 @@ int stay() {
 }  // namespace
 
 int main(int argc, char** argv) {
-  if (argc == 2 && std::string_view(argv[1]) == to_stay) return stay();
-  if (argc == 2 && std::string_view(argv[1]) == tracker::to_mail) return tracker::send_mail();
-  if (argc == 5 && std::string_view(argv[1]) == tracker::to_reach)
-    return tracker::reach(argv[2], argv[3], static_cast<int>(parse_int(argv[4]).value_or(AF_UNSPEC)));
+  if (argc == 2 && std::string_view(argv[1]) == daemon_argument) return daemon_main();
+  if (argc == 2 && std::string_view(argv[1]) == tracker::send_mail_argument) return tracker::send_mail();
+  if (argc == 5 && std::string_view(argv[1]) == tracker::check_port_argument)
+    return tracker::check_port_main(argv[2], argv[3], static_cast<int>(parse_int(argv[4]).value_or(AF_UNSPEC)));
   return run_agent(argc, argv, metadata(),
                    {{"start", start}, {"stop", stop}, {"monitor", monitor}, {"validate-all", validate}});
 }

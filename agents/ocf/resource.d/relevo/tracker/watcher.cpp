@@ -22,7 +22,7 @@ namespace {
 namespace fs = std::filesystem;
 
 /// The pause after events that arrive in quick succession. It limits the load from a busy directory such as /tmp.
-constexpr Duration breath = std::chrono::milliseconds(50);
+constexpr Duration debounce_delay = std::chrono::milliseconds(50);
 
 /// Returns whether the path is on a local file system. On NFS or GFS2, inotify misses the changes of other hosts.
 bool is_local(const fs::path& path) {
@@ -34,59 +34,59 @@ bool is_local(const fs::path& path) {
          std::find(local.begin(), local.end(), static_cast<long>(found.f_type)) != local.end();
 }
 
-io::Fd network_socket(bool hears_addresses) {
+io::Fd network_socket(bool watch_addresses) {
   io::Fd fd(::socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC | SOCK_NONBLOCK, NETLINK_ROUTE));
   sockaddr_nl to{};
   to.nl_family = AF_NETLINK;
-  to.nl_groups = RTMGRP_LINK | (hears_addresses ? RTMGRP_IPV4_IFADDR | RTMGRP_IPV6_IFADDR : 0);
+  to.nl_groups = RTMGRP_LINK | (watch_addresses ? RTMGRP_IPV4_IFADDR | RTMGRP_IPV6_IFADDR : 0);
   if (!fd.valid() || ::bind(fd.get(), reinterpret_cast<const sockaddr*>(&to), sizeof to) != 0) return {};
   return fd;
 }
 
 }  // namespace
 
-Watcher::Watcher(io::Loop& loop, bool hears_addresses, std::function<void()> tell)
-    : loop_(loop), tell_(std::move(tell)), files_(loop), network_(loop) {
-  listen(files_, io::Fd(::inotify_init1(IN_CLOEXEC | IN_NONBLOCK)));
-  listen(network_, network_socket(hears_addresses));
+Watcher::Watcher(io::Loop& loop, bool watch_addresses, std::function<void()> on_change)
+    : loop_(loop), on_change_(std::move(on_change)), files_(loop), network_(loop) {
+  attach(files_, io::Fd(::inotify_init1(IN_CLOEXEC | IN_NONBLOCK)));
+  attach(network_, network_socket(watch_addresses));
 }
 
-void Watcher::listen(Ear& ear, io::Fd fd) {
+void Watcher::attach(EventSource& source, io::Fd fd) {
   if (!fd.valid()) return;
-  ear.ready = std::make_unique<io::Readable>(loop_, std::move(fd));
-  wait(ear);
+  source.ready = std::make_unique<io::Readable>(loop_, std::move(fd));
+  wait(source);
 }
 
 /// Discards the events instead of parsing them. The kernel may drop events, so the caller must read the state anyway.
-void Watcher::wait(Ear& ear) {
-  ear.ready->wait([this, &ear] {
-    std::array<char, 32768> news{};
-    while (::read(ear.ready->fd(), news.data(), news.size()) > 0 || errno == ENOBUFS) {
+void Watcher::wait(EventSource& source) {
+  source.ready->wait([this, &source] {
+    std::array<char, 32768> buffer{};
+    while (::read(source.ready->fd(), buffer.data(), buffer.size()) > 0 || errno == ENOBUFS) {
     }
-    if (std::exchange(ear.heard, loop_.now()) + breath < loop_.now())
-      wait(ear);
+    if (std::exchange(source.last_event, loop_.now()) + debounce_delay < loop_.now())
+      wait(source);
     else
-      ear.pause.after(breath, [this, &ear] { wait(ear); });
-    tell_();
+      source.pause.after(debounce_delay, [this, &source] { wait(source); });
+    on_change_();
   });
 }
 
 /// Removes those of `watches` that no path uses any more. Several paths can share the watch of a directory.
-void Watcher::forget_unused(const std::set<int>& watches) {
+void Watcher::remove_unused_watches(const std::set<int>& watches) {
   for (const int watch : watches)
     if (std::none_of(watches_.begin(), watches_.end(), [&](const auto& one) { return one.second.contains(watch); }))
       (void)::inotify_rm_watch(files_.ready->fd(), watch);
 }
 
-bool Watcher::hears_of_file(const std::string& path) {
+bool Watcher::watch_file(const std::string& path) {
   if (!files_.ready) return false;
-  constexpr int longest = 1000;  // symbolic links can form a loop
+  constexpr int max_components = 1000;  // symbolic links can form a loop
   std::set<int> watches;
-  bool hears_all = true;
-  const auto watch = [&](const fs::path& place, std::uint32_t what) {
-    const int number = ::inotify_add_watch(files_.ready->fd(), place.c_str(), what | IN_MASK_ADD);
+  bool is_reliable = true;
+  const auto watch = [&](const fs::path& watched_path, std::uint32_t mask) {
+    const int number = ::inotify_add_watch(files_.ready->fd(), watched_path.c_str(), mask | IN_MASK_ADD);
     if (number >= 0) watches.insert(number);
-    hears_all = hears_all && number >= 0 && is_local(place);
+    is_reliable = is_reliable && number >= 0 && is_local(watched_path);
   };
   std::error_code error;
   const auto whole = fs::absolute(path, error);
@@ -94,7 +94,7 @@ bool Watcher::hears_of_file(const std::string& path) {
   fs::path at;
   // Resolve the path one component at a time. Each directory is watched before its entry is examined, so no change
   // between the two is missed.
-  for (int i = 0; i < longest && !rest.empty(); ++i) {
+  for (int i = 0; i < max_components && !rest.empty(); ++i) {
     const auto next = rest.front() == ".." ? at.parent_path() : at / rest.front();
     rest.pop_front();
     if (const auto target = fs::read_symlink(next, error); !error) {
@@ -107,8 +107,8 @@ bool Watcher::hears_of_file(const std::string& path) {
     if (!is_folder && rest.empty() && fs::exists(at, error)) watch(at, IN_CLOSE_WRITE);
     if (!is_folder) break;
   }
-  forget_unused(std::exchange(watches_[path], std::move(watches)));
-  return hears_all;
+  remove_unused_watches(std::exchange(watches_[path], std::move(watches)));
+  return is_reliable;
 }
 
 }  // namespace relevo::agents::tracker

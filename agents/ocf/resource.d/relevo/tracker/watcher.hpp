@@ -17,32 +17,32 @@ namespace relevo::agents::tracker {
 /// Calls one callback for all changes. The callback does not learn what has changed.
 class Watcher {
  public:
-  /// `tell` is called when a watched object may have changed. It is also called for unrelated changes.
-  /// `hears_addresses` adds address changes. It is optional because each lease renewal counts as such a change.
-  Watcher(io::Loop& loop, bool hears_addresses, std::function<void()> tell);
+  /// `on_change` is called when a watched object may have changed. It is also called for unrelated changes.
+  /// `watch_addresses` adds address changes. It is optional because each lease renewal counts as such a change.
+  Watcher(io::Loop& loop, bool watch_addresses, std::function<void()> on_change);
 
   /// Watches a file for creation, deletion, replacement and writes, even if its parent directories do not exist yet.
   /// Call it again after each change, to follow new directories and links.
   /// Returns false if changes may be missed, for example on a network file system. The caller must then poll.
-  bool hears_of_file(const std::string& path);
+  bool watch_file(const std::string& path);
   /// Returns whether changes of an interface's carrier are reported.
-  [[nodiscard]] bool hears_of_cables() const { return network_.ready != nullptr; }
+  [[nodiscard]] bool watches_carriers() const { return network_.ready != nullptr; }
 
  private:
   /// One source of events: the inotify descriptor or the netlink socket.
-  struct Ear {
-    explicit Ear(io::Loop& loop) : pause(loop) {}
+  struct EventSource {
+    explicit EventSource(io::Loop& loop) : pause(loop) {}
     std::unique_ptr<io::Readable> ready;
     io::Timer pause;
-    Instant heard{};  ///< the time of the last event
+    Instant last_event{};  ///< the time of the last event
   };
-  void listen(Ear& ear, io::Fd fd);
-  void wait(Ear& ear);
-  void forget_unused(const std::set<int>& watches);
+  void attach(EventSource& source, io::Fd fd);
+  void wait(EventSource& source);
+  void remove_unused_watches(const std::set<int>& watches);
 
   io::Loop& loop_;
-  std::function<void()> tell_;
-  Ear files_, network_;
+  std::function<void()> on_change_;
+  EventSource files_, network_;
   std::map<std::string, std::set<int>> watches_;  ///< inotify watch descriptors, by watched path
 };
 

@@ -1,2 +1,0 @@
-relevo_library(cli_access SHELL DEPS relevo_common_base relevo_common_config relevo_common_io relevo_common_net relevo_cli_verbs relevo_resmgr_cib relevo_resmgr_client relevo_cli_view
-  relevo_cli_catalogue relevo_resmgr_journal)

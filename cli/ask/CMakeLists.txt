@@ -1,1 +1,0 @@
-relevo_library(cli_ask SHELL DEPS relevo_common_base relevo_common_io relevo_membership_client nlohmann_json::nlohmann_json)

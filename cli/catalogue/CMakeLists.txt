@@ -1,1 +1,0 @@
-relevo_library(cli_catalogue SHELL DEPS relevo_resmgr_model relevo_common_base relevo_common_xml relevo_common_io)

@@ -1,2 +1,0 @@
-relevo_library(cli_cluster SHELL DEPS relevo_cli_support relevo_common_io relevo_common_config relevo_common_base
-  relevo_membership_seal relevo_membership_client relevo_resmgr_client nlohmann_json::nlohmann_json fmt::fmt)

@@ -1,0 +1,165 @@
+// `relevo cluster start`: refuse with reasons, start the supervisor, wait until the node is up.
+#include "cli/commands/cluster/start.hpp"
+
+#include <signal.h>
+
+#include <array>
+
+#include "cli/supervisor/launch.hpp"
+#include "cli/supervisor/other_stack.hpp"
+#include "cli/supervisor/preflight.hpp"
+#include "cli/supervisor/ring.hpp"
+#include "cli/supervisor/running.hpp"
+#include "cli/supervisor/systemd.hpp"
+#include "cli/support/exit_codes.hpp"
+#include "cli/support/options.hpp"
+#include "cli/support/output.hpp"
+#include "common/io/file.hpp"
+#include "common/io/installation.hpp"
+
+namespace relevo::cli::cluster {
+namespace {
+
+volatile sig_atomic_t interrupted = 0;
+
+void on_interrupt(int) { interrupted = 1; }
+
+constexpr std::uint32_t longest_wait_s = 3600;
+
+struct StartOptions {
+  std::string prefix;
+  std::uint32_t wait_s = 60;
+  bool no_wait = false;
+  bool wait = false;
+};
+
+Status check_programs() {
+  const auto& folder = io::installation().daemons;
+  for (const auto* name : supervisor::daemon_names)
+    if (!io::file_exists(folder + "/" + name))
+      return fail(ErrorKind::not_found, "{}/{} is missing: build or install it", folder, name);
+  return {};
+}
+
+Status check_all(const io::Root& root) {
+  if (const auto running = supervisor::live_supervisor(root))
+    return fail(ErrorKind::exists, "the cluster runs on this node already (supervisor: process {})",
+                running->supervisor.pid);
+  if (supervisor::systemd_manages(root)) {
+    bool all_run = true, any_runs = false;
+    for (std::size_t i = 0; i < supervisor::daemon_names.size(); ++i) {
+      const auto unit = supervisor::systemd_unit(i);
+      if (!unit) return pass(unit.error());
+      all_run = all_run && unit->active == "active";
+      any_runs = any_runs || !unit->is_down();
+    }
+    if (all_run) return fail(ErrorKind::exists, "the cluster runs on this node already (under systemd)");
+    if (!any_runs && supervisor::any_daemon(supervisor::what_runs(root)))
+      return fail(ErrorKind::exists,
+                  "daemons run on this node that systemd does not know: 'relevo cluster stop' ends them");
+  }
+  if (auto alone = supervisor::check_no_other_stack(); !alone) return alone;
+  const auto config = supervisor::check_config(root);
+  if (!config) return pass(config.error());
+  if (auto key = supervisor::check_key(root, *config); !key)
+    return config::is_unfinished(*config)
+               ? fail(ErrorKind::not_found, "this host belongs to no cluster yet: 'pcs cluster setup' makes one")
+               : key;
+  return check_programs();
+}
+
+/// Where the daemons' logs end before they are started.
+using LogSizes = std::array<std::size_t, supervisor::daemon_names.size()>;
+
+/// Errors: the others will not have this node, and waiting does not help.
+Result<bool> is_up(const io::Root& root) {
+  const auto report = supervisor::ask_ring(root, 1s);
+  if (!report) return false;
+  const auto ring = supervisor::summarize(*report);
+  if (ring.state == "left" && !ring.troubles.empty()) return fail("this node cannot join the cluster: {}", ring.troubles.front());
+  return ring.state == "operational" && supervisor::resmgr_answers(root);
+}
+
+/// The same as systemd tells it: a unit that it gave up.
+Status given_up() {
+  for (std::size_t i = 0; i < supervisor::daemon_names.size(); ++i)
+    if (const auto unit = supervisor::systemd_unit(i); unit && unit->active == "failed")
+      return fail("{} does not stay up ({}). The end of its journal:\n{}", supervisor::daemon_names[i],
+                  unit->daemon.last_end, supervisor::journal_tail(i, 5));
+  return {};
+}
+
+/// A daemon that dies again and again will not come up by waiting: its own last words are the answer.
+Status hopeless(const io::Root& root, const LogSizes& before) {
+  if (supervisor::systemd_manages(root)) return given_up();
+  const auto running = supervisor::read_running(root);
+  if (!running) return fail("the supervisor is gone: see {}/supervisor.log", root.log_dir());
+  for (std::size_t i = 0; i < supervisor::daemon_names.size(); ++i)
+    if (running->daemons[i].quick_deaths >= 4)
+      return fail("{} does not stay up ({}). The end of {}:\n{}", supervisor::daemon_names[i],
+                  running->daemons[i].last_end, supervisor::log_file(root, i),
+                  supervisor::log_tail(root, i, 5, before[i]));
+  return {};
+}
+
+Status wait_until_up(const io::Root& root, std::chrono::seconds limit, const LogSizes& before) {
+  struct sigaction action{};
+  action.sa_handler = on_interrupt;
+  ::sigaction(SIGINT, &action, nullptr);
+  Status trouble;
+  const auto settled = [&] {
+    trouble = hopeless(root, before);
+    if (interrupted != 0 || !trouble) return true;
+    const auto up = is_up(root);
+    if (!up) trouble = pass(up.error());
+    return !up || *up;
+  };
+  const bool in_time =
+      wait_until(settled, limit, std::chrono::milliseconds(supervisor::systemd_manages(root) ? 200 : 20));
+  if (interrupted != 0) return fail("interrupted: the daemons keep running; 'relevo cluster stop' ends them");
+  if (!trouble) {
+    if (supervisor::systemd_manages(root))
+      (void)supervisor::systemd_order("stop");
+    else if (const auto running = supervisor::live_supervisor(root))
+      send_signal(running->supervisor, SIGTERM);
+    return trouble;
+  }
+  if (in_time) return {};
+  return fail(ErrorKind::timeout,
+              "the daemons run, and the node is not up after {} s: 'relevo cluster status' says more", limit.count());
+}
+
+Status start(const StartOptions& wanted) {
+  const auto root = io::find_root(wanted.prefix);
+  if (auto checked = check_all(root); !checked) return checked;
+  LogSizes before{};
+  for (std::size_t i = 0; i < before.size(); ++i) before[i] = supervisor::log_size(root, i);
+  if (supervisor::any_daemon(supervisor::what_runs(root)) && !supervisor::systemd_manages(root))
+    print_warning("daemons of this node run without a supervisor: they are looked after again");
+  if (supervisor::systemd_manages(root)) supervisor::systemd_reset_failed();
+  if (auto started =
+          supervisor::systemd_manages(root) ? supervisor::systemd_order("start") : supervisor::start_supervisor(root);
+      !started)
+    return started;
+  if (wanted.no_wait) return {};
+  return wait_until_up(root, std::chrono::seconds(wanted.wait_s), before);
+}
+
+}  // namespace
+
+int start_main(const std::vector<std::string>& args) {
+  StartOptions wanted;
+  Options options("relevo cluster start [--no-wait | --wait-limit S] [--root DIR]",
+                  "Starts this node's daemons and waits until the node is up. With --all, or names of nodes: those.");
+  options.value("--root", "DIR", "everything below this folder instead of /", wanted.prefix);
+  options.flag("--wait", "wait until the node is up (the default), for so many seconds with =N", wanted.wait,
+               wanted.wait_s, 1, longest_wait_s);
+  options.flag("--no-wait", "do not wait", wanted.no_wait);
+  options.number("--wait-limit", "seconds to wait (default: 60)", wanted.wait_s, 1, longest_wait_s);
+  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
+  if (auto started = start(wanted); !started) return print_error(started.error());
+  print_line(wanted.no_wait ? "The cluster is being started on this node" : "The cluster runs on this node");
+  return exit_ok;
+}
+
+}  // namespace relevo::cli::cluster

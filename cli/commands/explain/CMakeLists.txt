@@ -1,0 +1,3 @@
+relevo_library(cli_commands_explain SHELL DEPS relevo_cli_session relevo_cli_support relevo_common_base
+  relevo_common_io relevo_resmgr_cib relevo_resmgr_client relevo_resmgr_explain relevo_resmgr_model relevo_resmgr_rules
+  relevo_resmgr_status_pacemaker nlohmann_json::nlohmann_json)

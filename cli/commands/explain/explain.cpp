@@ -1,0 +1,146 @@
+// `relevo explain`: parses the options and prints the explanation as text or JSON.
+#include "cli/commands/explain/explain.hpp"
+
+#include <nlohmann/json.hpp>
+
+#include "cli/commands/explain/input.hpp"
+#include "cli/support/exit_codes.hpp"
+#include "cli/support/output.hpp"
+#include "resmgr/explain/action.hpp"
+#include "resmgr/explain/explain.hpp"
+
+namespace relevo::cli::explain {
+namespace {
+
+using nlohmann::json;
+using relevo::explain::ActionExplanation;
+using relevo::explain::Dependency;
+using relevo::explain::Explanation;
+using relevo::explain::NodeExplanation;
+using relevo::explain::Reason;
+using relevo::explain::Remedy;
+
+// The JSON keys and their types are a stable interface. Keys may be added, but not removed.
+
+json json_of(const std::vector<Reason>& reasons) {
+  auto all = json::array();
+  for (const auto& one : reasons)
+    all.push_back({{"cause", one.cause},
+                   {"score", to_string(one.score)},
+                   {"subject", one.subject},
+                   {"sets", false},
+                   {"text", one.text}});
+  return all;
+}
+
+json json_of(const Remedy& remedy) {
+  auto steps = json::array(), moves = json::array();
+  for (const auto& one : remedy.steps)
+    steps.push_back({{"what", word(one.event.kind)}, {"subject", one.event.subject}, {"text", one.text}});
+  for (const auto& one : remedy.side_effects)
+    moves.push_back(fmt::format("{}: {} -> {}", one.resource, one.before, one.after));
+  return {{"steps", std::move(steps)}, {"replaces", remedy.replaces}, {"then_also", std::move(moves)}};
+}
+
+json json_of(const NodeExplanation& node) {
+  const bool works = node.remedy && node.remedy->works;
+  return {{"node", node.node},
+          {"score", to_string(node.score)},
+          {"because", json_of(node.reasons)},
+          {"unusable", node.unusable},
+          {"chosen", node.chosen},
+          {"searched", node.remedy.has_value()},
+          {"remedy", works ? json_of(*node.remedy) : json()},
+          {"in_the_way", node.remedy ? json(node.remedy->obstacles) : json::array()}};
+}
+
+json json_of(const Explanation& explanation, const std::string& node) {
+  auto nodes = json::array();
+  for (const auto& one : explanation.nodes)
+    if (node.empty() || one.node == node) nodes.push_back(json_of(one));
+  return {{"resource", explanation.resource},
+          {"verdict", explanation.verdict},
+          {"decided_by", explanation.decided_by},
+          {"settled", explanation.decision_details},
+          {"role", explanation.role},
+          {"next_role", explanation.next_role},
+          {"failures", explanation.failures},
+          {"cannot_run", explanation.blocked_actions},
+          {"promotion", json_of(explanation.promotion_reasons)},
+          {"nodes", std::move(nodes)}};
+}
+
+json json_of(const std::vector<Dependency>& links) {
+  auto all = json::array();
+  for (const auto& one : links) {
+    json link{{"id", one.id}, {"key", one.key}, {"node", one.node}};
+    if (!one.constraint.empty()) link["constraint"] = one.constraint;
+    all.push_back(std::move(link));
+  }
+  return all;
+}
+
+json json_of(const ActionExplanation& explanation) {
+  auto reasons = json::array();
+  for (const auto& one : explanation.reasons)
+    reasons.push_back({{"cause", one.cause}, {"constraint", ""}, {"text", one.text}});
+  return {{"id", explanation.id == scheduler::no_entry ? -1 : static_cast<int>(explanation.id)},
+          {"key", explanation.key},
+          {"node", explanation.node},
+          {"state", explanation.state},
+          {"reasons", std::move(reasons)},
+          {"waits_for", json_of(explanation.waits_for)},
+          {"before", json_of(explanation.before)}};
+}
+
+/// Prints the answers as text blocks separated by empty lines, or as one JSON array.
+template <class Answer, class... More>
+int print(const std::vector<Answer>& explanations, bool as_json, const More&... more) {
+  if (as_json) {
+    auto all = json::array();
+    for (const auto& one : explanations) all.push_back(json_of(one, more...));
+    print_json(all);
+    return exit_ok;
+  }
+  std::string text;
+  for (const auto& one : explanations) text += (text.empty() ? "" : "\n") + text_of(one, more...);
+  if (!text.empty()) text.pop_back();
+  print_line(text);
+  return exit_ok;
+}
+
+}  // namespace
+
+int explain(const std::vector<std::string>& args) {
+  InputOptions input;
+  std::string node, action;
+  Options options("relevo explain RESOURCE [--node NODE] | --action KEY[@NODE]",
+                  "Why a resource is where it is, or why an action is planned and what it waits for.");
+  options.value("--node,-n", "NODE", "this node only, and what would have to change for it", node)
+      .value("--action,-a", "KEY[@NODE]", "an action, as in VIP_start_0@n1", action)
+      .words(0, 1);
+  input.declare(options);
+  std::vector<std::string> words;
+  if (const auto end = options.parse_or_end(args, words)) return *end;
+  if (words.empty() == action.empty()) return print_usage_error("name a resource, or an action with --action");
+
+  const auto read = read_input(input);
+  if (!read) return print_error(read.error());
+  const auto scheduler_run = relevo::explain::run_scheduler(read->document, read->now, read->is_saved);
+  if (!scheduler_run) return print_error(scheduler_run.error());
+  if (!action.empty()) {
+    const auto explanations = explain_action(*scheduler_run, action);
+    return explanations ? print(*explanations, input.json) : print_error(explanations.error());
+  }
+  if (!node.empty()) {
+    const auto known = find_node(scheduler_run->cluster, node);
+    if (!known) return print_error({fmt::format("there is no node '{}'", node), ErrorKind::not_found});
+    node = scheduler_run->cluster.nodes[*known].name;
+  }
+  auto explanation = relevo::explain::explain(*scheduler_run, words.front());
+  if (!explanation) return print_error(explanation.error());
+  add_remedies(*scheduler_run, *explanation, node);
+  return print(*explanation, input.json, node);
+}
+
+}  // namespace relevo::cli::explain

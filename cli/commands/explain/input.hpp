@@ -1,0 +1,36 @@
+// The input of `relevo explain` and `relevo simulate`: the CIB, and the time for which the scheduler plans.
+#pragma once
+
+#include <string>
+
+#include "cli/support/options.hpp"
+#include "common/base/local_time.hpp"
+#include "common/base/result.hpp"
+#include "resmgr/cib/document.hpp"
+
+namespace relevo::cli::explain {
+
+/// The options that both commands have.
+struct InputOptions {
+  std::string file, root, at;
+  bool json = false;
+
+  void declare(Options& options) {
+    options
+        .value("--file,-f", "FILE", "a CIB or a saved input instead of the running cluster (- is standard input)", file)
+        .value("--root", "DIR", "the cluster whose files are below DIR", root)
+        .value("--at", "TIME", "plan for that time (ISO 8601, UTC)", at)
+        .flag("--json", "as data", json);
+  }
+};
+
+/// The parsed CIB and the time for which to plan.
+struct Input {
+  cib::Document document;
+  LocalTime now;
+  bool is_saved;  ///< the CIB comes from a file, in which private parameters may be masked
+};
+/// Reads the CIB from the file in `options`, or from the running cluster if no file is given.
+Result<Input> read_input(const InputOptions& options);
+
+}  // namespace relevo::cli::explain

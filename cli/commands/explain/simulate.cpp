@@ -1,0 +1,165 @@
+// `relevo simulate`: applies simulated events to a copy of the CIB, and prints the resulting placement and actions.
+#include <algorithm>
+#include <iterator>
+
+#include <nlohmann/json.hpp>
+
+#include "resmgr/status/pacemaker/plan_text.hpp"  // must be first: it uses `advice::` for relevo::advice
+//
+#include "cli/commands/explain/explain.hpp"
+#include "cli/commands/explain/input.hpp"
+#include "cli/support/exit_codes.hpp"
+#include "cli/support/output.hpp"
+#include "common/base/text.hpp"
+#include "resmgr/explain/simulate.hpp"
+#include "resmgr/explain/simulated_event.hpp"
+#include "resmgr/model/cluster_options.hpp"
+
+namespace relevo::cli::explain {
+namespace {
+
+using nlohmann::json;
+using relevo::explain::Position;
+using relevo::explain::SimulatedTransition;
+
+struct Comparison {
+  std::string resource, before, after;
+  [[nodiscard]] bool changes() const { return before != after; }
+};
+
+/// Returns a row for each resource in either list, in the order of `before`. A missing resource counts as stopped.
+std::vector<Comparison> compare(const std::vector<Position>& before, const std::vector<Position>& after) {
+  std::vector<Comparison> all;
+  all.reserve(before.size());
+  for (const auto& one : before) all.push_back({one.resource, one.state, "Stopped"});
+  for (const auto& one : after) {
+    auto known = std::find_if(all.begin(), all.end(), [&](const auto& row) { return row.resource == one.resource; });
+    if (known == all.end()) known = all.insert(all.end(), {one.resource, "Stopped", {}});
+    known->after = one.state;
+  }
+  return all;
+}
+
+std::string table(const std::vector<Comparison>& rows) {
+  std::size_t name = 8, before = 6;
+  for (const auto& row : rows) {
+    name = std::max(name, row.resource.size());
+    before = std::max(before, row.before.size());
+  }
+  auto text = fmt::format("  {:<{}}  {:<{}}  after\n", "resource", name, "before", before);
+  for (const auto& row : rows)
+    fmt::format_to(std::back_inserter(text), "{} {:<{}}  {:<{}}  {}\n", row.changes() ? '*' : ' ', row.resource, name,
+                   row.before, before, row.after);
+  return text;
+}
+
+bool is_shutdown(const scheduler::Action& action) {
+  return action.runnable && action.task == scheduler::Task::shutdown;
+}
+
+/// Returns one line for each executed action, including pseudo-actions.
+std::vector<std::string> steps_of(const SimulatedTransition& transition) {
+  const relevo::explain::SimulatedPlan simulated{transition.executed, {}};
+  auto lines = split(status::pacemaker::executed_text(transition.plan, simulated), '\n');
+  std::erase(lines, "");
+  return lines;
+}
+
+/// Returns the summary of one transition, followed by its actions in order.
+std::string transition_text(const SimulatedTransition& transition) {
+  auto text = status::pacemaker::summary_text(transition.plan);
+  for (const auto& action : transition.plan.actions)
+    if (is_shutdown(action)) text += fmt::format("  * Shutdown   {}\n", transition.plan.nodes[action.node].name);
+  if (!text.empty()) text += "  in this order:\n";
+  for (const auto& line : steps_of(transition))
+    if (!line.starts_with("  * Pseudo action:")) text += "  " + line + "\n";
+  return text;
+}
+
+json json_of(const SimulatedTransition& transition) {
+  const auto& plan = transition.plan;
+  auto changes = json::array();
+  const auto add = [&](std::string_view kind, std::string_view subject, std::string_view details,
+                       std::string_view why) {
+    changes.push_back({{"what", kind}, {"subject", subject}, {"details", details}, {"reason", why}});
+  };
+  for (const auto& action : plan.actions) {
+    if (is_shutdown(action)) add("Shutdown", plan.nodes[action.node].name, "", "");
+    if (action.runnable && (action.task == scheduler::Task::fence || action.task == scheduler::Task::unfence))
+      add("Fence", plan.nodes[action.node].name, status::pacemaker::fence_action(plan, action),
+          text_of(plan, action.because));
+  }
+  for (const auto& placement : plan.placements)
+    if (placement.verdict != scheduler::Verdict::leave)
+      add(word(placement.verdict), plan.resources[placement.resource].instance, details(plan, placement),
+          status::pacemaker::reason_of(plan, placement));
+  return {{"changes", std::move(changes)}, {"steps", steps_of(transition)}};
+}
+
+/// Rejects an unknown or invalid cluster property. It would have no effect, but the output would list it as applied.
+Status check_property(relevo::explain::EventKind kind, const std::string& subject) {
+  const auto equals = subject.find('=');
+  if (kind != relevo::explain::EventKind::property || equals == std::string::npos) return {};
+  return model::check_option(subject.substr(0, equals), subject.substr(equals + 1));
+}
+
+void print(const std::vector<std::string>& descriptions, const std::vector<Comparison>& rows,
+           const relevo::explain::SimulationResult& simulation) {
+  auto text =
+      descriptions.empty() ? std::string("As things are:\n") : "What if " + join(descriptions, ", and ") + ":\n";
+  text += table(rows) + "\n";
+  for (std::size_t i = 0; i < simulation.transitions.size(); ++i)
+    text +=
+        (i == 0 ? "What the cluster would do:\n" : "And then:\n") + transition_text(simulation.transitions[i]) + "\n";
+  if (simulation.transitions.empty()) text += "The cluster would do nothing.\n";
+  if (!simulation.is_stable) text += "It would go on like this: the cluster does not come to rest.\n";
+  print_line(text + "Nothing was changed: this was on paper.");
+}
+
+}  // namespace
+
+int simulate(const std::vector<std::string>& args) {
+  const auto kinds = relevo::explain::event_options();
+  std::vector<std::vector<std::string>> event_arguments(kinds.size());
+  InputOptions input;
+  Options options("relevo simulate [--standby NODE] [--kill NODE] [--delete CONSTRAINT] ...",
+                  "What if: what the cluster would do, and where everything would be. All suppositions hold together. "
+                  "Nothing is changed.");
+  for (std::size_t i = 0; i < kinds.size(); ++i)
+    options.values(fmt::format("--{}", kinds[i].name), std::string(kinds[i].subject), std::string(kinds[i].help),
+                   event_arguments[i]);
+  input.declare(options);
+  options.words(0, 0);
+  if (const auto end = options.parse_or_end(args)) return *end;
+
+  auto read = read_input(input);
+  if (!read) return print_error(read.error());
+  const auto before = relevo::explain::positions(read->document, read->now);
+  std::vector<std::string> descriptions;
+  for (std::size_t i = 0; i < kinds.size(); ++i)
+    for (const auto& subject : event_arguments[i]) {
+      if (const auto valid = check_property(kinds[i].kind, subject); !valid) return print_error(valid.error());
+      auto done = relevo::explain::apply_event(read->document, {kinds[i].kind, subject}, read->now);
+      if (!done) return print_error(done.error());
+      descriptions.push_back(std::move(*done));
+    }
+  const auto simulation = relevo::explain::simulate_until_stable(read->document, read->now, read->is_saved);
+  if (!simulation) return print_error(simulation.error());
+  const auto rows = compare(before, relevo::explain::positions(simulation->document, read->now));
+  if (!input.json) {
+    print(descriptions, rows, *simulation);
+    return exit_ok;
+  }
+  auto resources = json::array(), transitions = json::array();
+  for (const auto& row : rows)
+    resources.push_back(
+        {{"resource", row.resource}, {"before", row.before}, {"after", row.after}, {"changes", row.changes()}});
+  for (const auto& transition : simulation->transitions) transitions.push_back(json_of(transition));
+  print_json({{"supposed", descriptions},
+              {"resources", std::move(resources)},
+              {"rests", simulation->is_stable},
+              {"transitions", std::move(transitions)}});
+  return exit_ok;
+}
+
+}  // namespace relevo::cli::explain

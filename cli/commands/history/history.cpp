@@ -1,0 +1,188 @@
+// `relevo history` and `relevo undo`. Both read the event history file that this node's resource manager writes.
+#include "cli/commands/history/history.hpp"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <ctime>
+#include <nlohmann/json.hpp>
+
+#include "cli/session/secrets.hpp"
+#include "cli/session/session.hpp"
+#include "cli/support/exit_codes.hpp"
+#include "cli/support/options.hpp"
+#include "cli/support/output.hpp"
+#include "cli/support/process.hpp"
+#include "common/base/text.hpp"
+#include "common/io/root.hpp"
+#include "resmgr/cib/limits.hpp"
+#include "resmgr/cib/notices.hpp"
+#include "resmgr/events/log/event_log.hpp"
+#include "resmgr/events/log/file/file.hpp"
+#include "resmgr/events/log/undo.hpp"
+#include "resmgr/metadata/resource_agents.hpp"
+#include "resmgr/status/plan_text.hpp"
+
+namespace relevo::cli::history {
+namespace {
+
+constexpr std::size_t undo_search_bytes = 3U << 20;  // undo searches this many bytes at the end of the history
+
+std::string format_local_time(WallTime at) {
+  const std::time_t seconds = at.seconds;
+  std::tm parts{};
+  std::array<char, 32> text{};
+  ::localtime_r(&seconds, &parts);
+  std::strftime(text.data(), text.size(), "%Y-%m-%d %H:%M:%S", &parts);
+  return text.data();
+}
+
+using Entries = std::vector<events::Entry>;
+
+/// Removes all entries except configuration changes.
+void keep_changes(Entries& entries) {
+  std::erase_if(entries, [](const events::Entry& entry) { return entry.version.empty(); });
+}
+
+/// Reads this node's event history backward from its end, until `is_enough` accepts the text read so far.
+Result<Entries> read_history(const io::Root& root, const std::function<bool(std::string_view)>& is_enough) {
+  const auto path = fmt::format("{}/{}", root.state_dir(), events::file_name);
+  const auto text = events::read_backwards(path, events::no_time_limit, is_enough);
+  if (!text && text.error().kind == ErrorKind::not_found)
+    return fail(ErrorKind::not_found, "nothing has been written down on this node yet ({})", path);
+  if (!text && text.error().kind == ErrorKind::permission)
+    return fail(ErrorKind::permission, "only root may read it: it tells the configuration with its passwords");
+  if (!text) return pass(text.error());
+  return events::decode(*text);
+}
+
+std::string author_of(const events::Entry& entry) {
+  if (entry.user.empty() && entry.client.empty()) return "the cluster";
+  return fmt::format("{}@{} by {}", entry.user, entry.origin, entry.client);
+}
+
+/// A line break in a value must not look like the start of another entry.
+std::string on_one_line(std::string_view sentence) {
+  std::string line;
+  for (const char c : sentence) line += c == '\n' ? "\\n" : c == '\r' ? "\\r" : std::string(1, c);
+  return line;
+}
+
+void print(const events::Entry& entry) {
+  const bool is_change = !entry.version.empty();
+  if (is_change) say("{}  {}", format_local_time(entry.at), author_of(entry));
+  for (const auto& sentence : entry.description)
+    say("{}  {}{}", is_change ? std::string(19, ' ') : format_local_time(entry.at),
+        is_change                            ? "  "
+        : events::is_node_local_event(entry) ? entry.origin + ": "
+                                             : "",
+        on_one_line(sentence));
+}
+
+nlohmann::json to_json(const events::Entry& entry) { return nlohmann::json::parse(events::encode(entry)); }
+
+/// A change is acknowledged before it is written to the history, so this waits briefly for the newest entry.
+Result<events::Undo> plan_undo(session::Session& session, const io::Root& root, Entries& history) {
+  constexpr int attempts = 50;
+  for (int attempt = 1;; ++attempt) {
+    auto entries = read_history(root, [](std::string_view text) { return text.size() >= undo_search_bytes; });
+    if (!entries) return pass(entries.error());
+    history = std::move(*entries);
+    auto undo = events::plan_undo(session.document(), history);
+    if (undo || undo.error().kind != ErrorKind::try_again || attempt == attempts) return undo;
+    pause_for(std::chrono::milliseconds(100));
+    if (auto read = session.refresh(); !read) return pass(read.error());
+  }
+}
+
+/// In safe mode the scheduler crashes on this configuration. It would crash this command too.
+Status print_consequences(const cib::Document& before, const cib::Document& after, WallTime now) {
+  if (cib::has_notice(before, cib::safe_mode_notice)) {
+    say("The effect on resources is not shown, because a resource manager is in safe mode.");
+    return {};
+  }
+  const auto difference = status::plan_difference(before, after, now);
+  if (!difference) return pass(difference.error());
+  fmt::print("{}", *difference);
+  return {};
+}
+
+}  // namespace
+
+int show(const std::vector<std::string>& args) {
+  std::string prefix;
+  std::uint32_t max_entries = 20;
+  bool only_changes = false, as_json = false;
+  Options options(
+      "relevo history [-n NUMBER] [--changes] [--json]",
+      "What people changed and what came of it, the newest last. A node that was off has it from the others.");
+  options.number("-n,--lines", "so many entries at most", max_entries, 1, 100000);
+  options.flag("--changes", "only changes of the configuration", only_changes);
+  options.flag("--json", "for programs", as_json);
+  options.value("--root", "DIR", "everything below this folder instead of /", prefix);
+  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
+  auto entries = read_history(io::find_root(prefix), [&](std::string_view text) {
+    auto part = events::decode(text);
+    if (only_changes) keep_changes(part);
+    return part.size() >= max_entries;
+  });
+  if (!entries) return print_error(entries.error());
+  if (only_changes) keep_changes(*entries);
+  const auto first = entries->size() > max_entries ? entries->size() - max_entries : 0;
+  auto list = nlohmann::json::array();
+  const auto stored = session::read_stored_cib(io::find_root(prefix));
+  const auto is_private = session::secrets_in(session::with_metadata_cache(metadata::ask_agent), &stored, *entries);
+  for (std::size_t i = first; i < entries->size(); ++i) {
+    const auto entry = events::without_secrets((*entries)[i], is_private);
+    if (as_json)
+      list.push_back(to_json(entry));
+    else
+      print(entry);
+  }
+  if (as_json) print_json(list);
+  return exit_ok;
+}
+
+int undo(const std::vector<std::string>& args) {
+  session::CibSource source;
+  bool plan = false, force = false;
+  Options options("relevo undo [--plan] [--force]",
+                  "Takes back the last change of the configuration; once more, the one before it.");
+  options.flag("--plan", "only say what would happen", plan);
+  options.flag("-y,--yes,--force", "do not ask", force);
+  options.value("--root", "DIR", "everything below this folder instead of /", source.root);
+  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
+
+  auto session = session::Session::open(source);
+  if (!session) return print_error(session.error(), start_hint(session.error()));
+  Entries history;
+  const auto undo = plan_undo(*session, io::find_root(source.root), history);
+  if (!undo) return print_error(undo.error());
+  const WallTime now{std::time(nullptr)};
+  const auto client = to_string(cib::ClientName{"undo", "", undo->change.version});
+  const cib::Change change{undo->operations, session->snapshot().local_node, client, "root", now};
+  const auto applied = cib::apply_within_limits(session->document(), change);
+  if (!applied) return print_error(applied.error());
+  const auto is_private =
+      session::secrets_in(session::with_metadata_cache(metadata::ask_agent), &session->document(), history);
+  const auto last = events::without_secrets(undo->change, is_private);
+  say("Undoes what {} did at {}:", author_of(last), format_local_time(last.at));
+  for (const auto& sentence : last.description) say("  {}", on_one_line(sentence));
+  for (const auto& object : undo->deletes) say("Warning: this deletes {}.", object);
+  if (undo->changes_nothing)
+    say("That command left the configuration as it was. The next undo reverts the change before it.");
+  if (const auto shown = print_consequences(session->document(), applied->document, now); !shown)
+    return print_error(shown.error());
+  if (plan || (!force && ::isatty(STDIN_FILENO) == 1 && !says_yes("Do it? [y/N] "))) {
+    say("Nothing was changed.");
+    return exit_ok;
+  }
+  const auto done = session->client().apply(change);
+  if (!done && done.error().kind == ErrorKind::not_found)
+    return print_error(
+        {"nothing was undone: the configuration has changed meanwhile. Run 'relevo undo' again", ErrorKind::try_again});
+  return done ? exit_ok : print_error(done.error());
+}
+
+}  // namespace relevo::cli::history

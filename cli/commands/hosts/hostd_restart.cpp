@@ -1,0 +1,86 @@
+// Finds relevo-hostd processes that run a replaced program, restarts them through systemd, and verifies the result.
+#include "cli/commands/hosts/hostd_restart.hpp"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <filesystem>
+
+#include "cli/hostd/client/client.hpp"
+#include "cli/support/output.hpp"
+#include "cli/support/process.hpp"
+#include "cli/support/replaced_program.hpp"
+#include "common/base/text.hpp"
+#include "common/io/file.hpp"
+#include "resmgr/client/protocol.hpp"
+
+namespace relevo::cli::hosts {
+namespace {
+
+constexpr std::chrono::seconds restart_timeout{30};
+constexpr std::chrono::milliseconds restart_poll{200};
+
+/// Processes in other network namespaces belong to containers or labs, and are left out.
+std::vector<pid_t> outdated_hostd_processes() {
+  namespace fs = std::filesystem;
+  std::error_code ignored;
+  const auto own_network = fs::read_symlink("/proc/self/ns/net", ignored);
+  std::vector<pid_t> found;
+  for (const auto& entry : fs::directory_iterator("/proc", ignored)) {
+    const auto pid = static_cast<pid_t>(parse_int(entry.path().filename().string()).value_or(0));
+    if (pid != 0 && trim(io::read_file(entry.path() / "comm", 64).value_or("")) == "relevo-hostd" &&
+        fs::read_symlink(entry.path() / "ns/net", ignored) == own_network && runs_replaced_program(pid))
+      found.push_back(pid);
+  }
+  return found;
+}
+
+/// A child of this command would be in the control group that the restart kills, so systemd runs a timer.
+Result<std::string> schedule_restart() {
+  return run_tool("systemd-run", {"--quiet", "--collect", "--on-active=2", "--timer-property=AccuracySec=100ms",
+                                  "systemctl", "restart", "relevo-hostd"});
+}
+
+Status not_restarted(const std::string& where, const std::string& why) {
+  return fail("the cluster daemons were renewed, but relevo-hostd on {} was not: {}. Restart relevo-hostd there", where,
+              why);
+}
+
+}  // namespace
+
+Status restart_outdated_hostd(const io::Root& root) {
+  const auto outdated = root.prefix.empty() ? outdated_hostd_processes() : std::vector<pid_t>();
+  if (outdated.empty()) return {};
+  const bool is_parent = std::ranges::find(outdated, ::getppid()) != outdated.end();
+  // Without systemd, the daemon must be restarted manually. A requesting host reports that it is outdated.
+  if (!io::file_exists("/run/systemd/system"))
+    return is_parent ? Status{} : not_restarted("this node", "systemd does not manage it");
+  const auto requested = is_parent ? schedule_restart() : run_tool("systemctl", {"restart", "relevo-hostd"});
+  if (!requested) return not_restarted("this node", requested.error().message);
+  const auto is_current = [&root] {
+    return outdated_hostd_processes().empty() &&
+           hostd::client::request_hostd(root, "known", nlohmann::json::object(), false).has_value();
+  };
+  if (is_parent || wait_until(is_current, restart_timeout, restart_poll)) return {};
+  return not_restarted("this node", "the new program does not answer");
+}
+
+Status wait_for_current_hostd(const io::Root& root, const std::string& node) {
+  nlohmann::json answer;
+  const auto is_current = [&] {
+    // Errors are expected while the daemon on that node, or on this one, restarts.
+    const auto states =
+        hostd::client::request_hostd(root, "states", {{"hosts", {node}}}, false).value_or(nlohmann::json::object());
+    answer = states.value(node, nlohmann::json::object()).value("answer", nlohmann::json::object());
+    return answer.contains("outdated") && !resmgr::flag_of(answer, "outdated");
+  };
+  if (wait_until(is_current, restart_timeout, restart_poll)) return {};
+  if (answer.contains("outdated")) return not_restarted(node, "it still runs the old program");
+  if (!answer.contains("running")) return not_restarted(node, "it does not answer");
+  // Earlier releases do not report this, and one of them may be what is installed there.
+  print_warning(
+      fmt::format("relevo-hostd on {} runs an earlier release. If that node has been upgraded, restart it", node));
+  return {};
+}
+
+}  // namespace relevo::cli::hosts

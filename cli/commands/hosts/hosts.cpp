@@ -1,0 +1,460 @@
+// Argument parsing, prompts and output for the commands that act on several hosts.
+#include "cli/commands/hosts/hosts.hpp"
+
+#include <termios.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cstdio>
+
+#include "cli/commands/hosts/credentials.hpp"
+#include "cli/commands/hosts/default_address.hpp"
+#include "cli/commands/hosts/links.hpp"
+#include "cli/commands/hosts/membership_check.hpp"
+#include "cli/commands/hosts/names.hpp"
+#include "cli/commands/hosts/new_cluster.hpp"
+#include "cli/commands/hosts/nodes.hpp"
+#include "cli/commands/hosts/quorum_loss.hpp"
+#include "cli/commands/hosts/renew.hpp"
+#include "cli/hostd/client/client.hpp"
+#include "cli/hostd/protocol/wire.hpp"
+#include "cli/supervisor/preflight.hpp"
+#include "cli/support/commands.hpp"
+#include "cli/support/exit_codes.hpp"
+#include "cli/support/options.hpp"
+#include "cli/support/output.hpp"
+#include "common/base/text.hpp"
+#include "common/config/cluster_config.hpp"
+#include "common/io/file.hpp"
+#include "resmgr/client/protocol.hpp"
+
+namespace relevo::cli::hosts {
+namespace {
+
+using Args = std::vector<std::string>;
+using resmgr::text_of;
+
+/// Prompts on standard error and reads one line. With `is_secret`, the terminal does not echo the input.
+std::string read_line(const char* prompt, bool is_secret) {
+  fmt::print(stderr, "{}", prompt);
+  termios before{};
+  const bool echo_disabled = is_secret && ::tcgetattr(STDIN_FILENO, &before) == 0;
+  if (echo_disabled) {
+    auto quiet = before;
+    quiet.c_lflag &= ~static_cast<tcflag_t>(ECHO);
+    ::tcsetattr(STDIN_FILENO, TCSAFLUSH, &quiet);
+  }
+  std::string out;
+  for (int c = std::getchar(); c != EOF && c != '\n'; c = std::getchar()) out += static_cast<char>(c);
+  if (echo_disabled) {
+    ::tcsetattr(STDIN_FILENO, TCSAFLUSH, &before);
+    fmt::print(stderr, "\n");
+  }
+  return out;
+}
+
+/// Parses `(NAME [addr=ADDRESS[:PORT]])...` into an object that maps each name to its `address` and `port`.
+Result<nlohmann::json> read_hosts(const Args& words) {
+  auto out = nlohmann::json::object();
+  std::string last;
+  for (const auto& word : words) {
+    const auto equals = word.find('=');
+    if (word.empty()) return fail(ErrorKind::invalid, "the name of a host is empty");
+    if (equals == std::string::npos) {
+      if (out.contains(word)) return fail(ErrorKind::invalid, "'{}' is named twice", word);
+      last = word;
+      out[last] = {{"address", word}};
+      continue;
+    }
+    if (last.empty() || word.substr(0, equals) != "addr")
+      return fail(ErrorKind::invalid, "'{}' is not a valid option for host, use 'addr'", word);
+    auto address = word.substr(equals + 1);
+    // ADDRESS:PORT, and [ADDRESS]:PORT for IPv6
+    const auto colon = address.rfind(':');
+    const bool has_port = colon != std::string::npos && (address.find(':') == colon || address[colon - 1] == ']');
+    if (has_port) {
+      const auto port = parse_uint(address.substr(colon + 1));
+      if (!port || *port == 0 || *port > 65535)
+        return fail(ErrorKind::invalid, "'{}' has no valid port, use a number from 1 to 65535", word);
+      out[last]["port"] = *port;
+      address.resize(colon);
+    }
+    if (address.starts_with('[') && address.ends_with(']')) address = address.substr(1, address.size() - 2);
+    if (address.empty()) return fail(ErrorKind::invalid, "{}: no address", last);
+    out[last]["address"] = address;
+  }
+  if (out.empty())
+    return fail(ErrorKind::invalid,
+                "Usage: pcs host auth (<host name> [addr=<address>[:<port>]])... [-u <username>] [-p <password>]");
+  return out;
+}
+
+/// Detects swapped addresses: another host's name leads to this host, and this host's name leads to another.
+Status check_addresses(const nlohmann::json& found, const nlohmann::json& hosts) {
+  std::array<char, 256> buffer{};
+  ::gethostname(buffer.data(), buffer.size() - 1);
+  const std::string machine = buffer.data();
+  std::string own, wrong;
+  for (const auto& [name, host] : found.items()) {
+    const bool is_local = text_of(host, "state") == "self";
+    const bool is_own = machine == name || machine.starts_with(name + ".");
+    if (is_own && !is_local) own = name;
+    if (!is_own && is_local) wrong = name;
+  }
+  if (own.empty() || wrong.empty()) return {};
+  return fail(ErrorKind::invalid, "{} is an address of {}, not of {}: are two of them mixed up?",
+              text_of(hosts[wrong], "address"), own, wrong);
+}
+
+/// Prints the keys of new hosts before any password is sent, so that the user can still cancel. Adds each key to
+/// `hosts`, and removes the unreachable hosts from it.
+///
+/// Errors: permission, if a key has changed or is not `expected`; failed, if some hosts are unreachable.
+Status show_keys(const nlohmann::json& found, nlohmann::json& hosts, const std::string& expected) {
+  std::string wrong;
+  for (const auto& [name, host] : found.items()) {
+    const auto state = text_of(host, "state"), key_fingerprint = text_of(host, "fingerprint");
+    if (const auto error = text_of(host, "error"); !error.empty()) {
+      wrong += fmt::format("{}{}", wrong.empty() ? "" : "\n", error);
+      hosts.erase(name);
+    } else if (state == "changed") {
+      return fail(ErrorKind::permission,
+                  "the key of {} has changed. If the host was reinstalled, run 'pcs host deauth {}' and try again. "
+                  "Otherwise another machine may be using its address. No password was sent. Stored key: {}. "
+                  "Offered key: {}",
+                  name, name, text_of(host, "stored", "unknown"), key_fingerprint);
+    } else if (!expected.empty() && key_fingerprint != expected) {
+      return fail(ErrorKind::permission, "{} has the key {}, not the one of --fingerprint. No password was sent", name,
+                  key_fingerprint);
+    } else {
+      hosts[name]["key"] = text_of(host, "key");
+      if (state == "new") say("{}: key {}", name, key_fingerprint);
+    }
+  }
+  return wrong.empty() ? Status{} : fail("{}", wrong);
+}
+
+int auth(const Args& args) {
+  std::string user, password, prefix, expected;
+  Options options("pcs host auth (<host name> [addr=<address>[:<port>]])... [-u <username>] [-p <password>]",
+                  "This host and the named ones trust each other from now on.");
+  options.value("-u", "NAME", "the administrator's account (asked for when left out)", user);
+  options.value("-p", "PASSWORD", "its password (asked for when left out)", password);
+  options.value("--fingerprint", "KEY", "the key that the host must have", expected);
+  options.value("--root", "DIR", "everything below this folder instead of /", prefix);
+  Args words;
+  if (const auto ended = options.parse_or_end(args, words)) return *ended;
+  auto hosts = read_hosts(words);
+  if (!hosts) return print_usage_error(hosts.error().message);
+  const auto root = io::find_root(prefix);
+  const auto found = hostd::client::request_hostd(root, "look", {{"hosts", *hosts}});
+  if (!found) return hostd::client::print_errors(found.error());
+  if (const auto valid = check_addresses(*found, *hosts); !valid) return hostd::client::print_errors(valid.error());
+  const auto keys_checked = show_keys(*found, *hosts, expected);
+  if (!keys_checked && keys_checked.error().kind == ErrorKind::permission)
+    return hostd::client::print_errors(keys_checked.error());
+  // An unreachable host makes the command fail, but the other hosts are still authenticated.
+  int code = keys_checked ? exit_ok : hostd::client::print_errors(keys_checked.error());
+  if (hosts->empty()) return code;
+  if (user.empty()) user = read_line("Username: ", false);
+  if (password.empty()) password = read_line("Password: ", true);
+  const auto joined =
+      hostd::client::request_hostd(root, "join", {{"hosts", *hosts}, {"user", user}, {"password", password}});
+  if (!joined) return hostd::client::print_errors(joined.error());
+  for (const auto& [name, answer] : joined->items()) {
+    if (resmgr::number_of(answer, "status") == 200)
+      say("{}: Authorized", name);
+    else
+      code = print_error({fmt::format("{}: {}", name, text_of(answer, "message")), ErrorKind::permission});
+  }
+  return code;
+}
+
+/// `pcs cluster auth`: authenticates the named hosts, or all configured nodes if none is named.
+int auth_nodes(const Args& args) {
+  if (!args.empty() && !args[0].starts_with('-')) return auth(args);
+  if (std::any_of(args.begin(), args.end(), [](const auto& word) { return word == "--help" || word == "-h"; })) {
+    say("Usage: pcs cluster auth [-u <username>] [-p <password>]\n\n"
+        "Authenticate all nodes of the cluster configuration to each other.");
+    return exit_ok;
+  }
+  if (const auto names = configured_nodes(io::find_root("")); !names) return hostd::client::print_errors(names.error());
+  const auto config = supervisor::check_config(io::find_root(""));
+  if (!config) return hostd::client::print_errors(config.error());
+  Args words;
+  for (const auto& node : config->nodes) words.insert(words.end(), {node.name, "addr=" + node.addresses.at(0)});
+  words.insert(words.end(), args.begin(), args.end());
+  return auth(words);
+}
+
+/// Expands short names to the full names that relevo-hostd knows, and removes duplicates. If `names` is not empty,
+/// `all` receives the names of all known hosts.
+Status expand_host_names(const io::Root& root, Args& names, Args* all = nullptr) {
+  if (names.empty()) return {};
+  const auto known = hostd::client::request_hostd(root, "known", nlohmann::json::object());
+  if (!known) return pass(known.error());
+  for (auto& name : names) name = full_name(name, keys_of(*known));
+  std::sort(names.begin(), names.end());
+  names.erase(std::unique(names.begin(), names.end()), names.end());
+  if (all != nullptr) *all = keys_of(*known);
+  return {};
+}
+
+/// Rejects unknown names before any host is changed. Accepts every name if no host is known yet, because this host can
+/// then still be addressed by its own name.
+Status check_known(const Args& names, const Args& all) {
+  for (const auto& name : names) {
+    if (all.empty() || std::find(all.begin(), all.end(), name) != all.end()) continue;
+    const auto suggestion = did_you_mean(name, all);
+    return fail(
+        ErrorKind::not_found, "this host knows no host '{}': {}", name,
+        suggestion ? fmt::format("did you mean '{}'?", *suggestion) : fmt::format("try 'pcs host auth {}'", name));
+  }
+  return {};
+}
+
+int deauth(const Args& args) {
+  Options options("pcs host deauth [<host name>...]", "The hosts that trust each other forget the named ones, or all.");
+  Args names;
+  if (const auto ended = options.parse_or_end(args, names)) return *ended;
+  const auto root = io::find_root("");
+  if (const auto all_known = expand_host_names(root, names); !all_known)
+    return hostd::client::print_errors(all_known.error());
+  const auto done = hostd::client::request_hostd(root, "part", {{"hosts", names}});
+  return done ? exit_ok : hostd::client::print_errors(done.error());
+}
+
+/// The options of `pcs cluster setup`, and the remaining arguments.
+struct SetupOptions {
+  bool force = false, start = false, enable = false, wait = false;
+  std::uint32_t seconds = 0;
+  std::string file, prefix;
+  Args words;
+};
+
+/// Parses the options. Returns nothing and sets `code` if the command must exit, for example after --help.
+std::optional<SetupOptions> parse_setup_options(const Args& args, int& code) {
+  SetupOptions out;
+  bool ignored = false;
+  Options options(
+      "pcs cluster setup <cluster name> (<node name> [addr=<address>]...)... [transport ...] [totem ...] [quorum ...]",
+      "Makes a cluster of these hosts: all of them get it, or none.");
+  options.flag("--force", "also where a cluster is configured, which is destroyed", out.force);
+  options.flag("--start", "start it afterwards", out.start);
+  options.flag("--enable", "start it at boot", out.enable);
+  options.flag("--wait", "wait until it has started (the default), for so many seconds with =N", out.wait, out.seconds,
+               1, 3600);
+  options.flag("--no-keys-sync", "accepted: a new cluster needs the same key everywhere", ignored);
+  options.flag("--no-cluster-uuid", "accepted: there is none", ignored);
+  options.value("--corosync_conf", "FILE", "only write the configuration there", out.file);
+  options.value("--root", "DIR", "everything below this folder instead of /", out.prefix);
+  if (const auto ended = options.parse_or_end(args, out.words)) {
+    code = *ended;
+    return std::nullopt;
+  }
+  return out;
+}
+
+int setup(const Args& args) {
+  int code = exit_ok;
+  const auto opts = parse_setup_options(args, code);
+  if (!opts) return code;
+  auto cluster = read_setup(opts->words);
+  if (!cluster) return print_usage_error(cluster.error().message);
+  const auto root = io::find_root(opts->prefix);
+  // A node without addr= gets the address that was used for `pcs host auth`.
+  const auto known = opts->file.empty() ? hostd::client::request_hostd(root, "known", nlohmann::json::object())
+                                        : nlohmann::json::object();
+  if (!known) return hostd::client::print_errors(known.error());
+  // A cluster name that is also a host name usually means that the user forgot the cluster name.
+  if (const auto host = full_name(cluster->name, keys_of(*known)); known->contains(host) && !opts->force) {
+    const auto is_same_host = [&](const auto& node) { return full_name(node.name, keys_of(*known)) == host; };
+    if (std::none_of(cluster->nodes.begin(), cluster->nodes.end(), is_same_host))
+      return print_usage_error(
+          fmt::format("the first word is the cluster's name, and '{}' is one of the hosts", cluster->name),
+          "pcs cluster setup NAME " + cluster->name + " ..., or --force if the cluster shall be called so");
+  }
+  std::vector<std::string> names;
+  for (auto& node : cluster->nodes) {
+    node.name = full_name(node.name, keys_of(*known));
+    names.push_back(node.name);
+  }
+  for (auto& node : cluster->nodes) {
+    const auto address = text_of(known->value(node.name, nlohmann::json::object()), "address");
+    if (!node.addresses.empty()) continue;
+    // A misspelled keyword is parsed as a node name.
+    if (const auto word = did_you_mean(node.name, {"transport", "totem", "quorum"});
+        word && opts->file.empty() && !known->contains(node.name))
+      return print_usage_error(fmt::format("this host knows no host '{}'", node.name),
+                               fmt::format("did you mean '{}'?", *word));
+    node.addresses.push_back(address.empty() ? node.name : default_node_address(root, node.name, address, names));
+    say("No addresses specified for host '{}', using '{}'", node.name, node.addresses.back());
+  }
+  const auto text = config_text(*cluster);
+  if (auto valid = config::parse_cluster_config(text, "the configuration"); !valid)
+    return hostd::client::print_errors(valid.error());
+  if (!opts->file.empty()) {
+    const auto written = io::write_file_durably(opts->file, text, 0644);
+    return written ? exit_ok : hostd::client::print_errors(written.error());
+  }
+  const auto done =
+      hostd::client::request_hostd(root, "setup", {{"hosts", names}, {"config", text}, {"force", opts->force}});
+  if (!done) return hostd::client::print_errors(done.error());
+  if (cluster->transport != "knet")
+    say("Note: 'transport {}' asks for no encryption; this cluster encrypts always.", cluster->transport);
+  if (opts->enable) code = std::max(code, hostd::client::run_on_hosts(root, "enable", names));
+  if (opts->start) code = std::max(code, start_and_verify(root, names, opts->seconds));
+  return code;
+}
+
+/// `pcs pcsd status`. Returns 2 if any host is offline, which scripts rely on.
+int show_hosts(const Args& args) {
+  Options options("pcs pcsd status [<host name>...]", "Which hosts answer. Exit code 2 when one does not.");
+  Args names;
+  if (const auto ended = options.parse_or_end(args, names)) return *ended;
+  const auto root = io::find_root("");
+  if (const auto all_known = expand_host_names(root, names); !all_known)
+    return hostd::client::print_errors(all_known.error());
+  const auto states = hostd::client::request_hostd(root, "states", {{"hosts", names}});
+  if (!states) return hostd::client::print_errors(states.error());
+  int code = exit_ok;
+  for (const auto& [name, state] : states->items()) {
+    const bool is_online = resmgr::number_of(state, "status") == 200;
+    say("  {}: {}", name, is_online ? "Online" : "Offline");
+    if (!is_online) code = 2;
+    // The host is reachable, but authentication failed. Print the reason.
+    if (const auto status = resmgr::number_of(state, "status"); status == 401 || status == 403)
+      print_warning(text_of(state, "message"));
+  }
+  return code;
+}
+
+/// `pcs cluster status --all`.
+int show_clusters(const Args& names) {
+  const auto states = hostd::client::request_hostd(io::find_root(""), "states", {{"hosts", names}});
+  if (!states) return hostd::client::print_errors(states.error());
+  int code = exit_ok;
+  for (const auto& [name, state] : states->items()) {
+    const auto answer = state.value("answer", nlohmann::json::object());
+    const bool runs = resmgr::flag_of(answer, "running");
+    if (!runs) code = exit_failed;
+    if (const auto host_error = resmgr::text_of(state, "message"); !host_error.empty())
+      say("  {}{}", host_error.starts_with(name) ? "" : name + ": ", host_error);
+    else
+      say("  {}: {}{}", name, runs ? "the cluster runs" : "the cluster does not run",
+          resmgr::flag_of(answer, "enabled") ? ", and starts at boot" : "");
+  }
+  return code;
+}
+
+int pcsd_deauth(const Args& args) {
+  Options options("pcs pcsd deauth [<name>...]", "End the named logins of pcs clients outside the cluster, or all.");
+  Args names;
+  if (const auto ended = options.parse_or_end(args, names)) return *ended;
+  int code = exit_ok;
+  for (const auto& name : names.empty() ? Args{"all"} : names) code = std::max(code, tokens_main({"end", name}));
+  return code;
+}
+
+int sync_certificates(const Args& args) {
+  Options options("pcs pcsd sync-certificates", "Send the certificate of the web UI to all hosts.");
+  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
+  const auto done = hostd::client::request_hostd(io::find_root(""), "sync-certificate", nlohmann::json::object());
+  if (!done) return hostd::client::print_errors(done.error());
+  say("All hosts have the same certificate.");
+  return exit_ok;
+}
+
+int install_certificate(const Args& args) {
+  Options options("pcs pcsd certkey <certificate file> <key file>",
+                  "Install a certificate and its key for the web UI on all hosts. Both files are in PEM format.");
+  Args files;
+  if (const auto ended = options.parse_or_end(args, files)) return *ended;
+  if (files.size() != 2) return print_usage_error("Usage: pcs pcsd certkey <certificate file> <key file>");
+  const auto certificate = io::read_file(files[0], 1U << 20), key = io::read_file(files[1], 1U << 20);
+  if (!certificate || !key) return hostd::client::print_errors(certificate ? key.error() : certificate.error());
+  const auto done =
+      hostd::client::request_hostd(io::find_root(""), "certificate", {{"certificate", *certificate}, {"key", *key}});
+  if (!done) return hostd::client::print_errors(done.error());
+  say("Certificate and key updated on all hosts.");
+  return exit_ok;
+}
+
+}  // namespace
+
+int host_main(const Args& args) {
+  return run_command("pcs host",
+                     {{"auth", "make this host and the named ones trust each other", auth},
+                      {"deauth", "forget the named hosts, or all", deauth},
+                      {"invite", "print what another host joins with, without a password", invite_main},
+                      {"join", "accept an invitation", join_main},
+                      {"certificate", "the web page's certificate, or a new one", certificate_main},
+                      {"tokens", "logins of pcs clients outside the cluster, and their end", tokens_main}},
+                     args);
+}
+
+CommandTable cluster_commands() {
+  return {{"setup", "make a cluster of several hosts: all of them get it, or none", setup},
+          {"node", "add and remove hosts while it runs", node_main},
+          {"link", "add and remove networks that the nodes hear each other by", link_main},
+          {"auth", "make all its hosts trust each other", auth_nodes},
+          {"renew", "after an update: run what is installed", renew_main}};
+}
+
+bool targets_other_hosts(const Args& args) {
+  if (args.empty()) return false;
+  if (args[0] == "status") return std::find(args.begin(), args.end(), "--all") != args.end();
+  const Args verbs = {"start", "stop", "enable", "disable", "destroy"};
+  if (std::find(verbs.begin(), verbs.end(), args[0]) == verbs.end()) return false;
+  for (std::size_t i = 1; i < args.size(); ++i) {
+    if (args[i] == "--root" || args[i] == "--wait-limit")
+      ++i;  // skip the option's value
+    else if (args[i] == "--all" || !args[i].starts_with('-'))
+      return true;
+  }
+  return false;
+}
+
+int cluster_main(const Args& args) {
+  const Args rest(args.begin() + 1, args.end());
+  bool all = false, force = false, wait = false;
+  std::uint32_t seconds = 0;
+  std::string prefix;
+  Options options(fmt::format("pcs cluster {} [--all | <node>...]", args[0]), "The same on several hosts at once.");
+  options.flag("--all", "on every node of the cluster", all);
+  options.flag("--force", "stop nodes also when the others lose their quorum by it", force);
+  options.flag("--wait", "it is waited for; with =N so many seconds for a start", wait, seconds, 1, 3600);
+  options.value("--root", "DIR", "everything below this folder instead of /", prefix);
+  Args names;
+  if (const auto ended = options.parse_or_end(rest, names)) return *ended;
+  const auto root = io::find_root(prefix);
+  if (all && !names.empty()) return print_usage_error("Cannot specify both --all and a list of nodes.");
+  const auto configured = configured_nodes(root);
+  if (!configured && all) return hostd::client::print_errors(configured.error());
+  if (all) names = *configured;
+  Args known;
+  if (!all)
+    if (const auto done = expand_host_names(root, names, &known); !done)
+      return hostd::client::print_errors(done.error());
+  if (const auto all_known = check_known(names, known); !all_known)
+    return hostd::client::print_errors(all_known.error());
+  if (args[0] == "status") return show_clusters(names);
+  if (args[0] == "stop" && !all && !force && stop_costs_quorum(prefix, names))
+    return print_error(
+        {"Stopping the node(s) will cause a loss of the quorum, use --force to override"},
+        "the others would stop what they run. 'pcs node standby NODE' empties a node and keeps its vote");
+  return hostd::client::run_on_hosts(root, args[0], names, seconds);
+}
+
+int pcsd_main(const Args& args) {
+  return run_command(
+      "pcs pcsd",
+      {{"status", "which hosts answer", show_hosts},
+       {"certkey", "CERTIFICATE KEY: files of your own for the web page, on all hosts", install_certificate},
+       {"deauth", "[NAME...]: end logins of pcs clients outside the cluster, or all", pcsd_deauth},
+       {"sync-certificates", "", sync_certificates}},
+      args);
+}
+
+}  // namespace relevo::cli::hosts

@@ -1,0 +1,144 @@
+// Edits the links in the configuration and reloads it. The running cluster applies the change on all members or on
+// none.
+#include "cli/commands/hosts/links.hpp"
+
+#include <algorithm>
+
+#include "cli/commands/hosts/link_list.hpp"
+#include "cli/commands/hosts/names.hpp"
+#include "cli/commands/hosts/new_cluster.hpp"
+#include "cli/hostd/client/client.hpp"
+#include "cli/session/config_change.hpp"
+#include "cli/support/commands.hpp"
+#include "cli/support/exit_codes.hpp"
+#include "cli/support/options.hpp"
+#include "cli/support/output.hpp"
+#include "common/base/text.hpp"
+#include "common/config/options.hpp"
+
+namespace relevo::cli::hosts {
+namespace {
+
+using Args = std::vector<std::string>;
+
+/// Parses `NODE=ADDRESS... [options NAME=VALUE...]`. Errors: invalid; not_found, for an unknown node.
+Result<LinkChange> read_change(const Args& words, const Links& links) {
+  LinkChange change;
+  bool in_options = false;
+  for (const auto& word : words) {
+    if (word == "options" && !in_options) {
+      in_options = true;
+      continue;
+    }
+    if (auto valid = check_value(word); !valid) return pass(valid.error());
+    const auto equals = word.find('=');
+    if (equals == std::string::npos || equals == 0)
+      return fail(ErrorKind::invalid, "missing value of '{}' option", word);
+    auto name = word.substr(0, equals), value = word.substr(equals + 1);
+    if (in_options && config::find_option("totem.interface", link_option(name)) == nullptr)
+      return fail(ErrorKind::invalid,
+                  "invalid link option '{}', allowed options are: 'link_priority', 'linknumber', 'mcastport', "
+                  "'ping_interval', 'ping_precision', 'ping_timeout', 'pong_count', 'transport'",
+                  name);
+    if (in_options) {
+      change.options.emplace_back(link_option(name), std::move(value));
+      continue;
+    }
+    name = full_name(name, links.nodes);
+    if (std::find(links.nodes.begin(), links.nodes.end(), name) == links.nodes.end())
+      return fail(ErrorKind::not_found, "{} is not in the cluster", name);
+    change.addresses[name] = std::move(value);
+  }
+  return change;
+}
+
+/// Moves the option `linknumber`, if it is given, to `change.number`.
+Status extract_link_number(LinkChange& change) {
+  const auto found = std::find_if(change.options.begin(), change.options.end(),
+                                  [](const auto& one) { return one.first == "linknumber"; });
+  if (found == change.options.end()) return {};
+  const auto number = parse_uint(found->second);
+  if (!number || *number > 7)
+    return fail(ErrorKind::invalid, "'{}' is not a valid linknumber value, use 0..7", found->second);
+  change.number = *number;
+  change.options.erase(found);
+  return {};
+}
+
+/// Parses the arguments of `link add`. The link number defaults to the lowest unused one.
+Result<LinkChange> new_link(const Args& words, const Links& links) {
+  auto change = read_change(words, links);
+  if (!change) return change;
+  while (std::find(links.numbers.begin(), links.numbers.end(), change->number) != links.numbers.end()) ++change->number;
+  if (change->number > 7) return fail(ErrorKind::invalid, "a cluster has 8 links at most");
+  if (auto extracted = extract_link_number(*change); !extracted) return pass(extracted.error());
+  if (std::find(links.numbers.begin(), links.numbers.end(), change->number) != links.numbers.end())
+    return fail(ErrorKind::exists, "link {} exists already: 'pcs cluster link update {}' changes it", change->number,
+                change->number);
+  Args missing;
+  for (const auto& node : links.nodes)
+    if (const auto found = change->addresses.find(node); found == change->addresses.end() || found->second.empty())
+      missing.push_back("'" + node + "'");
+  if (!missing.empty())
+    return fail(ErrorKind::invalid, "each node needs an address on the new link, missing: {}", join(missing, ", "));
+  return change;
+}
+
+/// Returns the configuration text after the subcommand `verb`: add, update or delete.
+Result<std::string> edited_config(const std::string& verb, const Args& words, const std::string& text) {
+  const auto links = links_in(text);
+  if (!links) return pass(links.error());
+  if (verb == "add") {
+    const auto change = new_link(words, *links);
+    return change ? change_link(text, *change) : pass(change.error());
+  }
+  Args rest(words.begin(), words.end());
+  auto result = text;
+  for (const auto& word : verb == "update" ? Args{words.front()} : words) {
+    const auto number = parse_uint(word);
+    if (!number || std::find(links->numbers.begin(), links->numbers.end(), *number) == links->numbers.end())
+      return fail(ErrorKind::not_found, "there is no link '{}': 'pcs cluster config' shows them", word);
+    if (verb == "update") {
+      rest.erase(rest.begin());
+      auto change = read_change(rest, *links);
+      if (!change) return pass(change.error());
+      change->number = *number;
+      return change_link(text, *change);
+    }
+    auto without = remove_link(result, *number);
+    if (!without) return without;
+    result = std::move(*without);
+  }
+  return result;
+}
+
+int change_links(const std::string& verb, const Args& args) {
+  std::string prefix;
+  bool force = false;
+  Options options("pcs cluster link " + verb, "The networks that the nodes hear each other by.");
+  options.flag("--force", "accepted", force);
+  options.value("--root", "DIR", "everything below this folder instead of /", prefix);
+  Args words;
+  if (const auto ended = options.words(verb == "update" ? 2 : 1, 99).parse_or_end(args, words)) return *ended;
+  const auto file = session::read_config_file(io::find_root(prefix));
+  if (!file) return hostd::client::print_errors(file.error());
+  const auto text = edited_config(verb, words, file->text);
+  if (!text) return hostd::client::print_errors(text.error());
+  if (const auto done = session::change_everywhere(prefix, *file, *text); !done)
+    return hostd::client::print_errors(done.error());
+  return exit_ok;
+}
+
+}  // namespace
+
+int link_main(const Args& args) {
+  const auto verb = [](const char* name) { return [name](const Args& words) { return change_links(name, words); }; };
+  return run_command("pcs cluster link",
+                     {{"add", "NODE=ADDRESS... [options ...]: one more network to hear each other by", verb("add")},
+                      {"delete", "NUMBER...: do without it", verb("delete")},
+                      {"remove", "", verb("delete")},
+                      {"update", "NUMBER [NODE=ADDRESS]... [options ...]: change it", verb("update")}},
+                     args);
+}
+
+}  // namespace relevo::cli::hosts

@@ -1,0 +1,185 @@
+// Adds and removes nodes. A new node receives its files before the cluster reloads the configuration. A removed node
+// is stopped and destroyed before the reload.
+#include "cli/commands/hosts/nodes.hpp"
+
+#include <algorithm>
+
+#include "cli/commands/hosts/default_address.hpp"
+#include "cli/commands/hosts/membership_check.hpp"
+#include "cli/commands/hosts/names.hpp"
+#include "cli/commands/hosts/node_list.hpp"
+#include "cli/commands/hosts/quorum_loss.hpp"
+#include "cli/compat/pacemaker/programs.hpp"
+#include "cli/hostd/client/client.hpp"
+#include "cli/session/config_change.hpp"
+#include "cli/supervisor/preflight.hpp"
+#include "cli/supervisor/ring.hpp"
+#include "cli/support/commands.hpp"
+#include "cli/support/exit_codes.hpp"
+#include "cli/support/options.hpp"
+#include "cli/support/output.hpp"
+#include "common/config/cluster_config.hpp"
+#include "resmgr/client/protocol.hpp"
+
+namespace relevo::cli::hosts {
+namespace {
+
+using Args = std::vector<std::string>;
+
+/// Fails if the membership daemon does not answer. The other nodes receive a new configuration only through that
+/// daemon, so this is checked before any host is changed.
+Status check_membership_running(const io::Root& root) {
+  const auto ring = supervisor::ask_ring(root, 5s);
+  if (ring) return {};
+  return fail(ring.error().kind, "the cluster has to run on this node, or the others would not hear of it: {}",
+              ring.error().message);
+}
+
+/// Removes this node. It cannot reload the configuration after it has stopped, so a remaining node performs the whole
+/// removal. Errors: the cluster is not running on any other node.
+Status remove_local_node(const io::Root& root, const std::string& own, Args others) {
+  std::erase(others, own);
+  const auto states = hostd::client::request_hostd(root, "states", {{"hosts", others}});
+  if (!states) return pass(states.error());
+  for (const auto& [name, state] : states->items()) {
+    if (!resmgr::flag_of(state.value("answer", nlohmann::json::object()), "running")) continue;
+    const auto done = hostd::client::request_hostd(root, "go-out", {{"name", name}});
+    return done ? Status{} : pass(done.error());
+  }
+  return fail(ErrorKind::not_connected,
+              "the cluster runs on no other node, and one that stays has to do that: start it there first");
+}
+
+/// Returns whether the host replaces a configured node that is offline and has the same name and addresses, as after a
+/// reinstallation. The configuration then stays unchanged.
+bool replaces_offline_node(const io::Root& root, const std::string& name, const Args& addresses) {
+  const auto config = supervisor::check_config(root);
+  const auto ring = supervisor::ask_ring(root, 5s);
+  if (!config || !ring) return false;
+  const auto missing = supervisor::summarize(*ring).missing;
+  return std::find(missing.begin(), missing.end(), name) != missing.end() &&
+         std::any_of(config->nodes.begin(), config->nodes.end(),
+                     [&](const auto& node) { return node.name == name && node.addresses == addresses; });
+}
+
+int add(const Args& args) {
+  std::string prefix;
+  bool start = false, enable = false, force = false, wait = false, ignored = false;
+  std::uint32_t seconds = 0;
+  Options options("pcs cluster node add <node name> [addr=<node address>]... [--start] [--enable]",
+                  "A host comes into the running cluster.");
+  options.flag("--start", "start it there afterwards", start);
+  options.flag("--enable", "start it at boot", enable);
+  options.flag("--force", "also when the host is in a cluster, which is destroyed there", force);
+  options.flag("--wait", "wait until it has started (the default), for so many seconds with =N", wait, seconds, 1,
+               3600);
+  options.flag("--no-watchdog-validation", "accepted: no watchdog is used", ignored);
+  options.value("--root", "DIR", "everything below this folder instead of /", prefix);
+  Args words, addresses;
+  if (const auto ended = options.words(1, 99).parse_or_end(args, words)) return *ended;
+  auto name = words[0];
+  for (std::size_t i = 1; i < words.size(); ++i) {
+    if (!words[i].starts_with("addr="))
+      return print_usage_error("'" + words[i] + "' is not a valid option for a node, use 'addr'");
+    addresses.push_back(words[i].substr(5));
+  }
+  const auto root = io::find_root(prefix);
+  if (const auto configured = configured_nodes(root); !configured)
+    return hostd::client::print_errors(configured.error());
+  if (const auto runs = check_membership_running(root); !runs) return hostd::client::print_errors(runs.error());
+  const auto known = hostd::client::request_hostd(root, "known", nlohmann::json::object());
+  if (!known) return hostd::client::print_errors(known.error());
+  name = full_name(name, keys_of(*known));
+  if (addresses.empty()) {
+    const auto address = resmgr::text_of(known->value(name, nlohmann::json::object()), "address");
+    addresses.push_back(address.empty() ? name : default_node_address(root, name, address, keys_of(*known)));
+    say("No addresses specified for host '{}', using '{}'", name, addresses.back());
+  }
+  const auto file = session::read_config_file(root);
+  if (!file) return hostd::client::print_errors(file.error());
+  const bool is_replacement = replaces_offline_node(root, name, addresses);
+  const auto text = is_replacement ? Result<std::string>(file->text) : add_node(file->text, name, addresses);
+  if (!text && text.error().kind == ErrorKind::exists)
+    return hostd::client::print_errors(
+        {fmt::format("{0} is in the cluster already. Where it has another address now, 'pcs cluster "
+                     "node remove {0}' comes first",
+                     name),
+         ErrorKind::exists});
+  if (!text) return hostd::client::print_errors(text.error());
+  const auto joined = hostd::client::request_hostd(
+      root, "setup", {{"hosts", {name}}, {"config", *text}, {"force", force}, {"join", true}});
+  if (!joined) return hostd::client::print_errors(joined.error());
+  if (const auto done = is_replacement ? Result<std::string>() : session::change_everywhere(prefix, *file, *text);
+      !done) {
+    const int code = hostd::client::print_errors(done.error());
+    print_warning("the cluster stays as it was, and " + name + " is emptied again");
+    (void)hostd::client::run_on_hosts(root, "destroy", {name});
+    return code;
+  }
+  say("{}: in the cluster now", name);
+  int code = enable ? hostd::client::run_on_hosts(root, "enable", {name}) : exit_ok;
+  if (start) code = std::max(code, start_and_verify(root, {name}, seconds));
+  return code;
+}
+
+int remove(const Args& args) {
+  std::string prefix;
+  bool skip = false, force = false;
+  Options options("pcs cluster node remove <node name>... [--skip-offline]", "Hosts leave the cluster and forget it.");
+  options.flag("--skip-offline", "also hosts that cannot be reached", skip);
+  options.flag("--force", "the same", force);
+  options.value("--root", "DIR", "everything below this folder instead of /", prefix);
+  Args names;
+  if (const auto ended = options.words(1, 99).parse_or_end(args, names)) return *ended;
+  const auto root = io::find_root(prefix);
+  const auto configured = configured_nodes(root);
+  const auto known =
+      configured ? hostd::client::request_hostd(root, "known", nlohmann::json::object()) : pass(configured.error());
+  if (!known) return hostd::client::print_errors(known.error());
+  if (const auto runs = check_membership_running(root); !runs) return hostd::client::print_errors(runs.error());
+  for (auto& name : names) {
+    name = full_name(name, *configured);
+    if (resmgr::flag_of(known->value(name, nlohmann::json::object()), "is_this") && configured->size() > 1) {
+      if (const auto left = remove_local_node(root, name, *configured); !left)
+        return hostd::client::print_errors(left.error());
+      say("{}: no longer in the cluster", name);
+      continue;
+    }
+    const auto file = session::read_config_file(root);
+    const auto text = file ? remove_node(file->text, name) : pass(file.error());
+    if (!text) return hostd::client::print_errors(text.error());
+    // A destroyed node cannot be restored, so check first that the cluster can accept the new configuration.
+    if (const auto valid = config::parse_cluster_config(*text, file->path); !valid)
+      return hostd::client::print_errors(
+          {fmt::format("cannot remove {}: the new configuration would be invalid: {}", name, valid.error().message),
+           valid.error().kind});
+    const auto ring = supervisor::ask_ring(root, 5s);
+    if (!ring) return hostd::client::print_errors(ring.error());
+    if (const auto quorate = check_quorum_for_removal(*ring, name); !quorate)
+      return hostd::client::print_errors(quorate.error());
+    if (const int code = hostd::client::run_on_hosts(root, "destroy", {name}); code != exit_ok) {
+      if (!skip && !force) {
+        print_warning("nothing else was changed; --skip-offline removes a host that cannot be reached");
+        return code;
+      }
+      print_warning(name + " may still run resources: make sure that it is off");
+    }
+    if (const auto done = session::change_everywhere(prefix, *file, *text); !done)
+      return hostd::client::print_errors(done.error());
+    if (const auto crm_node = pacemaker::find("crm_node")) (void)crm_node({"--force", "--remove", name});
+    say("{}: no longer in the cluster", name);
+  }
+  return exit_ok;
+}
+
+}  // namespace
+
+int node_main(const Args& args) {
+  return run_command("pcs cluster node",
+                     {{"add", "a host comes into the running cluster", add},
+                      {"remove", "nodes leave it; what runs there moves first", remove},
+                      {"delete", "", remove}},
+                     args);
+}
+
+}  // namespace relevo::cli::hosts

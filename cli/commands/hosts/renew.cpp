@@ -1,0 +1,124 @@
+// Restarts the daemons of one node at a time. Maintenance mode keeps the resources running meanwhile. See
+// docs/guide/upgrade.md.
+#include "cli/commands/hosts/renew.hpp"
+
+#include "cli/commands/hosts/hostd_restart.hpp"
+#include "cli/commands/hosts/membership_check.hpp"
+#include "cli/commands/hosts/names.hpp"
+#include "cli/hostd/client/client.hpp"
+#include "cli/supervisor/ring.hpp"
+#include "cli/supervisor/running.hpp"
+#include "cli/support/exit_codes.hpp"
+#include "cli/support/options.hpp"
+#include "cli/support/output.hpp"
+#include "common/base/text.hpp"
+#include "common/io/child.hpp"
+#include "common/io/installation.hpp"
+
+namespace relevo::cli::hosts {
+namespace {
+
+using Args = std::vector<std::string>;
+constexpr const char* maintenance_property = "maintenance-mode";
+
+/// Runs the installed `relevo` tool, which can communicate with the daemons of both releases. Returns its output.
+Result<std::string> run_relevo(const Args& words) {
+  io::ChildSpec spec;
+  spec.program = io::installation().tool;
+  spec.arguments = words;
+  spec.environment = {{"PATH", "/usr/sbin:/usr/bin:/sbin:/bin"}, {"LC_ALL", "C.UTF-8"}, {"HOME", "/root"}};
+  const auto done = io::run_and_wait(spec);
+  if (done.exit_code == 0) return done.out;
+  const auto output = trim(done.err.empty() ? done.out : done.err);
+  return fail("relevo {}: {}", join(words, " "), done.started ? std::string(output) : done.error);
+}
+
+/// Kills the resource manager, and waits until it has been restarted from the installed program.
+///
+/// Every release resumes managing the running resources after a kill. A normal shutdown is not safe, because in the
+/// first release it stopped resources that should have kept running.
+Status restart_resmgrd(const io::Root& root) {
+  const auto old = supervisor::what_runs(root).daemons[supervisor::resmgrd].process;
+  if (is_alive(old) && !kill_and_wait(old, 5s))
+    return fail(ErrorKind::permission, "the resource manager cannot be ended by this user: try again as root");
+  const auto is_new = [&] {
+    const auto now = supervisor::what_runs(root).daemons[supervisor::resmgrd].process;
+    return is_alive(now) && !(now == old) && supervisor::resmgr_answers(root);
+  };
+  if (wait_until(is_new, 60s, 50ms)) return {};
+  return fail(ErrorKind::timeout, "the resource manager does not come back: 'relevo cluster status' says more");
+}
+
+Status restart_daemons(const io::Root& root) {
+  const auto ring = supervisor::ask_ring(root, 5s);
+  const auto members = ring ? supervisor::summarize(*ring).members : Args{};
+  if (auto restart_status = restart_resmgrd(root); !restart_status) return restart_status;
+  for (const auto* verb : {"stop", "start"})
+    if (const auto done = run_relevo({"cluster", verb}); !done) return pass(done.error());
+  if (auto joined = wait_for_members(root, members, default_join_limit); !joined) return joined;
+  // Wait until the cluster has probed the resources on this node.
+  const auto idle = run_relevo({"crm_resource", "--wait", "--timeout=120"});
+  return idle ? Status{} : pass(idle.error());
+}
+
+/// Restarts the local daemons in maintenance mode, and then restores the previous value of that property.
+Status renew_local_node() {
+  const auto root = io::find_root("");
+  if (!supervisor::any_daemon(supervisor::what_runs(root)))
+    return fail(ErrorKind::not_connected,
+                "the cluster does not run on this node: it will start with what is installed");
+  const auto before = run_relevo({"crm_attribute", "--name", maintenance_property, "--query", "--quiet"});
+  const auto value = before ? std::string(trim(*before)) : std::string();
+  const bool is_on = parse_bool(value).value_or(false);
+  if (!is_on)
+    if (const auto set = run_relevo({"crm_attribute", "--name", maintenance_property, "--update", "true"}); !set)
+      return pass(set.error());
+  if (auto restart_status = restart_daemons(root); !restart_status)
+    return fail(restart_status.error().kind,
+                "{}\nMaintenance mode stays on: when all is well, 'pcs property set {}=false' ends it",
+                restart_status.error().message, maintenance_property);
+  if (is_on) return {};
+  const auto restored = value.empty()
+                            ? run_relevo({"crm_attribute", "--name", maintenance_property, "--delete"})
+                            : run_relevo({"crm_attribute", "--name", maintenance_property, "--update", value});
+  return restored ? Status{} : pass(restored.error());
+}
+
+}  // namespace
+
+int renew_main(const Args& args) {
+  bool all = false;
+  Options options("relevo cluster renew [--all | <node>...]",
+                  "After an update: the daemons of this node, or of others one after the other, become those that are "
+                  "installed. Services go on, and nobody looks after them meanwhile (some seconds a node).");
+  options.flag("--all", "every node of the cluster", all);
+  Args names;
+  if (const auto ended = options.words(0, 99).parse_or_end(args, names)) return *ended;
+  if (all && !names.empty()) return print_usage_error("Cannot specify both --all and a list of nodes.");
+  const auto root = io::find_root("");
+  if (all) {
+    const auto configured = configured_nodes(root);
+    if (!configured) return hostd::client::print_errors(configured.error());
+    names = *configured;
+  }
+  if (names.empty()) {
+    if (const auto renewed = renew_local_node(); !renewed) return hostd::client::print_errors(renewed.error());
+    if (const auto restarted = restart_outdated_hostd(root); !restarted)
+      return hostd::client::print_errors(restarted.error());
+    print_line("This node runs what is installed");
+    return exit_ok;
+  }
+  int code = exit_ok;
+  for (const auto& name : names) {
+    const auto renewed = hostd::client::request_hostd(root, "all", {{"verb", "renew"}, {"hosts", {name}}}, false);
+    if (!renewed) return hostd::client::print_errors(renewed.error());
+    if (const auto current = wait_for_current_hostd(root, name); !current)
+      code =
+          hostd::client::print_errors(current.error());  // the cluster is healthy, so the other nodes are still renewed
+    else
+      say("{}: Runs what is installed", name);
+  }
+  return code;
+}
+
+}  // namespace relevo::cli::hosts

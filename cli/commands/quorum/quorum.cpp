@@ -1,0 +1,65 @@
+// The tables of `relevo quorum` and `relevo quorum device`.
+#include "cli/commands/quorum/quorum.hpp"
+
+#include "cli/commands/quorum/config_text.hpp"
+#include "cli/commands/quorum/device.hpp"
+#include "cli/commands/quorum/votes.hpp"
+#include "cli/compat/corosync/quorumtool.hpp"
+#include "cli/session/config_change.hpp"
+#include "cli/support/commands.hpp"
+#include "cli/support/exit_codes.hpp"
+#include "cli/support/options.hpp"
+#include "cli/support/output.hpp"
+
+namespace relevo::cli::quorum {
+namespace {
+
+using Args = std::vector<std::string>;
+
+/// Each of the two steps below is agreed on by all nodes; one that did both at once would be no safer.
+int update(const Args&) {
+  return print_error({"a quorum device is not changed in place: 'relevo quorum device remove', then 'relevo quorum device add' with "
+                      "the new values; both count at once, nothing has to be restarted",
+                      ErrorKind::unsupported});
+}
+
+int heuristics(const Args&) { return print_error({no_heuristics, ErrorKind::unsupported}); }
+
+int device(const Args& args) {
+  static const CommandTable table = {
+      {"add", "put an arbiter into the configuration of all nodes", device_add},
+      {"remove", "take it out again", device_remove},
+      {"status", "what this node has with the arbiter", device_status},
+      {"update", "", update},
+      {"heuristics", "", heuristics},
+  };
+  return run_command("relevo quorum device", table, args);
+}
+
+int config(const Args& args) {
+  std::string root;
+  Options options("relevo quorum config", "The quorum options in the configuration file of this node.");
+  options.value("--root", "DIR", "everything below this folder instead of /", root);
+  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
+  const auto file = session::read_config_file(io::find_root(root));
+  if (!file) return print_error(file.error());
+  const auto sections = config::parse_sections(file->text, file->path);
+  if (!sections) return print_error(sections.error());
+  fmt::print("{}", config_text(*sections));
+  return exit_ok;
+}
+
+}  // namespace
+
+int run(const Args& args) {
+  static const CommandTable table = {
+      {"status", "votes and members, as corosync-quorumtool shows them", corosync::quorumtool},
+      {"config", "the quorum options of the configuration", config},
+      {"expected-votes", "change the expected votes of the running cluster", expected_votes},
+      {"unblock", "wait no longer for nodes that are off for certain", unblock},
+      {"device", "the arbiter: add, remove, status", device},
+  };
+  return run_command("relevo quorum", table, args);
+}
+
+}  // namespace relevo::cli::quorum

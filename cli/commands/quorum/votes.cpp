@@ -1,0 +1,103 @@
+// expected-votes and unblock: what is asked of the daemon, and what the operator must know before. See votes.hpp.
+#include "cli/commands/quorum/votes.hpp"
+
+#include <unistd.h>
+
+#include <chrono>
+#include <cstdio>
+#include <nlohmann/json.hpp>
+
+#include "cli/session/membership_query.hpp"
+#include "cli/support/exit_codes.hpp"
+#include "cli/support/options.hpp"
+#include "cli/support/output.hpp"
+#include "common/base/text.hpp"
+
+namespace relevo::cli::quorum {
+namespace {
+
+using Json = nlohmann::json;
+
+int not_there(const Error& error) { return print_error(error, start_hint(error)); }
+
+bool is_waiting(const Json& report) { return report.value("quorum", Json::object()).value("waiting_for_all", false); }
+
+std::vector<std::string> missing_nodes(const Json& report) {
+  std::vector<std::string> out;
+  for (const auto& node : report.value("nodes", Json::array()))
+    if (!node.value("member", false)) out.push_back(node.value("name", std::string("?")));
+  return out;
+}
+
+/// As pcs asks: yes, no, or --force. A number is the exit code of a verb that ends here.
+std::optional<int> ended_by_operator(const std::string& danger, bool force) {
+  if (force) {
+    print_warning(danger);
+    return std::nullopt;
+  }
+  if (::isatty(STDIN_FILENO) == 0 || ::isatty(STDOUT_FILENO) == 0) return print_error({danger + ", use --force to override"});
+  if (says_yes(fmt::format("WARNING: {}\nType 'yes' or 'y' to proceed, anything else to cancel: ", danger)))
+    return std::nullopt;
+  say("Canceled");
+  return exit_ok;
+}
+
+/// All members end the wait at the same place of their order, so a little after the daemon has taken the command.
+Result<Json> report_after_wait(RingDaemon& daemon) {
+  const auto end = std::chrono::steady_clock::now() + std::chrono::seconds(10);
+  for (;;) {
+    auto report = daemon.report("status");
+    if (!report || !is_waiting(*report)) return report;
+    if (std::chrono::steady_clock::now() >= end)
+      return fail(ErrorKind::timeout, "the cluster still waits for nodes, and may end that yet: see 'relevo membership status'");
+    if (const auto changed = daemon.wait_for_change(std::chrono::milliseconds(200)); !changed) return pass(changed.error());
+  }
+}
+
+}  // namespace
+
+int expected_votes(const std::vector<std::string>& args) {
+  std::string root;
+  std::vector<std::string> words;
+  Options options("relevo quorum expected-votes VOTES", "Changes the expected votes of the running cluster, and no file.");
+  options.value("--root", "DIR", "everything below this folder instead of /", root);
+  if (const auto ended = options.words(1, 1).parse_or_end(args, words)) return *ended;
+  if (const auto votes = parse_uint(words[0]); !votes || *votes == 0)
+    return print_error({fmt::format("'{}' is not a valid expected votes value, use positive integer", words[0]), ErrorKind::invalid});
+  const auto daemon = RingDaemon::connect(root);
+  if (!daemon) return not_there(daemon.error());
+  const auto done = (*daemon)->command("expected-votes " + words[0]);
+  return done ? exit_ok : print_error({"Unable to set expected votes: " + done.error().message, done.error().kind});
+}
+
+int unblock(const std::vector<std::string>& args) {
+  std::string root;
+  bool force = false;
+  Options options("relevo quorum unblock [--force]",
+                  "Ends the wait for all nodes after a start. ONLY when every node that is missing is off for certain.");
+  options.value("--root", "DIR", "everything below this folder instead of /", root);
+  options.flag("--force", "does not ask whether the missing nodes are off", force);
+  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
+  const auto daemon = RingDaemon::connect(root);
+  if (!daemon) return not_there(daemon.error());
+  const auto report = (*daemon)->report("status");
+  if (!report) return not_there(report.error());
+  if (!is_waiting(*report)) return print_error({"cluster is not waiting for nodes to establish quorum"});
+  const auto missing = missing_nodes(*report);
+  if (missing.empty()) return print_error({"no unjoined nodes found"});
+  const auto danger = fmt::format("If node(s) '{}' are not powered off or they do have access to shared resources, data corruption and/or cluster "
+                                  "failure may occur", join(missing, "', '"));
+  if (const auto ended = ended_by_operator(danger, force)) return *ended;
+  if (const auto done = (*daemon)->command("cancel-wait-for-all"); !done) return print_error(done.error());
+  const auto after = report_after_wait(**daemon);
+  if (!after) return print_error(after.error());
+  fmt::print(stderr, "Waiting for nodes canceled\n");
+  const auto quorum = after->value("quorum", Json::object());
+  if (quorum.value("quorate", false))
+    fmt::print(stderr, "Quorum unblocked\n");
+  else
+    print_warning("this partition still has no quorum: " + quorum.value("reason", std::string("too few votes")));
+  return exit_ok;
+}
+
+}  // namespace relevo::cli::quorum

@@ -1,0 +1,573 @@
+// The subcommands of `relevo vip`. They change the CIB through resmgr/edit, which pcs and the web UI also use.
+#include "cli/commands/vip/vip.hpp"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <ctime>
+#include <nlohmann/json.hpp>
+
+#include "cli/commands/vip/cluster_setup.hpp"
+#include "cli/commands/vip/status.hpp"
+#include "cli/hostd/client/client.hpp"
+#include "cli/hostd/protocol/loopback.hpp"
+#include "cli/session/address_conflicts.hpp"
+#include "cli/session/session.hpp"
+#include "cli/support/exit_codes.hpp"
+#include "cli/support/options.hpp"
+#include "cli/support/output.hpp"
+#include "cli/support/process.hpp"
+#include "common/base/text.hpp"
+#include "common/io/local_time.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/edit/create.hpp"
+#include "resmgr/edit/enable_manage.hpp"
+#include "resmgr/edit/location.hpp"
+#include "resmgr/edit/lookup.hpp"
+#include "resmgr/edit/move_constraints.hpp"
+#include "resmgr/edit/removal.hpp"
+#include "resmgr/edit/update.hpp"
+#include "resmgr/edit/vip/checks.hpp"
+#include "resmgr/edit/vip/elements.hpp"
+#include "resmgr/edit/vip/quorum_settings.hpp"
+#include "resmgr/explain/verify_safety.hpp"
+#include "resmgr/metadata/resource_agents.hpp"
+#include "resmgr/status/cluster_view.hpp"
+
+namespace relevo::cli::vip {
+namespace {
+
+using Words = std::vector<std::string>;
+constexpr const char* root_required_message = "only root may do that here";
+
+/// Connects to the local cluster, and replaces the usual connection errors by advice for users of `relevo vip`.
+Result<session::Session> open_cluster() {
+  auto session = session::Session::open({});
+  if (!session && session.error().kind == ErrorKind::not_connected)
+    return fail(
+        ErrorKind::not_connected,
+        "this server shares no address now: 'relevo vip add ADDRESS' begins, 'systemctl start relevo-resmgrd' goes on");
+  if (!session && session.error().kind == ErrorKind::permission && ::geteuid() != 0)
+    return fail(ErrorKind::permission, "{}", root_required_message);
+  return session;
+}
+
+int show(const Words& args) {
+  bool as_json = false;
+  Options options("relevo vip [--json]", "Which server has which address, and since when.");
+  options.flag("--json", "for programs", as_json);
+  if (const auto early_exit = options.words(0, 0).parse_or_end(args)) return *early_exit;
+  auto session = open_cluster();
+  if (!session) return print_error(session.error());
+  const auto all = vip_statuses(*session);
+  if (as_json) {
+    auto list = nlohmann::json::array();
+    for (const auto& one : all) list.push_back(to_json(one));
+    print_json(list);
+    return exit_ok;
+  }
+  if (all.empty()) say("No address is shared yet: 'relevo vip add ADDRESS'");
+  for (const auto& line : status_lines(all, std::time(nullptr))) print_line(line);
+  if (const auto warning = relevo::explain::legacy_vip_warning(session->document())) print_warning(*warning);
+  return exit_ok;
+}
+
+/// Commits a change and waits up to 30 s for the cluster to become idle. Prints any errors. Returns the exit code.
+int commit_and_wait(session::Session& session, edit::EditResult change) {
+  for (const auto& refusal : change.errors) (void)print_error({refusal, ErrorKind::invalid});
+  if (!change.errors.empty()) return exit_failed;
+  session::CommitOptions commit_options;
+  commit_options.client = "vip";
+  auto done = session.commit(std::move(change.operations), commit_options);
+  if (!done && done.error().kind == ErrorKind::no_quorum)
+    return print_error(
+        {"too few servers are there for a change: start another one, then type this again", ErrorKind::no_quorum});
+  if (done) done = session.client().wait_idle(std::chrono::seconds(30));
+  return done ? exit_ok : print_error(done.error());
+}
+
+int commit_and_wait(session::Session& session, const edit::Draft& draft) {
+  edit::EditResult change;
+  change.operations = draft.operations();
+  return commit_and_wait(session, std::move(change));
+}
+
+/// Returns the names of the online nodes.
+Words online_nodes(session::Session& session) {
+  Words out;
+  if (const auto cluster = status::build(session.document(), session.snapshot(), io::local_now()))
+    for (const auto& node : cluster->nodes)
+      if (node.online) out.push_back(node.name);
+  return out;
+}
+
+int invite(const Words& args) {
+  Options options("relevo vip invite", "Prints what another server joins with: once, within 10 minutes.");
+  if (const auto early_exit = options.words(0, 0).parse_or_end(args)) return *early_exit;
+  if (!has_cluster_config())
+    return print_error({"this server shares no address yet: 'relevo vip add ADDRESS'", ErrorKind::not_found});
+  const auto line = create_join_command();
+  if (!line) return hostd::client::print_errors(line.error());
+  say("Type this on another server within 10 minutes, as root, and it takes over when this one fails:\n{}", *line);
+  return exit_ok;
+}
+
+/// Returns the change that prefers the nodes in `list`, in that order. Other nodes get the score 0.
+/// With `no_failback`, the stickiness exceeds every preference, so the address does not fail back.
+edit::EditResult prefer_nodes(session::Session& session, const std::string& id, const Words& list, bool no_failback) {
+  constexpr int step = 100;
+  const edit::EditContext asked{session.document(), false, true};
+  edit::EditResult failure;
+  Words wanted;
+  for (const auto& server : edit::without_duplicates(list))
+    if (const auto node = edit::find_node(asked.document, server))
+      wanted.emplace_back(xml::attribute_or(*node, "uname"));
+    else
+      failure.add_error(fmt::format("no server '{}' shares addresses with this one{}", server,
+                                    edit::suggestion_suffix(server, edit::node_names(asked.document))));
+  if (!failure.errors.empty()) return failure;
+  std::vector<edit::Preference> preferences;
+  auto score = step * static_cast<int>(wanted.size());
+  const auto stickiness = std::to_string(no_failback ? score + step : 0);
+  for (const auto& node : wanted) {
+    preferences.push_back({node, std::to_string(score)});
+    score -= step;
+  }
+  for (const auto& node : edit::node_names(asked.document))
+    if (std::find(wanted.begin(), wanted.end(), node) == wanted.end()) preferences.push_back({node, "0"});
+  auto change = edit::prefer(asked, {id}, preferences, false);
+  change.add(edit::update_meta(asked, id, {{"resource-stickiness", stickiness}}).operations);
+  return change;
+}
+
+Result<Words> scripts_for(const Words& inputs) {
+  Words out;
+  for (const auto& one : inputs) {
+    auto script = edit::vip::script_for(one);
+    if (!script) return pass(script.error());
+    out.push_back(std::move(*script));
+  }
+  return out;
+}
+
+/// Waits until every online node has published a score for the resource, or for about 13 s at most.
+void wait_for_scores(session::Session& session, const std::string& id) {
+  constexpr int tries = 120;
+  constexpr auto poll_period = std::chrono::milliseconds(100), initial_delay = std::chrono::milliseconds(1500);
+  pause_for(initial_delay);
+  for (int i = 0; i < tries; ++i) {
+    pause_for(poll_period);
+    if (!session.refresh()) return;
+    if (edit::vip::transient_attribute_values(session.document(), vip_score::attribute_of(id)).size() >=
+        online_nodes(session).size())
+      return;
+  }
+}
+
+/// Replaces the checks of a resource. Returns the exit code.
+/// The location rule is added after the nodes have published their results, to avoid a needless failover.
+int apply_checks(session::Session& session, const std::string& id, const Words& scripts) {
+  edit::Draft first(session.document());
+  edit::vip::set_checks(first, id, scripts);
+  if (const int code = commit_and_wait(session, first); code != exit_ok || scripts.empty()) return code;
+  wait_for_scores(session, id);
+  edit::Draft second(session.document());
+  edit::vip::add_check_constraint(second, id);
+  return commit_and_wait(session, second);
+}
+
+/// An address has this meta attribute from its creation until `vip add` has finished. A second `vip add` then
+/// continues the first one instead of reporting a duplicate.
+constexpr const char* incomplete_marker = "relevo-vip-incomplete";
+
+bool is_incomplete(const cib::Document& document, const std::string& id) {
+  const auto found = edit::find_resource(document, id);
+  return found && !edit::vip::meta_of(*found, incomplete_marker).empty();
+}
+
+/// Returns the exit code.
+int mark_complete(session::Session& session, const std::string& id) {
+  if (const auto read = session.refresh(); !read) return print_error(read.error());
+  return commit_and_wait(session, edit::update_meta({session.document(), false, true}, id, {{incomplete_marker, ""}}));
+}
+
+/// Prints what `vip add` would do on a host without a cluster. Returns the exit code.
+int plan_first_address(const Address& address) {
+  const auto own = node_address_for(address);
+  if (!own) return print_error(own.error());
+  say("Would create a one-node cluster of {} ({}) with fencing disabled, and start it now and at boot.", host_name(),
+      *own);
+  say("Would start {} on {}.\nNothing was changed.", ip_text(address), host_name());
+  return exit_ok;
+}
+
+/// Prints what `vip add` would do in the existing cluster, where `creation` is its first step. Returns the exit code.
+int plan_address(session::Session& session, edit::EditResult creation, const std::string& node_list,
+                 const Words& checks) {
+  for (const auto& server : node_list.empty() ? Words{} : split(node_list, ','))
+    if (!edit::find_node(session.document(), server))
+      creation.add_error(fmt::format("no server '{}' shares addresses with this one", server));
+  for (const auto& refusal : creation.errors) (void)print_error({refusal, ErrorKind::invalid});
+  if (!creation.errors.empty()) return exit_failed;
+  if (!node_list.empty() || !checks.empty())
+    say("The first start is shown. --prefer and --check take effect after it, and can move the address.");
+  session::CommitOptions commit_options;
+  commit_options.plan = true;
+  const auto shown = session.commit(std::move(creation.operations), commit_options);
+  return shown ? exit_ok : print_error(shown.error());
+}
+
+/// Runs `relevo vip add`. Creates a one-node cluster first if this host has none.
+int add(const Words& args) {
+  bool plan = false, force = false, no_failback = false, without_quorum = false;
+  std::string node_list;
+  Words checks;
+  Options options("relevo vip add ADDRESS",
+                  "This server and those that join it share an address: one that lives has it.");
+  options.flag("--plan", "show what would happen, and change nothing", plan);
+  options.flag("--force", "also an address that somebody seems to have", force);
+  options.value("--prefer", "SERVER,SERVER", "the first of them that lives has it", node_list);
+  options.flag("--stay", "who has it keeps it when a better one comes back", no_failback);
+  options.flag("--without-quorum", "keep it on the last node standing; in a split-brain, both sides have it",
+               without_quorum);
+  options.values(
+      "--check", "WHAT",
+      "where it fails, another server takes the address: 'process nginx', 'file /run/ready' or 'command LINE'", checks);
+  Words words;
+  if (const auto early_exit = options.words(1, 1).parse_or_end(args, words)) return *early_exit;
+  const auto scripts = scripts_for(checks);
+  if (!scripts) return print_error(scripts.error());
+  const auto text = words[0].substr(0, words[0].find('/'));
+  const auto address = parse_ip(text);
+  const std::uint64_t max_prefix = address && address->family == Address::Family::v6 ? 128 : 32;
+  const auto prefix = text == words[0] ? max_prefix : parse_uint(words[0].substr(text.size() + 1)).value_or(0);
+  if (!address || prefix == 0 || prefix > max_prefix)
+    return print_error({fmt::format("'{}' is no IP address", words[0]), ErrorKind::invalid});
+  if (hostd::protocol::is_loopback_address(ip_text(*address)))
+    return print_error(
+        {fmt::format("{} is known to each server as itself: nobody else could reach it", text), ErrorKind::invalid});
+  const bool is_first = needs_setup();
+  if (is_first && plan) return plan_first_address(*address);
+  if (is_first && ::geteuid() != 0) return print_error({root_required_message, ErrorKind::permission});
+  if (is_first)
+    if (const auto created = create_cluster(*address); !created) return hostd::client::print_errors(created.error());
+  auto session = open_cluster();
+  if (!session) return print_error(session.error());
+  edit::NewResource wanted;
+  wanted.id = "address-" + text;
+  std::replace(wanted.id.begin(), wanted.id.end(), ':', '-');
+  const bool is_resumed = is_incomplete(session->document(), wanted.id);
+  if (!is_resumed && find_address(vip_statuses(*session), text) != nullptr)
+    return print_error({fmt::format("{} is shared already: 'relevo vip' tells who has it", text), ErrorKind::exists});
+  wanted.agent = {"ocf", "heartbeat", "IPaddr2"};
+  wanted.parameters = {{"ip", text}};
+  wanted.meta = {
+      {"multiple-active", vip_score::multiple_active_policy},
+      {"failure-timeout", edit::vip::start_retry_timeout},
+      edit::vip::quorum_meta(without_quorum ? edit::vip::QuorumNeed::never : edit::vip::QuorumNeed::from_three_nodes),
+      {incomplete_marker, "true"}};
+  if (text != words[0]) wanted.parameters.emplace_back("cidr_netmask", words[0].substr(text.size() + 1));
+  const edit::EditContext asked{session->document(), force, true};
+  auto creation = is_resumed ? edit::update(asked, wanted.id, {wanted.parameters, wanted.meta}, metadata::ask_agent)
+                             : edit::create(asked, wanted, metadata::ask_agent, session::address_checker(""));
+  if (plan) return plan_address(*session, std::move(creation), node_list, checks);
+  const int code = commit_and_wait(*session, std::move(creation));
+  if (code != exit_ok) {
+    // Destroy the cluster that this command created, so that the host can still join another one.
+    if (is_first) destroy_cluster();
+    if (is_first && !force) print_warning("when another of your servers shares it, type 'relevo vip invite' there");
+    return code;
+  }
+  (void)session->refresh();
+  const auto preferred = node_list.empty() ? Words{} : split(node_list, ',');
+  if (!preferred.empty() || no_failback)
+    if (const int failure = commit_and_wait(*session, prefer_nodes(*session, wanted.id, preferred, no_failback));
+        failure != exit_ok) {
+      print_warning(fmt::format("{} is shared all the same; 'relevo vip prefer' sets who should have it", text));
+      return failure;
+    }
+  (void)session->refresh();
+  if (!scripts->empty())
+    if (const int failure = apply_checks(*session, wanted.id, *scripts); failure != exit_ok) {
+      print_warning(fmt::format("{} is shared all the same; 'relevo vip check' says what must be well", text));
+      return failure;
+    }
+  for (const auto& one : vip_statuses(*session)) {
+    if (one.address != text) continue;
+    say("{}: {}", text, one.node.empty() ? "nobody has it yet" : one.node + " has it");
+    const auto lines = status_lines({one}, std::time(nullptr));
+    for (std::size_t i = 1; i < lines.size(); ++i) print_line(lines[i]);
+  }
+  warn_if_fencing_blocks(*session);
+  if (is_first) say("Created a cluster with fencing disabled. Configure fencing before you add shared storage.");
+  if (edit::node_names(session->document()).size() <= 1) {
+    say("This server is alone.");
+    if (const int failed = invite({}); failed != exit_ok) return failed;
+  }
+  return mark_complete(*session, wanted.id);
+}
+
+int repair(const Words& args) {
+  Options options("relevo vip repair",
+                  "Replace the cluster properties that earlier releases set with settings of each virtual IP.");
+  if (const auto early_exit = options.words(0, 0).parse_or_end(args)) return *early_exit;
+  auto session = open_cluster();
+  if (!session) return print_error(session.error());
+  edit::Draft draft(session->document());
+  const auto removed = edit::vip::replace_legacy_properties(draft);
+  if (removed.empty()) {
+    say("Nothing to repair: this cluster has no properties from an earlier release of 'relevo vip'.");
+    return exit_ok;
+  }
+  if (const int code = commit_and_wait(*session, draft); code != exit_ok) return code;
+  say("These cluster properties have their default values again: {}.", relevo::join(removed, ", "));
+  say("With three or more nodes, an address from 'relevo vip add' now needs quorum. Imported addresses do not.");
+  return exit_ok;
+}
+
+int join_cluster(const Words& args) {
+  Options options("relevo vip join LINE", "This server shares the addresses of the one that printed the line.");
+  Words words;
+  if (const auto early_exit = options.words(1, 1).parse_or_end(args, words)) return *early_exit;
+  // The argument has five comma-separated fields. Checking its shape detects an incomplete copy and paste.
+  constexpr std::size_t secret_length = 64;  // the length of the last field
+  if (std::count(words[0].begin(), words[0].end(), ',') != 4 ||
+      words[0].size() - words[0].rfind(',') - 1 != secret_length)
+    return print_error({"that is not the line: paste all of what 'relevo vip add' has printed on the other server",
+                        ErrorKind::invalid});
+  if (has_cluster_config() && words[0].starts_with(host_name() + ","))
+    return print_error({"that line is this server's own: type it on the other one", ErrorKind::invalid});
+  if (has_cluster_config())
+    return print_error(
+        {"this server shares addresses already: 'relevo cluster destroy' ends that, then type this line again",
+         ErrorKind::exists});
+  const auto name = join(words[0]);
+  if (!name) return hostd::client::print_errors(name.error());
+  // The configuration arrives just after the membership has formed.
+  const auto has_configuration = [] {
+    const auto session = session::Session::open({});
+    return session && session->snapshot().synced && edit::node_names(session->document()).size() > 1;
+  };
+  if (!wait_until(has_configuration, std::chrono::seconds(30), std::chrono::milliseconds(100)))
+    return print_error({"this node has joined, but has not received the configuration. Run 'relevo cluster status'"});
+  say("This server and {} share their addresses now:", *name);
+  return show({});
+}
+
+/// Commits the change that `make_change` returns for each selected address, and prints the status. Returns the exit
+/// code. `words` can name an address and a node, in any order. The defaults are all addresses and the local node.
+int change_addresses(const Words& words,
+                     const std::function<edit::EditResult(session::Session&, const VipStatus&,
+                                                          const std::string& server)>& make_change) {
+  auto session = open_cluster();
+  if (!session) return print_error(session.error());
+  const auto all = vip_statuses(*session);
+  auto server = session->snapshot().local_node;
+  std::string address;
+  for (const auto& word : words) {
+    const auto node = edit::find_node(session->document(), word);
+    if (node)
+      server = xml::attribute_or(*node, "uname");
+    else if (const auto* found = find_address(all, word))
+      address = found->address;
+    else
+      return print_error({parse_ip(word)
+                              ? word + " is not shared"
+                              : fmt::format("'{}' is no shared address and no server{}", word,
+                                            edit::suggestion_suffix(word, edit::node_names(session->document()))),
+                          ErrorKind::not_found});
+  }
+  if (all.empty()) return print_error({"no address is shared", ErrorKind::not_found});
+  for (const auto& one : all) {
+    if (!address.empty() && one.address != address) continue;
+    if (const int code = commit_and_wait(*session, make_change(*session, one, server)); code != exit_ok) return code;
+    if (auto refreshed = session->refresh(); !refreshed) return print_error(refreshed.error());
+  }
+  return show({});
+}
+
+/// Runs `relevo vip release`, which bans addresses from a node. Refuses if no other online node could take over.
+int release(const Words& args) {
+  Options options("relevo vip release [ADDRESS] [SERVER]",
+                  "Another server than this one, or the named one, takes the address, or all; 'relevo vip return' ends "
+                  "that.");
+  Words words;
+  if (const auto early_exit = options.words(0, 2).parse_or_end(args, words)) return *early_exit;
+  return change_addresses(words, [](session::Session& session, const VipStatus& one, const std::string& server) {
+    edit::EditResult refused;
+    refused.add_error("no other server is there to take " + one.address +
+                      "; 'relevo vip return' ends earlier releases");
+    const auto online = online_nodes(session);
+    const auto can_take_over = [&](const std::string& other) {
+      return other != server && !edit::is_banned(session.document(), {one.id, other});
+    };
+    if (std::none_of(online.begin(), online.end(), can_take_over)) return refused;
+    return edit::ban({session.document(), false, true}, {one.id, server});
+  });
+}
+
+/// Runs `relevo vip take`, which moves addresses to a node by a location constraint.
+int take(const Words& args) {
+  Options options("relevo vip take [ADDRESS] [SERVER]",
+                  "This server, or the named one, takes the address, or all, as long as it lives; 'relevo vip return' "
+                  "ends that.");
+  Words words;
+  if (const auto early_exit = options.words(0, 2).parse_or_end(args, words)) return *early_exit;
+  return change_addresses(words, [](session::Session& session, const VipStatus& one, const std::string& server) {
+    const auto online = online_nodes(session);
+    if (std::find(online.begin(), online.end(), server) == online.end())
+      print_warning(fmt::format("{} is not there: it takes {} when it is back", server, one.address));
+    return edit::prefer({session.document(), false, true}, edit::MoveRequest{one.id, server});
+  });
+}
+
+int prefer(const Words& args) {
+  bool no_failback = false;
+  Options options("relevo vip prefer ADDRESS SERVER[,SERVER]...",
+                  "The first of these servers that lives has the address.");
+  options.flag("--stay", "who has it keeps it when a better one comes back", no_failback);
+  Words words;
+  if (const auto early_exit = options.words(2, 2).parse_or_end(args, words)) return *early_exit;
+  const auto is_ip = [](const std::string& word) { return parse_ip(word.substr(0, word.find('/'))).has_value(); };
+  if (is_ip(words[1])) std::swap(words[0], words[1]);
+  if (!is_ip(words[0])) return print_error({fmt::format("'{}' is no IP address", words[0]), ErrorKind::invalid});
+  return change_addresses({words[0]}, [&](session::Session& session, const VipStatus& one, const std::string&) {
+    edit::EditResult refused;
+    refused.add_error(
+        fmt::format("the priorities of {} come from a keepalived.conf: change them there, and import the "
+                    "files of all servers again",
+                    one.address));
+    return edit::vip::is_imported(session.document(), one.unit_id)
+               ? std::move(refused)
+               : prefer_nodes(session, one.id, split(words[1], ','), no_failback);
+  });
+}
+
+int check(const Words& args) {
+  Options options("relevo vip check ADDRESS WHAT...|none",
+                  "What must be well on the server that has the address: 'process nginx', 'file /run/ready', 'command "
+                  "LINE'. Where one fails another server takes it. These take the place of earlier ones.");
+  Words words;
+  if (const auto early_exit = options.words(2, 20).parse_or_end(args, words)) return *early_exit;
+  Words inputs(words.begin() + 1, words.end());
+  // Treat an unquoted `process nginx` as one check.
+  for (const auto* kind : {"process", "file", "command"})
+    if (inputs[0] == kind) inputs = {relevo::join(inputs, " ")};
+  const auto scripts = inputs == Words{"none"} ? Result<Words>(Words{}) : scripts_for(inputs);
+  if (!scripts) return print_error(scripts.error());
+  auto session = open_cluster();
+  if (!session) return print_error(session.error());
+  const auto all = vip_statuses(*session);
+  const auto* found = find_address(all, words[0]);
+  if (found == nullptr) return print_error({words[0] + " is not shared", ErrorKind::not_found});
+  const auto id = edit::vip::failover_unit_id(session->document(), found->id);
+  if (edit::vip::is_imported(session->document(), id))
+    return print_error({"the checks of " + words[0] + " come from a keepalived.conf", ErrorKind::invalid},
+                       "change them there, and type 'relevo import keepalived' with the files of all servers again");
+  if (const int code = apply_checks(*session, id, *scripts); code != exit_ok) return code;
+  return show({});
+}
+
+/// Runs `relevo vip return`, which removes the constraints of `release` and `take`.
+int clear_moves(const Words& args) {
+  Options options("relevo vip return [ADDRESS]", "Ends what 'release' and 'take' began.");
+  Words words;
+  if (const auto early_exit = options.words(0, 1).parse_or_end(args, words)) return *early_exit;
+  return change_addresses(words, [](session::Session& session, const VipStatus& one, const std::string&) {
+    return edit::clear_move_constraints({session.document(), false, true}, {one.id});
+  });
+}
+
+/// Stops and deletes a virtual IP. `is_last` means that its group has no other address. Returns the exit code.
+int remove_address(session::Session& session, const VipStatus& status, bool is_last) {
+  const auto instance = edit::vip::instance_of(session.document(), status.unit_id);
+  // Removing the last address of an imported instance removes its whole group, including the routes.
+  const auto id = !instance.empty() && is_last ? status.unit_id : status.id;
+  const auto step = [&session](const std::function<int()>& work) {
+    if (const int code = work(); code != exit_ok) return code;
+    const auto refreshed = session.refresh();
+    return refreshed ? exit_ok : print_error(refreshed.error());
+  };
+  const auto write = [&session](const std::function<void(edit::Draft&)>& edit) {
+    edit::Draft draft(session.document());
+    edit(draft);
+    return commit_and_wait(session, draft);
+  };
+  int code = exit_ok;
+  // Stop the resource while its definition still exists. A single group member is not disabled, because that would
+  // also stop the later members. The cluster stops it as an orphan after it is deleted.
+  if (id == status.unit_id)
+    code = step([&] { return commit_and_wait(session, edit::disable({session.document(), false, true}, {id})); });
+  else if (!instance.empty())
+    code = step(
+        [&] { return write([&](edit::Draft& draft) { edit::vip::detach_imported_address(draft, instance, id); }); });
+  if (code == exit_ok && is_last && !status.checks.empty())
+    code = step([&] { return apply_checks(session, status.unit_id, {}); });
+  if (code == exit_ok)
+    code = step([&] { return commit_and_wait(session, edit::remove({session.document(), false, true}, {id})); });
+  if (code == exit_ok && is_last && !instance.empty())
+    code = write([&](edit::Draft& draft) { edit::vip::remove_imported_instance(draft, instance); });
+  return code;
+}
+
+int remove(const Words& args) {
+  Options options("relevo vip remove ADDRESS", "Nobody has the address any more.");
+  Words words;
+  if (const auto early_exit = options.words(1, 1).parse_or_end(args, words)) return *early_exit;
+  auto session = open_cluster();
+  if (!session) return print_error(session.error());
+  const auto all = vip_statuses(*session);
+  const auto* found = find_address(all, words[0]);
+  if (found == nullptr) return print_error({words[0] + " is not shared", ErrorKind::not_found});
+  const auto is_same_unit = [&](const VipStatus& one) { return one.unit_id == found->unit_id; };
+  const int code = remove_address(*session, *found, std::count_if(all.begin(), all.end(), is_same_unit) == 1);
+  if (code == exit_ok) say("{}: nobody has it any more", found->address);
+  return code;
+}
+
+}  // namespace
+
+void warn_if_fencing_blocks(session::Session& session) {
+  const auto cluster = status::build(session.document(), session.snapshot(), io::local_now());
+  if (cluster && cluster->fencing_enabled && !cluster->has_fence_device)
+    print_warning(
+        "fencing is enabled, but the cluster has no fence device, so resources may not start or fail over. Create a "
+        "device with 'pcs stonith create', or run 'pcs property set stonith-enabled=false'");
+}
+
+int run(const Words& args) {
+  static const std::array<std::pair<const char*, int (*)(const Words&)>, 10> commands = {{{"add", add},
+                                                                                          {"check", check},
+                                                                                          {"invite", invite},
+                                                                                          {"join", join_cluster},
+                                                                                          {"release", release},
+                                                                                          {"take", take},
+                                                                                          {"prefer", prefer},
+                                                                                          {"return", clear_moves},
+                                                                                          {"repair", repair},
+                                                                                          {"remove", remove}}};
+  if (args.empty() || args[0].starts_with("--json")) return show(args);
+  for (const auto& [name, command] : commands)
+    if (args[0] == name) return command({args.begin() + 1, args.end()});
+  const bool wants_help = args[0] == "--help" || args[0] == "-h" || args[0] == "help";
+  Words known;
+  for (const auto& [name, command] : commands) known.emplace_back(name);
+  if (!wants_help)
+    (void)print_usage_error(
+        fmt::format("'{}' is no word for this{}", args[0], edit::suggestion_suffix(args[0], known)));
+  say("Usage: relevo vip                      who has which address\n"
+      "       relevo vip add ADDRESS          share one; prints the line for the next server\n"
+      "       relevo vip invite               the same line again, for one more server\n"
+      "       relevo vip join LINE            typed there\n"
+      "       relevo vip release|take [ADDRESS] [SERVER]   this server, or that one, gives it away or takes it\n"
+      "       relevo vip return [ADDRESS]     both of these end\n"
+      "       relevo vip prefer ADDRESS SERVER,SERVER   who should have it\n"
+      "       relevo vip check ADDRESS 'process nginx'  what must be well there; 'none' ends that\n"
+      "       relevo vip remove ADDRESS\n"
+      "       relevo vip repair               correct the cluster properties that earlier releases set\n"
+      "       relevo vip apply [SERVER=]FILE...         do what these keepalived.conf say");
+  return wants_help ? exit_ok : exit_usage;
+}
+
+}  // namespace relevo::cli::vip

@@ -1,0 +1,42 @@
+// corosync-blackbox: what the membership daemon noted last, also what its log level kept out of the log.
+#include <cstdio>
+
+#include <nlohmann/json.hpp>
+
+#include "cli/compat/corosync/programs.hpp"
+#include "cli/compat/tool/command_line.hpp"
+
+namespace relevo::cli::corosync {
+namespace {
+
+constexpr const char* usage =
+    "Usage: corosync-blackbox\n"
+    "The last notes of this node's membership daemon, oldest first, whatever its log level.\n"
+    "  --root DIR     the cluster whose files are below DIR\n"
+    "  -h, -V\n";
+
+const std::vector<tool::Option>& options() {
+  static const std::vector<tool::Option> all{{'h', "help"}, {'V', "version"}, {0, "root", true}};
+  return all;
+}
+
+constexpr tool::CommandLine line{"corosync-blackbox", usage, options, tool::corosync_failed,
+                                 "Failed to initialize the cmap API. Error {name}"};
+
+}  // namespace
+
+int blackbox(const std::vector<std::string>& args) {
+  tool::Arguments arguments;
+  if (const auto ended = line.begin(args, arguments)) return *ended;
+  if (const auto refused = line.refuse_words(arguments)) return *refused;
+  const auto daemon = line.connect(arguments);
+  if (!daemon) return tool::corosync_failed;
+  const auto report = daemon->report("blackbox");
+  if (!report) return line.complain(report.error().message);
+  const auto notes = report->find("notes");
+  if (notes == report->end() || !notes->is_string()) return line.complain("the report of relevo-membershipd cannot be read");
+  fmt::print("{}", notes->get<std::string>());
+  return 0;
+}
+
+}  // namespace relevo::cli::corosync

@@ -1,0 +1,210 @@
+// Parses the options of crm, reads commands from the arguments, a script or the prompt, and dispatches them by level.
+#include "cli/compat/crmsh/crm.hpp"
+
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cstdlib>
+#include <optional>
+
+#include "cli/compat/crmsh/completion.hpp"
+#include "cli/compat/crmsh/configure.hpp"
+#include "cli/compat/crmsh/levels.hpp"
+#include "cli/compat/crmsh/prompt.hpp"
+#include "cli/compat/crmsh/shadow.hpp"
+#include "cli/compat/pacemaker/crm_mon/mon.hpp"
+#include "cli/support/output.hpp"
+#include "common/base/text.hpp"
+
+namespace relevo::cli::crmsh {
+namespace {
+
+Words words_from(const Words& words, std::size_t first) {
+  return {words.begin() + static_cast<std::ptrdiff_t>(std::min(first, words.size())), words.end()};
+}
+
+int status(const Words& words) {
+  if (!words.empty() && words[0] == "xml") return crm_mon::run({"-1", "--output-as=xml"});
+  return crm_mon::run(!words.empty() && words[0] == "full" ? Words{"-1", "-n", "-r", "-f", "-t"} : Words{"-1", "-r"});
+}
+
+Words names_of(const CommandTable& level) {
+  Words names;
+  for (const auto& [name, verb] : level) names.push_back(name);
+  return names;
+}
+
+void print_help() {
+  fmt::print(
+      "Usage: crm [LEVEL] COMMAND ...      without words: a prompt\n\n"
+      "  status [full|xml]\n  verify\n  configure {}\n",
+      join(Configure::commands(), "|"));
+  for (const auto& [name, level] : levels()) fmt::print("  {} {}\n", name, join(names_of(level), "|"));
+}
+
+int unknown_command(const std::string& word, const Words& known) {
+  const auto suggestion = did_you_mean(word, known);
+  return report_error(
+      fmt::format("no such command: {}{}", word, suggestion ? fmt::format(" (did you mean '{}'?)", *suggestion) : ""));
+}
+
+/// The command interpreter. It keeps the current level and the pending changes of `configure`.
+class Shell {
+ public:
+  Shell(bool is_forced, bool waits) : configure_(waits), is_forced_(is_forced), waits_(waits) {}
+
+  int run(const Words& words) {
+    if (words.empty()) return 0;
+    const auto& word = words.front();
+    if (word == "help" || word == "-h" || word == "--help") return print_help(), 0;
+    if (word == "quit" || word == "exit" || word == "bye") return ended_ = true, 0;
+    if (word == "up" || word == "cd" || word == "back" || word == "..") return leave();
+    if (level_ == "configure") return in_configure(words);
+    if (!level_.empty() && levels().at(level_).contains(word)) return run_in(level_, word, words_from(words, 1));
+    if (word == "status" || word == "st") return status(words_from(words, 1));
+    if (word == "verify") return tool("crm_verify", {"-L", "-V"});
+    if (word == "configure" || word == "cfg")
+      return words.size() == 1 ? enter("configure") : configure_and_commit(words_from(words, 1));
+    const auto found = levels().find(word);
+    if (found == levels().end()) return unknown_command(word, names());
+    if (words.size() == 1) return enter(word);
+    if (found->second.contains(words[1])) return run_in(word, words[1], words_from(words, 2));
+    return unknown_command(words[1], names_of(found->second));
+  }
+
+  /// Commits the pending changes of `configure`. On a terminal it asks first, and discards them unless confirmed.
+  int finish() {
+    if (!configure_.has_changes()) return 0;
+    if (::isatty(STDIN_FILENO) == 1 && !says_yes("What you changed in 'configure' is not committed. Commit it? [y/N] "))
+      return configure_.run({"refresh"});
+    return configure_.commit();
+  }
+
+  [[nodiscard]] bool ended() const { return ended_; }
+  [[nodiscard]] bool has_entered_level() const { return !level_.empty(); }
+  [[nodiscard]] std::string prompt() const { return fmt::format("crm({}){}# ", active_shadow(), level_); }
+  [[nodiscard]] Words complete(const std::string& prefix) { return candidates(prefix, level_, configure_.document()); }
+
+ private:
+  /// Runs a command of a level. `crm -F` skips the confirmation of `node fence`.
+  /// With `crm -w`, a command that can change the running cluster waits until the cluster is idle.
+  int run_in(const std::string& level, const std::string& verb, Words words) {
+    if (is_forced_ && level == "node" && verb == "fence" && !words.empty()) words.emplace_back("force");
+    if (const int code = run_command(level, verb, words); code != 0 || !waits_) return code;
+    const bool used_cluster = level == "cib"
+                                  ? verb == "commit" && live_is_cluster()
+                                  : (level == "resource" || level == "node") && std::getenv("CIB_file") == nullptr;
+    return used_cluster ? wait_for_idle_cluster() : 0;
+  }
+  static Words names() {
+    Words known{"status", "verify", "configure", "help", "quit"};
+    for (const auto& [name, level] : levels()) known.push_back(name);
+    return known;
+  }
+  int enter(const std::string& level) {
+    level_ = level;
+    return 0;
+  }
+  int leave() {
+    level_.clear();
+    return finish();
+  }
+  /// Runs `configure COMMAND` from outside that level, and commits immediately.
+  int configure_and_commit(const Words& words) {
+    const int code = in_configure(words);
+    return code == 0 ? configure_.commit() : code;
+  }
+  int in_configure(const Words& words) {
+    const auto known = Configure::commands();
+    if (std::find(known.begin(), known.end(), words.front()) != known.end() || words.front() == "remove" ||
+        words.front() == "master" || words.front() == "collocation")
+      return configure_.run(words);
+    return unknown_command(words.front(), known);
+  }
+
+  std::string level_;
+  Configure configure_;
+  bool ended_ = false, is_forced_ = false, waits_ = false;
+};
+
+/// Limits the memory that one statement can take, including its continuation lines.
+constexpr std::size_t max_statement_size = 1U << 20;
+
+/// Returns the next line of standard input without its line ending. Stops reading once it exceeds `max_statement_size`.
+std::optional<std::string> read_line() {
+  std::string line;
+  int c = std::getchar();
+  if (c == EOF) return std::nullopt;
+  for (; c != EOF && c != '\n' && line.size() <= max_statement_size; c = std::getchar()) line += static_cast<char>(c);
+  if (line.ends_with('\r')) line.pop_back();
+  return line;
+}
+
+/// Runs commands from standard input. As in crmsh, a script continues after a failed command.
+/// A failed command in a script makes the exit code nonzero.
+int read_commands(Shell& shell) {
+  const bool is_interactive = ::isatty(STDIN_FILENO) == 1;
+  const char* const terminal = std::getenv("TERM");
+  const bool has_editor =
+      is_interactive && ::isatty(STDOUT_FILENO) == 1 && terminal != nullptr && terminal != std::string_view("dumb");
+  Prompt editor([&](const std::string& prefix) { return shell.complete(prefix); });
+  std::string pending;
+  int failure = 0;
+  while (!shell.ended()) {
+    const auto prompt = pending.empty() ? shell.prompt() : "> ";
+    if (is_interactive && !has_editor) fmt::print("{}", prompt), std::fflush(stdout);
+    const auto line = has_editor ? editor.read(prompt) : read_line();
+    if (!line) break;
+    pending += *line;
+    if (pending.size() > max_statement_size)
+      return report_error(
+          "a statement is longer than 1 MiB, so the input is not a crm script. Pending changes are discarded");
+    if (pending.ends_with('\\')) {
+      pending += '\n';
+      continue;
+    }
+    const auto statements = read_statements(std::exchange(pending, {}));
+    if (!statements) {
+      failure = report_error(statements.error().message);
+      continue;
+    }
+    for (const auto& statement : *statements)
+      if (const int code = shell.run(statement); code != 0) failure = code;
+  }
+  const int code = shell.finish();
+  return code == 0 && !is_interactive ? failure : code;
+}
+
+}  // namespace
+
+int run(const Words& args) {
+  Words words = args;
+  const auto take = [&words] {
+    const auto word = words.empty() ? std::string() : words.front();
+    if (!words.empty()) words.erase(words.begin());
+    return word;
+  };
+  bool is_forced = false, waits = false;
+  // -D is accepted for compatibility and ignored.
+  for (constexpr std::array others = {"-F", "--force", "-w", "--wait", "-D"}; !words.empty();) {
+    const auto& option = words.front();
+    const bool is_file = option == "-f", is_shadow = option == "-c",
+               takes_value = is_file || is_shadow || option == "-D";
+    if (!is_file && !is_shadow && std::find(others.begin(), others.end(), option) == others.end()) break;
+    const auto word = take();
+    is_forced = is_forced || word == "-F" || word == "--force";
+    waits = waits || word == "-w" || word == "--wait";
+    const auto value = takes_value ? take() : std::string();
+    if (is_shadow && use_shadow(value) != 0) return 1;
+    if (is_file && value != "-" && std::freopen(value.c_str(), "re", stdin) == nullptr)
+      return report_error(fmt::format("{}: cannot be read", value));
+  }
+  Shell shell(is_forced, waits);
+  const int code = words.empty() ? 0 : shell.run(words);
+  // A level without a command, as in `crm configure < FILE`, reads its commands from standard input.
+  return words.empty() || shell.has_entered_level() ? read_commands(shell) : code;
+}
+
+}  // namespace relevo::cli::crmsh

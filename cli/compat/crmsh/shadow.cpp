@@ -1,0 +1,105 @@
+// Creates, selects, compares and commits shadow CIBs. The variables CIB_shadow and CIB_file hold the selection.
+#include "cli/compat/crmsh/shadow.hpp"
+
+#include <fmt/format.h>
+
+#include <cstdlib>
+#include <filesystem>
+
+#include "cli/compat/crmsh/configure.hpp"
+#include "cli/compat/pacemaker/programs.hpp"
+#include "common/io/file.hpp"
+
+namespace relevo::cli::crmsh {
+namespace {
+
+constexpr const char* live = "live";
+
+std::string env_value(const char* name) {
+  const char* const value = std::getenv(name);
+  return value == nullptr ? "" : value;
+}
+
+/// Returns the file that `live` stands for: the value of CIB_file when crm started. Empty means the running cluster.
+const std::string& live_cib_file() {
+  static const std::string file =
+      env_value("CIB_file") == pacemaker::shadow_file(env_value("CIB_shadow")) ? "" : env_value("CIB_file");
+  return file;
+}
+
+/// Sets CIB_file, from which all commands take their CIB.
+void set_cib_file(const std::string& shadow) {
+  const auto& live_file = live_cib_file();  // its first call must come before CIB_file changes
+  const auto file = shadow == live ? live_file : pacemaker::shadow_file(shadow);
+  file.empty() ? ::unsetenv("CIB_file") : ::setenv("CIB_file", file.c_str(), 1);
+}
+
+/// Runs crm_shadow with CIB_file temporarily reset, because it must copy from and compare with the live CIB.
+int crm_shadow(const Words& words) {
+  set_cib_file(live);
+  const int code = tool("crm_shadow", words);
+  set_cib_file(active_shadow());
+  return code;
+}
+
+int new_shadow(const Words& words) {
+  Words call{"--create", words[0]};
+  if (words.back() == "force") call.emplace_back("--force");
+  const int code = crm_shadow(call);
+  return code == 0 ? use_shadow(words[0]) : code;
+}
+
+int commit_shadow(const Words& words) {
+  const auto name = words.empty() ? active_shadow() : words[0];
+  return name == live ? report_error("usage: cib commit NAME") : crm_shadow({"--force", "--commit", name});
+}
+
+int delete_shadow(const Words& words) {
+  if (words[0] == active_shadow()) (void)use_shadow(live);
+  return crm_shadow({"--force", "--delete", words[0]});
+}
+
+int show_difference() {
+  if (active_shadow() == live) return report_error("no copy is in use: 'cib use NAME'");
+  (void)crm_shadow({"--diff"});  // a nonzero exit code also means that the CIBs differ
+  return 0;
+}
+
+int list_shadows() {
+  const std::filesystem::path base_path = pacemaker::shadow_file("");
+  const auto prefix = base_path.filename().string();
+  std::error_code error;
+  for (const auto& entry : std::filesystem::directory_iterator(base_path.parent_path(), error))
+    if (const auto name = entry.path().filename().string(); name.starts_with(prefix))
+      fmt::print("{}\n", name.substr(prefix.size()));
+  return 0;
+}
+
+}  // namespace
+
+int use_shadow(const std::string& name) {
+  if (name != live && !io::file_exists(pacemaker::shadow_file(name)))
+    return report_error(fmt::format("there is no copy '{0}': 'cib new {0}' makes it", name));
+  set_cib_file(name);
+  name == live ? ::unsetenv("CIB_shadow") : ::setenv("CIB_shadow", name.c_str(), 1);
+  return 0;
+}
+
+std::string active_shadow() {
+  const auto name = env_value("CIB_shadow");
+  return name.empty() ? live : name;
+}
+
+bool live_is_cluster() { return live_cib_file().empty(); }
+
+CommandTable cib_commands() {
+  return {{"new", {"NAME [force]", new_shadow}},
+          {"use", {"[NAME]", [](const Words& w) { return use_shadow(w.empty() ? live : w[0]); }}},
+          {"list", {"", [](const Words&) { return list_shadows(); }}},
+          {"diff", {"", [](const Words&) { return show_difference(); }}},
+          {"commit", {"[NAME]", commit_shadow}},
+          {"delete", {"NAME", delete_shadow}},
+          {"reset", {"NAME", [](const Words& w) { return crm_shadow({"--reset", w[0]}); }}}};
+}
+
+}  // namespace relevo::cli::crmsh

@@ -1,0 +1,19 @@
+// The `cib` level of crm, which manages shadow CIBs through crm_shadow. The code calls a shadow CIB a copy.
+#pragma once
+
+#include <string>
+
+#include "cli/compat/crmsh/levels.hpp"
+
+namespace relevo::cli::crmsh {
+
+/// Returns the name of the active shadow CIB, or `live`.
+[[nodiscard]] std::string active_shadow();
+/// Directs all later commands to this shadow CIB, or to the real CIB if `name` is `live`. Returns the exit code.
+int use_shadow(const std::string& name);
+/// Returns the commands of the `cib` level.
+[[nodiscard]] CommandTable cib_commands();
+/// Returns whether `live` stands for the running cluster, and not for the file in CIB_file.
+[[nodiscard]] bool live_is_cluster();
+
+}  // namespace relevo::cli::crmsh

@@ -1,0 +1,122 @@
+// attrd_updater: sets, queries and deletes transient node attributes, which last until the node leaves the cluster.
+// Resource agents use it to publish measurements. This file also defines the functions of transient.hpp.
+#include <cstdlib>
+#include <map>
+
+#include "cli/compat/pacemaker/exit.hpp"
+#include "cli/compat/pacemaker/programs.hpp"
+#include "cli/compat/pacemaker/source.hpp"
+#include "cli/compat/pacemaker/transient.hpp"
+#include "cli/compat/tool/command_line.hpp"
+#include "common/base/text.hpp"
+#include "common/xml/tree.hpp"
+
+namespace relevo::cli::pacemaker {
+namespace {
+
+constexpr const char* attrd_usage =
+    "Usage: attrd_updater -n NAME (-U VALUE | -Q | -D) [-N NODE | -A]\n"
+    "  -n, --name NAME        the attribute\n"
+    "  -U, --update VALUE     set it (also -v and -B)\n"
+    "  -Q, --query            print the value\n"
+    "  -D, --delete           remove it\n"
+    "  -N, --node NODE        the node (default: this one)\n"
+    "  -A, --all              with -Q: of all nodes\n"
+    "  -d, --delay TIME       resources follow the new value after this time, with what else has changed\n"
+    "  -p, --private          keep a new attribute out of the CIB, so that it moves no resource\n"
+    "  -s, --set ID; -l, --lifetime; -R, --refresh; -Y, --update-delay: taken without effect\n"
+    "      --root DIR         the cluster whose files are below DIR\n"
+    "  -h, --help\n";
+
+const std::vector<tool::Option>& attrd_options() {
+  static const std::vector<tool::Option> all{{'n', "name", true},    {'U', "update", true},
+                                             {'v', "update", true},  {'B', "update-both", true},
+                                             {'Y', "update-delay"},  {'Q', "query"},
+                                             {'D', "delete"},        {'R', "refresh"},
+                                             {'N', "node", true},    {'A', "all"},
+                                             {'d', "delay", true},   {'s', "set", true},
+                                             {'S', "section", true}, {'l', "lifetime", true},
+                                             {'p', "private"},       {'q', "quiet"},
+                                             {'V', "verbose"},       {0, "root", true},
+                                             {'h', "help"},          {'?', "help"}};
+  return all;
+}
+
+/// Prints the attribute's value on `only_node`, or on all nodes if that is empty. Returns the exit code.
+int print_values(const Source& source, const std::string& name, const std::string& only_node) {
+  std::map<std::string, std::string> values;  // by node
+  for (const auto& state : source.document().section("status").children("node_state")) {
+    const std::string node(xml::attribute_or(state, "uname"));
+    if (const auto value = transient_value(source.document(), node, name); value && *value) values[node] = **value;
+  }
+  for (const auto& attribute : source.private_attributes())
+    if (attribute.name == name) values[attribute.node] = attribute.value;
+  if (!values.empty()) {
+    // Once any node has the attribute, Pacemaker gives an empty value for the others.
+    if (!only_node.empty()) values.try_emplace(only_node);
+    for (const auto& [node, value] : values)
+      if (only_node.empty() || node == only_node)
+        fmt::print("name=\"{}\" host=\"{}\" value=\"{}\"\n", name, node, value);
+    return exit_ok;
+  }
+  fmt::print(stderr, "Could not query value of {}: attribute does not exist\n", name);
+  return exit_config;
+}
+
+}  // namespace
+
+Result<std::optional<std::string>> transient_value(const cib::Document& document, const std::string& node,
+                                                   const std::string& name) {
+  for (const auto& state : document.section("status").children("node_state")) {
+    if (xml::attribute_or(state, "uname") != node) continue;
+    for (const auto& block : state.child("transient_attributes").children("instance_attributes"))
+      for (const auto& pair : block.children("nvpair"))
+        if (xml::attribute_or(pair, "name") == name)
+          return std::optional(std::string(xml::attribute_or(pair, "value")));
+    return std::optional<std::string>();
+  }
+  return fail(ErrorKind::not_found, "the cluster has no node '{}'", node);
+}
+
+std::string node_name(const Source& source, const std::string& given) {
+  if (given.empty()) return source.snapshot().local_node;
+  const auto nodes = source.document().section("nodes");
+  if (nodes.find_child_by_attribute("node", "uname", given.c_str())) return given;
+  for (const auto& node : nodes.children("node"))
+    if (const auto name = xml::attribute_or(node, "uname"); to_lower(name) == to_lower(given)) return std::string(name);
+  return given;
+}
+
+std::string environment(const char* name) {
+  const char* value = std::getenv(name);
+  return value == nullptr ? "" : value;
+}
+
+int attrd_updater(const std::vector<std::string>& args) {
+  tool::Arguments arguments;
+  if (const auto ended =
+          tool::CommandLine{"attrd_updater", attrd_usage, attrd_options, exit_usage}.begin(args, arguments))
+    return *ended;
+  const bool updates = arguments.has("update") || arguments.has("update-both");
+  // --refresh and --update-delay are accepted for compatibility and have no effect.
+  if (arguments.has("refresh") || (arguments.has("update-delay") && !updates)) return exit_ok;
+  if (arguments.value("name").empty() || updates + arguments.has("query") + arguments.has("delete") != 1) {
+    fmt::print(stderr, "attrd_updater: -n and exactly one of -U, -Q, -D are needed\n{}", attrd_usage);
+    return exit_usage;
+  }
+  auto source = Source::open(arguments.value("root"));
+  if (!source) return report("attrd_updater", source.error());
+  const auto name = arguments.value("name");
+  const auto node = node_name(*source, arguments.value("node"));
+  if (arguments.has("query")) return print_values(*source, name, arguments.has("all") ? "" : node);
+  const auto value = updates ? std::optional(arguments.value("update", arguments.value("update-both"))) : std::nullopt;
+  const auto delay = parse_duration(arguments.value("delay", "0"));
+  if (!delay) {
+    fmt::print(stderr, "attrd_updater: '{}' is no time: write 5s or 500ms\n", arguments.value("delay"));
+    return exit_usage;
+  }
+  const auto done = source->set_transient(node, name, value, *delay, arguments.has("private"));
+  return done ? exit_ok : report("attrd_updater", done.error());
+}
+
+}  // namespace relevo::cli::pacemaker

@@ -1,0 +1,64 @@
+// crm_mon's modes; see mon.hpp.
+#include "cli/compat/pacemaker/crm_mon/mon.hpp"
+
+#include <unistd.h>
+
+#include <cstdlib>
+
+#include <fmt/format.h>
+
+#include "cli/compat/pacemaker/crm_mon/daemon.hpp"
+#include "cli/compat/pacemaker/crm_mon/live.hpp"
+#include "cli/compat/pacemaker/crm_mon/options.hpp"
+#include "cli/compat/pacemaker/crm_mon/output.hpp"
+
+namespace relevo::cli::crm_mon {
+namespace {
+
+constexpr int exit_usage = 64, exit_no_input = 66, exit_data = 65, exit_cannot_create = 73, exit_disconnected = 102;
+
+int print_once(const Options& options) {
+  auto snapshot = read_snapshot(options);
+  if (!snapshot) {
+    fmt::print(stderr, "crm_mon: Connection to cluster failed: {}\n", snapshot.error().message);
+    return options.cib_file.empty() ? exit_disconnected : exit_no_input;
+  }
+  const auto cluster = view_of(*snapshot, options);
+  if (!cluster) {
+    fmt::print(stderr, "crm_mon: {}\n", cluster.error().message);
+    return exit_data;
+  }
+  if (options.simple) {
+    int code = 0;
+    fmt::print("{}", status::render_one_line(*cluster, code));
+    return code;
+  }
+  const auto text = text_of(*cluster, options);
+  if (options.output.empty() || options.output == "-") {
+    fmt::print("{}", text);
+    return 0;
+  }
+  const auto written = write_output_file(options.output, text);
+  if (!written) fmt::print(stderr, "crm_mon: {}\n", written.error().message);
+  return written ? 0 : exit_cannot_create;
+}
+
+}  // namespace
+
+int run(const std::vector<std::string>& args) {
+  auto options = parse_options(args);
+  if (!options) {
+    fmt::print(stderr, "crm_mon: {}\n", options.error().message);
+    return exit_usage;
+  }
+  if (options->help || options->version) {
+    fmt::print("{}", options->help ? help_text() : "crm_mon of relevo " RELEVO_VERSION " (speaks crm_mon 2.1.5)\n");
+    return 0;
+  }
+  if (const char* file = std::getenv("CIB_file"); file != nullptr && options->cib_file.empty()) options->cib_file = file;
+  if (options->daemonize) return run_in_background(*options);
+  const bool live = !options->one_shot && options->cib_file.empty() && isatty(STDOUT_FILENO) == 1;
+  return live ? run_live(std::move(*options)) : print_once(*options);
+}
+
+}  // namespace relevo::cli::crm_mon

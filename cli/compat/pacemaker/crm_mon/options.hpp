@@ -1,0 +1,30 @@
+// The options of crm_mon.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "common/base/result.hpp"
+#include "common/base/time.hpp"
+#include "resmgr/status/text.hpp"
+
+namespace relevo::cli::crm_mon {
+
+enum class Format { console, text, xml, old_xml, json, html };  // old_xml: that of -X, with its own root
+
+struct Options {
+  status::TextOptions text;
+  Format format = Format::console;
+  bool one_shot = false, simple = false, help = false, version = false;
+  bool daemonize = false;
+  std::string root, cib_file, output, pid_file;
+  std::string node, resource;                   ///< only what concerns these
+  Duration interval = std::chrono::seconds(5);  ///< -i: the clock is redrawn at least this often; changes come at once
+  std::string request;                          ///< as typed, for the XML
+};
+
+/// Errors: invalid, with the near option.
+Result<Options> parse_options(const std::vector<std::string>& args);
+[[nodiscard]] const char* help_text();
+
+}  // namespace relevo::cli::crm_mon

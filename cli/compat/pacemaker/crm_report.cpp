@@ -1,0 +1,68 @@
+// crm_report: translates the options of Pacemaker's tool to a call of `relevo cluster report`.
+#include <fmt/chrono.h>
+
+#include <ctime>
+
+#include "cli/compat/pacemaker/exit.hpp"
+#include "cli/compat/pacemaker/programs.hpp"
+#include "cli/compat/tool/command_line.hpp"
+#include "cli/support/process.hpp"
+#include "cli/support/self.hpp"
+#include "common/io/local_time.hpp"
+#include "common/io/root.hpp"
+
+namespace relevo::cli::pacemaker {
+namespace {
+
+constexpr const char* report_usage =
+    "Usage: crm_report [options] [DEST]\n"
+    "What others need to help with this node goes into DEST.tar.bz2, without passwords.\n"
+    "  -f, --from TIME     logs since then, as '2026-12-24 18:00:00' (default: a day ago)\n"
+    "  -t, --to TIME       logs until then (default: now)\n"
+    "      --dest DEST     the same as the word DEST\n"
+    "  -d, --as-directory  a folder instead of an archive\n"
+    "  -S, --single-node   is always so: call it on each node\n"
+    "      --root DIR      the cluster whose files are below DIR\n"
+    "  -v, --version\n"
+    "  -h, --help\n";
+
+const std::vector<tool::Option>& report_options() {
+  static const std::vector<tool::Option> all{
+      {'f', "from", true}, {'t', "to", true},  {0, "dest", true}, {'d', "as-directory"}, {'S', "single-node"},
+      {'V', "verbose"},    {'M', "no-search"}, {0, "root", true}, {'v', "version"},      {'h', "help"}};
+  return all;
+}
+
+}  // namespace
+
+int crm_report(const std::vector<std::string>& args) {
+  tool::Arguments arguments;
+  const tool::CommandLine line{"crm_report", report_usage, report_options, exit_usage};
+  if (const auto ended = line.begin(args, arguments)) return *ended;
+  auto dest = arguments.value("dest", arguments.words().empty() ? "" : arguments.words().front());
+  if (dest.empty()) dest = fmt::format("report-{:%Y-%m-%d-%H%M%S}", io::local_calendar(WallTime{std::time(nullptr)}));
+  std::vector<std::string> words{"cluster", "report", dest};
+  for (const auto* option : {"from", "to"})
+    if (arguments.has(option)) words.insert(words.end(), {fmt::format("--{}", option), arguments.value(option)});
+  if (const auto root = io::find_root(arguments.value("root")).prefix; !root.empty())
+    words.insert(words.end(), {"--root", root});
+  if (const auto made = run_program(self_path(), words); !made) return report("crm_report", made.error());
+  const auto archive = dest + ".tar.bz2";
+  if (!arguments.has("as-directory")) {
+    fmt::print("{}\n", archive);
+    return exit_ok;
+  }
+  // `relevo cluster report` always writes an archive, so unpack it for --as-directory.
+  const auto directory = dest.find('/') == std::string::npos ? "." : dest.substr(0, dest.rfind('/') + 1);
+  const auto extracted = run_tool("tar", {"--extract", "--file", archive, "--directory", directory});
+  if (!extracted)
+    return report("crm_report",
+                  {fmt::format("cannot extract {}: {}. The archive was kept. Correct the cause and extract it with tar",
+                               archive, extracted.error().message),
+                   extracted.error().kind});
+  ::remove(archive.c_str());
+  fmt::print("{}\n", dest);
+  return exit_ok;
+}
+
+}  // namespace relevo::cli::pacemaker

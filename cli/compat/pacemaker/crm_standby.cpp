@@ -1,0 +1,168 @@
+// crm_standby and crm_failcount: the tools for a node's standby attribute and for a resource's fail count.
+#include "cli/compat/pacemaker/exit.hpp"
+#include "cli/compat/pacemaker/programs.hpp"
+#include "cli/compat/pacemaker/source.hpp"
+#include "cli/compat/pacemaker/transient.hpp"
+#include "cli/compat/tool/command_line.hpp"
+#include "common/base/text.hpp"
+#include "common/io/local_time.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/cib/edit.hpp"
+#include "resmgr/edit/lookup.hpp"
+#include "resmgr/scheduler/input/cluster_state.hpp"
+
+namespace relevo::cli::pacemaker {
+namespace {
+
+constexpr const char* standby_usage =
+    "Usage: crm_standby (-G | -v on|off | -D) [-N NODE] [-l forever|reboot]\n"
+    "  -G, --query            whether the node is in standby: it keeps no resources then\n"
+    "  -v, --update VALUE     on or off\n"
+    "  -D, --delete           as if nobody had ever said anything\n"
+    "  -N, --node NODE        the node (default: this one)\n"
+    "  -l, --lifetime TIME    forever, or reboot: until the node leaves the cluster\n"
+    "  -q, --quiet            with -G: only the value\n"
+    "      --root DIR         the cluster whose files are below DIR\n"
+    "  -h, --help\n";
+
+const std::vector<tool::Option>& standby_options() {
+  static const std::vector<tool::Option> all{
+      {'G', "query"},          {'v', "update", true}, {'D', "delete"}, {'N', "node", true}, {'U', "uname", true},
+      {'l', "lifetime", true}, {'i', "id", true},     {'q', "quiet"},  {'Q', "quiet"},      {'V', "verbose"},
+      {0, "root", true},       {'$', "version"},      {'h', "help"},   {'?', "help"}};
+  return all;
+}
+
+constexpr const char* failcount_usage =
+    "Usage: crm_failcount (-G | -D) -r RESOURCE [-n OPERATION [-I INTERVAL]] [-N NODE]\n"
+    "  -G, --query            how often the resource failed on the node\n"
+    "  -D, --delete           forget its failures there\n"
+    "  -r, --resource ID      the resource\n"
+    "  -n, --operation NAME   with -G: only this operation; -I, --interval TIME: the one with this interval\n"
+    "  -N, --node NODE        the node (default: this one)\n"
+    "  -q, --quiet            with -G: only the number\n"
+    "      --root DIR         the cluster whose files are below DIR\n"
+    "  -h, --help\n";
+
+const std::vector<tool::Option>& failcount_options() {
+  static const std::vector<tool::Option> all{
+      {'G', "query"},          {'D', "delete"},     {'r', "resource", true}, {'n', "operation", true},
+      {'I', "interval", true}, {'N', "node", true}, {'U', "uname", true},    {'q', "quiet"},
+      {'Q', "quiet"},          {'V', "verbose"},    {0, "root", true},       {'$', "version"},
+      {'h', "help"},           {'?', "help"}};
+  return all;
+}
+
+int print_value(bool quiet, const char* scope, const std::string& name, const std::string& value) {
+  if (quiet)
+    fmt::print("{}\n", value);
+  else
+    fmt::print("scope={}  name={} value={}\n", scope, name, value);
+  return exit_ok;
+}
+
+/// Returns the element of the node that --node names, by default the local node.
+/// Errors: not_found; invalid if no node is named for a CIB file.
+Result<pugi::xml_node> chosen_node(const Source& source, const tool::Arguments& arguments) {
+  const auto name = arguments.value("node", arguments.value("uname", source.snapshot().local_node));
+  if (name.empty()) return fail(ErrorKind::invalid, "a CIB file does not know this node: name one with -N");
+  return edit::find_node(source.document(), name);
+}
+
+/// Prints the node's standby attribute. `lifetime` is `forever`, `reboot` or empty.
+/// If it is empty, a permanent value takes precedence over a transient one.
+int query_standby(const Source& source, const pugi::xml_node& node, const std::string& lifetime, bool quiet) {
+  const auto& document = source.document();
+  const auto pairs = cib::edit::node_pairs(document, xml::attribute_or(node, "id"), "instance_attributes");
+  const auto value = cib::edit::pair_value(pairs, "standby");
+  if (lifetime == "forever" || (lifetime.empty() && value))
+    return print_value(quiet, "nodes", "standby", value.value_or("off"));
+  const auto transient = transient_value(document, std::string(xml::attribute_or(node, "uname")), "standby");
+  return print_value(quiet, "status", "standby", transient && *transient ? **transient : "off");
+}
+
+/// Prints the sum of the resource's fail counts on the node, or the fail count of the operation that was named.
+int query_failures(const Source& source, const tool::Arguments& arguments, std::string_view node) {
+  const auto resource = arguments.value("resource"), operation = arguments.value("operation");
+  const auto interval = parse_duration(arguments.value("interval", "0"));
+  if (!interval)
+    return report("crm_failcount",
+                  {fmt::format("'{}' is no interval", arguments.value("interval")), ErrorKind::invalid});
+  const auto now = io::local_now();
+  const auto cluster = scheduler::read_cluster_state(source.document(), now.at, now.utc_offset);
+  model::Score sum;
+  for (const auto& count : cluster.fail_counts)
+    if (cluster.resources[count.resource].id == resource && cluster.nodes[count.node].name == node &&
+        (operation.empty() || (count.operation == operation && count.interval == *interval)))
+      sum = sum + count.count;
+  const auto suffix = operation.empty() ? "" : fmt::format("#{}_{}", operation, interval->count());
+  return print_value(arguments.has("quiet"), "status", "fail-count-" + resource + suffix, model::to_string(sum));
+}
+
+}  // namespace
+
+int crm_standby(const std::vector<std::string>& args) {
+  tool::Arguments arguments;
+  const tool::CommandLine line{"crm_standby", standby_usage, standby_options, exit_usage};
+  if (const auto ended = line.begin(args, arguments)) return *ended;
+  if (arguments.has("query") + arguments.has("update") + arguments.has("delete") != 1) {
+    fmt::print(stderr, "crm_standby: exactly one of -G, -v, -D is needed\n{}", standby_usage);
+    return exit_usage;
+  }
+  if (arguments.has("update") && !parse_bool(arguments.value("update"))) {
+    fmt::print(stderr, "crm_standby: '{}' is neither on nor off\n", arguments.value("update"));
+    return exit_usage;
+  }
+  // Pacemaker ignores case here, and also accepts the names of the CIB sections.
+  auto lifetime = to_lower(arguments.value("lifetime"));
+  if (lifetime == "status") lifetime = "reboot";
+  if (lifetime == "nodes") lifetime = "forever";
+  if (arguments.has("lifetime") && lifetime != "reboot" && lifetime != "forever") {
+    fmt::print(stderr, "crm_standby: '{}' is not a valid lifetime. Use 'reboot' or 'forever'\n",
+               arguments.value("lifetime"));
+    return exit_usage;
+  }
+  auto source = Source::open(arguments.value("root"));
+  if (!source) return report("crm_standby", source.error());
+  const auto node = chosen_node(*source, arguments);
+  if (!node) return report("crm_standby", node.error());
+  if (arguments.has("query")) return query_standby(*source, *node, lifetime, arguments.has("quiet"));
+  const auto value = arguments.has("update") ? std::optional(arguments.value("update")) : std::nullopt;
+  const std::string name(xml::attribute_or(*node, "uname")), id(xml::attribute_or(*node, "id"));
+  Status done;
+  if (lifetime == "reboot") {
+    done = source->set_transient(name, "standby", value);
+  } else {
+    auto operations = value ? cib::edit::set_node_attribute(source->document(), id, "standby", *value)
+                            : cib::edit::unset_node_attribute(source->document(), id, "standby");
+    if (!operations.empty()) done = source->apply(std::move(operations), "crm_standby");
+  }
+  return done ? exit_ok : report("crm_standby", done.error());
+}
+
+int crm_failcount(const std::vector<std::string>& args) {
+  tool::Arguments arguments;
+  const tool::CommandLine line{"crm_failcount", failcount_usage, failcount_options, exit_usage};
+  if (const auto ended = line.begin(args, arguments)) return *ended;
+  const auto resource = arguments.value("resource");
+  if (resource.empty() || arguments.has("query") == arguments.has("delete")) {
+    fmt::print(stderr, "crm_failcount: -r and exactly one of -G, -D are needed\n{}", failcount_usage);
+    return exit_usage;
+  }
+  if (arguments.has("delete") && arguments.has("operation")) return refuse_one_operation("crm_failcount");
+  auto source = Source::open(arguments.value("root"));
+  if (!source) return report("crm_failcount", source.error());
+  const auto node = chosen_node(*source, arguments);
+  if (!node) return report("crm_failcount", node.error());
+  const auto name = xml::attribute_or(*node, "uname");
+  if (arguments.has("query")) return query_failures(*source, arguments, name);
+  auto* client = source->client();
+  if (client == nullptr)
+    return report("crm_failcount", {"a CIB file has no failures to forget: unset CIB_file", ErrorKind::unsupported});
+  const auto cleaned = client->cleanup(resource, std::string(name), false);
+  if (!cleaned) return report("crm_failcount", cleaned.error());
+  fmt::print("Cleaned up {} on {}\n", resource, name);
+  return exit_ok;
+}
+
+}  // namespace relevo::cli::pacemaker

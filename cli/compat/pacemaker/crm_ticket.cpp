@@ -1,0 +1,222 @@
+// crm_ticket: shows, grants and revokes the tickets of this site in a multi-site cluster.
+#include <ctime>
+
+#include "cli/compat/pacemaker/exit.hpp"
+#include "cli/compat/pacemaker/programs.hpp"
+#include "cli/compat/pacemaker/source.hpp"
+#include "cli/compat/tool/command_line.hpp"
+#include "common/base/text.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/status/cluster_view.hpp"
+
+namespace relevo::cli::pacemaker {
+namespace {
+
+constexpr const char* ticket_usage =
+    "Usage: crm_ticket COMMAND [-t TICKET] [options]\n"
+    "  -l, --info             which tickets there are, granted or revoked; -L, --details: with all attributes\n"
+    "  -w, --raw              only their names; -q, --query-xml: as XML\n"
+    "  -c, --constraints      what depends on -t\n"
+    "  -g, --grant            give -t to this site (needs --force: nobody looks whether another site has it)\n"
+    "  -r, --revoke           take it away (needs --force: what depends on it may be fenced)\n"
+    "  -s, --standby          stop what depends on it in order; -a, --activate: the opposite\n"
+    "  -G, --get-attr NAME [-d DEFAULT]; -S, --set-attr NAME -v VALUE; -D, --delete-attr NAME\n"
+    "  -C, --cleanup          forget -t\n"
+    "  -f, --force            really\n"
+    "      --root DIR         the cluster whose files are below DIR\n"
+    "  -h, --help\n";
+
+const std::vector<tool::Option>& ticket_options() {
+  static const std::vector<tool::Option> all{{'l', "info"},
+                                             {'L', "details"},
+                                             {'w', "raw"},
+                                             {'q', "query-xml"},
+                                             {'c', "constraints"},
+                                             {'g', "grant"},
+                                             {'r', "revoke"},
+                                             {'s', "standby"},
+                                             {'a', "activate"},
+                                             {'G', "get-attr", true},
+                                             {'S', "set-attr", true},
+                                             {'D', "delete-attr", true},
+                                             {'C', "cleanup"},
+                                             {'v', "attr-value", true},
+                                             {'d', "default", true},
+                                             {'f', "force"},
+                                             {'t', "ticket", true},
+                                             {'n', "set-name", true},
+                                             {'i', "nvpair", true},
+                                             {'Q', "quiet"},
+                                             {'V', "verbose"},
+                                             {0, "root", true},
+                                             {'$', "version"},
+                                             {'h', "help"},
+                                             {0, "help-all"},
+                                             {'?', "help"}};
+  return all;
+}
+
+pugi::xml_node tickets_of(const Source& source) { return source.document().section("status").child("tickets"); }
+
+bool is_granted(const pugi::xml_node& ticket) {
+  return parse_bool(xml::attribute_or(ticket, "granted")).value_or(false);
+}
+
+/// Formats a ticket attribute for display. Timestamps are shown as dates.
+std::string shown_value(const pugi::xml_attribute& attribute) {
+  const auto seconds = parse_int(attribute.value());
+  const bool is_date =
+      std::string_view(attribute.name()) == "last-granted" || std::string_view(attribute.name()) == "expires";
+  return is_date && seconds ? fmt::format("'{}'", status::date_text(*seconds)) : attribute.value();
+}
+
+void print_ticket(const pugi::xml_node& ticket, bool details) {
+  const bool standby = parse_bool(xml::attribute_or(ticket, "standby")).value_or(false);
+  std::vector<std::string> shown;
+  for (const auto& attribute : ticket.attributes()) {
+    const std::string_view name = attribute.name();
+    if (name == "id" || (!details && name != "last-granted")) continue;
+    shown.push_back(fmt::format("{}={}", name, shown_value(attribute)));
+  }
+  const auto text = join(shown, details ? ", " : " ");
+  fmt::print("{}\t{:<8}{:<10}{}\n", xml::attribute_or(ticket, "id"), is_granted(ticket) ? "granted" : "revoked",
+             standby ? "[standby]" : "", details ? "(" + text + ")" : text);
+}
+
+/// Runs a listing command and returns its exit code. Returns nothing if the arguments contain no such command.
+std::optional<int> show(const Source& source, const tool::Arguments& arguments, const std::string& id) {
+  const auto tickets = tickets_of(source);
+  const bool lists =
+      arguments.has("info") || arguments.has("details") || arguments.has("raw") || arguments.has("query-xml");
+  if (lists && !id.empty() && !xml::child(tickets, "ticket_state", id)) {
+    fmt::print(stderr, "crm_ticket: No such ticket '{}'\n", id);
+    return exit_no_such_object;
+  }
+  if (arguments.has("query-xml")) {
+    fmt::print("State XML:\n\n{}", xml::print(id.empty() ? tickets : xml::child(tickets, "ticket_state", id)));
+    return exit_ok;
+  }
+  if (lists) {
+    for (const auto& ticket : tickets.children("ticket_state")) {
+      if (!id.empty() && xml::attribute_or(ticket, "id") != id) continue;
+      if (arguments.has("raw"))
+        fmt::print("{}\n", xml::attribute_or(ticket, "id"));
+      else
+        print_ticket(ticket, arguments.has("details"));
+    }
+    return exit_ok;
+  }
+  if (!arguments.has("constraints")) return std::nullopt;
+  bool any = false;
+  for (const auto& constraint : source.document().section("constraints").children("rsc_ticket")) {
+    if (!id.empty() && xml::attribute_or(constraint, "ticket") != id) continue;
+    fmt::print("{}{}", any ? "" : "Constraints XML:\n\n", xml::print(constraint));
+    any = true;
+  }
+  if (any) return exit_ok;
+  fmt::print(stderr, "crm_ticket: Could not show ticket constraints: No such device or address\n");
+  return exit_no_such_object;
+}
+
+/// Prints why granting or revoking the ticket requires --force. Returns the exit code.
+int report_force_required(const std::string& id, bool grants) {
+  fmt::print(stderr, "crm_ticket: Ticket modification not allowed\n");
+  if (grants)
+    fmt::print(stderr, "Nobody has looked whether another site has '{}'. If none has: --force\n", id);
+  else
+    fmt::print(
+        stderr,
+        "What depends on '{0}' is stopped, demoted or fenced at once: 'crm_ticket -t {0} --constraints' shows what.\n"
+        "'crm_ticket -t {0} --standby' stops it in order first. To go on all the same: --force\n",
+        id);
+  return exit_permission;
+}
+
+/// Returns the operations that change the ticket, or nothing if no command was given.
+/// `current` is the current ticket_state element, and is null for a new ticket.
+std::optional<std::vector<cib::Operation>> ticket_operations(const pugi::xml_node& current,
+                                                             const tool::Arguments& arguments, const std::string& id) {
+  pugi::xml_document document;
+  auto ticket = current ? document.append_copy(current) : document.append_child("ticket_state");
+  xml::set_attribute(ticket, "id", id);
+  if (arguments.has("grant")) {
+    xml::set_attribute(ticket, "granted", "true");
+    xml::set_attribute(ticket, "last-granted", std::to_string(std::time(nullptr)));
+  } else if (arguments.has("revoke")) {
+    xml::set_attribute(ticket, "granted", "false");
+  } else if (arguments.has("standby") || arguments.has("activate")) {
+    xml::set_attribute(ticket, "standby", arguments.has("standby") ? "true" : "false");
+  } else if (!arguments.has("set-attr") && !arguments.has("delete-attr") && !arguments.has("cleanup")) {
+    return std::nullopt;
+  }
+  // booth grants a ticket and sets its attributes in one call: -g -S owner -v1 -S expires -v2.
+  const auto names = arguments.values("set-attr"), values = arguments.values("attr-value");
+  for (std::size_t i = 0; i < names.size(); ++i) xml::set_attribute(ticket, names[i], values[i]);
+  for (const auto& name : arguments.values("delete-attr")) ticket.remove_attribute(name.c_str());
+  // Remove the old element first, because `modify` merges attributes and would keep the deleted ones.
+  std::vector<cib::Operation> operations;
+  if (current) operations.push_back({cib::Verb::remove, xml::path_of(current), ""});
+  if (arguments.has("cleanup")) return operations;
+  operations.push_back(
+      {cib::Verb::modify, "status", "<tickets>" + xml::print(ticket, xml::Style::compact) + "</tickets>", true});
+  return operations;
+}
+
+/// Returns whether the command sets or deletes that attribute of the ticket.
+bool names_attribute(const tool::Arguments& arguments, std::string_view attribute) {
+  for (const auto* option : {"set-attr", "delete-attr"})
+    for (const auto& name : arguments.values(option))
+      if (name == attribute) return true;
+  return false;
+}
+
+/// Runs a command that changes the ticket. Returns the exit code.
+int change(Source& source, const tool::Arguments& arguments, const std::string& id) {
+  const auto current = xml::child(tickets_of(source), "ticket_state", id);
+  // Cleaning up a granted ticket or editing `granted` can also revoke it, so these require --force as well.
+  const bool may_revoke = arguments.has("revoke") || (arguments.has("cleanup") && is_granted(current)) ||
+                          names_attribute(arguments, "granted");
+  if (!arguments.has("force") && (may_revoke || arguments.has("grant")))
+    return report_force_required(id, arguments.has("grant"));
+  auto operations = ticket_operations(current, arguments, id);
+  if (!operations) {
+    fmt::print(stderr, "crm_ticket: Must supply a command\n");
+    return exit_usage;
+  }
+  const auto done = operations->empty() ? Status{} : source.apply(std::move(*operations), "crm_ticket");
+  if (!done) return report("crm_ticket", done.error());
+  if (arguments.has("cleanup")) fmt::print("Cleaned up {}\n", id);
+  return exit_ok;
+}
+
+}  // namespace
+
+int crm_ticket(const std::vector<std::string>& args) {
+  tool::Arguments arguments;
+  const tool::CommandLine line{"crm_ticket", ticket_usage, ticket_options, exit_usage};
+  if (const auto ended = line.begin(args, arguments)) return *ended;
+  if (arguments.has("help-all")) return line.show_usage();
+  const bool names_id = names_attribute(arguments, "id");
+  if (args.empty() || names_id || arguments.count("set-attr") != arguments.count("attr-value")) {
+    fmt::print(stderr, "crm_ticket: {}\n",
+               args.empty() ? "Must supply a command"
+               : names_id   ? "the name of a ticket cannot be changed"
+                            : "-S and -v belong together");
+    return exit_usage;
+  }
+  auto source = Source::open(arguments.value("root"));
+  if (!source) return report("crm_ticket", source.error());
+  const auto id = arguments.value("ticket");
+  if (const auto shown = show(*source, arguments, id)) return *shown;
+  if (id.empty()) {
+    fmt::print(stderr, "crm_ticket: Must supply ticket ID with -t\n");
+    return exit_usage;
+  }
+  if (!arguments.has("get-attr")) return change(*source, arguments, id);
+  const auto value = xml::attribute(xml::child(tickets_of(*source), "ticket_state", id), arguments.value("get-attr"));
+  if (!value && !arguments.has("default")) return exit_no_such_object;
+  fmt::print("{}\n", value ? std::string(*value) : arguments.value("default"));
+  return exit_ok;
+}
+
+}  // namespace relevo::cli::pacemaker

@@ -1,0 +1,103 @@
+// crmadmin: shows the DC, the state of a node's controller, or the list of nodes.
+#include <algorithm>
+
+#include "cli/compat/pacemaker/exit.hpp"
+#include "cli/compat/pacemaker/programs.hpp"
+#include "cli/compat/pacemaker/source.hpp"
+#include "cli/compat/tool/command_line.hpp"
+#include "common/base/text.hpp"
+#include "common/io/local_time.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/edit/lookup.hpp"
+#include "resmgr/scheduler/input/cluster_state.hpp"
+
+namespace relevo::cli::pacemaker {
+namespace {
+
+constexpr const char* admin_usage =
+    "Usage: crmadmin -D | -S NODE | -N [TYPES] | -P\n"
+    "  -D, --dc_lookup        the node that plans for all (it is no other than the rest)\n"
+    "  -S, --status NODE      whether the node leads, and whether the cluster is at rest (S_IDLE)\n"
+    "  -N, --nodes [TYPES]    all nodes; TYPES: all, cluster, guest, remote\n"
+    "  -B, --bash-export      with -N: as 'export NAME=ID'\n"
+    "  -P, --pacemakerd       whether the cluster runs on this node\n"
+    "  -q, --quiet            only the answer\n"
+    "  -t, --timeout TIME     taken without effect: the answer is known here\n"
+    "      --root DIR         the cluster whose files are below DIR\n"
+    "  -h, --help\n";
+
+const std::vector<tool::Option>& admin_options() {
+  static const std::vector<tool::Option> all{
+      {'D', "dc_lookup"},   {'S', "status", true}, {'N', "nodes", true, true}, {'P', "pacemakerd"},
+      {'B', "bash-export"}, {'q', "quiet"},        {'t', "timeout", true},     {'i', "ipc-name", true},
+      {'V', "verbose"},     {0, "root", true},     {'$', "version"},           {'h', "help"},
+      {0, "help-all"},      {'?', "help"}};
+  return all;
+}
+
+/// Prints the controller state of a node. It uses Pacemaker's state names, because scripts wait for S_IDLE.
+int print_state(const Source& source, const std::string& requested) {
+  const auto& snapshot = source.snapshot();
+  const auto found = edit::find_node(source.document(), requested);
+  if (!found) return report("crmadmin", found.error());
+  const auto node = std::string(xml::attribute_or(*found, "uname"));
+  for (const auto& state : source.document().section("status").children("node_state"))
+    if (xml::attribute_or(state, "uname") == node && xml::attribute_or(state, "crmd") == "online") {
+      const auto* word = node != snapshot.dc ? "S_NOT_DC" : snapshot.idle ? "S_IDLE" : "S_TRANSITION_ENGINE";
+      fmt::print("Controller on {} in state {}: ok\n", node, word);
+      return exit_ok;
+    }
+  return report("crmadmin", {fmt::format("the cluster does not run on {}", node), ErrorKind::timeout});
+}
+
+int print_nodes(const Source& source, const tool::Arguments& arguments) {
+  const auto wanted = split(arguments.value("nodes"), ',');
+  const auto now = io::local_now();
+  const auto cluster = scheduler::read_cluster_state(source.document(), now.at, now.utc_offset);
+  for (const auto& node : cluster.nodes) {
+    const std::string type = node.kind == scheduler::NodeKind::cluster  ? "cluster"
+                             : node.kind == scheduler::NodeKind::remote ? "remote"
+                                                                        : "guest";
+    const auto is_wanted = [&](const std::string& word) { return word.empty() || word == "all" || word == type; };
+    if (std::none_of(wanted.begin(), wanted.end(), is_wanted)) continue;
+    if (arguments.has("bash-export"))
+      fmt::print("export {}={}\n", node.name, node.id);
+    else if (arguments.has("quiet"))
+      fmt::print("{}\n", node.name);
+    else
+      fmt::print("{} node: {} ({})\n", type, node.name, node.id);
+  }
+  return exit_ok;
+}
+
+}  // namespace
+
+int crmadmin(const std::vector<std::string>& args) {
+  tool::Arguments arguments;
+  const tool::CommandLine line{"crmadmin", admin_usage, admin_options, exit_usage};
+  if (const auto ended = line.begin(args, arguments)) return *ended;
+  if (arguments.has("help-all")) return line.show_usage();
+  if (arguments.has("dc_lookup") + arguments.has("status") + arguments.has("nodes") + arguments.has("pacemakerd") !=
+      1) {
+    fmt::print(stderr, "crmadmin: exactly one of -D, -S, -N, -P is needed\n{}", admin_usage);
+    return exit_usage;
+  }
+  const auto source = Source::open(arguments.value("root"));
+  if (!source) return report("crmadmin", source.error());
+  const bool quiet = arguments.has("quiet");
+  if (arguments.has("nodes")) return print_nodes(*source, arguments);
+  if (source->is_file())
+    return report("crmadmin", {"a CIB file has no controller: unset CIB_file", ErrorKind::unsupported});
+  if (arguments.has("status")) return print_state(*source, arguments.value("status"));
+  if (arguments.has("pacemakerd")) {
+    fmt::print("{}{}\n", quiet ? "" : "Status of pacemakerd: ", quiet ? "running" : "'running'");
+    return exit_ok;
+  }
+  const auto& dc = source->snapshot().dc;
+  if (dc.empty())
+    return report("crmadmin", {"there is no DC: the cluster is just coming together", ErrorKind::not_found});
+  fmt::print("{}{}\n", quiet ? "" : "Designated Controller is: ", dc);
+  return exit_ok;
+}
+
+}  // namespace relevo::cli::pacemaker

@@ -1,0 +1,132 @@
+// Implements the `metadata` and `version` commands of Pacemaker's daemons. pcs and crmsh call them to discover the
+// cluster properties and fence device options. Relevo provides these program names for that purpose only.
+#include <algorithm>
+
+#include "cli/compat/pacemaker/exit.hpp"
+#include "cli/compat/pacemaker/programs.hpp"
+#include "common/base/text.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/model/cluster_options.hpp"
+#include "resmgr/model/pacemaker_version.hpp"
+
+namespace relevo::cli::pacemaker {
+namespace {
+
+using model::ClusterOption;
+using model::OptionType;
+
+/// The options that pacemaker-based and pacemaker-controld report in Pacemaker 2.1.5. pacemaker-schedulerd reports
+/// the remaining ones. Clients merge the three lists.
+constexpr std::string_view cib_options[] = {"enable-acl", "cluster-ipc-limit"};
+constexpr std::string_view controller_options[] = {"cluster-name",
+                                                   "dc-deadtime",
+                                                   "cluster-recheck-interval",
+                                                   "load-threshold",
+                                                   "node-action-limit",
+                                                   "fence-reaction",
+                                                   "election-timeout",
+                                                   "shutdown-escalation",
+                                                   "transition-delay",
+                                                   "join-integration-timeout",
+                                                   "join-finalization-timeout",
+                                                   "stonith-watchdog-timeout",
+                                                   "stonith-max-attempts"};
+
+template <std::size_t N>
+bool is_among(const std::string_view (&names)[N], std::string_view name) {
+  return std::find(std::begin(names), std::end(names), name) != std::end(names);
+}
+
+std::string_view type_name(const ClusterOption& option) {
+  switch (option.type) {
+    case OptionType::boolean:
+      return "boolean";
+    case OptionType::integer:
+    case OptionType::score:
+      return "integer";
+    case OptionType::duration:
+      return "time";
+    case OptionType::choice:
+      return "select";
+    case OptionType::text:
+      break;
+  }
+  return "string";
+}
+
+void put_descriptions(pugi::xml_node parent, const std::string& text) {
+  for (const auto* kind : {"longdesc", "shortdesc"}) {
+    auto node = parent.append_child(kind);
+    node.append_attribute("lang") = "en";
+    node.text().set(text.c_str());
+  }
+}
+
+void put_parameter(pugi::xml_node parameters, const ClusterOption& option) {
+  auto parameter = parameters.append_child("parameter");
+  xml::set_attribute(parameter, "name", option.name);
+  put_descriptions(parameter, std::string(option.description));
+  auto content = parameter.append_child("content");
+  xml::set_attribute(content, "type", type_name(option));
+  xml::set_attribute(content, "default", option.default_value);
+  for (const auto& choice : split(option.choices, '|'))
+    if (!choice.empty()) xml::set_attribute(content.append_child("option"), "value", choice);
+}
+
+/// Prints the options whose names `wanted` accepts, as OCF metadata. Aliases are omitted.
+template <class Wanted>
+int print_option_metadata(const std::string& program, const std::string& description,
+                          const std::vector<ClusterOption>& options, Wanted wanted) {
+  pugi::xml_document document;
+  auto agent = document.append_child("resource-agent");
+  xml::set_attribute(agent, "name", program);
+  xml::set_attribute(agent, "version", model::pacemaker_version);
+  agent.append_child("version").text().set("1.1");
+  put_descriptions(agent, description);
+  auto parameters = agent.append_child("parameters");
+  for (const auto& option : options)
+    if (option.alias_of.empty() && wanted(option.name)) put_parameter(parameters, option);
+  fmt::print("<?xml version=\"1.0\"?>\n{}", xml::print(agent));
+  return exit_ok;
+}
+
+/// Runs the `metadata` or `version` command for the daemon name `program`. Returns the exit code.
+int run_daemon_command(const std::string& program, const std::vector<std::string>& args) {
+  const std::string word = args.empty() ? "" : args[0];
+  if (word == "version" || word == "--version" || word == "-$") {
+    fmt::print("CRM Version: {} (relevo-{})\n", model::pacemaker_version, RELEVO_VERSION);
+    return exit_ok;
+  }
+  if (word != "metadata") {
+    fmt::print(stderr,
+               "{0}: this name only answers '{0} metadata' and '{0} version'; the cluster is started with 'relevo "
+               "cluster start'\n",
+               program);
+    return exit_usage;
+  }
+  const auto is_cib_option = [](std::string_view name) { return is_among(cib_options, name); };
+  const auto is_controller_option = [](std::string_view name) { return is_among(controller_options, name); };
+  if (program == "pacemaker-based")
+    return print_option_metadata(program, "Options of the configuration itself", model::cluster_options(),
+                                 is_cib_option);
+  if (program == "pacemaker-controld")
+    return print_option_metadata(program, "Options of how nodes work together", model::cluster_options(),
+                                 is_controller_option);
+  if (program == "pacemaker-fenced")
+    return print_option_metadata(program, "What every fence device may be told", model::fence_device_options(),
+                                 [](std::string_view) { return true; });
+  return print_option_metadata(
+      program, "Options of where resources run and what is done for that", model::cluster_options(),
+      [&](std::string_view name) { return !is_cib_option(name) && !is_controller_option(name); });
+}
+
+}  // namespace
+
+int pacemaker_based(const std::vector<std::string>& args) { return run_daemon_command("pacemaker-based", args); }
+int pacemaker_controld(const std::vector<std::string>& args) { return run_daemon_command("pacemaker-controld", args); }
+int pacemaker_fenced(const std::vector<std::string>& args) { return run_daemon_command("pacemaker-fenced", args); }
+int pacemaker_schedulerd(const std::vector<std::string>& args) {
+  return run_daemon_command("pacemaker-schedulerd", args);
+}
+
+}  // namespace relevo::cli::pacemaker

@@ -1,0 +1,184 @@
+// The crm_resource commands that need a running cluster (--wait, --cleanup, --refresh and --restart), and --delete.
+#include <vector>
+
+#include "cli/compat/pacemaker/crm_resource.hpp"
+#include "cli/compat/pacemaker/exit.hpp"
+#include "common/base/text.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/cib/edit.hpp"
+#include "resmgr/edit/lookup.hpp"
+#include "resmgr/edit/move_constraints.hpp"
+
+namespace relevo::cli::pacemaker::resource {
+namespace {
+
+/// Returns the connection to the cluster. For a CIB file, prints that the option `what` needs one and returns null.
+resmgr::Client* require_client(Call& call, const char* what) {
+  auto* client = call.source.client();
+  if (client == nullptr) fmt::print(stderr, "crm_resource: {} needs a running cluster: unset CIB_file\n", what);
+  return client;
+}
+
+/// The default timeout for --wait and --restart.
+constexpr Duration default_wait_timeout = std::chrono::hours(1);
+
+/// Returns the full name of the node that --node names, or an empty string without that option.
+/// Returns nothing if the node does not exist.
+std::optional<std::string> node_option(const Call& call) {
+  auto name = call.arguments.value("node");
+  if (name.empty()) return name;
+  if (const auto found = edit::find_node(call.source.document(), name))
+    return std::string(xml::attribute_or(*found, "uname"));
+  if (edit::is_remote_node(call.source.document(), name)) return name;
+  return std::nullopt;
+}
+
+/// Implements --cleanup, or with `whole_history` --refresh.
+int clean_up_history(Call& call, bool whole_history) {
+  if (call.arguments.has("operation")) return refuse_one_operation("crm_resource");
+  auto* client = require_client(call, whole_history ? "--refresh" : "--cleanup");
+  if (client == nullptr) return exit_usage;
+  const auto& document = call.source.document();
+  const auto named = node_option(call);
+  if (!named) return report_not_found("Node", call.arguments.value("node"));
+  const auto& node = *named;
+  if (auto cleaned = client->cleanup(call.id, node, whole_history); !cleaned)
+    return report("crm_resource", cleaned.error());
+  // Like Pacemaker, list every node, including those that had no failure to clear.
+  if (call.id.empty())
+    fmt::print("Cleaned up all resources on {}\n", node.empty() ? "all nodes" : node);
+  else
+    for (const auto& name : node.empty() ? edit::node_names(document) : std::vector{node})
+      fmt::print("Cleaned up {} on {}\n", call.id, name);
+  return exit_ok;
+}
+
+/// Applies the operations, waits until the cluster is idle, and reads the CIB again.
+Status apply_and_wait(Call& call, std::vector<cib::Operation> operations, Duration limit) {
+  if (!operations.empty())
+    if (auto done = call.source.apply(std::move(operations), "crm_resource"); !done) return done;
+  if (auto idle = call.source.client()->wait_idle(limit); !idle) return idle;
+  return call.source.refresh();
+}
+
+/// Returns the operations that set target-role, or that remove it if `role` is empty.
+std::vector<cib::Operation> role_operations(const Call& call, const std::optional<std::string>& role) {
+  const auto& document = call.source.document();
+  return role ? cib::edit::set_meta_attribute(document, call.id, "target-role", *role)
+              : cib::edit::unset_meta_attribute(document, call.id, "target-role");
+}
+
+/// Returns the operations that revert verbs::ban(). They restore an existing ban that it would replace.
+std::vector<cib::Operation> unban_operations(const cib::Document& document, const edit::MoveRequest& ban) {
+  const auto id = fmt::format("cli-ban-{}-on-{}", ban.resource, ban.node);
+  std::vector<cib::Operation> operations;
+  operations.push_back(
+      {cib::Verb::remove, "constraints", fmt::format("<rsc_location id=\"{}\"/>", xml::escape(id)), false, true});
+  if (const auto old = xml::find(document.section("constraints"), "rsc_location", id))
+    operations.push_back({cib::Verb::create, "constraints", xml::print(old)});
+  return operations;
+}
+
+/// Returns the ID of the clone or bundle to ban in order to stop the resource on one node.
+/// Returns an empty string if the resource has only one instance.
+/// Errors: unsupported, if the ban would also stop other members of the clone or bundle.
+Result<std::string> resource_to_ban(const Call& call) {
+  const auto resource = edit::find_resource(call.source.document(), call.id);
+  if (!resource) return pass(resource.error());
+  for (auto at = *resource; at; at = at.parent()) {
+    const std::string_view kind = at.name();
+    if (kind != "clone" && kind != "master" && kind != "bundle") continue;
+    std::string id(xml::attribute_or(at, "id"));
+    if (at == *resource || (kind != "bundle" && at == resource->parent())) return id;
+    return fail(
+        ErrorKind::unsupported,
+        "cannot restart {0} on one node, because it is only a part of {1}. Restart {1} on that node, or omit --node",
+        call.id, id);
+  }
+  return std::string();
+}
+
+/// Returns the nodes on which the resource is active. If `node` is not empty, other nodes are omitted.
+std::vector<ActiveAt> active_on(const Call& call, const std::string& node) {
+  auto locations = active_nodes(call.source, call.id);
+  std::erase_if(locations, [&node](const ActiveAt& at) { return !node.empty() && at.node != node; });
+  return locations;
+}
+
+}  // namespace
+
+Result<Duration> time_limit(const Call& call, Duration otherwise) {
+  if (!call.arguments.has("timeout")) return otherwise;
+  const auto limit = parse_duration(call.arguments.value("timeout"));
+  if (!limit) return fail(ErrorKind::invalid, "'{}' is no time: write 30 or 5min", call.arguments.value("timeout"));
+  return Duration(*limit);
+}
+
+int wait(Call& call) {
+  auto* client = require_client(call, "--wait");
+  if (client == nullptr) return exit_usage;
+  const auto limit = time_limit(call, default_wait_timeout);
+  const auto done = limit ? client->wait_idle(*limit) : Status(pass(limit.error()));
+  return done ? exit_ok : report("crm_resource", done.error());
+}
+
+int cleanup(Call& call) { return clean_up_history(call, false); }
+int refresh(Call& call) { return clean_up_history(call, true); }
+
+int restart(Call& call) {
+  if (require_client(call, "--restart") == nullptr) return exit_usage;
+  const auto limit = time_limit(call, default_wait_timeout);
+  if (!limit) return report("crm_resource", limit.error());
+  const auto node = node_option(call);
+  if (!node) return report_not_found("Node", call.arguments.value("node"));
+  const auto banned = node->empty() ? Result<std::string>(std::string()) : resource_to_ban(call);
+  if (!banned) return report("crm_resource", banned.error());
+  if (active_on(call, *node).empty()) {
+    fmt::print(stderr, "{} is not running {} and so cannot be restarted\n", call.id,
+               node->empty() ? "anywhere" : "on " + *node);
+    return exit_no_such_object;
+  }
+  // A clone instance has no target-role of its own, so a temporary ban stops it.
+  const bool uses_ban = !banned->empty();
+  const edit::MoveRequest request{*banned, *node};
+  const auto unban = uses_ban ? unban_operations(call.source.document(), request) : std::vector<cib::Operation>();
+  const auto before = cib::edit::pair_value(
+      cib::edit::resource_pairs(call.source.document(), call.id, "meta_attributes"), "target-role");
+  const auto stopped = apply_and_wait(
+      call, uses_ban ? edit::ban({call.source.document()}, request).operations : role_operations(call, "Stopped"),
+      *limit);
+  const auto not_stopped = active_on(call, *node);
+  // Revert the change even if the stop failed or timed out, so that the resource does not remain disabled.
+  if (auto read = call.source.refresh(); !read) return report("crm_resource", read.error());
+  const auto started = apply_and_wait(call, uses_ban ? unban : role_operations(call, before), *limit);
+  if (!stopped) return report("crm_resource", stopped.error());
+  if (!started) return report("crm_resource", started.error());
+  if (!not_stopped.empty())
+    return report("crm_resource", {fmt::format("{0} was not restarted on {1}, because it did not stop. Check that it "
+                                               "is managed and not in maintenance mode, or run 'relevo explain {0}'",
+                                               call.id, not_stopped[0].node),
+                                   ErrorKind::failed});
+  // A resource with one instance may start on another node.
+  const auto locations = active_on(call, uses_ban ? *node : std::string());
+  if (locations.empty())
+    return report(
+        "crm_resource",
+        {fmt::format("{0} has stopped and did not start again: see 'relevo explain {0}'", call.id), ErrorKind::failed});
+  if (!call.arguments.has("quiet")) fmt::print("{} was restarted and runs on {}\n", call.id, locations[0].node);
+  return exit_ok;
+}
+
+int remove(Call& call) {
+  const auto element = edit::find_resource(call.source.document(), call.id);
+  const auto type = call.arguments.value("resource-type");
+  if (type.empty() || !element || type != element->name()) {
+    fmt::print(stderr, "crm_resource: -t must name the kind of element that {} is: {}\n", call.id,
+               element ? element->name() : "primitive");
+    return exit_usage;
+  }
+  cib::Operation operation{cib::Verb::remove, xml::path_of(*element), ""};
+  const auto done = call.source.apply({std::move(operation)}, "crm_resource");
+  return done ? exit_ok : report("crm_resource", done.error());
+}
+
+}  // namespace relevo::cli::pacemaker::resource

@@ -1,0 +1,259 @@
+// stonith_admin: parses the command line, and implements the commands that fence nodes or change fencing levels.
+// The query commands are in stonith_queries.cpp.
+#include "cli/compat/pacemaker/stonith_admin.hpp"
+
+#include <array>
+
+#include "cli/compat/pacemaker/exit.hpp"
+#include "cli/compat/pacemaker/programs.hpp"
+#include "cli/compat/tool/command_line.hpp"
+#include "common/base/text.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/edit/fencing_levels.hpp"
+#include "resmgr/edit/lookup.hpp"
+
+namespace relevo::cli::pacemaker {
+namespace {
+
+using fencing::CommandOutput;
+
+// pcs looks for --history, --broadcast and --cleanup in this text.
+constexpr const char* fence_usage =
+    "Usage: stonith_admin COMMAND [options]\n"
+    "Nodes:\n"
+    "  -F, --fence NODE           switch it off\n"
+    "  -B, --reboot NODE          switch it off and on\n"
+    "  -U, --unfence NODE         switch it on, or let it in again\n"
+    "  -C, --confirm NODE         no device is asked: you vouch that it is off\n"
+    "      -t, --timeout SECONDS  how long a device may take (default: the property stonith-timeout)\n"
+    "      -y, --delay SECONDS    wait so long before; -1: not even as long as the devices say\n"
+    "      --tolerance SECONDS    nothing is done when the same has worked within that time\n"
+    "      -T, --tag NAME         who asks, for the history\n"
+    "What was fenced:\n"
+    "  -H, --history NODE         when it last worked; '*' is all nodes\n"
+    "      -V, --verbose          everything; -q, --quiet: only the time, in seconds since 1970\n"
+    "      -c, --cleanup          forget what failed\n"
+    "      -b, --broadcast        without effect: every node has the whole history\n"
+    "  -h, --last NODE            when it was last switched off; -n, --as-node-id: NODE is its number\n"
+    "Devices and agents:\n"
+    "  -L, --list-registered      the configured fence devices\n"
+    "  -l, --list NODE            those that may reach the node\n"
+    "  -s, --list-targets DEVICE  the nodes that it may reach\n"
+    "  -Q, --query DEVICE         exit code 0 when it answers\n"
+    "  -I, --list-installed       the fence agents on this machine\n"
+    "  -M, --metadata -a AGENT    what an agent says of itself\n"
+    "  -K, --validate -a AGENT [-o NAME=VALUE]... [-e NAME]...\n"
+    "                             whether a device could have these options; -e takes the value from OCF_RESKEY_NAME\n"
+    "  -r, --register-level TARGET -i LEVEL -v DEVICE...\n"
+    "  -d, --deregister-level TARGET -i LEVEL\n"
+    "                             which devices are tried first, in the configuration. TARGET: NODE, @PATTERN, "
+    "NAME=VALUE\n"
+    "General:\n"
+    "      --output-as text|xml\n"
+    "      --root DIR             the cluster whose files are below DIR\n"
+    "      --help, --version\n";
+
+const std::vector<tool::Option>& fence_options() {
+  static const std::vector<tool::Option> all{{'R', "register", true},
+                                             {'D', "deregister", true},
+                                             {'r', "register-level", true},
+                                             {'d', "deregister-level", true},
+                                             {'l', "list", true},
+                                             {'L', "list-registered"},
+                                             {'I', "list-installed"},
+                                             {'s', "list-targets", true},
+                                             {'M', "metadata"},
+                                             {'Q', "query", true},
+                                             {'H', "history", true},
+                                             {'h', "last", true},
+                                             {'K', "validate"},
+                                             {'F', "fence", true},
+                                             {'U', "unfence", true},
+                                             {'B', "reboot", true},
+                                             {'C', "confirm", true},
+                                             {'c', "cleanup"},
+                                             {'b', "broadcast"},
+                                             {'a', "agent", true},
+                                             {'o', "option", true},
+                                             {'e', "env-option", true},
+                                             {'T', "tag", true},
+                                             {'v', "device", true},
+                                             {'i', "index", true},
+                                             {'t', "timeout", true},
+                                             {'y', "delay", true},
+                                             {'n', "as-node-id"},
+                                             {0, "tolerance", true},
+                                             {'V', "verbose"},
+                                             {'q', "quiet"},
+                                             {0, "output-as", true},
+                                             {0, "root", true},
+                                             {'$', "version"},
+                                             {0, "help"},
+                                             {0, "help-all"},
+                                             {'?', "help"}};
+  return all;
+}
+
+/// Parses a duration option. Returns 0 if it is missing. `--delay -1`, which disables all fencing delays, gives -1 ms.
+Result<std::chrono::milliseconds> duration_option(const tool::Arguments& arguments, const std::string& name) {
+  if (!arguments.has(name)) return std::chrono::milliseconds(0);
+  const auto text = arguments.value(name);
+  if (name == "delay" && text == "-1") return std::chrono::milliseconds(-1);
+  if (const auto time = parse_duration(text); time && time->count() >= 0) return *time;
+  return fail(ErrorKind::invalid, "--{}: '{}' is no time: use seconds, as in --{} 60", name, text, name);
+}
+
+/// Completes a fencing request from the options, sends it to the cluster and waits for the result.
+Status request_fencing(const tool::Arguments& arguments, resmgr::FenceOrder request) {
+  for (const auto& [name, member] : {std::pair("timeout", &resmgr::FenceOrder::timeout),
+                                     {"delay", &resmgr::FenceOrder::delay},
+                                     {"tolerance", &resmgr::FenceOrder::tolerance}}) {
+    const auto time = duration_option(arguments, name);
+    if (!time) return pass(time.error());
+    request.*member = *time;
+  }
+  request.client = "stonith_admin";
+  if (arguments.has("tag")) request.client += "." + arguments.value("tag");
+  auto source = Source::open(arguments.value("root"));
+  if (!source) return pass(source.error());
+  if (source->is_file())
+    return fail(ErrorKind::unsupported, "{} was not touched: CIB_file names a file, and a file has no nodes to switch",
+                request.node);
+  // Expand a short name if it is unambiguous. An unknown name is passed on, and the cluster decides about it.
+  if (const auto node = edit::find_node(source->document(), request.node))
+    request.node = xml::attribute_or(*node, "uname");
+  const auto done = source->client()->fence(request);
+  if (!done) return pass(done.error());
+  return {};
+}
+
+Status fence(const tool::Arguments& arguments, const std::string& node, CommandOutput&) {
+  return request_fencing(arguments, {.node = node, .action = "off"});
+}
+Status reboot(const tool::Arguments& arguments, const std::string& node, CommandOutput&) {
+  return request_fencing(arguments, {.node = node, .action = "reboot"});
+}
+Status unfence(const tool::Arguments& arguments, const std::string& node, CommandOutput&) {
+  return request_fencing(arguments, {.node = node, .action = "on"});
+}
+Status confirm(const tool::Arguments& arguments, const std::string& node, CommandOutput&) {
+  return request_fencing(arguments, {.node = node, .action = "off", .confirm = true});
+}
+
+/// Rejects --register and --deregister. In Relevo, fence devices exist only as resources in the CIB.
+Status refuse_registration(const tool::Arguments&, const std::string& device, CommandOutput&) {
+  return fail(ErrorKind::unsupported,
+              "devices stand in the configuration: 'pcs stonith create {0} AGENT OPTION=VALUE...' makes one, 'pcs "
+              "stonith delete {0}' removes it",
+              device);
+}
+
+/// Parses the target of a fencing level: `NODE`, `@PATTERN` or `NAME=VALUE`.
+edit::FenceTarget target_of(const std::string& word) {
+  using Kind = edit::FenceTarget::Kind;
+  if (word.starts_with('@')) return {Kind::pattern, word.substr(1), ""};
+  const auto equals = word.find('=');
+  if (equals == std::string::npos) return {Kind::node, word, ""};
+  return {Kind::attribute, word.substr(0, equals), word.substr(equals + 1)};
+}
+
+/// Adds or removes a fencing level in the CIB. `word` is its target.
+Status change_level(const tool::Arguments& arguments, const std::string& word, bool adds) {
+  const auto devices = arguments.values("device");
+  if (!arguments.has("index") || (adds && devices.empty()))
+    return fail(ErrorKind::invalid, "a level needs its number{}", adds ? " and its devices: -i 1 -v DEVICE" : ": -i 1");
+  auto source = Source::open(arguments.value("root"));
+  if (!source) return pass(source.error());
+  // With force, objections become warnings that do not suggest --force. They are turned back into errors below.
+  const edit::EditContext context{source->document(), true, !source->is_file()};
+  const auto target = target_of(word);
+  auto change = adds ? edit::add_fencing_level(context, arguments.value("index"), target, devices)
+                     : edit::remove_fencing_levels(context, arguments.value("index"), &target, devices);
+  change.errors.insert(change.errors.end(), change.warnings.begin(), change.warnings.end());
+  if (!change.errors.empty()) return fail(ErrorKind::invalid, "{}", join(change.errors, "; "));
+  return source->apply(std::move(change.operations), "stonith_admin");
+}
+Status add_level(const tool::Arguments& arguments, const std::string& target, CommandOutput&) {
+  return change_level(arguments, target, true);
+}
+Status remove_level(const tool::Arguments& arguments, const std::string& target, CommandOutput&) {
+  return change_level(arguments, target, false);
+}
+
+constexpr std::array<std::pair<const char*, fencing::Command>, 17> fence_commands{{
+    {"fence", fence},
+    {"reboot", reboot},
+    {"unfence", unfence},
+    {"confirm", confirm},
+    {"register", refuse_registration},
+    {"deregister", refuse_registration},
+    {"register-level", add_level},
+    {"deregister-level", remove_level},
+    {"list", fencing::list_devices_for},
+    {"list-registered", fencing::list_devices},
+    {"list-installed", fencing::list_agents},
+    {"list-targets", fencing::list_targets},
+    {"metadata", fencing::show_metadata},
+    {"validate", fencing::validate},
+    {"query", fencing::query},
+    {"history", fencing::history},
+    {"last", fencing::last_fenced},
+}};
+
+/// Appends the `status` element that ends every XML result.
+void put_status(pugi::xml_node root, int code, const std::string& error) {
+  auto status = root.append_child("status");
+  xml::set_attribute(status, "code", std::to_string(code));
+  xml::set_attribute(status, "message", exit_text(code));
+  if (!error.empty())
+    status.append_child("errors").append_child("error").text().set(("stonith_admin: " + error).c_str());
+}
+
+/// Runs a command and prints its result as text or XML. `request` is the command line. Returns the exit code.
+int run_command(fencing::Command command, const tool::Arguments& arguments, const std::string& value, bool as_xml,
+                const std::string& request) {
+  pugi::xml_document document;
+  CommandOutput result{"", document.append_child("pacemaker-result")};
+  xml::set_attribute(result.xml, "api-version", "2.25");
+  xml::set_attribute(result.xml, "request", request);
+  const auto done = command(arguments, value, result);
+  const int code = done                                      ? result.code
+                   : done.error().kind == ErrorKind::invalid ? exit_usage
+                                                             : exit_code_of(done.error());
+  if (as_xml) {
+    put_status(result.xml, code, done ? "" : done.error().message);
+    fmt::print("{}", xml::print(result.xml));
+    return code;
+  }
+  fmt::print("{}", result.text);
+  if (!done) fmt::print(stderr, "stonith_admin: {}\n", done.error().message);
+  return code;
+}
+
+}  // namespace
+
+int stonith_admin(const std::vector<std::string>& args) {
+  tool::Arguments arguments;
+  const tool::CommandLine line{"stonith_admin", fence_usage, fence_options, exit_usage};
+  if (const auto ended = line.begin(args, arguments)) return *ended;
+  if (arguments.has("help-all")) return line.show_usage();
+  const auto complain = [&](const std::string& what) {
+    (void)line.complain(what);
+    return exit_usage;
+  };
+  const auto format = arguments.value("output-as", "text");
+  if (format != "text" && format != "xml") return complain(fmt::format("--output-as: '{}' is not text or xml", format));
+  const std::pair<const char*, fencing::Command>* chosen = nullptr;
+  for (const auto& command : fence_commands) {
+    if (!arguments.has(command.first)) continue;
+    if (chosen != nullptr)
+      return complain(fmt::format("--{} or --{}? Nothing was done: give one", chosen->first, command.first));
+    chosen = &command;
+  }
+  if (!arguments.words().empty()) return complain(fmt::format("'{}' belongs to no option", arguments.words().front()));
+  if (chosen == nullptr) return complain(std::string("no command given\n") + fence_usage);
+  return run_command(chosen->second, arguments, arguments.value(chosen->first), format == "xml",
+                     "stonith_admin " + join(args, " "));
+}
+
+}  // namespace relevo::cli::pacemaker

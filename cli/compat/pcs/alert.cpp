@@ -1,0 +1,148 @@
+// Parses the `pcs alert` commands and runs `alert test`. resmgr/edit/alerts implements the edits, and tag.hpp declares
+// the entry point.
+#include <fmt/format.h>
+
+#include "cli/compat/pcs/manual.hpp"
+#include "cli/compat/pcs/resource_arguments.hpp"
+#include "cli/compat/pcs/run_edit.hpp"
+#include "cli/compat/pcs/tag.hpp"
+#include "cli/compat/pcs/tag_alert_acl_text.hpp"
+#include "common/io/local_time.hpp"
+#include "common/io/root.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/edit/alerts.hpp"
+#include "resmgr/events/alerts/run/child.hpp"
+#include "resmgr/metadata/catalogue.hpp"
+
+namespace relevo::cli::pcs {
+namespace {
+
+/// Parses `TARGET=... id=... description=... options A=B... meta C=D...`.
+/// `target` is `path` for an alert and `value` for a recipient. `id` is accepted only if `is_new` is set.
+Result<edit::AlertSpec> parse_alert_spec(const std::vector<std::string>& words, const std::string& target,
+                                         bool is_new) {
+  const Sections sections(words, {"options", "meta"});
+  auto own = parse_pairs(sections.words("")), options = parse_pairs(sections.words("options")),
+       meta = parse_pairs(sections.words("meta"));
+  for (const auto* pairs : {&own, &options, &meta})
+    if (!*pairs) return pass(pairs->error());
+  edit::AlertSpec spec;
+  spec.options = std::move(*options);
+  spec.meta = std::move(*meta);
+  for (const auto& [name, value] : *own) {
+    if (name == target)
+      spec.target = value;
+    else if (name == "description")
+      spec.description = value;
+    else if (name == "id" && is_new)
+      spec.id = value;
+    else
+      return fail(ErrorKind::invalid,
+                  "invalid option '{}': use '{}', 'description'{}, and 'options' or 'meta' before others", name, target,
+                  is_new ? ", 'id'" : "");
+  }
+  return spec;
+}
+
+bool has_no_settings(const edit::AlertSpec& spec) {
+  return !spec.target && !spec.description && spec.options.empty() && spec.meta.empty();
+}
+
+/// Adds a warning if this node cannot run the alert agent. Each node runs its own copy, and only this one is checked.
+edit::EditResult with_agent_check(edit::EditResult change, const edit::EditContext& context,
+                                  const edit::AlertSpec& spec) {
+  const auto why = context.live && spec.target ? alerts::why_unusable(*spec.target) : std::string();
+  if (!why.empty()) change.warnings.push_back(why + " on this node: it must be there on every one");
+  return change;
+}
+
+/// Runs the alert agent once on this node and prints its output.
+Status run_alert_agent(alerts::Call call, const io::Root& root) {
+  const auto recipient_suffix = call.recipient.empty() ? std::string() : " for " + call.recipient;
+  auto spec = alerts::make_child_spec(std::move(call), 0, alerts::event_time_now(), root);
+  if (!spec) return pass(spec.error());
+  metadata::add_agent_variables(spec->environment, root.prefix);
+  const auto result = io::run_and_wait(*spec);
+  fmt::print("{}{}", result.out, result.err);
+  if (!result.started) return fail("{}", result.error);
+  if (result.timed_out)
+    return fail(ErrorKind::timeout, "the program{} did not end within {} ms", recipient_suffix, to_ms(spec->timeout));
+  if (result.exit_code != 0) return fail("the program{} failed with code {}", recipient_suffix, result.exit_code);
+  fmt::print("The program{} ended well\n", recipient_suffix);
+  return {};
+}
+
+/// Runs `alert test`. The test event says that this node is a cluster member, which is true and raises no alarm.
+Status test_alert(Arguments arguments) {
+  const auto id = arguments.take();
+  if (id.empty() || !arguments.empty()) return usage_error("alert test");
+  if (auto live = session::need_live(arguments); !live) return live;
+  const auto session = Session::open(arguments);
+  if (!session) return pass(session.error());
+  const auto& cib = session->document();
+  if (!xml::child(cib.section("alerts"), "alert", id))
+    return fail(ErrorKind::not_found, "alert '{}' does not exist", id);
+  const auto& self = session->snapshot().local_node;
+  const auto node = cib.section("nodes").find_child(
+      [&](const pugi::xml_node& one) { return xml::attribute_or(one, "uname") == self; });
+  auto calls =
+      alerts::test_calls_for(id, alerts::node_event({self, xml::attribute_or(node, "id")}, true), cib, io::local_now());
+  if (calls.empty()) return fail("alert '{}' or its recipients are disabled: see 'pcs alert'", id);
+  // Try every recipient, and return the first failure.
+  Status outcome;
+  for (auto& call : calls)
+    if (auto called = run_alert_agent(std::move(call), io::find_root(arguments.root)); !called && outcome)
+      outcome = called;
+  return outcome;
+}
+
+Status recipient(Arguments arguments) {
+  const auto verb = arguments.take();
+  if (verb == "delete" || verb == "remove") {
+    if (arguments.empty()) return usage_error("alert recipient delete");
+    return run_edit(arguments, [&](const auto& context) { return edit::remove_recipients(context, arguments.words); });
+  }
+  if (verb != "add" && verb != "update") return unknown_subcommand("alert recipient", verb);
+  const auto id = arguments.take();
+  auto spec = parse_alert_spec(arguments.words, "value", verb == "add");
+  if (!spec) return pass(spec.error());
+  if (id.empty() || has_no_settings(*spec)) return usage_error("alert recipient " + verb);
+  if (verb == "add")
+    return run_edit(arguments, [&](const auto& context) { return edit::add_recipient(context, id, *spec); });
+  spec->id = id;
+  return run_edit(arguments, [&](const auto& context) { return edit::update_recipient(context, *spec); });
+}
+
+}  // namespace
+
+Status alert_command(Arguments arguments) {
+  const auto verb = arguments.take();
+  if (verb.empty() || verb == "config" || verb == "show") {
+    auto session = Session::open(arguments);
+    if (!session) return pass(session.error());
+    const auto text = alerts_text(session->document());
+    fmt::print("Alerts:\n{}", text.empty() ? " No alerts defined\n" : text);
+    return {};
+  }
+  if (verb == "recipient") return recipient(std::move(arguments));
+  if (verb == "test") return test_alert(std::move(arguments));
+  if (verb == "delete" || verb == "remove") {
+    if (arguments.empty()) return usage_error("alert delete");
+    return run_edit(arguments, [&](const auto& context) { return edit::remove_alerts(context, arguments.words); });
+  }
+  if (verb != "create" && verb != "update") return unknown_subcommand("alert", verb);
+  const auto id = verb == "update" ? arguments.take() : std::string{};
+  auto spec = parse_alert_spec(arguments.words, "path", verb == "create");
+  if (!spec) return pass(spec.error());
+  if (has_no_settings(*spec) && spec->id.empty()) return usage_error("alert " + verb);
+  if (verb == "create")
+    return run_edit(arguments, [&](const auto& context) {
+      return with_agent_check(edit::create_alert(context, *spec), context, *spec);
+    });
+  spec->id = id;
+  return run_edit(arguments, [&](const auto& context) {
+    return with_agent_check(edit::update_alert(context, *spec), context, *spec);
+  });
+}
+
+}  // namespace relevo::cli::pcs

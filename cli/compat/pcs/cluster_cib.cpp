@@ -1,0 +1,301 @@
+// Exports, pushes, edits and verifies the CIB as XML. Also shows and reloads cluster.conf, and dispatches the
+// remaining `pcs cluster` commands of this module.
+#include "cli/compat/pcs/cluster_cib.hpp"
+
+#include <fcntl.h>
+#include <spawn.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cstdlib>
+#include <map>
+
+#include <fmt/format.h>
+
+#include "cli/commands/membership/membership.hpp"
+#include "cli/compat/pcs/cluster_report.hpp"
+#include "cli/compat/pcs/manual.hpp"
+#include "cli/compat/pcs/node.hpp"
+#include "cli/compat/pcs/run_edit.hpp"
+#include "common/base/text.hpp"
+#include "common/config/cluster_config.hpp"
+#include "common/io/file.hpp"
+#include "common/io/local_time.hpp"
+#include "common/xml/parse.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/cib/patch.hpp"
+#include "resmgr/edit/fencing_levels.hpp"
+#include "resmgr/edit/lookup.hpp"
+#include "resmgr/explain/verify.hpp"
+
+namespace relevo::cli::pcs {
+namespace {
+
+/// Returns the section that `scope=NAME` or --config selects, and removes `scope=` from the arguments.
+/// An empty result means the whole CIB.
+Result<std::string> take_scope(Arguments& arguments) {
+  static const std::vector<std::string> scopes{"acls",       "alerts",           "configuration", "constraints",
+                                               "crm_config", "fencing-topology", "nodes",         "op_defaults",
+                                               "resources",  "rsc_defaults",     "tags"};
+  std::string scope = arguments.has("--config") ? "configuration" : "";
+  std::vector<std::string> rest;
+  for (const auto& word : arguments.words) {
+    if (!word.starts_with("scope=")) {
+      rest.push_back(word);
+      continue;
+    }
+    if (!scope.empty()) return fail(ErrorKind::invalid, "give one scope: either --config or scope=NAME");
+    scope = word.substr(6);
+    if (std::find(scopes.begin(), scopes.end(), scope) == scopes.end()) {
+      const auto suggestion = did_you_mean(scope, scopes);
+      return fail(ErrorKind::invalid, "invalid CIB scope '{}'{}; there are {}", scope,
+                  suggestion ? fmt::format(" (did you mean '{}'?)", *suggestion) : "", join(scopes, ", "));
+    }
+  }
+  arguments.words = std::move(rest);
+  return scope;
+}
+
+std::string text_of(const cib::Document& document, const std::string& scope) {
+  if (scope.empty()) return document.text();
+  const auto section = document.section(scope);
+  return section ? xml::print(section) : fmt::format("<{}/>\n", scope);
+}
+
+/// Runs `cluster cib`, which prints the CIB or writes it to a file.
+Status get(Arguments arguments) {
+  auto scope = take_scope(arguments);
+  if (!scope) return pass(scope.error());
+  if (arguments.words.size() > 1) return usage_error("cluster cib");
+  auto session = Session::open(arguments);
+  if (!session) return pass(session.error());
+  const auto text = text_of(session->document(), *scope);
+  if (!arguments.empty()) return io::write_file_durably(arguments.words.front(), text, 0600);
+  fmt::print("{}", text);
+  return {};
+}
+
+/// Returns the operation that replaces the section `scope`, or the whole CIB if `scope` is empty.
+/// The cluster rejects a whole CIB whose version is older than its own.
+cib::Operation replacement(const std::string& scope, std::string text) {
+  return {cib::Verb::replace, scope.empty() ? "cib" : scope, std::move(text)};
+}
+
+/// Runs `cluster cib-push`. With diff-against=, only the difference between the two files is applied.
+Status push(Arguments arguments) {
+  auto scope = take_scope(arguments);
+  if (!scope) return pass(scope.error());
+  std::string original;
+  if (arguments.words.size() == 2 && arguments.words[1].starts_with("diff-against=")) {
+    original = arguments.words[1].substr(13);
+    arguments.words.pop_back();
+  }
+  if (arguments.words.size() != 1 || (!original.empty() && !scope->empty())) return usage_error("cluster cib-push");
+  auto text = io::read_file(arguments.words.front());
+  if (!text) return pass(text.error());
+  auto session = Session::open(arguments);
+  if (!session) return pass(session.error());
+  std::vector<cib::Operation> operations{replacement(*scope, *text)};
+  if (!original.empty()) {
+    auto before_text = io::read_file(original);
+    if (!before_text) return pass(before_text.error());
+    auto before = cib::Document::parse(*before_text), after = cib::Document::parse(*text);
+    if (!before) return in_context(before.error(), original);
+    if (!after) return in_context(after.error(), arguments.words.front());
+    auto patch = patch_between(*before, *after, session->document());
+    if (!patch) return pass(patch.error());
+    if (patch->empty()) return fail(ErrorKind::invalid, "the files do not differ: there is nothing to push");
+    operations = std::move(*patch);
+  }
+  auto ok = session->commit(std::move(operations), arguments);
+  if (!ok && !original.empty() && ok.error().kind != ErrorKind::timeout)
+    return in_context(ok.error(), "the cluster's configuration is no longer like the original");
+  if (ok && !arguments.plan) fmt::print(stderr, "CIB updated\n");
+  return ok;
+}
+
+/// Runs $EDITOR on a file in this terminal. The variable is split at whitespace and is not passed to a shell.
+Status run_editor(const std::string& path) {
+  const char* const editor = std::getenv("EDITOR");
+  if (editor == nullptr || *editor == '\0') return fail(ErrorKind::invalid, "$EDITOR environment variable is not set");
+  auto parts = words(editor);
+  parts.push_back(path);
+  std::vector<char*> argv;
+  argv.reserve(parts.size() + 1);
+  for (auto& part : parts) argv.push_back(part.data());
+  argv.push_back(nullptr);
+  pid_t pid = 0;
+  if (::posix_spawnp(&pid, argv.front(), nullptr, nullptr, argv.data(), environ) != 0)
+    return fail(ErrorKind::not_found, "the editor '{}' ($EDITOR) cannot be run", editor);
+  int status = 0;
+  while (::waitpid(pid, &status, 0) < 0 && errno == EINTR) {
+  }
+  if (!WIFEXITED(status) || WEXITSTATUS(status) != 0) return fail("the editor did not end well: nothing is changed");
+  return {};
+}
+
+/// Runs `cluster edit`. If the commit fails, the temporary file is kept so that the edits are not lost.
+Status edit(Arguments arguments) {
+  auto scope = take_scope(arguments);
+  if (!scope) return pass(scope.error());
+  if (!arguments.empty()) return usage_error("cluster edit");
+  auto session = Session::open(arguments);
+  if (!session) return pass(session.error());
+  std::string path = "/tmp/relevo-cib-XXXXXX";
+  const int file = ::mkstemp(path.data());
+  if (file < 0) return fail("cannot make a file in /tmp");
+  ::close(file);
+  const auto before = text_of(session->document(), *scope);
+  auto ok = io::write_file_durably(path, before, 0600);
+  if (ok) ok = run_editor(path);
+  auto after = ok ? io::read_file(path) : Result<std::string>(pass(ok.error()));
+  if (after && *after == before) {
+    fmt::print(stderr, "CIB not updated, no changes detected\n");
+  } else if (after) {
+    ok = session->commit({replacement(*scope, *after)}, arguments);
+    if (!ok)
+      return fail(ok.error().kind, "{}\nWhat you wrote is still in {}: 'cluster cib-push {}{}' tries again",
+                  ok.error().message, path, path, scope->empty() ? "" : " scope=" + *scope);
+    if (!arguments.plan) fmt::print(stderr, "CIB updated\n");
+  }
+  ::unlink(path.c_str());
+  return after ? ok : pass(after.error());
+}
+
+Status verify(const Arguments& arguments) {
+  if (!arguments.empty()) return usage_error("cluster verify");
+  std::string text;
+  std::vector<std::string> errors;
+  if (auto session = Session::open(arguments)) {
+    text = session->document().text();
+    errors = edit::verify_fencing_levels(session->document());
+  } else if (arguments.file.empty()) {
+    return pass(session.error());
+  } else {  // the file may be an invalid CIB, so verify its raw text
+    auto raw = io::read_file(arguments.file);
+    if (!raw) return pass(raw.error());
+    text = std::move(*raw);
+  }
+  for (const auto& finding : relevo::explain::verify(text, io::local_now())) {
+    if (finding.level == Level::error)
+      errors.push_back(finding.text);
+    else if (arguments.full)
+      fmt::print(stderr, "Warning: {}\n", finding.text);
+  }
+  return errors.empty() ? Status{} : fail(ErrorKind::invalid, "{}", join(errors, "\nError: "));
+}
+
+/// Runs `cluster corosync [NODE]`, which prints the local cluster.conf or corosync.conf. NODE must be this node.
+Status print_membership_config(const Arguments& arguments) {
+  bool is_local = arguments.empty();
+  if (!is_local)
+    if (const auto session = Session::open(arguments)) {
+      const auto node = edit::find_node(session->document(), arguments.words.front());
+      is_local = node && xml::attribute_or(*node, "uname") == session->snapshot().local_node;
+    }
+  if (!is_local)
+    return fail(ErrorKind::unsupported,
+                "only the file of this node can be shown here: on {0} it is 'ssh {0} pcs cluster corosync'",
+                arguments.words.front());
+  const auto root = io::find_root(arguments.root);
+  const auto text = io::read_file(io::file_exists(root.cluster_conf()) ? root.cluster_conf() : root.corosync_conf());
+  if (!text) return pass(text.error());
+  fmt::print("{}", *text);
+  return {};
+}
+
+/// Runs `cluster cib-upgrade`. Relevo reads legacy syntax directly, so only validate-with needs to change.
+Status upgrade(const Arguments& arguments) {
+  const cib::Document newest;
+  const auto schema = xml::attribute_or(newest.root(), "validate-with");
+  auto session = Session::open(arguments);
+  if (!session) return pass(session.error());
+  if (xml::attribute_or(session->document().root(), "validate-with") != schema)
+    if (auto ok = session->commit({{cib::Verb::modify, "cib", fmt::format("<cib validate-with=\"{}\"/>", schema)}},
+                                  arguments);
+        !ok)
+      return ok;
+  if (!arguments.plan) fmt::print(stderr, "Cluster CIB has been upgraded to latest version\n");
+  return {};
+}
+
+Status print_cluster_config(Arguments arguments) {
+  const auto verb = arguments.take();
+  if (!verb.empty() && verb != "show")
+    return fail(ErrorKind::unsupported,
+                "'cluster config {}' is not in this version: change /etc/relevo/cluster.conf, then 'cluster reload'",
+                verb);
+  const auto root = io::find_root(arguments.root);
+  auto path = arguments.option("--corosync_conf");
+  if (path.empty()) path = io::file_exists(root.cluster_conf()) ? root.cluster_conf() : root.corosync_conf();
+  const auto text = io::read_file(path);
+  if (!text) return pass(text.error());
+  const auto config = config::parse_cluster_config(*text, path);
+  if (!config) return pass(config.error());
+  fmt::print("Cluster Name: {}\nNodes:\n", config->totem.cluster_name);
+  for (const auto& node : config->nodes) {
+    fmt::print("  {}:\n", node.name);
+    for (std::size_t link = 0; link < node.addresses.size(); ++link)
+      if (!node.addresses[link].empty()) fmt::print("    Link {} address: {}\n", link, node.addresses[link]);
+    fmt::print("    nodeid: {}\n", node.id.value);
+  }
+  return {};
+}
+
+/// Runs `cluster reload` and `cluster sync` as `relevo membership reload`.
+Status reload_membership(const Arguments& arguments) {
+  if (auto ok = need_live(arguments); !ok) return ok;
+  std::vector<std::string> words{"reload"};
+  if (!arguments.root.empty()) words.insert(words.end(), {"--root", arguments.root});
+  return membership_view::run(words) == 0 ? Status{} : fail("the configuration stays as it is on all nodes");
+}
+
+Status as_node_command(const char* verb, Arguments arguments) {
+  arguments.words.insert(arguments.words.begin(), verb);
+  return node_command(std::move(arguments));
+}
+
+const std::map<std::string, Status (*)(Arguments)>& cib_subcommands() {
+  // NOLINTBEGIN(performance-unnecessary-value-param): the table's function type takes the arguments by value
+  static const std::map<std::string, Status (*)(Arguments)> table{
+      {"cib", get},
+      {"cib-push", push},
+      {"cib-upgrade", [](Arguments a) { return upgrade(a); }},
+      {"edit", edit},
+      {"config", print_cluster_config},
+      {"report", [](Arguments a) { return cluster_report(a); }},
+      {"reload", [](Arguments a) { return reload_membership(a); }},
+      {"sync", [](Arguments a) { return reload_membership(a); }},
+      {"standby", [](Arguments a) { return as_node_command("standby", std::move(a)); }},
+      {"unstandby", [](Arguments a) { return as_node_command("unstandby", std::move(a)); }},
+      {"verify", [](Arguments a) { return verify(a); }},
+      {"corosync", [](Arguments a) { return print_membership_config(a); }}};
+  // NOLINTEND(performance-unnecessary-value-param)
+  return table;
+}
+
+}  // namespace
+
+Result<std::vector<cib::Operation>> patch_between(const cib::Document& before, const cib::Document& after,
+                                                  const cib::Document& target) {
+  const auto from = before.clone(), to = after.clone();
+  for (const auto* document : {&from, &to}) document->root().remove_child("status");
+  const auto text = cib::difference(from.root(), to.root(), false);
+  if (!text) return pass(text.error());
+  if (text->empty()) return std::vector<cib::Operation>{};
+  const auto patch = xml::parse(*text);
+  if (!patch) return pass(patch.error());
+  return cib::patch_operations(target, xml::first_element(**patch));
+}
+
+bool is_cib_subcommand(const std::string& word) { return cib_subcommands().contains(word); }
+
+Status cluster_command(Arguments arguments) {
+  const auto verb = arguments.take();
+  const auto found = cib_subcommands().find(verb);
+  return found == cib_subcommands().end() ? Status(unknown_subcommand("cluster", verb))
+                                          : found->second(std::move(arguments));
+}
+
+}  // namespace relevo::cli::pcs

@@ -1,0 +1,161 @@
+// Creates the backup archive, and restores it to a running cluster or to the files of a stopped node.
+#include "cli/compat/pcs/config_backup.hpp"
+
+#include <unistd.h>
+
+#include <filesystem>
+
+#include <fmt/format.h>
+
+#include "cli/compat/pcs/manual.hpp"
+#include "cli/support/private_temp_dir.hpp"
+#include "cli/support/process.hpp"
+#include "common/io/file.hpp"
+#include "common/xml/tree.hpp"
+
+namespace relevo::cli::pcs {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr std::size_t max_backup_size = 256U << 20;
+
+/// A file in the backup, and the permissions with which it is restored.
+struct BackupFile {
+  std::string path;  ///< without the --root prefix
+  mode_t mode;
+};
+
+std::vector<BackupFile> backup_files() {
+  const io::Root top{""};
+  return {{top.cluster_conf(), 0644},
+          {top.corosync_conf(), 0644},
+          {top.authkey(), 0400},
+          {top.corosync_authkey(), 0400},
+          {top.cib_file(), 0640}};
+}
+
+Status write_with_parents(const std::string& path, const std::string& content, mode_t mode) {
+  if (auto made = io::make_directories(fs::path(path).parent_path().string()); !made) return made;
+  return io::write_file_durably(path, content, mode);
+}
+
+/// Returns a session with the cluster, or nullopt if the cluster is not running on this node.
+Result<std::optional<Session>> running_cluster(const Arguments& arguments) {
+  auto session = Session::open(arguments);
+  if (session) return std::optional(std::move(*session));
+  if (session.error().kind == ErrorKind::not_connected) return std::optional<Session>();
+  return pass(session.error());
+}
+
+/// Copies this node's files into `dir` and returns their number. The CIB of a running cluster is read live.
+Result<int> collect(const Arguments& arguments, const std::string& dir) {
+  const auto root = io::find_root(arguments.root).prefix;
+  auto running = running_cluster(arguments);
+  if (!running) return pass(running.error());
+  int count = 0;
+  for (const auto& [path, mode] : backup_files()) {
+    const bool is_live = *running && path == io::Root{""}.cib_file();
+    if (!is_live && !io::file_exists(root + path)) continue;
+    const auto content = is_live ? Result<std::string>((*running)->document().text()) : io::read_file(root + path);
+    if (!content) return pass(content.error());
+    if (auto ok = write_with_parents(dir + path, *content, 0600); !ok) return pass(ok.error());
+    ++count;
+  }
+  return count;
+}
+
+Result<std::string> read_archive(const Arguments& arguments) {
+  if (!arguments.empty()) return io::read_file(arguments.words.front(), max_backup_size);
+  if (::isatty(STDIN_FILENO) != 0) return fail(ErrorKind::invalid, "name the file of the backup, or give it as input");
+  return io::read_file("/dev/stdin", max_backup_size);
+}
+
+/// Replaces the configuration section of the running cluster's CIB. cluster.conf and the keys are not restored.
+Status restore_in_cluster(Session& session, const Arguments& arguments, const std::string& dir) {
+  const auto text = io::read_file(dir + io::Root{""}.cib_file());
+  if (!text) return fail(ErrorKind::invalid, "the backup holds no configuration of resources");
+  const auto document = cib::Document::parse(*text);
+  if (!document) return in_context(document.error(), "the backup");
+  auto done = session.commit({{cib::Verb::replace, "configuration", xml::print(document->configuration())}}, arguments);
+  if (!done || arguments.plan) return done;
+  fmt::print(stderr, "The resources are configured on all nodes as they were. Back: relevo undo\n");
+  const auto current = io::read_file(io::find_root(arguments.root).cluster_conf());
+  const auto saved = io::read_file(dir + io::Root{""}.cluster_conf());
+  if (current && saved && *current != *saved)
+    fmt::print(stderr,
+               "Warning: cluster.conf is another one now and stays: 'config restore' on a stopped node brings the "
+               "old one back\n");
+  return done;
+}
+
+/// Writes the files of the backup to this node. With --plan, only lists them.
+Status restore_files(const Arguments& arguments, const std::string& dir) {
+  const auto root = io::find_root(arguments.root);
+  int count = 0;
+  for (const auto& [path, mode] : backup_files()) {
+    if (!io::file_exists(dir + path)) continue;
+    const auto content = io::read_file(dir + path);
+    if (!content) return pass(content.error());
+    if (arguments.plan)
+      fmt::print("Would restore {}{}\n", root.prefix, path);
+    else if (auto ok = write_with_parents(root.prefix + path, *content, mode); !ok)
+      return ok;
+    ++count;
+  }
+  if (count == 0) return fail(ErrorKind::invalid, "this is no backup made by 'config backup'");
+  if (arguments.plan) {
+    fmt::print("Nothing was changed.\n");
+    return {};
+  }
+  // The old signature does not match the restored CIB. An unsigned CIB counts as installed by the administrator.
+  std::error_code ignored;
+  if (io::file_exists(dir + io::Root{""}.cib_file())) fs::remove(root.cib_file() + ".sig", ignored);
+  fmt::print(stderr, "{} files restored on this node. The same on the others, then 'pcs cluster start' on each\n",
+             count);
+  return {};
+}
+
+}  // namespace
+
+Status config_backup(const Arguments& arguments) {
+  if (arguments.words.size() > 1) return usage_error("config backup");
+  if (auto ok = need_live(arguments); !ok) return ok;
+  PrivateTempDir dir;
+  if (auto ok = dir.check(); !ok) return ok;
+  const auto count = collect(arguments, dir.path());
+  if (!count) return pass(count.error());
+  if (*count == 0) return fail(ErrorKind::not_found, "nothing is configured on this node: there is nothing to keep");
+  const auto content = dir.to_archive();
+  if (!content) return pass(content.error());
+  if (arguments.empty()) {
+    fmt::print("{}", *content);
+    return {};
+  }
+  return io::write_file_durably(archive_name(arguments.words.front()), *content, 0600);
+}
+
+Status config_restore(const Arguments& arguments) {
+  if (arguments.words.size() > 1) return usage_error("config restore");
+  if (auto ok = need_live(arguments); !ok) return ok;
+  const auto archive = read_archive(arguments);
+  if (!archive) return pass(archive.error());
+  PrivateTempDir dir, archive_dir;
+  for (const auto* one : {&dir, &archive_dir})
+    if (auto ok = one->check(); !ok) return ok;
+  const auto file = archive_dir.path() + "/archive";
+  if (auto ok = write_with_parents(file, *archive, 0600); !ok) return ok;
+  const auto unpacked = run_tool("tar", {"--extract", "--no-same-owner", "--file", file, "--directory", dir.path()});
+  if (!unpacked) return fail(ErrorKind::invalid, "this is no archive, or a damaged one");
+  auto running = running_cluster(arguments);
+  if (!running) return pass(running.error());
+  if (!*running) return restore_files(arguments, dir.path());
+  if (arguments.has("--local"))
+    return fail(
+        ErrorKind::invalid,
+        "the cluster runs on this node: stop it first ('pcs cluster stop'), or restore the resources of all nodes "
+        "without --local");
+  return restore_in_cluster(**running, arguments, dir.path());
+}
+
+}  // namespace relevo::cli::pcs

@@ -1,0 +1,283 @@
+// The words of `constraint ...`; see constraints.hpp. What they do is resmgr/edit.
+#include "cli/compat/pcs/constraints.hpp"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "cli/compat/pcs/constraint_text.hpp"
+#include "cli/compat/pcs/manual.hpp"
+#include "cli/compat/pcs/run_edit.hpp"
+#include "common/base/text.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/edit/constraints.hpp"
+#include "resmgr/edit/location.hpp"
+#include "resmgr/model/score.hpp"
+
+namespace relevo::cli::pcs {
+namespace {
+
+using Words = std::vector<std::string>;
+
+bool has_value(const std::string& word) { return word.find('=') != std::string::npos; }
+
+/// `VIP`, `%VIP`, `resource%VIP`, `regexp%web.*`.
+edit::LocationTarget read_subject(const std::string& word) {
+  if (word.starts_with("regexp%")) return {word.substr(7), true};
+  if (word.starts_with("resource%")) return {word.substr(9), false};
+  return {word.starts_with('%') ? word.substr(1) : word, false};
+}
+
+/// The words up to the first pair, and the pairs after them.
+struct Read {
+  Words words;
+  edit::Options options;
+};
+Result<Read> read_options(const Words& all) {
+  const auto first = std::find_if(all.begin(), all.end(), has_value);
+  auto pairs = parse_pairs({first, all.end()});
+  if (!pairs) return pass(pairs.error());
+  return Read{{all.begin(), first}, std::move(*pairs)};
+}
+
+bool is_listing(const std::string& word) {
+  return word.empty() || word == "config" || word == "show" || word == "list";
+}
+bool is_removal(const std::string& word) { return word == "delete" || word == "remove"; }
+
+void warn_of_old_word(const std::string& word, const std::string& command) {
+  if (word == "list" || word == "show")
+    fmt::print(
+        stderr,
+        "Deprecation Warning: This command is deprecated and will be removed. Please use 'pcs {} config' instead.\n",
+        command);
+}
+
+nlohmann::json as_json(const pugi::xml_node& node) {
+  nlohmann::json out{{"kind", node.name()}};
+  for (const auto& attribute : node.attributes()) out[attribute.name()] = attribute.value();
+  for (auto child = xml::first_element(node); child; child = xml::next_element(child))
+    out["children"].push_back(as_json(child));
+  return out;
+}
+
+using TextOf = std::string (*)(const cib::Document&, const ConstraintListing&);
+
+/// `element` chooses what --json prints; empty = all.
+Status print_listing(const Arguments& arguments, const std::string& element, TextOf text_of,
+                     ConstraintListing listing = {}) {
+  auto session = session::Session::open(arguments);
+  if (!session) return pass(session.error());
+  if (arguments.json) {
+    auto list = nlohmann::json::array();
+    const auto constraints = session->document().section("constraints");
+    for (auto c = xml::first_element(constraints); c; c = xml::next_element(c))
+      if (element.empty() || element == c.name()) list.push_back(as_json(c));
+    fmt::print("{}\n", list.dump(2));
+    return {};
+  }
+  listing.ids = arguments.full;
+  listing.expired = arguments.all;
+  fmt::print("{}", text_of(session->document(), listing));
+  return {};
+}
+
+Status list_locations(Arguments arguments) {
+  ConstraintListing listing;
+  const auto by = arguments.take();
+  if (!by.empty() && by != "resources" && by != "nodes") return usage_error("constraint location config");
+  listing.by_node = by == "nodes";
+  for (const auto& word : arguments.words) listing.only.push_back(listing.by_node ? word : read_subject(word).name);
+  return print_listing(arguments, "rsc_location", locations_text, std::move(listing));
+}
+
+Status location_rule(const Arguments& arguments, const edit::LocationTarget& subject, bool is_new) {
+  // Options come first: after them `=` belongs to the expression, as in hours=9-16.
+  edit::RuleSpec rule;
+  const auto& words = arguments.words;
+  const auto end = std::find_if_not(words.begin(), words.end(), has_value);
+  auto pairs = parse_pairs({words.begin(), end});
+  if (!pairs) return pass(pairs.error());
+  rule.expression.assign(end, words.end());
+  if (rule.expression.empty()) return usage_error(is_new ? "constraint location rule" : "constraint rule add");
+  edit::Options options;
+  for (auto& [name, value] : *pairs) {
+    if (name == "id")
+      rule.id = value;
+    else if (is_new && (name == "constraint-id" || name == "resource-discovery"))
+      options.emplace_back(name, value);
+    else
+      rule.options.emplace_back(name, value);
+  }
+  return run_edit(arguments, [&](const edit::EditContext& asked) {
+    return is_new ? edit::add_location_rule(asked, subject, options, rule)
+                  : edit::add_rule(asked, subject.name, rule);
+  });
+}
+
+Status location_with_id(const Arguments& arguments) {
+  auto read = read_options(arguments.words);
+  if (!read) return pass(read.error());
+  const auto& words = read->words;
+  if (words.size() != 4) return usage_error("constraint location add");
+  return run_edit(arguments, [&](const edit::EditContext& asked) {
+    return edit::add_location(asked, words[0], read_subject(words[1]), {words[2], words[3]}, read->options);
+  });
+}
+
+Status remove_by_ids(const Arguments& arguments) {
+  if (arguments.empty()) return usage_error("constraint delete");
+  return run_edit(arguments, [&](const auto& asked) { return edit::remove_constraints(asked, arguments.words); });
+}
+
+Status location(Arguments arguments) {
+  const auto first = arguments.take();
+  warn_of_old_word(first, "constraint location");
+  if (is_listing(first)) return list_locations(std::move(arguments));
+  if (is_removal(first)) return remove_by_ids(arguments);
+  if (first == "add") return location_with_id(arguments);
+  const auto verb = arguments.take();
+  if (verb == "rule") return location_rule(arguments, read_subject(first), true);
+  if ((verb != "prefers" && verb != "avoids") || arguments.empty()) return usage_error("constraint location");
+  std::vector<edit::Preference> preferences;
+  for (const auto& word : arguments.words) {
+    const auto equals = word.rfind('=');
+    preferences.push_back({word.substr(0, equals), equals == std::string::npos ? "INFINITY" : word.substr(equals + 1)});
+  }
+  return run_edit(arguments, [&](const edit::EditContext& asked) {
+    return edit::prefer(asked, read_subject(first), preferences, verb == "avoids");
+  });
+}
+
+/// `A B sequential=false set C setoptions kind=Optional`.
+Status sets(const Arguments& arguments, edit::SetKind kind, const char* command) {
+  std::vector<edit::ResourceSet> sets(1);
+  edit::Options options;
+  bool is_end = false;
+  for (const auto& word : arguments.words) {
+    if (word == "setoptions")
+      is_end = true;
+    else if (word == "set" && !is_end)
+      sets.emplace_back();
+    else if (auto pair =
+                 has_value(word) || is_end ? parse_pairs({word}) : std::vector<std::pair<std::string, std::string>>{};
+             !pair)
+      return pass(pair.error());
+    else if (pair->empty())
+      sets.back().resources.push_back(word);
+    else
+      (is_end ? options : sets.back().options).push_back(pair->front());
+  }
+  if (arguments.empty()) return usage_error(command);
+  return run_edit(arguments, [&](const auto& asked) { return edit::add_set_constraint(asked, kind, sets, options); });
+}
+
+Status colocation(Arguments arguments) {
+  const auto verb = arguments.take();
+  warn_of_old_word(verb, "constraint colocation");
+  if (is_listing(verb)) return print_listing(arguments, "rsc_colocation", colocations_text);
+  if (verb == "set") return sets(arguments, edit::SetKind::colocation, "constraint colocation set");
+  if (is_removal(verb)) {
+    if (arguments.words.size() != 2) return usage_error("constraint colocation delete");
+    return run_edit(arguments, [&](const edit::EditContext& asked) {
+      return edit::remove_colocation(asked, arguments.words[0], arguments.words[1]);
+    });
+  }
+  auto read = read_options(arguments.words);
+  if (!read) return pass(read.error());
+  const auto with = std::find(read->words.begin(), read->words.end(), "with");
+  const Words left(read->words.begin(), with);
+  Words right(with == read->words.end() ? with : with + 1, read->words.end());
+  // `with Promoted db`, but `with db 100`: a score is no resource's name.
+  const bool has_role = right.size() > 1 && !edit::canonical_role(right[0]).empty() && !model::parse_score(right[1]);
+  if (has_role) std::rotate(right.begin(), right.begin() + 1, right.begin() + 2);
+  const std::size_t score_at = has_role ? 2 : 1;
+  if (verb != "add" || left.empty() || left.size() > 2 || right.empty() || right.size() > score_at + 1)
+    return usage_error("constraint colocation add");
+  const edit::ConstraintSide first{left.back(), left.size() == 2 ? left.front() : ""},
+      second{right[0], has_role ? right[1] : ""};
+  const auto score = right.size() > score_at ? right[score_at] : std::string{};
+  return run_edit(arguments,
+                   [&](const auto& asked) { return edit::colocate(asked, first, second, score, read->options); });
+}
+
+Status order(Arguments arguments) {
+  const auto verb = arguments.empty() ? std::string{} : arguments.words.front();
+  warn_of_old_word(verb, "constraint order");
+  if (is_listing(verb)) return print_listing(arguments, "rsc_order", orders_text);
+  if (verb == "set" || is_removal(verb)) arguments.take();
+  if (verb == "set") return sets(arguments, edit::SetKind::order, "constraint order set");
+  if (is_removal(verb)) {
+    if (arguments.empty()) return usage_error("constraint order delete");
+    return run_edit(arguments, [&](const auto& asked) { return edit::remove_orders(asked, arguments.words); });
+  }
+  auto read = read_options(arguments.words);
+  if (!read) return pass(read.error());
+  const auto then = std::find(read->words.begin(), read->words.end(), "then");
+  const Words left(read->words.begin(), then), right(then == read->words.end() ? then : then + 1, read->words.end());
+  if (left.empty() || left.size() > 2 || right.empty() || right.size() > 2) return usage_error("constraint order then");
+  const auto party = [](const Words& words) {
+    return edit::ConstraintSide{words.back(), words.size() == 2 ? words.front() : ""};
+  };
+  return run_edit(arguments, [&](const auto& asked) {
+    return edit::add_ordering(asked, party(left), party(right), read->options);
+  });
+}
+
+Status ticket(Arguments arguments) {
+  const auto verb = arguments.take();
+  warn_of_old_word(verb, "constraint ticket");
+  if (is_listing(verb)) return print_listing(arguments, "rsc_ticket", tickets_text);
+  if (verb == "set") return sets(arguments, edit::SetKind::ticket, "constraint ticket set");
+  auto read = read_options(arguments.words);
+  if (!read) return pass(read.error());
+  const auto& words = read->words;
+  if (is_removal(verb) && words.size() == 2)
+    return run_edit(arguments, [&](const auto& asked) { return edit::remove_ticket(asked, words[0], words[1]); });
+  if (verb != "add" || words.size() < 2 || words.size() > 3) return usage_error("constraint ticket");
+  const edit::ConstraintSide party{words.back(), words.size() == 3 ? words[1] : ""};
+  return run_edit(
+      arguments, [&](const auto& asked) { return edit::add_ticket_constraint(asked, words[0], party, read->options); });
+}
+
+Status rule(Arguments arguments) {
+  const auto verb = arguments.take();
+  if (verb == "add" && !arguments.empty()) {
+    const auto constraint = arguments.take();
+    return location_rule(arguments, {constraint, false}, false);
+  }
+  if (!is_removal(verb) || arguments.empty()) return usage_error("constraint rule");
+  return run_edit(arguments, [&](const auto& asked) { return edit::remove_rules(asked, arguments.words); });
+}
+
+Status references(const Arguments& arguments) {
+  if (arguments.empty()) return usage_error("constraint ref");
+  auto session = session::Session::open(arguments);
+  if (!session) return pass(session.error());
+  for (const auto& resource : arguments.words) {
+    fmt::print("Resource: {}\n", resource);
+    const auto ids = edit::constraints_referring_to(session->document(), resource);
+    for (const auto& id : ids) fmt::print("  {}\n", id);
+    if (ids.empty()) fmt::print("  No Matches.\n");
+  }
+  return {};
+}
+
+}  // namespace
+
+Status constraint_command(Arguments arguments) {
+  const auto verb = arguments.take();
+  warn_of_old_word(verb, "constraint");
+  if (is_listing(verb)) return print_listing(arguments, "", constraints_text);
+  if (verb == "location") return location(std::move(arguments));
+  if (verb == "colocation") return colocation(std::move(arguments));
+  if (verb == "order") return order(std::move(arguments));
+  if (verb == "ticket") return ticket(std::move(arguments));
+  if (verb == "rule") return rule(std::move(arguments));
+  if (verb == "ref") return references(arguments);
+  if (is_removal(verb)) return remove_by_ids(arguments);
+  return unknown_subcommand("constraint", verb);
+}
+
+}  // namespace relevo::cli::pcs

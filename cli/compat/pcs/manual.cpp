@@ -1,0 +1,171 @@
+// Parses the manual text (manual_text.hpp) and searches its usage lines.
+#include "cli/compat/pcs/manual.hpp"
+
+#include <algorithm>
+#include <cctype>
+
+#include <fmt/format.h>
+
+#include "cli/compat/pcs/manual_text.hpp"
+#include "common/base/text.hpp"
+
+namespace relevo::cli::pcs {
+namespace {
+
+/// One entry of the manual: consecutive usage lines and the indented description that follows them.
+struct ManualEntry {
+  std::vector<std::string> usages;  ///< several commands may share one description
+  std::string description;
+};
+
+const std::vector<ManualEntry>& manual_entries() {
+  static const std::vector<ManualEntry> all = [] {
+    std::vector<ManualEntry> out;
+    for (const auto text : {manual_of_other_commands(), manual_of_resources()}) {
+      bool is_new = true;
+      for (const auto& line : split(text, '\n')) {
+        if (trim(line).empty()) continue;
+        if (line.front() == ' ') {
+          out.back().description += line + "\n";
+          is_new = true;
+          continue;
+        }
+        if (is_new) out.emplace_back();
+        out.back().usages.push_back(line);
+        is_new = false;
+      }
+    }
+    return out;
+  }();
+  return all;
+}
+
+/// Splits a usage line into words. Alternatives such as `prefers|avoids` become separate words.
+std::vector<std::string> fixed_words(const std::string& usage) {
+  std::vector<std::string> out;
+  for (const auto& word : words(usage))
+    for (const auto& choice : split(word, '|')) out.push_back(std::string(trim(choice)));
+  return out;
+}
+
+/// Returns whether the usage line starts with the first typed word and contains the others in order.
+bool usage_matches(const std::string& usage, const std::vector<std::string>& typed) {
+  const auto fixed = fixed_words(usage);
+  auto at = fixed.begin();
+  for (const auto& word : typed) {
+    at = std::find(at, fixed.end(), word);
+    if (at == fixed.end()) return false;
+    ++at;
+  }
+  return typed.empty() || fixed.front() == typed.front();
+}
+
+std::string help_for(const std::vector<std::string>& typed) {
+  std::string out;
+  for (const auto& entry : manual_entries()) {
+    std::string usages;
+    for (const auto& usage : entry.usages)
+      if (usage_matches(usage, typed)) usages += fmt::format("{}\n", usage);
+    if (!usages.empty()) out += usages + entry.description;
+  }
+  return out;
+}
+
+/// Returns the alternative to an unimplemented pcs command, or an empty string if the manual lists none.
+std::string alternative_to(const std::string& command) {
+  for (const auto& line : split(unimplemented_commands(), '\n'))
+    if (const auto colon = line.find(": "); colon != std::string::npos && line.substr(0, colon) == command)
+      return line.substr(colon + 2);
+  return {};
+}
+
+const char* const introduction =
+    "Usage: relevo COMMAND ... (or pcs COMMAND ...)\n\n"
+    "  status      what runs where\n"
+    "  resource    what the cluster runs\n"
+    "  constraint  where it runs, with whom, in which order\n"
+    "  stonith     devices that switch nodes off\n"
+    "  node        standby, maintenance, attributes\n"
+    "  property    options of the cluster\n"
+    "  cluster     start, stop, the configuration as XML\n"
+    "  config      the whole configuration as text\n"
+    "  quorum      votes\n"
+    "  tag, acl, alert\n\n"
+    "Common options: -f FILE (use a CIB file), --force, --wait[=SECONDS], --json, --root DIR.\n"
+    "Add --plan to preview a change. A command that cannot be previewed refuses --plan.\n"
+    "Run COMMAND --help for details.\n";
+
+}  // namespace
+
+std::string help_text(const std::vector<std::string>& typed) {
+  auto known = typed;
+  while (!known.empty()) {
+    if (auto text = help_for(known); !text.empty()) return text;
+    known.pop_back();
+  }
+  return introduction;
+}
+
+tl::unexpected<Error> usage_error(std::string_view command) {
+  std::vector<std::string> usages;
+  for (const auto& entry : manual_entries())
+    for (const auto& usage : entry.usages)
+      if (usage_matches(usage, words(command))) usages.push_back(usage);
+  return fail(ErrorKind::invalid, "these words are not enough or do not fit; usage:\n  {}", join(usages, "\n  "));
+}
+
+bool is_unimplemented(const std::string& command) { return !alternative_to(command).empty(); }
+
+tl::unexpected<Error> unknown_subcommand(const std::string& command_group, const std::string& word) {
+  const auto command = command_group.empty() ? word : fmt::format("{} {}", command_group, word);
+  if (const auto alternative = alternative_to(command); !alternative.empty())
+    return fail(ErrorKind::unsupported, "'{}' is not in this version: {}", command, alternative);
+  // Collect the valid subcommands from the next word of each usage line. Skip placeholders and optional parts.
+  const auto depth = words(command_group).size();
+  std::vector<std::string> known;
+  for (const auto& entry : manual_entries())
+    for (const auto& usage : entry.usages) {
+      const auto parts = words(usage);
+      if (!usage_matches(usage, words(command_group)) || parts.size() <= depth ||
+          to_lower(parts[depth]) != parts[depth] || parts[depth].starts_with('['))
+        continue;
+      for (const auto& choice : split(parts[depth], '|'))
+        if (std::find(known.begin(), known.end(), choice) == known.end()) known.push_back(choice);
+    }
+  if (word.empty()) return fail(ErrorKind::invalid, "'{}' needs one more word: {}", command_group, join(known, ", "));
+  const auto suggestion = did_you_mean(word, known);
+  return fail(ErrorKind::invalid, "unknown command '{}'{}", command,
+              suggestion ? fmt::format(" (did you mean '{}'?)", *suggestion)
+                         : fmt::format("; there are {}", join(known, ", ")));
+}
+
+std::vector<std::string> all_usages() {
+  std::vector<std::string> out;
+  for (const auto& entry : manual_entries()) out.insert(out.end(), entry.usages.begin(), entry.usages.end());
+  return out;
+}
+
+std::vector<std::string> options_in_usages() {
+  std::vector<std::string> out;
+  for (const auto& usage : all_usages()) {
+    for (auto at = usage.find("--"); at != std::string::npos; at = usage.find("--", at + 2)) {
+      const auto end = std::min(usage.find_first_of(" []|=", at), usage.size());
+      const bool has_value =
+          end + 1 < usage.size() && usage[end] == ' ' && std::isalpha(static_cast<unsigned char>(usage[end + 1])) != 0;
+      auto option = usage.substr(at, end - at) + (has_value ? "=" : "");
+      if (std::find(out.begin(), out.end(), option) == out.end()) out.push_back(std::move(option));
+    }
+  }
+  return out;
+}
+
+std::vector<std::string> command_families() {
+  std::vector<std::string> out;
+  for (const auto& entry : manual_entries())
+    for (const auto& usage : entry.usages)
+      if (const auto first = words(usage).front(); std::find(out.begin(), out.end(), first) == out.end())
+        out.push_back(first);
+  return out;
+}
+
+}  // namespace relevo::cli::pcs

@@ -1,0 +1,16 @@
+// The text of the built-in pcs manual. Option parsing and completion also use its usage lines (see manual.hpp).
+#pragma once
+
+#include <string_view>
+
+namespace relevo::cli::pcs {
+
+/// Returns the entries for `resource`. A usage line starts in the first column, and its description follows indented.
+/// Words in capitals are placeholders.
+[[nodiscard]] std::string_view manual_of_resources();
+/// Returns the entries for all other commands, in the same format.
+[[nodiscard]] std::string_view manual_of_other_commands();
+/// Returns one line `COMMAND: ALTERNATIVE` for each pcs command that Relevo does not implement.
+[[nodiscard]] std::string_view unimplemented_commands();
+
+}  // namespace relevo::cli::pcs

@@ -1,0 +1,72 @@
+// Lists the pcs commands that refuse --plan.
+//
+// Session::commit() previews a CIB change. A command with any other effect must be listed here, unless it prints its
+// own preview, as `config restore` does.
+#include "cli/compat/pcs/plan_option.hpp"
+
+#include <algorithm>
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "common/base/text.hpp"
+
+namespace relevo::cli::pcs {
+namespace {
+
+/// Commands that have the same effect and cannot be previewed.
+struct WithoutPreview {
+  std::vector<std::string_view> commands;
+  std::string_view effect;         ///< completes the sentence "The command ..."
+  std::string_view alternative{};  ///< a command that shows the effect on resources, or empty
+  bool only_with_file = false;     ///< without a file name, the command only prints to standard output
+};
+
+const std::vector<WithoutPreview>& commands_without_preview() {
+  static const std::vector<WithoutPreview> table{
+      {{"stonith fence"}, "fences a node", "relevo simulate --kill NODE"},
+      {{"stonith confirm"}, "marks a node as fenced", "relevo simulate --kill NODE"},
+      {{"stonith history cleanup"}, "clears fencing failures"},
+      {{"resource restart"}, "stops and starts a resource", "pcs resource disable RESOURCE --plan"},
+      {{"resource cleanup", "resource refresh", "resource failcount reset", "resource failcount delete",
+        "stonith cleanup", "stonith refresh", "stonith failcount reset", "stonith failcount delete"},
+       "clears operation history",
+       "relevo simulate --cleanup RESOURCE"},
+      {{"resource debug-start", "resource debug-stop", "resource debug-monitor", "resource debug-promote",
+        "resource debug-demote"},
+       "runs a resource agent"},
+      {{"alert test"}, "runs an alert agent"},
+      {{"cluster reload", "cluster sync"}, "applies cluster.conf to all nodes"},
+      {{"cluster cib", "cluster report", "config backup"}, "writes a file", "", true},
+  };
+  return table;
+}
+
+bool is_invocation_of(const std::vector<std::string>& typed, std::string_view command, bool only_with_file) {
+  const auto name = words(command);
+  if (typed.size() < name.size() || !std::equal(name.begin(), name.end(), typed.begin())) return false;
+  const auto is_file = [&](const std::string& word) { return command != "cluster cib" || !word.starts_with("scope="); };
+  return !only_with_file || std::any_of(typed.begin() + static_cast<std::ptrdiff_t>(name.size()), typed.end(), is_file);
+}
+
+}  // namespace
+
+Status check_plan_option(const Arguments& arguments) {
+  if (!arguments.plan) return {};
+  const std::string_view option = arguments.has("--simulate") ? "--simulate" : "--plan";
+  for (const auto& entry : commands_without_preview())
+    for (const auto command : entry.commands) {
+      if (!is_invocation_of(arguments.words, command, entry.only_with_file)) continue;
+      const auto advice = entry.alternative.empty()
+                              ? fmt::format("To run the command, omit {}", option)
+                              : fmt::format("To see which resources are affected, run '{}'", entry.alternative);
+      return fail(ErrorKind::invalid, "'{}' does not support {}. The command {}, which cannot be previewed. {}",
+                  command, option, entry.effect, advice);
+    }
+  return {};
+}
+
+}  // namespace relevo::cli::pcs

@@ -1,0 +1,109 @@
+// Lists and describes the installed resource agents in the format of pcs.
+#include "cli/compat/pcs/resource_agents.hpp"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "cli/compat/pcs/manual.hpp"
+#include "common/base/text.hpp"
+#include "resmgr/metadata/catalogue.hpp"
+#include "resmgr/metadata/resource_agents.hpp"
+
+namespace relevo::cli::pcs {
+namespace {
+
+/// Returns the full names of all agents except fence agents, which `pcs stonith list` shows.
+std::vector<std::string> full_names() {
+  std::vector<std::string> names;
+  for (const auto& standard : metadata::standards()) {
+    if (standard == "stonith") continue;
+    if (standard == "ocf") {
+      for (const auto& provider : metadata::providers())
+        for (const auto& type : metadata::types(standard, provider))
+          names.push_back(fmt::format("{}:{}:{}", standard, provider, type));
+    } else {
+      for (const auto& type : metadata::types(standard)) names.push_back(fmt::format("{}:{}", standard, type));
+    }
+  }
+  return names;
+}
+
+/// Collapses whitespace. The descriptions in agent metadata have arbitrary indentation and line breaks.
+std::string one_paragraph(const std::string& text) { return join(words(text), " "); }
+
+void print_parameter(const edit::AgentParameter& parameter) {
+  const auto text = parameter.longdesc.empty() ? parameter.shortdesc : parameter.longdesc;
+  fmt::print("  {}{}{}{}\n", parameter.name, parameter.required ? " (required)" : "",
+             parameter.unique ? fmt::format(" (unique group: {})", parameter.name) : "",
+             text.empty() ? ": No description available" : ": " + one_paragraph(text));
+}
+
+void print_actions(const edit::AgentMetadata& metadata) {
+  fmt::print("\nDefault operations:\n");
+  for (const auto& action : metadata.actions) {
+    if (action.name == "meta-data" || action.name == "validate-all" || action.name == "status") continue;
+    fmt::print("  {}:\n    interval={}\n", action.name, action.interval.empty() ? "0s" : action.interval);
+    if (!action.timeout.empty()) fmt::print("    timeout={}\n", action.timeout);
+    if (!action.role.empty()) fmt::print("    role={}\n", action.role);
+    if (!action.depth.empty() && action.depth != "0") fmt::print("    OCF_CHECK_LEVEL={}\n", action.depth);
+  }
+}
+
+}  // namespace
+
+Status resource_list(Arguments arguments) {
+  if (auto ok = need_live(arguments); !ok) return ok;
+  const auto filter = to_lower(arguments.take());
+  bool found = false;
+  for (const auto& name : full_names()) {
+    if (to_lower(name).find(filter) == std::string::npos) continue;
+    found = true;
+    const auto agent = metadata::parse_agent(name);
+    const auto text = agent && !arguments.has("--nodesc") ? one_paragraph(metadata::title(*agent)) : std::string();
+    fmt::print("{}{}\n", name, text.empty() ? "" : " - " + text);
+  }
+  if (!found) return fail(ErrorKind::not_found, "No resource agents matching the filter.");
+  return {};
+}
+
+Status resource_describe(Arguments arguments) {
+  if (auto ok = need_live(arguments); !ok) return ok;
+  if (arguments.words.size() != 1) return usage_error("resource describe");
+  const auto typed = arguments.take();
+  const auto agent = metadata::resolve_agent(typed);
+  if (!agent) return pass(agent.error());
+  const auto metadata = metadata::ask_agent(*agent);
+  if (!metadata) return pass(metadata.error());
+  const auto name = to_string(*agent);
+  if (name != typed) fmt::print(stderr, "Assumed agent name '{}' (deduced from '{}')\n", name, typed);
+  fmt::print("{}{}\n", name, metadata->shortdesc.empty() ? "" : " - " + one_paragraph(metadata->shortdesc));
+  if (!metadata->longdesc.empty()) fmt::print("\n{}\n", metadata->longdesc);
+  if (!metadata->parameters.empty()) fmt::print("\nResource options:\n");
+  for (const auto& parameter : metadata->parameters)
+    if (arguments.full || !parameter.deprecated) print_parameter(parameter);
+  print_actions(*metadata);
+  return {};
+}
+
+Status resource_names(Arguments arguments, const std::string& what) {
+  if (auto ok = need_live(arguments); !ok) return ok;
+  std::vector<std::string> names;
+  if (what == "standards") {
+    names = metadata::standards();
+    std::erase(names, "stonith");
+  } else if (what == "providers") {
+    names = metadata::providers();
+  } else if (const auto parts = split(arguments.take(), ':'); parts.front().empty()) {
+    for (const auto& name : full_names()) names.push_back(name.substr(name.rfind(':') + 1));
+  } else {
+    names = metadata::types(parts.front(), parts.size() > 1 ? parts[1] : "");
+  }
+  std::sort(names.begin(), names.end());
+  names.erase(std::unique(names.begin(), names.end()), names.end());
+  if (names.empty()) return fail(ErrorKind::not_found, "No {} found", what);
+  for (const auto& name : names) fmt::print("{}\n", name);
+  return {};
+}
+
+}  // namespace relevo::cli::pcs

@@ -1,0 +1,71 @@
+// Splits pcs arguments at keywords, and parses operations and clone options.
+#include "cli/compat/pcs/resource_arguments.hpp"
+
+#include <algorithm>
+
+#include "cli/compat/pcs/arguments.hpp"
+
+namespace relevo::cli::pcs {
+namespace {
+
+bool is_pair(const std::string& word) { return word.find('=') != std::string::npos; }
+
+}  // namespace
+
+Sections::Sections(const std::vector<std::string>& words, const std::vector<std::string>& keywords)
+    : sections_{{"", {}}} {
+  for (const auto& word : words) {
+    if (std::find(keywords.begin(), keywords.end(), word) != keywords.end())
+      sections_.push_back({word, {}});
+    else
+      sections_.back().second.push_back(word);
+  }
+}
+
+bool Sections::has(const std::string& keyword) const {
+  return std::any_of(sections_.begin(), sections_.end(), [&](const auto& section) { return section.first == keyword; });
+}
+
+std::vector<std::string> Sections::words(const std::string& keyword) const {
+  std::vector<std::string> found;
+  for (const auto& [name, words] : sections_)
+    if (name == keyword) found.insert(found.end(), words.begin(), words.end());
+  return found;
+}
+
+Result<edit::OperationSpecs> read_operations(const Sections& sections, bool is_update) {
+  edit::OperationSpecs operations;
+  for (const auto& [keyword, words] : sections.all()) {
+    if (keyword != "op" || (is_update && words.empty())) continue;
+    if (words.size() < 2 || is_pair(words.front()))
+      return fail(ErrorKind::invalid, "When using 'op' you must specify an operation name and at least one option");
+    for (auto word = words.begin(); word != words.end();) {
+      const auto next = std::find_if_not(word + 1, words.end(), is_pair);
+      auto options = parse_pairs({word + 1, next});
+      if (!options) return pass(options.error());
+      if (options->empty())
+        return fail(ErrorKind::invalid, "When using 'op' you must specify an operation name and at least one option");
+      operations.push_back({*word, std::move(*options)});
+      word = next;
+    }
+  }
+  return operations;
+}
+
+Result<edit::CloneSpec> read_clone(std::vector<std::string> words, bool promotable) {
+  edit::CloneSpec clone;
+  if (!words.empty() && !is_pair(words.front())) {
+    clone.id = words.front();
+    words.erase(words.begin());
+  }
+  std::erase(words, "meta");  // the keyword is optional: all clone options are meta attributes
+  auto options = parse_pairs(words);
+  if (!options) return pass(options.error());
+  if (promotable && !edit::value_or(*options, "promotable").empty())
+    return fail(ErrorKind::invalid, "you cannot specify both promotable option and promotable keyword");
+  if (promotable) options->emplace_back("promotable", "true");
+  clone.options = std::move(*options);
+  return clone;
+}
+
+}  // namespace relevo::cli::pcs

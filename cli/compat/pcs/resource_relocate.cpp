@@ -1,0 +1,138 @@
+// Runs the scheduler with resource-stickiness=0, and moves resources to the result with temporary location constraints.
+#include "cli/compat/pcs/resource_relocate.hpp"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "cli/compat/pcs/manual.hpp"
+#include "cli/session/move_simulation.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/edit/constraint_checks.hpp"
+#include "resmgr/edit/draft.hpp"
+#include "resmgr/edit/lookup.hpp"
+
+namespace relevo::cli::pcs {
+namespace {
+
+/// The ID prefix of the temporary constraints. `relocate clear` uses it to find those that an interrupted run has left.
+constexpr std::string_view relocate_id_prefix = "pcs-relocate-";
+
+struct Relocation {
+  std::string resource, node;
+};
+
+/// Sets every resource-stickiness value below `top` to 0. Returns whether any value changed.
+bool zero_stickiness(pugi::xml_node top) {
+  bool changed = false;
+  for (auto inner = xml::first_element(top); inner; inner = xml::next_element(inner)) {
+    const bool is_stickiness = xml::attribute_or(inner, "name") == "resource-stickiness";
+    changed = (is_stickiness ? xml::set_attribute(inner, "value", "0") : zero_stickiness(inner)) || changed;
+  }
+  return changed;
+}
+
+/// Returns the top-level primitives and groups that would move without stickiness. A non-empty `named` filters them.
+/// Clones are skipped, because a location constraint would apply to all their instances.
+Result<std::vector<Relocation>> relocations(const cib::Document& document, const std::vector<std::string>& named) {
+  for (const auto& id : named)
+    if (const auto found = edit::find_resource(document, id); !found) return pass(found.error());
+  edit::Draft draft(document);
+  zero_stickiness(draft.section("resources"));
+  zero_stickiness(draft.section("rsc_defaults"));
+  const auto planned = session::placements(draft.document());
+  if (!planned) return pass(planned.error());
+  std::vector<Relocation> list;
+  for (const auto& [name, placement] : *planned) {
+    if (placement.from.empty() || placement.to.empty() || placement.from == placement.to) continue;
+    const auto top_level = placement.parents.empty() ? name : placement.parents.back();
+    const auto found = edit::find_resource(document, top_level);
+    const std::string_view kind = found ? found->name() : "";
+    if (kind != "primitive" && kind != "group") continue;
+    const auto matches = [&](const auto& id) { return id == name || id == top_level; };
+    if (!named.empty() && std::none_of(named.begin(), named.end(), matches)) continue;
+    if (list.empty() ||
+        std::none_of(list.begin(), list.end(), [&](const auto& one) { return one.resource == top_level; }))
+      list.push_back({top_level, placement.to});
+  }
+  return list;
+}
+
+/// Returns the operations that create a temporary INFINITY location constraint for each relocation.
+std::vector<cib::Operation> relocation_constraints(const cib::Document& document, const std::vector<Relocation>& list) {
+  edit::Draft draft(document);
+  auto constraints = draft.section("constraints");
+  for (const auto& [resource, node] : list) {
+    auto location = constraints.append_child("rsc_location");
+    xml::set_attribute(location, "id", edit::new_id(draft, fmt::format("{}{}", relocate_id_prefix, resource)));
+    xml::set_attribute(location, "rsc", resource);
+    xml::set_attribute(location, "node", node);
+    xml::set_attribute(location, "score", "INFINITY");
+  }
+  return draft.operations();
+}
+
+/// Removes all temporary constraints. With `plan`, only prints the effect.
+Status clear(Session& session, bool plan) {
+  edit::Draft draft(session.document());
+  auto constraints = draft.section("constraints");
+  for (auto one = constraints.child("rsc_location"); one;) {
+    const auto next = one.next_sibling("rsc_location");
+    if (xml::attribute_or(one, "id").starts_with(relocate_id_prefix)) constraints.remove_child(one);
+    one = next;
+  }
+  session::CommitOptions options;
+  options.plan = plan;
+  return session.commit(draft.operations(), options);
+}
+
+/// Creates the constraints and waits for the cluster to become idle. Removes them again, even after a timeout.
+Status run(Session& session, const Arguments& arguments) {
+  const auto list = relocations(session.document(), arguments.words);
+  if (!list) return pass(list.error());
+  if (list->empty()) {
+    fmt::print(stderr, "Each resource runs where it is best: nothing moves\n");
+    return {};
+  }
+  session::CommitOptions options;
+  options.plan = arguments.plan;
+  if (auto committed = session.commit(relocation_constraints(session.document(), *list), options);
+      !committed || arguments.plan)
+    return committed;
+  for (const auto& [resource, node] : *list) fmt::print(stderr, "Moving {} to {}\n", resource, node);
+  const auto limit = arguments.wait.value_or(std::chrono::seconds(60));
+  const auto moved = session.client().wait_idle(limit);
+  if (auto read = session.refresh(); !read) return read;
+  if (auto cleared = clear(session, false); !cleared) return cleared;
+  return moved ? session.client().wait_idle(limit) : moved;
+}
+
+/// Prints which resources would move, with the scheduler's reasons. Changes nothing.
+Status show(Session& session, Arguments arguments) {
+  arguments.plan = true;
+  if (!arguments.empty()) return run(session, arguments);
+  edit::Draft draft(session.document());
+  const bool in_resources = zero_stickiness(draft.section("resources")),
+             in_defaults = zero_stickiness(draft.section("rsc_defaults"));
+  if (!in_resources && !in_defaults) {
+    fmt::print("Nothing holds a resource where it is: each runs where it is best\n");
+    return {};
+  }
+  fmt::print("Without stickiness:\n");
+  return session.commit(draft.operations(), arguments);
+}
+
+}  // namespace
+
+Status resource_relocate(Arguments arguments) {
+  const auto verb = arguments.take();
+  if (verb != "show" && verb != "dry-run" && verb != "run" && verb != "clear") return usage_error("resource relocate");
+  if (verb == "run" && !arguments.plan)
+    if (auto ok = need_live(arguments); !ok) return ok;
+  auto session = Session::open(arguments);
+  if (!session) return pass(session.error());
+  if (verb == "clear") return clear(*session, arguments.plan);
+  return verb == "run" ? run(*session, arguments) : show(*session, std::move(arguments));
+}
+
+}  // namespace relevo::cli::pcs

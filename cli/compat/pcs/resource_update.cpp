@@ -1,0 +1,123 @@
+// Parses the pcs commands that update a resource. resmgr/edit/update and resmgr/edit/operations implement the edits.
+#include "cli/compat/pcs/resource_update.hpp"
+
+#include <map>
+
+#include <fmt/format.h>
+
+#include "cli/compat/pcs/defaults.hpp"
+#include "cli/compat/pcs/manual.hpp"
+#include "cli/compat/pcs/resource_arguments.hpp"
+#include "cli/compat/pcs/resource_parts.hpp"
+#include "cli/compat/pcs/run_edit.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/edit/lookup.hpp"
+#include "resmgr/edit/update.hpp"
+#include "resmgr/metadata/resource_agents.hpp"
+
+namespace relevo::cli::pcs {
+namespace {
+
+Status op_add(Arguments arguments) {
+  const auto id = arguments.take();
+  const auto action = arguments.take();
+  const auto options = parse_pairs(arguments.words);
+  if (!options) return pass(options.error());
+  if (action.empty() || action.find('=') != std::string::npos) return usage_error("resource op add");
+  return run_edit(arguments, [&](const edit::EditContext& context) {
+    return edit::add_operation(context, id, {action, *options}, metadata::ask_agent);
+  });
+}
+
+Status op_remove(Arguments arguments) {
+  if (arguments.empty()) return usage_error("resource op remove");
+  const auto id = arguments.take();
+  if (arguments.empty())
+    return run_edit(arguments, [&](const edit::EditContext& context) { return edit::remove_operation(context, id); });
+  const auto action = arguments.take();
+  const auto options = parse_pairs(arguments.words);
+  if (!options) return pass(options.error());
+  return run_edit(arguments, [&](const edit::EditContext& context) {
+    return edit::remove_operation(context, id, {action, *options});
+  });
+}
+
+Status show_utilization(const Arguments& arguments, const std::string& only) {
+  auto session = Session::open(arguments);
+  if (!session) return pass(session.error());
+  if (!only.empty() && !edit::find_resource(session->document(), only))
+    return fail(ErrorKind::not_found, "Unable to find a resource: {}", only);
+  fmt::print("Resource Utilization:\n");
+  for (const auto& primitive : edit::primitives_in(session->document().section("resources"))) {
+    const auto id = xml::attribute_or(primitive, "id");
+    std::map<std::string, std::string> values;
+    for (const auto& pair : primitive.child("utilization").children("nvpair"))
+      values.emplace(xml::attribute_or(pair, "name"), xml::attribute_or(pair, "value"));
+    if (values.empty() || (!only.empty() && id != only)) continue;
+    fmt::print(" {}:", id);
+    for (const auto& [name, value] : values) fmt::print(" {}={}", name, value);
+    fmt::print("\n");
+  }
+  return {};
+}
+
+/// Implements --agent-validation. The agent validates the existing parameters merged with the changed ones.
+void run_agent_validation(const edit::EditContext& context, const std::string& id, const edit::Pairs& changed,
+                          edit::EditResult& change) {
+  const auto primitive = *edit::find_resource(context.document, id);
+  if (std::string_view(primitive.name()) != "primitive") return;
+  std::map<std::string, std::string> all;
+  for (const auto& [name, value] : all_pairs(primitive, "instance_attributes")) all[name] = value;
+  for (const auto& [name, value] : changed) all[name] = value;
+  std::erase_if(all, [](const auto& pair) { return pair.second.empty(); });
+  if (const auto ok = metadata::validate_by_agent(edit::agent_of(primitive), id, {all.begin(), all.end()}); !ok)
+    change.add_forceable_error(context, ok.error().message);
+}
+
+}  // namespace
+
+Status resource_update(Arguments arguments) {
+  const auto id = arguments.take();
+  if (id.empty() || arguments.empty()) return usage_error("resource update");
+  const Sections sections(arguments.words, {"op", "meta"});
+  auto parameters = parse_pairs(sections.words(""));
+  if (!parameters) return pass(parameters.error());
+  auto meta = parse_pairs(sections.words("meta"));
+  if (!meta) return pass(meta.error());
+  auto operations = read_operations(sections, true);
+  if (!operations) return pass(operations.error());
+  const edit::Update wanted{std::move(*parameters), std::move(*meta), std::move(*operations)};
+  return run_edit(arguments, [&](const edit::EditContext& context) {
+    auto change = edit::update(context, id, wanted, metadata::ask_agent, address_probe(context, arguments));
+    if (arguments.has("--agent-validation") && change.errors.empty())
+      run_agent_validation(context, id, wanted.parameters, change);
+    return change;
+  });
+}
+
+Status resource_op(Arguments arguments) {
+  const auto verb = arguments.take();
+  if (verb == "defaults") return defaults_command(std::move(arguments), edit::DefaultsKind::operations);
+  if (verb == "add") return op_add(std::move(arguments));
+  if (verb == "remove" || verb == "delete") return op_remove(std::move(arguments));
+  return unknown_subcommand("resource op", verb);
+}
+
+Status resource_meta(Arguments arguments) {
+  const auto id = arguments.take();
+  const auto pairs = parse_pairs(arguments.words);
+  if (!pairs) return pass(pairs.error());
+  if (id.empty() || pairs->empty()) return usage_error("resource meta");
+  return run_edit(arguments, [&](const edit::EditContext& context) { return edit::update_meta(context, id, *pairs); });
+}
+
+Status resource_utilization(Arguments arguments) {
+  const auto id = arguments.take();
+  if (arguments.empty()) return show_utilization(arguments, id);
+  const auto pairs = parse_pairs(arguments.words);
+  if (!pairs) return pass(pairs.error());
+  return run_edit(arguments,
+                  [&](const edit::EditContext& context) { return edit::update_utilization(context, id, *pairs); });
+}
+
+}  // namespace relevo::cli::pcs

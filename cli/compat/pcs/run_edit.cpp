@@ -1,0 +1,78 @@
+// Calls a verb, prints its messages and commits its operations. Retries after a conflict with a concurrent change.
+#include "cli/compat/pcs/run_edit.hpp"
+
+#include <fmt/format.h>
+
+#include "cli/compat/pcs/change_summary.hpp"
+#include "cli/session/address_conflicts.hpp"
+#include "cli/session/move_simulation.hpp"
+#include "cli/session/resource_location.hpp"
+#include "common/base/text.hpp"
+
+namespace relevo::cli::pcs {
+namespace {
+
+/// Prints where the resource runs. If its state is not the expected one, returns an error with the failed action.
+Status report_outcome(const Session& session, const std::string& id, bool should_run) {
+  const auto nodes = session::nodes_of(session, id);
+  const auto where = session::location_text(session, id);
+  if (nodes.empty() != should_run) {
+    fmt::print(stderr, "resource '{}' is {}\n", id, where);
+    return {};
+  }
+  const auto failure = session::failed_action(session.document(), id, should_run ? "start" : "stop");
+  return fail("resource '{0}' is {1}{2}{3}. See 'relevo explain {0}'", id, where, failure.empty() ? "" : ": ", failure);
+}
+
+/// Makes one attempt. Only the first attempt prints information and warnings, so that retries do not repeat them.
+Status run_edit_once(session::Session& session, const Arguments& arguments, const EditFunction& verb, bool is_first) {
+  auto change = verb({session.document(), arguments.force, session.live()});
+  if (!change) return pass(change.error());
+  if (is_first) {
+    for (const auto& line : change->info) fmt::print(stderr, "{}\n", line);
+    for (const auto& warning : change->warnings) fmt::print(stderr, "Warning: {}\n", warning);
+  }
+  if (!change->errors.empty())
+    return fail(change->not_found ? ErrorKind::not_found : ErrorKind::invalid, "{}", join(change->errors, "\nError: "));
+  if (change->operations.empty()) return {};
+  ChangeSummary summary(session, arguments);
+  auto done = session.commit(std::move(change->operations), arguments);
+  if (done) summary.print();
+  return done;
+}
+
+}  // namespace
+
+Status run_edit(const Arguments& arguments, const EditFunction& verb) {
+  auto session = session::Session::open(arguments);
+  return session ? run_edit(*session, arguments, verb) : pass(session.error());
+}
+
+Status run_edit(session::Session& session, const Arguments& arguments, const EditFunction& verb) {
+  constexpr int tries = 20;
+  Status done;
+  // After try_again the session has already read the CIB again, so the next attempt sees the concurrent change.
+  for (int i = 0; i < tries; ++i) {
+    done = run_edit_once(session, arguments, verb, i == 0);
+    if (done || done.error().kind != ErrorKind::try_again) break;
+  }
+  return done;
+}
+
+Status run_edit(const Arguments& arguments, const EditFunction& verb, const std::vector<std::string>& resources,
+                bool should_run) {
+  auto session = session::Session::open(arguments);
+  if (!session) return pass(session.error());
+  auto done = run_edit(*session, arguments, verb);
+  if (!done || !arguments.wait || arguments.plan || !session->live()) return done;
+  if (auto read = session->refresh(); !read) return read;
+  for (const auto& id : resources)
+    if (auto reported = report_outcome(*session, id, should_run); !reported) return reported;
+  return {};
+}
+
+edit::AddressProbe address_probe(const edit::EditContext& context, const Arguments& arguments) {
+  return context.live ? session::address_checker(arguments.root) : edit::AddressProbe();
+}
+
+}  // namespace relevo::cli::pcs

@@ -1,0 +1,123 @@
+// Requests fencing, confirms manual fencing, and shows or clears the fencing history.
+#include "cli/compat/pcs/stonith_fence.hpp"
+
+#include <unistd.h>
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "cli/compat/pcs/manual.hpp"
+#include "cli/support/output.hpp"
+#include "common/base/text.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/client/protocol.hpp"
+#include "resmgr/edit/lookup.hpp"
+#include "resmgr/status/fences.hpp"
+
+namespace relevo::cli::pcs {
+namespace {
+
+/// Returns the uname of a node. Accepts a short name if it is unambiguous.
+Result<std::string> full_name(const Session& session, const std::string& word) {
+  const auto node = edit::find_node(session.document(), word);
+  if (!node) return pass(node.error());
+  return std::string(xml::attribute_or(*node, "uname"));
+}
+
+Status show_history(const Arguments& arguments, const std::string& word) {
+  auto session = Session::open(arguments);
+  if (!session) return pass(session.error());
+  auto fences = session->snapshot().fences;
+  if (!word.empty()) {
+    const auto node = full_name(*session, word).value_or(word);  // a removed node can still have history
+    std::erase_if(fences, [&](const auto& fence) { return !equals_ignoring_case(fence.target, node); });
+  }
+  if (arguments.json) {
+    auto out = nlohmann::json::array();
+    for (const auto& fence : fences) out.push_back(resmgr::to_json(fence));
+    fmt::print("{}\n", out.dump(2, ' ', false, nlohmann::json::error_handler_t::replace));
+    return {};
+  }
+  for (const auto& fence : fences) fmt::print("{}\n", status::fence_record(fence));
+  fmt::print("{} event{} found\n", fences.size(), fences.size() == 1 ? "" : "s");
+  return {};
+}
+
+/// An open session and the full name of the target node.
+struct FenceSession {
+  Session session;
+  std::string node;
+};
+
+/// Connects to the running cluster and resolves the command's only argument, which is a node name.
+Result<FenceSession> open_fence_session(const Arguments& arguments, std::string_view command) {
+  if (arguments.words.size() != 1) return usage_error(command);
+  if (auto ok = need_live(arguments); !ok) return pass(ok.error());
+  auto session = Session::open(arguments);
+  if (!session) return pass(session.error());
+  auto node = full_name(*session, arguments.words.front());
+  if (!node) return pass(node.error());
+  return FenceSession{std::move(*session), std::move(*node)};
+}
+
+}  // namespace
+
+Status fence_node(const Arguments& arguments) {
+  auto opened = open_fence_session(arguments, "stonith fence");
+  if (!opened) return pass(opened.error());
+  auto& [session, node] = *opened;
+  const auto done =
+      session.client().fence({.node = node, .action = arguments.has("--off") ? "off" : "reboot", .client = "pcs"});
+  if (!done) return pass(done.error());
+  fmt::print(stderr, "Node: {} fenced\n", node);
+  return {};
+}
+
+Status confirm_fenced(const Arguments& arguments) {
+  auto opened = open_fence_session(arguments, "stonith confirm");
+  if (!opened) return pass(opened.error());
+  auto& [session, node] = *opened;
+  const auto warning = fmt::format(
+      "what ran on '{}' starts elsewhere at once: if that node is not off, both write to the same data", node);
+  const bool prompts = !arguments.force && ::isatty(STDIN_FILENO) == 1;
+  if (!arguments.force && !prompts) return fail(ErrorKind::invalid, "{}, use --force to override", warning);
+  fmt::print(stderr, "Warning: {}\n", warning);
+  // Ask for the name instead of yes or no, so that a mistyped argument cannot confirm the wrong node.
+  if (prompts && full_name(session, ask("Type the name of the node to confirm that it is off: ")).value_or("") != node)
+    return fail("that was not '{}': nothing was confirmed", node);
+  const auto done = session.client().fence({.node = node, .action = "off", .confirm = true, .client = "pcs"});
+  if (!done) return pass(done.error());
+  fmt::print("Node: {} confirmed fenced\n", node);
+  return {};
+}
+
+Status fence_history(Arguments arguments) {
+  const auto verb = arguments.take();
+  const auto node = arguments.take();
+  if (!arguments.empty()) return usage_error("stonith history");
+  if (verb.empty() || verb == "show") return show_history(arguments, node);
+  if (verb != "cleanup" && verb != "update") return unknown_subcommand("stonith history", verb);
+  if (auto ok = need_live(arguments); !ok) return ok;
+  if (verb == "update") {
+    fmt::print(stderr, "Every node has the whole history: there is nothing to fetch\n");
+    return {};
+  }
+  auto session = Session::open(arguments);
+  if (!session) return pass(session.error());
+  return session->client().forget_failed_fences(node.empty() ? "" : full_name(*session, node).value_or(node));
+}
+
+Status sbd_command(Arguments arguments) {
+  const auto verb = arguments.take();
+  if (verb != "status" && verb != "config")
+    return fail(ErrorKind::unsupported,
+                "'stonith sbd{}' is not in this version: nodes are switched off by fence devices, 'pcs stonith create' "
+                "makes one",
+                verb.empty() ? "" : " " + verb);
+  fmt::print(
+      "SBD is not in use: this version has no watchdog and no shared disk that fences. Fence devices do: pcs "
+      "stonith\n");
+  return {};
+}
+
+}  // namespace relevo::cli::pcs

@@ -1,2 +1,0 @@
-relevo_library(cli_crm SHELL DEPS relevo_common_base relevo_common_io relevo_common_xml relevo_resmgr_model relevo_resmgr_cib relevo_resmgr_advice relevo_cli_support relevo_cli_access
-  relevo_cli_verbs relevo_cli_catalogue relevo_cli_pcs relevo_cli_mon relevo_cli_pacemaker relevo_cli_lowlevel relevo_cli_cluster)

@@ -1,2 +1,0 @@
-relevo_library(cli_history SHELL DEPS relevo_common_base relevo_common_io relevo_resmgr_cib relevo_resmgr_client relevo_resmgr_journal relevo_resmgr_journal_file
-  relevo_cli_support relevo_cli_view relevo_cli_access relevo_cli_pcs nlohmann_json::nlohmann_json)

@@ -1,0 +1,204 @@
+// Implements logins, logouts and role checks. A session is stored only in its cookie. The shared data holds the session
+// key, the revoked sessions and the assigned roles.
+#include "cli/hostd/api/authenticator.hpp"
+
+#include <fmt/format.h>
+#include <sodium.h>
+
+#include <algorithm>
+
+#include "cli/hostd/api/responses.hpp"
+#include "cli/hostd/core/identity.hpp"
+#include "common/base/bytes.hpp"
+#include "common/base/text.hpp"
+
+namespace relevo::cli::hostd::api {
+namespace {
+
+using nlohmann::json;
+
+constexpr std::string_view key_entry = "session/key", revoked_entry = "session/ended/", role_entry = "role/";
+constexpr std::size_t max_user_length = 64;
+
+template <std::size_t Size>
+std::array<std::uint8_t, Size> random_bytes() {
+  std::array<std::uint8_t, Size> bytes{};
+  randombytes_buf(bytes.data(), bytes.size());
+  return bytes;
+}
+
+std::string string_member(const json& body, const char* name) {
+  const auto found = body.find(name);
+  return found != body.end() && found->is_string() ? found->get<std::string>() : std::string();
+}
+
+}  // namespace
+
+std::optional<SessionKey> Authenticator::key() const {
+  const auto& entry = services_.shared_store().get(std::string(key_entry));
+  return entry.is_string() ? read_key(entry.get<std::string>()) : std::nullopt;
+}
+
+std::string Authenticator::cookie_value(const Session& session) const {
+  const auto session_key = key();
+  return session_key ? encrypt_session(session, *session_key, random_bytes<std::tuple_size_v<SessionNonce>>())
+                     : std::string();
+}
+
+bool Authenticator::is_valid(const Session& session) const {
+  if (services_.loop.wall() >= session.expires_at) return false;
+  const auto& revoked = services_.shared_store().get(std::string(revoked_entry) + session.user);
+  return !revoked.is_object() || !revoked.contains(session.id);
+}
+
+std::optional<Session> Authenticator::session_of(const io::HttpRequest& request) const {
+  const auto session_key = key();
+  const auto cookie = find_cookie(request.header("cookie")), page_key = request.header("x-relevo-key");
+  if (!session_key || cookie.empty() || page_key.empty()) return std::nullopt;
+  auto session = decrypt_session(cookie, page_key, *session_key, services_.loop.wall());
+  if (session && !is_valid(*session)) return std::nullopt;
+  return session;
+}
+
+void Authenticator::lookup_role(const std::string& user, const std::function<void(Result<Role>)>& done) {
+  const auto now = services_.loop.now();
+  if (const auto known = roles_.recent(user, now)) return done(*known);
+  services_.accounts.role_of(user, [this, user, now, done, alive = std::weak_ptr(alive_)](const Result<Role>& role) {
+    if (alive.expired()) return;
+    const auto known = role ? std::nullopt : roles_.stale_fallback(user, now);
+    if (role) roles_.store(user, *role, now);
+    done(known ? Result<Role>(*known) : role);
+  });
+}
+
+void Authenticator::authorize(const io::HttpRequest& request, const ResponseChannel& channel, Role required,
+                              std::function<void(const AuthenticatedUser&)> on_authorized) {
+  const auto session = session_of(request);
+  if (!session) return channel.answer(error_response(401, "no_session", "Log in first"));
+  lookup_role(session->user, [session = *session, channel, required,
+                              on_authorized = std::move(on_authorized)](const Result<Role>& answer) {
+    if (!answer) return channel.answer(error_response(answer.error()));
+    const auto role = *answer;
+    if (role == Role::nobody) return channel.answer(error_response(401, "no_session", "Log in first"));
+    if (role < required)
+      return channel.answer(error_response(
+          403, "role", fmt::format("Your role is '{}', this needs '{}'", role_name(role), role_name(required))));
+    on_authorized({session, role});
+  });
+}
+
+void Authenticator::check_password(const std::string& user, const std::string& password, const io::HttpRequest& request,
+                                   const ResponseChannel& channel, OnAuthenticated on_success) {
+  const auto address = ip_text(request.peer);
+  if (const auto wait = services_.login_limiter.begin(user, address, services_.loop.now()); wait > Duration{}) {
+    const auto seconds = std::chrono::ceil<std::chrono::seconds>(wait).count();
+    auto answer =
+        error_response(429, "too_many", fmt::format("Too many tries: wait {} s", seconds), {{"wait", seconds}});
+    answer.headers.emplace_back("Retry-After", fmt::format("{}", seconds));
+    return channel.answer(std::move(answer));
+  }
+  services_.accounts.log_in(
+      user, password, address,
+      [=, this, on_success = std::move(on_success), alive = std::weak_ptr(alive_)](const Result<Role>& role) {
+        if (alive.expired()) return;
+        // An account without a role gets the same response as a wrong password.
+        const bool is_accepted = role && *role != Role::nobody;
+        services_.login_limiter.record_result(user, address, is_accepted, services_.loop.now());
+        if (is_accepted) return on_success(*role);
+        if (!role && role.error().kind != ErrorKind::permission) return channel.answer(error_response(role.error()));
+        channel.answer(error_response(401, "wrong_password", "Wrong name or password"));
+      });
+}
+
+void Authenticator::log_in(const io::HttpRequest& request, const ResponseChannel& channel, const json& body) {
+  const auto user = string_member(body, "user");
+  check_password(user, string_member(body, "password"), request, channel, [this, user, channel](Role role) {
+    if (!key()) services_.write(std::string(key_entry), new_secret());
+    const auto now = services_.loop.wall();
+    const auto& limits = settings_.current();
+    const auto page_key = new_secret();
+    const Session session{user,
+                          new_secret().substr(0, 32),
+                          digest_of(page_key),
+                          now,
+                          {now.seconds + limits.change_seconds},
+                          {now.seconds + limits.session_seconds}};
+    roles_.store(user, role, services_.loop.now());
+    auto answer = json_response({{"key", page_key},
+                                 {"user", user},
+                                 {"role", role_name(role)},
+                                 {"change_until", session.change_until.seconds},
+                                 {"watch_until", session.expires_at.seconds}});
+    answer.headers.emplace_back("Set-Cookie", set_cookie(cookie_value(session)));
+    channel.answer(std::move(answer));
+  });
+}
+
+void Authenticator::confirm(const AuthenticatedUser& caller, const io::HttpRequest& request,
+                            const ResponseChannel& channel, const json& body) {
+  check_password(caller.session.user, string_member(body, "password"), request, channel,
+                 [this, session = caller.session, channel](Role) mutable {
+                   session.password_entered_at = services_.loop.wall();
+                   session.change_until = {session.password_entered_at.seconds + settings_.current().change_seconds};
+                   auto answer = json_response({{"change_until", session.change_until.seconds}});
+                   answer.headers.emplace_back("Set-Cookie", set_cookie(cookie_value(session)));
+                   channel.answer(std::move(answer));
+                 });
+}
+
+void Authenticator::log_out(const AuthenticatedUser& caller, const ResponseChannel& channel) {
+  const auto name = std::string(revoked_entry) + caller.session.user;
+  auto revoked = services_.shared_store().get(name);
+  if (!revoked.is_object()) revoked = json::object();
+  // Remove revoked sessions that have expired anyway, so that the list does not grow without limit.
+  const auto now = services_.loop.wall().seconds;
+  for (auto one = revoked.begin(); one != revoked.end();)
+    one = one->is_number_integer() && one->get<std::int64_t>() < now ? revoked.erase(one) : std::next(one);
+  revoked[caller.session.id] = caller.session.expires_at.seconds;
+  services_.write(name, std::move(revoked));
+  auto answer = json_response(json::object());
+  answer.headers.emplace_back("Set-Cookie", set_cookie(""));
+  channel.answer(std::move(answer));
+}
+
+void Authenticator::extend_session(const AuthenticatedUser& caller, const ResponseChannel& channel) {
+  auto session = caller.session;
+  const bool is_writable = may_change(caller);
+  if (is_writable) session.change_until = {services_.loop.wall().seconds + settings_.current().change_seconds};
+  auto answer = json_response({{"change_until", session.change_until.seconds}});
+  if (is_writable) answer.headers.emplace_back("Set-Cookie", set_cookie(cookie_value(session)));
+  channel.answer(std::move(answer));
+}
+
+bool Authenticator::has_recent_password(const AuthenticatedUser& caller) {
+  return services_.loop.wall().seconds - caller.session.password_entered_at.seconds <
+         settings_.current().change_seconds;
+}
+
+void Authenticator::list_roles(const ResponseChannel& channel) const {
+  auto list = json::array();
+  for (const auto& user : services_.shared_store().names(role_entry))
+    list.push_back({{"user", user},
+                    {"role", string_member(services_.shared_store().get(std::string(role_entry) + user), "role")}});
+  channel.answer(json_response({{"roles", std::move(list)}}));
+}
+
+void Authenticator::assign_role(const AuthenticatedUser& caller, const ResponseChannel& channel, const json& body) {
+  const auto user = string_member(body, "user"), role = string_member(body, "role");
+  if (!may_change(caller))
+    return channel.answer(error_response(403, "confirm", "Type your password again to change something"));
+  const auto is_plain = [](char c) { return c > ' ' && c != '/' && c != ':' && c != '\x7f'; };
+  if (user.empty() || user.size() > max_user_length || !std::all_of(user.begin(), user.end(), is_plain))
+    return channel.answer(error_response(400, "invalid", "This is no name of an account"));
+  // These two accounts are always administrators, which prevents a lockout from role management.
+  if (user == "root" || user == "hacluster")
+    return channel.answer(error_response(400, "invalid", user + " may always do everything"));
+  const auto wanted = role_from(role);
+  if (!role.empty() && !wanted)
+    return channel.answer(error_response(400, "invalid", "A role is viewer, operating, admin or nobody"));
+  services_.write(std::string(role_entry) + user, wanted ? json{{"role", role_name(*wanted)}} : json());
+  roles_.invalidate(user);
+  list_roles(channel);
+}
+
+}  // namespace relevo::cli::hostd::api

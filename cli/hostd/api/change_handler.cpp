@@ -1,0 +1,282 @@
+// Plans, authorizes and applies the changes that the web UI requests, and runs its queries on a worker thread.
+#include "cli/hostd/api/change_handler.hpp"
+
+#include <fmt/format.h>
+
+#include "cli/hostd/api/preview.hpp"
+#include "cli/hostd/api/responses.hpp"
+#include "cli/hostd/core/reply.hpp"
+#include "cli/session/address_conflicts.hpp"
+#include "common/io/local_time.hpp"
+#include "common/log/log.hpp"
+#include "resmgr/client/protocol.hpp"
+#include "resmgr/edit/lookup.hpp"
+#include "resmgr/status/text.hpp"
+
+namespace relevo::cli::hostd::api {
+namespace {
+
+using nlohmann::json;
+
+constexpr Duration request_timeout = 60s, announce_timeout = 1s;
+/// A move or a deletion may take as long as the slowest resource needs to stop and start.
+constexpr Duration idle_timeout = std::chrono::minutes(30);
+constexpr const char* client_name = "web page";
+/// Fence devices are slow, and they are tried one after another.
+constexpr Duration fence_timeout = 140s;
+/// Reading agent metadata can be slow, so this work does not share the thread that builds the cluster state.
+constexpr auto planning_worker = io::Loop::Helping::names;
+
+/// Returns the target node of each resource that the actions of a preview move.
+std::map<std::string, std::string> moved_by(const json& actions) {
+  std::map<std::string, std::string> moves;
+  for (const auto& action : actions)
+    if (action["from"] != "" && action["to"] != "" && action["from"] != action["to"])
+      moves.emplace(action["resource"], action["to"]);
+  return moves;
+}
+
+io::HttpResponse role_error_response(Role role, Role needed) {
+  return error_response(403, "role",
+                        fmt::format("Your role is '{}', this needs '{}'", role_name(role), role_name(needed)));
+}
+
+io::HttpResponse rejection_response(const Rejection& rejection) {
+  if (rejection.fields.empty()) return error_response(rejection);
+  return error_response(rejection, {{"fields", rejection.fields}, {"rest", rejection.other_errors}});
+}
+
+/// Logs that the second step of a move or a deletion was not applied. The browser has already received its response.
+void log_unfinished(const ChangeRequest& request, const std::string& reason) {
+  const auto resource = request.arg("resource");
+  if (request.action == "move")
+    log::write(Level::error,
+               fmt::format("could not complete the move of {0}: {1}. Its temporary location constraint remains. "
+                           "Run 'pcs resource clear {0}' after the resource has moved",
+                           resource, reason));
+  else
+    log::write(Level::error,
+               fmt::format("could not complete the deletion of {0}: {1}. Check the resource with 'pcs status', "
+                           "and run 'pcs resource delete {0}'",
+                           resource, reason));
+}
+
+}  // namespace
+
+/// A change request with its planned result.
+struct ChangeHandler::Job {
+  ChangeRequest request;
+  PlannedChange planned;
+  Preview preview;
+};
+
+template <class T>
+void ChangeHandler::offload(std::function<T()> work, std::function<void(T)> done) {
+  const auto result = std::make_shared<std::optional<T>>();
+  services_.loop.offload([result, work = std::move(work)] { result->emplace(work()); },
+                         [result, done = std::move(done), alive = std::weak_ptr(alive_)] {
+                           if (!alive.expired()) done(std::move(**result));
+                         },
+                         planning_worker);
+}
+
+void ChangeHandler::fetch_snapshot(std::function<void(Result<std::string>)> done) {
+  cluster_.request({{"op", "snapshot"}}, request_timeout, [done = std::move(done)](Result<json> answer) {
+    if (!answer) return done(pass(answer.error()));
+    done(resmgr::write_json(answer->value("snapshot", json::object())));
+  });
+}
+
+void ChangeHandler::prepare(ChangeRequest request, const std::string& address, OnPlanned done) {
+  fetch_snapshot(
+      [=, this, request = std::move(request), done = std::move(done)](const Result<std::string>& snapshot_json) {
+        if (!snapshot_json) return done(pass(snapshot_json.error()));
+        // Only an undo needs the newest history entries. Other changes use the cached history.
+        if (request.action != "undo") return plan_with(request, *snapshot_json, publisher_.journal(), address, done);
+        services_.history([=, this, alive = std::weak_ptr(alive_)](std::string journal) {
+          if (alive.expired()) return;
+          plan_with(request, *snapshot_json, std::make_shared<const std::string>(std::move(journal)), address, done);
+        });
+      });
+}
+
+void ChangeHandler::plan_with(const ChangeRequest& request, const std::string& snapshot_json, const SharedText& journal,
+                              const std::string& address, const OnPlanned& done) {
+  const auto& certificate = services_.shared_store().get("web/certificate");
+  const auto certificate_names =
+      certificate.is_object() ? texts_of(certificate.value("names", json())) : std::vector<std::string>();
+  const auto work = [=, load_metadata = agents_, root = services_.root, now = services_.loop.wall()]() -> JobResult {
+    const auto parsed = parse_snapshot(snapshot_json);
+    if (!parsed) return pass(parsed.error());
+    const auto local = io::local_time(now);
+    const auto history = journal ? events::decode(*journal) : std::vector<events::Entry>();
+    auto planned =
+        plan_change(request, parsed->document, {local, load_metadata, session::address_checker(root.prefix), history});
+    if (!planned) return tl::unexpected(planned.error());
+    auto preview = preview_of(request, parsed->document, *planned, local, address, certificate_names, history);
+    if (!preview) return pass(preview.error());
+    return std::make_shared<Job>(Job{request, std::move(*planned), std::move(*preview)});
+  };
+  offload<JobResult>(work, done);
+}
+
+void ChangeHandler::plan(const AuthenticatedUser& caller, const ResponseChannel& channel, const json& body,
+                         const std::string& address) {
+  auto request = parse_change_request(body);
+  if (!request) return channel.answer(error_response(request.error()));
+  const auto needed = minimum_role(*request);
+  prepare(std::move(*request), address, [channel, needed, role = caller.role](const JobResult& job) {
+    // A plan shows whether the value differs from the stored one, so it would confirm a guess of a secret.
+    if (job && (*job)->planned.writes_secret && role < needed) return channel.answer(role_error_response(role, needed));
+    channel.answer(job ? json_response((*job)->preview.body) : rejection_response(job.error()));
+  });
+}
+
+void ChangeHandler::announce_moves(const json& body, std::function<void()> then) {
+  auto request = parse_change_request(body);
+  if (!request) return then();
+  // The timeout ensures that an unresponsive cluster can still be stopped.
+  const auto limit = std::make_shared<io::Timer>(services_.loop);
+  const auto once = [then = std::move(then), was_called = std::make_shared<bool>(false)] {
+    if (!std::exchange(*was_called, true)) then();
+  };
+  limit->after(announce_timeout, once);
+  prepare(std::move(*request), "", [this, limit, once](const JobResult& job) {
+    if (job) publisher_.announce_moves(moved_by((*job)->preview.body["actions"]));
+    once();
+  });
+}
+
+void ChangeHandler::apply(const AuthenticatedUser& caller, const ResponseChannel& channel, const json& body,
+                          const std::string& address) {
+  auto request = parse_change_request(body);
+  if (!request) return channel.answer(error_response(request.error()));
+  if (caller.role < minimum_role(*request))
+    return channel.answer(role_error_response(caller.role, minimum_role(*request)));
+  const auto ask_password = [channel] {
+    channel.answer(error_response(403, "confirm", "Type your password again to change something"));
+  };
+  if (!authenticator_.may_change(caller)) return ask_password();
+  const auto digest = body.value("digest", json()).is_string() ? body["digest"].get<std::string>() : std::string();
+  prepare(std::move(*request), address, [=, this](const JobResult& job) {
+    if (!job) return channel.answer(rejection_response(job.error()));
+    if ((*job)->planned.writes_secret && !authenticator_.has_recent_password(caller)) return ask_password();
+    if ((*job)->preview.digest != digest)
+      return channel.answer(
+          error_response(409, "changed", "The cluster has changed meanwhile: look again", (*job)->preview.body));
+    execute(caller, channel, **job);
+  });
+}
+
+void ChangeHandler::execute(const AuthenticatedUser& caller, const ResponseChannel& channel, const Job& job) {
+  const auto& request = job.request;
+  publisher_.announce_moves(moved_by(job.preview.body["actions"]));
+  const auto respond = [this, channel, version = job.preview.body["version"]](const Result<json>& answer) {
+    if (!answer) {
+      // Withdraw the moves that were announced above.
+      publisher_.refresh();
+      return channel.answer(error_response(answer.error()));
+    }
+    const auto made = answer->find("version");
+    channel.answer(json_response(
+        {{"version", made == answer->end() ? version : json(cib::to_string(resmgr::version_from(*made)))}}));
+  };
+  if (request.action == "cleanup")
+    return cluster_.request(
+        {{"op", "cleanup"}, {"resource", request.arg("resource")}, {"node", ""}, {"refresh", false}}, request_timeout,
+        respond);
+  const auto& user = caller.session.user;
+  if (is_fence(request)) {
+    resmgr::FenceOrder fence;
+    fence.node = job.planned.node;
+    fence.confirm = request.action == "fence_confirm";
+    fence.client = fmt::format("{} (web page)", user);
+    return cluster_.request(resmgr::to_json(fence), fence_timeout, respond);
+  }
+  const bool has_more = job.planned.has_second_step;
+  if (job.planned.operations.empty()) {
+    respond(json::object());
+    if (has_more) apply_second_step(user, request, "");
+    return;
+  }
+  send(user, {client_name, "", job.planned.reverts}, job.planned.operations, [=, this](const Result<json>& answer) {
+    respond(answer);
+    if (!answer || !has_more) return;
+    apply_second_step(user, request,
+                      cib::configuration_version(resmgr::version_from(answer->value("version", json::object()))));
+  });
+}
+
+void ChangeHandler::apply_second_step(const std::string& user, const ChangeRequest& request,
+                                      const std::string& first_step) {
+  cluster_.request({{"op", "wait_idle"}}, idle_timeout, [=, this](const Result<json>& idle) {
+    // Removing the constraint too early would cancel the move. For a deletion, second_step() checks the resource state.
+    if (!idle && request.action == "move")
+      return log_unfinished(request,
+                            fmt::format("could not wait for the cluster to become idle ({})", idle.error().message));
+    fetch_snapshot([=, this](const Result<std::string>& snapshot_json) {
+      const auto parsed =
+          snapshot_json ? parse_snapshot(*snapshot_json) : Result<ParsedSnapshot>(pass(snapshot_json.error()));
+      if (!parsed) return log_unfinished(request, parsed.error().message);
+      const auto operations = second_step(request, parsed->document, io::local_time(services_.loop.wall()));
+      if (!operations.empty())
+        return send(user, {client_name, first_step}, operations, [request](const Result<json>& applied) {
+          if (!applied) log_unfinished(request, applied.error().message);
+        });
+      if (request.action == "delete" && edit::find_resource(parsed->document, request.arg("resource")))
+        log_unfinished(request, "the resource has not stopped");
+    });
+  });
+}
+
+void ChangeHandler::send(const std::string& user, const cib::ClientName& client,
+                         const std::vector<cib::Operation>& operations, ResmgrConnection::Done done) {
+  const cib::Change change{operations, services_.host, to_string(client), user, services_.loop.wall()};
+  cluster_.request({{"op", "apply"}, {"change", resmgr::to_json(change)}}, request_timeout, std::move(done));
+}
+
+void ChangeHandler::respond_with_query(const ResponseChannel& channel, Query query) {
+  fetch_snapshot([=, this, query = std::move(query)](const Result<std::string>& snapshot_json) {
+    if (!snapshot_json) return channel.answer(error_response(snapshot_json.error()));
+    answer_without_cluster(channel, [snapshot_json = *snapshot_json, query]() -> Result<json> {
+      const auto parsed = parse_snapshot(snapshot_json);
+      return parsed ? query(*parsed) : pass(parsed.error());
+    });
+  });
+}
+
+void ChangeHandler::answer_without_cluster(const ResponseChannel& channel, std::function<Result<json>()> query) {
+  offload<Result<json>>(std::move(query), [channel](const Result<json>& answer) {
+    channel.answer(answer ? json_response(*answer) : error_response(answer.error()));
+  });
+}
+
+void ChangeHandler::build_events(std::shared_ptr<const std::string> journal, const EventRange& range,
+                                 std::function<void(const json&)> done) {
+  const auto work = [journal = std::move(journal), range, load_metadata = agents_, snapshot_json = cluster_.latest(),
+                     root = services_.root] {
+    const auto parsed =
+        snapshot_json ? parse_snapshot(*snapshot_json) : Result<ParsedSnapshot>(fail("the cluster does not run here"));
+    const auto history = events::decode(*journal);
+    return events_of(history, range, detection_time(root),
+                     session::secrets_in(load_metadata, parsed ? &parsed->document : nullptr, history));
+  };
+  offload<json>(work, [done = std::move(done)](const json& events) { done(events); });
+}
+
+void ChangeHandler::respond_with_status_text(const ResponseChannel& channel) {
+  fetch_snapshot([=, this](const Result<std::string>& snapshot_json) {
+    if (!snapshot_json) return channel.answer(error_response(snapshot_json.error()));
+    const auto work = [snapshot_json = *snapshot_json, now = services_.loop.wall()]() -> Result<std::string> {
+      const auto parsed = parse_snapshot(snapshot_json);
+      if (!parsed) return pass(parsed.error());
+      const auto cluster = status::build(parsed->document, parsed->snapshot, io::local_time(now));
+      return cluster ? Result<std::string>(status::render(*cluster, {})) : pass(cluster.error());
+    };
+    offload<Result<std::string>>(work, [channel](const Result<std::string>& text) {
+      channel.answer(text ? text_response(*text) : error_response(text.error()));
+    });
+  });
+}
+
+}  // namespace relevo::cli::hostd::api

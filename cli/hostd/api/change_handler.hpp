@@ -1,0 +1,82 @@
+// Handles the change requests and queries of the web UI. Changes are planned on a worker thread and applied by the
+// resource manager.
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <string>
+
+#include <nlohmann/json.hpp>
+
+#include "cli/hostd/api/authenticator.hpp"
+#include "cli/hostd/api/change_request.hpp"
+#include "cli/hostd/api/events.hpp"
+#include "cli/hostd/api/resmgr_connection.hpp"
+#include "cli/hostd/api/response_channel.hpp"
+#include "cli/hostd/api/state_publisher.hpp"
+#include "cli/hostd/api/state_serializer.hpp"
+#include "cli/session/secrets.hpp"
+#include "resmgr/cib/client_name.hpp"
+#include "resmgr/metadata/resource_agents.hpp"
+
+namespace relevo::cli::hostd::api {
+
+/// The handler for change requests (orders) and for queries that need the CIB or agent metadata.
+class ChangeHandler {
+ public:
+  ChangeHandler(const DaemonServices& services, Authenticator& authenticator, StatePublisher& publisher)
+      : services_(services), authenticator_(authenticator), publisher_(publisher), cluster_(publisher.cluster()) {}
+
+  /// Handles `POST plan`: responds with a preview and changes nothing. `address` is the host in the browser's URL.
+  void plan(const AuthenticatedUser& caller, const ResponseChannel& channel, const nlohmann::json& body,
+            const std::string& address);
+  /// Announces to all connected browsers where the change would move resources, and then calls `then`. Also calls
+  /// `then` if planning fails or takes longer than a second.
+  void announce_moves(const nlohmann::json& request, std::function<void()> then);
+  /// Handles `POST apply`: plans the change again, and applies it only if the digest matches the user's preview.
+  void apply(const AuthenticatedUser& caller, const ResponseChannel& channel, const nlohmann::json& body,
+             const std::string& address);
+
+  /// A query on a snapshot. It runs on the worker thread.
+  using Query = std::function<Result<nlohmann::json>(const ParsedSnapshot&)>;
+  /// Returns the cached source of agent metadata. Call it only from a query, because the cache is not thread-safe.
+  [[nodiscard]] const edit::MetadataLoader& agents() const { return agents_; }
+  /// Responds with the result of a query on a new snapshot of the cluster.
+  void respond_with_query(const ResponseChannel& channel, Query query);
+  /// Responds with the result of a query that does not need a running cluster.
+  void answer_without_cluster(const ResponseChannel& channel, std::function<Result<nlohmann::json>()> query);
+  /// Converts the text of the event history to a list of events, with secrets hidden.
+  void build_events(std::shared_ptr<const std::string> journal, const EventRange& range,
+                    std::function<void(const nlohmann::json&)> done);
+  /// Responds with the cluster status in the text format of crm_mon.
+  void respond_with_status_text(const ResponseChannel& channel);
+
+ private:
+  /// Requests a new snapshot from the resource manager.
+  void fetch_snapshot(std::function<void(Result<std::string>)> done);
+  template <class T>
+  void offload(std::function<T()> work, std::function<void(T)> done);
+  struct Job;
+  using JobResult = tl::expected<std::shared_ptr<Job>, Rejection>;
+  using OnPlanned = std::function<void(JobResult)>;
+  /// Plans a change against a new snapshot.
+  void prepare(ChangeRequest request, const std::string& address, OnPlanned done);
+  void plan_with(const ChangeRequest& request, const std::string& snapshot_json, const SharedText& journal,
+                 const std::string& address, const OnPlanned& done);
+  void execute(const AuthenticatedUser& caller, const ResponseChannel& channel, const Job& job);
+  /// Waits until the cluster is idle, and then applies the second step of a move or a deletion. `first_step` is the
+  /// configuration version that the first step created. It links both steps, so that one undo reverts them.
+  /// Logs an error if the second step cannot be applied.
+  void apply_second_step(const std::string& user, const ChangeRequest& request, const std::string& first_step);
+  void send(const std::string& user, const cib::ClientName& client, const std::vector<cib::Operation>& operations,
+            ResmgrConnection::Done done);
+
+  const DaemonServices& services_;
+  Authenticator& authenticator_;
+  StatePublisher& publisher_;
+  ResmgrConnection& cluster_;
+  const edit::MetadataLoader agents_ = session::with_metadata_cache(metadata::ask_agent);
+  std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);  ///< lets pending callbacks detect destruction
+};
+
+}  // namespace relevo::cli::hostd::api

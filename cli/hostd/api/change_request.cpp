@@ -1,0 +1,455 @@
+// The table of change requests with their roles and members, and the planning of each request.
+#include "cli/hostd/api/change_request.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <span>
+
+#include <fmt/format.h>
+
+#include "cli/hostd/api/constraints.hpp"
+#include "cli/hostd/api/fields.hpp"
+#include "cli/hostd/api/remedy_change.hpp"
+#include "cli/session/move_simulation.hpp"
+#include "cli/session/secrets.hpp"
+#include "common/base/text.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/cib/limits.hpp"
+#include "resmgr/cib/patch.hpp"
+#include "resmgr/edit/constraints.hpp"
+#include "resmgr/edit/create.hpp"
+#include "resmgr/edit/enable_manage.hpp"
+#include "resmgr/edit/location.hpp"
+#include "resmgr/edit/lookup.hpp"
+#include "resmgr/edit/move_constraints.hpp"
+#include "resmgr/edit/nodes.hpp"
+#include "resmgr/edit/properties.hpp"
+#include "resmgr/edit/removal.hpp"
+#include "resmgr/edit/update.hpp"
+#include "resmgr/events/log/undo.hpp"
+#include "resmgr/explain/inject.hpp"
+#include "resmgr/explain/simulate.hpp"
+#include "resmgr/explain/simulated_event.hpp"
+#include "resmgr/metadata/catalogue.hpp"
+#include "resmgr/metadata/services.hpp"
+
+namespace relevo::cli::hostd::api {
+namespace {
+
+using nlohmann::json;
+
+/// One kind of change request.
+struct RequestType {
+  std::string_view name;
+  Role role;
+  std::vector<std::string_view> members;
+  std::string_view command;  ///< the equivalent command; `{node}` is replaced by the member `node`
+};
+
+std::span<const RequestType> request_types() {
+  static const std::vector<RequestType> all{
+      {"standby", Role::operating, {"node"}, "pcs node standby {node}"},
+      {"unstandby", Role::operating, {"node"}, "pcs node unstandby {node}"},
+      {"maintenance", Role::operating, {"node"}, "pcs node maintenance {node}"},
+      {"unmaintenance", Role::operating, {"node"}, "pcs node unmaintenance {node}"},
+      {"move", Role::operating, {"resource", "node"}, "pcs resource move {resource} {node}"},
+      {"ban", Role::operating, {"resource", "node"}, "pcs resource ban {resource} {node}"},
+      {"clear", Role::operating, {"resource"}, "pcs resource clear {resource}"},
+      {"cleanup", Role::operating, {"resource"}, "pcs resource cleanup {resource}"},
+      {"enable", Role::operating, {"resource"}, "pcs resource enable {resource}"},
+      {"disable", Role::operating, {"resource"}, "pcs resource disable {resource}"},
+      {"create", Role::admin, {"id", "agent", "parameters", "group"}, "pcs resource create {id} {agent} {parameters}"},
+      {"update", Role::admin, {"resource", "parameters"}, "pcs resource update {resource} {parameters}"},
+      {"meta", Role::admin, {"resource", "parameters"}, "pcs resource meta {resource} {parameters}"},
+      {"operation",
+       Role::admin,
+       {"resource", "name", "parameters"},
+       "pcs resource update {resource} op {name} {parameters}"},
+      {"delete", Role::admin, {"resource"}, "pcs resource delete {resource}"},
+      {"prefer",
+       Role::admin,
+       {"resource", "node", "score"},
+       "pcs constraint location {resource} prefers {node}={score}"},
+      {"together",
+       Role::admin,
+       {"resource", "other", "score"},
+       "pcs constraint colocation add {resource} with {other} {score}"},
+      {"apart",
+       Role::admin,
+       {"resource", "other", "score"},
+       "pcs constraint colocation add {resource} with {other} {score}"},
+      {"after", Role::admin, {"resource", "other", "kind"}, "pcs constraint order {other} then {resource}"},
+      {"bring", Role::admin, {"resource", "node"}, ""},
+      {"constraint", Role::admin, {"id", "node", "score", "kind"}, "cibadmin --modify --xml-text"},
+      {"constraint_delete", Role::admin, {"id"}, "pcs constraint delete {id}"},
+      {"property", Role::admin, {"name", "value"}, "pcs property set {name}={value}"},
+      {"undo", Role::admin, {}, "relevo undo"},
+      {"fence", Role::admin, {"node"}, "pcs stonith fence {node}"},
+      {"fence_confirm", Role::admin, {"node"}, "pcs stonith confirm {node}"},
+  };
+  return all;
+}
+
+const RequestType* find_request_type(std::string_view name) {
+  const auto all = request_types();
+  const auto found = std::find_if(all.begin(), all.end(), [&](const RequestType& word) { return word.name == name; });
+  return found == all.end() ? nullptr : &*found;
+}
+
+edit::Pairs pairs_of(const json& args) {
+  edit::Pairs pairs;
+  if (const auto found = args.find("parameters"); found != args.end())
+    for (const auto& [name, value] : found->items()) pairs.emplace_back(name, value.get<std::string>());
+  return pairs;
+}
+
+/// Quotes a text as one shell argument, if that is necessary.
+std::string quoted(const std::string& text) {
+  const auto is_plain = [](char c) {
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
+           std::string_view("-_.:/=@%+,").find(c) != std::string_view::npos;
+  };
+  if (!text.empty() && std::all_of(text.begin(), text.end(), is_plain)) return text;
+  std::string out = "'";
+  for (const char c : text) out += c == '\'' ? std::string("'\\''") : std::string(1, c);
+  return out + "'";
+}
+
+using IsHidden = std::function<bool(const std::string& parameter)>;
+
+/// Returns the equivalent command for a request. The values of secret parameters are replaced by `...`.
+std::string command_of(const ChangeRequest& request, const RequestType& word, const IsHidden& is_hidden) {
+  std::vector<std::string> parts;
+  // Fence devices use `pcs stonith` instead of `pcs resource`.
+  constexpr std::string_view fencing = "stonith:";
+  const bool is_device = request.arg("agent").starts_with(fencing);
+  for (const auto& part : split(word.command, ' ')) {
+    std::string out;
+    std::size_t at = 0;
+    for (auto begin = part.find('{'); begin != std::string::npos; begin = part.find('{', at)) {
+      const auto end = part.find('}', begin);
+      const auto name = part.substr(begin + 1, end - begin - 1);
+      out += part.substr(at, begin - at);
+      if (name == "parameters") {
+        std::vector<std::string> pairs;
+        for (const auto& [key, value] : pairs_of(request.args))
+          pairs.push_back(quoted(fmt::format("{}={}", key, is_hidden(key) ? "..." : value)));
+        out += join(pairs, " ");
+      } else if (const auto value = request.arg(name.c_str()); !value.empty()) {
+        out += quoted(is_device && name == "agent" ? value.substr(fencing.size()) : value);
+      }
+      at = end + 1;
+    }
+    out += is_device && part == "resource" ? std::string("stonith") : part.substr(at);
+    if (!out.empty()) parts.push_back(std::move(out));
+  }
+  if (const auto group = request.arg("group"); !group.empty()) parts.push_back("--group " + quoted(group));
+  if (const auto kind = request.arg("kind"); request.action == "after" && !kind.empty())
+    parts.push_back("kind=" + quoted(kind));
+  return join(parts, " ");
+}
+
+/// Returns the agent to which the parameters of a request belong. The agent is empty for a group or a clone.
+edit::Agent agent_for(const cib::Document& document, const ChangeRequest& request) {
+  if (const auto named = metadata::parse_agent(request.arg("agent")))
+    return {named->standard, named->provider, named->type};
+  const auto resource = edit::find_resource(document, request.arg("resource"));
+  const bool is_primitive = resource && std::string_view(resource->name()) == "primitive";
+  return is_primitive ? edit::agent_of(*resource) : edit::Agent{};
+}
+
+/// Replaces a short node name in the request with the full name.
+Status expand_node_name(const cib::Document& document, ChangeRequest& request) {
+  const auto name = request.arg("node");
+  if (name.empty() || edit::is_remote_node(document, name)) return {};
+  const auto node = edit::find_node(document, name);
+  if (!node) return pass(node.error());
+  request.args["node"] = std::string(xml::attribute_or(*node, "uname"));
+  return {};
+}
+
+edit::EditResult create_change(const ChangeRequest& request, const edit::EditContext& edit_context,
+                               const PlanningContext& context) {
+  const auto agent = metadata::parse_agent(request.arg("agent"));
+  edit::EditResult change;
+  if (!agent) {
+    change.add_error(agent.error().message);
+    return change;
+  }
+  edit::NewResource wanted;
+  wanted.id = request.arg("id");
+  wanted.agent = {agent->standard, agent->provider, agent->type};
+  wanted.parameters = pairs_of(request.args);
+  wanted.group = request.arg("group");
+  change = edit::create(edit_context, wanted, context.load_metadata, context.probe_address);
+  if (auto warning = metadata::enabled_service_warning(agent->standard, agent->type); !warning.empty())
+    change.warnings.push_back(std::move(warning));
+  return change;
+}
+
+/// Creates the colocation constraint for `together` or `apart`.
+edit::EditResult colocation_change(const ChangeRequest& request, const edit::EditContext& edit_context) {
+  const auto score = request.arg("score");
+  auto change = edit::colocate(edit_context, {request.arg("resource"), ""}, {request.arg("other"), ""}, score, {});
+  if ((request.action == "apart") != score.starts_with('-'))
+    change.add_error("a score below zero keeps them apart, any other brings them together", "score");
+  return change;
+}
+
+/// Calls the function in resmgr/edit that implements the request.
+Result<edit::EditResult> change_of(const ChangeRequest& request, const edit::EditContext& edit_context,
+                                   const PlanningContext& context) {
+  const auto& what = request.action;
+  const auto resource = request.arg("resource"), node = request.arg("node");
+  if (!resource.empty())
+    if (const auto found = edit::find_resource(edit_context.document, resource); !found) return pass(found.error());
+  const bool is_off = what.starts_with("un");
+  if (what.ends_with("standby")) return edit::set_node_flag(edit_context, {node}, "standby", !is_off);
+  if (what.ends_with("maintenance")) return edit::set_node_flag(edit_context, {node}, "maintenance", !is_off);
+  if (what == "move") return edit::prefer(edit_context, edit::MoveRequest{resource, node});
+  if (what == "ban") return edit::ban(edit_context, {resource, node});
+  if (what == "clear") return edit::clear_move_constraints(edit_context, {resource});
+  if (what == "enable") return edit::enable(edit_context, {resource});
+  if (what == "disable") return edit::disable(edit_context, {resource});
+  if (what == "create") return create_change(request, edit_context, context);
+  if (what == "update")
+    return edit::update(edit_context, resource, {pairs_of(request.args)}, context.load_metadata, context.probe_address);
+  if (what == "operation")
+    return edit::update(edit_context, resource, {{}, {}, {{request.arg("name"), pairs_of(request.args)}}},
+                        context.load_metadata, context.probe_address);
+  if (what == "meta") return edit::update_meta(edit_context, resource, pairs_of(request.args));
+  if (what == "delete") return edit::remove(edit_context, {resource});
+  if (what == "prefer")
+    return edit::prefer(edit_context, edit::LocationTarget{resource}, {{node, request.arg("score")}}, false);
+  if (what == "together" || what == "apart") return colocation_change(request, edit_context);
+  if (what == "after") {
+    const auto kind = request.arg("kind");
+    return edit::add_ordering(edit_context, {request.arg("other"), ""}, {resource, ""},
+                              kind.empty() ? edit::Options{} : edit::Options{{"kind", kind}});
+  }
+  if (what == "bring") return change_from_remedy(edit_context.document, resource, node, context.now);
+  if (what == "constraint") return edit_constraint(edit_context, request.arg("id"), request.args);
+  if (what == "constraint_delete") return edit::remove_constraints(edit_context, {request.arg("id")});
+  if (what == "property") return edit::set_properties(edit_context, {{request.arg("name"), request.arg("value")}});
+  return edit::EditResult{};
+}
+
+Status plan_undo_change(const cib::Document& document, const PlanningContext& context, PlannedChange& planned) {
+  auto undo = events::plan_undo(document, context.history);
+  if (!undo) return pass(undo.error());
+  auto applied = cib::apply_within_limits(document, {undo->operations, "", "", "", context.now.at});
+  if (!applied) return pass(applied.error());
+  planned.after = std::move(applied->document);
+  planned.operations = std::move(undo->operations);
+  planned.reverts = undo->change.version;
+  planned.deletes = std::move(undo->deletes);
+  const auto is_secret = session::secrets_in(context.load_metadata, &document, context.history);
+  planned.reverted = events::without_secrets(std::move(undo->change), is_secret).description;
+  return {};
+}
+
+/// Removes the `--force` hint from a message, because the web UI has no such option.
+std::string without_force_hint(std::string text) {
+  constexpr std::string_view hint = ", use --force to override";
+  for (auto at = text.find(hint); at != std::string::npos; at = text.find(hint, at)) text.erase(at, hint.size());
+  return text;
+}
+
+/// Checks the values against the types of their form fields. The code in resmgr/edit does not, because commands accept
+/// such values.
+json field_errors_of(const ChangeRequest& request, const cib::Document& document, const edit::Agent& agent,
+                     const PlanningContext& context) {
+  const bool is_new = request.action == "create";
+  if (request.action == "meta") {
+    const auto resource = edit::find_resource(document, request.arg("resource"));
+    return resource ? validate_fields(meta_attribute_fields(resource->name()), pairs_of(request.args), false)
+                    : json::object();
+  }
+  if ((!is_new && request.action != "update") || agent.type.empty()) return json::object();
+  const auto metadata = context.load_metadata(agent);
+  return metadata ? validate_fields(metadata->parameters, pairs_of(request.args), is_new) : json::object();
+}
+
+/// Converts warnings about invalid durations to field errors. Commands only warn about them for compatibility, but a
+/// form can reject the field.
+json duration_errors(const ChangeRequest& request, const edit::EditResult& change) {
+  auto errors = json::object();
+  for (const auto& [name, value] : pairs_of(request.args))
+    if (std::find(change.warnings.begin(), change.warnings.end(), edit::invalid_duration_message(name, value)) !=
+        change.warnings.end())
+      errors[name] = {{"id", "time"}, {"values", json::object()}, {"text", "This must be a time, such as 20s or 2min"}};
+  return errors;
+}
+
+Rejection rejection_of(json errors) {
+  std::vector<std::string> texts;
+  for (const auto& [name, field_error] : errors.items())
+    texts.push_back(fmt::format("{}: {}", name, field_error["text"].get<std::string>()));
+  Rejection rejection(Error{join(texts, "\n"), ErrorKind::invalid});
+  rejection.fields = std::move(errors);
+  return rejection;
+}
+
+Rejection rejection_of(const edit::EditResult& change) {
+  Rejection rejection(Error{without_force_hint(join(change.errors, "\n")), ErrorKind::invalid});
+  std::vector<std::string> rest;
+  for (const auto& text : change.errors) {
+    const auto field = change.option_of_error.find(text);
+    if (field == change.option_of_error.end())
+      rest.push_back(without_force_hint(text));
+    else
+      rejection.fields[field->second] = {
+          {"id", "said"}, {"values", json::object()}, {"text", without_force_hint(text)}};
+  }
+  rejection.other_errors = join(rest, "\n");
+  return rejection;
+}
+
+/// Fails if the resource would not move to the node, or would move back after the temporary constraint is removed.
+Status check_move(const ChangeRequest& request, const cib::Document& document, const edit::EditResult& change,
+                  LocalTime now) {
+  const auto moved = cib::apply(document, {change.operations, "", "", "", {}});
+  if (!moved) return pass(moved.error());
+  return session::check_move(document, {request.arg("resource"), request.arg("node"), false, change.operations,
+                                        second_step(request, moved->document, now)});
+}
+
+bool still_runs(const cib::Document& document, const std::string& resource, LocalTime now) {
+  const auto found = edit::find_resource(document, resource);
+  if (!found) return false;
+  std::vector<std::string> parts;
+  for (const auto& primitive : edit::primitives_in(*found)) parts.emplace_back(xml::attribute_or(primitive, "id"));
+  const auto positions = relevo::explain::positions(document, now);
+  return std::any_of(positions.begin(), positions.end(), [&](const relevo::explain::Position& one) {
+    return one.state != "Stopped" &&
+           std::find(parts.begin(), parts.end(), one.resource.substr(0, one.resource.find(':'))) != parts.end();
+  });
+}
+
+/// Returns the CIB as it would be after a cleanup of the resource, or of all resources if none is named.
+Result<cib::Document> after_cleanup(const ChangeRequest& request, const cib::Document& document, LocalTime now) {
+  auto after = document.clone();
+  auto ids = request.arg("resource").empty() ? edit::resource_ids(document) : std::vector{request.arg("resource")};
+  for (const auto& id : ids)
+    if (const auto done = relevo::explain::apply_event(after, {relevo::explain::EventKind::cleanup, id}, now); !done)
+      return pass(done.error());
+  return after;
+}
+
+}  // namespace
+
+std::string ChangeRequest::arg(const char* name) const {
+  const auto found = args.find(name);
+  return found != args.end() && found->is_string() ? found->get<std::string>() : std::string();
+}
+
+Result<ChangeRequest> parse_change_request(const json& body) {
+  ChangeRequest request{"", json::object()};
+  const auto what = body.find("do");
+  const auto* known = what != body.end() && what->is_string() ? find_request_type(what->get<std::string>()) : nullptr;
+  if (known == nullptr) return fail(ErrorKind::invalid, "'do' does not say what to do");
+  request.action = known->name;
+  for (const auto& [name, value] : body.items()) {
+    if (name == "do" || name == "digest") continue;
+    if (std::find(known->members.begin(), known->members.end(), name) == known->members.end())
+      return fail(ErrorKind::invalid, "'{}' has no '{}'", request.action, name);
+    const bool is_map = name == "parameters";
+    const bool is_valid_type =
+        is_map ? value.is_object() &&
+                     std::all_of(value.begin(), value.end(), [](const json& one) { return one.is_string(); })
+               : value.is_string();
+    if (!is_valid_type) return fail(ErrorKind::invalid, "'{}' is {}", name, is_map ? "an object of texts" : "a text");
+    request.args[name] = value;
+  }
+  for (const auto& name : known->members) {
+    const bool is_optional = name == "group" || name == "parameters" || name == "score" || name == "value" ||
+                             name == "kind" || request.action == "cleanup" ||
+                             (request.action == "constraint" && name == "node");
+    if (!is_optional && request.arg(std::string(name).c_str()).empty())
+      return fail(ErrorKind::invalid, "'{}' needs '{}'", request.action, name);
+  }
+  const bool has_score = request.action == "prefer" || request.action == "together" || request.action == "apart";
+  if (has_score && request.arg("score").empty())
+    request.args["score"] = request.action == "apart" ? "-INFINITY" : "INFINITY";
+  return request;
+}
+
+bool is_fence(const ChangeRequest& request) { return request.action == "fence" || request.action == "fence_confirm"; }
+
+Role minimum_role(const ChangeRequest& request) {
+  const auto* word = find_request_type(request.action);
+  return word == nullptr ? Role::admin : word->role;
+}
+
+tl::expected<PlannedChange, Rejection> plan_change(const ChangeRequest& wanted, const cib::Document& document,
+                                                   const PlanningContext& context) {
+  auto request = wanted;
+  if (auto expanded = expand_node_name(document, request); !expanded) return pass(expanded.error());
+  PlannedChange planned;
+  const auto agent = agent_for(document, request);
+  const auto is_hidden = [&](const std::string& parameter) {
+    return session::is_secret(context.load_metadata, agent, parameter);
+  };
+  for (const auto& [name, value] : pairs_of(request.args))
+    planned.writes_secret = planned.writes_secret || is_hidden(name) || model::without_embedded_secrets(value) != value;
+  planned.equivalent_command = command_of(wanted, *find_request_type(request.action), is_hidden);
+  if (request.action == "constraint")
+    planned.equivalent_command += " " + quoted(edit_xml(document, request.arg("id"), request.args));
+  planned.node = request.arg("node");
+  if (is_fence(request)) {
+    planned.after = document.clone();
+    if (auto injected = relevo::explain::inject_node_event(planned.after, planned.node,
+                                                           relevo::explain::NodeEvent::leave, context.now.at);
+        !injected)
+      return pass(injected.error());
+    return planned;
+  }
+  if (request.action == "undo") {
+    if (auto undo_status = plan_undo_change(document, context, planned); !undo_status) return pass(undo_status.error());
+    return planned;
+  }
+  if (request.action == "cleanup") {
+    auto after = after_cleanup(request, document, context.now);
+    if (!after) return pass(after.error());
+    planned.after = std::move(*after);
+    return planned;
+  }
+  if (auto errors = field_errors_of(request, document, agent, context); !errors.empty())
+    return tl::unexpected(rejection_of(std::move(errors)));
+  auto change = change_of(request, {document, false, true}, context);
+  if (!change) return pass(change.error());
+  if (!change->errors.empty()) return tl::unexpected(rejection_of(*change));
+  if (auto errors = duration_errors(request, *change); !errors.empty())
+    return tl::unexpected(rejection_of(std::move(errors)));
+  if (request.action == "bring") planned.equivalent_command = join(change->info, " && ");
+  if (request.action == "move") {
+    if (auto checked = check_move(request, document, *change, context.now); !checked) return pass(checked.error());
+    change->warnings.clear();
+  }
+  auto applied = cib::apply_within_limits(document, {change->operations, "", "", "", context.now.at});
+  if (!applied) return pass(applied.error());
+  planned.after = std::move(applied->document);
+  planned.operations = std::move(change->operations);
+  planned.warnings = std::move(change->warnings);
+  planned.has_second_step = request.action == "move";
+  // Stop the resource first and delete it in the second step, so that the stop runs with the resource's definition.
+  if (request.action == "delete") {
+    auto stop = edit::disable({document, false, true}, edit::to_stop_first(document, {request.arg("resource")}));
+    planned.operations = std::move(stop.operations);
+    planned.has_second_step = true;
+  }
+  return planned;
+}
+
+std::vector<cib::Operation> second_step(const ChangeRequest& wanted, const cib::Document& document, LocalTime now) {
+  auto request = wanted;
+  if (!expand_node_name(document, request)) return {};
+  const edit::EditContext edit_context{document, false, true};
+  if (request.action == "delete") {
+    if (still_runs(document, request.arg("resource"), now)) return {};
+    return edit::remove(edit_context, {request.arg("resource")}).operations;
+  }
+  return edit::clear_move_constraints(edit_context, {request.arg("resource"), request.arg("node")}).operations;
+}
+
+}  // namespace relevo::cli::hostd::api

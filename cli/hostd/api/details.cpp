@@ -1,0 +1,172 @@
+// Builds the JSON for the API endpoints `explain`, `resource` and `agents`.
+#include "cli/hostd/api/details.hpp"
+
+#include <fmt/format.h>
+
+#include "cli/hostd/api/constraints.hpp"
+#include "cli/hostd/api/fields.hpp"
+#include "cli/hostd/api/remedy_change.hpp"
+#include "cli/hostd/api/said.hpp"
+#include "cli/session/secrets.hpp"
+#include "common/base/text.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/edit/constraints.hpp"
+#include "resmgr/edit/lookup.hpp"
+#include "resmgr/explain/explain.hpp"
+#include "resmgr/metadata/catalogue.hpp"
+
+namespace relevo::cli::hostd::api {
+namespace {
+
+using nlohmann::json;
+
+json score_json(const scheduler::Score& score) { return model::to_string(score); }
+
+json remedy_json(const relevo::explain::NodeExplanation& node) {
+  auto steps = json::array();
+  if (node.remedy && node.remedy->works)
+    for (const auto& step : node.remedy->steps) steps.push_back(step.text);
+  return steps;
+}
+
+json node_json(const cib::Document& document, const relevo::explain::NodeExplanation& node) {
+  auto reasons = json::array();
+  for (const auto& reason : node.reasons)
+    reasons.push_back({{"text", reason.text},
+                       {"amount", score_json(reason.score)},
+                       {"constraint", reason.constraint},
+                       {"edit", editable_attributes(document, reason.constraint)}});
+  return {{"name", node.node},
+          {"score", score_json(node.score)},
+          {"reasons", std::move(reasons)},
+          {"unusable", node.unusable},
+          {"runs_here", node.runs_here},
+          {"change", remedy_json(node)},
+          {"can_bring", node.remedy && is_configuration_only(*node.remedy)}};
+}
+
+/// Returns the agent of the primitive that contains `node`. The agent is empty for an attribute of a group or a clone.
+edit::Agent enclosing_agent(pugi::xml_node node) {
+  while (node && std::string_view(node.name()) != "primitive") node = node.parent();
+  return node ? edit::agent_of(node) : edit::Agent{};
+}
+
+json pairs_json(const pugi::xml_node& resource, const char* block, const edit::MetadataLoader& load_metadata) {
+  auto list = json::array();
+  for (const auto& set : resource.children(block))
+    for (const auto& pair : set.children("nvpair")) {
+      const std::string name(xml::attribute_or(pair, "name"));
+      const auto value = xml::attribute_or(pair, "value");
+      // The form writes a value back as a whole, so a value that contains a secret is hidden as a whole.
+      const bool hidden = session::is_secret(load_metadata, enclosing_agent(pair), name) ||
+                          model::without_embedded_secrets(value) != value;
+      list.push_back({{"name", name}, {"value", hidden ? "" : std::string(value)}, {"secret", hidden}});
+    }
+  return list;
+}
+
+json operations_json(const pugi::xml_node& resource) {
+  auto list = json::array();
+  for (const auto& operation : resource.child("operations").children("op")) {
+    auto one = json::object();
+    for (const auto& attribute : operation.attributes()) one[attribute.name()] = attribute.value();
+    list.push_back(std::move(one));
+  }
+  return list;
+}
+
+/// Returns the XML of a resource, with secrets hidden.
+std::string redacted_xml(const cib::Document& document, const std::string& id,
+                         const edit::MetadataLoader& load_metadata) {
+  const auto copy = document.clone();
+  const auto resource = edit::find_resource(copy, id);
+  if (!resource) return {};
+  const std::vector<events::Entry> no_history;
+  model::hide_secrets(*resource, session::secrets_in(load_metadata, &document, no_history));
+  return xml::print(*resource);
+}
+
+}  // namespace
+
+Result<json> explanation_of(const cib::Document& document, const std::string& resource, LocalTime now) {
+  const auto scheduler_run = relevo::explain::run_scheduler(document, now);
+  if (!scheduler_run) return pass(scheduler_run.error());
+  auto explanations = relevo::explain::explain(*scheduler_run, resource);
+  if (!explanations) return pass(explanations.error());
+  relevo::explain::add_remedies(*scheduler_run, *explanations);
+  auto parts = json::array();
+  for (const auto& one : *explanations) {
+    auto nodes = json::array(), change = json::array();
+    std::string current_node;
+    for (const auto& node : one.nodes) {
+      nodes.push_back(node_json(document, node));
+      if (node.runs_here) current_node = node.node;
+      for (const auto& step : nodes.back()["change"])
+        change.push_back(fmt::format("{}: {}", node.node, step.get<std::string>()));
+    }
+    parts.push_back({{"id", one.resource},
+                     {"node", current_node},
+                     {"verdict", one.verdict},
+                     {"decided_by", one.decided_by},
+                     {"failures", one.failures},
+                     {"nodes", std::move(nodes)},
+                     {"change", std::move(change)}});
+  }
+  if (parts.empty()) return fail(ErrorKind::not_found, "nothing is known of '{}'", resource);
+  auto answer = parts.front();
+  answer["parts"] = std::move(parts);
+  return with_said(std::move(answer));
+}
+
+Result<json> settings_of(const cib::Document& document, const std::string& id,
+                         const edit::MetadataLoader& load_metadata) {
+  const auto found = edit::find_resource(document, id);
+  if (!found) return pass(found.error());
+  auto constraints = json::array();
+  for (const auto& name : edit::constraints_referring_to(document, id)) {
+    const auto constraints_section = document.section("constraints");
+    const auto constraint = constraints_section.find_child_by_attribute("id", name.c_str());
+    const auto description = describe_constraint(constraint);
+    constraints.push_back({{"id", name},
+                           {"text", description["text"]},
+                           {"said", description},
+                           {"edit", editable_attributes(document, name)}});
+  }
+  const bool is_primitive = std::string_view(found->name()) == "primitive";
+  return with_said(
+      {{"id", id},
+       {"class", is_primitive ? std::string(xml::attribute_or(*found, "class")) : std::string(found->name())},
+       {"agent", is_primitive ? edit::to_string(edit::agent_of(*found)) : std::string()},
+       {"parameters", pairs_json(*found, "instance_attributes", load_metadata)},
+       {"operations", operations_json(*found)},
+       {"meta", pairs_json(*found, "meta_attributes", load_metadata)},
+       {"options", fields_json(meta_attribute_fields(found->name()))},
+       {"constraints", std::move(constraints)},
+       {"xml", redacted_xml(document, id, load_metadata)}});
+}
+
+json agent_names() {
+  auto names = json::array();
+  for (const auto& standard : metadata::standards()) {
+    if (standard != "ocf") {
+      for (const auto& type : metadata::types(standard)) names.push_back(fmt::format("{}:{}", standard, type));
+      continue;
+    }
+    for (const auto& provider : metadata::providers())
+      for (const auto& type : metadata::types(standard, provider))
+        names.push_back(fmt::format("ocf:{}:{}", provider, type));
+  }
+  return {{"agents", std::move(names)}};
+}
+
+Result<json> agent_metadata_json(const std::string& name, const edit::MetadataLoader& load_metadata) {
+  const auto agent = metadata::parse_agent(name);
+  if (!agent) return pass(agent.error());
+  const auto metadata = load_metadata({agent->standard, agent->provider, agent->type});
+  if (!metadata) return pass(metadata.error());
+  return json{{"name", name},
+              {"about", metadata->longdesc.empty() ? metadata->shortdesc : metadata->longdesc},
+              {"parameters", fields_json(metadata->parameters)}};
+}
+
+}  // namespace relevo::cli::hostd::api

@@ -1,0 +1,89 @@
+// Builds form fields from agent metadata and meta attributes, and checks values against their types.
+#include "cli/hostd/api/fields.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include "common/base/text.hpp"
+#include "resmgr/model/meta_attributes.hpp"
+#include "resmgr/model/secret.hpp"
+
+namespace relevo::cli::hostd::api {
+namespace {
+
+using nlohmann::json;
+
+bool is_for_clones(std::string_view option) {
+  constexpr std::array others{"globally-unique", "interleave", "notify", "ordered"};
+  return option.starts_with("clone-") || option.starts_with("promot") ||
+         std::find(others.begin(), others.end(), option) != others.end();
+}
+
+bool is_whole_number(std::string_view text) {
+  if (text.starts_with('-') || text.starts_with('+')) text.remove_prefix(1);
+  return !text.empty() && std::all_of(text.begin(), text.end(), [](char c) { return c >= '0' && c <= '9'; });
+}
+
+bool is_boolean_text(const std::string& text) {
+  constexpr std::array words{"true", "false", "yes", "no", "on", "off", "1", "0"};
+  return std::any_of(words.begin(), words.end(), [&](const char* word) { return equals_ignoring_case(text, word); });
+}
+
+json field_error(const char* id, const char* text) { return {{"id", id}, {"values", json::object()}, {"text", text}}; }
+
+}  // namespace
+
+Fields meta_attribute_fields(std::string_view kind) {
+  const bool is_clone = kind == "clone" || kind == "master";
+  Fields fields;
+  for (const auto& one : model::meta_attributes()) {
+    // The web UI sets target-role with its enable and disable actions. Aliases, and the attributes that define remote
+    // nodes or concern containers, are not offered.
+    if (one.name == "target-role" || !one.alias_of.empty() || one.name.starts_with("remote-") ||
+        one.name.starts_with("container-"))
+      continue;
+    if (!is_clone && is_for_clones(one.name)) continue;
+    edit::AgentParameter field;
+    field.name = one.name;
+    field.longdesc = one.description;
+    field.type = one.type == model::OptionType::boolean   ? "boolean"
+                 : one.type == model::OptionType::integer ? "integer"
+                                                          : "string";
+    field.default_value = one.default_value;
+    if (!one.choices.empty()) field.choices = split(one.choices, '|');
+    fields.push_back(std::move(field));
+  }
+  return fields;
+}
+
+json fields_json(const Fields& fields) {
+  auto list = json::array();
+  for (const auto& one : fields)
+    list.push_back({{"name", one.name},
+                    {"about", one.longdesc.empty() ? one.shortdesc : one.longdesc},
+                    {"type", one.type},
+                    {"default", one.default_value},
+                    {"required", one.required},
+                    {"choices", one.choices},
+                    {"secret", one.secret || model::is_secret(one.name)}});
+  return list;
+}
+
+json validate_fields(const Fields& fields, const edit::Pairs& entered, bool is_new) {
+  auto errors = json::object();
+  for (const auto& field : fields) {
+    const auto found =
+        std::find_if(entered.begin(), entered.end(), [&](const auto& pair) { return pair.first == field.name; });
+    const bool is_missing = found == entered.end() ? is_new : found->second.empty();
+    if (is_missing && field.required && field.default_value.empty())
+      errors[field.name] = field_error("required", "A value is needed");
+    if (is_missing || found == entered.end()) continue;
+    if (field.type == "integer" && !is_whole_number(found->second))
+      errors[field.name] = field_error("integer", "This must be a whole number");
+    if (field.type == "boolean" && !is_boolean_text(found->second))
+      errors[field.name] = field_error("boolean", "This must be true or false");
+  }
+  return errors;
+}
+
+}  // namespace relevo::cli::hostd::api

@@ -1,0 +1,99 @@
+// Simulates node failures with the scheduler, and estimates downtime from the event and operation histories.
+#include "cli/hostd/api/forecast.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include "common/base/text.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/cib/properties.hpp"
+#include "resmgr/explain/simulate.hpp"
+#include "resmgr/explain/simulated_event.hpp"
+#include "resmgr/planner/planner.hpp"
+
+namespace relevo::cli::hostd::api {
+namespace {
+
+/// Returns the node on which a resource runs or is promoted: `Started n1` and `Promoted n1; Unpromoted n2` yield `n1`.
+/// Returns an empty string for a resource that is stopped or runs on several nodes, and so depends on no single node.
+std::string only_node(const std::string& position) {
+  const auto first = position.substr(0, position.find(';'));
+  const auto space = first.find(' ');
+  if (space == std::string::npos || first.find(',') != std::string::npos || first.starts_with("Unpromoted")) return {};
+  return first.substr(space + 1);
+}
+
+/// Maps each resource to the result of only_node().
+using ActiveNodes = std::map<std::string, std::string>;
+
+ActiveNodes active_nodes(const cib::Document& document, LocalTime now) {
+  ActiveNodes out;
+  for (const auto& position : relevo::explain::positions(document, now))
+    if (auto node = only_node(position.state); !node.empty()) out.emplace(position.resource, std::move(node));
+  return out;
+}
+
+}  // namespace
+
+std::vector<FailoverTarget> forecast(const cib::Document& document, LocalTime now) {
+  const auto current = active_nodes(document, now);
+  std::vector<std::string> nodes;
+  for (const auto& [resource, node] : current)
+    if (std::find(nodes.begin(), nodes.end(), node) == nodes.end()) nodes.push_back(node);
+  std::vector<FailoverTarget> targets;
+  for (const auto& node : nodes) {
+    auto simulated = document.clone();
+    if (!relevo::explain::apply_event(simulated, {relevo::explain::EventKind::kill, node}, now)) continue;
+    const auto stable = relevo::explain::simulate_until_stable(simulated, now);
+    if (!stable) continue;
+    const auto after_failure = active_nodes(stable->document, now);
+    for (const auto& [resource, active_node] : current) {
+      if (active_node != node) continue;
+      const auto next = after_failure.find(resource);
+      // A resource can remain on the failed node: while that node is not fenced, it is not started elsewhere.
+      const bool moves = next != after_failure.end() && next->second != node;
+      targets.push_back({resource, node, moves ? next->second : std::string()});
+    }
+  }
+  return targets;
+}
+
+std::map<std::string, std::string> planned_moves(const cib::Document& document, LocalTime now) {
+  planner::PlanOptions options;
+  options.utc_offset = now.utc_offset;
+  const auto plan = planner::plan(document, now.at, options);
+  std::map<std::string, std::string> moves;
+  if (plan)
+    for (const auto& one : plan->placements)
+      if (!one.to.empty() && one.from != one.to) moves.emplace(one.resource, one.to);
+  return moves;
+}
+
+DowntimeEstimator::DowntimeEstimator(const cib::Document& document, const std::vector<Move>& moves,
+                                     Duration detection_delay)
+    : wait_ms_(to_ms(detection_delay + cib::duration_option(document, "relevo-guard-time"))) {
+  for (const auto& move : moves)
+    if (move.is_typical)
+      (move.stop ? timings_[move.resource].move_ms : timings_[move.resource].failover_ms) = move.downtime_ms;
+  for (const auto& state : document.section("status").children("node_state"))
+    for (const auto& record : state.child("lrm").child("lrm_resources").children("lrm_resource")) {
+      auto& timings = timings_[std::string(xml::attribute_or(record, "id"))];
+      for (const auto& entry : record.children("lrm_rsc_op")) {
+        const auto task = xml::attribute_or(entry, "operation");
+        if ((task != "start" && task != "stop") || xml::attribute_or(entry, "rc-code") != "0") continue;
+        auto& last = task == "start" ? timings.start : timings.stop;
+        const auto when = parse_int(xml::attribute_or(entry, "last-rc-change")).value_or(0);
+        if (when > last.at) last = {when, parse_int(xml::attribute_or(entry, "exec-time")).value_or(0)};
+      }
+    }
+}
+
+std::int64_t DowntimeEstimator::ms(const std::string& resource, bool is_failure) const {
+  const auto found = timings_.find(resource);
+  if (found == timings_.end()) return 0;
+  const auto& timings = found->second;
+  if (const auto measured = is_failure ? timings.failover_ms : timings.move_ms; measured > 0) return measured;
+  return timings.start.at < 0 ? 0 : timings.start.ms + (is_failure ? wait_ms_ : timings.stop.ms);
+}
+
+}  // namespace relevo::cli::hostd::api

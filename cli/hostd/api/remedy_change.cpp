@@ -1,0 +1,62 @@
+// Implements the `change_from_remedy` change of the web UI by simulating the steps of a remedy on a copy of the CIB.
+#include "cli/hostd/api/remedy_change.hpp"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "resmgr/edit/draft.hpp"
+
+namespace relevo::cli::hostd::api {
+namespace {
+
+bool changes_configuration(const relevo::explain::Step& step) {
+  using relevo::explain::EventKind;
+  switch (step.event.kind) {
+    case EventKind::unstandby:
+    case EventKind::unmaintenance:
+    case EventKind::remove:
+    case EventKind::location:
+    case EventKind::enable:
+    case EventKind::manage:
+    case EventKind::meta:
+    case EventKind::property:
+      return true;
+    default:
+      return false;
+  }
+}
+
+}  // namespace
+
+bool is_configuration_only(const relevo::explain::Remedy& remedy) {
+  return remedy.works && !remedy.steps.empty() &&
+         std::all_of(remedy.steps.begin(), remedy.steps.end(), changes_configuration);
+}
+
+edit::EditResult change_from_remedy(const cib::Document& document, const std::string& resource, const std::string& node,
+                                    LocalTime now) {
+  edit::EditResult change;
+  const auto remedy = relevo::explain::find_remedy(document, now, resource, node);
+  if (!remedy || !is_configuration_only(*remedy)) {
+    change.add_error(remedy ? fmt::format("no change of the configuration brings {} to {}", resource, node)
+                            : remedy.error().message);
+    return change;
+  }
+  auto after = document.clone();
+  for (const auto& step : remedy->steps) {
+    if (const auto done = relevo::explain::apply_event(after, step.event, now); !done)
+      change.add_error(done.error().message);
+    change.info.push_back(step.text);
+  }
+  // Put the simulated configuration into a draft, which computes the CIB operations from the difference.
+  const edit::Draft draft(document);
+  auto root = draft.document().root();
+  const auto old = root.child("configuration");
+  root.insert_copy_before(after.configuration(), old);
+  root.remove_child(old);
+  if (change.errors.empty()) change.operations = draft.operations();
+  return change;
+}
+
+}  // namespace relevo::cli::hostd::api

@@ -1,0 +1,295 @@
+// Routes the requests of the web UI to their handlers. routes.cpp has the routes and their minimum roles.
+#include "cli/hostd/api/router.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "cli/hostd/api/authenticator.hpp"
+#include "cli/hostd/api/change_handler.hpp"
+#include "cli/hostd/api/details.hpp"
+#include "cli/hostd/api/events.hpp"
+#include "cli/hostd/api/responses.hpp"
+#include "cli/hostd/api/routes.hpp"
+#include "cli/hostd/api/said.hpp"
+#include "cli/hostd/api/state_publisher.hpp"
+#include "cli/hostd/core/identity.hpp"
+#include "cli/hostd/core/reply.hpp"
+#include "cli/hostd/web/files.hpp"
+#include "cli/supervisor/preflight.hpp"
+#include "common/base/text.hpp"
+#include "common/io/local_time.hpp"
+#include "resmgr/client/protocol.hpp"
+
+namespace relevo::cli::hostd::api {
+namespace {
+
+using nlohmann::json;
+
+/// Removes the port from a Host header: `172.31.0.100:2224` yields `172.31.0.100`, and `[fd00::1]:2224` yields
+/// `fd00::1`.
+std::string address_of(std::string_view host) {
+  if (host.starts_with('[')) return std::string(host.substr(1, host.find(']') - 1));
+  return std::string(host.substr(0, host.find(':')));
+}
+
+/// Returns the known host for a node name. The shared data may list a host by the short form of its node name.
+std::optional<std::string> host_of_node(const std::vector<std::string>& known, const std::string& node) {
+  if (std::ranges::find(known, node) != known.end()) return node;
+  const auto found = std::ranges::find_if(known, [&](const std::string& one) { return node.starts_with(one + "."); });
+  return found == known.end() ? std::nullopt : std::optional(*found);
+}
+
+/// Returns the nodes of the local cluster, or only this host if it has no cluster. This does not use the shared
+/// data, which can also list the hosts of other clusters. Errors: the configuration cannot be read.
+Result<std::vector<std::string>> local_cluster_nodes(const DaemonServices& services) {
+  const auto config = supervisor::check_config(services.root);
+  if (!config && config.error().kind != ErrorKind::not_found) return pass(config.error());
+  if (!config || config::is_unfinished(*config)) return std::vector<std::string>{services.host};
+  std::vector<std::string> names;
+  names.reserve(config->nodes.size());
+  for (const auto& node : config->nodes) names.push_back(node.name);
+  return names;
+}
+
+}  // namespace
+
+/// A parsed request. Its references are valid only during the call, so asynchronous handlers must copy what they need.
+struct Call {
+  const io::HttpRequest& request;
+  const ResponseChannel& channel;
+  const RouteMatch& match;
+  const Target& target;
+  json body;
+};
+
+void Router::handle(const io::HttpRequest& request, const ResponseChannel& channel) {
+  const auto target = read_target(request.target);
+  if (!target) return channel.answer(error_response(target.error()));
+  if (!target->path.starts_with(api_prefix)) return serve_file(request, channel, target->path);
+  const auto found = find_route(request.method, target->path);
+  if (found.route == nullptr && found.allowed.empty())
+    return channel.answer(error_response(404, "not_found", "There is no such address"));
+  if (found.route == nullptr) {
+    auto answer = error_response(405, "method", "This address takes " + found.allowed);
+    answer.headers.emplace_back("Allow", found.allowed);
+    return channel.answer(std::move(answer));
+  }
+  const auto& route = *found.route;
+  if (route.method != "GET" && !is_same_origin(request))
+    return channel.answer(error_response(403, "origin", "Changes are taken from this host's own page only"));
+  auto body = route.method == "GET" ? Result<json>(json::object()) : read_body(request.body);
+  if (body && route.endpoint != Endpoint::plan && route.endpoint != Endpoint::apply)
+    if (const auto known = check_members(*body, route.members); !known) body = pass(known.error());
+  if (!body && route.role == Role::nobody) return channel.answer(error_response(body.error()));
+  if (route.role == Role::nobody) return handle_public({request, channel, found, *target, std::move(*body)});
+  authenticator_.authorize(request, channel, route.role, [=, this](const AuthenticatedUser& caller) {
+    if (!body) return channel.answer(error_response(body.error()));
+    handle_authenticated(caller, {request, channel, found, *target, *body});
+  });
+}
+
+void Router::handle_public(const Call& call) {
+  if (call.match.route->endpoint == Endpoint::login)
+    return authenticator_.log_in(call.request, call.channel, call.body);
+  // A browser that waits for a virtual IP to return may learn without a login that this node is starting a resource.
+  publisher_.get_state([channel = call.channel](const json& state) {
+    const auto& resources = state["resources"];
+    const bool is_taking_over = std::any_of(resources.begin(), resources.end(), [&](const json& one) {
+      const auto& nodes = one["nodes"];
+      return one["state"] == "starting" && std::find(nodes.begin(), nodes.end(), state["host"]) != nodes.end();
+    });
+    auto answer = json{{"relevo", 1}};
+    if (is_taking_over) answer["taking_over"] = true;
+    channel.answer(json_response(answer));
+  });
+}
+
+void Router::handle_authenticated(const AuthenticatedUser& caller, const Call& call) {
+  const auto& channel = call.channel;
+  const auto& name = call.match.name;
+  const auto now = io::local_time(services_.loop.wall());
+  switch (call.match.route->endpoint) {
+    case Endpoint::about:
+    case Endpoint::login:
+      return handle_public(call);
+    case Endpoint::confirm:
+      return authenticator_.confirm(caller, call.request, channel, call.body);
+    case Endpoint::logout:
+      return authenticator_.log_out(caller, channel);
+    case Endpoint::me:
+      return get_current_user(caller, call);
+    case Endpoint::active:
+      return authenticator_.extend_session(caller, channel);
+    case Endpoint::state:
+      return get_state(call);
+    case Endpoint::live:
+      return publisher_.stream(caller, channel);
+    case Endpoint::events:
+      return get_events(call);
+    case Endpoint::explain:
+      return change_handler_.respond_with_query(
+          channel, [=](const ParsedSnapshot& parsed) { return explanation_of(parsed.document, name, now); });
+    case Endpoint::resource:
+      return change_handler_.respond_with_query(
+          channel, [=, load_metadata = change_handler_.agents()](const ParsedSnapshot& parsed) {
+            return settings_of(parsed.document, name, load_metadata);
+          });
+    case Endpoint::agents:
+      return change_handler_.answer_without_cluster(channel, [] { return agent_names(); });
+    case Endpoint::agent:
+      return change_handler_.answer_without_cluster(
+          channel, [=, load_metadata = change_handler_.agents()] { return agent_metadata_json(name, load_metadata); });
+    case Endpoint::plan:
+      return change_handler_.plan(caller, channel, call.body, address_of(call.request.header("host")));
+    case Endpoint::apply:
+      return change_handler_.apply(caller, channel, call.body, address_of(call.request.header("host")));
+    case Endpoint::cluster:
+      if (!authenticator_.may_change(caller))
+        return channel.answer(error_response(403, "confirm", "Type your password again to change something"));
+      return start_or_stop_cluster(caller, call);
+    case Endpoint::roles:
+      return authenticator_.list_roles(channel);
+    case Endpoint::assign_role:
+      return authenticator_.assign_role(caller, channel, call.body);
+    case Endpoint::hosts:
+      return get_hosts(caller, channel);
+    case Endpoint::invite:
+      return create_join_token(caller, call);
+  }
+}
+
+/// Starts or stops the cluster on the named nodes, or on all nodes of the local cluster if none is named.
+void Router::start_or_stop_cluster(const AuthenticatedUser& caller, const Call& call) {
+  const auto verb = call.match.route->path.substr(call.match.route->path.find('/') + 1);
+  auto known = services_.shared_store().names("host/");
+  // Before the first `pcs host auth`, the shared data does not list even this host.
+  if (known.empty()) known.push_back(services_.host);
+  auto hosts = json::array();
+  if (const auto nodes = call.body.find("nodes"); nodes != call.body.end()) {
+    if (!nodes->is_array() || nodes->empty())
+      return call.channel.answer(
+          error_response(400, "invalid", "'nodes' is a list of names; without it all are meant"));
+    for (const auto& node : *nodes) {
+      const auto name = node.is_string() ? node.get<std::string>() : std::string();
+      const auto found = host_of_node(known, name);
+      if (!found)
+        return call.channel.answer(error_response(404, "not_found", "No host is known by the name '" + name + "'"));
+      hosts.push_back(*found);
+    }
+  } else {
+    const auto names = local_cluster_nodes(services_);
+    if (!names) return call.channel.answer(error_response(names.error()));
+    // A node that is not authenticated stays in the list, so that the response reports it.
+    for (const auto& name : *names) hosts.push_back(host_of_node(known, name).value_or(name));
+  }
+  const auto run = [=, this, channel = call.channel] {
+    run_admin_request(caller, channel, "all", {{"verb", verb}, {"hosts", hosts}},
+                      [channel](const json& answer) { channel.answer(json_response(answer)); });
+  };
+  // Stopping one node moves its resources as a standby does, so announce those moves first. Nothing is announced for
+  // several nodes: if all of them stop, no node takes over.
+  if (verb != "stop" || hosts.size() != 1) return run();
+  change_handler_.announce_moves({{"do", "standby"}, {"node", hosts[0]}}, run);
+}
+
+void Router::run_admin_request(const AuthenticatedUser& caller, const ResponseChannel& channel,
+                               const std::string& operation, const json& args, std::function<void(const json&)> done) {
+  services_.execute(
+      caller.session.user, operation, args, [channel, done = std::move(done)](unsigned status, const json& answer) {
+        if (status == 200) return done(answer);
+        channel.answer(
+            error_response(status, "host", resmgr::text_of(answer.value("error", json::object()), "message")));
+      });
+}
+
+void Router::get_hosts(const AuthenticatedUser& caller, const ResponseChannel& channel) {
+  run_admin_request(caller, channel, "states", {{"hosts", json::array()}}, [this, channel](const json& states) {
+    auto list = json::array();
+    for (const auto& [name, state] : states.items()) {
+      const auto& entry = services_.shared_store().get("host/" + name);
+      const auto info = object_of(state, "answer");
+      list.push_back({{"name", name},
+                      {"address", resmgr::text_of(entry, "address")},
+                      {"port", resmgr::number_of(entry, "port")},
+                      {"key", fingerprint(resmgr::text_of(entry, "key"))},
+                      {"version", resmgr::text_of(info, "version")},
+                      {"running", resmgr::flag_of(info, "running")},
+                      {"trouble", resmgr::text_of(state, "message")}});
+    }
+    channel.answer(json_response(with_said({{"hosts", std::move(list)}})));
+  });
+}
+
+/// Creates a join token. The host that uses it gains full control of the cluster, so this counts as a change.
+void Router::create_join_token(const AuthenticatedUser& caller, const Call& call) {
+  if (!authenticator_.may_change(caller))
+    return call.channel.answer(error_response(403, "confirm", "Type your password again to change something"));
+  run_admin_request(caller, call.channel, "invite", {{"address", resmgr::text_of(call.body, "address")}},
+                    [channel = call.channel](const json& answer) { channel.answer(json_response(answer)); });
+}
+
+void Router::get_current_user(const AuthenticatedUser& caller, const Call& call) {
+  publisher_.get_state([caller, channel = call.channel](const json& state) {
+    channel.answer(json_response({{"user", caller.session.user},
+                                  {"role", role_name(caller.role)},
+                                  {"host", state["host"]},
+                                  {"cluster", state["cluster"]["name"]},
+                                  {"change_until", caller.session.change_until.seconds},
+                                  {"watch_until", caller.session.expires_at.seconds}}));
+  });
+}
+
+void Router::get_state(const Call& call) {
+  if (call.request.header("accept").starts_with("text/plain"))
+    return change_handler_.respond_with_status_text(call.channel);
+  publisher_.get_state([channel = call.channel](const json& state) { channel.answer(json_response(state)); });
+}
+
+void Router::get_events(const Call& call) {
+  constexpr std::int64_t max_events = 1000;
+  EventRange range;
+  for (const auto* name : {"before", "limit"})
+    if (const auto value = call.target.value(name); !value.empty() && !parse_int(value))
+      return call.channel.answer(error_response(400, "invalid", fmt::format("'{}' is a number", name)));
+  range.before = parse_int(call.target.value("before")).value_or(0);
+  const auto limit = parse_int(call.target.value("limit")).value_or(100);
+  range.limit = static_cast<std::size_t>(std::clamp<std::int64_t>(limit, 1, max_events));
+  services_.execute("", "history", {{"before", range.before}, {"limit", range.limit}},
+                    [this, channel = call.channel, range](unsigned, const json& answer) {
+                      change_handler_.build_events(
+                          std::make_shared<const std::string>(resmgr::text_of(answer, "text")), range,
+                          [channel](const json& events) { channel.answer(json_response(events)); });
+                    });
+}
+
+void Router::serve_file(const io::HttpRequest& request, const ResponseChannel& channel, const std::string& path) {
+  if (request.method != "GET" && request.method != "HEAD")
+    return channel.answer(error_response(405, "method", "This address takes GET"));
+  if (path == "/" || path == "/ui" || path == "/ui/" || path == "/manage/") {
+    auto answer = io::HttpResponse{303, common_headers("text/plain"), ""};
+    answer.headers.emplace_back("Location", "/manage");
+    return channel.answer(std::move(answer));
+  }
+  const auto* file = web::find_file(path);
+  if (file == nullptr) return channel.answer(error_response(404, "not_found", "There is no such address"));
+  auto answer = io::HttpResponse{200, common_headers(file->type), ""};
+  const bool use_gzip = request.header("accept-encoding").find("gzip") != std::string_view::npos;
+  if (use_gzip) answer.headers.emplace_back("Content-Encoding", "gzip");
+  answer.body = use_gzip ? file->gzip : file->plain;
+  channel.answer(std::move(answer));
+}
+
+std::size_t Router::max_body_size(const io::HttpRequest& request) const {
+  // An order can contain all parameters of a resource, and a pcs client sends whole configuration files.
+  constexpr std::size_t max_change_body = 128U << 10, max_other_body = 64U << 10, max_form_body = 32U << 10,
+                        max_get_body = 1U << 10;
+  const auto target = read_target(request.target);
+  const auto* route = target ? find_route(request.method, target->path).route : nullptr;
+  if (route == nullptr) return max_other_body;
+  if (route->endpoint != Endpoint::plan && route->endpoint != Endpoint::apply)
+    return route->method == "GET" ? max_get_body : max_form_body;
+  return authenticator_.session_of(request) ? max_change_body : max_other_body;
+}
+
+}  // namespace relevo::cli::hostd::api

@@ -1,0 +1,409 @@
+// Derives the states of nodes and resources, the list of problems (`problems`) and the overall cluster health.
+#include "cli/hostd/api/state.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <map>
+#include <optional>
+#include <set>
+
+#include <fmt/format.h>
+
+#include "cli/hostd/api/events.hpp"
+#include "cli/hostd/api/moves.hpp"
+#include "cli/hostd/api/said.hpp"
+#include "common/base/text.hpp"
+#include "resmgr/cib/properties.hpp"
+#include "resmgr/cib/quorum_exemptions.hpp"
+#include "resmgr/model/score.hpp"
+#include "resmgr/status/dashboard.hpp"
+
+namespace relevo::cli::hostd::api {
+namespace {
+
+using nlohmann::json;
+
+std::string short_name(const std::string& node) { return node.substr(0, node.find('.')); }
+
+std::string plain_id(const std::string& instance) { return instance.substr(0, instance.find(':')); }
+
+std::string_view state_of(const status::NodeLine& node) {
+  // An online node can be unclean too, after a failed stop.
+  if (node.unclean) return "unclean";
+  if (!node.online) return "offline";
+  if (node.pending || node.shutdown) return "pending";
+  if (node.maintenance) return "maintenance";
+  return node.standby ? "standby" : "online";
+}
+
+std::string_view state_of(const status::ResourceLine& resource, bool has_failed) {
+  if (resource.pending == "Starting" || resource.pending == "Promoting") return "starting";
+  if (resource.pending == "Stopping" || resource.pending == "Demoting") return "stopping";
+  if (resource.blocked) return "blocked";
+  if (resource.failed || resource.nodes.size() > 1) return "failed";
+  if (resource.nodes.empty()) return resource.disabled ? "disabled" : has_failed ? "failed" : "stopped";
+  if (!resource.managed) return "unmanaged";
+  if (resource.role == "Promoted") return "promoted";
+  return resource.role == "Unpromoted" ? "unpromoted" : "started";
+}
+
+/// The return code that the operation history records for a pending operation.
+constexpr int pending_rc = 193;
+
+/// A pending start or stop.
+struct PendingOperation {
+  std::string node;
+  bool is_stop = false;
+  std::int64_t since = 0;
+};
+
+/// Returns whether an offline node left without a clean shutdown.
+bool was_lost(const std::vector<events::Entry>& history, const std::string& node) {
+  for (auto entry = history.rbegin(); entry != history.rend(); ++entry)
+    for (const auto& sentence : entry->description) {
+      if (sentence == fmt::format("node {} is lost", node)) return true;
+      if (sentence == fmt::format("node {} left", node)) return false;
+    }
+  return false;
+}
+
+/// Returns when quorum was last lost, or 0 if the history records no such event.
+std::int64_t quorum_lost_at(const std::vector<events::Entry>& history) {
+  for (auto entry = history.rbegin(); entry != history.rend(); ++entry)
+    for (const auto& sentence : entry->description)
+      if (sentence.starts_with("quorum lost: ")) return entry->at.seconds;
+  return 0;
+}
+
+/// Builds one state. Problems are collected while the nodes and resources are serialized, so cluster_json() runs last.
+class StateBuilder {
+ public:
+  explicit StateBuilder(const StateInputs& inputs)
+      : inputs_(inputs),
+        dashboard_(status::make_dashboard(inputs.cluster, inputs.document, {})),
+        moves_(moves_in(inputs.history, inputs.detection_delay)),
+        downtime_(inputs.document, moves_, inputs.detection_delay + inputs.grace) {}
+
+  json build() {
+    auto nodes = json::array(), resources = json::array();
+    for (const auto& node : inputs_.cluster.nodes) nodes.push_back(node_json(node));
+    // Use the order of the console's table, which lists resources with problems first.
+    for (const auto& row : dashboard_.resources)
+      if (const auto* resource = resource_for_row(row); resource != nullptr && !is_stopped_surplus(*resource))
+        resources.push_back(resource_json(*resource, row));
+    find_uncleared_failures();
+    find_cluster_problems();
+    return {{"revision", cib::to_string(inputs_.document.version())},
+            {"host", inputs_.snapshot.local_node},
+            {"build", RELEVO_VERSION},
+            {"now", inputs_.cluster.now.seconds},
+            {"cluster", cluster_json()},
+            {"troubles", std::move(problems_)},
+            {"fail_counts", fail_counts()},
+            {"nodes", std::move(nodes)},
+            {"resources", std::move(resources)}};
+  }
+
+ private:
+  void add_problem(std::string_view id, json values, std::string text) {
+    problems_.push_back({{"id", id}, {"values", std::move(values)}, {"text", std::move(text)}});
+  }
+
+  /// Returns the fail counts of the resources that have a finite migration-threshold.
+  [[nodiscard]] json fail_counts() const {
+    auto list = json::array();
+    for (const auto& one : inputs_.cluster.fail_counts) {
+      const auto count = parse_int(one.fail_count), limit = parse_int(one.threshold);
+      if (count && limit && *limit > 0 && *limit < model::Score::infinity)
+        list.push_back({{"resource", one.resource}, {"node", one.node}, {"count", *count}, {"limit", *limit}});
+    }
+    return list;
+  }
+
+  /// Returns the resource for a table row. The instances of an anonymous clone share one ID, so each is returned once.
+  const status::ResourceLine* resource_for_row(const status::ResourceRow& row) {
+    for (const auto& resource : inputs_.cluster.resources) {
+      const auto node = resource.nodes.empty() ? std::string() : resource.nodes.front();
+      const auto shown = row.node.substr(0, row.node.find(' '));  // the domain may be left out
+      const bool is_on_node = node == shown || (!shown.empty() && node.starts_with(shown + "."));
+      if (resource.id == row.id && is_on_node && listed_.insert(&resource).second) return &resource;
+    }
+    return nullptr;
+  }
+
+  json node_json(const status::NodeLine& node) {
+    const auto state = state_of(node);
+    const auto since = changed_at(inputs_.history, node.name, !inputs_.cluster.quorate);
+    if (!node.online)
+      add_problem(
+          "node_lost", {{"node", node.name}, {"since", since}},
+          fmt::format("{} is {}", node.name, state == "offline" ? "offline" : "lost, and may still run something"));
+    json out{{"name", node.name},   {"short", short_name(node.name)},   {"state", state}, {"since", since},
+             {"is_dc", node.is_dc}, {"running", node.resources_running}};
+    if (!node.online && was_lost(inputs_.history, node.name)) out["is_lost"] = true;
+    return out;
+  }
+
+  json resource_json(status::ResourceLine resource, const status::ResourceRow& row) {
+    const auto id = plain_id(resource.id);
+    const auto& collections = inputs_.cluster.collections;
+    const bool is_instance = std::any_of(resource.inside.begin(), resource.inside.end(),
+                                         [&](std::size_t i) { return collections[i].kind != "group"; });
+    const auto pending_op = is_instance ? std::nullopt : pending_operation(resource.id);
+    // The cluster view shows no node for a resource with a pending stop. Show it as stopping on its node, because
+    // nothing can replace it until the stop has succeeded.
+    if (pending_op && pending_op->is_stop && resource.nodes.empty()) {
+      resource.nodes = {pending_op->node};
+      resource.pending = "Stopping";
+    }
+    // The state of a resource on a lost node is unknown until that node is fenced.
+    auto known_nodes = without_lost(resource.nodes);
+    const bool is_unknown = known_nodes.empty() && !resource.nodes.empty();
+    if (!is_unknown) resource.nodes = std::move(known_nodes);
+    const auto known = state_of(resource, has_failed(id));
+    const auto move = inputs_.moves.find(resource.id);
+    const bool will_start = move != inputs_.moves.end() || is_about_to_start(id);
+    const auto state = is_unknown ? "unknown" : known == "stopped" && will_start ? "starting" : known;
+    check_resource(resource, state, row.detail);
+    json out{{"id", id},
+             {"agent", resource.agent},
+             {"inside", resource.inside.empty() ? "" : collections[resource.inside.front()].id},
+             {"state", state},
+             {"nodes", resource.nodes},
+             {"since", resource.nodes.empty() ? 0
+                       : pending_op           ? pending_op->since
+                                              : row.since},
+             {"about", row.detail},
+             {"last_move", nullptr},
+             {"if_fails", is_unknown ? json::array() : failover_json(id, resource)}};
+    if (move != inputs_.moves.end()) out["moves_to"] = move->second;
+    if (is_instance) out["copy"] = next_instance_[id]++;
+    if (!is_instance) add_last_move(id, out);
+    return out;
+  }
+
+  void add_last_move(const std::string& id, json& out) const {
+    const auto move = std::find_if(moves_.rbegin(), moves_.rend(), [&](const Move& one) { return one.resource == id; });
+    if (move == moves_.rend()) return;
+    out["last_move"] = move_json(*move);
+    out["last_move"]["at"] = inputs_.history[move->start].at.seconds;
+  }
+
+  /// Returns the failover target and the estimated downtime for a failure of the resource's node.
+  json failover_json(const std::string& id, const status::ResourceLine& resource) const {
+    auto list = json::array();
+    // If one more failure would cost quorum, no node takes over, unless the resource does not need quorum.
+    const bool can_fail_over = tolerated_failures() > 0 ||
+                               cib::property(inputs_.document, "no-quorum-policy") == "ignore" ||
+                               exempt_from_quorum_.contains(id);
+    for (const auto& one : inputs_.failover_targets) {
+      if (one.resource != id || resource.nodes != std::vector{one.node}) continue;
+      const auto to = can_fail_over ? one.to : std::string();
+      list.push_back({{"node", one.node}, {"to", to}, {"about_ms", to.empty() ? 0 : downtime_.ms(id, true)}});
+    }
+    return list;
+  }
+
+  [[nodiscard]] bool has_failed(const std::string& id) const {
+    return std::any_of(inputs_.cluster.failed.begin(), inputs_.cluster.failed.end(),
+                       [&](const auto& one) { return plain_id(one.resource) == id; });
+  }
+
+  /// Returns whether this is a stopped, surplus clone instance. It is not shown, because it is not a problem.
+  [[nodiscard]] bool is_stopped_surplus(const status::ResourceLine& resource) const {
+    return state_of(resource, has_failed(plain_id(resource.id))) == "stopped" && has_running_instance(resource);
+  }
+
+  /// Records a problem for a resource that has failed or should be running, and updates the cluster health.
+  void check_resource(const status::ResourceLine& resource, std::string_view state, const std::string& what) {
+    const bool wanted = !resource.disabled;
+    is_down_ = is_down_ || state == "unknown";
+    if (state == "failed" || state == "blocked") {
+      add_problem("resource_failed", {{"resource", resource.id}, {"why", what}},
+                  fmt::format("{} has failed: {}", resource.id, what));
+      is_down_ = is_down_ || resource.nodes.empty() || resource.blocked;
+    } else if (state == "stopped" && wanted && !has_running_instance(resource)) {
+      add_problem("resource_stopped", {{"resource", resource.id}}, fmt::format("{} runs nowhere", resource.id));
+      is_down_ = true;
+    }
+  }
+
+  /// Returns the pending start or stop of a resource on a healthy node.
+  [[nodiscard]] std::optional<PendingOperation> pending_operation(const std::string& resource) const {
+    for (const auto& line : inputs_.cluster.history)
+      for (const auto& one : line.operations)
+        if (line.resource == resource && one.rc == pending_rc && is_healthy(line.node) &&
+            (one.task == "start" || one.task == "stop"))
+          return PendingOperation{line.node, one.task == "stop", one.at};
+    return std::nullopt;
+  }
+
+  /// Returns whether a resource is new and about to start: a transition is running, and it has had only probes.
+  [[nodiscard]] bool is_about_to_start(const std::string& id) const {
+    return !inputs_.snapshot.idle &&
+           std::none_of(inputs_.cluster.history.begin(), inputs_.cluster.history.end(), [&](const auto& line) {
+             return plain_id(line.resource) == id &&
+                    std::any_of(line.operations.begin(), line.operations.end(),
+                                [](const auto& operation) { return operation.task != "probe"; });
+           });
+  }
+
+  /// Returns whether any instance with the same ID is running, as when a clone has more instances than online nodes.
+  [[nodiscard]] bool has_running_instance(const status::ResourceLine& resource) const {
+    return std::any_of(inputs_.cluster.resources.begin(), inputs_.cluster.resources.end(), [&](const auto& other) {
+      return plain_id(other.id) == plain_id(resource.id) && !other.nodes.empty();
+    });
+  }
+
+  /// A resource that has recovered is still barred from a node where it failed, until the failure is cleared.
+  void find_uncleared_failures() {
+    std::set<std::string> reported;
+    for (const auto& one : problems_)
+      if (one["id"] == "resource_failed") reported.insert(plain_id(one["values"]["resource"].get<std::string>()));
+    for (const auto& failure : inputs_.cluster.failed) {
+      const auto id = plain_id(failure.resource);
+      if (reported.contains(id) || !reported.insert(id + " " + failure.node).second) continue;
+      const auto why = failure.exit_reason.empty() ? failure.task : failure.task + ": " + failure.exit_reason;
+      add_problem("failure_not_cleared", {{"resource", id}, {"node", failure.node}, {"why", why}},
+                  fmt::format("{} has failed: {} (on {})", id, why, failure.node));
+    }
+  }
+
+  void find_cluster_problems() {
+    const auto& cluster = inputs_.cluster;
+    // List a root cause before the problems that result from it.
+    const auto put_first = [this] { std::rotate(problems_.begin(), std::prev(problems_.end()), problems_.end()); };
+    if (cluster.fencing_enabled && !cluster.has_fence_device) {
+      add_problem("fencing_on", json::object(),
+                  "Fencing is switched on without a fence device: no resource starts, and what a lost node ran starts "
+                  "nowhere else");
+      put_first();
+    }
+    const auto fences = failed_fences();
+    for (const auto& fence : fences) {
+      add_problem("fence_failed", {{"node", fence.target}, {"why", fence.reason}},
+                  fmt::format("{} could not be fenced: {}", fence.target, fence.reason));
+      put_first();
+    }
+    if (!cluster.quorate) {
+      constexpr std::string_view known = "not quorate: ";
+      const auto& reason = cluster.quorum_reason;
+      add_problem("no_quorum", {{"why", reason.starts_with(known) ? reason.substr(known.size()) : reason}}, reason);
+      put_first();
+    }
+    if (!cluster.fencing_enabled)
+      add_problem("no_fencing", json::object(), "Fencing is off: a host that hangs is not forced off");
+    for (const auto& warning : cluster.safety_warnings) add_problem("warning", {{"text", warning}}, warning);
+    for (const auto& warning : cluster.warnings)
+      if (std::none_of(fences.begin(), fences.end(), [&](const auto& fence) {
+            return warning.starts_with(fmt::format("what may run on {} ", fence.target));  // reported above
+          }))
+        add_problem("warning", {{"text", warning}}, warning);
+  }
+
+  /// Returns the latest fencing attempt for each offline or unclean node, if that attempt failed.
+  [[nodiscard]] std::vector<resmgr::Fence> failed_fences() const {
+    std::vector<resmgr::Fence> failed;
+    std::set<std::string> seen;
+    for (const auto& fence : inputs_.snapshot.fences)
+      if (seen.insert(fence.target).second && fence.state == resmgr::FenceState::failed && !is_healthy(fence.target))
+        failed.push_back(fence);
+    return failed;
+  }
+
+  [[nodiscard]] bool is_healthy(const std::string& name) const {
+    const auto& nodes = inputs_.cluster.nodes;
+    return std::any_of(nodes.begin(), nodes.end(),
+                       [&](const auto& node) { return node.name == name && node.online && !node.unclean; });
+  }
+
+  /// Removes the nodes that are lost and not fenced yet.
+  [[nodiscard]] std::vector<std::string> without_lost(std::vector<std::string> names) const {
+    for (const auto& node : inputs_.cluster.nodes)
+      if (!node.online && node.unclean) std::erase(names, node.name);
+    return names;
+  }
+
+  [[nodiscard]] json cluster_json() const {
+    const auto& cluster = inputs_.cluster;
+    const bool needs_attention =
+        std::any_of(problems_.begin(), problems_.end(), [](const json& one) { return one["id"] != "no_fencing"; });
+    return {{"name", cluster.cluster_name},
+            {"verdict", is_down_ || !cluster.quorate ? "down"
+                        : needs_attention            ? "attention"
+                                                     : "ok"},
+            {"quorate", cluster.quorate},
+            {"quorum", cluster.quorum_reason},
+            {"no_quorum_since", cluster.quorate ? 0 : quorum_lost_at(inputs_.history)},
+            {"dc", cluster.dc},
+            {"synced", inputs_.snapshot.synced},
+            {"votes", number_before("of")},
+            {"all_votes", number_before("expected")},
+            {"may_fail", tolerated_failures()},
+            {"can_fence", cluster.has_fence_device},
+            {"maintenance", cluster.maintenance_mode}};
+  }
+
+  /// Returns the number before `word` in the quorum reason, such as `quorate: 3 of 3 expected votes, 2 needed`.
+  [[nodiscard]] std::int64_t number_before(std::string_view word) const {
+    const auto tokens = words(inputs_.cluster.quorum_reason);
+    for (std::size_t i = 1; i < tokens.size(); ++i)
+      if (tokens[i].starts_with(word)) return parse_int(tokens[i - 1]).value_or(0);
+    return 0;
+  }
+
+  /// Returns how many more nodes can fail before quorum is lost, assuming one vote per node.
+  [[nodiscard]] std::int64_t tolerated_failures() const {
+    if (!inputs_.cluster.quorate) return 0;
+    std::int64_t online = 0;
+    for (const auto& node : inputs_.cluster.nodes) online += node.online ? 1 : 0;
+    const auto needed = number_before("needed"), votes = number_before("of");
+    if (needed == 0) return std::max<std::int64_t>(0, online - 1);
+    return std::clamp<std::int64_t>(votes - needed, 0, std::max<std::int64_t>(0, online - 1));
+  }
+
+  const StateInputs& inputs_;
+  // relevo-start-alone is left out: in two-node mode, the survivor of a failure keeps quorum anyway.
+  std::set<std::string> exempt_from_quorum_ = cib::resources_exempt_from_quorum(inputs_.document, false);
+  status::Dashboard dashboard_;
+  std::vector<Move> moves_;
+  DowntimeEstimator downtime_;
+  json problems_ = json::array();
+  std::map<std::string, int> next_instance_;  ///< the next instance number for each clone
+  std::set<const status::ResourceLine*> listed_;
+  bool is_down_ = false;
+};
+
+}  // namespace
+
+json state_of(const StateInputs& inputs) { return with_said(StateBuilder(inputs).build()); }
+
+json state_without_cluster(const std::string& host, WallTime now, bool has_cluster) {
+  const auto* text = has_cluster ? "The cluster does not run on this host" : "This host belongs to no cluster yet";
+  auto problems = json::array();
+  problems.push_back(
+      {{"id", has_cluster ? "not_running" : "no_cluster"}, {"values", {{"host", host}}}, {"text", text}});
+  return {{"revision", ""},
+          {"host", host},
+          {"build", RELEVO_VERSION},
+          {"now", now.seconds},
+          {"cluster",
+           {{"name", ""},
+            {"verdict", "down"},
+            {"quorate", false},
+            {"quorum", text},
+            {"no_quorum_since", 0},
+            {"dc", ""},
+            {"synced", false},
+            {"votes", 0},
+            {"all_votes", 0},
+            {"may_fail", 0},
+            {"can_fence", false},
+            {"maintenance", false}}},
+          {"troubles", std::move(problems)},
+          {"fail_counts", json::array()},
+          {"nodes", json::array()},
+          {"resources", json::array()}};
+}
+
+}  // namespace relevo::cli::hostd::api

@@ -1,0 +1,33 @@
+// Builds the cluster state that the web UI displays, as one JSON object. docs/guide/page.md describes the format. Pure.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include <nlohmann/json.hpp>
+
+#include "cli/hostd/api/forecast.hpp"
+#include "resmgr/events/log/event_log.hpp"
+#include "resmgr/status/cluster_view.hpp"
+
+namespace relevo::cli::hostd::api {
+
+/// The inputs of state_of().
+struct StateInputs {
+  const cib::Document& document;
+  const resmgr::Snapshot& snapshot;
+  const status::ClusterView& cluster;
+  const std::vector<events::Entry>& history;            ///< the event history
+  const std::vector<FailoverTarget>& failover_targets;  ///< the failover forecast
+  std::map<std::string, std::string> moves{};           ///< the target node of each resource that will start or move
+  Duration detection_delay{};                           ///< see moves_in()
+  Duration grace{};  ///< how long a failover waits after the loss of a node is noticed
+};
+
+/// Returns the state of a running cluster.
+[[nodiscard]] nlohmann::json state_of(const StateInputs& inputs);
+/// Returns the state for a host on which the cluster is not running. `has_cluster` is false if none is configured.
+[[nodiscard]] nlohmann::json state_without_cluster(const std::string& host, WallTime now, bool has_cluster);
+
+}  // namespace relevo::cli::hostd::api

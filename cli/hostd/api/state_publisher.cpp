@@ -1,0 +1,247 @@
+// Rebuilds the cluster state after each snapshot, at most every 200 ms, and streams the differences to browsers.
+#include "cli/hostd/api/state_publisher.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include "cli/hostd/api/links.hpp"
+#include "cli/hostd/api/responses.hpp"
+#include "cli/hostd/api/state_diff.hpp"
+#include "common/io/local_time.hpp"
+
+namespace relevo::cli::hostd::api {
+namespace {
+
+using nlohmann::json;
+
+constexpr Duration min_rebuild_interval = 200ms, heartbeat_interval = 1s;
+/// The history is written after the snapshot that it describes, and later still on a busy host. It is therefore read
+/// several times after each snapshot, with these delays.
+constexpr std::array<Duration, 4> journal_delays{0ms, 300ms, 1s, 3s};
+constexpr std::uint64_t heartbeats_per_check = 5;
+constexpr std::size_t max_streams_per_user = 8;  // for each user
+constexpr auto state_worker = io::Loop::Helping::configuration;
+
+}  // namespace
+
+StatePublisher::StatePublisher(const DaemonServices& services, Authenticator& authenticator,
+                               std::function<void(SharedText journal, Done done)> build_events)
+    : services_(services),
+      authenticator_(authenticator),
+      build_events_(std::move(build_events)),
+      serializer_(std::make_shared<StateSerializer>(services.root, services.host)),
+      resmgr_(services.loop, services.root.resmgr_socket(), [this] { on_change(); }),
+      rebuild_timer_(services.loop),
+      heartbeat_timer_(services.loop),
+      journal_timer_(services.loop) {}
+
+void StatePublisher::on_change() {
+  has_changed_ = true;
+  journal_reads_ = 0;
+  if ((was_idle_ || resmgr_.is_about_to_stop()) && !streams_.empty()) announce_planned_moves();
+  schedule_update();
+}
+
+/// Announces the planned moves. Browsers must receive them before their virtual IP stops, so this runs on the event
+/// loop and does not wait for the worker thread. It runs when a transition begins, and again before a local stop.
+void StatePublisher::announce_planned_moves() {
+  const auto parsed = resmgr_.latest() ? parse_snapshot(*resmgr_.latest())
+                                       : Result<ParsedSnapshot>(fail("the cluster does not run here"));
+  if (!parsed || parsed->snapshot.idle) return;
+  was_idle_ = false;
+  if (const auto moves = planned_moves(parsed->document, io::local_time(services_.loop.wall())); !moves.empty())
+    announce_moves(moves);
+}
+
+void StatePublisher::read_journal_later() {
+  if (is_reading_ || journal_reads_ == journal_delays.size()) return;
+  is_reading_ = true;
+  journal_timer_.after(journal_delays[journal_reads_++], [this] { read_journal(); });
+}
+
+void StatePublisher::read_journal() {
+  services_.history([this, alive = std::weak_ptr(alive_)](std::string text) {
+    if (alive.expired()) return;
+    is_reading_ = false;
+    if (!journal_ || *journal_ != text) {
+      journal_ = std::make_shared<const std::string>(std::move(text));
+      has_changed_ = true;
+      read_events();
+    }
+    schedule_update();
+  });
+}
+
+void StatePublisher::read_events() {
+  build_events_(journal_, [this, alive = std::weak_ptr(alive_)](const json& history) {
+    if (alive.expired()) return;
+    events_ = history["events"];
+    if (base_state_.is_object()) publish(base_state_);
+  });
+}
+
+void StatePublisher::schedule_update() {
+  if (streams_.empty() && pending_requests_.empty()) return;
+  read_journal_later();
+  if (is_busy_ || !has_changed_ || resmgr_.awaits_first_snapshot()) return;
+  is_busy_ = true;
+  const auto wait = last_rebuild_ + min_rebuild_interval - services_.loop.now();
+  rebuild_timer_.after(std::max(wait, Duration{}), [this] { rebuild(); });
+}
+
+void StatePublisher::rebuild() {
+  has_changed_ = false;
+  last_rebuild_ = services_.loop.now();
+  const auto new_state = std::make_shared<json>();
+  const auto is_idle = std::make_shared<bool>();
+  services_.loop.offload(
+      [new_state, is_idle, serializer = serializer_, snapshot_json = resmgr_.latest(), journal = journal_,
+       now = services_.loop.wall()] {
+        *new_state = serializer->serialize(snapshot_json, journal, now);
+        *is_idle = serializer->is_idle();
+      },
+      [this, new_state, is_idle, alive = std::weak_ptr(alive_)] {
+        if (alive.expired()) return;
+        was_idle_ = *is_idle;
+        publish(std::move(*new_state));
+        update_forecast();
+      },
+      state_worker);
+}
+
+void StatePublisher::update_forecast() {
+  const auto new_state = std::make_shared<json>();
+  services_.loop.offload(
+      [new_state, serializer = serializer_, snapshot_json = resmgr_.latest(), journal = journal_,
+       now = services_.loop.wall()] {
+        if (serializer->update_forecast(now)) *new_state = serializer->serialize(snapshot_json, journal, now);
+      },
+      [this, new_state, alive = std::weak_ptr(alive_)] {
+        if (alive.expired()) return;
+        is_busy_ = false;
+        if (!new_state->is_null()) publish(std::move(*new_state));
+        for (const auto& done : std::exchange(pending_requests_, {})) done(state_without_events());
+        schedule_update();
+      },
+      state_worker);
+}
+
+void StatePublisher::publish(json state) {
+  base_state_ = state;
+  if (state.is_object()) add_links(state, links_);
+  if (state.is_object() && events_.is_array()) state["events"] = events_;
+  if (!state_.is_object()) {
+    state_ = std::move(state);
+    return broadcast("state", state_);
+  }
+  // Every stream has received the previous state, so the difference is sufficient.
+  const auto diff = diff_state(state_, state);
+  // Do not send an update if only the timestamp has changed.
+  if (diff.empty() || (diff.size() == 1 && diff.contains("now"))) return;
+  state_ = std::move(state);
+  broadcast("change", diff);
+}
+
+void StatePublisher::broadcast(std::string_view name, const json& value) {
+  const auto text = event_text(name, value);
+  close_streams([&](const Stream& stream) { return !stream.channel.push(text); });
+}
+
+/// Fetches the link report. Link changes produce no snapshot, so the report is polled while a stream is open.
+void StatePublisher::read_links() {
+  services_.execute("", "links", json::object(),
+                    [this, alive = std::weak_ptr(alive_)](unsigned status, const json& answer) {
+                      if (alive.expired()) return;
+                      links_ = status == 200 ? answer.value("text", "") : "";
+                      if (base_state_.is_object()) publish(base_state_);
+                    });
+}
+
+json StatePublisher::state_now() const {
+  auto state = state_;
+  state["now"] = services_.loop.wall().seconds;
+  return state;
+}
+
+/// Omits the events, which a client that polls the state would otherwise receive in every response.
+json StatePublisher::state_without_events() const {
+  auto state = state_now();
+  state.erase("events");
+  return state;
+}
+
+void StatePublisher::get_state(Done done) {
+  resmgr_.reconnect_now();
+  if (!has_changed_ && !is_busy_ && resmgr_.latest()) return done(state_without_events());
+  has_changed_ = true;
+  pending_requests_.push_back(std::move(done));
+  schedule_update();
+}
+
+void StatePublisher::announce_moves(const std::map<std::string, std::string>& moves) {
+  auto state = base_state_;
+  if (!state.is_object() || streams_.empty()) return;
+  for (auto& resource : state["resources"])
+    if (const auto move = moves.find(resource["id"].get<std::string>()); move != moves.end())
+      resource["moves_to"] = move->second;
+  publish(std::move(state));
+}
+
+void StatePublisher::refresh() {
+  has_changed_ = true;
+  schedule_update();
+}
+
+void StatePublisher::stream(const AuthenticatedUser& caller, const ResponseChannel& channel) {
+  const auto is_same_user = [&](const Stream& one) { return one.caller.session.user == caller.session.user; };
+  if (std::count_if(streams_.begin(), streams_.end(), is_same_user) >=
+      static_cast<std::ptrdiff_t>(max_streams_per_user))
+    return channel.answer(error_response(429, "too_many_pages", "This user has 8 pages open on this host"));
+  resmgr_.reconnect_now();
+  channel.begin({200, common_headers("text/event-stream"), ""});
+  if (streams_.empty()) {
+    heartbeat_timer_.after(heartbeat_interval, [this] { send_heartbeat(); });
+    read_links();
+  }
+  streams_.push_back({caller, channel});
+  // The cached state can be outdated if no stream was open. An update then follows.
+  if (state_.is_object()) channel.push(event_text("state", state_now()));
+  schedule_update();
+}
+
+void StatePublisher::send_heartbeat() {
+  auto heartbeat = json{{"revision", ""}, {"host", services_.host}, {"build", RELEVO_VERSION}};
+  if (state_.is_object())
+    for (const auto* name : {"revision", "host"}) heartbeat[name] = state_[name];
+  broadcast("beat", heartbeat);
+  if (++heartbeat_count_ % heartbeats_per_check == 0) {
+    // Iterate over a copy, because check_session() can remove streams.
+    for (const auto& stream : Streams(streams_)) check_session(stream);
+    if (!streams_.empty()) read_links();
+  }
+  if (streams_.empty()) return;
+  heartbeat_timer_.after(heartbeat_interval, [this] { send_heartbeat(); });
+}
+
+/// Closes the streams of a session that has ended, or whose user has lost access.
+void StatePublisher::check_session(const Stream& stream) {
+  const auto session_id = stream.caller.session.id;
+  const auto is_same_session = [session_id](const Stream& one) { return one.caller.session.id == session_id; };
+  if (!authenticator_.is_valid(stream.caller.session)) return close_streams(is_same_session);
+  authenticator_.lookup_role(stream.caller.session.user, [this, is_same_session](const Result<Role>& role) {
+    if (role && *role < Role::viewer) close_streams(is_same_session);
+  });
+}
+
+void StatePublisher::close_streams(const std::function<bool(const Stream&)>& matches) {
+  for (auto stream = streams_.begin(); stream != streams_.end();) {
+    if (!matches(*stream)) {
+      ++stream;
+      continue;
+    }
+    stream->channel.end();
+    stream = streams_.erase(stream);
+  }
+}
+
+}  // namespace relevo::cli::hostd::api

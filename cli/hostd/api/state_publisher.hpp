@@ -1,0 +1,94 @@
+// Publishes the cluster state to browsers. The state is built once for all of them, and only if it has changed and a
+// client needs it.
+#pragma once
+
+#include <functional>
+#include <list>
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include <nlohmann/json.hpp>
+
+#include "cli/hostd/api/authenticator.hpp"
+#include "cli/hostd/api/resmgr_connection.hpp"
+#include "cli/hostd/api/response_channel.hpp"
+#include "cli/hostd/api/state_serializer.hpp"
+
+namespace relevo::cli::hostd::api {
+
+/// Caches the cluster state, and sends live updates as server-sent events.
+class StatePublisher {
+ public:
+  using Done = std::function<void(const nlohmann::json&)>;
+  /// `build_events` converts the text of the event history to a list of events, newest first.
+  StatePublisher(const DaemonServices& services, Authenticator& authenticator,
+                 std::function<void(SharedText journal, Done done)> build_events);
+
+  [[nodiscard]] ResmgrConnection& cluster() { return resmgr_; }
+  /// Returns the event history as it was last read, or null if no client has needed it yet.
+  [[nodiscard]] const SharedText& journal() const { return journal_; }
+  /// Calls `done` with the current state, including the failover forecast but not the events.
+  void get_state(Done done);
+  /// Announces moves before they happen, because a browser that is connected through a moving virtual IP cannot be
+  /// notified afterward. `moves` maps each resource to its target node.
+  void announce_moves(const std::map<std::string, std::string>& moves);
+  /// Rebuilds the state. Call it when an announced change has failed, because the cluster then sends no new snapshot.
+  void refresh();
+  /// Handles `GET live`: sends the whole state, then each change, and a heartbeat every second.
+  void stream(const AuthenticatedUser& caller, const ResponseChannel& channel);
+
+ private:
+  struct Stream {
+    AuthenticatedUser caller;
+    ResponseChannel channel;
+  };
+  using Streams = std::list<Stream>;
+
+  void on_change();
+  void announce_planned_moves();
+  void read_journal_later();
+  void read_journal();
+  /// Converts the event history, and publishes the events.
+  void read_events();
+  /// Schedules a read of the history and a rebuild of the state, if a client is waiting and they are needed.
+  void schedule_update();
+  /// Builds the state on the worker thread, and publishes it.
+  void rebuild();
+  /// Computes the failover forecast. It is slow, so it follows rebuild() as a separate step.
+  void update_forecast();
+  /// Adds the links and the events to a state, and sends the difference to all streams.
+  void publish(nlohmann::json state);
+  void read_links();
+  /// Sends an event to all streams, and closes those whose client has disconnected or does not read.
+  void broadcast(std::string_view name, const nlohmann::json& value);
+  [[nodiscard]] nlohmann::json state_now() const;
+  [[nodiscard]] nlohmann::json state_without_events() const;
+  void send_heartbeat();
+  void check_session(const Stream& stream);
+  /// Closes the streams that match `matches`.
+  void close_streams(const std::function<bool(const Stream&)>& matches);
+
+  const DaemonServices& services_;
+  Authenticator& authenticator_;
+  const std::function<void(SharedText journal, Done done)> build_events_;
+  std::shared_ptr<StateSerializer> serializer_;
+  ResmgrConnection resmgr_;
+  io::Timer rebuild_timer_, heartbeat_timer_, journal_timer_;
+  SharedText journal_;
+  std::size_t journal_reads_ = 0;  ///< the number of reads since the last snapshot
+  bool is_reading_ = false;
+  std::vector<Done> pending_requests_;
+  Streams streams_;
+  nlohmann::json base_state_, state_;  ///< the state without and with the links and events
+  std::string links_;
+  nlohmann::json events_;
+  bool has_changed_ = true, is_busy_ = false;
+  bool was_idle_ = false;  ///< the cluster was idle in the last snapshot that was examined
+  Instant last_rebuild_;
+  std::uint64_t heartbeat_count_ = 0;
+  std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);  ///< lets pending callbacks detect destruction
+};
+
+}  // namespace relevo::cli::hostd::api

@@ -1,0 +1,100 @@
+// Collects the inputs of the cluster state: the snapshot, the event history, the configuration and the forecast.
+#include "cli/hostd/api/state_serializer.hpp"
+
+#include <functional>
+
+#include "cli/hostd/api/state.hpp"
+#include "common/config/cluster_config.hpp"
+#include "common/io/file.hpp"
+#include "common/io/local_time.hpp"
+#include "resmgr/client/protocol.hpp"
+#include "resmgr/status/membership_settings.hpp"
+
+namespace relevo::cli::hostd::api {
+namespace {
+
+/// Returns a hash that changes with the history. It depends only on the text, so it is comparable between hosts.
+std::uint32_t history_hash(const std::string& journal) {
+  return static_cast<std::uint32_t>(std::hash<std::string>{}(journal));
+}
+
+/// Reads the membership configuration. Errors: not_found, if the file cannot be read; parse errors.
+Result<config::ClusterConfig> configuration_in(const io::Root& root) {
+  const auto path = io::file_exists(root.cluster_conf()) ? root.cluster_conf() : root.corosync_conf();
+  const auto text = io::read_file(path);
+  if (!text) return fail(ErrorKind::not_found, "no file");
+  return config::parse_cluster_config(*text, path);
+}
+
+/// This is the longest wait: a fence device that reports the node as off ends it early.
+Duration failover_grace(const io::Root& root, bool fencing_enabled) {
+  const auto config = configuration_in(root);
+  if (!config) return {};
+  const auto& grace = config->totem.failure_grace;
+  return fencing_enabled || grace.without_fencing ? grace.after_detection : Duration{};
+}
+
+}  // namespace
+
+Duration detection_time(const io::Root& root) {
+  const auto config = configuration_in(root);
+  // The timeout runs from the last heartbeat, which on average was sent half an interval before the failure.
+  return config ? config->totem.link_timeout - config->totem.heartbeat / 2 : Duration{};
+}
+
+Result<ParsedSnapshot> parse_snapshot(const std::string& snapshot_json) {
+  const auto json = resmgr::read_json(snapshot_json);
+  if (!json) return pass(json.error());
+  ParsedSnapshot parsed{resmgr::snapshot_from(*json), {}};
+  auto document = cib::Document::parse(parsed.snapshot.cib);
+  if (!document) return in_context(document.error(), "the cluster's CIB");
+  parsed.document = std::move(*document);
+  return parsed;
+}
+
+nlohmann::json StateSerializer::serialize(const SharedText& snapshot_json, const SharedText& journal, WallTime now) {
+  auto parsed = snapshot_json ? parse_snapshot(*snapshot_json)
+                              : Result<ParsedSnapshot>(fail(ErrorKind::not_connected, "the cluster does not run here"));
+  if (!parsed) {
+    parsed_.reset();
+    return state_without_cluster(host_, now, has_cluster());
+  }
+  parsed_ = std::make_unique<ParsedSnapshot>(std::move(*parsed));
+  if (journal && journal != journal_) {
+    history_ = events::decode(*journal);
+    journal_ = journal;
+  }
+  auto cluster = status::build(parsed_->document, parsed_->snapshot, io::local_time(now));
+  if (!cluster) return state_without_cluster(host_, now, has_cluster());
+  if (cluster->cluster_name.empty()) cluster->cluster_name = cluster_name();
+  cluster->safety_warnings =
+      relevo::explain::safety_warnings(parsed_->document, status::read_membership_settings(root_));
+  // Include the planned moves, so that a browser learns the new node of a virtual IP before it loses its connection.
+  const bool is_busy = !parsed_->snapshot.idle;
+  auto moves = is_busy ? planned_moves(parsed_->document, io::local_time(now)) : std::map<std::string, std::string>();
+  auto state = state_of({parsed_->document, parsed_->snapshot, *cluster, history_, failover_targets_, std::move(moves),
+                         detection_time(root_), failover_grace(root_, cluster->fencing_enabled)});
+  state["journal"] = journal_ ? history_hash(*journal_) : 0;
+  return state;
+}
+
+bool StateSerializer::has_cluster() const {
+  const auto config = configuration_in(root_);
+  return config ? !config::is_unfinished(*config) : config.error().kind != ErrorKind::not_found;
+}
+
+const std::string& StateSerializer::cluster_name() {
+  if (cluster_name_.empty())
+    if (const auto config = configuration_in(root_)) cluster_name_ = config->totem.cluster_name;
+  return cluster_name_;
+}
+
+bool StateSerializer::update_forecast(WallTime now) {
+  if (!parsed_ || !parsed_->snapshot.idle) return false;
+  auto targets = forecast(parsed_->document, io::local_time(now));
+  if (targets == failover_targets_) return false;
+  failover_targets_ = std::move(targets);
+  return true;
+}
+
+}  // namespace relevo::cli::hostd::api

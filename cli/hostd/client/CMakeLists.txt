@@ -1,0 +1,2 @@
+relevo_library(cli_hostd_client SHELL DEPS relevo_cli_hostd_protocol relevo_cli_hostd_settings relevo_cli_support
+  relevo_common_base relevo_common_io relevo_resmgr_client nlohmann_json::nlohmann_json)

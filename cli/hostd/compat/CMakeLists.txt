@@ -1,3 +1,0 @@
-relevo_library(cli_hostd_compat SHELL DEPS relevo_common_base relevo_common_log relevo_common_io relevo_common_io_http relevo_resmgr_client
-  relevo_cli_view relevo_cli_hostd relevo_cli_hostd_settings relevo_cli_hostd_page nlohmann_json::nlohmann_json)
-target_compile_definitions(relevo_cli_hostd_compat PRIVATE RELEVO_VERSION="${PROJECT_VERSION}")

@@ -1,0 +1,55 @@
+// The reply to a request and the callbacks that deliver it. Local commands, other hosts and the web UI use the same
+// types. A request consists of an operation name (`what`) and JSON arguments (`words`).
+#pragma once
+
+#include <functional>
+#include <string>
+#include <vector>
+
+#include <nlohmann/json.hpp>
+
+#include "cli/hostd/protocol/wire.hpp"
+#include "common/base/result.hpp"
+
+namespace relevo::cli::hostd {
+
+using protocol::default_port;
+using protocol::frame_progress;
+using protocol::frame_reply;
+using protocol::frame_request;
+
+/// The result of a request. `status` is an HTTP code: 200 success, 400 invalid arguments, 401 not authenticated,
+/// 403 forbidden, 404 not found, 409 conflict, 500 failed, 503 unreachable.
+struct Reply {
+  unsigned status = 200;
+  nlohmann::json body = nlohmann::json::object();
+
+  [[nodiscard]] bool ok() const { return status == 200; }
+  /// Returns the error message, or an empty string after success.
+  [[nodiscard]] std::string message() const;
+  /// Returns the error message with the host name as a prefix, unless the message already starts with that name.
+  [[nodiscard]] std::string message_of(const std::string& host) const;
+};
+/// Returns an error reply.
+[[nodiscard]] Reply error_reply(unsigned status, std::string message);
+
+/// Returns the member `name`, or an empty object if it is missing or not an object. Safe for untrusted input.
+[[nodiscard]] nlohmann::json object_of(const nlohmann::json& from, const char* name);
+/// Returns the strings in a JSON array. Ignores other elements, and any value that is not an array.
+[[nodiscard]] std::vector<std::string> texts_of(const nlohmann::json& list);
+
+/// Returns whether the text is acceptable as a host name or an address. Such text comes from users and other hosts, and
+/// becomes an argument of commands, including commands that users paste into a shell.
+[[nodiscard]] bool is_host_name(const std::string& text);
+/// Returns the error message for a text that is_host_name() rejects.
+[[nodiscard]] std::string invalid_host_name_message(const std::string& text);
+
+/// The callbacks through which a handler responds to one request.
+struct Responder {
+  std::function<void(const std::string&)> progress;  ///< sends a progress line for the user; can be empty
+  std::function<void(Reply)> end;                    ///< sends the final reply; must be called exactly once
+  /// Reports an error on one host while the others continue. Can be empty, because the final reply repeats the error.
+  std::function<void(const std::string&)> host_error = {};
+};
+
+}  // namespace relevo::cli::hostd

@@ -1,0 +1,348 @@
+// The coordinator of a cluster setup: run_preflight(), prepare(), decide() and commit_setup(). See
+// docs/internals/hostd.md.
+#include "cli/hostd/daemon/setup.hpp"
+
+#include <sodium.h>
+
+#include <algorithm>
+#include <ctime>
+#include <filesystem>
+#include <set>
+
+#include "cli/hostd/protocol/loopback.hpp"
+#include "common/base/address.hpp"
+#include "common/base/text.hpp"
+#include "common/config/cluster_config.hpp"
+#include "common/io/file.hpp"
+#include "membership/stack/level.hpp"
+#include "resmgr/cib/apply.hpp"
+#include "resmgr/client/protocol.hpp"
+
+namespace relevo::cli::hostd {
+namespace {
+
+using protocol::is_loopback_address;
+
+constexpr Duration preflight_timeout = 5s, prepare_timeout = 20s, commit_timeout = std::chrono::minutes(31);
+constexpr std::int64_t max_clock_skew = 5;
+constexpr std::size_t key_size = 256;
+
+/// The state of one setup, which its asynchronous steps share.
+struct SetupState {
+  Host& host;
+  Responder responder;
+  std::vector<std::string> hosts;
+  std::string id, text, key;  ///< the setup ID, the configuration text, and the cluster key in base64
+  bool force = false, joins = false;
+  config::ClusterConfig config{};
+
+  /// Sends a request to all hosts of the setup, and calls `done` with all replies.
+  void request_each(const char* operation, const nlohmann::json& args, Duration limit,
+                    std::function<void(std::map<std::string, Reply>)> done) const {
+    request_all(
+        hosts,
+        [&](const std::string& name, std::function<void(Reply)> end) {
+          host.request_host(name, operation, args, limit, {{}, std::move(end)});
+        },
+        std::move(done));
+  }
+};
+using SetupPtr = std::shared_ptr<SetupState>;
+
+std::string random_bytes(std::size_t size) {
+  std::string bytes(size, '\0');
+  randombytes_buf(bytes.data(), size);
+  return bytes;
+}
+
+std::string new_id() {
+  std::string out;
+  const auto bytes = random_bytes(12);
+  for (const auto byte : as_bytes(bytes)) out += fmt::format("{:02x}", byte);
+  return out;
+}
+
+/// Returns an error for each configured IP address that its host does not have, which usually indicates a typo.
+/// name_resolution_errors() checks the addresses that are names.
+std::vector<std::string> missing_address_errors(const SetupState& setup, const std::map<std::string, Reply>& states) {
+  std::vector<std::string> out;
+  for (const auto& node : setup.config.nodes) {
+    const auto state = states.find(node.name);
+    if (state == states.end()) continue;
+    // An earlier release does not report its addresses, so an empty list skips the check.
+    const auto own = texts_of(state->second.body.value("addresses", nlohmann::json()));
+    for (const auto& address : node.addresses)
+      if (const auto ip = parse_ip(address);
+          ip && !own.empty() && std::find(own.begin(), own.end(), ip_text(*ip)) == own.end())
+        out.push_back(fmt::format("{}: it does not have the address {}", node.name, address));
+  }
+  return out;
+}
+
+/// Returns the node addresses in the configuration that are host names.
+std::vector<std::string> address_names(const config::ClusterConfig& config) {
+  std::vector<std::string> names;
+  for (const auto& node : config.nodes)
+    for (const auto& address : node.addresses)
+      if (!parse_ip(address)) names.push_back(address);
+  return names;
+}
+
+/// Returns the addresses that the other nodes could never reach. Debian's installer maps a host's name to 127.0.1.1.
+std::vector<std::string> loopback_errors(const SetupState& setup, const std::map<std::string, Reply>& states) {
+  std::vector<std::string> out;
+  if (setup.config.nodes.size() < 2) return out;
+  for (const auto& [host, state] : states) {
+    const auto resolved = object_of(state.body, "resolved");
+    for (const auto& [name, list] : resolved.items())
+      if (const auto ips = texts_of(list); !ips.empty() && is_loopback_address(ips.front()))
+        out.push_back(
+            fmt::format("{}: the name {} resolves to the loopback address {} there, which other nodes cannot reach. "
+                        "Correct /etc/hosts on that host, or give each node an IP address with addr=ADDRESS",
+                        host, name, ips.front()));
+  }
+  for (const auto& node : setup.config.nodes)
+    for (const auto& address : node.addresses)
+      if (is_loopback_address(address) && !config::is_unfinished(setup.config))
+        out.push_back(
+            fmt::format("{}: {} is a loopback address, which other nodes cannot reach. Use addr=ADDRESS with another",
+                        node.name, address));
+  return out;
+}
+
+/// Returns the names that a host cannot resolve, or that lead a host to an address that it does not have.
+std::vector<std::string> name_resolution_errors(const SetupState& setup, const std::map<std::string, Reply>& states) {
+  std::vector<std::string> out;
+  for (const auto& [host, state] : states) {
+    const auto resolved = object_of(state.body, "resolved");
+    const auto own = texts_of(state.body.value("addresses", nlohmann::json()));
+    const auto is_own = [&own](const std::string& ip) {
+      return is_loopback_address(ip) || std::ranges::count(own, ip);
+    };
+    for (const auto& node : setup.config.nodes)
+      for (const auto& name : node.addresses) {
+        if (!resolved.contains(name)) continue;
+        const auto ips = texts_of(resolved[name]);
+        if (ips.empty())
+          out.push_back(fmt::format("{}: the name {} does not resolve there. Add it to DNS or /etc/hosts", host, name));
+        else if (node.name == host && std::ranges::none_of(ips, is_own))
+          out.push_back(fmt::format("{}: it does not have the address {}, to which {} resolves", host, ips[0], name));
+      }
+  }
+  return out;
+}
+
+/// Returns the UDP addresses and ports that the cluster will bind. A name can resolve to any address of its host, so
+/// the wildcard address is checked in its place.
+nlohmann::json ring_ports(const config::ClusterConfig& config) {
+  auto out = nlohmann::json::array();
+  for (const auto& node : config.nodes)
+    for (std::size_t link = 0; link < node.addresses.size(); ++link)
+      out.push_back({{"address", parse_ip(node.addresses[link]) ? node.addresses[link] : "0.0.0.0"},
+                     {"port", config::port_of_link(config, link)}});
+  return out;
+}
+
+/// The release that a host runs. Sorts from oldest to newest. An earlier release reports no protocol level, and gets 0.
+struct Release {
+  unsigned level = 0;
+  std::string version, host;
+  auto operator<=>(const Release&) const = default;
+};
+
+std::vector<Release> releases_of(const SetupState& setup, const std::map<std::string, Reply>& states) {
+  std::vector<Release> out;
+  for (const auto& [name, state] : states)
+    if (state.ok())
+      out.push_back({static_cast<unsigned>(resmgr::number_of(state.body, "level")),
+                     resmgr::text_of(state.body, "version", "an earlier one"), name});
+  // The existing nodes are not queried. They run the same release as this host, or an adjacent one.
+  if (setup.joins) out.push_back({stack::own_level, RELEVO_VERSION, setup.host.own_name()});
+  std::sort(out.begin(), out.end());
+  return out;
+}
+
+/// Returns whether the releases can form a cluster. Adjacent protocol levels can, which allows a rolling upgrade.
+bool are_compatible_releases(const std::vector<Release>& releases) {
+  return releases.empty() || stack::are_compatible(releases.front().level, releases.back().level);
+}
+
+/// Returns the error or warning about mixed releases, or an empty string if all hosts run the same version.
+std::string release_mismatch_message(const std::vector<Release>& releases) {
+  if (!are_compatible_releases(releases)) {
+    const auto &oldest = releases.front(), &newest = releases.back();
+    return fmt::format(
+        "{} has Relevo {} and {} has Relevo {}: releases so far apart do not work together. Update {} first",
+        oldest.host, oldest.version, newest.host, newest.version, oldest.host);
+  }
+  std::vector<std::string> each;
+  std::set<std::string> versions;
+  for (const auto& one : releases) {
+    versions.insert(one.version);
+    each.push_back(fmt::format("{}: {}", one.host, one.version));
+  }
+  return versions.size() < 2 ? std::string()
+                             : fmt::format("the hosts have different releases of Relevo ({}): bring all to the newest",
+                                           join(each, ", "));
+}
+
+/// Returns the problems that prevent the setup, one line for each.
+std::vector<std::string> preflight_errors(const SetupState& setup, const std::map<std::string, Reply>& states,
+                                          std::int64_t now) {
+  std::vector<std::string> out;
+  bool taken = false;
+  for (const auto& [name, state] : states) {
+    if (!state.ok()) {
+      out.push_back(state.message_of(name));
+      continue;
+    }
+    const auto& answer = state.body;
+    const auto skew =
+        static_cast<std::int64_t>(resmgr::number_of(answer, "time", static_cast<std::uint64_t>(now))) - now;
+    if (skew > max_clock_skew || skew < -max_clock_skew)
+      out.push_back(fmt::format("{}: its clock is {} s {} this host's: set it first", name, skew < 0 ? -skew : skew,
+                                skew < 0 ? "behind" : "ahead of"));
+    // If a cluster is running there, its own daemon holds the port, and releases it when that cluster is destroyed.
+    if (const auto taken = answer.find("taken"); taken != answer.end() && !resmgr::flag_of(answer, "running"))
+      for (const auto& port : std::set<nlohmann::json>(taken->begin(), taken->end()))
+        out.push_back(fmt::format(
+            "{}: another program has the cluster's UDP port {}: 'ss -ulpn sport = :{}' there names it, end it first",
+            name, port.dump(), port.dump()));
+    if (setup.force) continue;
+    if (resmgr::flag_of(answer, "running"))
+      out.push_back(fmt::format("{}: Running cluster services: the host seems to be in a cluster already", name)),
+          taken = true;
+    else if (resmgr::flag_of(answer, "configured"))
+      out.push_back(fmt::format("{}: Cluster configuration files found. Is the host already in a cluster?", name)),
+          taken = true;
+  }
+  if (!setup.force)
+    for (const auto& list : {missing_address_errors(setup, states), name_resolution_errors(setup, states)})
+      out.insert(out.end(), list.begin(), list.end());
+  for (auto& one : loopback_errors(setup, states)) out.push_back(std::move(one));
+  if (taken)
+    out.emplace_back(
+        "Some nodes are already in a cluster. Enforcing this will destroy existing cluster on those nodes. Use --force "
+        "to override");
+  return out;
+}
+
+/// Sends `commit` to all hosts.
+void commit_setup(const SetupPtr& setup) {
+  setup->request_each(
+      "commit", {{"id", setup->id}}, commit_timeout, [setup](const std::map<std::string, Reply>& replies) {
+        bool all = true;
+        for (const auto& [name, reply] : replies) {
+          if (reply.ok()) continue;
+          all = false;
+          setup->responder.progress(
+              fmt::format("Warning: {}. It takes the new configuration as soon as it can", reply.message_of(name)));
+        }
+        std::error_code ignored;
+        // Keep the decision while any host has not committed, because that host will ask for the outcome.
+        if (all) std::filesystem::remove(setup->host.decision_file(setup->id), ignored);
+        if (all && !setup->joins) setup->responder.progress("Cluster has been successfully set up.");
+        std::vector<std::string> names;
+        for (const auto& node : setup->config.nodes) {
+          names.push_back(node.name);
+          names.insert(names.end(), node.addresses.begin(), node.addresses.end());
+        }
+        const auto result =
+            all || setup->joins
+                ? Reply{}
+                : error_reply(503,
+                              "the configuration has not reached all hosts yet. When 'pcs pcsd status' shows "
+                              "all of them online, run 'pcs cluster start --all'");
+        setup->host.extend_certificate(names, [setup, result] { setup->responder.end(result); });
+      });
+}
+
+/// Commits the setup if all hosts have staged the files, and aborts it otherwise.
+void decide(const SetupPtr& setup, const std::map<std::string, Reply>& replies) {
+  std::vector<std::string> errors;
+  for (const auto& [name, reply] : replies)
+    if (!reply.ok()) errors.push_back(reply.message_of(name));
+  Status decided;
+  // This write is the commit point. After it, the setup completes even if the coordinator or another host restarts.
+  if (errors.empty()) decided = io::write_file_durably(setup->host.decision_file(setup->id), "commit", 0600);
+  setup->host.undecided_setups.erase(setup->id);
+  if (errors.empty() && decided) return commit_setup(setup);
+  if (!decided) errors.push_back(decided.error().message);
+  setup->request_each(
+      "abort", {{"id", setup->id}}, prepare_timeout, [setup, errors](const std::map<std::string, Reply>&) {
+        setup->responder.end(error_reply(409, join(errors, "\n") + "\nNothing was changed on any host"));
+      });
+}
+
+void prepare(const SetupPtr& setup) {
+  setup->host.undecided_setups.insert(setup->id);
+  const nlohmann::json args = {{"id", setup->id},
+                               {"from", setup->host.own_name()},
+                               {"config", setup->text},
+                               {"key", setup->key},
+                               {"cib", setup->joins ? std::string() : initial_cib(setup->host.own_name())},
+                               {"force", setup->force}};
+  setup->request_each("prepare", args, prepare_timeout,
+                      [setup](const std::map<std::string, Reply>& replies) { decide(setup, replies); });
+}
+
+/// Runs the preflight checks on all hosts, and continues with prepare() if they pass.
+void run_preflight(const SetupPtr& setup) {
+  setup->request_each(
+      "node", {{"ports", ring_ports(setup->config)}, {"resolve", address_names(setup->config)}}, preflight_timeout,
+      [setup](const std::map<std::string, Reply>& states) {
+        auto errors = preflight_errors(*setup, states, std::time(nullptr));
+        const auto releases = releases_of(*setup, states);
+        const auto mismatch = release_mismatch_message(releases);
+        if (!are_compatible_releases(releases)) errors.push_back(mismatch);
+        if (!errors.empty()) return setup->responder.end(error_reply(409, join(errors, "\n")));
+        for (const auto& one : setup->force ? missing_address_errors(*setup, states) : std::vector<std::string>())
+          setup->responder.progress("Warning: " + one);
+        for (const auto& one : name_resolution_errors(*setup, states)) setup->responder.progress("Warning: " + one);
+        if (!mismatch.empty()) setup->responder.progress("Warning: " + mismatch);
+        std::vector<std::string> old;
+        for (const auto& [name, state] : states)
+          if (resmgr::flag_of(state.body, "running") || resmgr::flag_of(state.body, "configured"))
+            old.push_back("'" + name + "'");
+        if (!old.empty()) setup->responder.progress(fmt::format("Destroying cluster on hosts: {}...", join(old, ", ")));
+        prepare(setup);
+      });
+}
+
+}  // namespace
+
+std::string initial_cib(const std::string& host) {
+  constexpr const char* defaults =
+      R"(<meta_attributes id="build-resource-defaults"><nvpair id="build-resource-stickiness" name="resource-stickiness" value="1"/></meta_attributes>)";
+  const cib::Change change{
+      {{cib::Verb::create, "rsc_defaults", defaults}}, host, "pcs", "root", WallTime{std::time(nullptr)}};
+  const auto made = cib::apply(cib::Document(), change);
+  return made ? made->document.disk_text() : std::string();
+}
+
+void set_up(Host& host, const nlohmann::json& args, const Responder& responder) {
+  const auto setup = std::make_shared<SetupState>(SetupState{host,
+                                                             responder,
+                                                             {},
+                                                             new_id(),
+                                                             resmgr::text_of(args, "config"),
+                                                             to_base64(random_bytes(key_size)),
+                                                             resmgr::flag_of(args, "force"),
+                                                             resmgr::flag_of(args, "join")});
+  for (const auto& name : args.value("hosts", nlohmann::json::array()))
+    if (name.is_string()) setup->hosts.push_back(name.get<std::string>());
+  if (setup->hosts.empty()) return responder.end(error_reply(400, "a cluster needs hosts"));
+  auto config = config::parse_cluster_config(setup->text, "the configuration");
+  if (!config) return responder.end(error_reply(400, config.error().message));
+  setup->config = std::move(*config);
+  if (!setup->joins) return run_preflight(setup);
+  // Hosts that join this host's cluster need its existing key instead of a new one.
+  host.request_host(host.own_name(), "key", nlohmann::json::object(), preflight_timeout,
+                    {{}, [setup](const Reply& reply) {
+                       if (!reply.ok()) return setup->responder.end(reply);
+                       setup->key = resmgr::text_of(reply.body, "key");
+                       run_preflight(setup);
+                     }});
+}
+
+}  // namespace relevo::cli::hostd

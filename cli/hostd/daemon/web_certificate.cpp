@@ -1,0 +1,182 @@
+// Manages the TLS certificate of the web UI. All hosts present the same certificate, which is either self-signed or
+// installed by the administrator (the "site" certificate).
+#include <algorithm>
+#include <iterator>
+
+#include "cli/hostd/daemon/host.hpp"
+#include "common/log/log.hpp"
+#include "resmgr/client/protocol.hpp"
+
+namespace relevo::cli::hostd {
+namespace {
+
+using nlohmann::json;
+using resmgr::text_of;
+
+constexpr const char* certificate_entry = "web/certificate";
+constexpr int certificate_days = 820;  // Apple's systems reject more than 825
+constexpr std::int64_t renewal_days = 30, day_seconds = 86'400;
+constexpr Duration certificate_retry_delay = 1s;
+
+/// Returns whether a name can be put into a certificate. Other characters have a special meaning to the generator.
+bool is_certificate_name(const std::string& name) {
+  return !name.empty() && name.size() <= 253 && std::all_of(name.begin(), name.end(), [](char c) {
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
+           std::string_view("-_.:*").find(c) != std::string_view::npos;
+  });
+}
+
+}  // namespace
+
+void Host::load_certificate() {
+  const auto& entry = shared_store_.get(certificate_entry);
+  const auto certificate = text_of(entry, "certificate");
+  if (certificate.empty() || certificate == active_certificate_) return;
+  if (auto used = server_->use_certificate({certificate, text_of(entry, "key")}); !used)
+    return log::write(Level::error, used.error().message);
+  active_certificate_ = certificate;
+}
+
+/// Each new certificate makes browsers warn again, so a self-signed one is renewed only shortly before it expires.
+/// Each host waits one day longer than the previous host in the list, so that only one of them creates it.
+bool Host::needs_certificate() const {
+  const auto& entry = shared_store_.get(certificate_entry);
+  if (entry.is_null()) return true;
+  const auto info = io::read_certificate(text_of(entry, "certificate"));
+  if (!info || !info->is_generated) return false;
+  const auto hosts = shared_store_.names("host/");
+  const auto host_index = std::find(hosts.begin(), hosts.end(), own_name()) - hosts.begin();
+  return loop_.wall().seconds >=
+         info->expires_at.seconds - std::max<std::int64_t>(renewal_days - host_index, 1) * day_seconds;
+}
+
+bool Host::has_custom_certificate() const {
+  const auto info = io::read_certificate(text_of(shared_store_.get(certificate_entry), "certificate"));
+  return info && !info->is_generated;
+}
+
+void Host::ensure_certificate() {
+  if (!initial_sync_done_ || is_making_certificate_ || !needs_certificate()) return;
+  is_making_certificate_ = true;
+  make_certificate([this](const Status& made) {
+    is_making_certificate_ = false;
+    if (made) return;
+    log::write(Level::warning, "no certificate for the web page yet: {}", made.error().message);
+    certificate_timer_.after(certificate_retry_delay, [this] { ensure_certificate(); });
+  });
+}
+
+void Host::make_certificate(std::function<void(Status)> done) {
+  helper_.request("names", json::object(),
+                  {{}, [this, done = std::move(done)](const Reply& reply) {
+                     const auto names = texts_of(reply.body.value("names", json()));
+                     done(reply.ok() ? issue_certificate(all_reachable_names(names)) : fail("{}", reply.message()));
+                   }});
+}
+
+/// When hosts form a cluster, all certificates but one are replaced, so browsers warn again anyway. That makes it the
+/// best time to add the names of all hosts. The names in an installed certificate are the administrator's choice.
+void Host::extend_certificate(const std::vector<std::string>& nodes, std::function<void()> done) {
+  helper_.request(
+      "names", json::object(),
+      {{}, [this, nodes, done = std::move(done)](const Reply& reply) {
+         auto names = texts_of(reply.body.value("names", json()));
+         names.insert(names.end(), nodes.begin(), nodes.end());
+         names = all_reachable_names(std::move(names));
+         const auto covered = certificate_names();
+         if (!has_custom_certificate() && !std::includes(covered.begin(), covered.end(), names.begin(), names.end()))
+           if (const auto made = issue_certificate(names); !made) log::write(Level::warning, made.error().message);
+         done();
+       }});
+}
+
+/// Extends `names` to all names and addresses by which a browser can reach a host or the cluster. The result is sorted.
+std::vector<std::string> Host::all_reachable_names(std::vector<std::string> names) const {
+  for (const auto& name : texts_of(shared_store_.get("web/names"))) names.push_back(name);
+  for (const auto& name : shared_store_.names("host/"))
+    names.insert(names.end(), {name, text_of(shared_store_.get("host/" + name), "address")});
+  names.insert(names.end(), {settings_.name, "localhost"});
+  std::erase_if(names, [](const std::string& name) { return !is_certificate_name(name); });
+  std::sort(names.begin(), names.end());
+  names.erase(std::unique(names.begin(), names.end()), names.end());
+  return names;
+}
+
+Status Host::issue_certificate(const std::vector<std::string>& names) {
+  const auto made = io::make_certificate(names, certificate_days);
+  if (!made) return pass(made.error());
+  write(certificate_entry, {{"certificate", made->certificate}, {"key", made->key}, {"names", names}});
+  load_certificate();
+  return {};
+}
+
+/// Creates a new self-signed certificate on request, with the given names in addition to the usual ones. Later
+/// certificates also include these names, until a request gives other names.
+void Host::renew_certificate(const nlohmann::json& args, const Responder& responder) {
+  const auto names = texts_of(args.value("names", json()));
+  for (const auto& name : names)
+    if (!is_certificate_name(name) || (name.find(':') != std::string::npos && !parse_ip(name)))
+      return responder.end(error_reply(400, fmt::format("'{}' is no name and no address of a host", name)));
+  if (!names.empty()) write("web/names", names);
+  make_certificate([this, responder](const Status& made) {
+    responder.end(made ? certificate_reply() : error_reply(503, made.error().message));
+  });
+}
+
+/// Returns the names in the current certificate, or none if the administrator installed it.
+std::vector<std::string> Host::certificate_names() const {
+  const auto& entry = shared_store_.get(certificate_entry);
+  return entry.is_object() ? texts_of(entry.value("names", json())) : std::vector<std::string>();
+}
+
+Reply Host::certificate_reply() const {
+  return {200, {{"certificate", active_certificate_}, {"names", certificate_names()}}};
+}
+
+/// Returns the certificate, and in `missing` the names that it lacks. A name that appears later does not cause a
+/// renewal, because each new certificate makes browsers warn again.
+void Host::describe_certificate(const Responder& responder) {
+  helper_.request("names", json::object(), {{}, [this, responder](const Reply& reply) {
+                                              const auto wanted =
+                                                  all_reachable_names(texts_of(reply.body.value("names", json())));
+                                              const auto covered = certificate_names();
+                                              std::vector<std::string> missing;
+                                              if (!covered.empty())
+                                                std::set_difference(wanted.begin(), wanted.end(), covered.begin(),
+                                                                    covered.end(), std::back_inserter(missing));
+                                              auto result = certificate_reply();
+                                              result.body["missing"] = missing;
+                                              responder.end(std::move(result));
+                                            }});
+}
+
+/// Installs the administrator's certificate and key on all hosts.
+void Host::replace_certificate(const nlohmann::json& args, const Responder& responder) {
+  const io::Certificate wanted{text_of(args, "certificate"), text_of(args, "key")};
+  if (!io::read_certificate(wanted.certificate))
+    return responder.end(error_reply(400, "the first file is no certificate in PEM (-----BEGIN CERTIFICATE-----)"));
+  if (const auto used = server_->use_certificate(wanted); !used)
+    return responder.end(error_reply(400, used.error().message +
+                                              "\nNothing was changed. Check that the second file is the key of "
+                                              "this certificate in PEM, without a password"));
+  active_certificate_ = wanted.certificate;
+  write(certificate_entry, {{"certificate", wanted.certificate}, {"key", wanted.key}});
+  distribute_certificate(responder);
+}
+
+void Host::distribute_certificate(const Responder& responder) {
+  request_all(
+      other_hosts(),
+      [this](const std::string& name, std::function<void(Reply)> done) { sync_with(name, std::move(done)); },
+      [responder](const std::map<std::string, Reply>& replies) {
+        std::string failures;
+        for (const auto& [name, reply] : replies)
+          if (!reply.ok()) failures += reply.message_of(name) + "\n";
+        if (failures.empty()) return responder.end({});
+        responder.end(
+            error_reply(503, failures + "The certificate is installed on all hosts except these. They receive it when "
+                                        "they can be reached again; check with 'pcs pcsd sync-certificates'"));
+      });
+}
+
+}  // namespace relevo::cli::hostd

@@ -1,0 +1,20 @@
+// The facts about a host that commands use to verify their result. Some take time to find, so the caller asks for them.
+#pragma once
+
+#include <nlohmann/json.hpp>
+
+#include "cli/hostd/core/reply.hpp"
+#include "common/io/loop.hpp"
+#include "common/io/root.hpp"
+
+namespace relevo::cli::hostd {
+
+/// Adds facts to the answer to a `node` request, and sends it.
+///
+/// - `outdated`, always: whether an upgrade has replaced the program of this process.
+/// - `resolved`, for the names in the request's `resolve`: the IP addresses of each name on this host.
+/// - `ring`, if the request has `ring`: the report of the membership daemon, if that answers.
+void add_node_info(io::Loop& loop, const io::Root& root, const nlohmann::json& request, Reply reply,
+                   const Responder& responder);
+
+}  // namespace relevo::cli::hostd

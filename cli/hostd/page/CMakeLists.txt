@@ -1,5 +1,0 @@
-relevo_library(cli_hostd_page SHELL DEPS relevo_common_base relevo_common_log relevo_common_xml relevo_common_config relevo_common_io relevo_common_io_http relevo_resmgr_model relevo_resmgr_cib
-  relevo_resmgr_planner relevo_resmgr_advice relevo_resmgr_journal relevo_resmgr_client relevo_cli_view relevo_cli_console
-  relevo_cli_verbs relevo_cli_catalogue relevo_cli_access relevo_cli_cluster relevo_cli_pcs relevo_cli_hostd relevo_cli_hostd_settings relevo_cli_hostd_web
-  nlohmann_json::nlohmann_json PkgConfig::SODIUM)
-target_compile_definitions(relevo_cli_hostd_page PRIVATE RELEVO_VERSION="${PROJECT_VERSION}")

@@ -1,0 +1,28 @@
+// Builds the responses of the pcsd-compatible API, in the formats that the original pcs client reads. Pure.
+#pragma once
+
+#include <string>
+
+#include <nlohmann/json.hpp>
+
+#include "cli/hostd/core/reply.hpp"
+#include "common/io/http.hpp"
+#include "resmgr/status/cluster_view.hpp"
+
+namespace relevo::cli::hostd::pcsd {
+
+/// Returns a plain text response.
+[[nodiscard]] io::HttpResponse text_response(std::string body, unsigned status = 200);
+/// Returns a JSON response.
+[[nodiscard]] io::HttpResponse json_response(const nlohmann::json& value, unsigned status = 200);
+/// Returns the 401 response that makes the client log in again. It gives no reason.
+[[nodiscard]] io::HttpResponse unauthorized_response();
+
+/// Returns the body for `check_host`. `node` is the helper's answer to a `node` request.
+[[nodiscard]] nlohmann::json check_host_body(const nlohmann::json& node);
+/// Returns the body for `status`, from the same answer.
+[[nodiscard]] nlohmann::json host_status(const nlohmann::json& node);
+/// Returns the body for `pacemaker_node_status`. `node` is null if the cluster is not running on this host.
+[[nodiscard]] nlohmann::json node_flags(const status::NodeLine* node);
+
+}  // namespace relevo::cli::hostd::pcsd

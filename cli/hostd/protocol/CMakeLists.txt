@@ -1,0 +1,2 @@
+add_library(relevo_cli_hostd_protocol INTERFACE)
+target_link_libraries(relevo_cli_hostd_protocol INTERFACE relevo_common_base)

@@ -1,1 +1,0 @@
-relevo_library(cli_hosts SHELL DEPS relevo_cli_support relevo_cli_access relevo_resmgr_cib relevo_cli_hostd_settings relevo_cli_cluster relevo_cli_quorum relevo_cli_lowlevel relevo_common_io relevo_common_config relevo_resmgr_client nlohmann_json::nlohmann_json fmt::fmt)

@@ -1,0 +1,320 @@
+// The command `relevo import keepalived`: reads the files, matches them to nodes and prints the plan.
+// It creates a cluster if there is none, and passes the plan to apply_import().
+#include "cli/import/keepalived/import.hpp"
+
+#include <glob.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <map>
+#include <nlohmann/json.hpp>
+#include <set>
+
+#include "cli/commands/vip/cluster_setup.hpp"
+#include "cli/hostd/client/client.hpp"
+#include "cli/hostd/settings/settings.hpp"
+#include "cli/import/keepalived/apply.hpp"
+#include "cli/import/keepalived/import_change.hpp"
+#include "cli/import/keepalived/node_matching.hpp"
+#include "cli/import/keepalived/plan.hpp"
+#include "cli/import/keepalived/timers.hpp"
+#include "cli/session/session.hpp"
+#include "cli/supervisor/preflight.hpp"
+#include "cli/support/exit_codes.hpp"
+#include "cli/support/options.hpp"
+#include "cli/support/output.hpp"
+#include "common/base/text.hpp"
+#include "common/io/file.hpp"
+#include "common/io/root.hpp"
+#include "resmgr/edit/lookup.hpp"
+#include "resmgr/edit/vip/priorities.hpp"
+#include "resmgr/model/vip_score.hpp"
+
+namespace relevo::cli::keepalived {
+namespace {
+
+namespace fs = std::filesystem;
+
+/// Reads a configuration file. Accepts only regular files, because reading a pipe or a device might never finish.
+Result<SourceFile> read_source(const std::string& path) {
+  std::error_code problem;
+  if (!fs::exists(path, problem)) return fail(ErrorKind::not_found, "there is no file {}", path);
+  if (!fs::is_regular_file(path, problem)) return fail(ErrorKind::invalid, "{} is no plain file", path);
+  auto text = io::read_file(path, max_file_size);
+  if (!text) return pass(text.error());
+  return SourceFile{path, std::move(*text)};
+}
+
+/// Reads the files that match the `include` pattern `name`. A relative pattern starts in the directory of `from`.
+Result<std::vector<SourceFile>> read_included_files(const std::string& name, const std::string& from) {
+  // Only the included name is a pattern. The directory of the including file may contain any character.
+  std::string directory;
+  for (const char c : fs::path(from).parent_path().string()) {
+    if (std::string_view("*?[]{}\\").find(c) != std::string_view::npos) directory += '\\';
+    directory += c;
+  }
+  const auto pattern = (fs::path(directory) / name).string();
+  glob_t found{};
+  const int code = ::glob(pattern.c_str(), GLOB_BRACE, nullptr, &found);
+  std::vector<std::string> paths;
+  for (std::size_t i = 0; code == 0 && i < found.gl_pathc; ++i) paths.emplace_back(found.gl_pathv[i]);
+  ::globfree(&found);
+  std::vector<SourceFile> files;
+  for (const auto& path : paths) {
+    std::error_code ignored;
+    if (name.find_first_of("*?[") != std::string::npos && fs::is_directory(path, ignored)) continue;
+    auto file = read_source(path);
+    if (!file) return pass(file.error());
+    files.push_back(std::move(*file));
+  }
+  return files;
+}
+
+/// Returns the local host name without its domain.
+std::string this_host() {
+  const auto whole = vip::host_name();
+  return whole.substr(0, whole.find('.'));
+}
+
+/// One file argument of the command.
+struct FileArgument {
+  std::string node;  ///< the node name; empty if the argument has none
+  std::string path;
+};
+
+/// Parses `NODE=FILE` or `FILE`. An `=` after a slash is part of the path.
+FileArgument parse_file_argument(const std::string& word) {
+  const auto equals = word.find('=');
+  if (equals == std::string::npos || equals == 0 || word.find('/') < equals) return {"", word};
+  return {word.substr(0, equals), word.substr(equals + 1)};
+}
+
+/// Names the nodes that have no name yet, for use when there is no cluster to match the files against.
+///
+/// With `is_this_host`, the file belongs to the local host. Otherwise the function uses the first of these that gives
+/// unique names: the router_id, the file name without its extension, the full path.
+Status assign_node_names(std::vector<NodeFile>& servers, bool is_this_host) {
+  const auto are_different = [&servers](auto name_of) {
+    std::set<std::string> names;
+    return std::all_of(servers.begin(), servers.end(), [&](const NodeFile& server) {
+      const auto name = name_of(server);
+      return !name.empty() && names.insert(name).second;
+    });
+  };
+  const auto by_router_id = [](const NodeFile& s) { return s.name.empty() ? s.configuration.router_id : s.name; };
+  const auto stem = [](const NodeFile& s) {
+    return s.name.empty() ? fs::path(s.configuration.file).stem().string() : s.name;
+  };
+  const auto whole = [](const NodeFile& s) { return s.name.empty() ? s.configuration.file : s.name; };
+  const auto assign = [&servers](auto name_of) {
+    for (auto& server : servers) server.name = name_of(server);
+  };
+  if (is_this_host && servers.front().name.empty()) servers.front().name = this_host();
+  if (are_different(by_router_id))
+    assign(by_router_id);
+  else if (are_different(stem))
+    assign(stem);
+  else if (are_different(whole))
+    assign(whole);
+  else
+    return fail(ErrorKind::invalid, "two of the files are for the same server: say whose each is, as in nodo1=FILE");
+  return {};
+}
+
+/// Returns the cluster nodes. For a live cluster, each node has its addresses from cluster.conf.
+std::vector<Host> hosts_of(const session::Session& session) {
+  std::vector<Host> hosts;
+  const auto config = supervisor::check_config(io::find_root(""));
+  for (const auto& name : edit::node_names(session.document())) {
+    Host host{name, {}};
+    for (const auto& node : config ? config->nodes : std::vector<config::NodeConfig>())
+      if (session.live() && node.name == name) host.addresses = node.addresses;
+    hosts.push_back(std::move(host));
+  }
+  return hosts;
+}
+
+/// Creates a one-node cluster on this host, on the network of the first virtual IP that is in a local subnet.
+Status create_first_node(const ImportPlan& plan) {
+  if (::geteuid() != 0) return fail(ErrorKind::permission, "only root may do that here");
+  const auto host = this_host();
+  const bool has_local_file =
+      std::any_of(plan.node_files.begin(), plan.node_files.end(),
+                  [&host](const NodeFile& server) { return server.name.substr(0, server.name.find('.')) == host; });
+  if (!has_local_file)
+    return fail(ErrorKind::invalid,
+                "none of these files is for this server: say whose each is, by the name that 'hostname' prints there: "
+                "relevo import keepalived {}={} ...",
+                host, plan.node_files.front().configuration.file);
+  Status created = fail(ErrorKind::not_found, "there is no address in these files");
+  // not_found means that no local subnet contains the address, so the next address is tried.
+  for (const auto& service : plan.services)
+    for (const auto& address : service.addresses)
+      if (const auto ip = parse_ip(address.ip); ip && !created && created.error().kind == ErrorKind::not_found)
+        created = vip::create_cluster(*ip);
+  return created;
+}
+
+/// Returns the nodes of the plan that have not joined the cluster yet.
+std::vector<std::string> unjoined_nodes(const session::Session& session, const ImportPlan& plan) {
+  std::vector<std::string> out;
+  const auto known = edit::node_names(session.document());
+  for (const auto& server : plan.node_files)
+    if (std::find(known.begin(), known.end(), server.node) == known.end()) out.push_back(server.name);
+  return out;
+}
+
+/// Returns the nodes that publish a score for one of the plan's services but have no file in this import.
+std::vector<std::string> nodes_without_file(const session::Session& session, const ImportPlan& plan) {
+  std::vector<std::string> out;
+  for (const auto& service : plan.services)
+    for (const auto& [node, value] :
+         edit::vip::transient_attribute_values(session.document(), vip_score::attribute_of(sanitize_id(service.name))))
+      if (std::none_of(plan.node_files.begin(), plan.node_files.end(),
+                       [&node = node](const NodeFile& server) { return server.node == node; }))
+        out.push_back(node);
+  return out;
+}
+
+/// Creates a `relevo vip join` command for each of these nodes. Returns the commands by node name.
+Result<std::map<std::string, std::string>> join_commands(const std::vector<std::string>& servers) {
+  std::map<std::string, std::string> out;
+  for (const auto& server : servers) {
+    const auto line = vip::create_join_command();
+    if (!line) return pass(line.error());
+    out[server] = *line;
+  }
+  return out;
+}
+
+/// Prints a join command for each of these nodes, and the ports that must be open.
+void print_join_commands(const std::vector<std::string>& servers, bool takes_over) {
+  const auto lines = join_commands(servers);
+  if (!lines) return (void)hostd::client::print_errors(lines.error());
+  for (const auto& [server, line] : *lines)
+    say("\n{} has not joined yet. Type there within 10 minutes, as root:\n{}", server, line);
+  say("\nBetween the servers UDP port 5405, TCP port {} and ping must pass.",
+      hostd::read_settings(io::find_root("")).value_or(hostd::Settings{}).port);
+  if (takes_over) say("Then type this import again: until then keepalived goes on, and nothing is taken over.");
+}
+
+/// Applies the plan, and prints join commands for the nodes that are not in the cluster yet. Returns the exit code.
+int apply_and_invite(session::Session& session, ImportPlan plan, const ImportOptions& settings) {
+  const auto missing = session.live() ? unjoined_nodes(session, plan) : std::vector<std::string>();
+  if (!missing.empty() && settings.as_json) {
+    auto lines = join_commands(missing);
+    if (!lines) return hostd::client::print_errors(lines.error());
+    plan.join_commands = std::move(*lines);
+  }
+  // A takeover must wait until all nodes have joined. Otherwise keepalived on a missing node would claim the
+  // addresses as soon as it stops here.
+  const bool waits = !missing.empty() && settings.take_over;
+  if (waits && settings.as_json) return finish_import(plan, settings, false, "");
+  const int code = waits ? exit_ok : apply_import(session, std::move(plan), settings);
+  if (code == exit_ok && !missing.empty() && !settings.as_json) print_join_commands(missing, settings.take_over);
+  return code;
+}
+
+int import_keepalived(const std::vector<std::string>& args) {
+  ImportOptions settings;
+  std::vector<std::string> words;
+  Options options("relevo import keepalived [SERVER=]FILE... [--plan] [--json] [--checks-decide] [--take-over]",
+                  "Takes over the addresses, priorities, checks and scripts of keepalived: give the keepalived.conf of "
+                  "each server. Says who holds which address when, and what in the files never worked.");
+  options.flag("--plan", "only say it, change nothing; works before there is a cluster, too", settings.dry_run);
+  options.flag("--json", "for programs", settings.as_json);
+  options.flag("--checks-decide", "a failed check moves the address, whatever the priorities are",
+               settings.checks_decide);
+  options.flag("--take-over", "where keepalived still runs: end it, and go on with its addresses", settings.take_over);
+  options.value("-f,--file", "CIB", "change this file instead of the cluster", settings.target.file);
+  if (const auto early_exit = options.words(0, 64).parse_or_end(args, words)) return *early_exit;
+  if (words.empty())
+    return print_usage_error("name the keepalived.conf of each server",
+                             "relevo import keepalived nodo1=FILE nodo2=FILE --plan");
+
+  std::vector<NodeFile> servers;
+  for (const auto& word : words) {
+    const auto argument = parse_file_argument(word);
+    const auto host = argument.node.empty() && words.size() == 1 ? this_host() : argument.node;
+    servers.push_back({argument.node, read_node_config(argument.path, host)});
+  }
+  auto session = session::Session::open(settings.target);
+  // True if this host has no cluster yet, or if an earlier attempt to create one was interrupted.
+  const bool is_new =
+      (session ? session->live() && vip::has_cluster_config() : session.error().kind == ErrorKind::not_connected) &&
+      vip::needs_setup();
+  const bool has_nodes = session && !edit::node_names(session->document()).empty();
+  const auto named = has_nodes ? match_files_to_nodes(servers, hosts_of(*session), session->snapshot().local_node)
+                               : assign_node_names(servers, words.size() == 1);
+  if (!named) return print_usage_error(named.error().message);
+
+  auto plan =
+      make_plan(std::move(servers), settings.checks_decide, session && session->live() && has_imported_timers());
+  if (!settings.as_json)
+    for (const auto& line : plan_lines(plan)) print_line(line);
+  if (plan.findings.has_errors()) {
+    if (settings.as_json) print_json(plan_json(plan, false));
+    return print_error({"these files cannot be taken over before the errors are mended"});
+  }
+  if (plan.services.empty()) return finish_import(plan, settings, false, "There is no address to take over.");
+  if (settings.dry_run) return finish_import(plan, settings, false, "Nothing was changed.");
+  if (is_new) {
+    if (const auto created = create_first_node(plan); !created) return hostd::client::print_errors(created.error());
+    session = session::Session::open(settings.target);
+    if (!session) return print_error(session.error());
+    // The node names were only guessed so far. Match the files to the new cluster and build the plan again.
+    if (const auto matched = match_files_to_nodes(plan.node_files, hosts_of(*session), session->snapshot().local_node);
+        !matched)
+      return print_usage_error(matched.error().message);
+    plan = make_plan(std::move(plan.node_files), settings.checks_decide);
+  }
+  if (!session && session.error().kind == ErrorKind::permission && ::geteuid() != 0)
+    return print_error({"only root may do that here", ErrorKind::permission});
+  if (!session) return print_error(session.error());
+  // A user might run the import on each node with only that node's file. Each run would make the other nodes
+  // ineligible for the addresses, so refuse it.
+  if (const auto others = nodes_without_file(*session, plan); words.size() == 1 && !others.empty())
+    return print_error(
+        {fmt::format("{} shares these addresses, too, and would not any more: nothing was changed", others[0]),
+         ErrorKind::invalid},
+        "give the files of all servers in one import, on one of them");
+  const int code = apply_and_invite(*session, std::move(plan), settings);
+  // If the import failed and the new cluster is empty, destroy it so that this host can still join another cluster.
+  if (is_new && code != exit_ok && session->refresh() && edit::resource_ids(session->document()).empty())
+    vip::destroy_cluster();
+  return code;
+}
+
+}  // namespace
+
+Configuration read_node_config(const std::string& path, const std::string& host) {
+  const auto file = read_source(path);
+  if (file) {
+    auto text = parse_config(*file, host, read_included_files);
+    // A failed copy leaves an empty file. Importing it would remove every address from that node.
+    if (text.statements.empty() && !text.findings.has_errors())
+      text.findings.add(Finding::Kind::error, {path, 0},
+                        "the file is empty or contains no configuration. Copy it again, or leave this server out");
+    if (host.substr(0, host.find('.')) != this_host())
+      for (const auto& location : text.absolute_includes)
+        text.findings.add(Finding::Kind::warning, location,
+                          "this include has an absolute path, so it is read on this host. If the file differs on the "
+                          "other server, copy that version here and include it by a relative path");
+    return read_configuration(path, std::move(text));
+  }
+  Configuration out;
+  out.file = path;
+  out.findings.add(Finding::Kind::error, {path, 0}, file.error().message);
+  return out;
+}
+
+int import_main(const std::vector<std::string>& args) {
+  const bool wants_help = args.size() == 1 && (args[0] == "--help" || args[0] == "-h");
+  if (!args.empty() && args[0] == "keepalived") return import_keepalived({args.begin() + 1, args.end()});
+  if (wants_help) return import_keepalived({"--help"});
+  return print_usage_error("import needs the word keepalived and the files of your servers",
+                           "relevo import keepalived nodo1=FILE nodo2=FILE --plan");
+}
+
+}  // namespace relevo::cli::keepalived

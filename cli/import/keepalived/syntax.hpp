@@ -1,0 +1,51 @@
+// Parses keepalived.conf into statements and blocks with their source locations. configuration.hpp interprets the
+// keywords. Source: keepalived.conf(5), "Configuration parser" and "Advanced configuration".
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "cli/import/keepalived/finding.hpp"
+#include "common/base/result.hpp"
+
+namespace relevo::cli::keepalived {
+
+/// The maximum size of one file, in bytes.
+constexpr std::size_t max_file_size = 1U << 20;
+/// The maximum number of statements in all files of one node.
+constexpr std::size_t max_statements = 400'000;
+
+/// A statement of the form `word word { statements }`, where the block is optional.
+/// Double quotes are removed from the words. Escape sequences within quotes are preserved.
+struct Statement {
+  std::vector<std::string> words;
+  std::vector<Statement> block;
+  bool has_block = false;
+  SourceLocation at;
+  /// Returns the word at `index`, or an empty string if there is none.
+  [[nodiscard]] const std::string& word(std::size_t index) const;
+};
+
+struct SourceFile {
+  std::string path;
+  std::string text;
+};
+/// Returns the files that an `include` matches. `name` is the pattern as written, and `from` is the including file.
+using Include = std::function<Result<std::vector<SourceFile>>(const std::string& name, const std::string& from)>;
+
+/// The parsed files of one node.
+struct ParsedConfig {
+  std::vector<Statement> statements;
+  Findings findings;
+  std::optional<SourceLocation> missing_include;  ///< the first include without wildcards whose file does not exist
+  std::vector<SourceLocation> absolute_includes;  ///< includes that are read on the local host, for any node's file
+};
+
+/// Parses the configuration of one node. Syntax errors are recorded in the result's findings.
+/// `host` selects the `@name` lines. If it is empty, such lines are errors.
+[[nodiscard]] ParsedConfig parse_config(const SourceFile& file, const std::string& host, const Include& include);
+
+}  // namespace relevo::cli::keepalived

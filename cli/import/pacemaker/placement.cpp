@@ -1,0 +1,71 @@
+// Compares resource locations and simulates the end of maintenance mode. Uses the scheduler and changes nothing.
+#include "cli/import/pacemaker/placement.hpp"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "common/base/text.hpp"
+#include "resmgr/explain/simulate.hpp"
+#include "resmgr/explain/simulated_event.hpp"
+#include "resmgr/planner/planner.hpp"
+#include "resmgr/status/cluster_view.hpp"
+
+namespace relevo::cli::migrate {
+namespace {
+
+/// Splits a state by node: `Started n1, n2` yields `Started n1` and `Started n2`. `Stopped` yields nothing.
+std::set<std::string> locations_in(const std::string& state) {
+  std::set<std::string> out;
+  for (const auto& part : split(state, ';')) {
+    const auto all = words(part);
+    for (std::size_t i = 1; i < all.size(); ++i) out.insert(all[0] + " " + all[i].substr(0, all[i].find(',')));
+  }
+  return out;
+}
+
+}  // namespace
+
+std::set<std::string> online_nodes(const cib::Document& document, LocalTime time) {
+  std::set<std::string> out;
+  if (const auto cluster = status::build(document, {}, time))
+    for (const auto& node : cluster->nodes)
+      if (node.online && !node.pending) out.insert(node.name);
+  return out;
+}
+
+std::vector<std::string> location_changes(const cib::Document& before, const cib::Document& now, LocalTime time) {
+  const auto found = relevo::explain::positions(now, time);
+  std::vector<std::string> out;
+  for (const auto& previous : relevo::explain::positions(before, time)) {
+    const auto current =
+        std::find_if(found.begin(), found.end(), [&](const auto& one) { return one.resource == previous.resource; });
+    // Additional nodes are acceptable, because a node may already have left when the earlier CIB was saved.
+    const auto old_locations = locations_in(previous.state),
+               new_locations = locations_in(current == found.end() ? "" : current->state);
+    if (std::includes(new_locations.begin(), new_locations.end(), old_locations.begin(), old_locations.end())) continue;
+    out.push_back(fmt::format("{} was {} and is {}", previous.resource, previous.state,
+                              current == found.end() ? "not there" : current->state));
+  }
+  return out;
+}
+
+std::vector<std::string> disruptive_actions(const cib::Document& document, LocalTime time) {
+  auto managed = document.clone();
+  using relevo::explain::EventKind;
+  if (const auto off = relevo::explain::apply_event(managed, {EventKind::property, "maintenance-mode=false"}, time);
+      !off)
+    return {off.error().message};
+  planner::PlanOptions options;
+  options.utc_offset = time.utc_offset;
+  const auto plan = planner::plan(managed, time.at, options);
+  if (!plan) return {plan.error().message};
+  std::vector<std::string> out;
+  for (const auto& placement : plan->placements)
+    if (!placement.from.empty() && !placement.blocked && placement.verdict != "Leave" && placement.verdict != "Promote")
+      out.push_back(fmt::format("{}: {} {}{}", placement.resource, placement.verdict, placement.details,
+                                placement.reason.empty() ? "" : " (" + placement.reason + ")"));
+  return out;
+}
+
+}  // namespace relevo::cli::migrate

@@ -1,0 +1,142 @@
+// Collects the configuration and the state of this node, and passes them to the checks in checks.cpp.
+#include "cli/import/pacemaker/preflight.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <map>
+#include <set>
+
+#include "cli/import/pacemaker/placement.hpp"
+#include "cli/import/pacemaker/stack.hpp"
+#include "cli/supervisor/preflight.hpp"
+#include "cli/support/process.hpp"
+#include "common/base/text.hpp"
+#include "common/io/echo.hpp"
+#include "common/io/file.hpp"
+#include "common/io/local_time.hpp"
+#include "resmgr/metadata/catalogue.hpp"
+
+namespace relevo::cli::migrate {
+namespace {
+
+void add(Findings& to, Findings from) { std::move(from.begin(), from.end(), std::back_inserter(to)); }
+
+/// The input of the remaining checks. It is available only if the current stack is running and its files are readable.
+struct PreflightInput {
+  config::ClusterConfig config;
+  cib::Document cib;
+};
+
+/// Checks the prerequisites, and reads the configuration and the CIB. Adds any failures to `out`.
+std::optional<PreflightInput> read_preflight_input(const Stack& from, const Stack& to, Findings& out) {
+  for (const auto* stack : {&from, &to})
+    if (const auto installed = check_installed(*stack); !installed)
+      out.push_back({Severity::fail, installed.error().message});
+  const io::Root root;
+  if (io::file_exists(root.cluster_conf()))
+    out.push_back({Severity::fail,
+                   fmt::format("{} is there: Relevo reads it and not {}, and Corosync does not know it",
+                               root.cluster_conf(), root.corosync_conf()),
+                   fmt::format("where it says what {} says, move it away on every node", root.corosync_conf())});
+  if (exit_code(out) != 0) return std::nullopt;
+  auto config = supervisor::check_config(root);
+  if (!config) out.push_back({Severity::fail, config.error().message});
+  if (config)
+    if (const auto key = supervisor::check_key(root, *config); !key)
+      out.push_back({Severity::fail, key.error().message});
+  if (!is_active(from.manager_unit)) {
+    out.push_back({Severity::fail,
+                   fmt::format("{} does not run on this node: what runs in the cluster cannot be seen", from.name),
+                   fmt::format("'systemctl start {}', or type this on a node where it runs", from.manager_unit)});
+    return std::nullopt;
+  }
+  auto cib = read_cib(from);
+  if (!cib) out.push_back({Severity::fail, "the cluster's configuration: " + cib.error().message});
+  if (!config || !cib) return std::nullopt;
+  return PreflightInput{std::move(*config), std::move(*cib)};
+}
+
+Findings check_members(const std::set<std::string>& online, const config::ClusterConfig& config) {
+  Findings out;
+  for (const auto& node : config.nodes)
+    if (!online.contains(node.name))
+      out.push_back(
+          {Severity::warn, fmt::format("{} is not in the cluster", node.name),
+           fmt::format("start it; where it is switched off, add '--without {}' to what you type", node.name)});
+  if (out.empty()) out.push_back({Severity::pass, fmt::format("all {} nodes are in the cluster", config.nodes.size())});
+  return out;
+}
+
+/// Reports the online nodes that do not answer an ICMP echo request. Relevo detects a node failure sooner if they do.
+/// Addresses that are host names are not checked.
+Findings check_ping(const Stack& from, const std::set<std::string>& online, const config::ClusterConfig& config) {
+  const auto self = run_stack_tool(from, "crm_node", {"--name"});
+  const auto own = std::find_if(config.nodes.begin(), config.nodes.end(),
+                                [&](const auto& node) { return self && node.name == trim(*self); });
+  const auto local = own == config.nodes.end() ? std::nullopt : parse_ip(own->addresses.front());
+  auto socket = local ? io::EchoSocket::open(*local) : Result<io::EchoSocket>(fail("no address"));
+  if (!socket) return {};
+  std::map<Address, std::string> unanswered;
+  for (const auto& node : config.nodes)
+    if (const auto address = parse_ip(node.addresses.front());
+        address && *address != *local && online.contains(node.name))
+      unanswered[*address] = node.name;
+  for (const auto& [address, name] : unanswered) socket->ask(address);
+  (void)wait_until(
+      [&] {
+        for (const auto& address : socket->answers()) unanswered.erase(address);
+        return unanswered.empty();
+      },
+      std::chrono::seconds(1));
+  Findings out;
+  for (const auto& [address, name] : unanswered)
+    out.push_back({Severity::warn,
+                   fmt::format("{} ({}) answers no ping: its death would be noticed later", name, ip_text(address)),
+                   "let ICMP echo pass between the nodes"});
+  return out;
+}
+
+std::set<std::string> process_names() {
+  std::set<std::string> names;
+  std::error_code ignored;
+  for (const auto& entry : std::filesystem::directory_iterator("/proc", ignored))
+    if (const auto name = io::read_file(entry.path() / "comm", 64)) names.emplace(trim(*name));
+  return names;
+}
+
+}  // namespace
+
+Findings preflight_migration() {
+  Findings out;
+  const auto input = read_preflight_input(pacemaker_stack(), relevo_stack(), out);
+  if (!input) return out;
+  const auto online = online_nodes(input->cib, io::local_now());
+  add(out, check_members(online, input->config));
+  add(out, check_ping(pacemaker_stack(), online, input->config));
+  add(out, check_corosync_conf(input->config, io::Root{}.corosync_conf(), input->cib));
+  add(out, check_cib(input->cib));
+  add(out, check_host(process_names(), io::read_file("/proc/mounts").value_or("")));
+  add(out, check_agents(input->cib, [](const auto& standard, const auto& provider, const auto& type) {
+        const auto installed = metadata::types(standard, provider);
+        return std::find(installed.begin(), installed.end(), type) != installed.end();
+      }));
+  for (const auto* name : {"corosync", "pacemaker", "sbd"})
+    if (const auto text = io::read_file(std::string("/etc/default/") + name))
+      add(out, check_defaults_file(std::string("/etc/default/") + name, *text));
+  add(out, check_placement(input->cib, io::local_now()));
+  return out;
+}
+
+Findings preflight_rollback() {
+  Findings out;
+  const auto input = read_preflight_input(relevo_stack(), pacemaker_stack(), out);
+  if (!input) return out;
+  add(out, check_members(online_nodes(input->cib, io::local_now()), input->config));
+  if (const auto valid = run_stack_tool(pacemaker_stack(), "corosync", {"-t"}); !valid)
+    out.push_back({Severity::fail, "Corosync does not take corosync.conf as it is: " + valid.error().message});
+  const auto key = io::read_file(io::Root{}.corosync_authkey());
+  add(out, check_rollback(input->cib, input->config, key.value_or("")));
+  return out;
+}
+
+}  // namespace relevo::cli::migrate

@@ -1,0 +1,358 @@
+// The steps of a migration. Each step examines the current state instead of recorded progress, so it can be repeated.
+#include "cli/import/pacemaker/switch_stack.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <set>
+
+#include "cli/import/pacemaker/interruptible_wait.hpp"
+#include "cli/import/pacemaker/placement.hpp"
+#include "cli/import/pacemaker/token.hpp"
+#include "cli/supervisor/preflight.hpp"
+#include "cli/support/output.hpp"
+#include "cli/support/process.hpp"
+#include "common/base/text.hpp"
+#include "common/io/file.hpp"
+#include "common/io/local_time.hpp"
+#include "resmgr/edit/properties.hpp"
+#include "resmgr/explain/inject.hpp"
+
+namespace relevo::cli::migrate {
+namespace {
+
+constexpr const char* maintenance = "maintenance-mode";
+/// As a cluster property, records that the migration enabled maintenance mode and must also disable it. As a node
+/// attribute, records that the command is running on that node.
+constexpr const char* marker = "relevo-migrate";
+/// The timeout for steps that wait for daemons and not for the user.
+constexpr std::chrono::seconds daemon_timeout{300};
+/// How long to wait for the probes before a difference in the resource locations is reported as a warning.
+constexpr std::chrono::seconds probe_timeout{60};
+
+bool is_on(const std::map<std::string, std::string>& options, const char* name) {
+  const auto found = options.find(name);
+  return found != options.end() && parse_bool(found->second).value_or(false);
+}
+
+/// Returns whether some node has already seen that all nodes are ready. That node may have stopped its stack since
+/// then, and its node attribute would be gone.
+bool is_in_progress(const cib::Document& document) {
+  const auto options = edit::properties(document);
+  return is_on(options, marker) && is_on(options, maintenance);
+}
+
+/// Every node makes the same edit after its Corosync has stopped, so the files stay identical.
+Status write_token() {
+  const auto path = supervisor::config_path(io::Root{});
+  const auto text = io::read_file(path);
+  if (!text) return pass(text.error());
+  const auto edited = with_explicit_token(*text, path);
+  if (!edited) return pass(edited.error());
+  if (*edited == *text) return {};
+  std::error_code error;
+  const auto file = std::filesystem::canonical(path, error);
+  const auto mode = std::filesystem::status(file, error).permissions() & std::filesystem::perms::all;
+  if (error) return fail("{}: {}", path, error.message());
+  auto written = io::write_file_durably(file, *edited, static_cast<mode_t>(mode));
+  if (written) say("Added 'token: 3000' to {}, so that failure detection takes as long as with Corosync", path);
+  return written;
+}
+
+/// Performs the migration on one node.
+class StackSwitcher {
+ public:
+  StackSwitcher(const Direction& direction, const MigrationOptions& settings, std::vector<config::NodeConfig> nodes)
+      : direction_(direction),
+        settings_(settings),
+        nodes_(std::move(nodes)),
+        saved_cib_path_(io::Root{}.state_dir() + "/migration.xml") {}
+  Status run();
+  /// Returns whether maintenance mode may be on or a stack may have stopped. After an error, the user must then resume
+  /// the migration or roll it back.
+  [[nodiscard]] bool has_begun() const { return has_begun_; }
+
+ private:
+  void mark_started();
+  /// Announces that this node is ready, and waits until all nodes are.
+  Status wait_until_all_ready();
+  Status enter_maintenance();
+  Status copy_cib_file();
+  /// Enables the new stack at boot if the old one was enabled, and stops the old stack.
+  Status stop_old_stack();
+  Status start_new_stack();
+  /// Waits until the new stack has found all resources on their previous nodes.
+  Status wait_for_resources();
+  Status leave_maintenance();
+  void warn_of_differences();
+  /// Compares the resource locations with those in `saved`, the text of the CIB from before the migration.
+  [[nodiscard]] Result<std::vector<std::string>> compare(const std::string& saved, const cib::Document& now,
+                                                         LocalTime time) const;
+
+  // The conditions for InterruptibleWait::wait(). Each returns what is still missing, or an empty string.
+  Result<std::string> pending_readiness();
+  Result<std::string> pending_members();
+  Result<std::string> pending_resources();
+  [[nodiscard]] std::string missing_nodes_message(const std::set<std::string>& present) const;
+  [[nodiscard]] std::vector<std::string> missing_nodes(const std::set<std::string>& present) const;
+
+  const Direction& direction_;
+  const MigrationOptions& settings_;
+  std::vector<config::NodeConfig> nodes_;
+  std::string saved_cib_path_;  ///< the file that holds the CIB, with its status, from before the migration
+  InterruptibleWait waiter_;
+  bool has_begun_ = false;
+};
+
+/// Returns the nodes that are neither in `present` nor declared powered off.
+std::vector<std::string> StackSwitcher::missing_nodes(const std::set<std::string>& present) const {
+  std::vector<std::string> out;
+  for (const auto& node : nodes_)
+    if (!present.contains(node.name) &&
+        std::find(settings_.powered_off_nodes.begin(), settings_.powered_off_nodes.end(), node.name) ==
+            settings_.powered_off_nodes.end())
+      out.push_back(node.name);
+  return out;
+}
+
+std::string StackSwitcher::missing_nodes_message(const std::set<std::string>& present) const {
+  const auto others = missing_nodes(present);
+  if (others.empty()) return {};
+  if (present.empty()) return direction_.to.name + " is starting";
+  return fmt::format("{0} has not come over. Type '{1}' there; where it is switched off, '{1} --without {0}' here",
+                     others.front(), direction_.command);
+}
+
+/// The condition for wait_until_all_ready(). Parses attrd_updater lines such as `name="relevo-migrate" host="node1"
+/// value="1"`.
+Result<std::string> StackSwitcher::pending_readiness() {
+  const auto output = run_stack_tool(direction_.from, "attrd_updater", {"--name", marker, "--query", "--all"});
+  std::set<std::string> ready;
+  for (const auto& line : split(output.value_or(""), '\n'))
+    for (const auto& node : nodes_)
+      if (line.find(fmt::format("host=\"{}\" value=\"1\"", node.name)) != std::string::npos) ready.insert(node.name);
+  const auto others = missing_nodes(ready);
+  const auto document = read_cib(direction_.from);
+  if (others.empty() || (document && is_in_progress(*document))) return std::string();
+  if (ready.empty()) return direction_.from.name + " has not spread the word yet";
+  return fmt::format("type '{}' on {}, too. Until then nothing changes", direction_.command, join(others, " and "));
+}
+
+Status StackSwitcher::wait_until_all_ready() {
+  const auto announced =
+      run_stack_tool(direction_.from, "attrd_updater", {"--name", marker, "--update", "1", "--private"});
+  const auto ready = announced ? waiter_.wait(settings_.wait_limit, [this] { return pending_readiness(); })
+                               : Status(pass(announced.error()));
+  if (!ready) (void)run_stack_tool(direction_.from, "attrd_updater", {"--name", marker, "--delete"});
+  return ready;
+}
+
+void StackSwitcher::mark_started() {
+  waiter_.ignore_hangup();
+  has_begun_ = true;
+}
+
+/// Enables maintenance mode, waits for running operations, and copies the CIB to the new stack. After this step, the
+/// resources keep running whatever happens to either stack.
+Status StackSwitcher::enter_maintenance() {
+  auto document = read_cib(direction_.from);
+  if (!document) return pass(document.error());
+  // Set the marker first, so that an interrupted run does not mistake its own maintenance mode for the user's.
+  if (!is_on(edit::properties(*document), maintenance))
+    for (const auto* name : {marker, maintenance})
+      if (const auto set = run_stack_tool(direction_.from, "crm_attribute", {"--name", name, "--update", "true"}); !set)
+        return pass(set.error());
+  auto settled = waiter_.wait(daemon_timeout, [this]() -> Result<std::string> {
+    const auto waited = run_stack_tool(direction_.from, "crm_resource", {"--wait", "--timeout=20"});
+    return waited ? std::string() : "something is still being started or stopped: " + waited.error().message;
+  });
+  if (!settled) return settled;
+  document = read_cib(direction_.from);
+  if (!document) return pass(document.error());
+  if (!is_on(edit::properties(*document), maintenance))
+    return fail(ErrorKind::try_again, "somebody has ended maintenance mode");
+  if (auto made = io::make_directories(io::Root{}.state_dir(), 0755); !made) return made;
+  if (auto saved = io::write_file_durably(saved_cib_path_, document->text(), 0600); !saved) return saved;
+  return write_cib(direction_.to, *document);
+}
+
+/// Copies the CIB file of the old stack, which is the only source if that stack stopped before the migration began.
+/// Does not overwrite a CIB with the same or a higher version.
+Status StackSwitcher::copy_cib_file() {
+  const auto read = [](const std::string& path) -> Result<cib::Document> {
+    const auto text = io::read_file(path);
+    return text ? cib::Document::parse(*text) : Result<cib::Document>(pass(text.error()));
+  };
+  const auto copied = read(direction_.from.cib);
+  if (!copied) return {};
+  const auto present = read(direction_.to.cib);
+  return present && present->version() >= copied->version() ? Status() : write_cib(direction_.to, *copied);
+}
+
+Status StackSwitcher::stop_old_stack() {
+  const auto &from = direction_.from, &to = direction_.to;
+  if (is_enabled(from))
+    for (const auto& [verb, stack] : {std::pair{"enable", &to}, {"disable", &from}})
+      if (const auto done = run_tool("systemctl", {verb, stack->membership_unit, stack->manager_unit}); !done)
+        return pass(done.error());
+  if (const auto requested = run_tool("systemctl", {"--no-block", "stop", from.manager_unit, from.membership_unit});
+      !requested)
+    return pass(requested.error());
+  return waiter_.wait(daemon_timeout, [&]() -> Result<std::string> {
+    return is_stack_running(from) ? from.name + " is stopping" : "";
+  });
+}
+
+/// The condition for start_new_stack(): all nodes are members of the new stack.
+Result<std::string> StackSwitcher::pending_members() {
+  const auto members = run_stack_tool(direction_.to, "corosync-cmapctl", {"runtime.members."});
+  std::set<std::string> present;
+  for (const auto& line : split(members.value_or(""), '\n'))
+    for (const auto& node : nodes_)
+      if (line.starts_with(fmt::format("runtime.members.{}.status ", node.id)) && line.ends_with("joined"))
+        present.insert(node.name);
+  if (!members && !is_active(direction_.to.membership_unit))
+    return fail("{} does not stay up: 'journalctl -u {}' says why", direction_.to.membership_unit,
+                direction_.to.membership_unit);
+  return missing_nodes_message(present);
+}
+
+/// Starts the new membership daemon, waits until all nodes have joined, and only then starts the resource manager.
+///
+/// Both stacks use the same port, so a member of the new cluster must have stopped the old stack. The two stacks
+/// therefore never manage resources at the same time.
+Status StackSwitcher::start_new_stack() {
+  if (is_active(direction_.to.manager_unit)) return {};
+  // Do not start the units that this one pulls in, because the resource manager must wait.
+  const auto started =
+      run_tool("systemctl", {"start", "--job-mode=ignore-requirements", direction_.to.membership_unit});
+  if (!started) return pass(started.error());
+  if (auto joined = waiter_.wait(settings_.wait_limit, [this] { return pending_members(); }); !joined) return joined;
+  // With wait_for_all, as in a two-node cluster, quorum would wait for a node that the user has declared powered off.
+  // The command fails if the cluster is not waiting, which is harmless.
+  if (!settings_.powered_off_nodes.empty())
+    (void)run_stack_tool(direction_.to, "corosync-cmapctl", {"-s", "quorum.cancel_wait_for_all", "u8", "1"});
+  const auto requested = run_tool("systemctl", {"--no-block", "start", direction_.to.manager_unit});
+  return requested ? Status() : pass(requested.error());
+}
+
+Result<std::vector<std::string>> StackSwitcher::compare(const std::string& saved, const cib::Document& now,
+                                                        LocalTime time) const {
+  auto before = cib::Document::parse(saved);
+  if (!before) return pass(before.error());
+  for (const auto& node : settings_.powered_off_nodes)
+    if (const auto off = relevo::explain::inject_node_event(*before, node, relevo::explain::NodeEvent::leave, time.at);
+        !off)
+      return pass(off.error());
+  return location_changes(*before, now, time);
+}
+
+/// The condition for wait_for_resources(): all nodes are online, and ending maintenance mode would not disturb any
+/// resource.
+Result<std::string> StackSwitcher::pending_resources() {
+  const auto now = read_cib(direction_.to);
+  if (!now) return direction_.to.name + " is starting";
+  const auto time = io::local_now();
+  if (auto missing = missing_nodes_message(online_nodes(*now, time)); !missing.empty()) return missing;
+  // Without the marker, another node has finished this check, or this migration did not enable maintenance mode.
+  if (!edit::properties(*now).contains(marker)) return std::string();
+  const auto text = io::read_file(saved_cib_path_);
+  if (!text)
+    return fmt::format("this node does not know how things were: type '{}' on one that was there when it began",
+                       direction_.command);
+  const auto moved = compare(*text, *now, time);
+  if (!moved) return pass(moved.error());
+  const auto problems = moved->empty() ? disruptive_actions(*now, time) : *moved;
+  return problems.empty()
+             ? std::string()
+             : fmt::format("{} has not found everything as it was: {}", direction_.to.name, join(problems, "; "));
+}
+
+Status StackSwitcher::wait_for_resources() {
+  return waiter_.wait(daemon_timeout, [this] { return pending_resources(); });
+}
+
+/// Ends maintenance mode if the migration enabled it. Any node can do this, and another may have done it already.
+Status StackSwitcher::leave_maintenance() {
+  return waiter_.wait(daemon_timeout, [this]() -> Result<std::string> {
+    const auto now = read_cib(direction_.to);
+    if (!now) return now.error().message;
+    const auto options = edit::properties(*now);
+    if (!options.contains(marker)) return std::string();
+    // Delete the marker last, so that an interrupted run still ends maintenance mode when it is resumed.
+    const auto* next = options.contains(maintenance) ? maintenance : marker;
+    const auto done = run_stack_tool(direction_.to, "crm_attribute", {"--name", next, "--delete"});
+    return done ? "maintenance mode is ending" : done.error().message;
+  });
+}
+
+/// Compares the resource locations if the user had enabled maintenance mode, in which case wait_for_resources() does
+/// not. A difference is not an error, because the user may have stopped or moved a service manually.
+void StackSwitcher::warn_of_differences() {
+  const auto text = io::read_file(saved_cib_path_);
+  if (!text || !is_in_maintenance(direction_.to)) return;
+  const auto same = waiter_.wait(probe_timeout, [&]() -> Result<std::string> {
+    const auto now = read_cib(direction_.to);
+    if (!now) return now.error().message;
+    const auto moved = compare(*text, *now, io::local_now());
+    if (!moved) return pass(moved.error());
+    return join(*moved, "; ");
+  });
+  if (!same)
+    print_warning(
+        fmt::format("could not confirm that all resources are on their previous nodes ({}). Check them with "
+                    "'crm_mon -1' before you end maintenance mode",
+                    same.error().message));
+}
+
+Status StackSwitcher::run() {
+  if (is_active(direction_.from.manager_unit)) {
+    if (auto ready = wait_until_all_ready(); !ready) return ready;
+    mark_started();
+    say("Services run on, and nobody looks after them until the end of this");
+    if (auto paused = enter_maintenance(); !paused) return paused;
+  }
+  mark_started();
+  if (!is_stack_running(direction_.from) && !is_stack_running(direction_.to))
+    if (auto copied = copy_cib_file(); !copied) return copied;
+  if (is_stack_running(direction_.from)) {
+    if (auto left = stop_old_stack(); !left) return left;
+    say("{} has ended on this node", direction_.from.name);
+  }
+  if (&direction_.to == &relevo_stack() && !is_stack_running(direction_.to))
+    if (auto written = write_token(); !written) return written;
+  if (auto joined = start_new_stack(); !joined) return joined;
+  if (auto found = wait_for_resources(); !found) return found;
+  if (auto ended = leave_maintenance(); !ended) return ended;
+  warn_of_differences();
+  std::error_code ignored;
+  std::filesystem::remove(saved_cib_path_, ignored);
+  return {};
+}
+
+}  // namespace
+
+bool is_in_maintenance(const Stack& stack) {
+  const auto document = read_cib(stack);
+  return document && is_on(edit::properties(*document), maintenance);
+}
+
+MigrationResult switch_stack(const Direction& direction, const MigrationOptions& settings) {
+  const auto stop = [](Error error, std::string next = {}) {
+    return tl::unexpected<MigrationError>(MigrationError{std::move(error), std::move(next)});
+  };
+  const auto config = supervisor::check_config(io::Root{});
+  if (!config) return stop(config.error());
+  for (const auto& name : settings.powered_off_nodes)
+    if (std::none_of(config->nodes.begin(), config->nodes.end(), [&](const auto& node) { return node.name == name; }))
+      return stop({fmt::format("there is no node '{}': nothing was changed", name), ErrorKind::invalid});
+  StackSwitcher switcher(direction, settings, config->nodes);
+  const auto moved = switcher.run();
+  if (moved) return {};
+  if (!switcher.has_begun()) return stop(moved.error());
+  return stop(moved.error(),
+              fmt::format("what runs goes on, and nobody looks after it. '{}' again goes on from here, and "
+                          "'{}' goes back",
+                          direction.command, direction.reverse_command));
+}
+
+}  // namespace relevo::cli::migrate

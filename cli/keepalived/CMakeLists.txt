@@ -1,2 +1,0 @@
-relevo_library(cli_keepalived SHELL DEPS relevo_common_base relevo_common_io relevo_common_config relevo_resmgr_cib relevo_cli_support
-  relevo_cli_access relevo_cli_verbs relevo_cli_pcs relevo_cli_cluster relevo_cli_vip relevo_cli_hosts relevo_cli_quorum relevo_cli_view nlohmann_json::nlohmann_json)

@@ -1,4 +1,0 @@
-relevo_library(cli_lowlevel SHELL ALONE cfgtool.cpp cibadmin.cpp cmapctl.cpp cpgtool.cpp crm_attribute.cpp crm_node.cpp
-  crm_verify.cpp quorumtool.cpp DEPS relevo_common_base relevo_common_xml relevo_common_io relevo_resmgr_cib relevo_resmgr_attributes
-  relevo_resmgr_model relevo_resmgr_scheduler relevo_resmgr_fencer relevo_resmgr_advice relevo_resmgr_client relevo_membership_client relevo_cli_ask relevo_cli_support relevo_cli_verbs relevo_cli_catalogue relevo_cli_view relevo_cli_pacemaker nlohmann_json::nlohmann_json)
-target_compile_definitions(relevo_cli_lowlevel PRIVATE RELEVO_VERSION="${PROJECT_VERSION}")

@@ -1,2 +1,0 @@
-relevo_library(cli_membership SHELL DEPS relevo_common_base relevo_common_io relevo_membership_client relevo_cli_ask
-  relevo_cli_support relevo_cli_mon nlohmann_json::nlohmann_json)

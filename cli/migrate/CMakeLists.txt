@@ -1,2 +1,0 @@
-relevo_library(cli_migrate SHELL DEPS relevo_common_base relevo_common_io relevo_common_config relevo_resmgr_cib relevo_resmgr_model relevo_resmgr_advice relevo_resmgr_planner
-  relevo_cli_support relevo_cli_verbs relevo_cli_view relevo_cli_cluster relevo_cli_catalogue nlohmann_json::nlohmann_json)

@@ -1,0 +1,121 @@
+// Reads a CIB from a file, a bzip2 file, standard input or the running cluster, and writes output files.
+#include "cli/session/cib_input.hpp"
+
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <bzlib.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <cstdio>
+#include <cstdlib>
+#include <cstring>
+#include <sstream>
+
+#include <pugixml.hpp>
+
+#include "common/io/file.hpp"
+#include "common/io/root.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/client/client.hpp"
+
+namespace relevo::cli::session {
+namespace {
+
+/// The maximum size of the input, in bytes. It also applies after decompression.
+constexpr std::size_t max_input_size = 256U << 20;
+
+Result<std::string> unpack(const std::string& packed, const std::string& path) {
+  bz_stream stream{};
+  if (BZ2_bzDecompressInit(&stream, 0, 0) != BZ_OK) return fail("{}: cannot unpack", path);
+  auto input = packed;  // the library's pointer is not const
+  stream.next_in = input.data();
+  stream.avail_in = static_cast<unsigned>(input.size());
+  std::string text;
+  std::array<char, std::size_t{64} * 1024> buffer;
+  int state = BZ_OK;
+  while (state == BZ_OK && text.size() <= max_input_size) {
+    stream.next_out = buffer.data();
+    stream.avail_out = static_cast<unsigned>(buffer.size());
+    state = BZ2_bzDecompress(&stream);
+    const auto got = buffer.size() - stream.avail_out;
+    text.append(buffer.data(), got);
+    if (state == BZ_OK && stream.avail_in == 0 && got == 0) break;  // truncated input
+  }
+  BZ2_bzDecompressEnd(&stream);
+  if (text.size() > max_input_size) return fail(ErrorKind::invalid, "{}: larger than a CIB may be", path);
+  if (state != BZ_STREAM_END) return fail(ErrorKind::invalid, "{}: a broken bzip2 archive", path);
+  return text;
+}
+
+Result<std::string> read_standard_input() {
+  std::string text;
+  std::array<char, std::size_t{64} * 1024> buffer;
+  for (std::size_t got = 0; (got = std::fread(buffer.data(), 1, buffer.size(), stdin)) > 0;) {
+    text.append(buffer.data(), got);
+    if (text.size() > max_input_size) return fail(ErrorKind::invalid, "standard input: larger than a CIB may be");
+  }
+  return text;
+}
+
+}  // namespace
+
+Result<std::string> read_input(const std::string& path) {
+  auto text = path == "-" ? read_standard_input() : io::read_file(path, max_input_size);
+  return text && text->starts_with("BZh") ? unpack(*text, path) : std::move(text);
+}
+
+Result<std::string> running_cib(const std::string& root) {
+  if (const auto* file = std::getenv("CIB_file"); file != nullptr && *file != 0) return read_input(file);
+  auto client = resmgr::Client::connect(io::find_root(root).resmgr_socket());
+  if (!client) return pass(client.error());
+  auto snapshot = client->snapshot();
+  if (!snapshot) return pass(snapshot.error());
+  return std::move(snapshot->cib);
+}
+
+namespace {
+
+/// A CIB can contain passwords, so a new file is readable by its owner only.
+std::FILE* open_private(const std::string& path) {
+  const int descriptor = ::open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, S_IRUSR | S_IWUSR);
+  if (descriptor < 0) return nullptr;
+  std::FILE* file = ::fdopen(descriptor, "w");
+  if (file == nullptr) ::close(descriptor);
+  return file;
+}
+
+}  // namespace
+
+Status write_output(const std::string& path, std::string_view text) {
+  auto* file = path == "-" ? stdout : open_private(path);
+  if (file == nullptr) return fail("{}: cannot write: {}", path, std::strerror(errno));
+  bool is_written = std::fwrite(text.data(), 1, text.size(), file) == text.size();
+  is_written = (file == stdout ? std::fflush(file) : std::fclose(file)) == 0 && is_written;
+  if (!is_written) return fail("{}: cannot write: {}", path == "-" ? "standard output" : path, std::strerror(errno));
+  return {};
+}
+
+std::string text_with_comments(const cib::Document& document, const std::string& original) {
+  // A Document has no comments. If the configuration is unchanged, parse the original text again with its comments,
+  // and copy the new root attributes and status section into that tree.
+  const auto before = original.find("<!--") == std::string::npos ? Result<cib::Document>(fail("no comments"))
+                                                                 : cib::Document::parse(original);
+  if (!before || xml::print(before->configuration()) != xml::print(document.configuration())) return document.text();
+  pugi::xml_document tree;
+  if (!tree.load_buffer(original.data(), original.size(), pugi::parse_default | pugi::parse_comments))
+    return document.text();
+  auto root = tree.child("cib");
+  for (const auto attribute : document.root().attributes())
+    xml::set_attribute(root, attribute.name(), attribute.value());
+  root.remove_child("status");
+  root.append_copy(document.section("status"));
+  std::ostringstream text;
+  root.print(text, "  ");
+  return text.str();
+}
+
+}  // namespace relevo::cli::session

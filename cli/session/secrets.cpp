@@ -1,0 +1,85 @@
+// Finds a resource's agent in the CIB or in the event history, and asks its metadata which parameters are private.
+#include "cli/session/secrets.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <chrono>
+#include <map>
+#include <memory>
+#include <optional>
+
+#include "common/io/file.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/edit/lookup.hpp"
+#include "resmgr/metadata/catalogue.hpp"
+
+namespace relevo::cli::session {
+namespace {
+
+using Clock = std::chrono::steady_clock;
+constexpr auto metadata_cache_ttl = std::chrono::minutes(5);  // how long an agent's metadata is cached
+
+/// Finds the agent of a resource from the history entry for its creation or deletion, such as
+/// `deleted fence1 (stonith:fence_ipmilan)`.
+std::optional<edit::Agent> agent_from_history(const std::vector<events::Entry>& history, std::string_view resource) {
+  const std::array prefixes{fmt::format("created {} (", resource), fmt::format("deleted {} (", resource)};
+  for (const auto& entry : history)
+    for (const auto& sentence : entry.description)
+      for (const auto& prefix : prefixes) {
+        if (!sentence.starts_with(prefix)) continue;
+        const auto agent = metadata::parse_agent(sentence.substr(prefix.size(), sentence.size() - prefix.size() - 1));
+        if (agent) return edit::Agent{agent->standard, agent->provider, agent->type};
+      }
+  return std::nullopt;
+}
+
+}  // namespace
+
+edit::MetadataLoader with_metadata_cache(edit::MetadataLoader load_metadata) {
+  struct CacheEntry {
+    edit::AgentMetadata metadata;
+    Clock::time_point loaded_at;
+  };
+  return [load_metadata = std::move(load_metadata), cache = std::make_shared<std::map<std::string, CacheEntry>>()](
+             const edit::Agent& agent) -> Result<edit::AgentMetadata> {
+    const auto now = Clock::now();
+    const auto name = to_string(agent);
+    if (const auto cached = cache->find(name);
+        cached != cache->end() && now - cached->second.loaded_at < metadata_cache_ttl)
+      return cached->second.metadata;
+    auto metadata = load_metadata(agent);
+    if (metadata) cache->insert_or_assign(name, CacheEntry{*metadata, now});
+    return metadata;
+  };
+}
+
+bool is_secret(const edit::MetadataLoader& load_metadata, const edit::Agent& agent, std::string_view parameter) {
+  if (model::is_secret(parameter)) return true;
+  const auto metadata =
+      load_metadata && !agent.type.empty() ? load_metadata(agent) : Result<edit::AgentMetadata>(fail("nobody to ask"));
+  return metadata && std::any_of(metadata->parameters.begin(), metadata->parameters.end(),
+                                 [&](const auto& one) { return one.secret && one.name == parameter; });
+}
+
+model::IsSecret secrets_in(edit::MetadataLoader load_metadata, const cib::Document* document,
+                           const std::vector<events::Entry>& history) {
+  return [load_metadata = std::move(load_metadata), document, &history](std::string_view resource,
+                                                                        std::string_view parameter) {
+    const auto resources = document != nullptr ? document->section("resources") : pugi::xml_node();
+    auto element = xml::find(resources, "primitive", resource);
+    // The agent is named by the resource's template if it has one. `resource` may also be a template itself.
+    if (const auto base = xml::child(resources, "template", xml::attribute_or(element, "template", resource)))
+      element = base;
+    const auto agent = element ? std::optional(edit::agent_of(element)) : agent_from_history(history, resource);
+    return agent && is_secret(load_metadata, *agent, parameter);
+  };
+}
+
+cib::Document read_stored_cib(const io::Root& root) {
+  auto document = io::read_file(root.cib_file()).and_then(cib::Document::parse);
+  return document ? std::move(*document) : cib::Document();
+}
+
+}  // namespace relevo::cli::session

@@ -1,0 +1,146 @@
+// `relevo cluster enable`, `disable` and `destroy` on this node.
+#include "cli/supervisor/enable_destroy.hpp"
+
+#include <fcntl.h>
+#include <sys/file.h>
+
+#include <algorithm>
+#include <filesystem>
+
+#include "cli/supervisor/running.hpp"
+#include "cli/supervisor/stop.hpp"
+#include "cli/supervisor/systemd.hpp"
+#include "cli/support/exit_codes.hpp"
+#include "cli/support/options.hpp"
+#include "cli/support/output.hpp"
+#include "common/io/fd.hpp"
+#include "common/io/file.hpp"
+
+namespace relevo::cli::supervisor {
+namespace {
+
+namespace fs = std::filesystem;
+
+/// Without systemd, this file marks the cluster as enabled at boot.
+std::string boot_marker(const io::Root& root) { return root.state_dir() + "/enabled"; }
+
+Status set_enabled(const io::Root& root, bool enabled) {
+  if (systemd_manages(root)) {
+    const auto done =
+        run_tool("systemctl", {enabled ? "enable" : "disable", "relevo-membershipd.service", "relevo-resmgrd.service"});
+    return done ? Status{} : pass(done.error());
+  }
+  std::error_code error;
+  if (!enabled) fs::remove(boot_marker(root), error);
+  if (!enabled) return error ? fail(ErrorKind::permission, "{}: {}", boot_marker(root), error.message()) : Status{};
+  if (auto made = io::make_directories(root.state_dir(), 0755); !made) return made;
+  return io::write_file_durably(boot_marker(root), "", 0644);
+}
+
+int enable_disable_main(const std::vector<std::string>& args, bool enabled) {
+  std::string prefix;
+  Options options(enabled ? "relevo cluster enable" : "relevo cluster disable",
+                  enabled ? "This node starts its cluster at boot." : "This node does not start its cluster at boot.");
+  options.value("--root", "DIR", "everything below this folder instead of /", prefix);
+  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
+  const auto done = set_enabled(io::find_root(prefix), enabled);
+  return done ? exit_ok : print_error(done.error());
+}
+
+/// Moves a file or a directory. Errors: it cannot be copied. The source is then unchanged.
+Status move_to_backup(const std::string& from, const std::string& to) {
+  std::error_code error, ignored;
+  if (!fs::exists(from, error)) return {};
+  fs::rename(from, to, error);
+  if (!error) return {};
+  // rename(2) fails across file systems.
+  fs::copy(from, to, fs::copy_options::recursive | fs::copy_options::overwrite_existing, error);
+  if (error) {
+    fs::remove(to, ignored);  // a truncated copy
+    return fail("cannot back up {} to {}: {}. It was not removed. Correct the cause and run the command again", from,
+                to, error.message());
+  }
+  fs::remove_all(from, ignored);
+  return {};
+}
+
+/// Moves the node's state, keys and configuration to the directory `destroyed`, so that an accidental destroy can be
+/// recovered from. The configuration files are moved last. If the command is interrupted before that, the node still
+/// counts as configured, and the next run adds to the same backup.
+Status back_up_cluster_files(const io::Root& root) {
+  const auto backup_dir = root.state_dir() + "/destroyed";
+  const std::vector<std::string> configs = {root.cluster_conf(), root.corosync_conf()};
+  std::error_code error;
+  const auto backup_path = [&](const std::string& from) {
+    const auto to = backup_dir + "/" + fs::path(from).filename().string();
+    // Both keys have the file name `authkey`. Relevo's key is moved first.
+    return from == root.corosync_authkey() && fs::exists(to, error) ? backup_dir + "/corosync-authkey" : to;
+  };
+  std::vector<std::string> all;
+  for (const auto& entry : fs::directory_iterator(root.state_dir(), error))
+    // `prepared` holds the files of a pending cluster setup (hostd/staging.cpp).
+    if (const auto name = entry.path().filename(); name != "prepared" && name != "destroyed")
+      all.push_back(entry.path().string());
+  for (const auto& file : {root.authkey(), root.corosync_authkey(), configs[0], configs[1]})
+    if (fs::exists(file, error)) all.push_back(file);
+  if (all.empty()) return {};
+  // The complete backup of an earlier destroy is replaced. It has a configuration file and no `incomplete` file.
+  const auto incomplete = backup_dir + "/incomplete";
+  const bool is_complete = !fs::exists(incomplete, error) &&
+                           std::any_of(configs.begin(), configs.end(),
+                                       [&](const auto& file) { return fs::exists(backup_path(file), error); });
+  if (is_complete) fs::remove_all(backup_dir, error);
+  if (auto made = io::make_directories(backup_dir, 0700); !made) return made;
+  if (auto marked = io::write_file_durably(incomplete, "", 0600); !marked) return marked;
+  for (const auto& path : all)
+    if (auto moved = move_to_backup(path, backup_path(path)); !moved) return moved;
+  for (const auto& file : configs)
+    if (fs::exists(file, error)) return fail(ErrorKind::permission, "{} cannot be removed", file);
+  fs::remove(incomplete, error);
+  return {};
+}
+
+/// Takes a lock that serializes destroy commands. relevo-hostd may repeat its request while the first is still running.
+io::Fd acquire_destroy_lock(const io::Root& root) {
+  (void)io::make_directories(root.run_dir(), 0755);
+  io::Fd lock(::open((root.run_dir() + "/destroy.lock").c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600));
+  if (lock.valid()) (void)::flock(lock.get(), LOCK_EX);
+  return lock;
+}
+
+}  // namespace
+
+bool starts_at_boot(const io::Root& root) { return io::file_exists(boot_marker(root)); }
+
+bool is_enabled(const io::Root& root) {
+  return starts_at_boot(root) ||
+         (systemd_manages(root) &&
+          io::file_exists("/etc/systemd/system/multi-user.target.wants/relevo-membershipd.service"));
+}
+
+int enable_main(const std::vector<std::string>& args) { return enable_disable_main(args, true); }
+int disable_main(const std::vector<std::string>& args) { return enable_disable_main(args, false); }
+
+int destroy_main(const std::vector<std::string>& args) {
+  std::string prefix;
+  Options options("relevo cluster destroy",
+                  "Stops the cluster on this node and removes its configuration, key and state.");
+  options.value("--root", "DIR", "everything below this folder instead of /", prefix);
+  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
+  const auto root = io::find_root(prefix);
+  const auto destroy_lock = acquire_destroy_lock(root);
+  if (any_daemon(what_runs(root))) {
+    print_line("Shutting down the cluster on this node...");
+    const auto code =
+        stop_main(prefix.empty() ? std::vector<std::string>{} : std::vector<std::string>{"--root", prefix});
+    // The stop may have failed only because another command stopped the cluster at the same time.
+    if (code != exit_ok && any_daemon(what_runs(root))) return code;
+  }
+  print_line("Removing all cluster configuration files...");
+  if (auto disabled = set_enabled(root, false); !disabled) return print_error(disabled.error());
+  if (auto moved = back_up_cluster_files(root); !moved) return print_error(moved.error());
+  say("What this node knew of the cluster is kept in {}/destroyed until the next time.", root.state_dir());
+  return exit_ok;
+}
+
+}  // namespace relevo::cli::supervisor

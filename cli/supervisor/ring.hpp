@@ -1,0 +1,45 @@
+// What the membership daemon says of its ring, asked over its local socket.
+#pragma once
+
+#include <functional>
+#include <nlohmann/json.hpp>
+
+#include "common/base/result.hpp"
+#include "common/base/time.hpp"
+#include "common/io/root.hpp"
+#include "membership/client/client.hpp"
+
+namespace relevo::cli::supervisor {
+
+using Answered = std::function<void(Result<std::string>)>;
+/// Connects to the daemon, lets `ask` send one request, and waits until that has called back.
+/// Errors: not_connected; permission; timeout, in the words of `late`; what the daemon answers.
+Result<std::string> converse(const io::Root& root, Duration limit, const char* late,
+                             const std::function<void(membership::Client&, const Answered&)>& ask);
+/// What is said of a report that is none.
+constexpr const char unreadable_report[] = "the membership daemon's report cannot be read";
+
+/// The daemon's own report, as it gives it to tools. Errors: not_connected, timeout.
+Result<nlohmann::json> ask_ring(const io::Root& root, Duration limit);
+
+/// The part of it that people ask for first.
+struct RingSummary {
+  std::string cluster;
+  std::string node;   ///< this node's name
+  std::string ring;   ///< rep.seq
+  std::string state;  ///< operational, gather ...
+  bool quorate = false;
+  std::string quorum_reason;
+  std::vector<std::string> members;  ///< names
+  std::vector<std::string> missing;  ///< configured and not in the ring
+  std::vector<std::string> troubles; ///< what the daemon says of itself that somebody should look at
+};
+[[nodiscard]] RingSummary summarize(const nlohmann::json& report);
+
+/// The resource manager answers: one that hangs still takes connections.
+[[nodiscard]] bool resmgr_answers(const io::Root& root);
+/// Returns the notices of all nodes if a resource manager is in safe mode. It does not run the scheduler, so it works
+/// on a configuration that crashes the other status commands.
+[[nodiscard]] std::vector<std::string> safe_mode_notices(const io::Root& root);
+
+}  // namespace relevo::cli::supervisor

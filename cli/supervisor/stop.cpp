@@ -1,0 +1,92 @@
+// `relevo cluster stop`: the supervisor is asked, or another where it is gone, and the end of all daemons is waited
+// for.
+#include "cli/supervisor/stop.hpp"
+
+#include <signal.h>
+
+#include "cli/supervisor/launch.hpp"
+#include "cli/supervisor/running.hpp"
+#include "cli/supervisor/supervisor.hpp"
+#include "cli/supervisor/systemd.hpp"
+#include "cli/support/exit_codes.hpp"
+#include "cli/support/interrupt.hpp"
+#include "cli/support/options.hpp"
+#include "cli/support/output.hpp"
+#include "common/base/text.hpp"
+#include "common/io/child.hpp"
+#include "common/io/installation.hpp"
+
+namespace relevo::cli::supervisor {
+namespace {
+
+/// Resources that the last resource manager did not stop, by its own list; one line.
+std::string left_here(const io::Root& root) {
+  io::ChildSpec spec;
+  spec.program = io::installation().daemons + "/" + daemon_names[resmgrd];
+  spec.arguments = {"--left"};
+  if (!root.prefix.empty()) spec.arguments.insert(spec.arguments.end(), {"--root", root.prefix});
+  spec.timeout = std::chrono::seconds(5);
+  const auto result = io::run_and_wait(spec);
+  return result.exit_code == 0 ? join(words(result.out), ", ") : std::string();
+}
+
+/// Stopping may take as long as the slowest resource: whoever waits is told for what.
+bool wait_for_end(const io::Root& root, const std::function<bool()>& is_over) {
+  constexpr std::chrono::seconds a_while{15};
+  const auto turns = (resmgr_stop_limit + membership_stop_limit + std::chrono::minutes(1)) / a_while;
+  for (std::int64_t turn = 0; turn < turns; ++turn) {
+    if (wait_until(is_over, a_while, std::chrono::milliseconds(20))) return true;
+    if (const auto names = left_here(root); !names.empty()) print_warning("still stopping: " + names);
+  }
+  return false;
+}
+
+bool units_are_down() {
+  for (std::size_t i = 0; i < daemon_names.size(); ++i)
+    if (const auto unit = systemd_unit(i); !unit || !unit->is_down()) return false;
+  return true;
+}
+
+Status stop_units(const io::Root& root) {
+  if (auto ordered = systemd_order("stop"); !ordered) return ordered;
+  if (wait_for_end(root, units_are_down)) return {};
+  return fail(ErrorKind::timeout,
+              "the units were told to stop and still run: 'systemctl status relevo-resmgrd' says more");
+}
+
+Status stop(const io::Root& root) {
+  if (systemd_manages(root) && !units_are_down()) return stop_units(root);
+  const auto running = what_runs(root);
+  if (!is_alive(running.supervisor)) {
+    if (!any_daemon(running)) return fail(ErrorKind::not_connected, "the cluster is not running on this node");
+    if (auto started = start_supervisor(root, true); !started) return started;
+  } else if (!send_signal(running.supervisor, SIGTERM) && is_alive(running.supervisor)) {
+    return fail(ErrorKind::permission, "the cluster's processes cannot be stopped by this user: try again as root");
+  }
+  // Not the end of one process: a stand-in goes on with the stop when the supervisor is killed in the middle of it.
+  if (wait_for_end(root, [&] { return !live_supervisor(root) && !any_daemon(what_runs(root)); })) return {};
+  return fail(ErrorKind::timeout, "the daemons were told to stop and still run: see the logs in {}", root.log_dir());
+}
+
+}  // namespace
+
+int stop_main(const std::vector<std::string>& args) {
+  std::string prefix;
+  bool if_running = false;
+  Options options("relevo cluster stop [--if-running] [--root DIR]",
+                  "Hands this node's resources over and stops its daemons. With --all, or names of nodes: those.");
+  options.value("--root", "DIR", "everything below this folder instead of /", prefix);
+  options.flag("--if-running", "exit with 0 if the cluster is not running on this node", if_running);
+  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
+  const auto root = io::find_root(prefix);
+  print_on_interrupt("\nThe node goes on stopping: 'relevo cluster status' shows when it is done\n");
+  const auto stopped = stop(root);
+  const bool was_not_running = !stopped && stopped.error().kind == ErrorKind::not_connected;
+  if (!stopped && !(was_not_running && if_running)) return print_error(stopped.error());
+  if (const auto names = left_here(root); !names.empty())
+    print_warning("what was not stopped and may still run here: " + names);
+  print_line("The cluster is stopped on this node");
+  return exit_ok;
+}
+
+}  // namespace relevo::cli::supervisor

@@ -1,0 +1,379 @@
+// The supervisor's loop: one poll over signals, deadlines in between. It knows programs, not clusters.
+#include "cli/supervisor/supervisor.hpp"
+
+#include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
+#include <sys/file.h>
+#include <sys/prctl.h>
+#include <sys/signalfd.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <cstdlib>
+
+#include "cli/supervisor/notify_socket.hpp"
+#include "cli/support/exit_codes.hpp"
+#include "cli/support/options.hpp"
+#include "cli/support/output.hpp"
+#include "common/io/fd.hpp"
+#include "common/io/file.hpp"
+#include "common/io/heartbeat_timeout.hpp"
+#include "common/io/installation.hpp"
+
+namespace relevo::cli::supervisor {
+namespace {
+
+using Clock = std::chrono::steady_clock;
+
+/// As often as daemons give signs.
+constexpr std::chrono::milliseconds look_interval = std::chrono::milliseconds(longest_silence) / 4;
+
+std::string how_it_ended(int status) {
+  if (WIFSIGNALED(status)) return fmt::format("killed by signal {}", WTERMSIG(status));
+  return fmt::format("ended with exit code {}", WEXITSTATUS(status));
+}
+
+/// The resource manager exits with this code after its node was fenced.
+constexpr int resmgrd_fenced_exit_code = 5;
+
+/// Ends that no other process of the same kind would mend. The resource manager's 4: it did all it could, and something
+/// still runs.
+bool is_final(std::size_t daemon, int exit_code) { return exit_code == 0 || (daemon == resmgrd && exit_code == 4); }
+
+class Supervisor {
+ public:
+  Supervisor(io::Root root, bool stop) : root_(std::move(root)), stop_at_once_(stop) {}
+
+  int run() {
+    block_signals();
+    if (auto listening = NotifySocket::listen(supervisor_socket(root_)))
+      notices_ = std::move(*listening);
+    else
+      print_warning(fmt::format("{}: daemons that hang are not noticed", listening.error().message));
+    take_over();
+    if (stop_at_once_ || running_.stopping) stop_all();
+    while (true) {
+      start_what_is_due();
+      if (stopping_ && !any_alive() && !slots_[resmgrd].wanted) break;
+      keep_stand_in();
+      save();
+      wait_for_event();
+      look_for_the_dead();
+      look_for_the_hanging();
+      if (stopping_) advance_stop();
+    }
+    end_stand_in();  // first: else it would find the file and take over
+    for (const auto& file : {supervisor_file(root_), supervisor_socket(root_)}) ::unlink(file.c_str());
+    return exit_ok;
+  }
+
+ private:
+  struct Slot {
+    Clock::time_point started{};
+    Clock::time_point due{};  ///< when to start it, while it is not running
+    bool wanted = true;
+    bool leaves = false;                 ///< it said that it ends, so nobody wants it back
+    bool killed = false;                 ///< because it hung
+    io::Fd end;                          ///< readable at its end; only of one that an earlier supervisor started
+    std::optional<io::HeartbeatTimeout> silence;  ///< since its first sign of life
+  };
+
+  void block_signals() {
+    sigemptyset(&mask_);
+    for (const int signal : {SIGTERM, SIGINT, SIGHUP, SIGCHLD}) sigaddset(&mask_, signal);
+    sigprocmask(SIG_BLOCK, &mask_, nullptr);
+    signals_.reset(::signalfd(-1, &mask_, SFD_CLOEXEC | SFD_NONBLOCK));
+  }
+
+  /// What an earlier supervisor left running is looked after from now on: nothing is started beside it.
+  void take_over() {
+    const auto before = read_running(root_).value_or(Running{});
+    running_ = what_runs(root_);
+    running_.supervisor = identify(::getpid()).value_or(ProcessId{});
+    for (std::size_t i = 0; i < slots_.size(); ++i) {
+      auto& record = running_.daemons[i];
+      const auto pid = record.process.pid;
+      if (pid == 0) {
+        if (before.daemons[i].process.pid != 0) record.last_end = "ended while nobody looked after it";
+        continue;
+      }
+      slots_[i].end.reset(static_cast<int>(::syscall(SYS_pidfd_open, pid, 0)));
+      slots_[i].started = Clock::now();
+      if (record.speaks) slots_[i].silence.emplace(patience(record.hangs), look_interval);
+      print_warning(fmt::format("{} runs already (process {}) and is looked after from now on", daemon_names[i], pid));
+    }
+  }
+
+  [[nodiscard]] bool alive(std::size_t i) const { return running_.daemons[i].process.pid != 0; }
+  [[nodiscard]] bool any_alive() const { return alive(membershipd) || alive(resmgrd); }
+
+  /// The resource manager is started once the membership daemon had a moment to open its socket.
+  [[nodiscard]] bool may_start(std::size_t i) const {
+    return i == membershipd || !slots_[membershipd].wanted || io::file_exists(root_.membership_socket()) ||
+           Clock::now() > slots_[membershipd].started + std::chrono::seconds(1);
+  }
+
+  void start_what_is_due() {
+    for (std::size_t i = 0; i < slots_.size(); ++i)
+      if (slots_[i].wanted && !alive(i) && Clock::now() >= slots_[i].due && may_start(i)) start(i);
+  }
+
+  void start(std::size_t i) {
+    const auto program = io::installation().daemons + "/" + daemon_names[i];
+    const auto pid = ::fork();
+    if (pid == 0) exec_daemon(i, program);
+    auto& slot = slots_[i];
+    slot.started = Clock::now();
+    slot.leaves = slot.killed = false;
+    if (pid < 0) {
+      slot.due = slot.started + std::chrono::seconds(1);
+      return;
+    }
+    auto& record = running_.daemons[i];
+    if (!record.last_end.empty()) ++record.restarts;
+    record.process = identify(pid).value_or(ProcessId{pid, 0});
+    record.speaks = false;
+  }
+
+  [[noreturn]] void exec_daemon(std::size_t i, const std::string& program) const {
+    sigprocmask(SIG_UNBLOCK, &mask_, nullptr);
+    ::setpgid(0, 0);
+    const int log = ::open(log_file(root_, i).c_str(), O_WRONLY | O_CREAT | O_APPEND | O_NOFOLLOW, 0640);
+    if (log >= 0) {
+      ::dup2(log, 1);
+      ::dup2(log, 2);
+    }
+    ::setenv("NOTIFY_SOCKET", supervisor_socket(root_).c_str(), 1);
+    ::setenv("WATCHDOG_USEC", std::to_string(std::chrono::microseconds(longest_silence).count()).c_str(), 1);
+    if (root_.prefix.empty())
+      ::execl(program.c_str(), daemon_names[i], nullptr);
+    else
+      ::execl(program.c_str(), daemon_names[i], "--root", root_.prefix.c_str(), nullptr);
+    print_error({fmt::format("{}: {}", program, io::errno_text(errno)), ErrorKind::failed});
+    ::_exit(127);
+  }
+
+  /// A second process waits for this one's lock. The kernel gives it free however this one ends, and the file says
+  /// whether that was in order.
+  void keep_stand_in() {
+    if (stand_in_ != 0 || Clock::now() < stand_in_due_) return;
+    stand_in_due_ = Clock::now() + std::chrono::seconds(5);
+    stand_in_ = std::max(::fork(), 0);
+    if (stand_in_ != 0) return;
+    sigprocmask(SIG_UNBLOCK, &mask_, nullptr);
+    ::setsid();
+    const auto& tool = io::installation().tool;
+    ::execl(tool.c_str(), "relevo", "cluster", "supervise", "--stand-in", "--root", root_.prefix.c_str(), nullptr);
+    ::_exit(127);
+  }
+
+  void end_stand_in() {
+    if (stand_in_ == 0) return;
+    ::kill(stand_in_, SIGKILL);
+    while (::waitpid(stand_in_, nullptr, 0) < 0 && errno == EINTR) continue;
+  }
+
+  void wait_for_event() {
+    std::array<pollfd, 4> ready{{{signals_.get(), POLLIN, 0},
+                                 {is_calm() ? -1 : notices_.fd(), POLLIN, 0},
+                                 {slots_[0].end.get(), POLLIN, 0},
+                                 {slots_[1].end.get(), POLLIN, 0}}};
+    ::poll(ready.data(), ready.size(), static_cast<int>(time_to_next().count()));
+    while (const auto notice = notices_.next()) on_notice(*notice);
+    signalfd_siginfo info{};
+    while (::read(signals_.get(), &info, sizeof info) == static_cast<ssize_t>(sizeof info))
+      on_signal(static_cast<int>(info.ssi_signo));
+  }
+
+  /// Nothing but signs of life is to come: those can wait for the next look.
+  [[nodiscard]] bool is_calm() const {
+    return !stopping_ &&
+           std::all_of(slots_.begin(), slots_.end(), [](const Slot& slot) { return slot.silence.has_value(); });
+  }
+
+  [[nodiscard]] std::chrono::milliseconds time_to_next() const {
+    auto next = look_interval;
+    for (std::size_t i = 0; i < slots_.size(); ++i) {
+      if (!slots_[i].wanted || alive(i)) continue;
+      const auto left = std::chrono::ceil<std::chrono::milliseconds>(slots_[i].due - Clock::now());
+      next = std::clamp(left, std::chrono::milliseconds(may_start(i) ? 0 : 5), next);
+    }
+    return next;
+  }
+
+  void on_notice(const NotifyMessage& notice) {
+    for (std::size_t i = 0; i < slots_.size(); ++i) {
+      if (notice.pid == 0 || running_.daemons[i].process.pid != notice.pid) continue;
+      auto& slot = slots_[i];
+      if (notice.has_line("STOPPING=1")) slot.leaves = true;
+      running_.daemons[i].speaks = true;
+      if (!slot.silence) slot.silence.emplace(patience(running_.daemons[i].hangs), look_interval);
+      slot.silence->on_heartbeat();
+      // It was started only to look after what its predecessor left.
+      if (stopping_ && i == resmgrd && std::exchange(slot.wanted, false)) begin_stop(i);
+    }
+  }
+
+  void on_signal(int signal) {
+    if (signal == SIGHUP) {
+      for (const auto& daemon : running_.daemons) send_signal(daemon.process, SIGHUP);
+    } else if (signal != SIGCHLD && !stopping_) {
+      stop_all();
+    }
+  }
+
+  void stop_all() {
+    stopping_ = running_.stopping = true;
+    for (auto& slot : slots_) slot.wanted = false;
+    if (!alive(resmgrd) && !running_.daemons[resmgrd].last_end.empty()) return stop_leftovers();
+    begin_stop(alive(resmgrd) ? resmgrd : membershipd);
+  }
+
+  /// What a resource manager ran that did not end in order may still run, and nobody would know: another one looks and
+  /// stops it.
+  void stop_leftovers() {
+    if (stops_left_-- <= 0) return;
+    slots_[resmgrd].wanted = true;
+    slots_[resmgrd].due = Clock::now();
+    stopping_now_ = resmgrd;
+    stop_limit_ = Clock::now() + start_limit;
+  }
+
+  /// A new resource manager would rejoin the cluster and unfence the node, so none is started, not even for leftovers.
+  /// advance_stop() then stops the membership daemon.
+  void stop_after_fence() {
+    print_warning("this node was fenced, so its daemons are stopped. Reboot the node, or run 'pcs cluster start'");
+    stopping_ = running_.stopping = true;
+    for (auto& slot : slots_) slot.wanted = false;
+    on_death(resmgrd, "exited because the node was fenced", true);
+  }
+
+  void look_for_the_dead() {
+    for (std::size_t i = 0; i < slots_.size(); ++i) {
+      if (!alive(i)) continue;
+      const auto process = running_.daemons[i].process;
+      int status = 0;
+      const auto got = ::waitpid(process.pid, &status, WNOHANG);
+      if (got == process.pid && i == resmgrd && WIFEXITED(status) && WEXITSTATUS(status) == resmgrd_fenced_exit_code)
+        stop_after_fence();
+      else if (got == process.pid)
+        on_death(i, how_it_ended(status), WIFEXITED(status) && is_final(i, WEXITSTATUS(status)));
+      else if (got < 0 && !is_alive(process))  // no child of this supervisor: how it ended is not told
+        on_death(i, "ended", slots_[i].leaves);
+    }
+    if (stand_in_ != 0 && ::waitpid(stand_in_, nullptr, WNOHANG) != 0) stand_in_ = 0;
+  }
+
+  void on_death(std::size_t i, const std::string& how, bool is_wanted) {
+    auto& record = running_.daemons[i];
+    auto& slot = slots_[i];
+    record.process = {};
+    record.last_end = slot.killed ? "it hung and was killed" : how;
+    slot.silence.reset();
+    slot.end.reset();
+    const auto now = Clock::now();
+    if (stopping_) {
+      if (i == resmgrd && !is_wanted) stop_leftovers();
+      return;
+    }
+    // It ends well only when somebody wants it: `corosync-cfgtool -H` here, or `-k` at another node.
+    if (i == membershipd && is_wanted) return stop_all();
+    record.quick_deaths = now - slot.started < quick_death ? record.quick_deaths + 1 : 0;
+    if (!slot.killed && now - slot.started > calm) record.hangs = 0;
+    slot.due = now + restart_delay(record.quick_deaths);
+    print_warning(fmt::format("{}: {}; it is started again", daemon_names[i], record.last_end));
+  }
+
+  void look_for_the_hanging() {
+    const Instant now(std::chrono::duration_cast<Duration>(Clock::now().time_since_epoch()));
+    for (std::size_t i = 0; i < slots_.size(); ++i) {
+      auto& slot = slots_[i];
+      if (!slot.silence || !slot.silence->has_expired(now)) continue;
+      print_warning(
+          fmt::format("{} (process {}) hangs: it is killed", daemon_names[i], running_.daemons[i].process.pid));
+      kill(i);
+    }
+  }
+
+  void kill(std::size_t i) {
+    slots_[i].killed = true;
+    slots_[i].silence.reset();
+    ++running_.daemons[i].hangs;
+    send_signal(running_.daemons[i].process, SIGKILL);
+  }
+
+  void begin_stop(std::size_t i) {
+    stopping_now_ = i;
+    stop_limit_ = Clock::now() + (i == resmgrd ? std::chrono::seconds(resmgr_stop_limit) : membership_stop_limit);
+    send_signal(running_.daemons[i].process, SIGTERM);
+  }
+
+  /// First the resource manager, which hands its resources over while the ring still stands; then the membership.
+  void advance_stop() {
+    const bool late = Clock::now() > stop_limit_;
+    if (late && !alive(resmgrd)) slots_[resmgrd].wanted = false;
+    if (stopping_now_ == resmgrd && !alive(resmgrd) && !slots_[resmgrd].wanted && alive(membershipd))
+      return begin_stop(membershipd);
+    if (!late || !alive(stopping_now_) || slots_[stopping_now_].killed) return;
+    print_warning(fmt::format("{} did not stop in time and is killed", daemon_names[stopping_now_]));
+    stops_left_ = 0;
+    kill(stopping_now_);
+  }
+
+  void save() {
+    if (running_ == saved_) return;
+    if (auto written = write_running(root_, running_); !written) print_warning(written.error().message);
+    saved_ = running_;
+  }
+
+  io::Root root_;
+  bool stop_at_once_;
+  Running running_, saved_;
+  std::array<Slot, 2> slots_{};
+  NotifySocket notices_;
+  sigset_t mask_{};
+  io::Fd signals_;
+  pid_t stand_in_ = 0;
+  Clock::time_point stand_in_due_{};
+  bool stopping_ = false;
+  std::size_t stopping_now_ = resmgrd;
+  Clock::time_point stop_limit_{};
+  int stops_left_ = 3;  ///< resource managers that are started to end what one before them left
+};
+
+}  // namespace
+
+std::chrono::milliseconds restart_delay(std::uint32_t quick_deaths) {
+  const auto doublings = std::min(quick_deaths > 0 ? quick_deaths - 1 : 0U, 7U);
+  return std::min(std::chrono::milliseconds(50U << doublings), std::chrono::milliseconds(5000));
+}
+
+std::chrono::seconds patience(std::uint32_t hangs) { return longest_silence * (1 << std::min(hangs, 4U)); }
+
+int supervise_main(const std::vector<std::string>& args) {
+  std::string prefix;
+  bool stand_in = false, stop = false;
+  Options options("relevo cluster supervise [--root DIR]", "Runs and restarts this node's daemons.");
+  options.value("--root", "DIR", "everything below this folder instead of /", prefix);
+  options.flag("--stand-in", "wait until the supervisor that runs dies, and take over", stand_in);
+  options.flag("--stop", "stop the daemons that an earlier supervisor left", stop);
+  if (const auto words = options.words(0, 0).parse(args); !words) return print_usage_error(words.error().message);
+  const auto root = io::find_root(prefix);
+  ::prctl(PR_SET_NAME, stand_in ? "relevo-standin" : "relevo-super");
+  ::umask(022);
+  for (const auto& folder : {root.run_dir(), root.log_dir()})
+    if (auto made = io::make_directories(folder, 0755); !made) return print_error(made.error());
+  const io::Fd lock(::open(supervisor_lock(root).c_str(), O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600));
+  if (!lock.valid() || ::flock(lock.get(), stand_in ? LOCK_EX : LOCK_EX | LOCK_NB) != 0)
+    return print_error({"a supervisor runs here already", ErrorKind::exists});
+  if (stand_in && !io::file_exists(supervisor_file(root))) return exit_ok;  // it ended in order
+  ::prctl(PR_SET_NAME, "relevo-super");
+  return Supervisor(root, stop).run();
+}
+
+}  // namespace relevo::cli::supervisor

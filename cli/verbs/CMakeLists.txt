@@ -1,1 +1,0 @@
-relevo_library(cli_verbs PURE DEPS relevo_common_base relevo_common_xml relevo_resmgr_model relevo_resmgr_rules relevo_resmgr_cib)

@@ -1,3 +1,0 @@
-relevo_library(cli_view SHELL DEPS relevo_common_base relevo_common_xml relevo_common_io relevo_resmgr_model relevo_resmgr_cib
-  relevo_resmgr_scheduler relevo_resmgr_fencer relevo_cli_pacemaker relevo_resmgr_planner relevo_resmgr_advice relevo_common_config relevo_resmgr_client nlohmann_json::nlohmann_json)
-target_compile_definitions(relevo_cli_view PRIVATE RELEVO_VERSION="${PROJECT_VERSION}")

@@ -1,1 +1,0 @@
-relevo_library(cli_vip SHELL DEPS relevo_cli_support relevo_cli_access relevo_cli_verbs relevo_cli_pcs relevo_cli_hosts relevo_cli_cluster relevo_cli_view relevo_cli_console relevo_resmgr_advice relevo_common_io relevo_common_net nlohmann_json::nlohmann_json fmt::fmt)

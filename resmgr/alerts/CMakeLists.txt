@@ -1,2 +1,0 @@
-relevo_library(resmgr_alerts PURE DEPS relevo_resmgr_scheduler relevo_resmgr_executor relevo_resmgr_cib relevo_resmgr_model
-  relevo_common_xml relevo_common_base)

@@ -1,1 +1,0 @@
-relevo_library(resmgr_alerts_run SHELL DEPS relevo_resmgr_alerts relevo_common_io relevo_common_base)

@@ -1,1 +1,0 @@
-relevo_library(resmgr_attributes PURE DEPS relevo_resmgr_cib relevo_common_xml relevo_common_base)

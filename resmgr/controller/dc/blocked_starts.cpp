@@ -1,0 +1,147 @@
+// Finds resources that may still run on absent nodes, and marks the conflicting actions of a plan as not runnable.
+#include "resmgr/controller/dc/blocked_starts.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include <fmt/format.h>
+
+#include "common/base/text.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/cib/attributes/transient.hpp"
+#include "resmgr/controller/replica/status.hpp"
+#include "resmgr/executor/outcome.hpp"
+
+namespace relevo::controller {
+namespace {
+
+/// The absent node on which a resource may still be active.
+struct AbsentCopy {
+  std::string node;
+  bool promoted = false;
+  bool in_maintenance = false;
+};
+
+std::int64_t entry_number(const pugi::xml_node& entry, const char* name) {
+  return parse_int(xml::attribute_or(entry, name)).value_or(0);
+}
+
+bool reports_promoted(const pugi::xml_node& entry) {
+  const auto rc = entry_number(entry, "rc-code");
+  return rc == executor::ocf_promoted || rc == executor::ocf_failed_promoted || rc == executor::ocf_degraded_promoted;
+}
+
+/// Returns whether the resource may be active after its last non-recurring operation. A pending or failed operation
+/// may have taken effect.
+bool may_be_active_after(const pugi::xml_node& last) {
+  const auto task = xml::attribute_or(last, "operation");
+  const auto rc = entry_number(last, "rc-code");
+  const bool pending = entry_number(last, "op-status") == static_cast<int>(executor::OpStatus::pending);
+  if (task == "stop") return rc != executor::ocf_ok;
+  if (task == "monitor")
+    return !pending && (rc == executor::ocf_ok || rc == executor::ocf_error || rc == executor::ocf_degraded ||
+                        reports_promoted(last));
+  return pending || (rc != executor::ocf_not_running && rc != executor::ocf_not_installed);
+}
+
+/// Returns whether a resource that may be active may also be promoted.
+bool may_be_promoted(const pugi::xml_node& record, const std::string& id, const pugi::xml_node& last) {
+  const auto task = xml::attribute_or(last, "operation");
+  // A failed stop replaces the entry of the demote before it, so the role is unknown.
+  if (task == "promote" || task == "stop" || reports_promoted(last)) return true;
+  if (task == "demote" && entry_number(last, "rc-code") != executor::ocf_ok) return true;
+  const auto failure = xml::child(record, "lrm_rsc_op", id + "_last_failure_0");
+  return reports_promoted(failure) && entry_number(failure, "call-id") > entry_number(last, "call-id");
+}
+
+/// Returns whether a live migration brought the resource to the node after the operation `last`.
+bool migrated_in_since(const pugi::xml_node& record, const std::string& id, const pugi::xml_node& last) {
+  const auto arrival = xml::child(record, "lrm_rsc_op", id + "_migrate_from_0");
+  return arrival && xml::attribute_or(arrival, "rc-code") == "0" &&
+         entry_number(arrival, "call-id") > entry_number(last, "call-id");
+}
+
+/// Returns whether the node is in maintenance mode. Its resources are then not stopped, even if it leaves or is cut
+/// off.
+bool in_maintenance(const cib::Document& cib, std::string_view id) {
+  auto value = attributes::transient(cib, id, "maintenance");
+  const auto node = xml::child(cib.section("nodes"), "node", id);
+  for (const auto& set : node.children("instance_attributes"))
+    for (const auto& pair : set.children("nvpair"))
+      if (!value && xml::attribute_or(pair, "name") == "maintenance") value = xml::attribute_or(pair, "value");
+  return value && parse_bool(*value).value_or(false);
+}
+
+/// Returns the resources that may be active on absent nodes, by their IDs in the history.
+///
+/// A lost node is included only in maintenance mode. Otherwise fencing or the guard time covers its resources.
+std::multimap<std::string, AbsentCopy> copies_on_absent_nodes(const cib::Document& cib) {
+  std::multimap<std::string, AbsentCopy> all;
+  for (const auto& state : cib.section("status").children("node_state")) {
+    const auto uuid = xml::attribute_or(state, "id");
+    const auto node_status = standing(cib, uuid);
+    const bool is_unmanaged = node_status != Standing::member && in_maintenance(cib, uuid);
+    if (node_status != Standing::left && !is_unmanaged) continue;
+    for (const auto& resource : state.child("lrm").child("lrm_resources").children("lrm_resource")) {
+      const std::string id(xml::attribute_or(resource, "id"));
+      const auto last = xml::child(resource, "lrm_rsc_op", id + "_last_0");
+      if ((last && may_be_active_after(last)) || migrated_in_since(resource, id, last))
+        all.emplace(id, AbsentCopy{std::string(xml::attribute_or(state, "uname")), may_be_promoted(resource, id, last),
+                                   is_unmanaged});
+    }
+  }
+  return all;
+}
+
+/// Returns whether the action conflicts with the copy in `left`.
+///
+/// Anonymous clone instances may run on many nodes, so only their promotion conflicts, and only with a promoted copy.
+bool must_wait(const planner::Action& action, const AbsentCopy& absent) {
+  if (action.kind != planner::ActionKind::resource || !action.runnable || action.node == absent.node) return false;
+  const bool is_instance = !action.instance.empty() && action.instance != action.resource;
+  if (action.task == "promote") return absent.promoted || !is_instance;
+  return !is_instance && (action.task == "start" || action.task == "migrate_from");
+}
+
+}  // namespace
+
+void block_action(planner::Action& action, const std::string& why, planner::Plan& plan) {
+  action.runnable = false;
+  action.reason = why;
+  // migrate_to already moves the resource, so it must not run ahead of a migrate_from that has to wait.
+  for (auto& other : plan.actions)
+    if (action.task == "migrate_from" && other.task == "migrate_to" && other.instance == action.instance) {
+      other.runnable = false;
+      other.reason = why;
+    }
+  for (auto& placement : plan.placements)
+    if (placement.resource == action.instance) placement.blocked = true, placement.reason = why;
+}
+
+void block_starts(const std::string& why, planner::Plan& plan) {
+  // Every resource is treated as if it were active and promoted on an unknown node.
+  const AbsentCopy anywhere{"", true};
+  for (auto& action : plan.actions)
+    if (must_wait(action, anywhere)) block_action(action, why, plan);
+}
+
+void block_if_active_elsewhere(const cib::Document& cib, planner::Plan& plan) {
+  const auto all = copies_on_absent_nodes(cib);
+  if (all.empty()) return;
+  for (auto& action : plan.actions) {
+    // An anonymous clone can have a copy on each absent node.
+    const auto [first, end] = all.equal_range(action.resource);
+    const auto found = std::find_if(first, end, [&](const auto& copy) { return must_wait(action, copy.second); });
+    if (found == end) continue;
+    const auto& node = found->second.node;
+    const auto why = found->second.in_maintenance ? fmt::format("{} is in maintenance and may still run it", node)
+                                                  : fmt::format("it still ran on {} when that node left", node);
+    block_action(action, why, plan);
+    plan.warnings.push_back(
+        fmt::format("{0}: {2}: it is started nowhere else until {1} is back. If it is surely down there, say so: "
+                    "pcs resource refresh {0} node={1}",
+                    action.resource, node, why));
+  }
+}
+
+}  // namespace relevo::controller

@@ -1,0 +1,401 @@
+// What the DC does in each step: guard times, plans, actions. What it fires becomes true only when it is ordered.
+#include "resmgr/controller/dc/leader.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "common/xml/tree.hpp"
+#include "resmgr/controller/action_requests.hpp"
+#include "resmgr/controller/dc/blocked_starts.hpp"
+#include "resmgr/controller/dc/start_backoff.hpp"
+#include "resmgr/controller/local/grace_period.hpp"
+#include "resmgr/controller/replica/history.hpp"
+#include "resmgr/executor/core.hpp"
+
+namespace relevo::controller {
+namespace {
+
+constexpr std::size_t default_node_limit = 8;
+
+transition::Limits limits_of(const planner::ExecutionLimits& pace) {
+  transition::Limits limits;
+  limits.batch_limit = pace.batch_limit > 0 ? static_cast<std::size_t>(pace.batch_limit) : 0;
+  limits.node_limit = pace.node_action_limit > 0 ? static_cast<std::size_t>(pace.node_action_limit) : default_node_limit;
+  if (pace.migration_limit >= 0) limits.migration_limit = static_cast<std::size_t>(pace.migration_limit);
+  limits.cluster_delay = pace.cluster_delay;
+  return limits;
+}
+
+/// A host that dies shows the end of its process a moment before its own.
+constexpr auto both_died_within = std::chrono::milliseconds(500);
+
+/// After a pause of this host the ring has found the others again within that time.
+constexpr Duration found_again_within = std::chrono::seconds(1);
+
+constexpr Duration retry_refused_after = std::chrono::seconds(5);
+
+/// A monitor or demote that is requested while its resource is being stopped would run after the stop, and fail. The
+/// result of the stop would also replace its pending entry in the history. That result causes another plan.
+void hold_actions_behind_stops(const cib::Document& cib, planner::Plan& plan) {
+  std::set<std::pair<std::string_view, std::string_view>> stopping;
+  for (const auto& state : cib.section("status").children("node_state"))
+    for (const auto& resource : state.child("lrm").child("lrm_resources").children("lrm_resource"))
+      for (const auto& entry : resource.children("lrm_rsc_op"))
+        if (xml::attribute_or(entry, "operation") == "stop" && xml::attribute_or(entry, "op-status") == "-1")
+          stopping.emplace(xml::attribute_or(state, "uname"), xml::attribute_or(resource, "id"));
+  for (auto& action : plan.actions)
+    if (action.kind == planner::ActionKind::resource && (action.interval.count() > 0 || action.task == "demote") &&
+        stopping.contains({action.node, action.resource}))
+      action.runnable = false;
+}
+
+bool is_active_work(const planner::Placement& placement) {
+  return placement.verdict != "Leave" && !placement.verdict.empty();
+}
+
+/// What becomes of a resource, for the log: from where to where, or what role it gets.
+std::string text_of(const planner::Placement& p) {
+  const auto place = [](const std::string& node) { return node.empty() ? std::string("stopped") : node; };
+  if (p.verdict == "Stop" && !p.to.empty() && !p.blocked && (p.from != p.to || p.reason.empty()))
+    return fmt::format("{} runs on several nodes, and stays on {}", p.resource, p.to);
+  const bool role_changes = p.verdict == "Promote" || p.verdict == "Demote" || p.verdict == "Re-promote";
+  return fmt::format("{} {}: {}{}{}", p.verdict, p.resource,
+                     role_changes ? p.details : fmt::format("{} -> {}", place(p.from), place(p.to)),
+                     p.reason.empty() ? "" : " (" + p.reason + ")", p.blocked ? ", not now" : "");
+}
+
+}  // namespace
+
+void Leader::reset(const Replica& replica, bool newcomer, Instant now) {
+  engine_.clear();
+  repeated_.clear();
+  unordered_.clear();
+  dirty_ = true;
+  idle_told_.reset();
+  // Who joins knows nothing of when the others were lost: it waits anew.
+  if (newcomer) absent_.clear(), arrived_ = now;
+  for (const auto& [node, name] : replica.names()) {
+    const auto is_node = [id = node](const groups::Member& m) { return m.node == id; };
+    const auto& members = replica.seniority();
+    const auto stands = standing(replica.cib(), replica.uuid_of(node));
+    const bool member = std::any_of(members.begin(), members.end(), is_node);
+    const auto known = absent_.find(node);
+    const bool leases = replica.is_orphaned(node);
+    // A host in the ring of which nothing is known may have lost its resource manager a moment ago.
+    const bool unknown = newcomer && replica.is_in_ring(node) && !has_standing(replica.cib(), replica.uuid_of(node));
+    if (member || (stands == Standing::left && !unknown))
+      absent_.erase(node);
+    else if (known == absent_.end() || (stands == Standing::process_gone && known->second.standing != stands))
+      absent_[node] = {now, stands, false, leases, false, grace_applies(grace_, replica), newcomer};
+    else
+      known->second.told = false;
+  }
+}
+
+void Leader::on_departure(const Replica& replica, NodeId node, Standing standing, Instant now) {
+  dirty_ = true;
+  // No result of it can come any more: what it was doing has ended with it, and is no failure of the resource.
+  engine_.on_node_lost(replica.name_of(node));
+  if (standing == Standing::left) {
+    absent_.erase(node);
+    return;
+  }
+  auto& absent = absent_[node];
+  // Its process died well before its host vanished: what it had may live on until the leases end.
+  const bool had_time = absent.standing == Standing::process_gone && now > absent.since + both_died_within;
+  if (standing == Standing::lost && had_time && absent.since != Instant{})
+    absent.lease = true;
+  else
+    absent = {now, standing, false, false};
+  absent.standing = standing;
+  absent.has_grace = absent.has_grace || grace_applies(grace_, replica);
+  absent.unseen = standing == Standing::lost && woke_ && now < *woke_ + found_again_within;
+}
+
+void Leader::on_quorum(bool regained, Instant now) {
+  for (auto& [node, absent] : absent_) {
+    if (absent.standing != Standing::lost || (absent.lease && !absent.has_grace)) continue;
+    absent.since = now;
+    absent.full_grace = absent.full_grace || regained;
+  }
+}
+
+void Leader::on_pause(const Replica& replica, Instant last_step, Instant now) {
+  woke_ = now;
+  // A paused host hears no node, so that time does not count as their silence. With two nodes it keeps its quorum,
+  // and would fence a healthy peer as soon as it resumes.
+  for (const auto& [node, ends] : suspects(replica, last_step)) {
+    // After a long pause the wait starts again. Short ones only extend it, so that an overloaded DC still fences.
+    auto& since = absent_[node].since;
+    const auto pause = now - last_step;
+    since = 2 * pause > ends - since ? now : since + pause;
+  }
+}
+
+void Leader::on_declared_lost(NodeId node) {
+  absent_.erase(node);
+  dirty_ = true;
+}
+
+void Leader::on_request(const OpRequest& request, bool accepted, Instant) {
+  const auto& op = request.operation;
+  unordered_.erase(op.transition_key);
+  if (!accepted) {
+    engine_.on_result(op.resource, request.node, op.task, op.interval, 1, false);
+    dirty_ = true;
+  } else if (op.task == "cancel" || is_record_only(op.task)) {
+    engine_.on_result(op.resource, request.node, op.task, op.interval, 0, true);
+  }
+}
+
+void Leader::on_limit_violation(const OpRequest& request, Instant now) {
+  on_request(request, false, now);
+  refused_[request.operation.resource] = now + retry_refused_after;
+}
+
+void Leader::on_result(const OpResult& message, bool unexpected, Instant) {
+  const auto& result = message.result;
+  const auto& op = result.operation;
+  const bool executed = result.status != executor::OpStatus::cancelled;
+  // A node can stop a resource on its own. That result does not answer a request that has not even been ordered.
+  const auto verdict = is_unordered(op, message.node)
+                           ? transition::Verdict::foreign
+                           : engine_.on_result(op.resource, message.node, op.task, op.interval, result.rc, executed,
+                                               op.transition_key);
+  if (unexpected || verdict != transition::Verdict::expected) dirty_ = true;
+  if (is_failure(result)) repeated_.on_failure(op.resource);
+  if (executor::ends_recurring(op.task)) drop_recurring(op.resource, message.node);
+}
+
+bool Leader::is_unordered(const executor::Operation& operation, const std::string& node) const {
+  return std::ranges::any_of(unordered_, [&](const auto& entry) {
+    const OpRequest& request = entry.second;
+    return request.node == node && request.operation.resource == operation.resource &&
+           request.operation.task == operation.task && request.operation.interval == operation.interval;
+  });
+}
+
+/// A stop or a change of role ends recurring operations without a word: one that was still on its way gives no result
+/// any more.
+void Leader::drop_recurring(const std::string& resource, const std::string& node) {
+  for (const auto& firing : engine_.in_flight()) {
+    const auto& action = firing.action;
+    if (action.resource != resource || action.node != node || action.interval.count() == 0) continue;
+    engine_.on_result(resource, node, action.task, action.interval, 1, false);
+    dirty_ = true;
+  }
+}
+
+bool Leader::may_plan(const Replica& replica) const {
+  return replica.may_act() || (!replica.quorum().quorate && !replica.stops_without_quorum());
+}
+
+std::set<std::string> Leader::guarded(const Replica& replica, Instant now) const {
+  std::set<std::string> nodes;
+  for (const auto& [node, absent] : absent_) {
+    const bool waiting = absent.standing == Standing::process_gone || now < absent.since + patience(replica, absent);
+    if (waiting) nodes.insert(replica.name_of(node));
+  }
+  return nodes;
+}
+
+bool Leader::has_grace(const Replica& replica, const Absent& absent) const {
+  return absent.has_grace || grace_applies(grace_, replica);
+}
+
+Duration Leader::patience(const Replica& replica, const Absent& absent) const {
+  const auto least = absent.unseen ? found_again_within : Duration::zero();
+  const bool process = absent.standing == Standing::process_gone || absent.lease;
+  // The absent node keeps its resources and leases for the grace period, and needs the usual time after that.
+  auto wait = process ? replica.option("relevo-process-grace") : replica.guard_time();
+  if (has_grace(replica, absent)) wait += absent.full_grace ? grace_.total : grace_.after_detection;
+  return std::max(least, wait);
+}
+
+std::map<NodeId, Instant> Leader::suspects(const Replica& replica, Instant now) const {
+  std::map<NodeId, Instant> all;
+  for (const auto& [node, absent] : absent_)
+    if (const auto ends = absent.since + patience(replica, absent); now < ends && has_grace(replica, absent))
+      all.emplace(node, ends);
+  return all;
+}
+
+void Leader::set_timers(const Replica& replica, Instant now) {
+  timer_.reset();
+  for (const auto& [node, absent] : absent_) {
+    const auto ends = absent.since + patience(replica, absent);
+    if (ends > now && (!timer_ || ends < *timer_)) timer_ = ends;
+  }
+}
+
+void Leader::declare_lost(const Replica& replica, Instant now, Duties& duties) {
+  for (auto& [node, absent] : absent_) {
+    const auto grace = patience(replica, absent);
+    if (absent.standing != Standing::process_gone || absent.told || now < absent.since + grace) continue;
+    absent.told = true;
+    duties.messages.emplace_back(NodeLost{node});
+    duties.notes.push_back(note(Level::warning, "the resource manager of {} did not come back within {} ms: recovering",
+                                replica.name_of(node), to_ms(grace)));
+  }
+}
+
+Leader::Duties Leader::perform(const Replica& replica, Instant now, WallTime wall) {
+  Duties duties;
+  if (later_ && now >= *later_) {
+    dirty_ = true;
+    later_.reset();
+  }
+  set_timers(replica, now);
+  const bool acting = may_plan(replica);
+  if (replica.may_act()) declare_lost(replica, now, duties);
+  const auto guards = guarded(replica, now);
+  if (std::exchange(guarded_before_, guards) != guards) dirty_ = true;
+  if (recheck_ && now >= *recheck_) {
+    dirty_ = true;
+    recheck_.reset();
+  }
+  expire(now, wall, duties);
+  const bool finished = fired_ && engine_.state() != transition::State::running;
+  // A plan for a lost node stops whatever depends on its resources, so none is made while that node may still return.
+  // Nor is one made from a CIB that lacks requests under way: it could promote a second instance.
+  const bool is_waiting = !suspects(replica, now).empty();
+  if (acting && !is_waiting && unordered_.empty() && (dirty_ || finished)) plan(replica, now, wall, duties);
+  if (acting && !is_waiting && !dirty_) fire(replica, now, wall, duties);
+  if (!acting) engine_.clear();
+  tell_idle(replica, acting, duties);
+  return duties;
+}
+
+void Leader::tell_idle(const Replica& replica, bool acting, Duties& duties) {
+  const bool settled = acting ? !dirty_ && !later_ && !fired_ : !replica.quorum().quorate;
+  if (!settled || !guarded_before_.empty() || replica.is_idle() || idle_told_ == replica.position()) return;
+  if (engine_.state() == transition::State::running || replica.has_pending()) return;
+  idle_told_ = replica.position();
+  repeated_.clear();
+  duties.messages.emplace_back(Idle{replica.position()});
+}
+
+void Leader::plan(const Replica& replica, Instant now, WallTime wall, Duties& duties) {
+  const bool nothing_happened = !std::exchange(dirty_, false);
+  later_.reset();
+  fired_ = false;
+  planner::PlanOptions options;
+  options.guarded_nodes = guarded_before_;
+  options.utc_offset = utc_offset_;
+  if (!nothing_happened)
+    for (auto& [target, failing] : failing_) failing.goes_on = true;
+  const auto delayed = delayed_fences(replica, now);
+  options.fencing_blockers = fencing_blockers(replica, delayed);
+  auto plan = planner::plan(replica.cib(), wall, options);
+  if (!plan) {
+    duties.notes.push_back(note(Level::error, "the CIB cannot be planned for: {}", plan.error().message));
+    return;
+  }
+  block_if_active_elsewhere(replica.cib(), *plan);
+  delay_failing_starts(replica.cib(), wall, *plan);
+  for (const auto& [node, absent] : absent_)
+    if (const auto name = replica.name_of(node); absent.unseen && guarded_before_.contains(name))
+      block_starts(fmt::format("this node stood still, and {} may have taken over", name), *plan);
+  hold_unsafe_starts(replica, now, *plan);
+  hold_actions_behind_stops(replica.cib(), *plan);
+  replan_after_fence_delays(*plan, delayed, now);
+  engine_.set_plan(*plan, limits_of(plan->limits), nothing_happened);
+  tell_plan(*plan, duties);
+  auto next_look = plan->limits.recheck_interval;
+  if (plan->recheck_at) {
+    const std::chrono::milliseconds until(std::max<std::int64_t>(1, plan->recheck_at->seconds - wall.seconds) * 1000);
+    next_look = next_look.count() > 0 ? std::min(next_look, until) : until;
+  }
+  constexpr std::chrono::milliseconds longest = std::chrono::days(365);  // an Instant ends after 292
+  recheck_ = next_look.count() > 0 ? std::optional(now + std::min(next_look, longest)) : std::nullopt;
+}
+
+void Leader::hold_unsafe_starts(const Replica& replica, Instant now, planner::Plan& plan) {
+  std::erase_if(refused_, [now](const auto& entry) { return entry.second <= now; });
+  for (const auto& [resource, until] : refused_) on_change(now, until - now);
+  if (refused_.empty() && !replica.fences().has_pending()) return;
+  for (auto& action : plan.actions) {
+    const bool starts = action.task == "start" || action.task == "promote" || action.task == "migrate_from";
+    if (!starts || action.kind != planner::ActionKind::resource || !action.runnable) continue;
+    if (replica.is_being_fenced(action.node))
+      block_action(action, fmt::format("{} is being fenced", action.node), plan);
+    else if (refused_.contains(action.resource))
+      block_action(action, "it may still be active on another node", plan);
+  }
+}
+
+void Leader::fire(const Replica& replica, Instant now, WallTime wall, Duties& duties) {
+  const auto by = replica.leader().value_or(groups::Member{}).node;
+  for (;;) {
+    const auto firings = engine_.fire(now);
+    if (firings.empty()) return;
+    for (const auto& firing : firings) {
+      const auto& action = firing.action;
+      if (action.kind == planner::ActionKind::shutdown) {
+        // The node sees for itself that nothing is left to hand over.
+        engine_.on_shutdown(action.node);
+        continue;
+      }
+      fired_ = true;
+      if (action.kind == planner::ActionKind::fence) {
+        // One that is at work already serves as well.
+        if (!replica.fences().is_pending(action.node))
+          duties.messages.emplace_back(FencePlanned{fence_request_of(action, replica.name_of(by), wall)});
+        continue;
+      }
+      repeated_.on_fired(action);
+      OpRequest request{action.node, wall, operation_of(firing, by, replica.lineage())};
+      unordered_.insert_or_assign(request.operation.transition_key, request);
+      duties.messages.emplace_back(std::move(request));
+    }
+  }
+}
+
+void Leader::expire(Instant now, WallTime wall, Duties& duties) {
+  for (const auto& firing : engine_.expire(now)) {
+    const auto& action = firing.action;
+    dirty_ = true;
+    std::erase_if(unordered_, [&](const auto& entry) { return entry.first.starts_with(transition::key_of(firing)); });
+    if (action.kind != planner::ActionKind::resource) continue;
+    OpResult late{action.node, {}};
+    late.result.operation.resource = action.resource;
+    late.result.operation.klass = action.klass;
+    late.result.operation.provider = action.provider;
+    late.result.operation.type = action.type;
+    late.result.operation.task = action.task;
+    late.result.operation.interval = action.interval;
+    late.result.operation.expected_rc = action.expected_rc;
+    late.result.operation.meta = action.meta;
+    late.result.rc = 1;
+    late.result.status = executor::OpStatus::timeout;
+    late.result.exit_reason = "no result from the node in time";
+    late.result.last_rc_change = late.result.last_run = wall;
+    duties.messages.emplace_back(std::move(late));
+  }
+}
+
+/// What the plan before this one said already is not said again.
+void Leader::tell_plan(const planner::Plan& plan, Duties& duties) {
+  Notes notes;
+  for (const auto& warning : plan.warnings) notes.push_back(note(Level::warning, "{}", warning));
+  for (const auto& placement : plan.placements)
+    if (is_active_work(placement)) notes.push_back(note(Level::notice, "{}", text_of(placement)));
+  std::set<std::string> told;
+  for (const auto& line : notes)
+    if (told.insert(line.text).second && !told_.contains(line.text)) duties.notes.push_back(line);
+  told_ = std::move(told);
+}
+
+std::optional<Instant> Leader::next_deadline() const {
+  auto next = timer_;
+  const auto earlier = [&next](const std::optional<Instant>& other) {
+    if (other && (!next || *other < *next)) next = other;
+  };
+  earlier(recheck_);
+  earlier(later_);
+  earlier(engine_.next_deadline());
+  return next;
+}
+
+}  // namespace relevo::controller

@@ -1,0 +1,136 @@
+// The duties of the DC: plan when something changed, fire actions, wait out guard times, declare nodes lost.
+// Only the oldest synced member performs them; the others keep the same knowledge of absent nodes, to be ready.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "common/base/failure_grace.hpp"
+#include "common/base/time.hpp"
+#include "resmgr/controller/dc/repeated_actions.hpp"
+#include "resmgr/controller/replica/messages.hpp"
+#include "resmgr/controller/replica/replica.hpp"
+#include "resmgr/planner/planner.hpp"
+#include "resmgr/transition/engine.hpp"
+
+namespace relevo::controller {
+
+class Leader {
+ public:
+  // ---- what every member tells it, leading or not
+
+  /// A new synced state: nothing that was fired before counts. `newcomer`: this node did not see
+  /// for itself, with the right to act, how the others went.
+  void reset(const Replica& replica, bool newcomer, Instant now);
+  void on_departure(const Replica& replica, NodeId node, Standing standing, Instant now);
+  /// This partition may act from now on. The arbiter decides some time after the split, and those who lose only then
+  /// stop what they have: the guard time restarts. `regained`: it had lost quorum for certain, so the other nodes
+  /// may be about to return, too.
+  void on_quorum(bool regained, Instant now);
+  void set_grace(const FailureGrace& grace) { grace_ = grace; }
+  /// This process did not run since `last_step`. The others have given its node up, and for a moment it takes them for lost.
+  void on_pause(const Replica& replica, Instant last_step, Instant now);
+  /// The grace of a vanished process is over.
+  void on_declared_lost(NodeId node);
+  /// Something that may need another plan.
+  void on_change() { dirty_ = true; }
+  /// The same, but it waits for what else changes within `delay`.
+  void on_change(Instant now, Duration delay) { later_ = std::min(later_.value_or(now + delay), now + delay); }
+  /// Rules with hours may say something else then.
+  void set_utc_offset(std::chrono::seconds offset) {
+    if (std::exchange(utc_offset_, offset) != offset) dirty_ = true;
+  }
+  [[nodiscard]] std::chrono::seconds utc_offset() const { return utc_offset_; }
+  /// A fence has ended, whoever had asked for it.
+  void on_fenced(const Replica& replica, const FenceEntry& entry, FenceEffect effect, Instant now);
+  /// The fence of that node was refused or cancelled.
+  void on_fence_dropped(const std::string& target);
+  /// The last guard has refused a request. The same plan would only repeat it, so its resource waits a moment.
+  void on_limit_violation(const OpRequest& request, Instant now);
+  /// A request was ordered; `accepted` false means that nobody runs it.
+  void on_request(const OpRequest& request, bool accepted, Instant now);
+  void on_result(const OpResult& message, bool unexpected, Instant now);
+
+  // ---- when leading
+
+  struct Duties {
+    std::vector<Message> messages;
+    Notes notes;
+  };
+  /// Plans when due and fires what may be fired.
+  [[nodiscard]] Duties perform(const Replica& replica, Instant now, WallTime wall);
+  [[nodiscard]] std::optional<Instant> next_deadline() const;
+  /// The absent nodes that are given a grace period, each with its end. Nothing is planned while there are any.
+  [[nodiscard]] std::map<NodeId, Instant> suspects(const Replica& replica, Instant now) const;
+  /// Returns an action that plan after plan has sent without progress.
+  [[nodiscard]] std::optional<std::string> repeating_action() const { return repeated_.repeating(); }
+
+ private:
+  struct Absent {
+    Instant since;
+    Standing standing = Standing::lost;
+    bool told = false;   ///< NodeLost was sent
+    bool lease = false;  ///< lost long after its process: its addresses may outlive it
+    bool unseen = false;  ///< lost while this process did not run: it may live, and have taken everything over
+    bool has_grace = false;   ///< a grace period applied when it went: it counts on that, whatever is changed since
+    bool full_grace = false;  ///< the time that the membership took to notice its loss does not count
+  };
+  [[nodiscard]] bool has_grace(const Replica& replica, const Absent& absent) const;
+  [[nodiscard]] Duration patience(const Replica& replica, const Absent& absent) const;
+  /// Attempts to fence a node that failed one after the other.
+  struct Failing {
+    std::int64_t times = 0;
+    Instant again;         ///< not before
+    bool goes_on = false;  ///< else only after something new has happened
+    std::string reason;    ///< of the last one
+  };
+  /// Nodes that are not fenced before a certain time, and why.
+  struct Delay {
+    std::optional<Instant> until;  ///< nothing: something new has to happen
+    planner::FencingBlocker obstacle;
+  };
+  using Delays = std::map<std::string, Delay>;
+  [[nodiscard]] Delays delayed_fences(const Replica& replica, Instant now) const;
+  [[nodiscard]] static std::map<std::string, planner::FencingBlocker> fencing_blockers(const Replica& replica,
+                                                                           const Delays& delays);
+  /// Another look when a fence that the plan wants may be tried.
+  void replan_after_fence_delays(const planner::Plan& plan, const Delays& delays, Instant now);
+  [[nodiscard]] bool may_plan(const Replica& replica) const;
+  [[nodiscard]] std::set<std::string> guarded(const Replica& replica, Instant now) const;
+  void set_timers(const Replica& replica, Instant now);
+  void declare_lost(const Replica& replica, Instant now, Duties& duties);
+  void expire(Instant now, WallTime wall, Duties& duties);
+  void plan(const Replica& replica, Instant now, WallTime wall, Duties& duties);
+  void hold_unsafe_starts(const Replica& replica, Instant now, planner::Plan& plan);
+  /// Returns whether the same operation on that node has been requested, and the request has not been ordered yet.
+  [[nodiscard]] bool is_unordered(const executor::Operation& operation, const std::string& node) const;
+  void drop_recurring(const std::string& resource, const std::string& node);
+  void fire(const Replica& replica, Instant now, WallTime wall, Duties& duties);
+  void tell_idle(const Replica& replica, bool acting, Duties& duties);
+  void tell_plan(const planner::Plan& plan, Duties& duties);
+
+  transition::Engine engine_;
+  RepeatedActions repeated_;
+  FailureGrace grace_;
+  /// The requests that were sent and have not been ordered, by transition key. The CIB does not show them yet.
+  std::map<std::string, OpRequest> unordered_;
+  std::map<std::string, Instant> refused_;  ///< resources that the last guard has refused, and until when they wait
+  bool dirty_ = true;
+  std::chrono::seconds utc_offset_{0};
+  bool fired_ = false;  ///< something was sent since the last plan: its end calls for one more look
+  Instant arrived_;     ///< since then it knows how the others go
+  std::optional<Instant> woke_;
+  std::map<NodeId, Absent> absent_;
+  std::set<std::string> guarded_before_;
+  std::map<std::string, Failing> failing_;  ///< by the target's name
+  std::optional<Instant> timer_;    ///< a guard or a grace runs out
+  std::optional<Instant> recheck_;  ///< the plan's own
+  std::optional<Instant> later_;    ///< a change that can wait is planned for
+  std::optional<std::uint64_t> idle_told_;
+  std::set<std::string> told_;      ///< what the last plan said
+};
+
+}  // namespace relevo::controller

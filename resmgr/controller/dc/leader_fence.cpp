@@ -1,0 +1,95 @@
+// Decides when the DC may request a fence. A failed fence is retried after a pause. After stonith-max-attempts
+// failures in a row, it is retried only when another event causes a plan.
+#include <fmt/format.h>
+
+#include "resmgr/controller/dc/leader.hpp"
+#include "resmgr/controller/replica/status.hpp"
+
+namespace relevo::controller {
+namespace {
+
+/// Gives a transient fault time to clear, such as a device that is restarting or a network that is recovering.
+constexpr auto pause_between_attempts = std::chrono::seconds(2);
+
+/// Returns how many consecutive failures stop the automatic retries.
+std::int64_t max_fence_attempts(const cib::Document& cib) { return cib::number_option(cib, "stonith-max-attempts"); }
+
+}  // namespace
+
+Leader::Delays Leader::delayed_fences(const Replica& replica, Instant now) const {
+  Delays delays;
+  const auto advice = [](const std::string& name) {
+    return "If it is surely off, say so: pcs stonith confirm " + name;
+  };
+  // A node without a node_state has not been seen since the cluster started, and may still be booting. It gets
+  // dc-deadtime before startup fencing. A delay is always safe: actions that depend on the fence stay blocked.
+  const auto startup_deadline = arrived_ + replica.option("dc-deadtime");
+  for (const auto& [node, name] : replica.names())
+    if (now < startup_deadline && !has_standing(replica.cib(), replica.uuid_of(node)))
+      delays[name] = {startup_deadline,
+                      {"it has not come up yet, and is given the time to (dc-deadtime)", advice(name)}};
+  for (const auto& [name, failing] : failing_) {
+    if (failing.goes_on && now >= failing.again) continue;
+    const auto* next = failing.goes_on ? "it is tried again soon" : "it is tried again when something changes";
+    delays[name] = {failing.goes_on ? std::optional(failing.again) : std::nullopt,
+                    {fmt::format("{} ({})", failing.reason, next), advice(name)}};
+  }
+  return delays;
+}
+
+std::map<std::string, planner::FencingBlocker> Leader::fencing_blockers(const Replica& replica, const Delays& delays) {
+  std::map<std::string, planner::FencingBlocker> all;
+  // A member of an older release does not see the fence messages, so its replica would diverge from the others.
+  const auto older = replica.member_without_fencing();
+  for (const auto& [node, name] : replica.names()) {
+    if (older)
+      all[name] = {fmt::format("{} runs an older release, which cannot fence", *older), "Update it first"};
+    else if (!replica.may_fence())
+      all[name] = {"this partition has no quorum"};
+    else if (const auto delay = delays.find(name); delay != delays.end())
+      all[name] = delay->second.obstacle;
+  }
+  return all;
+}
+
+void Leader::replan_after_fence_delays(const planner::Plan& plan, const Delays& delays, Instant now) {
+  // No other event may occur when a delay ends, so a new plan is scheduled for that time.
+  for (const auto& action : plan.actions) {
+    if (action.kind != planner::ActionKind::fence || action.runnable) continue;
+    const auto delay = delays.find(action.node);
+    if (delay != delays.end() && delay->second.until) on_change(now, *delay->second.until - now);
+  }
+}
+
+void Leader::on_fenced(const Replica& replica, const FenceEntry& entry, FenceEffect effect, Instant now) {
+  const auto& target = entry.record.target;
+  // An outdated fence does not count as successful. Its target has rejoined and may be running resources, so the
+  // actions that waited for the fence must not run. The DC plans again instead.
+  const bool success = effect == FenceEffect::down || effect == FenceEffect::let_in;
+  const auto verdict = engine_.on_fenced(target, effect == FenceEffect::let_in, success);
+  // A fenced node runs nothing, so its guard time and grace period no longer apply.
+  if (effect == FenceEffect::down)
+    if (const auto node = replica.node_of(target)) absent_.erase(*node);
+  if (success || effect == FenceEffect::outdated) failing_.erase(target);
+  if (effect != FenceEffect::failed) {
+    if (verdict != transition::Verdict::expected) dirty_ = true;
+    return;
+  }
+  // The fence belonged to an administrator or to an older plan, so it does not count as an attempt. A new plan is
+  // needed, because starts on its target may have been held back for it.
+  if (verdict == transition::Verdict::foreign) return on_change();
+  auto& failing = failing_[target];
+  ++failing.times;
+  failing.again = now + pause_between_attempts;
+  failing.reason = entry.record.reason;
+  failing.goes_on = failing.times < max_fence_attempts(replica.cib());
+  if (failing.goes_on) on_change(now, pause_between_attempts);
+}
+
+void Leader::on_fence_dropped(const std::string& target) {
+  // The transition must not continue as if the node were down. No device has failed, so no attempt is counted.
+  engine_.on_fenced(target, false, false);
+  dirty_ = true;
+}
+
+}  // namespace relevo::controller

@@ -1,0 +1,74 @@
+// Tracks which calls of a fencer::Job have been sent, ordered and answered.
+#include "resmgr/controller/fencing/fence_job.hpp"
+#include "resmgr/executor/fence_agent.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace relevo::controller {
+namespace {
+
+std::vector<std::string> member_names(const Replica& replica) {
+  std::vector<std::string> names;
+  names.reserve(replica.seniority().size());
+  for (const auto& member : replica.seniority()) names.push_back(replica.name_of(member.node));
+  return names;
+}
+
+}  // namespace
+
+FenceJob::FenceJob(const Replica& replica, fencer::JobRequest job_request, const std::string& key, std::uint64_t seed,
+                   Instant now)
+    : key_(key), job_(replica.cib(), std::move(job_request), member_names(replica), key, seed) {
+  queue(job_.start(now));
+}
+
+void FenceJob::queue(std::vector<fencer::Call> calls) {
+  // The job waits for one call at a time. A new call or an outcome means that it has given up on any call that is still
+  // queued. Sending that call later could fence the target while no job waits for the result.
+  if (!calls.empty() || job_.outcome()) calls_.clear();
+  for (auto& call : calls) calls_.push_back({std::move(call)});
+}
+
+void FenceJob::on_request(const OpRequest& request) {
+  // The meta attributes contain the call number, so this matches exactly one attempt.
+  std::erase_if(calls_, [&](const QueuedCall& queued) {
+    const auto& ours = queued.call.operation;
+    return queued.call.node == request.node && ours.transition_key == request.operation.transition_key &&
+           ours.meta == request.operation.meta;
+  });
+}
+
+void FenceJob::on_result(const OpResult& message, Instant now) {
+  const auto& result = message.result;
+  if (result.operation.transition_key != key_) return;
+  if (executor::is_off_or_reboot(result.operation) && result.status != executor::OpStatus::cancelled) {
+    const bool succeeded = result.status == executor::OpStatus::done && result.rc == 0;
+    (succeeded ? has_fenced_ : has_failed_call_) = true;
+  }
+  queue(job_.on_result(message.node, result, now));
+}
+
+void FenceJob::on_departure(const std::string& node, Instant now) {
+  std::erase_if(calls_, [&](const QueuedCall& queued) { return queued.call.node == node; });
+  queue(job_.on_node_lost(node, now));
+}
+
+void FenceJob::send_again() {
+  for (auto& queued : calls_) queued.sent = false;
+}
+
+void FenceJob::send(std::vector<Message>& messages, WallTime wall) {
+  for (auto& [call, sent] : calls_)
+    if (!std::exchange(sent, true)) messages.emplace_back(OpRequest{call.node, wall, call.operation});
+}
+
+bool FenceJob::is_about_to_fence() const {
+  return std::any_of(calls_.begin(), calls_.end(), [](const QueuedCall& queued) {
+    return !queued.sent && executor::is_off_or_reboot(queued.call.operation);
+  });
+}
+
+std::optional<Instant> FenceJob::next_deadline() const { return job_.outcome() ? std::nullopt : job_.next_deadline(); }
+
+}  // namespace relevo::controller

@@ -1,0 +1,119 @@
+// Starts a job for each pending fence that this node is responsible for, and reports its outcome.
+#include "resmgr/controller/fencing/fencing.hpp"
+
+#include <utility>
+
+namespace relevo::controller {
+namespace {
+
+constexpr const char* target_has_returned = "it has come back in the meantime";
+
+}  // namespace
+
+bool Fencing::is_responsible(const Replica& replica, const FenceEntry& entry) const {
+  return entry.record.state == model::FenceState::pending && replica.fencer_of(entry.record.target) == self_;
+}
+
+bool Fencing::has_called_device(const Replica& replica) const {
+  return std::ranges::any_of(replica.fences().entries(), [this](const FenceEntry& entry) {
+    return entry.is_pending_fence() && entry.dispatched && tasks_.contains(entry.number);
+  });
+}
+
+Fencing::Task& Fencing::begin(const Replica& replica, const FenceEntry& entry, Instant now, WallTime wall) {
+  fencer::JobRequest job_request{entry.record.target, entry.record.action, entry.delay, entry.timeout, wall};
+  FenceJob job(replica, std::move(job_request), fence_key(entry.number, instance_), instance_ ^ entry.number, now);
+  return tasks_.emplace(entry.number, Task{std::move(job)}).first->second;
+}
+
+std::vector<Message> Fencing::perform(const Replica& replica, Instant now, WallTime wall) {
+  // A job ends when its entry has ended or another node has become responsible. Two nodes must not drive one fence.
+  std::erase_if(tasks_, [&](const auto& task) {
+    const auto* entry = replica.fences().find(task.first);
+    return entry == nullptr || !is_responsible(replica, *entry);
+  });
+  if (!replica.may_fence()) {
+    // A partition without the right to fence sends nothing, or a minority could power off the majority.
+    // The jobs are kept, because a device that was called may still answer. With an arbiter, quorum is lost briefly
+    // when the fence takes effect. Starting again would then power the target off twice.
+    for (auto& [number, task] : tasks_) task.suspended = true;
+    return {};
+  }
+  std::vector<Message> messages;
+  for (const auto& entry : replica.fences().entries()) {
+    if (!is_responsible(replica, entry)) continue;
+    const auto known = tasks_.find(entry.number);
+    if (known == tasks_.end() && entry.returned) {
+      // The target has rejoined, and this node has no job for the entry. Another node may have begun the fence, but
+      // its progress is unknown. A new job could power off a healthy member, so the fence is reported as failed.
+      // That is safe, because a failed fence releases no resources.
+      messages.emplace_back(Fenced{entry.number, false, "", "", target_has_returned, wall});
+      continue;
+    }
+    advance(known == tasks_.end() ? begin(replica, entry, now, wall) : known->second, entry, now, wall, messages);
+  }
+  return messages;
+}
+
+void Fencing::advance(Task& task, const FenceEntry& entry, Instant now, WallTime wall,
+                      std::vector<Message>& messages) const {
+  auto& job = task.job;
+  if (std::exchange(task.suspended, false)) {
+    // Members reject calls while the partition may not fence, and an outcome that was sent may not have been applied.
+    // Repeating an outcome is harmless, because only the first one finds the entry pending.
+    task.reported = false;
+    job.send_again();
+  }
+  if (task.reported) return;
+  job.on_time(now);
+  const auto& outcome = job.outcome();
+  // A planned fence makes no further `off` or `reboot` call once its target has rejoined: no retry, no next device and
+  // no next level. The target has reported its resources in the sync, so their state is known again. If one of its
+  // power supplies is already off, that one is switched on again. An administrator's fence continues.
+  if (entry.planned && entry.returned && job.has_fenced() && job.is_about_to_fence()) job.withdraw(now);
+  // A call that has already been sent may still take effect, so the entry stays pending until that call has ended.
+  // The fence then counts as canceled, unless a device has failed. That failure stays in the history.
+  const bool is_obsolete = entry.planned && entry.returned && !job.has_fenced();
+  if (is_obsolete && (outcome || job.is_about_to_fence())) {
+    const auto reason = outcome ? outcome->reason : std::string(target_has_returned);
+    messages.emplace_back(Fenced{entry.number, false, "", "", reason, wall, !job.has_failed_call()});
+    task.reported = true;
+  } else if (outcome) {
+    messages.emplace_back(
+        Fenced{entry.number, outcome->success, outcome->node, outcome->devices, outcome->reason, wall});
+    task.reported = true;
+  } else if ((!entry.dispatched && !entry.planned) || now >= resume_at_ || !job.is_about_to_fence()) {
+    // The condition holds back an `off` or `reboot` just after quorum has returned or a long pause has ended. The
+    // target then gets a full grace period to rejoin. The first call of an administrator's fence does not wait.
+    job.send(messages, wall);
+  }
+}
+
+void Fencing::on_request(const OpRequest& request) {
+  for (auto& [number, task] : tasks_) task.job.on_request(request);
+}
+
+void Fencing::on_result(const OpResult& result, Instant now) {
+  for (auto& [number, task] : tasks_) task.job.on_result(result, now);
+}
+
+void Fencing::on_departure(const std::string& node, Instant now) {
+  for (auto& [number, task] : tasks_) task.job.on_departure(node, now);
+}
+
+void Fencing::send_again() {
+  for (auto& [number, task] : tasks_) {
+    task.reported = false;
+    task.job.send_again();
+  }
+}
+
+std::optional<Instant> Fencing::next_deadline(Instant last_step) const {
+  std::optional<Instant> next;
+  for (const auto& [number, task] : tasks_)
+    for (const auto due : {task.job.next_deadline(), std::optional(resume_at_)})
+      if (due && *due > last_step && (!next || *due < *next)) next = due;
+  return next;
+}
+
+}  // namespace relevo::controller

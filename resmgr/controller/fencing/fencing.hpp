@@ -1,0 +1,67 @@
+// Carries out the pending fences. The oldest member that is not the target does it, whether or not it is the DC,
+// because the DC may be the target.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "common/base/failure_grace.hpp"
+#include "resmgr/controller/fencing/fence_job.hpp"
+
+namespace relevo::controller {
+
+/// Runs a FenceJob for each pending fence that this node is responsible for.
+///
+/// The jobs are local state. All members derive the responsible node from the replicated state, so a partition has
+/// one such node for each fence. If that node fails, the next one starts the fence from the beginning.
+class Fencing {
+ public:
+  /// Sets the local identity. The instance number is part of each call's key, so results match the right process.
+  void set_self(const groups::Member& self, std::uint64_t instance) { self_ = self, instance_ = instance; }
+  /// Sets how long a partition that has regained quorum waits before it continues a dispatched fence.
+  void set_grace(Duration grace) { grace_ = grace; }
+  /// Starts that wait. The target may be about to rejoin, because the fault that cost quorum has just ended.
+  void on_quorum(Instant now) { resume_at_ = now + grace_; }
+  /// A paused host hears no node. After a long pause, the target gets another grace period to show that it is back.
+  /// Short pauses are ignored, so that an overloaded node still fences.
+  void on_pause(Duration length, Instant now) {
+    if (2 * length > grace_) resume_at_ = now + grace_;
+  }
+
+  /// Starts and advances the jobs. Returns the messages to send: OpRequest for a call, and Fenced for an outcome.
+  [[nodiscard]] std::vector<Message> perform(const Replica& replica, Instant now, WallTime wall);
+  /// Records that a call was ordered and accepted.
+  void on_request(const OpRequest& request);
+  /// Passes the result of a fence agent call to the jobs.
+  void on_result(const OpResult& result, Instant now);
+  /// Informs the jobs that `node` can no longer run agents.
+  void on_departure(const std::string& node, Instant now);
+  /// Repeats the unordered calls and the outcomes after a sync, because members discard them during the sync.
+  void send_again();
+  /// Returns whether this node carries out a fence for which a device has been called.
+  [[nodiscard]] bool has_called_device(const Replica& replica) const;
+  /// Drops all jobs. The entries stay pending in the replicated state.
+  void clear() { tasks_.clear(); }
+  /// Returns the first deadline after `last_step`.
+  [[nodiscard]] std::optional<Instant> next_deadline(Instant last_step) const;
+
+ private:
+  struct Task {
+    FenceJob job;
+    bool reported = false;   ///< its outcome was sent
+    bool suspended = false;  ///< the partition lost the right to fence while the job ran
+  };
+  [[nodiscard]] bool is_responsible(const Replica& replica, const FenceEntry& entry) const;
+  Task& begin(const Replica& replica, const FenceEntry& entry, Instant now, WallTime wall);
+  void advance(Task& task, const FenceEntry& entry, Instant now, WallTime wall, std::vector<Message>& messages) const;
+
+  groups::Member self_;
+  std::uint64_t instance_ = 0;
+  Duration grace_ = default_failure_grace;
+  Instant resume_at_;                    ///< an interrupted fence makes no fencing call before this
+  std::map<std::uint64_t, Task> tasks_;  ///< by entry number
+};
+
+}  // namespace relevo::controller

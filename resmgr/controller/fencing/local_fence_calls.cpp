@@ -1,0 +1,48 @@
+// Decides when a fence call on this node is dropped from its queue, and when its agent is killed.
+#include "resmgr/controller/fencing/local_fence_calls.hpp"
+
+#include "resmgr/controller/fencing/fence_job.hpp"
+#include "resmgr/executor/fence_agent.hpp"
+
+namespace relevo::controller {
+
+void LocalFenceCalls::began(const executor::Operation& operation) {
+  if (!executor::is_fence_call(operation) || !executor::is_off_or_reboot(operation)) return;
+  auto& calls = calls_[operation.transition_key];
+  if (const auto target = operation.meta.find("target"); target != operation.meta.end()) calls.target = target->second;
+  ++calls.open;
+  calls.is_dequeued = false;
+}
+
+void LocalFenceCalls::ended(const executor::Operation& operation) {
+  const auto found = calls_.find(operation.transition_key);
+  if (found != calls_.end() && executor::is_off_or_reboot(operation) && --found->second.open == 0) calls_.erase(found);
+}
+
+std::vector<CancelFenceCalls> LocalFenceCalls::take_unwanted(const Replica& replica, bool is_connected,
+                                                             bool is_current) {
+  std::vector<CancelFenceCalls> commands;
+  for (auto it = calls_.begin(); it != calls_.end();) {
+    auto& [key, calls] = *it;
+    const auto* entry = replica.fences().find(fence_number(key).value_or(0));
+    const bool is_pending = entry != nullptr && entry->is_pending_fence();
+    // A fence can end without this call's answer, if this node was cut off meanwhile. Once the target is a member and
+    // gets resources again, the agent must not go on to power it off. Until then the agent keeps running, because one
+    // that is killed in the middle of a reboot leaves its target off.
+    const auto target = replica.node_of(calls.target);
+    if (is_current && !is_pending && target && replica.is_member(*target)) {
+      commands.push_back({key, true});
+      it = calls_.erase(it);
+      continue;
+    }
+    // A queued call has not reached the device, so dropping it is always safe. It is dropped when its fence has ended,
+    // when the target of a planned fence has rejoined, or when this node may no longer fence.
+    const bool is_wanted = is_pending && !(entry->planned && entry->returned) && is_connected && replica.may_fence();
+    if (!is_wanted && !calls.is_dequeued) commands.push_back({key, false});
+    calls.is_dequeued = calls.is_dequeued || !is_wanted;
+    ++it;
+  }
+  return commands;
+}
+
+}  // namespace relevo::controller

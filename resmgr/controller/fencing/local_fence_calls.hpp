@@ -1,0 +1,37 @@
+// Tracks the `off` and `reboot` calls in this node's executor, so that they can be canceled when their fence has ended.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "resmgr/controller/replica/replica.hpp"
+#include "resmgr/controller/types.hpp"
+
+namespace relevo::controller {
+
+/// A call can wait in the executor's queue, or run, long after it was ordered. Without this check it could power off a
+/// node that has rejoined and is running resources again.
+class LocalFenceCalls {
+ public:
+  /// Records a call that the executor is about to get. Other operations are ignored.
+  void began(const executor::Operation& operation);
+  /// Records the end of a call. Other operations are ignored.
+  void ended(const executor::Operation& operation);
+  /// Returns whether any recorded call is queued or running.
+  [[nodiscard]] bool has_open_calls() const { return !calls_.empty(); }
+  /// Returns the commands that cancel the calls which are no longer justified.
+  ///
+  /// `is_connected` is false if this node has lost the cluster. `is_current` says whether `replica` is current.
+  [[nodiscard]] std::vector<CancelFenceCalls> take_unwanted(const Replica& replica, bool is_connected, bool is_current);
+
+ private:
+  struct Calls {
+    std::string target;
+    int open = 0;              ///< the number of calls without a result
+    bool is_dequeued = false;  ///< the executor has been asked to drop the calls that are still queued
+  };
+  std::map<std::string, Calls> calls_;  ///< by transition key
+};
+
+}  // namespace relevo::controller

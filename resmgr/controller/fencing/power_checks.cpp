@@ -1,0 +1,113 @@
+// Runs and repeats the status queries, and turns a positive answer into a PoweredOff message.
+#include "resmgr/controller/fencing/power_checks.hpp"
+
+#include <fmt/format.h>
+
+#include <utility>
+
+#include "common/base/failure_grace.hpp"
+
+namespace relevo::controller {
+namespace {
+
+/// A management board can take a moment to notice that its host is off, so a negative answer is not final.
+constexpr auto check_interval = std::chrono::seconds(1);
+/// A device serves one call at a time. A query that hangs must not hold up the fence that follows it for long.
+constexpr auto check_timeout = std::chrono::duration_cast<std::chrono::milliseconds>(default_failure_grace);
+
+}  // namespace
+
+FenceJob PowerChecks::make_job(const Replica& replica, fencer::JobRequest job_request, Instant now) {
+  return {replica, std::move(job_request), fmt::format("power:{}:{:x}", ++jobs_made_, instance_), instance_, now};
+}
+
+PoweredOff PowerChecks::proof_of(const Replica& replica, NodeId node, const Check& check, WallTime wall) const {
+  const auto& outcome = *check.job.outcome();
+  return {node, check.ring, replica.name_of(self_), outcome.node, outcome.devices, wall};
+}
+
+std::vector<Message> PowerChecks::perform(const Replica& replica, const std::map<NodeId, Instant>& suspects,
+                                          Instant now, WallTime wall) {
+  // After a membership change the node may have booted and joined, so an earlier "off" is no longer proof.
+  std::erase_if(checks_, [&](const auto& entry) {
+    return entry.second.ring != replica.ring().ring || !replica.is_unclean_and_silent(entry.first);
+  });
+  // A power-on is abandoned once the node is back. It must not counteract a new fence either.
+  std::erase_if(restores_, [&](const auto& entry) {
+    return entry.second.outcome() || replica.is_in_ring(entry.first) ||
+           replica.fences().is_pending(replica.name_of(entry.first));
+  });
+  std::vector<Message> messages;
+  if (!replica.may_fence() || replica.level() < safe_fencing_level) return messages;
+  for (const auto& [node, wait_ends] : suspects) {
+    // A pending fence has its own outcome, and needs the device.
+    if (!replica.is_unclean_and_silent(node) || replica.fences().is_pending(replica.name_of(node))) continue;
+    if (const auto known = checks_.find(node); known != checks_.end()) {
+      const auto& outcome = known->second.job.outcome();
+      // A failed query is repeated, but not in the last second of the wait, where it could delay the fence.
+      const bool is_due = now >= known->second.began + check_interval && now + check_interval <= wait_ends;
+      if (!outcome || outcome->success || !is_due) continue;
+      checks_.erase(known);
+    }
+    fencer::JobRequest job_request{replica.name_of(node), "off", {}, check_timeout, wall, fencer::Purpose::check_power};
+    checks_.emplace(node, Check{make_job(replica, std::move(job_request), now), replica.ring().ring, now});
+  }
+  for (auto& [node, check] : checks_) {
+    check.job.on_time(now);
+    check.job.send(messages, wall);
+    const auto& outcome = check.job.outcome();
+    if (outcome && outcome->success && !std::exchange(check.reported, true))
+      messages.emplace_back(proof_of(replica, node, check, wall));
+  }
+  for (auto& [node, job] : restores_) {
+    job.on_time(now);
+    job.send(messages, wall);
+  }
+  return messages;
+}
+
+void PowerChecks::restore_power(const Replica& replica, NodeId node, Instant now, WallTime wall) {
+  fencer::JobRequest job_request{replica.name_of(node), "reboot", {}, {}, wall, fencer::Purpose::restore_power};
+  restores_.erase(node);
+  restores_.emplace(node, make_job(replica, std::move(job_request), now));
+}
+
+void PowerChecks::on_request(const OpRequest& request) {
+  for (auto& [node, check] : checks_) check.job.on_request(request);
+  for (auto& [node, job] : restores_) job.on_request(request);
+}
+
+void PowerChecks::on_result(const OpResult& result, Instant now) {
+  for (auto& [node, check] : checks_) check.job.on_result(result, now);
+  for (auto& [node, job] : restores_) job.on_result(result, now);
+}
+
+void PowerChecks::on_departure(const std::string& node, Instant now) {
+  for (auto& [target, check] : checks_) check.job.on_departure(node, now);
+  for (auto& [target, job] : restores_) job.on_departure(node, now);
+}
+
+void PowerChecks::send_again() {
+  checks_.clear();
+  for (auto& [node, job] : restores_) job.send_again();
+}
+
+void PowerChecks::clear() {
+  checks_.clear();
+  restores_.clear();
+}
+
+std::optional<Instant> PowerChecks::next_deadline(Instant last_step) const {
+  std::optional<Instant> next;
+  const auto consider = [&](std::optional<Instant> due) {
+    if (due && *due > last_step && (!next || *due < *next)) next = due;
+  };
+  for (const auto& [node, check] : checks_) {
+    consider(check.job.next_deadline());
+    consider(check.began + check_interval);
+  }
+  for (const auto& [node, job] : restores_) consider(job.next_deadline());
+  return next;
+}
+
+}  // namespace relevo::controller

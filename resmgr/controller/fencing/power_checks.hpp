@@ -1,0 +1,58 @@
+// Asks the fence devices whether a silent node has lost power, while the DC waits for that node to return.
+//
+// A node that is off runs nothing, so its resources are recovered at once instead of after the grace period.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "resmgr/controller/fencing/fence_job.hpp"
+
+namespace relevo::controller {
+
+/// Runs the power status queries of the DC, and powers on the nodes that were found off.
+///
+/// A failed query has no effect. The node is then fenced as usual when the wait ends.
+class PowerChecks {
+ public:
+  /// Sets the local identity. The instance number is part of each call's key, so results match the right process.
+  void set_self(NodeId self, std::uint64_t instance) { self_ = self, instance_ = instance; }
+
+  /// Starts and advances the queries. Returns the messages to send: OpRequest for a call, and PoweredOff for a proof.
+  /// `suspects` maps each lost node that the DC is waiting for to the end of that wait.
+  [[nodiscard]] std::vector<Message> perform(const Replica& replica, const std::map<NodeId, Instant>& suspects,
+                                             Instant now, WallTime wall);
+  /// Powers on a node that was found off, as a reboot would have done.
+  void restore_power(const Replica& replica, NodeId node, Instant now, WallTime wall);
+  /// Records that a call was ordered and accepted.
+  void on_request(const OpRequest& request);
+  /// Passes the result of a fence agent call to the jobs.
+  void on_result(const OpResult& result, Instant now);
+  /// Informs the jobs that `node` can no longer run agents.
+  void on_departure(const std::string& node, Instant now);
+  /// Called after a sync, which discards unordered calls. Queries start again, and power-on calls are sent again.
+  void send_again();
+  /// Drops all queries and power-on jobs.
+  void clear();
+  /// Returns the first deadline after `last_step`.
+  [[nodiscard]] std::optional<Instant> next_deadline(Instant last_step) const;
+
+ private:
+  struct Check {
+    FenceJob job;
+    RingId ring;  ///< the answer is valid only while this ring lasts
+    Instant began;
+    bool reported = false;  ///< PoweredOff has been sent
+  };
+  [[nodiscard]] FenceJob make_job(const Replica& replica, fencer::JobRequest job_request, Instant now);
+  [[nodiscard]] PoweredOff proof_of(const Replica& replica, NodeId node, const Check& check, WallTime wall) const;
+
+  NodeId self_;
+  std::uint64_t instance_ = 0, jobs_made_ = 0;
+  std::map<NodeId, Check> checks_;
+  std::map<NodeId, FenceJob> restores_;
+};
+
+}  // namespace relevo::controller

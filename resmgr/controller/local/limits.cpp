@@ -1,0 +1,181 @@
+// Counts the copies of a resource in the operation history, and reads upper bounds of their limits.
+#include "resmgr/controller/local/limits.hpp"
+
+#include <algorithm>
+#include <initializer_list>
+#include <limits>
+#include <vector>
+
+#include "common/base/text.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/cib/properties.hpp"
+#include "resmgr/controller/replica/status.hpp"
+
+namespace relevo::controller {
+namespace {
+
+constexpr std::int64_t unlimited = std::numeric_limits<std::int64_t>::max();
+
+/// A copy of the resource on another node.
+struct OtherCopy {
+  std::string node;
+  bool promoted = false;
+  bool same_instance = false;  ///< for unique clones: it has the number of the requested instance
+  bool operation_failed = false;
+  bool node_lost = false;
+  bool found_by_probe = false;
+};
+
+/// Removes the instance number from an ID: returns `db` for `db:1`.
+std::string_view primitive_id(std::string_view instance) { return instance.substr(0, instance.find(':')); }
+
+std::int64_t history_number(const pugi::xml_node& entry, const char* name) {
+  return parse_int(xml::attribute_or(entry, name)).value_or(-1);
+}
+
+/// Reads one lrm_resource element. Returns nothing unless the scheduler is certain to count the resource as active.
+std::optional<OtherCopy> read_copy(const pugi::xml_node& record) {
+  constexpr std::int64_t pending = -1, ok = 0, generic_error = 1, not_running = 7, running_promoted = 8;
+  const std::string id(xml::attribute_or(record, "id"));
+  const auto last = xml::child(record, "lrm_rsc_op", id + "_last_0");
+  if (!last) return std::nullopt;
+  const auto task = xml::attribute_or(last, "operation");
+  const auto rc = history_number(last, "rc-code");
+  const bool is_pending = history_number(last, "op-status") == pending;
+  const auto failure = xml::child(record, "lrm_rsc_op", id + "_last_failure_0");
+  const bool failed_since = failure && history_number(failure, "call-id") > history_number(last, "call-id");
+  // A later monitor has found the resource stopped.
+  if (!is_pending && failed_since && history_number(failure, "rc-code") == not_running) return std::nullopt;
+
+  OtherCopy copy;
+  if (task == "monitor") {
+    if (is_pending || (rc != ok && rc != running_promoted)) return std::nullopt;
+    copy.found_by_probe = true;
+    copy.promoted = rc == running_promoted && !failed_since;
+    return copy;
+  }
+  // Other error codes can mean that the agent never ran, which the scheduler may count as stopped.
+  copy.operation_failed = !is_pending && rc == generic_error;
+  const bool succeeded = !is_pending && rc == ok;
+  if ((!is_pending && !succeeded && !copy.operation_failed) || (task == "stop" && succeeded)) return std::nullopt;
+  // An instance may be promoted from the request of a promote until a demote has succeeded.
+  copy.promoted = (task == "promote" && (is_pending || !failed_since)) || (task == "demote" && !succeeded);
+  return copy;
+}
+
+/// Returns the copies of the requested resource on all other nodes.
+std::vector<OtherCopy> other_copies(const cib::Document& cib, const OpRequest& request) {
+  const auto& instance = request.operation.resource;
+  const bool fencing = cib::bool_option(cib, "stonith-enabled");
+  std::vector<OtherCopy> copies;
+  for (const auto& state : cib.section("status").children("node_state")) {
+    const auto node = xml::attribute_or(state, "uname");
+    const auto uuid = xml::attribute_or(state, "id");
+    if (node == request.node || !xml::child(cib.section("nodes"), "node", uuid)) continue;
+    // Without fencing, the cluster assumes that an absent node runs nothing.
+    const auto node_status = standing(cib, uuid);
+    if (node_status == Standing::left || (node_status != Standing::member && !fencing)) continue;
+    for (const auto& record : state.child("lrm").child("lrm_resources").children("lrm_resource")) {
+      const std::string_view id = record.attribute("id").value();
+      if (primitive_id(id) != primitive_id(instance)) continue;
+      auto copy = read_copy(record);
+      if (!copy) continue;
+      copy->node = node;
+      copy->same_instance = id == instance;
+      copy->node_lost = node_status != Standing::member;
+      copies.push_back(std::move(*copy));
+    }
+  }
+  return copies;
+}
+
+/// All settings that might apply to one resource. Rules and precedence are not evaluated, because that would repeat
+/// the scheduler's logic. Any value that is written somewhere is assumed to be possible.
+class ResourceSettings {
+ public:
+  ResourceSettings(const cib::Document& cib, const pugi::xml_node& top) {
+    for (const auto& root : {top, cib.section("rsc_defaults"), cib.section("op_defaults")})
+      root.find_node([this](const pugi::xml_node& node) {
+        if (node.attribute("id-ref")) has_references_ = true;
+        if (std::string_view(node.name()) == "nvpair")
+          values_.emplace_back(xml::attribute_or(node, "name"), xml::attribute_or(node, "value"));
+        for (const char* name : {"on-fail", "requires"})
+          if (const auto value = xml::attribute(node, name)) values_.emplace_back(name, *value);
+        return false;
+      });
+  }
+
+  /// Returns whether the setting might have a value for which `test` holds. An id-ref can hide any value.
+  template <class Test>
+  [[nodiscard]] bool may_have(std::string_view name, Test test) const {
+    return has_references_ || std::any_of(values_.begin(), values_.end(), [&](const auto& setting) {
+             return setting.first == name && test(setting.second);
+           });
+  }
+
+  /// Returns the greatest value under any of the names, but at least 1, or `fallback` if there is none.
+  /// An id-ref or a value that is not a number means that there is no limit.
+  [[nodiscard]] std::int64_t upper_bound(std::initializer_list<std::string_view> names, std::int64_t fallback) const {
+    if (has_references_) return unlimited;
+    std::optional<std::int64_t> bound;
+    for (const auto& [name, value] : values_)
+      if (std::find(names.begin(), names.end(), name) != names.end())
+        bound = std::max(bound.value_or(1), parse_int(value).value_or(unlimited));
+    return bound.value_or(fallback);
+  }
+
+ private:
+  std::vector<std::pair<std::string_view, std::string_view>> values_;
+  bool has_references_ = false;
+};
+
+}  // namespace
+
+std::optional<LimitViolation> find_limit_violation(const cib::Document& cib, const OpRequest& request) {
+  const auto& operation = request.operation;
+  const bool promotes = operation.task == "promote";
+  // Starting a fence device only monitors it, so a second copy is harmless.
+  if ((!promotes && operation.task != "start") || operation.klass == "stonith") return std::nullopt;
+  auto copies = other_copies(cib, request);
+  if (promotes) std::erase_if(copies, [](const OtherCopy& copy) { return !copy.promoted; });
+  if (copies.empty()) return std::nullopt;
+
+  const auto resources = cib.section("resources");
+  const auto primitive = xml::find(resources, "primitive", primitive_id(operation.resource));
+  if (!primitive) return std::nullopt;
+  auto top = primitive;
+  while (top.parent() != resources) top = top.parent();
+  const std::string_view kind = top.name();
+  if (kind == "bundle") return std::nullopt;
+
+  ResourceSettings settings(cib, top);
+  // With on-fail=ignore, or with a `requires` that does not wait for fencing, a correct plan may disregard a copy.
+  // A template is not read here, so it might contain either setting.
+  const bool ignores_failures =
+      primitive.attribute("template") || settings.may_have("on-fail", [](auto value) { return value == "ignore"; });
+  const bool skips_fencing = primitive.attribute("template") || settings.may_have("requires", [](auto value) {
+    return value != "fencing" && value != "unfencing";
+  });
+  std::erase_if(copies, [&](const OtherCopy& copy) {
+    return (copy.operation_failed && ignores_failures) || (copy.node_lost && skips_fencing);
+  });
+
+  // A primitive runs once. So does each instance of a unique clone, whose ID has an instance number.
+  std::int64_t limit = 1;
+  if (promotes)
+    limit = settings.upper_bound({"promoted-max", "master-max"}, 1);
+  else if (primitive_id(operation.resource) != operation.resource)
+    std::erase_if(copies, [](const OtherCopy& copy) { return !copy.same_instance; });
+  else if (kind == "clone" || kind == "master")
+    limit = settings.upper_bound({"clone-max"}, unlimited);
+  if (static_cast<std::int64_t>(copies.size()) < limit) return std::nullopt;
+
+  LimitViolation violation;
+  for (const auto& copy : copies) {
+    violation.nodes += (violation.nodes.empty() ? "" : ", ") + copy.node;
+    violation.found_by_probe = violation.found_by_probe || copy.found_by_probe;
+  }
+  return violation;
+}
+
+}  // namespace relevo::controller

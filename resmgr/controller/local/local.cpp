@@ -1,0 +1,188 @@
+// Bookkeeping of the local executor's operations. Nothing is removed from the actives without proof that it is down.
+#include "resmgr/controller/local/local.hpp"
+
+#include <algorithm>
+
+#include "resmgr/controller/replica/history.hpp"
+#include "resmgr/executor/core.hpp"
+
+namespace relevo::controller {
+namespace {
+
+constexpr int rc_ok = 0;
+constexpr int rc_not_running = 7;
+
+bool is_recurring(const executor::Operation& operation) { return operation.interval.count() > 0; }
+
+/// Promoted, failed while promoted, promoted and degraded.
+bool tells_promoted(int rc) { return rc == 8 || rc == 9 || rc == 191; }
+
+bool shows_activity(const executor::OperationResult& result) {
+  if (result.operation.task != "monitor") return false;
+  return result.rc == rc_ok || result.rc == 190 || tells_promoted(result.rc);
+}
+
+}  // namespace
+
+void LocalHistory::began(const executor::Operation& operation, WallTime at) {
+  if (!is_recurring(operation)) ++in_flight_[{operation.resource, operation_name(operation.task, operation.interval)}];
+  write(pending(operation, at));
+  unsettled_.began(operation);
+  if (operation.task == "monitor") {
+    auto& longest = monitor_timeouts_[operation.resource];
+    const auto active = actives_.find(operation.resource);
+    if (active != actives_.end() && operation.timeout > std::max(longest, active->second.operation.timeout))
+      changed_ = true;
+    longest = std::max(longest, operation.timeout);
+  }
+  const auto& task = operation.task;
+  if (task == "start" || task == "promote" || task == "migrate_from") assume_active(operation);
+}
+
+void LocalHistory::ended(const executor::OperationResult& result) {
+  const auto& op = result.operation;
+  if (!is_recurring(op)) {
+    const auto found = in_flight_.find({op.resource, operation_name(op.task, op.interval)});
+    if (found != in_flight_.end() && --found->second == 0) in_flight_.erase(found);
+  }
+  unsettled_.ended(result);
+  if (is_outdated(result)) return;
+  if (result.status == executor::OpStatus::cancelled) return cancelled(op.resource, op.task, op.interval);
+  write(result);
+  learn(result);
+}
+
+void LocalHistory::cancelled(const std::string& resource, const std::string& task, std::chrono::milliseconds interval) {
+  const auto found = entries_.find(resource);
+  if (found == entries_.end()) return;
+  auto& entries = found->second;
+  if (interval.count() > 0) {
+    entries.erase(resource + "_" + operation_name(task, interval));
+    return;
+  }
+  const auto last = entries.find(resource + "_last_0");
+  const bool same = last != entries.end() && last->second.operation.task == task;
+  if (same && last->second.status == executor::OpStatus::pending) entries.erase(last);
+}
+
+std::vector<executor::Operation> LocalHistory::forget(const std::string& resource) {
+  std::vector<executor::Operation> recurring;
+  const auto forgotten = entries_.extract(resource);
+  if (forgotten.empty()) return recurring;
+  const auto& entries = forgotten.mapped();
+  for (const auto& [id, result] : entries) {
+    const auto& op = result.operation;
+    const auto own = entries.find(resource + "_" + operation_name(op.task, op.interval));
+    const bool is_pending = own != entries.end() && own->second.status == executor::OpStatus::pending;
+    if (is_recurring(op) && !is_pending) recurring.push_back(op);
+  }
+  return recurring;
+}
+
+void LocalHistory::forget_failure(const std::string& resource) {
+  const auto found = entries_.find(resource);
+  if (found != entries_.end()) found->second.erase(resource + "_last_failure_0");
+}
+
+/// What was started is what must be stopped: a promotion or a monitor with parameters of its own does not take its
+/// place.
+void LocalHistory::assume_active(const executor::Operation& operation) {
+  const bool promotes = operation.task == "promote";
+  const auto found = actives_.find(operation.resource);
+  if (found == actives_.end() || operation.task == "start" || operation.task == "migrate_from") {
+    Active active{operation, promotes};
+    // actives() marks a promoted resource by this task, so it must not outlast a demotion.
+    if (promotes) active.operation.task = "start";
+    actives_.insert_or_assign(operation.resource, std::move(active));
+    changed_ = true;
+  } else if (promotes) {
+    set_promoted(operation.resource, true);
+  }
+}
+
+void LocalHistory::set_promoted(const std::string& resource, bool promoted) {
+  const auto found = actives_.find(resource);
+  if (found != actives_.end() && std::exchange(found->second.promoted, promoted) != promoted) changed_ = true;
+}
+
+void LocalHistory::write(const executor::OperationResult& result) {
+  const auto& op = result.operation;
+  if (!is_recorded(op.task)) return;
+  auto& entries = entries_[op.resource];
+  if (op.task == "stop" || (result.status == executor::OpStatus::pending && executor::ends_recurring(op.task))) {
+    std::erase_if(entries, [](const auto& entry) {
+      return is_recurring(entry.second.operation) && !entry.first.ends_with("_last_failure_0");
+    });
+  }
+  const auto own = entries.find(op.resource + "_" + operation_name(op.task, op.interval));
+  const bool was_pending = own != entries.end() && own->second.status == executor::OpStatus::pending;
+  if (is_failure(result) && was_pending) entries.erase(own);
+  for (const auto& id : entry_ids(result)) {
+    const auto there = entries.find(id);
+    const bool pending_there = there != entries.end() && there->second.status == executor::OpStatus::pending;
+    if (pending_there && hides(there->second.operation.task, true, result)) continue;
+    entries.insert_or_assign(id, result);
+  }
+}
+
+void LocalHistory::learn(const executor::OperationResult& result) {
+  const auto& op = result.operation;
+  const bool stopped = op.task == "stop" && result.rc == rc_ok && result.status == executor::OpStatus::done;
+  const bool seen_down = op.task == "monitor" && result.rc == rc_not_running;
+  if (shows_activity(result)) {
+    assume_active(op);
+    if (!is_in_flight(op.resource, "promote")) set_promoted(op.resource, tells_promoted(result.rc));
+  } else if (op.task == "demote" && result.rc == rc_ok && result.status == executor::OpStatus::done) {
+    set_promoted(op.resource, false);
+  } else if ((stopped || seen_down) && !is_starting(op.resource)) {
+    changed_ = actives_.erase(op.resource) > 0 || changed_;
+  }
+}
+
+bool LocalHistory::is_outdated(const executor::OperationResult& result) const {
+  return result.operation.task == "stop" && is_starting(result.operation.resource);
+}
+
+const executor::Operation* LocalHistory::running(const std::string& resource) const {
+  const auto found = actives_.find(resource);
+  const bool stays = found != actives_.end() && !is_starting(resource) && !is_in_flight(resource, "stop");
+  return stays ? &found->second.operation : nullptr;
+}
+
+bool LocalHistory::is_in_flight(const std::string& resource, std::string_view task) const {
+  return in_flight_.contains({resource, operation_name(task, std::chrono::milliseconds(0))});
+}
+
+bool LocalHistory::is_starting(const std::string& resource) const {
+  return is_in_flight(resource, "start") || is_in_flight(resource, "promote") || is_in_flight(resource, "migrate_from");
+}
+
+std::vector<executor::OperationResult> LocalHistory::entries() const {
+  // Failures first: record() lets a failed one-shot operation write the resource's last entry too.
+  std::vector<executor::OperationResult> all;
+  for (const auto& [resource, entries] : entries_) {
+    const auto failure = entries.find(resource + "_last_failure_0");
+    if (failure != entries.end()) all.push_back(failure->second);
+    for (const auto& [id, result] : entries)
+      if (!id.ends_with("_last_failure_0")) all.push_back(result);
+  }
+  return all;
+}
+
+bool LocalHistory::has_actives_besides(const std::set<std::string>& others) const {
+  return std::any_of(actives_.begin(), actives_.end(),
+                     [&](const auto& active) { return !others.contains(active.first); });
+}
+
+std::vector<executor::Operation> LocalHistory::actives() const {
+  std::vector<executor::Operation> all;
+  for (const auto& [resource, active] : actives_) {
+    all.push_back(active.operation);
+    if (active.promoted) all.back().task = "promote";
+    if (const auto monitor = monitor_timeouts_.find(resource); monitor != monitor_timeouts_.end())
+      all.back().timeout = std::max(all.back().timeout, monitor->second);
+  }
+  return all;
+}
+
+}  // namespace relevo::controller

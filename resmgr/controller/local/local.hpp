@@ -1,0 +1,72 @@
+// What this node's own executor did, as far as this process knows: the truth it brings when it joins.
+// The cluster's copy of it is in the CIB's status.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "resmgr/controller/local/unsettled_operations.hpp"
+#include "resmgr/executor/operation.hpp"
+
+namespace relevo::controller {
+
+/// Memory of the local executor: history entries, operations in flight, resources that are or may be active.
+class LocalHistory {
+ public:
+  /// An operation was handed to the executor.
+  void began(const executor::Operation& operation, WallTime at);
+  /// It has been started again since that stop was asked for: the result says nothing of what is there now.
+  [[nodiscard]] bool is_outdated(const executor::OperationResult& result) const;
+  /// Its result came back.
+  void ended(const executor::OperationResult& result);
+  void cancelled(const std::string& resource, const std::string& task, std::chrono::milliseconds interval);
+  /// A cleanup: entries go, what may be active stays known.
+  /// Returns the recurring operations that the history would not show again. A pending one is recorded by its result.
+  std::vector<executor::Operation> forget(const std::string& resource);
+  /// Only the entry of its last failure goes.
+  void forget_failure(const std::string& resource);
+  /// An earlier run of the process had this resource perhaps running.
+  void assume_active(const executor::Operation& operation);
+  /// Adds a history entry that does not come from the executor. The active resources stay as they are.
+  void report(const executor::OperationResult& result) { write(result); }
+  [[nodiscard]] UnsettledOperations& unsettled() { return unsettled_; }
+
+  /// For the Hello: sorted by resource and entry.
+  [[nodiscard]] std::vector<executor::OperationResult> entries() const;
+  /// Resources that are or may be active: the operation that started them, or `promote` where they are or may be
+  /// promoted. Its timeout is long enough for every monitor of the resource, because a restarted process probes with it.
+  [[nodiscard]] std::vector<executor::Operation> actives() const;
+  [[nodiscard]] bool is_quiet() const { return in_flight_.empty(); }
+  /// That one-shot operation was handed to the executor and has not ended.
+  [[nodiscard]] bool is_in_flight(const std::string& resource, std::string_view task) const;
+  /// The operation that made it active; null where it is not, and while it starts or stops.
+  [[nodiscard]] const executor::Operation* running(const std::string& resource) const;
+  [[nodiscard]] bool has_actives() const { return !actives_.empty(); }
+  [[nodiscard]] bool has_actives_besides(const std::set<std::string>& others) const;
+  /// actives() changed since the last call.
+  [[nodiscard]] bool take_changed() { return std::exchange(changed_, false); }
+
+ private:
+  void write(const executor::OperationResult& result);
+  void learn(const executor::OperationResult& result);
+  [[nodiscard]] bool is_starting(const std::string& resource) const;
+  void set_promoted(const std::string& resource, bool promoted);
+
+  struct Active {
+    executor::Operation operation;
+    bool promoted = false;
+  };
+  using Key = std::pair<std::string, std::string>;  // resource, operation_name
+  std::map<std::string, std::map<std::string, executor::OperationResult>> entries_;
+  std::map<Key, int> in_flight_;  ///< one-shot operations only
+  std::map<std::string, Active> actives_;
+  std::map<std::string, std::chrono::milliseconds> monitor_timeouts_;  ///< the longest of each resource
+  UnsettledOperations unsettled_;
+  bool changed_ = false;
+};
+
+}  // namespace relevo::controller

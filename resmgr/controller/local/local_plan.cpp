@@ -1,0 +1,163 @@
+// Runs the scheduler on a synthetic CIB in which this node is the only member and is shutting down.
+#include "resmgr/controller/local/local_plan.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include "common/base/text.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/cib/attributes/transient.hpp"
+#include "resmgr/controller/replica/history.hpp"
+#include "resmgr/controller/replica/status.hpp"
+#include "resmgr/planner/planner.hpp"
+#include "resmgr/scheduler/input/cluster_state.hpp"
+
+namespace relevo::controller {
+namespace {
+
+using planner::Action;
+using planner::ActionKind;
+
+/// Returns this node's name. A process that has not reached its membership daemon takes it from the saved operations.
+std::string name_of(const LocalView& view) {
+  if (!view.node.empty()) return view.node;
+  for (const auto& op : view.actives)
+    if (const auto found = op.meta.find("on_node"); found != op.meta.end()) return found->second;
+  return "localhost";
+}
+
+/// Returns a copy of the CIB in which this node is the only member and has requested a shutdown.
+///
+/// The copy contains no failures, because a failed stop would block the resource instead of being retried.
+cib::Document single_node_cib(const LocalView& view, const std::string& name, bool demote) {
+  auto cib = view.cib.clone();
+  auto status = cib.section("status");
+  const auto uuid = node_uuid(cib, NodeId(0), name);
+  std::vector<pugi::xml_node> others;
+  for (const auto& state : status.children("node_state"))
+    if (xml::attribute_or(state, "id") != uuid) others.push_back(state);
+  for (const auto& state : others) status.remove_child(state);
+  // The other nodes are shown as cleanly down and the partition as quorate, so that no stop waits for fencing.
+  for (const auto& node : cib.section("nodes").children("node"))
+    if (const auto id = xml::attribute_or(node, "id");
+        id != uuid && xml::attribute_or(node, "type", "member") == "member")
+      set_standing(cib, id, xml::attribute_or(node, "uname"), Standing::left);
+  set_standing(cib, uuid, name, Standing::member);
+  for (const auto* kind : {"fail-count-", "last-failure-"})
+    for (const auto& attribute : attributes::transient_names(cib, uuid, kind))
+      attributes::remove_transient(cib, uuid, attribute);
+  attributes::set_transient(cib, uuid, "shutdown", fmt::format("{}", std::max<std::int64_t>(1, view.now.seconds)));
+  set_cib_attribute(cib, "have-quorum", "1");
+  set_cib_attribute(cib, "dc-uuid", uuid);
+  // The replicated history may be out of date. It is replaced with one successful start or promote per active resource.
+  std::vector<executor::OperationResult> history;
+  for (const auto& active : view.actives) {
+    auto& result = history.emplace_back();
+    result.operation = active;
+    result.operation.task = active.task == "promote" && demote ? "promote" : "start";
+    result.operation.interval = std::chrono::milliseconds(0);
+    result.operation.expected_rc = 0;
+    result.operation.transition_key.clear();
+    result.call_id = static_cast<int>(history.size());
+    result.rc = 0;
+    result.status = executor::OpStatus::done;
+    result.last_run = result.last_rc_change = view.now;
+  }
+  replace_history(cib, uuid, name, history);
+  return cib;
+}
+
+Result<planner::Plan> plan_for(const LocalView& view, const std::string& name, bool demote) {
+  planner::PlanOptions options;
+  options.utc_offset = view.utc_offset;
+  return planner::plan(single_node_cib(view, name, demote), view.now, options);
+}
+
+bool stops(const Action& action, const std::string& resource) {
+  return action.kind == ActionKind::resource && action.task == "stop" && action.resource == resource;
+}
+
+bool has_stop(const planner::Plan& plan, const std::string& resource) {
+  return std::any_of(plan.actions.begin(), plan.actions.end(),
+                     [&](const Action& action) { return stops(action, resource); });
+}
+
+/// Turns every action other than a stop, demote or notify into a pseudo-action, which preserves the ordering.
+/// All actions become runnable, because other nodes may be about to start these resources.
+void keep_stops_only(planner::Plan& plan) {
+  for (Action& action : plan.actions) {
+    const bool wanted = action.task == "stop" || action.task == "demote" || action.task == "notify";
+    if (action.kind != ActionKind::resource || !wanted) action.kind = ActionKind::pseudo;
+    action.runnable = true;
+  }
+}
+
+/// Returns a stop without ordering, built from the operation that made the resource active.
+Action unordered_stop(const executor::Operation& active, const std::string& node) {
+  Action stop;
+  stop.resource = stop.instance = active.resource;
+  stop.node = node;
+  stop.task = "stop";
+  stop.klass = active.klass;
+  stop.provider = active.provider;
+  stop.type = active.type;
+  stop.parameters = active.parameters;
+  stop.meta = active.meta;
+  return stop;
+}
+
+/// Returns whether any setting in the CIB could make a resource unmanaged. This quick test is almost always false, and
+/// then saves evaluating the configuration.
+bool may_be_unmanaged(const cib::Document& cib) {
+  static constexpr std::array<std::string_view, 4> unmanaged_if_false{
+      "is-managed", "is-managed-default", "stop-orphan-resources", "stop-removed-resources"};
+  const auto disables_management = [](const pugi::xml_node& node) {
+    if (std::string_view(node.name()) != "nvpair") return false;
+    const auto name = xml::attribute_or(node, "name");
+    const auto value = parse_bool(xml::attribute_or(node, "value"));
+    if (name == "maintenance" || name == "maintenance-mode") return value.value_or(false);
+    return !value.value_or(true) &&
+           std::find(unmanaged_if_false.begin(), unmanaged_if_false.end(), name) != unmanaged_if_false.end();
+  };
+  return !cib.root().find_node(disables_management).empty();
+}
+
+}  // namespace
+
+std::set<std::string> unmanaged_resources(const LocalView& view) {
+  std::set<std::string> names;
+  if (view.actives.empty() || !may_be_unmanaged(view.cib)) return names;
+  const auto cluster = scheduler::read_cluster_state(view.cib, view.now, view.utc_offset);
+  const auto node = scheduler::find_node(cluster, name_of(view));
+  const bool all = node && cluster.nodes[*node].maintenance;
+  std::set<std::string_view> managed;
+  for (const auto& instance : cluster.instances) {
+    const auto& resource = cluster.resources[instance.resource];
+    if (!resource.orphan && resource.options.managed) managed.insert(instance.history_name);
+    if (resource.orphan && cluster.options.stop_orphans) managed.insert(instance.history_name);
+  }
+  for (const auto& active : view.actives) {
+    const bool configured = std::any_of(cluster.instances.begin(), cluster.instances.end(),
+                                        [&](const auto& one) { return one.history_name == active.resource; });
+    const bool is_managed = configured ? managed.contains(active.resource) : cluster.options.stop_orphans;
+    if (all || !is_managed) names.insert(active.resource);
+  }
+  return names;
+}
+
+planner::Plan plan_local_stop(const LocalView& view, const std::set<std::string>& unmanaged, bool demote) {
+  const auto name = name_of(view);
+  planner::Plan plan;
+  if (view.may_plan)
+    if (auto planned = plan_for(view, name, demote)) plan = std::move(*planned);
+  keep_stops_only(plan);
+  // A resource that the plan omits must not keep running on a node that is cut off.
+  for (const auto& active : view.actives) {
+    if (unmanaged.contains(active.resource) || has_stop(plan, active.resource)) continue;
+    plan.actions.push_back(unordered_stop(active, name));
+    plan.actions.back().id = static_cast<planner::ActionId>(plan.actions.size() - 1);
+  }
+  return plan;
+}
+
+}  // namespace relevo::controller

@@ -1,0 +1,37 @@
+// Plans how this node stops its resources without a DC, and finds the resources that it must leave running.
+// The plan is the one that a DC would make for a node that shuts down. local_stop.hpp executes it.
+#pragma once
+
+#include <chrono>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "resmgr/cib/document.hpp"
+#include "resmgr/executor/operation.hpp"
+#include "resmgr/planner/plan.hpp"
+
+namespace relevo::controller {
+
+/// The information that this node has without the other members.
+struct LocalView {
+  const cib::Document& cib;
+  std::string node;                          ///< this node's name; if empty, it is taken from `actives`
+  std::vector<executor::Operation> actives;  ///< LocalHistory::actives()
+  WallTime now;
+  std::chrono::seconds utc_offset{0};
+  bool may_plan = true;  ///< false in safe mode: resources are stopped without the scheduler, in no order
+};
+
+/// Returns the active resources that are unmanaged or in maintenance mode. A local stop or a shutdown skips them.
+[[nodiscard]] std::set<std::string> unmanaged_resources(const LocalView& view);
+
+/// Returns a plan that stops every active resource except those in `unmanaged`.
+///
+/// The stops have their configured timeouts and parameters. Demotions and notifications precede them, and groups and
+/// order constraints are stopped in reverse. A resource gets a stop even if the CIB lacks it or the scheduler fails.
+/// If `demote` is false, promoted instances are stopped directly. A retry uses this, because the demotion may be
+/// what failed.
+[[nodiscard]] planner::Plan plan_local_stop(const LocalView& view, const std::set<std::string>& unmanaged, bool demote);
+
+}  // namespace relevo::controller

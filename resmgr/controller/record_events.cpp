@@ -1,0 +1,49 @@
+// Turns the log notes of a step into events for the event history. Every node records its own copy of an event.
+// Each event carries a hash of the ordered input that caused it, so that the copies can be matched when they are
+// merged.
+#include "resmgr/controller/impl.hpp"
+#include "resmgr/controller/replica/digest.hpp"
+
+namespace relevo::controller {
+
+std::optional<std::uint64_t> Controller::Impl::event_id_of(const Input& input) {
+  // All members receive these inputs with the same content, so they compute the same hash.
+  if (const auto* message = std::get_if<groups::GroupMessage>(&input)) {
+    const auto& from = message->from;
+    const auto source = fmt::format("{} {} {}", to_string(replica.ring().ring), from.node, from.client);
+    return fingerprint(as_text(message->payload), fingerprint(source));
+  }
+  if (const auto* view = std::get_if<groups::GroupView>(&input)) {
+    auto text = to_string(view->ring);
+    for (const auto& departure : view->left)
+      text += fmt::format(" {} {}", departure.member.node, departure.member.client);
+    return fingerprint(text);
+  }
+  if (const auto* ring = std::get_if<Configuration>(&input)) return fingerprint(to_string(ring->ring));
+  if (const auto* quorum = std::get_if<QuorumView>(&input)) {
+    // An arbiter may grant and withdraw its vote several times in one ring, so the changes are counted.
+    if (quorum->ring != replica.quorum().ring) quorum_turns = 0;
+    if (quorum->quorate != replica.quorum().quorate) ++quorum_turns;
+    return fingerprint(fmt::format("{} {}", to_string(quorum->ring), quorum_turns));
+  }
+  return std::nullopt;
+}
+
+void Controller::Impl::record_events(std::optional<std::uint64_t> event_id, bool is_cluster_wide, Turn& turn) const {
+  for (; turn.looked_at < turn.out.notes.size(); ++turn.looked_at) {
+    const auto& note = turn.out.notes[turn.looked_at];
+    if (note.level < Level::notice) continue;
+    // A partition without quorum reports the other nodes as lost, which is only its own view. Its events are therefore
+    // not marked as true for the whole cluster. With no-quorum-policy=ignore, this applies only to the loss of quorum.
+    const bool is_local_view =
+        !replica.quorum().quorate && (!replica.ignores_quorum() || note.text.starts_with("quorum lost"));
+    // An event without an ordered cause gets a mark that no other node computes.
+    const auto local_key = fmt::format("{} {}", instance, turn.now.time_since_epoch().count());
+    auto& event = turn.out.told.emplace_back(std::exchange(turn.ended, {}));
+    event.text = note.text;
+    event.mark = fmt::format("{:016x}", event_id.value_or(fingerprint(local_key)));
+    event.by_all = is_cluster_wide && !is_local_view;
+  }
+}
+
+}  // namespace relevo::controller

@@ -1,0 +1,85 @@
+// The record of operations: which entries a result makes, in memory and in the CIB's status, and what counts as a
+// failure. The entries have Pacemaker's form, because its tools and agents read them.
+#pragma once
+
+#include <chrono>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "resmgr/cib/document.hpp"
+#include "resmgr/executor/operation.hpp"
+#include "resmgr/model/feature_set.hpp"
+
+namespace relevo::controller {
+
+/// Tasks that change nothing but the record: done by everybody as soon as they are ordered, by no agent.
+inline constexpr std::string_view clear_failures_task = "clear_failcount", forget_task = "lrm_delete";
+[[nodiscard]] bool is_record_only(std::string_view task);
+/// Of a notification nothing is written down, whatever comes of it.
+[[nodiscard]] bool is_recorded(std::string_view task);
+
+/// `monitor_10000`: how fail counts and history entries name an operation.
+[[nodiscard]] std::string operation_name(std::string_view task, std::chrono::milliseconds interval);
+/// The task that a `cancel` ends (meta `operation`; default monitor).
+[[nodiscard]] std::string cancelled_task(const executor::Operation& cancel);
+/// The ids of the entries that a result writes: `R_last_0`, `R_monitor_10000`, `R_last_failure_0`.
+[[nodiscard]] std::vector<std::string> entry_ids(const executor::OperationResult& result);
+/// It ended, was not cancelled, and not as the transition expected.
+[[nodiscard]] bool is_failure(const executor::OperationResult& result);
+/// An operation that was asked for and has not ended.
+[[nodiscard]] executor::OperationResult pending(const executor::Operation& operation, WallTime at);
+
+/// The results that leave the entry of a pending operation in place. All members must use the same rule.
+enum class KeepPending {
+  after_probe,         ///< only a probe's result; the rule below safe_fencing_level
+  after_any_operation  ///< also the result of any other earlier operation
+};
+
+/// Returns whether the entry of a pending `task` must be kept, because `result` belongs to an earlier operation.
+[[nodiscard]] bool hides(std::string_view task, bool is_pending, const executor::OperationResult& result,
+                         KeepPending rule = KeepPending::after_any_operation);
+
+/// Writes a result (or a pending operation) into the node's history. A stop ends the recurring entries.
+/// `feature_set` is written into the entry.
+void record(cib::Document& cib, std::string_view uuid, std::string_view node, const executor::OperationResult& result,
+            std::string_view feature_set = model::feature_set, KeepPending rule = KeepPending::after_any_operation);
+/// Puts `history` in place of all that the node's history said.
+void replace_history(cib::Document& cib, std::string_view uuid, std::string_view node,
+                     const std::vector<executor::OperationResult>& history,
+                     std::string_view feature_set = model::feature_set);
+/// Removes the entry of a recurring operation.
+void forget_recurring(cib::Document& cib, std::string_view uuid, std::string_view resource, std::string_view task,
+                      std::chrono::milliseconds interval);
+/// Removes the entries of all recurring operations of a resource.
+void forget_all_recurring(cib::Document& cib, std::string_view uuid, std::string_view resource);
+/// Removes the entry of its last failure; true when there was one.
+bool forget_last_failure(cib::Document& cib, std::string_view uuid, std::string_view resource);
+/// Removes all entries of a resource; true when there were any.
+bool forget_resource(cib::Document& cib, std::string_view uuid, std::string_view resource);
+/// Whether any operation on the node is recorded as pending.
+[[nodiscard]] bool has_pending(const cib::Document& cib, std::string_view uuid);
+/// The history tells whether the resource runs on the node: a probe that has not ended tells nothing.
+[[nodiscard]] bool is_known(const cib::Document& cib, std::string_view uuid, std::string_view resource);
+/// The resources in the node's history, in document order.
+[[nodiscard]] std::vector<std::string> recorded_resources(const cib::Document& cib, std::string_view uuid);
+
+/// A resource that failed because an interface or a network was missing.
+struct LinkFailure {
+  std::string resource;
+  std::string missing;  ///< an interface name, or the IP address for which no network was found
+  bool operator==(const LinkFailure&) const = default;
+};
+
+/// What failed on the node because an interface or a network was missing, by the words of our own IPaddr2.
+[[nodiscard]] std::vector<LinkFailure> link_failures(const cib::Document& cib, std::string_view uuid);
+/// The history holds a failure of the resource.
+[[nodiscard]] bool has_failure(const cib::Document& cib, std::string_view uuid, std::string_view resource);
+
+/// Fail count and last failure of an unexpected result: `fail-count-R#monitor_10000`, `last-failure-R#...`.
+/// True when the status changed.
+bool count_failure(cib::Document& cib, std::string_view uuid, const executor::OperationResult& result);
+/// Removes the fail counts and failure times of a resource; true when there were any.
+bool forget_failures(cib::Document& cib, std::string_view uuid, std::string_view resource);
+
+}  // namespace relevo::controller

@@ -1,0 +1,533 @@
+// Encoding and decoding of the group's messages; the type's number is the first byte. Nothing here judges what a
+// message says.
+#include "resmgr/controller/replica/messages.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "common/base/bytes.hpp"
+#include "resmgr/controller/replica/digest.hpp"
+#include "resmgr/model/text_validation.hpp"
+
+namespace relevo::controller {
+namespace {
+
+constexpr std::size_t max_text = 64U << 20;
+constexpr std::size_t max_name = model::max_name_bytes;
+
+void put(Writer& out, const cib::Version& v) {
+  out.u64(v.admin_epoch);
+  out.u64(v.epoch);
+  out.u64(v.num_updates);
+}
+cib::Version get_version(Reader& in) {
+  cib::Version v;
+  v.admin_epoch = in.u64();
+  v.epoch = in.u64();
+  v.num_updates = in.u64();
+  return v;
+}
+
+void put(Writer& out, const std::vector<groups::Member>& members) {
+  out.u32(static_cast<std::uint32_t>(members.size()));
+  for (const auto& m : members) {
+    out.u32(m.node.value);
+    out.u32(m.client);
+  }
+}
+std::vector<groups::Member> get_members(Reader& in) {
+  std::vector<groups::Member> members(in.count(in.u32(), 8));
+  for (auto& m : members) {
+    m.node = NodeId(in.u32());
+    m.client = in.u32();
+  }
+  return members;
+}
+
+void put(Writer& out, const Hello& m) {
+  out.text(m.name);
+  out.u64(m.instance);
+  out.u64(m.lineage);
+  put(out, m.version);
+  out.boolean(m.shutting_down);
+  out.u32(static_cast<std::uint32_t>(m.history.size()));
+  for (const auto& result : m.history) out.bytes(executor::encode(result));
+}
+Result<Message> get_hello(Reader& in) {
+  Hello m;
+  m.name = in.text(max_name);
+  m.instance = in.u64();
+  m.lineage = in.u64();
+  m.version = get_version(in);
+  m.shutting_down = in.boolean();
+  const auto count = in.count(in.u32(), 4);
+  for (std::size_t i = 0; i < count && in.ok(); ++i) {
+    auto result = executor::decode_result(in.bytes());
+    if (!result) return pass(result.error());
+    m.history.push_back(std::move(*result));
+  }
+  return m;
+}
+
+void put(Writer& out, const model::Fence& m) {
+  out.text(m.target);
+  out.text(m.action);
+  out.u8(static_cast<std::uint8_t>(m.state));
+  out.text(m.client);
+  out.text(m.origin);
+  out.text(m.delegate);
+  out.i64(m.at.seconds);
+  out.text(m.reason);
+}
+model::Fence get_fence(Reader& in) {
+  model::Fence m;
+  m.target = in.text(max_name);
+  m.action = in.text(max_name);
+  m.state = static_cast<model::FenceState>(std::min<std::uint8_t>(in.u8(), 2));
+  m.client = in.text(max_name);
+  m.origin = in.text(max_name);
+  m.delegate = in.text(max_name);
+  m.at.seconds = in.i64();
+  m.reason = in.text(max_text);
+  return m;
+}
+
+void put(Writer& out, const Fences& m) {
+  out.u32(static_cast<std::uint32_t>(m.entries().size()));
+  for (const auto& entry : m.entries()) {
+    out.u64(entry.number);
+    put(out, entry.record);
+    out.i64(entry.timeout.count());
+    out.i64(entry.delay.count());
+    out.boolean(entry.returned);
+    out.boolean(entry.departure_pending);
+  }
+}
+Fences get_fences(Reader& in) {
+  std::vector<FenceEntry> entries(in.count(in.u32(), 55));
+  for (auto& entry : entries) {
+    entry.number = in.u64();
+    entry.record = get_fence(in);
+    entry.timeout = std::chrono::milliseconds(in.i64());
+    entry.delay = std::chrono::milliseconds(in.i64());
+    entry.returned = in.boolean();
+    entry.departure_pending = in.boolean();
+  }
+  return Fences(std::move(entries));
+}
+
+void put(Writer& out, const Incarnation& m) {
+  out.text(m.boot);
+  out.u64(m.instance);
+}
+Incarnation get_incarnation(Reader& in) {
+  Incarnation m;
+  m.boot = in.text(max_name);
+  m.instance = in.u64();
+  return m;
+}
+
+/// The part of an image that safe_fencing_level adds.
+void put_fence_progress(Writer& out, const Image& m) {
+  out.u64(m.fences.last_cancelled());
+  for (const auto& entry : m.fences.entries()) {
+    out.boolean(entry.planned);
+    out.boolean(entry.dispatched);
+    put(out, entry.fenced_incarnation);
+  }
+  out.u32(static_cast<std::uint32_t>(m.incarnations.size()));
+  for (const auto& [node, incarnation] : m.incarnations) {
+    out.u32(node.value);
+    put(out, incarnation);
+  }
+}
+void get_fence_progress(Reader& in, Image& m) {
+  const auto last_cancelled = in.u64();
+  auto entries = m.fences.entries();
+  for (auto& entry : entries) {
+    entry.planned = in.boolean();
+    entry.dispatched = in.boolean();
+    entry.fenced_incarnation = get_incarnation(in);
+  }
+  m.fences = Fences(std::move(entries), last_cancelled);
+  const auto count = in.count(in.u32(), 16);
+  for (std::size_t i = 0; i < count && in.ok(); ++i) {
+    const NodeId node(in.u32());
+    m.incarnations[node] = get_incarnation(in);
+  }
+}
+
+void put(Writer& out, const Image& m) {
+  out.text(m.cib);
+  out.u64(m.lineage);
+  out.boolean(m.established);
+  put(out, m.seniority);
+  out.u32(static_cast<std::uint32_t>(m.names.size()));
+  for (const auto& name : m.names) {
+    out.u32(name.id.value);
+    out.text(name.name);
+  }
+  out.u32(static_cast<std::uint32_t>(m.commands.size()));
+  for (const auto& [node, last] : m.commands) {
+    out.u32(node.value);
+    out.u64(last.instance);
+    out.u64(last.id);
+  }
+  out.u32(static_cast<std::uint32_t>(m.orphaned.size()));
+  for (const auto node : m.orphaned) out.u32(node.value);
+  if (m.level == 0) return;  // that release reads an image to its last byte
+  for (const auto& [node, last] : m.commands) {
+    out.u32(static_cast<std::uint32_t>(last.refused.size()));
+    for (const auto id : last.refused) out.u64(id);
+  }
+  if (m.level >= fencing_level) put(out, m.fences);
+  if (m.level >= safe_fencing_level) put_fence_progress(out, m);
+}
+Result<Message> get_image(Reader& in) {
+  Image m;
+  m.cib = in.text(max_text);
+  m.lineage = in.u64();
+  m.established = in.boolean();
+  m.seniority = get_members(in);
+  const auto names = in.count(in.u32(), 8);
+  for (std::size_t i = 0; i < names && in.ok(); ++i) {
+    const NodeId id(in.u32());
+    m.names.push_back({id, in.text(max_name)});
+  }
+  const auto commands = in.count(in.u32(), 20);
+  for (std::size_t i = 0; i < commands; ++i) {
+    const NodeId id(in.u32());
+    auto& last = m.commands[id];
+    last.instance = in.u64();
+    last.id = in.u64();
+  }
+  m.orphaned.resize(in.count(in.u32(), 4));
+  for (auto& node : m.orphaned) node = NodeId(in.u32());
+  if (in.left() == 0) return m;
+  m.level = 1;
+  for (auto& [node, last] : m.commands) {
+    last.refused.resize(in.count(in.u32(), 8));
+    for (auto& id : last.refused) id = in.u64();
+  }
+  if (in.left() == 0) return m;
+  m.level = fencing_level;
+  m.fences = get_fences(in);
+  if (in.left() == 0) return m;
+  m.level = safe_fencing_level;
+  get_fence_progress(in, m);
+  return m;
+}
+
+void put(Writer& out, const GiveUp& m) {
+  put(out, m.members);
+  put(out, m.mute);
+}
+Result<Message> get_give_up(Reader& in) {
+  GiveUp m;
+  m.members = get_members(in);
+  m.mute = get_members(in);
+  return m;
+}
+
+void put(Writer& out, const FenceRequest& m) {
+  out.text(m.order.node);
+  out.text(m.order.action);
+  out.i64(m.order.timeout.count());
+  out.i64(m.order.delay.count());
+  out.i64(m.order.tolerance.count());
+  out.boolean(m.order.confirm);
+  out.text(m.order.client);
+  out.text(m.origin);
+  out.i64(m.at.seconds);
+  out.text(m.reason);
+}
+FenceRequest get_fence_request(Reader& in) {
+  FenceRequest m;
+  m.order.node = in.text(max_name);
+  m.order.action = in.text(max_name);
+  m.order.timeout = std::chrono::milliseconds(in.i64());
+  m.order.delay = std::chrono::milliseconds(in.i64());
+  m.order.tolerance = std::chrono::milliseconds(in.i64());
+  m.order.confirm = in.boolean();
+  m.order.client = in.text(max_name);
+  m.origin = in.text(max_name);
+  m.at.seconds = in.i64();
+  m.reason = in.text(max_text);
+  return m;
+}
+
+void put(Writer& out, const Command& m) {
+  out.u64(m.instance);
+  out.u64(m.id);
+  out.u8(static_cast<std::uint8_t>(m.what.index()));
+  if (const auto* change = std::get_if<cib::Change>(&m.what)) {
+    out.bytes(cib::encode(*change));
+  } else if (const auto* cleanup = std::get_if<CleanupRequest>(&m.what)) {
+    out.text(cleanup->resource);
+    out.text(cleanup->node);
+    out.boolean(cleanup->refresh);
+  } else if (const auto* attribute = std::get_if<AttributeRequest>(&m.what)) {
+    out.text(attribute->node);
+    out.text(attribute->name);
+    out.boolean(attribute->value.has_value());
+    out.text(attribute->value.value_or(""));
+    if (attribute->delay.count() > 0) out.u32(static_cast<std::uint32_t>(attribute->delay.count()));
+  } else if (const auto* fence = std::get_if<FenceRequest>(&m.what)) {
+    put(out, *fence);
+  } else {
+    out.text(std::get<FenceCleanupRequest>(m.what).node);
+  }
+}
+Result<Message> get_command(Reader& in) {
+  Command m;
+  m.instance = in.u64();
+  m.id = in.u64();
+  const auto kind = in.u8();
+  if (kind == 0) {
+    auto change = cib::decode_change(in.bytes(max_text));
+    if (!change) return pass(change.error());
+    m.what = std::move(*change);
+  } else if (kind == 1) {
+    CleanupRequest cleanup;
+    cleanup.resource = in.text(max_name);
+    cleanup.node = in.text(max_name);
+    cleanup.refresh = in.boolean();
+    m.what = std::move(cleanup);
+  } else if (kind == 2) {
+    AttributeRequest attribute;
+    attribute.node = in.text(max_name);
+    attribute.name = in.text(max_name);
+    const bool present = in.boolean();
+    auto value = in.text(max_text);
+    if (present) attribute.value = std::move(value);
+    if (in.left() >= 4) attribute.delay = std::chrono::milliseconds(in.u32());
+    m.what = std::move(attribute);
+  } else if (kind == 3) {
+    m.what = get_fence_request(in);
+  } else if (kind == 4) {
+    m.what = FenceCleanupRequest{in.text(max_name)};
+  } else {
+    return fail(ErrorKind::invalid, "unknown kind of command: {}", kind);
+  }
+  return m;
+}
+
+void put(Writer& out, const OnDisk& m) {
+  put(out, m.version);
+  out.text(m.digest);
+}
+Result<Message> get_on_disk(Reader& in) {
+  OnDisk m;
+  m.version = get_version(in);
+  m.digest = in.text(max_name);
+  return m;
+}
+
+void put(Writer& out, const OpRequest& m) {
+  out.text(m.node);
+  out.i64(m.at.seconds);
+  out.bytes(executor::encode(m.operation));
+}
+Result<Message> get_op_request(Reader& in) {
+  OpRequest m;
+  m.node = in.text(max_name);
+  m.at.seconds = in.i64();
+  auto operation = executor::decode_operation(in.bytes());
+  if (!operation) return pass(operation.error());
+  m.operation = std::move(*operation);
+  return m;
+}
+
+void put(Writer& out, const OpResult& m) {
+  out.text(m.node);
+  out.bytes(executor::encode(m.result));
+}
+Result<Message> get_op_result(Reader& in) {
+  OpResult m;
+  m.node = in.text(max_name);
+  auto result = executor::decode_result(in.bytes());
+  if (!result) return pass(result.error());
+  m.result = std::move(*result);
+  return m;
+}
+
+void put(Writer& out, const NodeShutdown& m) {
+  out.u32(m.node.value);
+  out.i64(m.at.seconds);
+}
+Result<Message> get_shutdown(Reader& in) {
+  const NodeId node(in.u32());
+  return NodeShutdown{node, WallTime{in.i64()}};
+}
+void put(Writer& out, const Idle& m) { out.u64(m.position); }
+Result<Message> get_idle(Reader& in) { return Idle{in.u64()}; }
+void put(Writer& out, const NodeLost& m) { out.u32(m.node.value); }
+Result<Message> get_node_lost(Reader& in) { return NodeLost{NodeId(in.u32())}; }
+void put(Writer&, const Resync&) {}
+Result<Message> get_resync(Reader&) { return Resync{}; }
+
+void put(Writer& out, const Details& m) {
+  out.u8(m.level);
+  out.boolean(m.established);
+  out.boolean(m.has_copy);
+  out.boolean(m.proven);
+  out.text(m.trail.text());
+  out.boolean(m.attributes.has_value());
+  const auto attributes = m.attributes.value_or(std::vector<AttributeValue>{});
+  out.u32(static_cast<std::uint32_t>(attributes.size()));
+  for (const auto& attribute : attributes) {
+    out.text(attribute.name);
+    out.text(attribute.value);
+  }
+  if (m.level < safe_fencing_level) return;
+  out.text(m.boot);
+  out.boolean(m.has_resources);
+  out.boolean(m.has_called_device);
+}
+Result<Message> get_details(Reader& in) {
+  Details m;
+  m.level = in.u8();
+  m.established = in.boolean();
+  m.has_copy = in.boolean();
+  m.proven = in.boolean();
+  auto trail = ConfigAncestry::parse(in.text(max_name));
+  if (!trail) return pass(trail.error());
+  m.trail = std::move(*trail);
+  const bool known = in.boolean();
+  std::vector<AttributeValue> attributes(in.count(in.u32(), 8));
+  for (auto& attribute : attributes) {
+    attribute.name = in.text(max_name);
+    attribute.value = in.text(max_text);
+  }
+  if (known) m.attributes = std::move(attributes);
+  if (m.level < safe_fencing_level) return m;
+  m.boot = in.text(max_name);
+  m.has_resources = in.boolean();
+  m.has_called_device = in.boolean();
+  return m;
+}
+
+void put(Writer& out, const Proceed& m) {
+  out.u32(m.ring.rep.value);
+  out.u64(m.ring.seq);
+}
+Result<Message> get_proceed(Reader& in) {
+  const NodeId rep(in.u32());
+  return Proceed{{rep, in.u64()}};
+}
+
+void put(Writer& out, const Checksum& m) {
+  out.u64(m.position);
+  out.text(m.digest);
+}
+Result<Message> get_checksum(Reader& in) {
+  const auto position = in.u64();
+  return Checksum{position, in.text(max_name)};
+}
+
+void put(Writer& out, const FencePlanned& m) { put(out, m.request); }
+Result<Message> get_fence_planned(Reader& in) { return FencePlanned{get_fence_request(in)}; }
+
+void put(Writer& out, const Fenced& m) {
+  out.u64(m.number);
+  out.boolean(m.success);
+  out.text(m.delegate);
+  out.text(m.devices);
+  out.text(m.reason);
+  out.i64(m.at.seconds);
+  if (m.cancelled) out.boolean(true);
+}
+Result<Message> get_fenced(Reader& in) {
+  Fenced m;
+  m.number = in.u64();
+  m.success = in.boolean();
+  m.delegate = in.text(max_name);
+  m.devices = in.text(max_text);
+  m.reason = in.text(max_text);
+  m.at.seconds = in.i64();
+  if (in.left() > 0) m.cancelled = in.u8() == 1;
+  return m;
+}
+
+void put(Writer& out, const PoweredOff& m) {
+  out.u32(m.node.value);
+  out.u32(m.ring.rep.value);
+  out.u64(m.ring.seq);
+  out.text(m.origin);
+  out.text(m.delegate);
+  out.text(m.devices);
+  out.i64(m.at.seconds);
+}
+Result<Message> get_powered_off(Reader& in) {
+  PoweredOff m;
+  m.node = NodeId(in.u32());
+  m.ring.rep = NodeId(in.u32());
+  m.ring.seq = in.u64();
+  m.origin = in.text(max_name);
+  m.delegate = in.text(max_name);
+  m.devices = in.text(max_text);
+  m.at.seconds = in.i64();
+  return m;
+}
+
+/// The number of a type is for ever. `optional`: see is_optional().
+struct Type {
+  std::uint8_t number;
+  bool optional;
+  Result<Message> (*get)(Reader&);
+};
+// In the order of the variant.
+constexpr std::array<Type, 17> types{{{0, false, get_hello},
+                                      {1, false, get_image},
+                                      {2, false, get_give_up},
+                                      {3, false, get_command},
+                                      {4, false, get_on_disk},
+                                      {5, false, get_op_request},
+                                      {6, false, get_op_result},
+                                      {7, false, get_shutdown},
+                                      {8, false, get_idle},
+                                      {9, false, get_node_lost},
+                                      {10, false, get_resync},
+                                      {11, true, get_details},
+                                      {12, true, get_proceed},
+                                      {13, true, get_checksum},
+                                      {14, true, get_fence_planned},
+                                      {15, true, get_fenced},
+                                      {16, true, get_powered_off}}};
+static_assert(types.size() == std::variant_size_v<Message>);
+
+constexpr std::uint64_t upper_half = 0xffff'ffff'0000'0000ULL;
+
+}  // namespace
+
+std::uint64_t mark_instance(std::uint64_t random) {
+  const auto upper = random & upper_half;
+  return upper | (fingerprint(fmt::format("{:x}", upper)) & ~upper_half);
+}
+
+bool sends_details(std::uint64_t instance) { return instance == mark_instance(instance); }
+
+Bytes encode(const Message& message) {
+  Writer out;
+  out.u8(types[message.index()].number);
+  std::visit([&out](const auto& m) { put(out, m); }, message);
+  return out.take();
+}
+
+Result<Message> decode(BytesView bytes) {
+  Reader in(bytes);
+  const auto number = in.u8();
+  const auto type = std::find_if(types.begin(), types.end(), [&](const Type& t) { return t.number == number; });
+  if (!in.ok() || type == types.end())
+    return fail(ErrorKind::unsupported, "messages of type {} are of a newer release", number);
+  auto message = type->get(in);
+  if (message && !in.ok()) return fail(ErrorKind::invalid, "a message of type {} is cut short", number);
+  return message;
+}
+
+bool is_optional(const Message& message) { return types[message.index()].optional; }
+
+}  // namespace relevo::controller

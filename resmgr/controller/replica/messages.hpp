@@ -1,0 +1,176 @@
+// The vocabulary of the group: what controllers say to each other in the agreed order. Bytes meet it only in the codec.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "resmgr/controller/replica/config_ancestry.hpp"
+#include "resmgr/controller/replica/fences.hpp"
+#include "resmgr/controller/types.hpp"
+
+namespace relevo::controller {
+
+/// What a release's resource managers can say to each other and how they compute; a cluster goes by its lowest. 0 is
+/// the first release, which knows no levels. docs/internals/controller.md, "Two releases", tells what each level added.
+inline constexpr std::uint8_t own_level = 3;
+/// From this one on they fence. Nobody does while a member of an older one is in sync.
+inline constexpr std::uint8_t fencing_level = 2;
+/// From this one on, a pending fence can be cancelled, a fenced process stays out, a device's status counts as proof,
+/// and a node without quorum has a grace period.
+inline constexpr std::uint8_t safe_fencing_level = 3;
+/// From this one on, a private attribute does not count as an update of the CIB, and a ticket can be revoked without
+/// quorum.
+inline constexpr std::uint8_t private_attributes_level = 3;
+
+/// A transient node attribute.
+struct AttributeValue {
+  std::string name, value;
+  bool operator==(const AttributeValue&) const = default;
+};
+
+/// What a Hello cannot say, because the first release reads its bytes to the last one: sent just before each.
+struct Details {
+  std::uint8_t level = own_level;
+  bool established = false;  ///< the sender has the right to act, and so the better word about the status
+  bool has_copy = true;      ///< false: what its disk had is damaged, and it knows nothing
+  /// Since its disk was empty it has been in sync with a majority: what had been acknowledged before is on it.
+  bool proven = false;
+  ConfigAncestry trail;  ///< of its configuration
+  /// Of its own node; nothing when the process has just started and does not know them.
+  std::optional<std::vector<AttributeValue>> attributes;
+  // ---- from safe_fencing_level on
+  std::string boot{};              ///< see Incarnation
+  bool has_resources = false;      ///< managed resources are or may be active on the sender
+  bool has_called_device = false;  ///< the sender's state has a dispatched fence, which must not be forgotten
+};
+
+/// "I am here, and this is what I have": sent by every member after a view with joiners.
+struct Hello {
+  std::string name;
+  std::uint64_t instance = 0;  ///< see mark_instance()
+  std::uint64_t lineage = 0;  ///< see docs/internals/controller.md, "Which CIB wins"
+  cib::Version version;
+  bool shutting_down = false;
+  std::vector<executor::OperationResult> history;  ///< of this node's own executor, operations in flight as pending
+  Details details{0,    false, true,
+                  true, {},    {}};  ///< not part of its bytes: what the sender said just before, or of level 0
+};
+
+/// An instance number that tells whoever knows it that its owner sends Details. To level 0 it is any number.
+[[nodiscard]] std::uint64_t mark_instance(std::uint64_t random);
+[[nodiscard]] bool sends_details(std::uint64_t instance);
+
+/// The last command of a node's process that was applied: a resent one is recognised.
+struct LastCommand {
+  std::uint64_t instance = 0;
+  std::uint64_t id = 0;
+  /// Earlier ones that were refused: the sender may not have heard it, and then a resent one is no repetition.
+  /// Level 0 knows none.
+  std::vector<std::uint64_t> refused;
+  bool operator==(const LastCommand&) const = default;
+};
+
+/// The whole replicated state, from the member that has the best one.
+struct Image {
+  std::uint8_t level = 0;  ///< the lowest of those that are to read it
+  std::string cib;
+  std::uint64_t lineage = 0;
+  bool established = false;
+  std::vector<groups::Member> seniority;
+  std::vector<NodeName> names;
+  std::map<NodeId, LastCommand> commands;
+  std::vector<NodeId> orphaned;  ///< hosts that left the ring after their resource manager had vanished
+  Fences fences{};               ///< from fencing_level on
+  std::map<NodeId, Incarnation> incarnations{};  ///< from safe_fencing_level on
+};
+
+/// "These members keep the others waiting": they are left out of this round.
+struct GiveUp {
+  std::vector<groups::Member> members;  ///< of the view in which it was sent
+  std::vector<groups::Member> mute;
+};
+
+/// A change that a client asked for. Safe delivery for changes of the CIB, agreed for the rest.
+struct Command {
+  std::uint64_t instance = 0;
+  std::uint64_t id = 0;
+  std::variant<cib::Change, CleanupRequest, AttributeRequest, FenceRequest, FenceCleanupRequest> what;
+};
+
+/// "My disk has the configuration of this version."
+struct OnDisk {
+  cib::Version version;  ///< num_updates 0
+  std::string digest;    ///< of the text on disk
+};
+
+/// The leader fires an action: the node runs it, everyone records it as pending.
+struct OpRequest {
+  std::string node;
+  WallTime at;
+  executor::Operation operation;
+};
+struct OpResult {
+  std::string node;
+  executor::OperationResult result;
+};
+/// The node wants to hand its resources over and leave.
+struct NodeShutdown {
+  NodeId node;
+  WallTime at;
+};
+/// The leader says that at `position` nothing is left to do.
+struct Idle {
+  std::uint64_t position = 0;
+};
+/// The leader waited long enough for a vanished process: its node counts as lost.
+struct NodeLost {
+  NodeId node;
+};
+/// States differ: everyone says hello again.
+struct Resync {};
+/// The leader waited long enough for the resource managers of other hosts of the ring: who is in sync goes on without
+/// them.
+struct Proceed {
+  RingId ring;
+};
+/// What the leader's whole state is at `position`: nobody's may be another.
+struct Checksum {
+  std::uint64_t position = 0;
+  std::string digest;
+};
+/// The leader's plan wants a node fenced.
+struct FencePlanned {
+  FenceRequest request;
+};
+/// What came of a fence.
+struct Fenced {
+  std::uint64_t number = 0;  ///< of its entry
+  bool success = false;
+  std::string delegate, devices;  ///< the node that ran the last device, and the devices
+  std::string reason;             ///< why not
+  WallTime at;
+  bool cancelled = false;  ///< the target returned before any device had run; from safe_fencing_level on
+};
+/// The devices of one fencing level report that a lost node is off.
+struct PoweredOff {
+  NodeId node;
+  RingId ring;                    ///< the devices were asked in this ring
+  std::string origin;             ///< the node that asked
+  std::string delegate, devices;  ///< as in Fenced
+  WallTime at;
+};
+
+using Message = std::variant<Hello, Image, GiveUp, Command, OnDisk, OpRequest, OpResult, NodeShutdown, Idle, NodeLost,
+                             Resync, Details, Proceed, Checksum, FencePlanned, Fenced, PoweredOff>;
+
+[[nodiscard]] Bytes encode(const Message& message);
+/// Total: any bytes give a message or an error. What a newer release has put behind the fields known here is ignored.
+/// Errors: unsupported (a type that this release does not know), invalid.
+Result<Message> decode(BytesView bytes);
+/// Who does not know this type loses nothing: it travels so that older releases do not even see it (packets.hpp).
+[[nodiscard]] bool is_optional(const Message& message);
+
+}  // namespace relevo::controller

@@ -1,0 +1,310 @@
+// Rights, standings and questions of the replicated state. Messages are applied in replica_apply.cpp, images in
+// replica_load.cpp.
+#include "resmgr/controller/replica/replica.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "common/xml/tree.hpp"
+#include "resmgr/cib/attributes/transient.hpp"
+#include "resmgr/cib/notices.hpp"
+#include "resmgr/cib/quorum_exemptions.hpp"
+#include "resmgr/controller/replica/digest.hpp"
+#include "resmgr/controller/replica/history.hpp"
+#include "resmgr/model/feature_set.hpp"
+
+namespace relevo::controller {
+namespace {
+
+/// Nothing decides an even split. Two nodes lack `two_node` after their quorum device has been removed.
+bool has_no_tie_breaker(const QuorumView& quorum) { return !quorum.device_configured && !quorum.auto_tie_breaker; }
+
+}  // namespace
+
+void Replica::start(cib::Document cib, std::uint64_t lineage, ConfigAncestry trail) {
+  set_cib(std::move(cib));
+  lineage_ = lineage;
+  trail_ = std::move(trail);
+}
+
+void Replica::set_cib(cib::Document cib) {
+  cib_ = std::move(cib);
+  fencing_enabled_ = cib::bool_option(cib_, "stonith-enabled");
+}
+
+void Replica::add_names(const std::vector<NodeName>& names) {
+  for (const auto& name : names) names_[name.id] = name.name;
+}
+
+void Replica::set_node_list(const std::vector<NodeName>& nodes) {
+  add_names(nodes);
+  node_list_.clear();
+  for (const auto& node : nodes) node_list_.insert(node.id);
+  forget_removed_nodes();
+}
+
+void Replica::forget_removed_nodes() {
+  if (node_list_.empty() || level() < safe_fencing_level) return;
+  std::erase_if(names_, [this](const auto& entry) {
+    const auto node = entry.first;
+    return !node_list_.contains(node) && !is_member(node) && !xml::child(cib_.section("nodes"), "node", uuid_of(node));
+  });
+}
+
+void Replica::set_members_unsynced() {
+  seniority_.clear();
+  established_ = in_sync_ = false;
+  if (currency_ == Currency::shared) currency_ = Currency::unknown;
+  idle_ = false;
+  ring_ = {};
+  together_.clear();
+  quorum_ = {};
+}
+
+std::vector<NodeId> Replica::set_ring(const Configuration& ring) {
+  ring_ = ring;
+  together_.clear();
+  if (ring_.members.size() > 1) still_fencing_peer_.reset();
+  std::vector<NodeId> lost;
+  for (const auto& [node, name] : names_) {
+    if (is_in_ring(node) || standing(cib_, uuid_of(node)) != Standing::process_gone) continue;
+    mark(node, Standing::lost);
+    lost.push_back(node);
+    orphaned_.insert(node);
+  }
+  if (!lost.empty()) touch();
+  refresh_rights();
+  return lost;
+}
+
+bool Replica::set_quorum(const QuorumView& quorum) {
+  if (quorum.members.size() != 1)
+    was_unblocked_ = false;
+  else if (quorum.quorate && !quorum_.quorate && quorum_.members.size() == 1)
+    was_unblocked_ = true;
+  quorum_ = quorum;
+  const bool changed = refresh_rights();
+  if (!quorum_.quorate) review_fences();
+  return changed;
+}
+
+Standing Replica::depart(const groups::Departure& departure) {
+  const auto node = departure.member.node;
+  std::erase(seniority_, departure.member);
+  const bool in_ring = is_in_ring(node);
+  auto now = Standing::lost;
+  if (departure.reason == groups::Reason::leave) now = Standing::left;
+  if (departure.reason == groups::Reason::process_down && in_ring) now = Standing::process_gone;
+  if (fences_.take_departure_pending(name_of(node))) {
+    now = Standing::left;
+    mark_fenced(node);
+  }
+  mark(node, now);
+  touch();
+  refresh_rights();
+  refresh_attributes();
+  return now;
+}
+
+void Replica::mark(NodeId node, Standing standing) {
+  const auto uuid = uuid_of(node);
+  set_standing(cib_, uuid, name_of(node), standing);
+  if (standing == Standing::left || standing == Standing::lost) attributes::clear_transient(cib_, uuid);
+}
+
+std::uint32_t Replica::votes_of(const std::vector<groups::Member>& members) const {
+  std::uint32_t votes = 0;
+  for (std::size_t i = 0; i < quorum_.members.size() && i < quorum_.votes.size(); ++i) {
+    const auto is_node = [&](const groups::Member& m) { return m.node == quorum_.members[i]; };
+    if (std::any_of(members.begin(), members.end(), is_node)) votes += quorum_.votes[i];
+  }
+  return votes;
+}
+
+bool Replica::is_enough(const std::vector<groups::Member>& members) const {
+  if (!quorum_.quorate || members.empty()) return false;
+  const auto votes = votes_of(members) + (quorum_.device_vote ? quorum_.device_votes : 0);
+  // The half that wins a tie has quorum with fewer votes than the number says, and then needs all of them.
+  return votes >= std::min(quorum_.quorum, quorum_.total_votes);
+}
+
+std::uint32_t Replica::votes_of_nodes() const {
+  const auto device = quorum_.device_configured ? std::min(quorum_.device_votes, quorum_.expected_votes) : 0;
+  return quorum_.expected_votes - device;
+}
+
+std::vector<groups::Member> Replica::proven_members() const {
+  auto proven = seniority_;
+  std::erase_if(proven, [this](const auto& m) { return !is_proven(m.node); });
+  return proven;
+}
+
+bool Replica::is_majority() const {
+  // Who came with an empty disk knows nothing of what it took part in: it counts when everybody is here.
+  const auto all = votes_of_nodes();
+  return std::uint64_t{2} * votes_of(proven_members()) > all || votes_of(seniority_) >= all;
+}
+
+bool Replica::misses_memory() const {
+  if (level() == 0 || is_majority()) return false;
+  return !proven_members().empty() && std::uint64_t{2} * votes_of(seniority_) > votes_of_nodes();
+}
+
+std::uint8_t Replica::level() const {
+  auto lowest = own_level;
+  for (const auto& member : seniority_) {
+    const auto known = peers_.find(member.node);
+    lowest = std::min(lowest, known == peers_.end() ? std::uint8_t{0} : known->second.level);
+  }
+  return lowest;
+}
+
+std::string_view Replica::feature_set() const { return level() == 0 ? "3.16.2" : model::feature_set; }
+
+bool Replica::is_proven(NodeId node) const {
+  const auto known = peers_.find(node);
+  return known != peers_.end() && known->second.proven;
+}
+
+std::optional<std::string> Replica::disk_trouble(NodeId node) const {
+  return attributes::transient(cib_, uuid_of(node), cib::disk_notice);
+}
+
+std::vector<NodeId> Replica::unheard() const {
+  if (established_ || !has_votes()) return {};
+  auto nodes = ring_.members;
+  for (const auto& member : seniority_) std::erase(nodes, member.node);
+  return nodes;
+}
+
+bool Replica::refresh_rights() {
+  const bool before = may_act();
+  if (!quorum_.quorate) established_ = false;
+  if (has_votes()) {
+    // Any two majorities share a member, which brings what it knows. Half of the votes, or one node of two, may have
+    // missed what the other half did: they count only when nobody in reach can know more, and never get a later
+    // lineage.
+    const bool by_majority = is_majority() || level() == 0;
+    if (by_majority || unheard().empty()) established_ = true;
+    // The quorum of a ring is told after the ring: until then the votes are those of the ring before.
+    // Nor does a state count that the others have gone on without: its members are not in sync with it any more.
+    if (by_majority && in_sync_ && quorum_.ring == ring_.ring) {
+      lineage_ = std::max(lineage_, ring_.ring.seq);
+      for (const auto& member : seniority_) peers_[member.node].proven = true;
+    }
+  }
+  track_currency();
+  if (!seniority_.empty()) {
+    if (established_ && ensure_nodes(before && level() >= safe_fencing_level)) {
+      count_configuration(cib_);
+      touch();
+    }
+    track_unseen_peer();
+    refresh_attributes();
+  }
+  return before != may_act();
+}
+
+bool Replica::ignores_quorum() const { return cib::text_option(cib_, "no-quorum-policy") == "ignore"; }
+
+bool Replica::policy_stops_resources() const {
+  const auto policy = cib::text_option(cib_, "no-quorum-policy");
+  return policy != "ignore" && policy != "freeze";
+}
+
+std::set<std::string> Replica::exempt_resources() const {
+  // Earlier releases know no exemptions, and all replicas must accept the same starts. While the vote of a
+  // quorum device is in doubt, nothing is planned and nothing stops.
+  if (quorum_.quorate || quorum_.in_doubt || level() < safe_fencing_level) return {};
+  return cib::resources_exempt_from_quorum(cib_, has_no_tie_breaker(quorum_));
+}
+
+bool Replica::runs_exempt_resources() const { return policy_stops_resources() && !exempt_resources().empty(); }
+
+bool Replica::stops_without_quorum() const { return policy_stops_resources() && exempt_resources().empty(); }
+
+bool Replica::may_start_without_quorum(const std::string& resource) const {
+  return !policy_stops_resources() || exempt_resources().contains(resource.substr(0, resource.find(':')));
+}
+
+Duration Replica::guard_time() const {
+  // The guard time lets a node that is only cut off stop its resources. There is no point if it stops none.
+  const bool stops_nothing = ignores_quorum() || (level() >= safe_fencing_level &&
+                                                  cib::are_all_exempt_from_quorum(cib_, has_no_tie_breaker(quorum_)));
+  return stops_nothing ? Duration::zero() : option("relevo-guard-time");
+}
+
+void Replica::refresh_attributes() {
+  bool changed = set_cib_attribute(cib_, "have-quorum", may_act() ? "1" : "0");
+  if (const auto first = leader()) changed = set_cib_attribute(cib_, "dc-uuid", uuid_of(first->node)) || changed;
+  if (changed) touch();
+}
+
+bool Replica::ensure_nodes(bool are_new) {
+  bool added = false;
+  for (const auto& [node, name] : names_) {
+    if (!ensure_node(cib_, node, name)) continue;
+    added = true;
+    // Without a node_state it would count as never seen, and startup fencing would power it off.
+    if (are_new && !has_standing(cib_, uuid_of(node))) mark(node, Standing::left);
+  }
+  return added;
+}
+
+void Replica::touch() {
+  count_update(cib_);
+  ++position_;
+  idle_ = false;
+}
+
+std::optional<groups::Member> Replica::leader() const {
+  return seniority_.empty() ? std::nullopt : std::optional(seniority_.front());
+}
+
+std::string Replica::name_of(NodeId node) const {
+  const auto found = names_.find(node);
+  return found != names_.end() ? found->second : fmt::format("node{}", node);
+}
+
+std::optional<NodeId> Replica::node_of(const std::string& name) const {
+  for (const auto& [id, known] : names_)
+    if (known == name) return id;
+  return std::nullopt;
+}
+
+std::string Replica::uuid_of(NodeId node) const { return node_uuid(cib_, node, name_of(node)); }
+
+bool Replica::has_pending() const {
+  return fences_.has_pending() || std::any_of(seniority_.begin(), seniority_.end(), [this](const groups::Member& m) {
+           return controller::has_pending(cib_, uuid_of(m.node));
+         });
+}
+
+bool Replica::is_member(NodeId node) const {
+  return std::any_of(seniority_.begin(), seniority_.end(), [node](const groups::Member& m) { return m.node == node; });
+}
+
+bool Replica::takes_only_attributes() const {
+  if (quorum_.quorate) return may_act() && peer_that_may_be_ahead().has_value();
+  return level() >= safe_fencing_level && ignores_quorum();
+}
+
+bool Replica::is_in_ring(NodeId node) const {
+  return std::binary_search(ring_.members.begin(), ring_.members.end(), node);
+}
+
+bool Replica::is_shutting_down(NodeId node) const {
+  return attributes::transient(cib_, uuid_of(node), "shutdown").value_or("0") != "0";
+}
+
+std::string Replica::digest() const {
+  auto text = fmt::format("{} {} {} {}", cib_.digest(), cib::to_string(cib_.version()), lineage_, established_);
+  for (const auto& m : seniority_) text += fmt::format(" {}.{}", m.node, m.client);
+  for (const auto& [node, last] : commands_)
+    text += fmt::format(" {}:{}:{}:{}", node, last.instance, last.id, last.refused.size());
+  for (const auto node : orphaned_) text += fmt::format(" {}", node);
+  return text_digest(text + trail_.text() + fences_.digest_text());
+}
+
+}  // namespace relevo::controller

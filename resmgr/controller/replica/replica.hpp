@@ -1,0 +1,277 @@
+// The replicated state: the CIB, who is how old, and what was applied. Only ordered messages, views and quorum change it,
+// so all members of one synced view hold the same. It sends nothing and knows no time.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "resmgr/cib/properties.hpp"
+#include "resmgr/controller/replica/messages.hpp"
+#include "resmgr/controller/replica/status.hpp"
+#include "resmgr/controller/replica/ticket_revocations.hpp"
+
+namespace relevo::controller {
+
+class NamedResource;
+
+/// Why a change is refused, see Replica::misses_memory().
+inline constexpr std::string_view missing_memory =
+    "a node that is away may know changes that are lost here, since another one came with an empty disk: start it, or "
+    "take it out of the node list";
+
+/// The name of the file that keeps a configuration which was not taken over.
+[[nodiscard]] std::string apart_file(const cib::Version& version);
+
+/// What a client's command did.
+struct CommandOutcome {
+  bool repeated = false;  ///< it had been applied before: a resent one
+  bool configuration_changed = false;
+  Answer answer;
+  std::uint64_t fence = 0;  ///< the entry that tells what comes of the fence that was asked for
+};
+
+/// What an outcome means.
+enum class FenceEffect {
+  none,  ///< nobody waited for it any more
+  failed,
+  down,       ///< nothing runs there
+  let_in,     ///< switched on, or allowed to take part
+  outdated,   ///< it succeeded, but the node has rejoined since, so it proves nothing about the node now
+  cancelled,  ///< the node returned before any device had run
+};
+
+/// A fence that ended before any device was called.
+struct CancelledFence {
+  enum class Cause { target_returned, quorum_lost, fencing_disabled };
+  std::string target;
+  Cause cause;
+};
+
+class Replica {
+ public:
+  /// What the disk had.
+  void start(cib::Document cib, std::uint64_t lineage, ConfigAncestry trail);
+
+  // ---- ordered events
+
+  /// A regular configuration. Gives the nodes that count as lost by it.
+  std::vector<NodeId> set_ring(const Configuration& ring);
+  /// A transitional configuration: what is still delivered is seen by `together` alone.
+  void ring_breaks(const std::vector<NodeId>& together) { together_ = together; }
+  /// True when the partition's right to act changed.
+  bool set_quorum(const QuorumView& quorum);
+  /// A synced member left: how its node stands now.
+  Standing depart(const groups::Departure& departure);
+  /// The outcome of a sync: `image` from the `chosen` member, the others' own histories.
+  Status load(const Image& image, const groups::Member& chosen, const std::map<groups::Member, Hello>& hellos);
+  CommandOutcome apply(const Command& command, NodeId from);
+  /// False: refused, because the node may not start anything now.
+  bool apply(const OpRequest& request);
+  /// True when it was a failure or something nobody asked for.
+  bool apply(const OpResult& result);
+  void apply(const NodeShutdown& shutdown);
+  /// True when the node's standing changed by it.
+  bool apply(const NodeLost& lost);
+  void apply(const Idle& idle);
+  /// True when the partition may act by it.
+  bool apply(const Proceed& proceed);
+  /// Gives the number of the entry: of a new one, or of one that is or was about the same.
+  /// `planned`: the DC's plan asks for it.
+  Result<std::uint64_t> begin_fence(const FenceRequest& request, bool planned = false);
+  /// A call of a fence agent. False: it must not run, because its fence has ended or the partition may not fence.
+  bool begin_fence_call(const executor::Operation& call);
+  FenceEffect apply(const Fenced& fenced);
+  /// Gives the number of the entry that records it, or nothing if the proof is no longer valid.
+  std::optional<std::uint64_t> apply(const PoweredOff& proof);
+  /// The fences that ordered events have cancelled since the last call.
+  [[nodiscard]] std::vector<CancelledFence> take_cancelled_fences() { return std::exchange(cancelled_fences_, {}); }
+
+  // ---- questions
+
+  [[nodiscard]] Image image(std::uint8_t level) const;
+  [[nodiscard]] const cib::Document& cib() const { return cib_; }
+  /// A cluster option that is a time.
+  [[nodiscard]] Duration option(std::string_view name) const { return cib::duration_option(cib_, name); }
+  /// Each node of a partition without quorum stops all its resources by itself. Otherwise the DC still plans.
+  [[nodiscard]] bool stops_without_quorum() const;
+  [[nodiscard]] bool ignores_quorum() const;
+  /// This partition has no quorum, and its DC plans only because some resources need none (`requires=nothing`).
+  [[nodiscard]] bool runs_exempt_resources() const;
+  /// What ran on a lost node waits so long for its end there: not at all when both halves of a cluster may act.
+  [[nodiscard]] Duration guard_time() const;
+  [[nodiscard]] std::uint64_t lineage() const { return lineage_; }
+  [[nodiscard]] const ConfigAncestry& trail() const { return trail_; }
+  /// By which level of releases all synced members compute: the lowest of theirs.
+  [[nodiscard]] std::uint8_t level() const;
+  /// The `crm_feature_set` that all write: the first release had another one in its histories than it told its agents.
+  [[nodiscard]] std::string_view feature_set() const;
+  /// See Details::proven.
+  [[nodiscard]] bool is_proven(NodeId node) const;
+  [[nodiscard]] const Configuration& ring() const { return ring_; }
+  [[nodiscard]] const QuorumView& quorum() const { return quorum_; }
+  /// Synced members, oldest first.
+  [[nodiscard]] const std::vector<groups::Member>& seniority() const { return seniority_; }
+  [[nodiscard]] std::optional<groups::Member> leader() const;
+  /// What only a leader may say counts from `member`. One that was not scheduled for a while may still take itself for
+  /// the leader after the others have gone on without it. Level 0 believes everyone.
+  [[nodiscard]] bool follows(const groups::Member& member) const { return level() == 0 || leader() == member; }
+  [[nodiscard]] std::string name_of(NodeId node) const;
+  [[nodiscard]] std::optional<NodeId> node_of(const std::string& name) const;
+  [[nodiscard]] std::string uuid_of(NodeId node) const;
+  [[nodiscard]] const std::map<NodeId, std::string>& names() const { return names_; }
+  /// Enough of the votes are resource managers in sync, and their state is the cluster's: a change may be accepted.
+  [[nodiscard]] bool may_change() const {
+    return may_act() && has_votes() && !misses_memory() && !unfenced_peer() && !peer_that_may_be_ahead();
+  }
+  /// In a two-node cluster, the lost node that has yet to be fenced. Both halves have quorum until then, and a change
+  /// that either acknowledged would be lost if that half lost the fence race.
+  [[nodiscard]] std::optional<NodeId> unfenced_peer() const;
+  /// With fencing and a quorum device, the other of two nodes if it may have held the device's vote since the two were
+  /// last in sync. It may then have acknowledged changes that this node lacks, and one side's changes would be lost.
+  /// With `two_node`, a peer that was only cut off from its storage and can still power this node off, or one that
+  /// this process has not met since it was restarted.
+  [[nodiscard]] std::optional<NodeId> peer_that_may_be_ahead() const;
+  /// Returns the version by which a sync ranks this state. Attributes that were stored while an unseen peer may be ahead
+  /// do not count, because they must not outrank the changes that the peer has acknowledged.
+  [[nodiscard]] cib::Version ranked_version() const;
+  /// This partition runs agents although it may not change the configuration: it ignores quorum, or its peer may be
+  /// ahead. It stores the attributes that those agents write.
+  [[nodiscard]] bool takes_only_attributes() const;
+  /// If this partition may not change the CIB but accepts that change because it only revokes tickets: those tickets.
+  [[nodiscard]] TicketRevocations revocations_without_votes(const cib::Change& change) const;
+  /// The votes are there only because of nodes that came with an empty disk: somebody who is away may know changes that
+  /// nobody here does, and what is changed now would be lost when he is back.
+  [[nodiscard]] bool misses_memory() const;
+  /// The votes of `members` are enough for what a change needs.
+  [[nodiscard]] bool is_enough(const std::vector<groups::Member>& members) const;
+  /// What a node has told of its disk, if that does not take the configuration.
+  [[nodiscard]] std::optional<std::string> disk_trouble(NodeId node) const;
+  /// Hosts of the ring whose resource managers might know more than the synced ones, which therefore wait for them.
+  [[nodiscard]] std::vector<NodeId> unheard() const;
+  /// The partition has quorum and its state is the cluster's.
+  [[nodiscard]] bool may_act() const { return quorum_.quorate && established_; }
+  /// Nodes that are members, not asked to shut down, and have nothing pending, count as quiet.
+  [[nodiscard]] bool has_pending() const;
+  [[nodiscard]] bool is_in_ring(NodeId node) const;
+  /// Nobody on the host can have stopped what it ran: its leases have to end.
+  [[nodiscard]] bool is_orphaned(NodeId node) const { return orphaned_.contains(node) || is_in_ring(node); }
+  [[nodiscard]] bool is_shutting_down(NodeId node) const;
+  [[nodiscard]] bool is_idle() const { return idle_; }
+  /// Counts everything that may need a plan.
+  [[nodiscard]] std::uint64_t position() const { return position_; }
+  [[nodiscard]] std::string digest() const;
+  /// What belongs on disk, and its fingerprint.
+  [[nodiscard]] std::string disk_text() const { return cib_.disk_text(); }
+
+  [[nodiscard]] const Fences& fences() const { return fences_; }
+  [[nodiscard]] bool is_fencing_enabled() const { return fencing_enabled_; }
+  [[nodiscard]] bool may_fence() const;
+  /// The node has a synced resource manager.
+  [[nodiscard]] bool is_member(NodeId node) const;
+  /// The node was lost, has not been fenced, and is not in the ring.
+  [[nodiscard]] bool is_unclean_and_silent(NodeId node) const;
+  /// A pending fence may take the node down at any moment, so nothing is started on it.
+  [[nodiscard]] bool is_being_fenced(const std::string& node) const;
+  /// A member of an older release: nobody is fenced while it is in sync.
+  [[nodiscard]] std::optional<std::string> member_without_fencing() const;
+  /// Who has that node fenced.
+  [[nodiscard]] std::optional<groups::Member> fencer_of(const std::string& target) const;
+
+  /// The nodes of cluster.conf. A reload changes them on all members at the same place in the order.
+  void set_node_list(const std::vector<NodeName>& nodes);
+  void set_members_unsynced();
+  /// A new sync has begun: until load() the members that are known here are those of an older state.
+  void begin_sync() { in_sync_ = false; }
+
+ private:
+  void touch();
+  void set_cib(cib::Document cib);
+  [[nodiscard]] bool has_votes() const { return is_enough(seniority_); }
+  [[nodiscard]] std::uint32_t votes_of(const std::vector<groups::Member>& members) const;
+  [[nodiscard]] std::uint32_t votes_of_nodes() const;
+  [[nodiscard]] std::vector<groups::Member> proven_members() const;
+  [[nodiscard]] bool is_majority() const;
+  [[nodiscard]] bool policy_stops_resources() const;
+  /// The resources that may run although this partition has no quorum. Empty while it has quorum.
+  [[nodiscard]] std::set<std::string> exempt_resources() const;
+  [[nodiscard]] bool may_start_without_quorum(const std::string& resource) const;
+  /// One of two nodes, which acts by the vote of a quorum device, with fencing on.
+  [[nodiscard]] bool is_alone_with_arbiter() const;
+  void track_currency();
+  void track_unseen_peer();
+  bool refresh_rights();
+  void refresh_attributes();
+  /// `are_new`: they were added to a running cluster, so they have never run a resource.
+  bool ensure_nodes(bool are_new);
+  void add_names(const std::vector<NodeName>& names);
+  /// Forgets the nodes that are neither in cluster.conf nor in the CIB, so that they are not added again and fenced.
+  void forget_removed_nodes();
+  void take_in(const groups::Member& member, const Hello& hello, bool joined);
+  void refresh_absent();
+  void mark(NodeId node, Standing standing);
+  Answer run(const cib::Change& change, bool& configuration_changed);
+  Answer run(const CleanupRequest& cleanup);
+  Answer run(const AttributeRequest& attribute);
+  void run(const FenceRequest& request, CommandOutcome& outcome);
+  Answer run(const FenceCleanupRequest& cleanup);
+  Result<std::uint64_t> confirm_fence(const FenceRequest& request, NodeId node, FenceEntry* pending);
+  /// Nothing runs on the node, and it is not expected back.
+  void mark_fenced(NodeId node);
+  /// Returns whether the other of two nodes can still win the fence race after these devices have fenced it.
+  [[nodiscard]] bool can_still_fence(NodeId peer, const Fenced& fenced) const;
+  /// What a successful fence means for its target.
+  FenceEffect complete_fence(FenceEntry& entry, NodeId node);
+  [[nodiscard]] bool has_rebooted(const FenceEntry& entry, NodeId node) const;
+  /// Cancels pending fences that are no longer justified, and marks members that a dispatched fence may still hit.
+  void review_fences();
+  /// What an accepted request leaves in the CIB.
+  void write_down(const OpRequest& request, const std::string& uuid);
+  void clean(NodeId node, const NamedResource& named, bool refresh, Cleaned& cleaned);
+
+  cib::Document cib_;
+  bool fencing_enabled_ = true;  ///< read from the CIB once, because every step asks for it
+  std::uint64_t lineage_ = 0;
+  ConfigAncestry trail_;
+  bool established_ = false;
+  /// What this node knows about its copy when it is alone with the arbiter. It is not replicated.
+  enum class Currency : std::uint8_t {
+    unknown,    ///< the peer may have gone on alone
+    shared,     ///< in sync with the peer, and no other node can have had the arbiter's vote since
+    newest,     ///< this node went on alone from `shared`, so the peer cannot have
+    confirmed,  ///< an administrator has confirmed that the peer is off, and takes the risk
+  };
+  Currency currency_ = Currency::unknown;
+  /// See can_still_fence(). Only a node that is alone has one, so it is not part of the shared state.
+  std::optional<NodeId> still_fencing_peer_;
+  /// See track_unseen_peer(). It is not part of the shared state either.
+  std::optional<NodeId> unseen_peer_;
+  cib::Version version_without_peer_;  ///< the version when `unseen_peer_` was set
+  bool was_unblocked_ = false;  ///< this node gained quorum alone, because an administrator ended wait_for_all
+  bool in_sync_ = false;
+  /// What a synced member brought with it.
+  struct Peer {
+    std::uint8_t level = 0;
+    bool proven = false;  ///< see Details
+  };
+  std::map<NodeId, Peer> peers_;
+  std::vector<groups::Member> seniority_;
+  std::map<NodeId, std::string> names_;
+  std::set<NodeId> node_list_;
+  std::map<NodeId, LastCommand> commands_;
+  std::set<NodeId> orphaned_;
+  Fences fences_;
+  std::map<NodeId, Incarnation> incarnations_;  ///< the last one that joined
+  std::vector<CancelledFence> cancelled_fences_;
+  std::uint64_t position_ = 0;
+  bool idle_ = false;
+  Configuration ring_;
+  std::vector<NodeId> together_;  ///< while the ring breaks up
+  QuorumView quorum_;
+};
+
+}  // namespace relevo::controller

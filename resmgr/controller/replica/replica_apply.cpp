@@ -1,0 +1,228 @@
+// The group's messages, applied to the replicated state. The same message at the same place gives the same state
+// everywhere: no time and no local knowledge enters here.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "common/xml/tree.hpp"
+#include "resmgr/cib/attributes/private.hpp"
+#include "resmgr/cib/attributes/transient.hpp"
+#include "resmgr/controller/replica/attribute_changes.hpp"
+#include "resmgr/controller/replica/history.hpp"
+#include "resmgr/controller/replica/replica.hpp"
+#include "resmgr/executor/core.hpp"
+#include "resmgr/model/text_validation.hpp"
+
+namespace relevo::controller {
+namespace {
+
+constexpr std::size_t remembered_refusals = 32;
+
+bool is_number(std::string_view text) {
+  return !text.empty() && std::all_of(text.begin(), text.end(), [](char c) { return c >= '0' && c <= '9'; });
+}
+
+/// The parts of a bundle stand nowhere in the configuration: `web-0`, `web-docker-0`, `web-ip-192.168.1.2`.
+bool is_bundle_part(std::string_view recorded, std::string_view bundle) {
+  if (!recorded.starts_with(bundle) || !recorded.substr(bundle.size()).starts_with('-')) return false;
+  const auto part = recorded.substr(bundle.size() + 1);
+  if (part.starts_with("ip-")) return part.find('.') != std::string_view::npos;  // also for the colons of IPv6: no id may hold them
+  for (const std::string_view container : {"docker-", "podman-", "rkt-"})
+    if (part.starts_with(container)) return is_number(part.substr(container.size()));
+  return is_number(part);
+}
+
+}  // namespace
+
+/// What a cleanup named. Found in the configuration once: there may be thousands of results to ask it about.
+class NamedResource {
+ public:
+  NamedResource(const cib::Document& cib, const std::string& name) : name_(name) {
+    const auto element = cib.section("resources").find_node([&](const pugi::xml_node& node) { return xml::attribute_or(node, "id") == name; });
+    is_bundle_ = std::string_view(element.name()) == "bundle";
+    for (const auto& found : element.select_nodes(".//primitive")) primitives_.emplace(xml::attribute_or(found.node(), "id"));
+  }
+  /// Results are recorded by primitive and instance.
+  [[nodiscard]] bool has(std::string_view recorded) const {
+    const auto primitive = recorded.substr(0, recorded.rfind(':'));
+    return name_.empty() || recorded == name_ || primitive == name_ || primitives_.contains(primitive) || (is_bundle_ && is_bundle_part(recorded, name_));
+  }
+
+ private:
+  std::string name_;  ///< empty: all of them
+  bool is_bundle_ = false;
+  std::set<std::string, std::less<>> primitives_;
+};
+
+CommandOutcome Replica::apply(const Command& command, NodeId from) {
+  CommandOutcome outcome;
+  auto& last = commands_[from];
+  if (last.instance != command.instance) last = {command.instance, 0, {}};
+  if (command.id <= last.id && std::erase(last.refused, command.id) == 0) {
+    outcome.repeated = true;
+    outcome.answer = cib_.version();
+    if (const auto* fence = std::get_if<FenceRequest>(&command.what))
+      if (const auto* known = fences_.newest(fence->order.node)) outcome.fence = known->number;
+    return outcome;
+  }
+  last.id = std::max(last.id, command.id);
+  // Also what changes nothing is part of the state that is compared. The first release does not count it.
+  if (level() >= 1) ++position_;
+  if (const auto* change = std::get_if<cib::Change>(&command.what))
+    outcome.answer = run(*change, outcome.configuration_changed);
+  else if (const auto* cleanup = std::get_if<CleanupRequest>(&command.what))
+    outcome.answer = run(*cleanup);
+  else if (const auto* attribute = std::get_if<AttributeRequest>(&command.what))
+    outcome.answer = run(*attribute);
+  else if (const auto* fence = std::get_if<FenceRequest>(&command.what))
+    run(*fence, outcome);
+  else
+    outcome.answer = run(std::get<FenceCleanupRequest>(command.what));
+  if (level() >= 1 && std::holds_alternative<Error>(outcome.answer)) {
+    last.refused.push_back(command.id);
+    if (last.refused.size() > remembered_refusals) last.refused.erase(last.refused.begin());
+  }
+  return outcome;
+}
+
+TicketRevocations Replica::revocations_without_votes(const cib::Change& change) const {
+  return may_change() || level() < private_attributes_level ? TicketRevocations{} : revoked_tickets(cib_, change);
+}
+
+Answer Replica::run(const cib::Change& change, bool& configuration_changed) {
+  if (!may_change() && !(takes_only_attributes() && changes_only_attributes(cib_, change)) &&
+      revocations_without_votes(change).empty()) {
+    return Error{misses_memory()   ? std::string(missing_memory)
+                 : unfenced_peer() ? fmt::format("{} is lost and has not been fenced yet", name_of(*unfenced_peer()))
+                 : quorum_.quorate ? "not enough resource managers are in the cluster to keep a change safe"
+                                   : fmt::format("this partition has no quorum: {}", quorum_.reason),
+                 ErrorKind::no_quorum};
+  }
+  auto applied = cib::apply(cib_, change, feature_set());
+  if (!applied) return applied.error();
+  const auto before = cib_.version();
+  set_cib(std::move(applied->document));
+  configuration_changed = applied->configuration_changed;
+  if (configuration_changed) trail_.record_change(partition_hash(ring_.ring, together_), before, cib_.version());
+  if (applied->changed) {
+    ++position_;
+    idle_ = false;
+  }
+  if (configuration_changed) forget_removed_nodes();
+  if (configuration_changed && fences_.has_pending()) review_fences();
+  return cib_.version();
+}
+
+Answer Replica::run(const CleanupRequest& cleanup) {
+  Cleaned cleaned;
+  if (!cleanup.node.empty() && !node_of(cleanup.node))
+    return Error{fmt::format("node '{}' is not known", cleanup.node), ErrorKind::not_found};
+  const NamedResource named(cib_, cleanup.resource);
+  // What is recorded of an absent node goes only when somebody names it, and so vouches for it.
+  const auto node = node_of(cleanup.node);
+  for (const auto& member : seniority_)
+    if (cleanup.node.empty() || member.node == *node) clean(member.node, named, cleanup.refresh, cleaned);
+  const auto is_it = [&](const groups::Member& member) { return member.node == *node; };
+  // The first release knows only members.
+  const bool is_absent = !cleanup.node.empty() && std::none_of(seniority_.begin(), seniority_.end(), is_it);
+  if (is_absent && level() >= 1) clean(*node, named, cleanup.refresh, cleaned);
+  if (!cleaned.items.empty()) touch();
+  return cleaned;
+}
+
+void Replica::clean(NodeId node, const NamedResource& named, bool refresh, Cleaned& cleaned) {
+  const auto uuid = uuid_of(node);
+  for (const auto& resource : recorded_resources(cib_, uuid)) {
+    if (!named.has(resource)) continue;
+    if (!refresh && !has_failure(cib_, uuid, resource)) continue;
+    forget_resource(cib_, uuid, resource);
+    forget_failures(cib_, uuid, resource);
+    cleaned.items.push_back({resource, name_of(node)});
+  }
+}
+
+Answer Replica::run(const AttributeRequest& attribute) {
+  const auto node = node_of(attribute.node);
+  if (!node) return Error{fmt::format("node '{}' is not known", attribute.node), ErrorKind::not_found};
+  const auto uuid = uuid_of(*node);
+  // The first release lets its clients send anything, and a control character would end every tool.
+  const auto name = model::replace_invalid_bytes(attribute.name);
+  const bool changed = attribute.value
+                           ? attributes::set_transient(cib_, uuid, name, model::replace_invalid_bytes(*attribute.value))
+                           : attributes::remove_transient(cib_, uuid, name);
+  if (changed && !(attributes::is_private_name(name) && level() >= private_attributes_level)) touch();
+  return Done{};
+}
+
+bool Replica::apply(const OpRequest& request) {
+  const auto node = node_of(request.node);
+  const auto& op = request.operation;
+  if (!node) return false;
+  const bool starts = op.task == "start" || op.task == "promote" || op.task == "migrate_from";
+  // It was ordered after something that its sender did not know yet.
+  if (starts && (is_shutting_down(*node) || (!may_act() && !may_start_without_quorum(op.resource)))) return false;
+  if (starts && level() >= safe_fencing_level && is_being_fenced(request.node)) return false;
+  if (!is_member(*node)) return false;
+  const auto uuid = uuid_of(*node);
+  write_down(request, uuid);
+  touch();
+  return true;
+}
+
+void Replica::write_down(const OpRequest& request, const std::string& uuid) {
+  const auto& op = request.operation;
+  if (op.task == "cancel") {
+    forget_recurring(cib_, uuid, op.resource, cancelled_task(op), op.interval);
+  } else if (op.task == clear_failures_task) {
+    forget_failures(cib_, uuid, op.resource);
+    forget_last_failure(cib_, uuid, op.resource);
+  } else if (op.task == forget_task) {
+    forget_resource(cib_, uuid, op.resource);
+  } else {
+    // The executor ends them without a result. The next plan must see that they have to be started again.
+    if (level() >= safe_fencing_level && executor::ends_recurring(op.task))
+      forget_all_recurring(cib_, uuid, op.resource);
+    record(cib_, uuid, request.node, pending(op, request.at), feature_set());
+  }
+}
+
+bool Replica::apply(const OpResult& message) {
+  const auto node = node_of(message.node);
+  if (!node) return false;
+  const auto uuid = uuid_of(*node);
+  // A fenced node may still be reporting. Its history must stay empty, or its resources would not be recovered.
+  if (level() >= safe_fencing_level && !is_member(*node) && standing(cib_, uuid) == Standing::left) return false;
+  record(cib_, uuid, message.node, message.result, feature_set(),
+         level() >= safe_fencing_level ? KeepPending::after_any_operation : KeepPending::after_probe);
+  const bool counted = count_failure(cib_, uuid, message.result);
+  touch();
+  return counted || is_failure(message.result);
+}
+
+void Replica::apply(const NodeShutdown& shutdown) {
+  attributes::set_transient(cib_, uuid_of(shutdown.node), "shutdown", fmt::format("{}", shutdown.at.seconds));
+  touch();
+}
+
+bool Replica::apply(const NodeLost& lost) {
+  if (standing(cib_, uuid_of(lost.node)) != Standing::process_gone) return false;
+  mark(lost.node, Standing::lost);
+  touch();
+  return true;
+}
+
+void Replica::apply(const Idle& idle) {
+  if (idle.position == position_) idle_ = true;
+}
+
+bool Replica::apply(const Proceed& proceed) {
+  if (proceed.ring != ring_.ring || unheard().empty()) return false;
+  established_ = true;
+  // The nodes of a cluster that is only now coming up are not new: they may have run resources before.
+  if (level() >= safe_fencing_level && ensure_nodes(false)) count_configuration(cib_);
+  touch();
+  refresh_rights();
+  return true;
+}
+
+}  // namespace relevo::controller

@@ -1,0 +1,127 @@
+// Bookkeeping of pending commands.
+#include "resmgr/controller/sync/requests.hpp"
+
+#include <algorithm>
+#include <limits>
+
+namespace relevo::controller {
+namespace {
+
+constexpr auto no_id = std::numeric_limits<std::uint64_t>::max();
+
+bool is_change(const Command& command) { return std::holds_alternative<cib::Change>(command.what); }
+bool is_attribute_write(const Command& command) { return std::holds_alternative<AttributeRequest>(command.what); }
+
+}  // namespace
+
+Error in_doubt(const std::string& why) {
+  return {why + "; the change had been sent before that and may have been applied by the other nodes",
+          ErrorKind::timeout};
+}
+
+void PendingCommands::add(ConnectionId connection, std::uint64_t request, Command command, Instant deadline,
+                          bool needs_votes) {
+  command.id = 0;
+  pending_.push_back({connection, request, std::move(command), false, std::nullopt, deadline, needs_votes});
+}
+
+std::vector<Command> PendingCommands::take_unsent(bool with_changes) {
+  // Whoever has applied an id takes all smaller ones for applied, too: what has one goes first, in their order.
+  std::stable_sort(pending_.begin(), pending_.end(), [](const auto& a, const auto& b) {
+    return (a.command.id != 0 ? a.command.id : no_id) < (b.command.id != 0 ? b.command.id : no_id);
+  });
+  std::vector<Command> commands;
+  for (auto& pending : pending_) {
+    if (pending.sent) continue;
+    const bool waits = !with_changes && is_change(pending.command) && pending.needs_votes;
+    if (waits && pending.was_sent()) break;
+    if (waits) continue;
+    if (!pending.was_sent()) pending.command.id = ++last_id_;
+    pending.sent = true;
+    commands.push_back(pending.command);
+  }
+  return commands;
+}
+
+void PendingCommands::resend_all() {
+  // An applied one is sent again too: if the new state holds it, it is recognised and only waits for the disks.
+  for (auto& pending : pending_) {
+    pending.sent = false;
+    pending.applied.reset();
+  }
+}
+
+PendingCommands::Pending* PendingCommands::find(std::uint64_t id) {
+  const auto found = std::find_if(pending_.begin(), pending_.end(), [id](const auto& p) { return p.command.id == id; });
+  return found == pending_.end() ? nullptr : &*found;
+}
+
+std::optional<Reply> PendingCommands::finish(std::uint64_t id, Answer answer) {
+  auto replies =
+      take([id](const Pending& p) { return p.command.id == id; }, [&](const Pending&) { return std::move(answer); });
+  return replies.empty() ? std::nullopt : std::optional(std::move(replies.front()));
+}
+
+void PendingCommands::client_gone(ConnectionId connection) {
+  // What was sent cannot be called back; what was not is dropped.
+  std::erase_if(pending_, [&](const auto& pending) { return pending.connection == connection; });
+}
+
+std::vector<Reply> PendingCommands::stored_everywhere(const cib::Version& lowest) {
+  return take([&](const Pending& p) { return p.applied && *p.applied <= lowest; },
+              [](const Pending& p) { return *p.applied; });
+}
+
+std::vector<Reply> PendingCommands::answer_applied(const Error& error) {
+  return take([](const Pending& p) { return p.applied.has_value(); }, [&](const Pending&) { return error; });
+}
+
+std::vector<Reply> PendingCommands::expire(Instant now) {
+  return take([now](const Pending& p) { return p.deadline <= now; },
+              [](const Pending& p) {
+                if (p.was_sent())
+                  return Error{"no confirmation from every member in time: the change may have been applied",
+                               ErrorKind::timeout};
+                return Error{"the cluster is in a membership change and took nothing: try again", ErrorKind::try_again};
+              });
+}
+
+std::vector<Reply> PendingCommands::refuse_changes(const Error& error) {
+  return take([](const Pending& p) { return !p.sent && is_change(p.command) && p.needs_votes; },
+              [&](const Pending& p) { return p.was_sent() ? in_doubt(error.message) : error; });
+}
+
+std::vector<Reply> PendingCommands::refuse_unsent(const Error& error) {
+  return take([](const Pending& p) { return !p.sent; },
+              [&](const Pending& p) { return p.was_sent() ? in_doubt(error.message) : error; });
+}
+
+std::vector<PendingCommands::Pending> PendingCommands::take_attribute_writes(const std::string& node) {
+  std::vector<Pending> taken;
+  std::erase_if(pending_, [&](const Pending& pending) {
+    const auto* write = std::get_if<AttributeRequest>(&pending.command.what);
+    if (write == nullptr || write->node != node) return false;
+    taken.push_back(pending);
+    return true;
+  });
+  return taken;
+}
+
+std::vector<Reply> PendingCommands::refuse_attribute_writes(const Error& error) {
+  return take([](const Pending& p) { return is_attribute_write(p.command); },
+              [&](const Pending& p) { return p.was_sent() ? in_doubt(error.message) : error; });
+}
+
+bool PendingCommands::has_attribute_write(ConnectionId connection) const {
+  return std::any_of(pending_.begin(), pending_.end(),
+                     [&](const Pending& p) { return p.connection == connection && is_attribute_write(p.command); });
+}
+
+std::optional<Instant> PendingCommands::next_deadline() const {
+  std::optional<Instant> next;
+  for (const auto& pending : pending_)
+    if (!next || pending.deadline < *next) next = pending.deadline;
+  return next;
+}
+
+}  // namespace relevo::controller

@@ -1,0 +1,33 @@
+// Announces virtual IPs again (gratuitous ARP, or neighbor advertisements) after a split-brain, when some neighbors
+// still send to a node that has released the address. It never adds or removes an address.
+#pragma once
+
+#include <map>
+#include <string>
+
+#include "common/io/loop.hpp"
+#include "resmgr/controller/types.hpp"
+
+namespace relevo::resmgr {
+
+/// Sends the announcements that the controller requests with a Claim.
+class AddressAnnouncer {
+ public:
+  /// `lease_dir` is the directory of IPaddr2's lease records. Resources without a record are ignored.
+  AddressAnnouncer(io::Loop& loop, std::string lease_dir) : lease_dir_(std::move(lease_dir)), timer_(loop) {}
+
+  /// Announces the resource's address now and twice more, because a packet may be lost. `arp_count=0` disables that.
+  /// If another node also had the address, a marker file tells the tracker to run its notify scripts again.
+  void announce_claim(const controller::Claim& claim);
+
+ private:
+  /// Sends one announcement, unless `is_silent`. Returns the address, or an empty string if this node does not have it.
+  std::string announce(const std::string& resource, bool is_silent) const;
+  void repeat();
+
+  std::string lease_dir_;
+  io::Timer timer_;
+  std::map<std::string, int> remaining_;  ///< the number of remaining announcements, by resource
+};
+
+}  // namespace relevo::resmgr

@@ -1,0 +1,40 @@
+// Turns successive configurations into history entries, and applies the retention limits to the history file.
+#include "resmgr/daemon/event_log_writer.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "resmgr/events/log/file/file.hpp"
+#include "resmgr/events/log/merge.hpp"
+
+namespace relevo::resmgr {
+namespace {
+
+/// Trimming reads the whole file. It is first tried at 4 MiB, and then after each further 512 KiB.
+constexpr std::size_t first_trim_size = 4U << 20, trim_size_step = 512U << 10;
+
+}  // namespace
+
+EventLogWriter::EventLogWriter(std::string path) : path_(std::move(path)), next_trim_size_(first_trim_size) {}
+
+void EventLogWriter::record_configuration(std::string cib, WallTime at, bool is_single_change) {
+  const auto before = std::exchange(last_, std::move(cib));
+  if (before.empty() || before == last_) return;
+  const auto old_document = cib::Document::parse(before), new_document = cib::Document::parse(last_);
+  if (!old_document || !new_document) return;
+  auto entry = events::change_entry(*old_document, *new_document, is_single_change);
+  entry.at = at;
+  if (entry.from_version != entry.version || entry.digest_before != entry.digest_after) add(entry);
+}
+
+void EventLogWriter::add(const events::Entry& entry) {
+  const auto size = events::append_entry(path_, entry);
+  if (size < next_trim_size_) return;
+  (void)events::rewrite(path_, 0, [&](const std::string& text) {
+    auto kept = std::string(events::apply_retention(text, entry.at));
+    next_trim_size_ = std::max(kept.size() + trim_size_step, first_trim_size);
+    return kept;
+  });
+}
+
+}  // namespace relevo::resmgr

@@ -1,0 +1,29 @@
+// Appends this node's events and configuration changes to the event history, and trims the file.
+// relevo-hostd adds the entries that this node has missed.
+#pragma once
+
+#include <cstddef>
+#include <string>
+
+#include "resmgr/events/log/event_log.hpp"
+
+namespace relevo::resmgr {
+
+/// The resource manager's writer for the history file. It blocks, so it is used only on the helper thread.
+class EventLogWriter {
+ public:
+  explicit EventLogWriter(std::string path);
+
+  /// Records the difference between `cib`, which has just been stored, and the previous call's. The first call only
+  /// sets the baseline. For `is_single_change`, see journal::change_entry().
+  void record_configuration(std::string cib, WallTime at, bool is_single_change = false);
+  /// Appends an entry, and removes old entries if the file has grown enough.
+  void add(const events::Entry& entry);
+
+ private:
+  std::string path_;
+  std::string last_;            ///< the previous configuration; empty if it is not known yet
+  std::size_t next_trim_size_;  ///< the file size at which old entries are next removed
+};
+
+}  // namespace relevo::resmgr

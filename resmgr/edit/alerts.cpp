@@ -1,0 +1,130 @@
+// Validates edits of alerts and recipients and turns them into CIB operations.
+#include "resmgr/edit/alerts.hpp"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "common/base/text.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/edit/constraint_checks.hpp"
+#include "resmgr/edit/draft.hpp"
+
+namespace relevo::edit {
+namespace {
+
+/// Applies the settings to an alert or recipient. `target` names the attribute for wish.target: path or value.
+void apply_alert_spec(const Draft& draft, pugi::xml_node node, const char* target, const AlertSpec& spec) {
+  if (spec.target) xml::set_attribute(node, target, *spec.target);
+  if (spec.description && spec.description->empty()) node.remove_attribute("description");
+  if (spec.description && !spec.description->empty()) xml::set_attribute(node, "description", *spec.description);
+  update_block(draft, node, "instance_attributes", spec.options);
+  update_block(draft, node, "meta_attributes", spec.meta);
+}
+
+/// Warns about unknown meta attributes and about a timeout that cannot be parsed.
+void check_alert_meta(EditResult& change, const AlertSpec& spec) {
+  for (const auto& [name, value] : spec.meta) {
+    if (name != "timeout" && name != "timestamp-format" && name != "enabled")
+      change.warnings.push_back(
+          fmt::format("nobody knows the meta option '{}': there are 'enabled', 'timeout', 'timestamp-format'", name));
+    if (name == "timeout" && !value.empty() && !parse_duration(value))
+      change.warnings.push_back(invalid_duration_message(name, value));
+  }
+}
+
+/// Adds a forceable error if another recipient of the alert has the same value. Each event would be sent twice.
+void check_duplicate_recipient(const EditContext& context, EditResult& change, const pugi::xml_node& alert,
+                               const AlertSpec& spec) {
+  for (const auto& other : alert.children("recipient"))
+    if (spec.target && xml::attribute_or(other, "value") == *spec.target && xml::attribute_or(other, "id") != spec.id)
+      change.add_forceable_error(context, fmt::format("Recipient '{}' in alert '{}' already exists", *spec.target,
+                                                      xml::attribute_or(alert, "id")));
+}
+
+/// Deletes the elements with the tag `element` and the given IDs. `kind` names them in error messages.
+EditResult remove_from_alerts(const EditContext& context, const std::vector<std::string>& ids, const char* element,
+                              const char* kind) {
+  EditResult change;
+  Draft draft(context.document);
+  for (const auto& id : ids) {
+    auto found = xml::find(draft.section("alerts"), element, id);
+    if (found)
+      found.parent().remove_child(found);
+    else
+      change.add_error(fmt::format("{} '{}' does not exist", kind, id));
+  }
+  change.operations = draft.operations();
+  return change;
+}
+
+}  // namespace
+
+EditResult create_alert(const EditContext& context, const AlertSpec& spec) {
+  EditResult change;
+  Draft draft(context.document);
+  check_alert_meta(change, spec);
+  if (!spec.target || spec.target->empty()) change.add_error("required option 'path' is missing");
+  if (!spec.id.empty()) check_new_id(draft, change, spec.id);
+  auto alert = draft.section("alerts").append_child("alert");
+  xml::set_attribute(alert, "id", spec.id.empty() ? new_id(draft, "alert") : spec.id);
+  apply_alert_spec(draft, alert, "path", spec);
+  change.operations = draft.operations();
+  return change;
+}
+
+EditResult update_alert(const EditContext& context, const AlertSpec& spec) {
+  EditResult change;
+  Draft draft(context.document);
+  check_alert_meta(change, spec);
+  auto alert = xml::child(draft.section("alerts"), "alert", spec.id);
+  if (!alert) {
+    change.add_error(fmt::format("alert '{}' does not exist", spec.id));
+    return change;
+  }
+  if (spec.target && spec.target->empty()) change.add_error("an alert needs a 'path'");
+  apply_alert_spec(draft, alert, "path", spec);
+  change.operations = draft.operations();
+  return change;
+}
+
+EditResult remove_alerts(const EditContext& context, const std::vector<std::string>& ids) {
+  return remove_from_alerts(context, ids, "alert", "alert");
+}
+
+EditResult add_recipient(const EditContext& context, const std::string& id, const AlertSpec& spec) {
+  EditResult change;
+  Draft draft(context.document);
+  check_alert_meta(change, spec);
+  auto alert = xml::child(draft.section("alerts"), "alert", id);
+  if (!alert) change.add_error(fmt::format("alert '{}' does not exist", id));
+  if (!spec.target || spec.target->empty()) change.add_error("required option 'value' is missing");
+  if (!change.errors.empty()) return change;
+  check_duplicate_recipient(context, change, alert, spec);
+  if (!spec.id.empty()) check_new_id(draft, change, spec.id);
+  auto recipient = alert.append_child("recipient");
+  xml::set_attribute(recipient, "id", spec.id.empty() ? new_id(draft, fmt::format("{}-recipient", id)) : spec.id);
+  apply_alert_spec(draft, recipient, "value", spec);
+  change.operations = draft.operations();
+  return change;
+}
+
+EditResult update_recipient(const EditContext& context, const AlertSpec& spec) {
+  EditResult change;
+  Draft draft(context.document);
+  check_alert_meta(change, spec);
+  auto recipient = xml::find(draft.section("alerts"), "recipient", spec.id);
+  if (!recipient) change.add_error(fmt::format("recipient '{}' does not exist", spec.id));
+  if (spec.target && spec.target->empty()) change.add_error("a recipient needs a 'value'");
+  if (!change.errors.empty()) return change;
+  check_duplicate_recipient(context, change, recipient.parent(), spec);
+  apply_alert_spec(draft, recipient, "value", spec);
+  change.operations = draft.operations();
+  return change;
+}
+
+EditResult remove_recipients(const EditContext& context, const std::vector<std::string>& ids) {
+  return remove_from_alerts(context, ids, "recipient", "recipient");
+}
+
+}  // namespace relevo::edit

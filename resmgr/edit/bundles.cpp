@@ -1,0 +1,213 @@
+// Validates and writes bundle elements. Source: Pacemaker Explained, "Bundles".
+#include "resmgr/edit/bundles.hpp"
+
+#include <algorithm>
+#include <cstdint>
+
+#include <fmt/format.h>
+
+#include "common/base/text.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/cib/edit.hpp"
+#include "resmgr/edit/lookup.hpp"
+
+namespace relevo::edit {
+namespace {
+
+using OptionNames = std::vector<std::string>;
+
+// The options that each part of a bundle accepts.
+const OptionNames container_options{"image",        "masters",  "network",           "options",
+                                    "promoted-max", "replicas", "replicas-per-host", "run-command"};
+const OptionNames network_options{"add-host", "control-port", "host-interface", "host-netmask", "ip-range-start"};
+const OptionNames port_map_options{"id", "internal-port", "port", "range"};
+const OptionNames storage_map_options{"id", "options", "source-dir", "source-dir-root", "target-dir"};
+
+/// Adds a forceable error for each option that is not in `known`.
+void check_names(const EditContext& context, const char* what, const Pairs& pairs, const OptionNames& known,
+                 EditResult& change) {
+  for (const auto& [name, value] : pairs) {
+    if (std::find(known.begin(), known.end(), name) != known.end()) continue;
+    change.add_forceable_error(context, fmt::format("invalid {} option '{}'{}, allowed options are: '{}'", what, name,
+                                                    suggestion_suffix(name, known), join(known, "', '")));
+  }
+}
+
+/// Adds an error unless exactly one of the options in `alternatives` is set.
+void require_exactly_one(const char* what, const Pairs& pairs, const OptionNames& alternatives, EditResult& change) {
+  const auto given = std::count_if(alternatives.begin(), alternatives.end(),
+                                   [&](const auto& n) { return !value_or(pairs, n).empty(); });
+  if (given == 0)
+    change.add_error(fmt::format("required {} option '{}' is missing", what, join(alternatives, "' or '")));
+  if (given > 1)
+    change.add_error(fmt::format("Only one of {} options '{}' can be used", what, join(alternatives, "' and '")));
+}
+
+/// Checks the values of numeric options and port ranges. --force overrides only the netmask and range checks.
+void check_numbers(const EditContext& context, const Pairs& pairs, EditResult& change) {
+  struct Rule {
+    std::string_view name;
+    std::int64_t low, high;
+    const char* expected;
+  };
+  static constexpr const char* port = "a port number (1..65535)";
+  static constexpr Rule rules[] = {{"replicas", 1, INT32_MAX, "a positive integer"},
+                                   {"replicas-per-host", 1, INT32_MAX, "a positive integer"},
+                                   {"promoted-max", 0, INT32_MAX, "a non-negative integer"},
+                                   {"masters", 0, INT32_MAX, "a non-negative integer"},
+                                   {"control-port", 1, 65535, port},
+                                   {"port", 1, 65535, port},
+                                   {"internal-port", 1, 65535, port}};
+  for (const auto& [name, value] : pairs) {
+    const auto rule = std::find_if(std::begin(rules), std::end(rules), [&](const auto& r) { return r.name == name; });
+    const auto number = parse_int(value);
+    if (rule != std::end(rules) && !value.empty() && (!number || *number < rule->low || *number > rule->high))
+      change.add_error(fmt::format("'{}' is not a valid {} value, use {}", value, name, rule->expected));
+    if (name == "host-netmask" && !value.empty() && (!number || *number < 1 || *number > 32))
+      change.add_forceable_error(
+          context,
+          fmt::format("'{}' is not a valid host-netmask value, use a number of bits of the mask (1..32)", value));
+    const auto ends = split(value, '-');
+    if (name == "range" && (ends.size() != 2 || !parse_uint(ends[0]) || !parse_uint(ends[1])))
+      change.add_forceable_error(context, fmt::format("'{}' is not a valid range value, use port-port", value));
+  }
+}
+
+void check_bundle(const EditContext& context, const BundleSpec& wanted, EditResult& change) {
+  check_names(context, "container", wanted.options, container_options, change);
+  check_names(context, "network", wanted.network, network_options, change);
+  check_numbers(context, wanted.options, change);
+  check_numbers(context, wanted.network, change);
+  for (const auto& port : wanted.ports) {
+    check_numbers(context, port, change);
+    check_names(context, "port-map", port, port_map_options, change);
+    require_exactly_one("port-map", port, {"port", "range"}, change);
+  }
+  for (const auto& storage : wanted.storage) {
+    check_names(context, "storage-map", storage, storage_map_options, change);
+    require_exactly_one("storage-map", storage, {"source-dir", "source-dir-root"}, change);
+    require_exactly_one("storage-map", storage, {"target-dir"}, change);
+  }
+}
+
+/// Sets the pairs as XML attributes of `node`. An empty value removes the attribute.
+void set_attributes(pugi::xml_node node, const Pairs& pairs) {
+  for (const auto& [name, value] : pairs) {
+    if (value.empty())
+      node.remove_attribute(name.c_str());
+    else
+      xml::set_attribute(node, name, value);
+  }
+}
+
+/// Returns the bundle's `network` or `storage` element, and creates it if it is missing.
+/// A new element keeps the order container, network, storage, ahead of the attribute sets and the primitive.
+pugi::xml_node find_or_create_child(pugi::xml_node bundle, const char* name) {
+  if (auto found = bundle.child(name)) return found;
+  auto after = bundle.child("network");
+  if (!after || std::string_view(name) == "network") after = bundle.first_child();
+  return after ? bundle.insert_child_after(name, after) : bundle.append_child(name);
+}
+
+/// Appends a port or storage mapping. Its ID is based on `wanted_id`, unless `options` contains an ID.
+void add_mapping(const Draft& draft, pugi::xml_node bundle, const char* part, const char* tag,
+                 const std::string& wanted_id, const Pairs& options) {
+  auto mapping = find_or_create_child(bundle, part).append_child(tag);
+  const auto id = value_or(options, "id");
+  xml::set_attribute(mapping, "id", id.empty() ? cib::edit::free_id(draft.document(), wanted_id) : id);
+  set_attributes(mapping, options);
+}
+
+/// Writes the network options and appends the new mappings.
+void write_bundle(const Draft& draft, pugi::xml_node bundle, const BundleSpec& wanted) {
+  const auto id = xml::attribute_or(bundle, "id");
+  if (!wanted.network.empty()) set_attributes(find_or_create_child(bundle, "network"), wanted.network);
+  for (const auto& port : wanted.ports)
+    add_mapping(draft, bundle, "network", "port-mapping",
+                fmt::format("{}-port-map-{}", id, value_or(port, "port", value_or(port, "range"))), port);
+  for (const auto& storage : wanted.storage)
+    add_mapping(draft, bundle, "storage", "storage-mapping", fmt::format("{}-storage-map", id), storage);
+}
+
+void remove_mappings(pugi::xml_node part, const char* tag, const std::vector<std::string>& ids, EditResult& change) {
+  for (const auto& id : ids) {
+    const auto mapping = xml::child(part, tag, id);
+    if (!mapping) change.add_error(fmt::format("{} '{}' does not exist", tag, id));
+    part.remove_child(mapping);
+  }
+}
+
+/// Returns the bundle in the draft. If there is none, adds an error and returns an empty node.
+pugi::xml_node find_bundle(const Draft& draft, const std::string& id, EditResult& change) {
+  const auto found = find_resource(draft.document(), id);
+  if (found && std::string_view(found->name()) == "bundle") return *found;
+  change.add_error(found ? fmt::format("'{}' is not a bundle", id) : fmt::format("bundle '{}' does not exist", id));
+  return {};
+}
+
+pugi::xml_node container_in(const pugi::xml_node& bundle) {
+  for (const auto* kind : {"docker", "podman", "rkt"})
+    if (auto found = bundle.child(kind)) return found;
+  return {};
+}
+
+}  // namespace
+
+EditResult create_bundle(const EditContext& context, const std::string& id, const BundleSpec& wanted) {
+  EditResult change;
+  if (const auto bad = invalid_name_message("bundle", id); !bad.empty()) change.add_error(bad);
+  if (id_exists(context.document, id)) change.add_error(fmt::format("'{}' already exists", id));
+  if (wanted.container != "docker" && wanted.container != "podman")
+    change.add_error(fmt::format("'{}' is not a valid container type value, use 'docker', 'podman'", wanted.container));
+  check_bundle(context, wanted, change);
+  require_exactly_one("container", wanted.options, {"image"}, change);
+  if (!change.errors.empty()) return change;
+  Draft draft(context.document);
+  auto bundle = draft.section("resources").append_child("bundle");
+  xml::set_attribute(bundle, "id", id);
+  set_attributes(bundle.append_child(wanted.container.c_str()), wanted.options);
+  write_bundle(draft, bundle, wanted);
+  add_block(draft, bundle, "meta_attributes", wanted.meta);
+  change.operations = draft.operations();
+  return change;
+}
+
+EditResult update_bundle(const EditContext& context, const std::string& id, const BundleSpec& wanted) {
+  EditResult change;
+  Draft draft(context.document);
+  auto bundle = find_bundle(draft, id, change);
+  if (!bundle) return change;
+  check_bundle(context, wanted, change);
+  remove_mappings(bundle.child("network"), "port-mapping", wanted.removed_ports, change);
+  remove_mappings(bundle.child("storage"), "storage-mapping", wanted.removed_storage, change);
+  if (!change.errors.empty()) return change;
+  set_attributes(container_in(bundle), wanted.options);
+  write_bundle(draft, bundle, wanted);
+  update_block(draft, bundle, "meta_attributes", wanted.meta);
+  change.operations = draft.operations();
+  return change;
+}
+
+EditResult reset_bundle(const EditContext& context, const std::string& id, const BundleSpec& wanted) {
+  EditResult change;
+  Draft draft(context.document);
+  auto bundle = find_bundle(draft, id, change);
+  if (!bundle) return change;
+  check_bundle(context, wanted, change);
+  require_exactly_one("container", wanted.options, {"image"}, change);
+  if (!change.errors.empty()) return change;
+  auto container = container_in(bundle);
+  container.remove_attributes();
+  set_attributes(container, wanted.options);
+  for (const auto* part : {"network", "storage", "meta_attributes"}) {
+    auto node = bundle.child(part);
+    node.remove_children();
+    if (std::string_view(part) != "meta_attributes") node.remove_attributes();
+  }
+  write_bundle(draft, bundle, wanted);
+  update_block(draft, bundle, "meta_attributes", wanted.meta);
+  change.operations = draft.operations();
+  return change;
+}
+
+}  // namespace relevo::edit

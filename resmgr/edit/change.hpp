@@ -1,0 +1,47 @@
+// The input and output types of all verbs. A verb is a function that takes a CIB and a request, and returns CIB
+// operations and messages. Verbs perform no I/O, so pcs, crm and the web UI can share them.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "resmgr/cib/apply.hpp"
+#include "resmgr/cib/document.hpp"
+
+namespace relevo::edit {
+
+/// The context of a verb: the CIB to edit and the options that apply to every command.
+struct EditContext {
+  const cib::Document& document;
+  bool force = false;  ///< --force: forceable errors become warnings
+  bool live = false;   ///< the CIB comes from the running cluster, not from a file
+};
+
+/// The result of a verb. If `errors` is not empty, the caller must not apply `operations`.
+struct EditResult {
+  std::vector<cib::Operation> operations;
+  std::vector<std::string> info;      ///< messages that are printed without a prefix
+  std::vector<std::string> warnings;  ///< printed after "Warning: "
+  std::vector<std::string> errors;    ///< errors, printed after "Error: "
+  bool not_found = false;             ///< the item to remove does not exist; scripts test the exit code
+  std::map<std::string, std::string>
+      option_of_error;  ///< error text -> option that caused it, for the fields of a form
+
+  /// Adds a forceable error: an error that --force turns into a warning. `option` names the option that caused it.
+  /// Verbs continue after an error where they can, so that one attempt reports all mistakes.
+  void add_forceable_error(const EditContext& context, const std::string& what, const std::string& option = {}) {
+    context.force ? warnings.push_back(what) : add_error(what + ", use --force to override", option);
+  }
+  /// Adds an error that --force does not override.
+  void add_error(std::string what, const std::string& option = {}) {
+    if (!option.empty()) option_of_error[what] = option;
+    errors.push_back(std::move(what));
+  }
+  /// Appends operations. They must not depend on the result of the earlier ones; use a Draft for dependent edits.
+  void add(std::vector<cib::Operation> more) {
+    operations.insert(operations.end(), std::make_move_iterator(more.begin()), std::make_move_iterator(more.end()));
+  }
+};
+
+}  // namespace relevo::edit

@@ -1,0 +1,117 @@
+// Wraps a primitive or group in a clone, and unwraps it again.
+#include "resmgr/edit/clones.hpp"
+
+#include <fmt/format.h>
+
+#include "common/base/text.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/cib/edit.hpp"
+#include "resmgr/edit/groups.hpp"
+#include "resmgr/edit/lookup.hpp"
+#include "resmgr/edit/references.hpp"
+
+namespace relevo::edit {
+namespace {
+
+bool is_clone(const pugi::xml_node& node) {
+  const std::string_view name = node.name();
+  return name == "clone" || name == "master";
+}
+
+std::string id_text(const pugi::xml_node& node) { return std::string(xml::attribute_or(node, "id")); }
+
+/// Adds a forceable error for each agent that lacks promote or demote, because no instance could be promoted.
+/// Only OCF 1.1 agents are checked. Older agents do not have to list these actions in their metadata.
+void check_promotable(const EditContext& context, const pugi::xml_node& resource, const MetadataLoader& load_metadata,
+                      EditResult& change) {
+  for (const auto& primitive : primitives_in(resource)) {
+    const auto agent = agent_of(primitive);
+    const auto metadata = load_metadata(agent);
+    if (!metadata || metadata->api != "1.1" || (metadata->has_action("promote") && metadata->has_action("demote")))
+      continue;
+    const bool in_group = std::string_view(resource.name()) == "group";
+    change.add_forceable_error(
+        context,
+        fmt::format(
+            "Clone option 'promotable' is not compatible with '{}' resource agent{}", to_string(agent),
+            in_group ? fmt::format(" of resource '{}' in group '{}'", id_text(primitive), id_text(resource)) : ""));
+  }
+}
+
+}  // namespace
+
+void wrap_in_clone(Draft& draft, const EditContext& context, pugi::xml_node resource, const CloneSpec& clone,
+                   const MetadataLoader& load_metadata, EditResult& change) {
+  if (const auto bad = invalid_name_message("clone", clone.id); !clone.id.empty() && !bad.empty())
+    change.add_error(bad);
+  if (!clone.id.empty() && id_exists(draft.document(), clone.id))
+    change.add_error(fmt::format("'{}' already exists", clone.id));
+  warn_about_meta(clone.options, change);
+  if (parse_bool(value_or(clone.options, "promotable")).value_or(false))
+    check_promotable(context, resource, load_metadata, change);
+  const auto id = clone.id.empty() ? cib::edit::free_id(draft.document(), id_text(resource) + "-clone") : clone.id;
+  auto outer = draft.section("resources").append_child("clone");
+  xml::set_attribute(outer, "id", id);
+  outer.append_move(resource);
+  add_block(draft, outer, "meta_attributes", clone.options);
+}
+
+EditResult make_clone(const EditContext& context, const std::string& id, const CloneSpec& clone,
+                      const MetadataLoader& load_metadata) {
+  EditResult change;
+  Draft draft(context.document);
+  auto found = find_resource(draft.document(), id);
+  const std::string_view kind = found ? found->name() : "";
+  if (kind != "primitive" && kind != "group") {
+    change.add_error(fmt::format("unable to find group or resource: {}", id));
+    return change;
+  }
+  const auto parent = parent_resource(*found);
+  if (is_clone(parent) || is_clone(parent_resource(parent)) || std::string_view(parent.name()) == "bundle") {
+    change.add_error(fmt::format("{} is already a {} resource", id,
+                                 std::string_view(parent.name()) == "bundle" ? "bundle" : "clone"));
+    return change;
+  }
+  for (const auto& primitive : primitives_in(*found))
+    if (agent_of(primitive).standard == "stonith")
+      change.add_forceable_error(
+          context, fmt::format("'{}' is a fence device: every node can use it, wherever it runs, and a clone "
+                               "adds nothing",
+                               id_text(primitive)));
+  auto top_level = kind == "primitive" ? move_to_top_level(draft, *found, change) : *found;
+  wrap_in_clone(draft, context, top_level, clone, load_metadata, change);
+  rename_in_constraints(draft, id, id_text(parent_resource(*find_resource(draft.document(), id))));
+  change.operations = draft.operations();
+  return change;
+}
+
+EditResult unclone(const EditContext& context, const std::string& id) {
+  EditResult change;
+  Draft draft(context.document);
+  const auto found = find_resource(draft.document(), id);
+  if (!found) {
+    change.add_error(fmt::format("could not find resource: {}", id));
+    return change;
+  }
+  auto clone = *found;
+  while (clone && !is_clone(clone)) clone = parent_resource(clone);
+  if (!clone) {
+    change.add_error(fmt::format("'{}' is not a clone resource", id));
+    return change;
+  }
+  EditResult cleanup;
+  remove_references(draft, {id_text(clone)}, cleanup);
+  auto resources = draft.section("resources");
+  for (auto inner = xml::first_element(clone); inner; inner = xml::next_element(inner)) {
+    const std::string_view kind = inner.name();
+    if (kind != "primitive" && kind != "group") continue;
+    resources.append_move(inner);
+    break;
+  }
+  resources.remove_child(clone);
+  change.info = std::move(cleanup.info);
+  change.operations = draft.operations();
+  return change;
+}
+
+}  // namespace relevo::edit

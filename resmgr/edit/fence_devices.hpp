@@ -1,0 +1,17 @@
+// Checks and defaults that apply to fence devices only.
+#pragma once
+
+#include "resmgr/edit/agent.hpp"
+#include "resmgr/edit/change.hpp"
+#include "resmgr/edit/pairs.hpp"
+
+namespace relevo::edit {
+
+/// Returns the meta attributes of a new fence device, with `provides=unfencing` added if the agent's metadata declares
+/// `on` as both automatic and on_target. A value that the user has given is kept.
+[[nodiscard]] Pairs with_unfencing(Pairs meta, const AgentMetadata& metadata);
+
+/// Reports in `change` the `pcmk_*` values that the cluster cannot use, and the parameters that have no effect.
+void check_fence_parameters(const EditContext& context, const Pairs& parameters, EditResult& change);
+
+}  // namespace relevo::edit

@@ -1,0 +1,31 @@
+// Compares the locations of resources before and after a change.
+#include "resmgr/edit/moves.hpp"
+
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "common/base/text.hpp"
+
+namespace relevo::edit {
+
+std::string moves_text(const ResourceLocations& before, const ResourceLocations& after) {
+  constexpr std::size_t max_listed = 5;
+  std::vector<std::string> moves;
+  const auto name = [](const std::string& instance) { return instance.substr(0, instance.find(':')); };
+  for (const auto& [id, node] : after) {
+    const auto old = before.find(id);
+    if (old == before.end())
+      moves.push_back(fmt::format("{} started on {}", name(id), node));
+    else if (old->second != node)
+      moves.push_back(fmt::format("{} moved from {} to {}", name(id), old->second, node));
+  }
+  for (const auto& [id, node] : before)
+    if (!after.contains(id)) moves.push_back(fmt::format("{} stopped on {}", name(id), node));
+  if (moves.size() <= max_listed) return join(moves, ", ");
+  const auto rest = moves.size() - max_listed;
+  moves.resize(max_listed);
+  return fmt::format("{} and {} more", join(moves, ", "), rest);
+}
+
+}  // namespace relevo::edit

@@ -1,0 +1,105 @@
+// Finds unknown, missing and non-unique resource parameters.
+#include "resmgr/edit/parameters.hpp"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "common/base/text.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/edit/addresses.hpp"
+#include "resmgr/edit/fence_devices.hpp"
+#include "resmgr/edit/lookup.hpp"
+#include "resmgr/model/cluster_options.hpp"
+
+namespace relevo::edit {
+namespace {
+
+using List = std::vector<std::string>;
+
+std::string quoted(const List& names) { return "'" + join(names, "', '") + "'"; }
+
+/// Returns whether every fence device accepts this parameter, whatever the agent's metadata lists.
+bool is_fencer_parameter(const Agent& agent, std::string_view name) {
+  return agent.standard == "stonith" && (model::find_option(model::fence_device_options(), name) != nullptr ||
+                                         name == "priority" || name == "provides" || name == "stonith-timeout");
+}
+
+void check_known(const EditContext& context, const Agent& agent, const AgentMetadata& metadata, const Pairs& parameters,
+                 EditResult& change) {
+  List known, unknown;
+  for (const auto& parameter : metadata.parameters) known.push_back(parameter.name);
+  // The OCF shell functions implement these two parameters for all agents that use them.
+  for (const auto* name : {"trace_file", "trace_ra"})
+    if (std::find(known.begin(), known.end(), name) == known.end()) known.emplace_back(name);
+  std::sort(known.begin(), known.end());
+  for (const auto& [name, value] : parameters)
+    if (!value.empty() && !std::binary_search(known.begin(), known.end(), name) && !is_fencer_parameter(agent, name))
+      unknown.push_back(name);
+  if (unknown.empty()) return;
+  change.add_forceable_error(
+      context, fmt::format("invalid resource option{} {}{}, allowed options are: {}", unknown.size() > 1 ? "s:" : "",
+                           quoted(unknown), unknown.size() == 1 ? suggestion_suffix(unknown.front(), known) : "",
+                           quoted(known)));
+}
+
+void check_required(const EditContext& context, const AgentMetadata& metadata, const Pairs& parameters,
+                    EditResult& change) {
+  List missing;
+  for (const auto& parameter : metadata.parameters) {
+    const auto matches = [&](const auto& pair) {
+      return pair.first == parameter.name || (!parameter.obsoletes.empty() && pair.first == parameter.obsoletes);
+    };
+    // A required parameter with a deprecated name is checked once, under its new name. Either name satisfies it.
+    const bool is_obsolete = std::any_of(metadata.parameters.begin(), metadata.parameters.end(),
+                                         [&](const auto& other) { return other.obsoletes == parameter.name; });
+    if (parameter.required && !is_obsolete && std::none_of(parameters.begin(), parameters.end(), matches))
+      missing.push_back(parameter.name);
+  }
+  std::sort(missing.begin(), missing.end());
+  if (missing.size() == 1)
+    change.add_forceable_error(context, fmt::format("required resource option {} is missing", quoted(missing)),
+                               missing.front());
+  else if (!missing.empty())
+    change.add_forceable_error(context, fmt::format("required resource options {} are missing", quoted(missing)));
+}
+
+/// Returns the IDs of the other resources that have the same agent and the same value for this parameter.
+List resources_with_value(const cib::Document& document, const std::string& resource, const Agent& agent,
+                          std::string_view name, std::string_view value) {
+  List duplicates;
+  for (const auto& other : primitives_in(document.section("resources"))) {
+    if (xml::attribute_or(other, "id") == resource || agent_of(other) != agent) continue;
+    for (const auto& set : other.children("instance_attributes"))
+      for (const auto& pair : set.children("nvpair"))
+        if (xml::attribute_or(pair, "name") == name && xml::attribute_or(pair, "value") == value)
+          duplicates.emplace_back(xml::attribute_or(other, "id"));
+  }
+  return duplicates;
+}
+
+}  // namespace
+
+void check_parameters(const EditContext& context, const std::string& resource, const Agent& agent,
+                      const AgentMetadata& metadata, const Pairs& parameters, bool is_new, EditResult& change) {
+  for (const auto& [name, value] : parameters)
+    if (is_new && value.empty()) change.add_error(fmt::format("{} cannot be empty", name), name);
+  check_known(context, agent, metadata, parameters, change);
+  if (agent.standard == "stonith") check_fence_parameters(context, parameters, change);
+  if (is_new) check_required(context, metadata, parameters, change);
+  for (const auto& parameter : metadata.parameters) {
+    const auto value = value_or(parameters, parameter.name);
+    // check_address() reports a duplicate virtual IP.
+    if (!parameter.unique || value.empty() || is_virtual_address(agent, parameter.name)) continue;
+    const auto duplicates = resources_with_value(context.document, resource, agent, parameter.name, value);
+    if (!duplicates.empty())
+      change.add_forceable_error(
+          context,
+          fmt::format("Value '{}' of option '{}' is not unique across '{}' resources. Following resources "
+                      "are configured with the same value of the instance attribute: {}",
+                      value, parameter.name, to_string(agent), quoted(duplicates)),
+          parameter.name);
+  }
+}
+
+}  // namespace relevo::edit

@@ -1,0 +1,125 @@
+// Validates updates of existing resources and turns them into CIB operations.
+#include "resmgr/edit/update.hpp"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "common/base/text.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/edit/draft.hpp"
+#include "resmgr/edit/lookup.hpp"
+#include "resmgr/edit/parameters.hpp"
+#include "resmgr/edit/unsupported.hpp"
+
+namespace relevo::edit {
+namespace {
+
+/// Writes each operation at the position of the one that it replaces. That is the operation with the same action and
+/// interval, or else the first with the same action. An operation that replaces none is appended.
+void replace_operations(const Draft& draft, pugi::xml_node primitive, const OperationSpecs& operations) {
+  auto list = primitive.child("operations");
+  const auto children = list.children("op");
+  std::vector<pugi::xml_node> old(children.begin(), children.end());
+  for (const auto& operation : operations) {
+    auto found = std::find_if(old.begin(), old.end(), [&](const auto& op) { return is_same_operation(op, operation); });
+    if (found == old.end())
+      found = std::find_if(old.begin(), old.end(),
+                           [&](const auto& op) { return xml::attribute_or(op, "name") == operation.action; });
+    pugi::xml_node next;
+    if (found != old.end()) {
+      next = found->next_sibling();
+      list.remove_child(*found);
+      old.erase(found);
+    }
+    write_operation(draft, primitive, operation, false);
+    if (next) list.insert_move_before(list.last_child(), next);
+  }
+}
+
+/// Adds a forceable error if the update removes a required parameter.
+void check_required_not_removed(const EditContext& context, const AgentMetadata& metadata, const Pairs& parameters,
+                                EditResult& change) {
+  for (const auto& parameter : metadata.parameters)
+    for (const auto& [name, value] : parameters)
+      if (parameter.required && name == parameter.name && value.empty())
+        change.add_forceable_error(context, fmt::format("required resource option '{}' is missing", name), name);
+}
+
+/// Returns false if the primitive already has this `ip`. The network probe would then find the resource's own address.
+bool is_new_address(const pugi::xml_node& primitive, const Pairs& parameters) {
+  for (const auto& set : primitive.children("instance_attributes"))
+    for (const auto& pair : set.children("nvpair"))
+      if (xml::attribute_or(pair, "name") == "ip" && xml::attribute_or(pair, "value") == value_or(parameters, "ip"))
+        return false;
+  return true;
+}
+
+}  // namespace
+
+EditResult update(const EditContext& context, const std::string& id, const Update& wanted,
+                  const MetadataLoader& load_metadata, const AddressProbe& probe) {
+  const auto found = find_resource(context.document, id);
+  const std::string_view kind = found ? found->name() : "";
+  if (kind == "clone" || kind == "master") {
+    auto meta = wanted.parameters;
+    meta.insert(meta.end(), wanted.meta.begin(), wanted.meta.end());
+    auto change = update_meta(context, id, meta);
+    if (!wanted.operations.empty())
+      change.add_error(fmt::format("{} is a clone: operations belong to the resource in it", id));
+    return change;
+  }
+  EditResult change;
+  if (kind != "primitive") {
+    change.add_error(fmt::format("Unable to find resource: {}{}", id,
+                                 found ? fmt::format("\nHint: it is a {}: use 'pcs resource meta {}'", kind, id) : ""));
+    return change;
+  }
+  const auto agent = agent_of(*found);
+  const auto metadata = load_metadata(agent);
+  auto operations = wanted.operations;
+  check_operations(context, metadata ? &*metadata : nullptr, operations, change, *found);
+  if (metadata) check_parameters(context, id, agent, *metadata, wanted.parameters, false, change);
+  check_parameters_are_supported(context, agent, wanted.parameters, change);
+  if (metadata) check_required_not_removed(context, *metadata, wanted.parameters, change);
+  if (is_new_address(*found, wanted.parameters)) check_address(context, id, agent, wanted.parameters, probe, change);
+  if (!metadata && !wanted.parameters.empty()) change.add_forceable_error(context, metadata.error().message);
+  Draft draft(context.document);
+  auto primitive = *find_resource(draft.document(), id);
+  update_block(draft, primitive, "instance_attributes", wanted.parameters);
+  warn_about_meta(wanted.meta, change);
+  update_block(draft, primitive, "meta_attributes", wanted.meta);
+  replace_operations(draft, primitive, operations);
+  change.add(draft.operations());
+  return change;
+}
+
+EditResult update_meta(const EditContext& context, const std::string& id, const Pairs& meta) {
+  EditResult change;
+  if (const auto found = find_resource(context.document, id); !found) {
+    change.add_error(found.error().message);
+    return change;
+  }
+  Draft draft(context.document);
+  warn_about_meta(meta, change);
+  update_block(draft, *find_resource(draft.document(), id), "meta_attributes", meta);
+  change.add(draft.operations());
+  return change;
+}
+
+EditResult update_utilization(const EditContext& context, const std::string& id, const Pairs& values) {
+  EditResult change;
+  const auto found = find_resource(context.document, id);
+  if (!found || std::string_view(found->name()) != "primitive")
+    change.add_error(fmt::format("Unable to find a resource: {}", id));
+  for (const auto& [name, value] : values)
+    if (!value.empty() && !parse_int(value))
+      change.add_error(fmt::format("Value of utilization attribute must be integer: '{}={}'", name, value));
+  if (!change.errors.empty()) return change;
+  Draft draft(context.document);
+  update_block(draft, *find_resource(draft.document(), id), "utilization", values);
+  change.add(draft.operations());
+  return change;
+}
+
+}  // namespace relevo::edit

@@ -1,0 +1,2 @@
+relevo_library(resmgr_events_alerts PURE DEPS relevo_resmgr_scheduler relevo_resmgr_executor relevo_resmgr_cib relevo_resmgr_model
+  relevo_common_xml relevo_common_base)

@@ -1,0 +1,1 @@
+relevo_library(resmgr_events_alerts_run SHELL DEPS relevo_resmgr_events_alerts relevo_common_io relevo_common_base)

@@ -1,0 +1,54 @@
+// Checks an alert agent's path, and builds the setpriv(1) command that runs it without root privileges.
+#include "resmgr/events/alerts/run/child.hpp"
+
+#include <pwd.h>
+#include <sys/stat.h>
+#include <sys/time.h>
+#include <unistd.h>
+
+#include <fmt/format.h>
+
+#include "common/io/installation.hpp"
+
+namespace relevo::alerts {
+namespace {
+constexpr const char* account = "hacluster";
+}
+
+EventTime event_time_now() {
+  timeval now{};
+  ::gettimeofday(&now, nullptr);
+  EventTime at{now.tv_sec, static_cast<int>(now.tv_usec), {}};
+  ::localtime_r(&now.tv_sec, &at.local);
+  return at;
+}
+
+std::string why_unusable(const std::string& program) {
+  struct stat info{};
+  if (!program.starts_with('/')) return fmt::format("'{}' is no absolute path", program);
+  if (::stat(program.c_str(), &info) != 0) return program + " does not exist";
+  if (!S_ISREG(info.st_mode)) return program + " is no file";
+  return ::access(program.c_str(), X_OK) == 0 ? std::string() : program + " is not executable";
+}
+
+Result<io::ChildSpec> make_child_spec(Call call, std::uint64_t sequence, const EventTime& at, const io::Root& root) {
+  if (auto why = why_unusable(call.program); !why.empty()) return fail(ErrorKind::not_found, "{}", why);
+  if (::geteuid() != 0) return fail(ErrorKind::permission, "only root can run {} as {}", call.program, account);
+  const auto* user = ::getpwnam(account);
+  if (user == nullptr)
+    return fail(ErrorKind::not_found, "there is no user {}, as whom alerts run: 'systemd-sysusers' makes it", account);
+  add_sequence_and_timestamp(call, sequence, at);
+  io::ChildSpec spec;
+  spec.program = "/usr/bin/setpriv";
+  spec.arguments = {fmt::format("--reuid={}", user->pw_uid), fmt::format("--regid={}", user->pw_gid), "--init-groups",
+                    "--", call.program};
+  spec.timeout = call.timeout;
+  spec.environment = std::move(call.environment);
+  spec.environment.emplace("LC_ALL", "C");
+  spec.environment.emplace("PATH",
+                           io::installation().links + ":/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
+  if (!root.prefix.empty()) spec.environment.emplace("RELEVO_ROOT", root.prefix);
+  return spec;
+}
+
+}  // namespace relevo::alerts

@@ -1,0 +1,1 @@
+relevo_library(resmgr_events_log PURE DEPS relevo_resmgr_cib relevo_common_xml relevo_common_base nlohmann_json::nlohmann_json)

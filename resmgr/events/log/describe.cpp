@@ -1,0 +1,161 @@
+// Describes the differences between two configurations in sentences, and computes the fingerprint.
+// Only the XML is compared, so a change reads the same whether cibadmin or pcs made it.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <utility>
+
+#include "common/xml/tree.hpp"
+#include "resmgr/events/log/event_log.hpp"
+#include "resmgr/model/digest.hpp"
+
+namespace relevo::events {
+namespace {
+
+/// A named object, such as a resource, a constraint or a node, with all its settings as a flat list.
+struct NamedObject {
+  std::string kind;
+  std::map<std::string, std::string> values;
+  std::string references;  ///< the members of a tag or of resource sets; not part of the fingerprint
+};
+using NamedObjects = std::map<std::string, NamedObject>;
+
+/// The name of the pseudo-object that holds the cluster options and the defaults.
+constexpr std::string_view cluster_options_key = "";
+
+bool is_named_element(std::string_view element) {
+  constexpr std::array names = {
+      "primitive",      "group",      "clone",     "master",       "bundle",       "template",
+      "node",           "tag",        "acl_role",  "acl_user",     "alert",        "acl_target",
+      "rsc_colocation", "rsc_ticket", "rsc_order", "rsc_location", "fencing-level"};
+  return std::find(names.begin(), names.end(), element) != names.end();
+}
+
+std::string kind_of(const pugi::xml_node& element) {
+  const std::string_view name = element.name();
+  if (name == "primitive")
+    return fmt::format("{}{}{}:{}", xml::attribute_or(element, "class"), element.attribute("provider") ? ":" : "",
+                       xml::attribute_or(element, "provider"), xml::attribute_or(element, "type"));
+  if (name.starts_with("rsc_")) return fmt::format("{} constraint", name.substr(4));
+  return std::string(name);
+}
+
+/// Returns the prefix for the attributes of a nested element, such as `monitor every 10s ` for an operation.
+std::string label_of(const pugi::xml_node& element) {
+  const std::string_view name = element.name();
+  if (name != "op") return fmt::format("{} ", name);
+  const auto interval = xml::attribute_or(element, "interval");
+  return fmt::format("{}{} ", xml::attribute_or(element, "name"),
+                     interval.empty() || interval == "0" || interval == "0s" ? "" : fmt::format(" every {}", interval));
+}
+
+/// Flattens a configuration into named objects. Each setting belongs to the nearest named element that contains it.
+class Reader {
+ public:
+  NamedObjects objects;
+
+  void read(const pugi::xml_node& parent, const std::string& owner, const std::string& label) {
+    for (auto e = xml::first_element(parent); e; e = xml::next_element(e)) read_one(e, owner, label);
+  }
+
+ private:
+  void read_one(const pugi::xml_node& element, const std::string& owner, const std::string& label) {
+    const std::string_view name = element.name();
+    const std::string id(xml::attribute_or(element, name == "node" ? "uname" : "id"));
+    if (name == "obj_ref" || name == "resource_ref") {
+      auto& references = objects[owner].references;
+      references += (references.empty() ? "" : ", ") + id;
+    } else if (name == "nvpair") {
+      objects[owner].values[label + std::string(xml::attribute_or(element, "name"))] =
+          xml::attribute_or(element, "value");
+    } else if (is_named_element(name)) {
+      auto& object = objects[id];
+      object.kind = kind_of(element);
+      if (!owner.empty()) {
+        auto& parts = objects[owner].values["contains"];
+        parts += (parts.empty() ? "" : ", ") + id;
+      }
+      add_attributes(element, id, "");
+      read(element, id, "");
+    } else if (name == "rsc_defaults" || name == "op_defaults") {
+      read(element, owner, name == "rsc_defaults" ? "default " : "operations' default ");
+    } else if (name.ends_with("_attributes") || name == "utilization" || name == "cluster_property_set" || id.empty()) {
+      read(element, owner, label);
+    } else {
+      add_attributes(element, owner, label + label_of(element));
+      read(element, owner, label + label_of(element));
+    }
+  }
+
+  void add_attributes(const pugi::xml_node& element, const std::string& owner, const std::string& label) {
+    for (const auto& a : element.attributes())
+      if (const std::string_view name = a.name(); name != "id") objects[owner].values[label + a.name()] = a.value();
+  }
+};
+
+NamedObjects read_objects(const cib::Document& document) {
+  Reader reader;
+  reader.read(document.configuration(), std::string(cluster_options_key), "");
+  return std::move(reader.objects);
+}
+
+void compare(const std::string& name, const NamedObject& before, const NamedObject& after,
+             std::vector<std::string>& out) {
+  const auto prefix = name == cluster_options_key ? std::string("cluster: ") : name + ": ";
+  const auto add = [&](const std::string& sentence) { out.push_back(model::without_secrets(sentence)); };
+  for (const auto& [key, value] : after.values) {
+    const auto previous = before.values.find(key);
+    if (previous == before.values.end())
+      add(fmt::format("{}{} is {}", prefix, key, value));
+    else if (previous->second != value)
+      add(fmt::format("{}{} is {}, was {}", prefix, key, value, previous->second));
+  }
+  for (const auto& [key, value] : before.values)
+    if (!after.values.contains(key)) add(fmt::format("{}{} is not set any more, was {}", prefix, key, value));
+  if (before.references != after.references)
+    add(fmt::format("{}{} is {}, was {}", prefix, "member list", after.references, before.references));
+}
+
+/// Returns the named objects that `objects` has and `others` lacks.
+std::vector<std::string> only_in(const NamedObjects& objects, const NamedObjects& others) {
+  std::vector<std::string> out;
+  for (const auto& [name, object] : objects)
+    if (!others.contains(name) && name != cluster_options_key) out.push_back(fmt::format("{} ({})", name, object.kind));
+  return out;
+}
+
+}  // namespace
+
+std::vector<std::string> describe(const cib::Document& before, const cib::Document& after) {
+  const auto old_objects = read_objects(before), new_objects = read_objects(after);
+  std::vector<std::string> out;
+  for (const auto& object : only_in(new_objects, old_objects)) out.push_back("created " + object);
+  for (const auto& object : only_in(old_objects, new_objects)) out.push_back("deleted " + object);
+  static const NamedObject empty_object;
+  const auto lookup = [](const NamedObjects& objects, const std::string& name) -> const NamedObject& {
+    const auto found = objects.find(name);
+    return found == objects.end() ? empty_object : found->second;
+  };
+  for (const auto& [name, object] : new_objects)
+    if (name == cluster_options_key || old_objects.contains(name))
+      compare(name, lookup(old_objects, name), object, out);
+  if (!new_objects.contains(std::string(cluster_options_key))) compare("", lookup(old_objects, ""), empty_object, out);
+  return out;
+}
+
+std::vector<std::string> deleted_objects(const cib::Document& before, const cib::Document& after) {
+  return only_in(read_objects(before), read_objects(after));
+}
+
+std::string fingerprint(const cib::Document& document) {
+  std::string text;
+  for (const auto& [name, object] : read_objects(document)) {
+    text += fmt::format("{}\n{}\n", name, object.kind);
+    for (const auto& [key, value] : object.values) text += fmt::format(" {}={}\n", key, value);
+  }
+  return model::md5_hex(text);
+}
+
+}  // namespace relevo::events

@@ -1,0 +1,1 @@
+relevo_library(resmgr_events_log_file SHELL DEPS relevo_resmgr_events_log relevo_common_io relevo_common_base)

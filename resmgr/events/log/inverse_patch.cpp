@@ -1,0 +1,42 @@
+// Applies undo patches in sequence, each to the result of the previous one.
+#include "resmgr/events/log/inverse_patch.hpp"
+
+#include <iterator>
+#include <pugixml.hpp>
+
+#include "resmgr/cib/patch.hpp"
+
+namespace relevo::events {
+namespace {
+
+/// Applies the undo patches of a change to `document` and returns the operations that did it.
+Result<std::vector<cib::Operation>> revert(cib::Document& document, const Entry& change) {
+  std::vector<cib::Operation> operations;
+  for (const auto& text : change.undo) {
+    pugi::xml_document patch;
+    if (!patch.load_string(text.c_str())) return fail(ErrorKind::invalid, "the way back is not readable");
+    auto step = patch.child("configuration") ? std::vector<cib::Operation>{{cib::Verb::replace, "configuration", text}}
+                                             : cib::patch_operations(document, patch.first_child());
+    if (!step) return pass(step.error());
+    auto applied = cib::apply(document, {*step, "", "", "", {}});
+    if (!applied) return pass(applied.error());
+    document = std::move(applied->document);
+    std::move(step->begin(), step->end(), std::back_inserter(operations));
+  }
+  return operations;
+}
+
+}  // namespace
+
+Result<std::vector<cib::Operation>> inverse_operations(const cib::Document& document, const Entry& change) {
+  auto copy = document.clone();
+  return revert(copy, change);
+}
+
+Result<cib::Document> reverted(const cib::Document& document, const Entry& change) {
+  auto copy = document.clone();
+  if (auto done = revert(copy, change); !done) return pass(done.error());
+  return copy;
+}
+
+}  // namespace relevo::events

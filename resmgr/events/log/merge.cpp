@@ -1,0 +1,313 @@
+// Compares and merges histories. An event is identified by its mark and text, and a change by the resulting version and
+// fingerprint. Of two lines with the same identity, every host keeps the one that is_preferred() prefers. The lines are
+// copied unchanged, so all hosts end up with the same bytes.
+#include "resmgr/events/log/merge.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cstdlib>
+#include <map>
+#include <nlohmann/json.hpp>
+#include <optional>
+#include <tuple>
+#include <vector>
+
+#include "common/base/text.hpp"
+#include "resmgr/events/log/event_log.hpp"
+#include "resmgr/model/digest.hpp"
+
+namespace relevo::events {
+namespace {
+
+constexpr std::size_t max_log_size = 20U << 20, trimmed_log_size = 15U << 20, min_kept_size = 4U << 20;
+constexpr std::int64_t kept_seconds = std::int64_t{30} * 24 * 3600, hour_seconds = 3600, match_seconds = 60;
+
+std::size_t next_line(std::string_view text, std::size_t from) {
+  const auto end = text.find('\n', from);
+  return end == std::string_view::npos ? text.size() : end + 1;
+}
+
+/// Returns the time of a line, or 0. It avoids parsing the JSON, because a history can have 100,000 lines.
+std::int64_t time_of(std::string_view line) {
+  constexpr std::string_view begin = "{\"at\":";
+  if (!line.starts_with(begin)) return 0;
+  const auto digits = line.substr(begin.size());
+  return parse_int(digits.substr(0, digits.find_first_not_of("0123456789"))).value_or(0);
+}
+/// Returns whether the line has an identity, which is a mark or a version.
+bool has_identity(std::string_view line) {
+  return line.find("\"mark\":\"") != std::string_view::npos || line.find("\"version\":\"") != std::string_view::npos;
+}
+
+/// Returns whether an event of the first release is true for the whole cluster. That release does not record whose view
+/// an event is, so the wording decides.
+bool is_cluster_wide(std::string_view sentence) {
+  constexpr std::array<std::string_view, 8> words = {" started on ", " stopped on ",    " promoted on ",
+                                                     " demoted on ", " failed: rc ",    " arrived live on ",
+                                                     " fenced",      " counts as off: "};
+  return sentence.starts_with("node ") || std::any_of(words.begin(), words.end(), [&](std::string_view word) {
+           return sentence.find(word) != std::string_view::npos;
+         });
+}
+/// Returns whether the line contains such an event.
+bool has_cluster_wide_event(std::string_view line) {
+  const auto read = decode(line);
+  return !read.empty() && std::any_of(read[0].description.begin(), read[0].description.end(), is_cluster_wide);
+}
+
+using Hours = std::map<std::int64_t, std::vector<std::string_view>>;
+
+Hours hours_of(std::string_view text, std::int64_t since) {
+  Hours out;
+  for (std::size_t at = 0, next = 0; at < text.size(); at = next) {
+    next = next_line(text, at);
+    const auto line = text.substr(at, next - at);
+    if (const auto time = time_of(line); time != 0 && time >= since && line.ends_with("}\n"))
+      out[time / hour_seconds].push_back(line);
+  }
+  return out;
+}
+
+/// Returns the digest of one hour. The lines are sorted, because their order within a second differs between hosts.
+/// Unmarked lines from the first release differ between hosts, so only their presence counts, as the digest "old".
+std::string digest_of(std::vector<std::string_view> lines) {
+  const auto named = std::partition(lines.begin(), lines.end(), has_identity);
+  if (named == lines.begin()) return std::any_of(named, lines.end(), has_cluster_wide_event) ? "old" : "";
+  std::sort(lines.begin(), named);
+  std::string all;
+  for (auto line = lines.begin(); line != named; ++line) all += *line;
+  return model::md5_hex(all);
+}
+
+/// Returns the start of the first whole hour from which apply_retention() has removed nothing.
+std::int64_t kept_since(std::string_view text, WallTime now) {
+  if (text.size() <= min_kept_size) return 0;
+  const auto oldest = text.size() < trimmed_log_size ? now.seconds - kept_seconds : time_of(text);
+  return (oldest / hour_seconds + 1) * hour_seconds;
+}
+
+/// One line of a history during a merge.
+struct Line {
+  std::string text;
+  Entry entry;
+  std::size_t position = 0;  ///< the order within a second: odd for local lines, even for lines inserted between them
+  std::ptrdiff_t order = 0;  ///< the order among inserted lines with the same place
+};
+
+/// Returns the identity of an entry, or an empty string for an unmarked event.
+std::string key_of(const Entry& entry) {
+  if (!entry.version.empty()) return entry.version + " " + entry.fingerprint_after;
+  return entry.event_id.empty() ? std::string() : entry.event_id + " " + join(entry.description, "\n");
+}
+
+/// Returns whether `a` is preferred to `b`, which records the same event or change.
+///
+/// An entry with undo patches wins. The other one is a combined change, which a host recorded after an absence.
+/// Otherwise the earlier entry wins. The slowest clock thus supplies all timestamps, and intervals stay correct.
+bool is_preferred(const Line& a, const Line& b) {
+  return std::tuple(a.entry.undo.empty(), a.entry.at.seconds, a.entry.ms, std::string_view(a.text)) <
+         std::tuple(b.entry.undo.empty(), b.entry.at.seconds, b.entry.ms, std::string_view(b.text));
+}
+
+/// Parses a history and drops truncated lines. Valid JSON in an unknown format may come from a later release. It is
+/// kept, with the time of the preceding line.
+std::vector<Line> read_lines(std::string_view text) {
+  std::vector<Line> out;
+  for (auto& line : split(text, '\n')) {
+    auto read = decode(line);
+    if (read.empty() && !nlohmann::json::accept(line)) continue;
+    if (read.empty()) read.push_back(event_entry(out.empty() ? WallTime{} : out.back().entry.at, {}));
+    out.push_back({std::move(line), std::move(read.front())});
+  }
+  return out;
+}
+
+/// Reduces the unmarked lines to the events that are true for the whole cluster. Node events are dropped while their
+/// writer had no quorum, because a node that is cut off reports all others as lost.
+void drop_unmarked_local_events(std::vector<Line>& lines) {
+  bool is_cut_off = false;
+  for (auto& line : lines) {
+    if (!key_of(line.entry).empty()) continue;
+    std::erase_if(line.entry.description, [&](const std::string& sentence) {
+      if (sentence.starts_with("quorum ")) is_cut_off = sentence.starts_with("quorum lost");
+      return !is_cluster_wide(sentence) || (is_cut_off && sentence.starts_with("node "));
+    });
+    line.text = encode(line.entry);
+  }
+  std::erase_if(lines, [](const Line& line) { return line.entry.description.empty() && line.entry.version.empty(); });
+}
+
+/// The local history, indexed for merging another host's lines into it.
+class EventLogMerger {
+ public:
+  explicit EventLogMerger(std::string_view text) {
+    std::size_t length = 0;
+    for (auto& line : read_lines(text)) {
+      line.position = 2 * lines_.size() + 1;
+      if (const auto known = find(line.entry))
+        keep_preferred(*known, std::move(line));
+      else
+        add(std::move(line));
+    }
+    for (const auto& line : lines_) length += line.text.size() + 1;
+    has_changed_ = length != text.size();
+  }
+
+  /// Merges the lines of another host.
+  void merge_from(std::string_view text) {
+    auto theirs = read_lines(text);
+    drop_unmarked_local_events(theirs);
+    // A new line is inserted before the known line that follows it in the other history, so the loop runs backwards.
+    auto before = 2 * lines_.size() + 2;
+    std::ptrdiff_t order = 0;
+    for (auto line = theirs.rbegin(); line != theirs.rend(); ++line) {
+      const auto known = find(line->entry);
+      if (known) {
+        before = lines_[*known].position & ~std::size_t{1};
+        if (is_preferred(*line, lines_[*known])) keep_preferred(*known, std::move(*line));
+        continue;
+      }
+      if (key_of(line->entry).empty())
+        drop_known(*line);
+      else if (line->entry.version.empty())
+        replace_unmarked(line->entry);
+      if (line->entry.description.empty() && line->entry.version.empty()) continue;
+      line->position = before;
+      line->order = --order;
+      add(std::move(*line));
+      has_changed_ = true;
+    }
+  }
+
+  [[nodiscard]] bool has_changed() const { return has_changed_; }
+
+  std::string text() {
+    std::sort(lines_.begin(), lines_.end(), [](const Line& a, const Line& b) {
+      return std::tuple(a.entry.at.seconds, a.position, a.order) < std::tuple(b.entry.at.seconds, b.position, b.order);
+    });
+    std::string out;
+    for (const auto& line : lines_)
+      if (!line.text.empty()) out += line.text + "\n";
+    return out;
+  }
+
+ private:
+  [[nodiscard]] std::optional<std::size_t> find(const Entry& entry) const {
+    const auto found = keys_.find(key_of(entry));
+    return found == keys_.end() ? std::nullopt : std::optional(found->second);
+  }
+
+  void add(Line line) {
+    if (auto key = key_of(line.entry); !key.empty()) keys_.emplace(std::move(key), lines_.size());
+    if (line.entry.version.empty())
+      for (const auto& sentence : line.entry.description) by_sentence_.emplace(sentence, lines_.size());
+    lines_.push_back(std::move(line));
+  }
+
+  void keep_preferred(std::size_t known, Line line) {
+    auto& own = lines_[known];
+    if (!is_preferred(line, own)) return;
+    own.text = std::move(line.text);
+    own.entry = std::move(line.entry);
+    has_changed_ = true;
+  }
+
+  /// Returns a line with the same sentence within a minute of `at`, or null. Each occurrence is matched only once.
+  /// With `only_unmarked`, only unmarked lines match.
+  Line* take_duplicate(const std::string& sentence, std::int64_t at, bool only_unmarked) {
+    const auto [first, last] = by_sentence_.equal_range(sentence);
+    for (auto one = first; one != last; ++one) {
+      auto& line = lines_[one->second];
+      if (std::abs(line.entry.at.seconds - at) > match_seconds || (only_unmarked && !line.entry.event_id.empty()))
+        continue;
+      by_sentence_.erase(one);
+      return &line;
+    }
+    return nullptr;
+  }
+
+  /// Removes the sentences that this history already has from another host's unmarked line.
+  void drop_known(Line& theirs) {
+    const auto count = theirs.entry.description.size();
+    std::erase_if(theirs.entry.description, [&](const std::string& sentence) {
+      auto* own = take_duplicate(sentence, theirs.entry.at.seconds, false);
+      // The earlier time is adopted. If it lies in another hour, that hour would otherwise always appear to be missing.
+      if (own != nullptr && own->entry.event_id.empty() && theirs.entry.at.seconds < own->entry.at.seconds) {
+        own->entry.at = theirs.entry.at;
+        reencode(*own);
+      }
+      return own != nullptr;
+    });
+    if (theirs.entry.description.size() != count) theirs.text = encode(theirs.entry);
+  }
+
+  /// Removes the unmarked copies of an event for which another host has a marked line.
+  void replace_unmarked(const Entry& theirs) {
+    if (is_node_local_event(theirs)) return;
+    for (const auto& sentence : theirs.description)
+      if (auto* own = take_duplicate(sentence, theirs.at.seconds, true)) {
+        std::erase(own->entry.description, sentence);
+        reencode(*own);
+      }
+  }
+
+  void reencode(Line& line) {
+    line.text = line.entry.description.empty() ? std::string() : encode(line.entry);
+    has_changed_ = true;
+  }
+
+  std::vector<Line> lines_;
+  std::map<std::string, std::size_t> keys_;
+  std::multimap<std::string, std::size_t> by_sentence_;  ///< the line index of each event sentence
+  bool has_changed_ = false;
+};
+
+}  // namespace
+
+LogSummary summarize(std::string_view text, WallTime now) {
+  LogSummary known{kept_since(text, now), {}};
+  for (auto& [hour, lines] : hours_of(text, known.since))
+    if (auto digest = digest_of(std::move(lines)); !digest.empty()) known.hours[hour] = std::move(digest);
+  return known;
+}
+
+LogDelta delta_for(std::string_view own, const LogSummary& theirs, std::size_t max_bytes, WallTime now) {
+  std::vector<std::string> chunks;
+  std::size_t length = 0;
+  const auto hours = hours_of(own, std::max(theirs.since, kept_since(own, now)));
+  const auto join_chunks = [&] {
+    std::string text;
+    for (auto part = chunks.rbegin(); part != chunks.rend(); ++part) text += *part;
+    return text;
+  };
+  for (auto hour = hours.rbegin(); hour != hours.rend(); ++hour) {
+    const auto digest = digest_of(hour->second);
+    const auto known = theirs.hours.find(hour->first);
+    if (digest.empty() || (known != theirs.hours.end() && known->second == digest)) continue;
+    std::string text;
+    for (const auto line : hour->second) text += line;
+    if (length != 0 && length + text.size() > max_bytes) return {join_chunks(), true};
+    length += text.size();
+    chunks.push_back(std::move(text));
+  }
+  return {join_chunks(), false};
+}
+
+std::string merge(std::string_view own, std::string_view theirs) {
+  EventLogMerger merger(own);
+  merger.merge_from(theirs);
+  return merger.has_changed() ? merger.text() : std::string(own);
+}
+
+std::string_view apply_retention(std::string_view text, WallTime now) {
+  std::size_t cut = text.size() > max_log_size ? next_line(text, text.size() - trimmed_log_size) : 0;
+  while (text.size() - cut > min_kept_size) {
+    const auto end = next_line(text, cut);
+    const auto line = decode(text.substr(cut, end - cut));
+    if (!line.empty() && line.front().at.seconds >= now.seconds - kept_seconds) break;
+    cut = end;
+  }
+  return text.substr(cut);
+}
+
+}  // namespace relevo::events

@@ -1,0 +1,169 @@
+// Replays the history into a stack of changes that are still in effect. An undo reverts the top of that stack.
+#include "resmgr/events/log/undo.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include "common/base/text.hpp"
+#include "resmgr/cib/client_name.hpp"
+#include "resmgr/cib/patch.hpp"
+#include "resmgr/events/log/inverse_patch.hpp"
+
+namespace relevo::events {
+namespace {
+
+/// Releases that write no digests do not link the steps of a command either. In their entries, a stop and a removal
+/// of the same resource within a minute are taken as one `pcs resource delete`.
+bool is_unlinked_stop_and_removal(const Entry& stop, const Entry& removal) {
+  constexpr std::int64_t longest_stop_seconds = 60;
+  if (!removal.digest_after.empty() || removal.at.seconds - stop.at.seconds > longest_stop_seconds) return false;
+  return !stop.description.empty() &&
+         std::all_of(stop.description.begin(), stop.description.end(), [&](const std::string& sentence) {
+           const auto name = sentence.substr(0, sentence.find(": target-role is Stopped"));
+           const auto is_deletion = [&](const std::string& other) {
+             return other.starts_with("deleted " + name + " (");
+           };
+           return name != sentence && std::any_of(removal.description.begin(), removal.description.end(), is_deletion);
+         });
+}
+
+/// Returns the changes that led to a configuration, the newest first. Changes that a separated node made, and that
+/// were discarded when it rejoined, are left out.
+std::vector<const Entry*> changes_leading_to(std::string_view configuration, const std::vector<Entry>& entries) {
+  std::map<std::string_view, int> older;
+  for (const auto& entry : entries) older[entry.fingerprint_after] += entry.version.empty() ? 0 : 1;
+  std::vector<const Entry*> changes;
+  for (auto entry = entries.rbegin(); entry != entries.rend(); ++entry) {
+    if (entry->version.empty()) continue;
+    --older[entry->fingerprint_after];
+    if (!configuration.empty() && entry->fingerprint_after != configuration && older[configuration] > 0) continue;
+    changes.push_back(&*entry);
+    configuration = entry->fingerprint_before;
+  }
+  return changes;
+}
+
+/// Returns the version that the change was applied to. Entries of earlier releases do not record it.
+std::string version_before(const Entry& entry) {
+  if (!entry.from_version.empty()) return entry.from_version;
+  const auto dot = entry.version.find('.');
+  const auto epoch = parse_uint(std::string_view(entry.version).substr(dot + 1)).value_or(0);
+  return fmt::format("{}.{}", entry.version.substr(0, dot), epoch - 1);
+}
+
+/// The changes that are in effect, oldest first. A command pushes one change, and only an undo pops one.
+class ChangeStack {
+ public:
+  ChangeStack(const std::vector<Entry>& entries, std::string_view configuration) {
+    const auto changes = changes_leading_to(configuration, entries);
+    for (auto change = changes.rbegin(); change != changes.rend(); ++change) add(**change);
+  }
+
+  [[nodiscard]] const std::vector<Entry>& changes() const { return changes_; }
+  /// The version that the newest entry made.
+  [[nodiscard]] const std::string& version() const { return version_; }
+  /// Returns whether the history lacks a change that came after the top of the stack.
+  [[nodiscard]] bool has_gap_above_top() const { return changes_.size() <= size_at_gap_; }
+
+ private:
+  void add(const Entry& entry) {
+    const bool is_by_cluster = entry.user.empty() && entry.client.empty();
+    if (version_before(entry) != version_) size_at_gap_ = changes_.size();
+    version_ = entry.version;
+    if (is_by_cluster || pop_reverted(entry)) return;
+    if (is_next_step(entry)) {
+      merge_into_top(entry);
+    } else if (entry.digest_after.empty() || entry.digest_before != entry.digest_after) {
+      changes_.push_back(entry);
+    } else {
+      return;  // only the version has changed
+    }
+    last_step_ = entry.version;
+  }
+
+  /// Only an undo removes a change from the stack. A command that happens to restore an earlier configuration, such
+  /// as `unstandby` after `standby`, is a change of its own.
+  bool pop_reverted(const Entry& entry) {
+    if (entry.reverts.empty() && entry.client != "undo") return false;
+    // The undo of an earlier release does not say what it reverted, and may have reverted several entries.
+    const auto reverted = std::find_if(changes_.rbegin(), changes_.rend(), [&](const Entry& change) {
+      return entry.reverts.empty() ? change.fingerprint_before == entry.fingerprint_after
+                                   : change.version == entry.reverts;
+    });
+    if (reverted == changes_.rend() || entry.undo.empty()) return false;
+    changes_.erase(std::prev(reverted.base()), changes_.end());
+    size_at_gap_ = std::min(size_at_gap_, changes_.size());
+    last_step_.clear();
+    return true;
+  }
+
+  [[nodiscard]] bool is_next_step(const Entry& entry) const {
+    if (last_step_.empty() || has_gap_above_top()) return false;
+    const auto& top = changes_.back();
+    if (top.user != entry.user || top.client != entry.client || top.origin != entry.origin) return false;
+    if (top.undo.empty() || entry.undo.empty()) return false;
+    return entry.continues == last_step_ || is_unlinked_stop_and_removal(top, entry);
+  }
+
+  void merge_into_top(const Entry& step) {
+    auto& top = changes_.back();
+    // Changes to an object that the same command then deleted are omitted from the description.
+    std::erase_if(top.description, [&](const std::string& sentence) {
+      const auto deletion = fmt::format("deleted {} (", sentence.substr(0, sentence.find(": ")));
+      return std::any_of(step.description.begin(), step.description.end(),
+                         [&](const std::string& later) { return later.starts_with(deletion); });
+    });
+    top.description.insert(top.description.end(), step.description.begin(), step.description.end());
+    // If the cluster added a node between the steps, the result of an undo has no known digest.
+    if (top.digest_after != step.digest_before) top.digest_before.clear();
+    top.fingerprint_after = step.fingerprint_after;
+    top.digest_after = step.digest_after;
+    top.undo.insert(top.undo.begin(), step.undo.begin(), step.undo.end());
+  }
+
+  std::vector<Entry> changes_;
+  std::string version_;
+  std::string last_step_;  ///< the version that the last step of the top change made; empty after an undo
+  std::size_t size_at_gap_ = 0;
+};
+
+}  // namespace
+
+std::vector<Entry> changes_in_effect(const std::vector<Entry>& entries, std::string_view configuration) {
+  return ChangeStack(entries, configuration).changes();
+}
+
+Result<Undo> plan_undo(const cib::Document& document, const std::vector<Entry>& history) {
+  const ChangeStack stack(history, fingerprint(document));
+  if (stack.version().empty()) return fail(ErrorKind::not_found, "there is no change to undo");
+  if (stack.version() != cib::configuration_version(document.version()))
+    return fail(ErrorKind::try_again, "cannot undo: the last change is not in this node's history yet. Try again");
+  if (stack.changes().empty()) return fail(ErrorKind::not_found, "there is no change to undo");
+  Undo undo{stack.changes().back(), {}, {}};
+  const auto& change = undo.change;
+  const auto current = configuration_digest(document);
+  if (stack.has_gap_above_top() && current != change.digest_after)
+    return fail(ErrorKind::unsupported,
+                "cannot undo: the last change is missing from the history. Correct the configuration with a command");
+  if (change.undo.empty())
+    return fail(ErrorKind::unsupported,
+                "cannot undo: this node recorded the last change only together with others. Undo it on {}",
+                change.origin);
+  auto operations = inverse_operations(document, change);
+  if (!operations) return pass(operations.error());
+  // The bump records the undo in the history even if the configuration stays the same.
+  undo.operations = {cib::version_guard(document), {cib::Verb::bump, "", ""}};
+  undo.operations.insert(undo.operations.end(), operations->begin(), operations->end());
+  const auto applied = cib::apply(document, {undo.operations, "", "", "", {}});
+  if (!applied) return pass(applied.error());
+  const auto restored = configuration_digest(applied->document);
+  if (current == change.digest_after && !change.digest_before.empty() && restored != change.digest_before)
+    return fail(ErrorKind::unsupported,
+                "cannot undo: the history does not restore the previous configuration exactly. Correct the "
+                "configuration with a command");
+  undo.deletes = deleted_objects(document, applied->document);
+  undo.changes_nothing = restored == current;
+  return undo;
+}
+
+}  // namespace relevo::events

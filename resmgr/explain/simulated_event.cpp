@@ -1,0 +1,357 @@
+// Applies each kind of simulated event to the CIB, and describes it in a sentence.
+#include "resmgr/explain/simulated_event.hpp"
+
+#include <algorithm>
+#include <array>
+#include <iterator>
+
+#include <fmt/format.h>
+
+#include "common/base/text.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/cib/edit.hpp"
+#include "resmgr/explain/inject.hpp"
+#include "resmgr/explain/status_writer.hpp"
+#include "resmgr/scheduler/input/cluster_state.hpp"
+
+namespace relevo::explain {
+namespace {
+
+using cib::edit::Operations;
+
+/// In the order of the enum Supposed, because word() uses the enum as an index.
+constexpr std::array<EventOption, 20> words{{
+    {EventKind::fail, "fail", "RESOURCE[@NODE]", "its monitor fails"},
+    {EventKind::cleanup, "cleanup", "RESOURCE", "its failures are cleaned up"},
+    {EventKind::standby, "standby", "NODE", "the node is put in standby"},
+    {EventKind::unstandby, "unstandby", "NODE", "the node is taken out of standby"},
+    {EventKind::maintenance, "maintenance", "NODE", "the node is put in maintenance"},
+    {EventKind::unmaintenance, "unmaintenance", "NODE", "the node is taken out of maintenance"},
+    {EventKind::kill, "kill", "NODE", "the node fails at once"},
+    {EventKind::stop, "stop", "NODE", "the cluster is stopped there in an orderly way"},
+    {EventKind::start, "start", "NODE", "the node comes up"},
+    {EventKind::grant, "grant", "TICKET", "the ticket is granted"},
+    {EventKind::revoke, "revoke", "TICKET", "the ticket is revoked"},
+    {EventKind::activate, "activate", "TICKET", "the ticket is no longer in standby"},
+    {EventKind::remove, "delete", "CONSTRAINT", "the constraint is deleted"},
+    {EventKind::location, "location", "RESOURCE=NODE[:SCORE]", "the resource is told to go there"},
+    {EventKind::disable, "disable", "RESOURCE", "the resource is disabled"},
+    {EventKind::enable, "enable", "RESOURCE", "the resource is enabled"},
+    {EventKind::unmanage, "unmanage", "RESOURCE", "the resource is left alone"},
+    {EventKind::manage, "manage", "RESOURCE", "the resource is managed again"},
+    {EventKind::meta, "meta", "RESOURCE:NAME=VALUE", "the resource has that meta attribute"},
+    {EventKind::property, "property", "NAME=VALUE", "the cluster has that property"},
+}};
+
+/// Returns an error such as `there is no node 'n4'; did you mean 'n1'?`.
+tl::unexpected<Error> unknown_name_error(std::string_view kind, std::string_view name,
+                                         const std::vector<std::string>& known) {
+  const auto near = did_you_mean(name, known);
+  return fail(ErrorKind::not_found, "there is no {} '{}'{}", kind, name,
+              near ? fmt::format("; did you mean '{}'?", *near) : "");
+}
+
+pugi::xml_node configured_resource(const cib::Document& document, std::string_view id) {
+  for (const auto* tag : {"primitive", "group", "clone", "master", "bundle"})
+    if (const auto found = xml::find(document.section("resources"), tag, id)) return found;
+  return {};
+}
+
+/// Implements apply_event().
+class EventApplier {
+ public:
+  EventApplier(cib::Document& document, LocalTime now) : document_(document), now_(now) {}
+
+  Result<std::string> apply_one(EventKind kind, const std::string& subject) {
+    switch (kind) {
+      case EventKind::fail:
+        return fail_monitor(subject);
+      case EventKind::cleanup:
+        return clean_up(subject);
+      case EventKind::standby:
+      case EventKind::unstandby:
+      case EventKind::maintenance:
+      case EventKind::unmaintenance:
+        return set_node(kind, subject);
+      case EventKind::kill:
+      case EventKind::stop:
+      case EventKind::start:
+        return node_event(kind, subject);
+      case EventKind::grant:
+      case EventKind::revoke:
+      case EventKind::activate:
+        return ticket_event(kind, subject);
+      case EventKind::remove:
+        return remove_constraint(subject);
+      case EventKind::location:
+        return add_location(subject);
+      case EventKind::disable:
+        return set_resource(subject, "target-role", "Stopped", "is disabled");
+      case EventKind::enable:
+        return set_resource(subject, "target-role", "", "is enabled");
+      case EventKind::unmanage:
+        return set_resource(subject, "is-managed", "false", "is not managed");
+      case EventKind::manage:
+        return set_resource(subject, "is-managed", "", "is managed");
+      case EventKind::meta:
+        return set_meta(subject);
+      case EventKind::property:
+        break;
+    }
+    const auto equals = subject.find('=');
+    if (equals == std::string::npos || equals == 0)
+      return fail(ErrorKind::invalid, "'{}' is no cluster property: write NAME=VALUE", subject);
+    const auto name = subject.substr(0, equals), value = subject.substr(equals + 1);
+    return description_or_error(apply(cib::edit::set_cluster_property(document_, name, value)),
+                                fmt::format("cluster property {} is {}", name, value));
+  }
+
+ private:
+  static Result<std::string> description_or_error(const Status& status, std::string sentence) {
+    if (!status) return pass(status.error());
+    return sentence;
+  }
+
+  Status apply(Operations operations) {
+    if (operations.empty()) return {};
+    auto changed = cib::apply(document_, {std::move(operations), "", "advice", "", now_.at});
+    if (!changed) return pass(changed.error());
+    document_ = std::move(changed->document);
+    return {};
+  }
+
+  [[nodiscard]] scheduler::ClusterState cluster() const {
+    return scheduler::read_cluster_state(document_, now_.at, now_.utc_offset);
+  }
+
+  /// Returns the node's name as the CIB spells it.
+  [[nodiscard]] Result<std::string> resolve_node(std::string_view name) const {
+    if (const auto found = configured_node(document_.root(), name))
+      return std::string(xml::attribute_or(found, "uname"));
+    const auto cluster = this->cluster();
+    if (const auto found = find_node(cluster, name)) return std::string(cluster.nodes[*found].name);
+    std::vector<std::string> known;
+    for (const auto& one : cluster.nodes) known.emplace_back(one.name);
+    // A short name such as `nodo1` matches nodo1.example.com if it is unambiguous.
+    const auto matches_name = [&](const std::string& one) { return one.starts_with(std::string(name) + "."); };
+    if (std::count_if(known.begin(), known.end(), matches_name) == 1)
+      return *std::find_if(known.begin(), known.end(), matches_name);
+    return unknown_name_error("node", name, known);
+  }
+
+  [[nodiscard]] Status check_resource(std::string_view id) const {
+    if (configured_resource(document_, id)) return {};
+    std::vector<std::string> known;
+    for (const auto& one : cluster().resources)
+      if (!one.orphan && one.element) known.emplace_back(one.id);
+    return unknown_name_error("resource", id, known);
+  }
+
+  /// Records a failed monitor with exit code 1. The interval is that of a configured monitor, or 10 s if there is none.
+  Result<std::string> fail_monitor(const std::string& subject) {
+    const auto at = subject.rfind('@');
+    const auto id = subject.substr(0, at);
+    std::string where, name;
+    OperationResult result;
+    {
+      const auto cluster = this->cluster();
+      const auto found = find_active(cluster, id, at == std::string::npos ? "" : subject.substr(at + 1));
+      if (!found) return pass(found.error());
+      const auto& [instance, on] = *found;
+      const auto& resource = cluster.resources[cluster.instances[instance].resource];
+      where = cluster.nodes[on].name;
+      name = cluster.instances[instance].name;
+      result = {std::string(cluster.instances[instance].history_name),
+                std::string(resource.agent_class),
+                std::string(resource.provider),
+                std::string(resource.type),
+                "monitor",
+                std::chrono::seconds(10),
+                1};
+      for (const auto operation : resource.operations)
+        if (const auto& row = cluster.operations[operation];
+            row.task == scheduler::AgentTask::monitor && row.enabled && row.interval.count() > 0)
+          result.interval = row.interval;
+    }
+    result.reason = "supposed";
+    StatusWriter record(document_.root(), now_.at);
+    record.count_failure(where, result.resource, fmt::format("monitor_{}", result.interval.count()));
+    record.write(where, result);
+    return fmt::format("the monitor of {} fails on {}", name, where);
+  }
+
+  /// Returns the first active instance of the resource and its node. If `on` is set, only that node is considered.
+  [[nodiscard]] Result<std::pair<scheduler::InstanceIndex, scheduler::NodeIndex>> find_active(
+      const scheduler::ClusterState& cluster, const std::string& id, const std::string& on) const {
+    std::vector<scheduler::InstanceIndex> instances;
+    if (const auto resource = find_resource(cluster, id)) {
+      for (const auto part : primitives_of(cluster, *resource))
+        for (const auto instance : cluster.resources[part].instances) instances.push_back(instance);
+    } else {
+      for (std::uint32_t i = 0; i < cluster.instances.size(); ++i)
+        if (cluster.instances[scheduler::InstanceIndex(i)].name == id) instances.emplace_back(i);
+    }
+    if (instances.empty()) {
+      const auto known = check_resource(id);
+      return known ? fail(ErrorKind::not_found, "{} has nothing that could fail", id) : pass(known.error());
+    }
+    const auto wanted = on.empty() ? Result<std::string>(on) : resolve_node(on);
+    if (!wanted) return pass(wanted.error());
+    for (const auto copy : instances)
+      for (const auto record : cluster.instances[copy].active)
+        if (const auto where = cluster.histories[record].node; on.empty() || cluster.nodes[where].name == *wanted)
+          return std::pair(copy, where);
+    return fail(ErrorKind::invalid, "{} is not active{}: it cannot fail", id, on.empty() ? "" : " on " + *wanted);
+  }
+
+  Result<std::string> clean_up(const std::string& subject) {
+    if (const auto known = check_resource(subject); !known) return pass(known.error());
+    std::vector<std::string> names, nodes;
+    {
+      const auto cluster = this->cluster();
+      for (const auto part : primitives_of(cluster, *find_resource(cluster, subject)))
+        for (const auto instance : cluster.resources[part].instances)
+          names.emplace_back(cluster.instances[instance].history_name);
+      for (const auto& one : cluster.nodes) nodes.emplace_back(one.name);
+    }
+    names.erase(std::unique(names.begin(), names.end()), names.end());
+    StatusWriter record(document_.root(), now_.at);
+    for (const auto& node : nodes)
+      for (const auto& name : names) {
+        record.clear_failures(node, name);
+        record.delete_failed_operations(node, name);
+      }
+    return fmt::format("the failures of {} are cleaned up", subject);
+  }
+
+  Result<std::string> set_node(EventKind kind, const std::string& subject) {
+    const auto name = resolve_node(subject);
+    if (!name) return pass(name.error());
+    const bool is_standby = kind == EventKind::standby || kind == EventKind::unstandby;
+    const bool on = kind == EventKind::standby || kind == EventKind::maintenance;
+    const auto* attribute = is_standby ? "standby" : "maintenance";
+    const std::string id(xml::attribute_or(configured_node(document_.root(), *name), "id"));
+    StatusWriter record(document_.root(), now_.at);
+    // A remote node may have no `node` element, so it gets a transient attribute. An existing transient attribute is
+    // updated too.
+    if (!record.transient(*name, attribute).empty() || (on && id.empty()))
+      record.set_transient(*name, attribute, on ? "on" : "off");
+    Status status;
+    if (!id.empty())
+      status = apply(on ? cib::edit::set_node_attribute(document_, id, attribute, "on")
+                        : cib::edit::unset_node_attribute(document_, id, attribute));
+    return description_or_error(status,
+                                fmt::format("node {} is {} {}", *name, on ? "put in" : "taken out of", attribute));
+  }
+
+  Result<std::string> node_event(EventKind kind, const std::string& subject) {
+    const auto name = resolve_node(subject);
+    if (!name) return pass(name.error());
+    if (kind == EventKind::stop) {
+      // The attribute `shutdown` makes the scheduler move the resources away before the node leaves.
+      StatusWriter(document_.root(), now_.at).set_transient(*name, "shutdown", std::to_string(now_.at.seconds));
+      return fmt::format("node {} is stopped in an orderly way", *name);
+    }
+    const bool is_start = kind == EventKind::start;
+    return description_or_error(
+        inject_node_event(document_, *name, is_start ? NodeEvent::up : NodeEvent::fail, now_.at),
+        fmt::format("node {} {}", *name, is_start ? "comes up" : "fails at once"));
+  }
+
+  Result<std::string> ticket_event(EventKind kind, const std::string& subject) {
+    std::vector<std::string> known;
+    for (const auto& constraint : document_.section("constraints").children("rsc_ticket"))
+      known.emplace_back(xml::attribute_or(constraint, "ticket"));
+    for (const auto& state : document_.section("status").child("tickets").children("ticket_state"))
+      known.emplace_back(xml::attribute_or(state, "id"));
+    if (std::find(known.begin(), known.end(), subject) == known.end())
+      return unknown_name_error("ticket", subject, known);
+    inject_ticket_event(document_, subject,
+                        kind == EventKind::grant    ? TicketEvent::grant
+                        : kind == EventKind::revoke ? TicketEvent::revoke
+                                                    : TicketEvent::activate);
+    return fmt::format("ticket {} is {}", subject,
+                       kind == EventKind::grant    ? "granted"
+                       : kind == EventKind::revoke ? "revoked"
+                                                   : "taken out of standby");
+  }
+
+  Result<std::string> remove_constraint(const std::string& id) {
+    auto constraints = document_.section("constraints");
+    std::vector<std::string> known;
+    for (auto one = xml::first_element(constraints); one; one = xml::next_element(one)) {
+      known.emplace_back(xml::attribute_or(one, "id"));
+      if (known.back() != id) continue;
+      constraints.remove_child(one);
+      return fmt::format("constraint {} is deleted", id);
+    }
+    return unknown_name_error("constraint", id, known);
+  }
+
+  Result<std::string> add_location(const std::string& subject) {
+    const auto equals = subject.find('=');
+    if (equals == std::string::npos || equals == 0)
+      return fail(ErrorKind::invalid, "'{}' is no location: write RESOURCE=NODE or RESOURCE=NODE:SCORE", subject);
+    const auto id = subject.substr(0, equals), target = subject.substr(equals + 1);
+    if (const auto known = check_resource(id); !known) return pass(known.error());
+    const auto colon = target.rfind(':');
+    const auto name = resolve_node(target.substr(0, colon));
+    if (!name) return pass(name.error());
+    const auto score = colon == std::string::npos ? std::optional(model::Score(model::Score::infinity))
+                                                  : model::parse_score(target.substr(colon + 1));
+    if (!score)
+      return fail(ErrorKind::invalid, "'{}' is no score: a number, INFINITY or -INFINITY", target.substr(colon + 1));
+    for (const auto& old : locations_for(document_, id, *name)) (void)remove_constraint(old);
+    // The search for remedies calls this very often, so the XML is edited directly, without a copy or validation.
+    const auto text = to_string(*score);
+    auto created = child_of(document_.configuration(), "constraints").append_child("rsc_location");
+    xml::set_attribute(created, "id", cib::edit::free_id(document_, fmt::format("location-{}-{}-{}", id, *name, text)));
+    xml::set_attribute(created, "rsc", id);
+    xml::set_attribute(created, "node", *name);
+    xml::set_attribute(created, "score", text);
+    return fmt::format("a location constraint gives {} a score of {} on {}", id, text, *name);
+  }
+
+  /// Sets a meta attribute, or removes it if `value` is empty. `words` completes the description of the event.
+  Result<std::string> set_resource(const std::string& id, const char* name, const char* value, const char* words) {
+    if (const auto known = check_resource(id); !known) return pass(known.error());
+    return description_or_error(apply(*value != 0 ? cib::edit::set_meta_attribute(document_, id, name, value)
+                                                  : cib::edit::unset_meta_attribute(document_, id, name)),
+                                fmt::format("resource {} {}", id, words));
+  }
+
+  Result<std::string> set_meta(const std::string& subject) {
+    const auto colon = subject.find(':'), equals = subject.find('=');
+    if (colon == std::string::npos || equals == std::string::npos || colon == 0 || equals < colon + 2)
+      return fail(ErrorKind::invalid, "'{}' is no meta attribute: write RESOURCE:NAME=VALUE", subject);
+    const auto id = subject.substr(0, colon), name = subject.substr(colon + 1, equals - colon - 1),
+               value = subject.substr(equals + 1);
+    if (const auto known = check_resource(id); !known) return pass(known.error());
+    return description_or_error(apply(cib::edit::set_meta_attribute(document_, id, name, value)),
+                                fmt::format("resource {} is given {}={}", id, name, value));
+  }
+
+  cib::Document& document_;
+  LocalTime now_;
+};
+
+}  // namespace
+
+std::span<const EventOption> event_options() { return words; }
+
+std::string_view word(EventKind kind) { return words[static_cast<std::size_t>(kind)].name; }
+
+std::vector<std::string> locations_for(const cib::Document& document, std::string_view resource,
+                                       std::string_view node) {
+  std::vector<std::string> ids;
+  for (const auto& one : document.section("constraints").children("rsc_location"))
+    if (xml::attribute_or(one, "rsc") == resource && equals_ignoring_case(xml::attribute_or(one, "node"), node))
+      ids.emplace_back(xml::attribute_or(one, "id"));
+  return ids;
+}
+
+Result<std::string> apply_event(cib::Document& document, const SimulatedEvent& event, LocalTime now) {
+  return EventApplier(document, now).apply_one(event.kind, event.subject);
+}
+
+}  // namespace relevo::explain

@@ -1,1 +1,0 @@
-relevo_library(resmgr_journal_file SHELL DEPS relevo_resmgr_journal relevo_common_io relevo_common_base)

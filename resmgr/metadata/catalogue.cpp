@@ -1,0 +1,250 @@
+// Finds the installed OCF agents and fence agents, and runs them. services.cpp handles systemd units and init scripts.
+#include "resmgr/metadata/catalogue.hpp"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <optional>
+#include <set>
+
+#include "common/base/text.hpp"
+#include "common/io/child.hpp"
+#include "common/io/file.hpp"
+#include "common/io/installation.hpp"
+#include "common/io/root.hpp"
+#include "common/xml/parse.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/metadata/services.hpp"
+#include "resmgr/model/agent_variables.hpp"
+#include "resmgr/model/fence_agent_traits.hpp"
+#include "resmgr/model/fence_agents.hpp"
+#include "resmgr/model/unit_name.hpp"
+
+namespace relevo::metadata {
+namespace {
+
+namespace fs = std::filesystem;
+using Names = std::set<std::string>;
+
+constexpr const char* agent_search_path = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+
+/// Returns the OCF root directories in search order: Relevo's first, then the system's.
+std::vector<std::string> ocf_roots() { return {io::installation().agents, "/usr/lib/ocf"}; }
+
+/// Returns the executable files in a directory, or its accessible subdirectories if `directories` is set. Names that
+/// begin with a dot are skipped, because they are helper files of the agents.
+Names names_in(const std::string& dir, bool directories) {
+  Names names;
+  std::error_code error;
+  for (const auto& entry : fs::directory_iterator(dir, error)) {
+    const auto name = entry.path().filename().string();
+    if (name.starts_with('.') || entry.is_directory(error) != directories) continue;
+    if (::access(entry.path().c_str(), X_OK) == 0) names.insert(name);
+  }
+  return names;
+}
+
+std::vector<std::string> to_vector(const Names& names) { return {names.begin(), names.end()}; }
+
+Names ocf_types(const std::string& provider) {
+  Names types;
+  for (const auto& dir : ocf_roots()) types.merge(names_in(fmt::format("{}/resource.d/{}", dir, provider), false));
+  return types;
+}
+
+Names fence_agents() {
+  Names agents;
+  for (const auto* dir : model::fence_agent_dirs) agents.merge(names_in(dir, false));
+  std::erase_if(agents, [](const std::string& name) { return !name.starts_with("fence_"); });
+  return agents;
+}
+
+/// Runs a program and returns its standard output. Fails with not_found unless it succeeds and prints something.
+Result<std::string> run_for_output(io::ChildSpec spec, const std::string& name) {
+  spec.timeout = std::chrono::seconds(20);
+  spec.output_limit = 1U << 20;
+  spec.environment.insert({{"LC_ALL", "C"}, {"PATH", agent_search_path}});
+  auto result = io::run_and_wait(spec);
+  if (result.started && result.exit_code == 0 && !result.out.empty()) return std::move(result.out);
+  return fail(ErrorKind::not_found, "{} does not describe itself: {}", name,
+              !result.started    ? result.error
+              : result.timed_out ? "no answer in 20 s"
+                                 : fmt::format("exit code {}", result.exit_code));
+}
+
+/// Returns the call of an OCF agent, with the environment variables that identify the agent and the resource.
+Result<io::ChildSpec> ocf_program(const Agent& agent, const std::string& resource, const std::string& action) {
+  for (const auto& dir : ocf_roots()) {
+    const auto program = fmt::format("{}/resource.d/{}/{}", dir, agent.provider, agent.type);
+    if (::access(program.c_str(), X_OK) != 0) continue;
+    io::ChildSpec spec{program, {action}, {}};
+    spec.environment = {{"OCF_ROOT", dir},
+                        {"OCF_RA_VERSION_MAJOR", "1"},
+                        {"OCF_RA_VERSION_MINOR", "1"},
+                        {"OCF_RESOURCE_TYPE", agent.type},
+                        {"OCF_RESOURCE_PROVIDER", agent.provider},
+                        {"OCF_RESOURCE_INSTANCE", resource}};
+    return spec;
+  }
+  return fail(ErrorKind::not_found, "there is no agent {}", to_string(agent));
+}
+
+Result<std::string> ocf_metadata(const Agent& agent) {
+  auto spec = ocf_program(agent, agent.type, "meta-data");
+  return spec ? run_for_output(std::move(*spec), agent.type) : Result<std::string>(pass(spec.error()));
+}
+
+/// Extracts the agent's `shortdesc` from the source of a script. Returns nothing if the text is missing, or if it may
+/// contain substitutions or escapes.
+std::optional<std::string> shortdesc_from_source(const std::string& script) {
+  const auto begin = script.find("<resource-agent");
+  const auto end = script.find("<parameters", begin);
+  if (end == std::string::npos) return std::nullopt;
+  const auto head = std::string_view(script).substr(begin, end - begin);
+  const auto tag = head.find("<shortdesc");
+  const auto text = head.find('>', tag), close = head.find("</shortdesc>", text);
+  if (close == std::string_view::npos) return std::nullopt;
+  const auto title = head.substr(text + 1, close - text - 1);
+  if (title.find_first_of("$`\\&<%{\"'") != std::string_view::npos) return std::nullopt;
+  return std::string(title);
+}
+
+Result<std::string> glue_metadata(const std::string& plugin) {
+  if (::access(model::glue_program, X_OK) != 0)
+    return fail(ErrorKind::not_found, "{} is a plugin of cluster-glue: install that package on every node", plugin);
+  // The program prints metadata even for a plugin that does not exist.
+  const auto installed = words(run_for_output({model::glue_program, {"-L"}, {}}, plugin).value_or(""));
+  if (std::find(installed.begin(), installed.end(), plugin) == installed.end())
+    return fail(ErrorKind::not_found, "cluster-glue has no plugin {}: 'stonith -L' lists the installed ones", plugin);
+  return run_for_output({model::glue_program, {"-t", plugin, "-m"}, {}}, plugin);
+}
+
+/// Returns the metadata of a fence agent. `action`, `plug` and `port` are marked as optional, because the cluster
+/// supplies them.
+Result<std::string> fence_metadata(const Agent& agent) {
+  if (model::is_glue_plugin(agent.type)) return glue_metadata(agent.type);
+  std::string program;
+  for (const std::string dir : model::fence_agent_dirs)
+    if (program.empty() && ::access((dir + "/" + agent.type).c_str(), X_OK) == 0) program = dir + "/" + agent.type;
+  if (!agent.type.starts_with("fence_") || program.empty())
+    return fail(ErrorKind::not_found, "there is no program {}/{}", model::fence_agent_dirs[0], agent.type);
+  auto text = run_for_output({program, {"-o", "metadata"}, {}}, agent.type);
+  if (!text) return text;
+  xml::Limits limits;
+  limits.doctype = true;
+  const auto tree = xml::parse(*text, limits);
+  if (!tree) return in_context(tree.error(), agent.type);
+  const auto top = (*tree)->document_element();
+  for (const auto& parameter : top.child("parameters").children("parameter"))
+    for (const auto* given : {"action", "plug", "port"})
+      if (xml::attribute(parameter, "name") == given) xml::set_attribute(parameter, "required", "0");
+  return xml::print(top);
+}
+
+}  // namespace
+
+Result<Agent> parse_agent(std::string_view name) {
+  auto parts = split(name, ':');
+  if (parts.size() == 2 && parts[0] == "stonith" && model::is_glue_plugin(parts[1]))
+    return Agent{parts[0], "", parts[1]};
+  // A unit name may contain colons: systemd:worker@a:b.service. Without a suffix or an instance, the middle part is
+  // more likely a provider, which services do not have.
+  if (parts.size() > 2 && (parts[0] == "systemd" || parts[0] == "service") &&
+      (name.find('@') != std::string_view::npos || model::full_unit_name(name) == name))
+    parts = {parts[0], std::string(name.substr(parts[0].size() + 1))};
+  const bool is_ocf = parts[0] == "ocf";
+  bool is_valid = parts.size() == (is_ocf ? 3U : 2U);
+  for (const auto& part : parts)
+    is_valid = is_valid && !part.empty() && part[0] != '.' && part.find('/') == std::string::npos;
+  if (!is_valid) return fail(ErrorKind::invalid, "'{}' is not a valid agent specification", name);
+  return is_ocf ? Agent{parts[0], parts[1], parts[2]} : Agent{parts[0], "", parts[1]};
+}
+
+std::string to_string(const Agent& agent) {
+  return agent.standard + ":" + (agent.provider.empty() ? "" : agent.provider + ":") + agent.type;
+}
+
+std::vector<std::string> standards() {
+  std::vector<std::string> found;
+  for (const auto* standard : {"ocf", "lsb", "service", "systemd", "stonith"})
+    if (!types(standard).empty()) found.emplace_back(standard);
+  return found;
+}
+
+std::vector<std::string> providers(const std::string& type) {
+  Names found;
+  for (const auto& dir : ocf_roots())
+    for (const auto& provider : names_in(dir + "/resource.d", true))
+      if (type.empty() || ocf_types(provider).contains(type)) found.insert(provider);
+  return to_vector(found);
+}
+
+std::vector<std::string> types(const std::string& standard, const std::string& provider) {
+  Names found;
+  if (provider.starts_with('.') || provider.find('/') != std::string::npos) return {};  // stay inside resource.d
+  if (standard == "ocf")
+    for (const auto& one : provider.empty() ? providers() : std::vector{provider}) found.merge(ocf_types(one));
+  if (standard == "lsb" || standard == "service") found.merge(names_in("/etc/init.d", false));
+  if (standard == "systemd" || standard == "service") found.merge(systemd_units());
+  if (standard == "stonith") found.merge(fence_agents());
+  return to_vector(found);
+}
+
+Result<std::string> metadata(const Agent& agent) {
+  if (agent.standard == "ocf") return ocf_metadata(agent);
+  if (agent.standard == "stonith") return fence_metadata(agent);
+  const bool any = agent.standard == "service";
+  if (any || agent.standard == "systemd")
+    if (auto text = unit_metadata(agent.type); text || !any) return text;
+  if (any || agent.standard == "lsb") return script_metadata(agent.type);
+  return fail(ErrorKind::not_found, "there is no standard '{}'", agent.standard);
+}
+
+std::string title(const Agent& agent) {
+  constexpr std::size_t max_script_size = 1U << 20;
+  if (agent.standard == "ocf")
+    if (const auto spec = ocf_program(agent, agent.type, "meta-data"))
+      if (const auto script = io::read_file(spec->program, max_script_size); script && script->starts_with("#!"))
+        if (auto shortdesc = shortdesc_from_source(*script)) return *shortdesc;
+  const auto text = metadata(agent);
+  if (!text) return {};
+  xml::Limits limits;
+  limits.doctype = true;
+  const auto tree = xml::parse(*text, limits);
+  if (!tree) return {};
+  const auto top = (*tree)->document_element();
+  return std::string(xml::attribute_or(top, "shortdesc", top.child_value("shortdesc")));  // fence agents: an attribute
+}
+
+void add_agent_variables(std::map<std::string, std::string>& environment, const std::string& root) {
+  const auto variables = model::read_agent_variables(root, [](const std::string& path) { return io::read_file(path); });
+  model::add_agent_variables(environment, variables.values, io::installation().links);
+}
+
+Result<RunResult> run(const Run& run) {
+  if (run.agent.standard != "ocf")
+    return fail(ErrorKind::unsupported,
+                "{}: only agents of the standard ocf can be run by hand; for a service use systemctl or its script",
+                to_string(run.agent));
+  auto spec = ocf_program(run.agent, run.resource, run.action);
+  if (!spec) return pass(spec.error());
+  const auto& links = io::installation().links;
+  spec->environment.insert({{"LC_ALL", "C"},
+                            {"PATH", links + ":" + agent_search_path},
+                            {"HA_SBIN_DIR", links},
+                            {"HA_LOGFACILITY", "none"},
+                            {"HA_RSCTMP", io::find_root({}).prefix + "/run/resource-agents"},
+                            {"OCF_RESKEY_CRM_meta_timeout", std::to_string(to_ms(run.timeout))}});
+  for (const auto& [name, value] : run.parameters)
+    spec->environment[name == "OCF_CHECK_LEVEL" ? name : "OCF_RESKEY_" + name] = value;
+  add_agent_variables(spec->environment, io::find_root({}).prefix);
+  spec->timeout = run.timeout;
+  auto result = io::run_and_wait(*spec);
+  if (!result.started) return fail(ErrorKind::not_found, "{}: {}", to_string(run.agent), result.error);
+  if (result.timed_out) return fail(ErrorKind::timeout, "{} did not end in time", to_string(run.agent));
+  if (result.signal != 0) return fail("{} was ended by signal {}", to_string(run.agent), result.signal);
+  return RunResult{result.exit_code, std::move(result.out), std::move(result.err)};
+}
+
+}  // namespace relevo::metadata

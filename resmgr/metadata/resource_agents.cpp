@@ -1,0 +1,64 @@
+// Names of agents as people type them; see resource_agents.hpp.
+#include "resmgr/metadata/resource_agents.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include "common/base/text.hpp"
+#include "resmgr/metadata/catalogue.hpp"
+
+namespace relevo::metadata {
+namespace {
+
+/// A type alone: the providers that most agents are of come first. Capital letters need not be right.
+Result<edit::Agent> from_bare_type(const std::string& typed) {
+  auto providers = metadata::providers();
+  std::stable_partition(providers.begin(), providers.end(), [](const auto& name) { return name == "pacemaker"; });
+  std::stable_partition(providers.begin(), providers.end(), [](const auto& name) { return name == "heartbeat"; });
+  for (const bool exactly : {true, false})
+    for (const auto& provider : providers)
+      for (const auto& type : types("ocf", provider))
+        if (exactly ? type == typed : equals_ignoring_case(type, typed)) return edit::Agent{"ocf", provider, type};
+  return fail(ErrorKind::not_found, "Unable to find agent '{}', try specifying its full name", typed);
+}
+
+}  // namespace
+
+Result<edit::Agent> resolve_agent(const std::string& typed) {
+  constexpr std::array known{"ocf", "lsb", "service", "systemd", "stonith"};
+  const auto parts = split(typed, ':');
+  if (parts.size() == 1 && !typed.empty()) return from_bare_type(typed);
+  if (parts.size() == 2 && parts[0] == "ocf") return from_bare_type(parts[1]);
+  const auto agent = parse_agent(typed);
+  if (!agent || std::find(known.begin(), known.end(), agent->standard) == known.end())
+    return fail(
+        ErrorKind::invalid,
+        "'{}' is not an agent name: use ocf:PROVIDER:TYPE, systemd:UNIT, lsb:SCRIPT or service:NAME. 'pcs resource "
+        "list' shows what is installed",
+        typed);
+  return edit::Agent{agent->standard, agent->provider, agent->type};
+}
+
+Result<edit::AgentMetadata> ask_agent(const edit::Agent& agent) {
+  const auto metadata = metadata::metadata({agent.standard, agent.provider, agent.type});
+  const auto facts = metadata ? edit::parse_metadata(*metadata) : Result<edit::AgentMetadata>(pass(metadata.error()));
+  if (facts) return facts;
+  return fail(ErrorKind::not_found, "Agent '{}' is not installed or does not provide valid metadata: {}",
+              to_string(agent), facts.error().message);
+}
+
+Status validate_by_agent(const edit::Agent& agent, const std::string& resource, const edit::Pairs& parameters) {
+  Run run{{agent.standard, agent.provider, agent.type}, resource, "validate-all", {}};
+  run.parameters.insert(parameters.begin(), parameters.end());
+  const auto result = metadata::run(run);
+  if (!result) return pass(result.error());
+  if (result->exit_code == 0) return {};
+  // Agents mark the sentence that is for people. Source: OCF resource agent API 1.1, "ocf-exit-reason".
+  constexpr std::string_view mark = "ocf-exit-reason:";
+  std::string said(trim(result->err + result->out));
+  if (said.starts_with(mark)) said.erase(0, mark.size());
+  return fail(ErrorKind::invalid, "the agent refuses these parameters (exit code {}){}{}", result->exit_code,
+              said.empty() ? "" : ": ", said);
+}
+
+}  // namespace relevo::metadata

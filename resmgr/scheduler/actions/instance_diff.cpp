@@ -1,0 +1,245 @@
+// Compares each instance with its placement and its configured parameters, and decides whether it needs a recovery,
+// restart, reload or move.
+#include <algorithm>
+#include <array>
+#include <map>
+#include <string>
+
+#include "resmgr/scheduler/actions/actions.hpp"
+#include "resmgr/scheduler/actions/unfencing.hpp"
+#include "resmgr/scheduler/input/history_queries.hpp"
+
+namespace relevo::scheduler {
+namespace {
+
+/// Computes the Need of single instances.
+class InstanceComparer {
+ public:
+  InstanceComparer(const ClusterState& cluster, const PlacementResult& placement, bool secrets_masked)
+      : cluster_(cluster), placement_(placement), secrets_masked_(secrets_masked) {}
+  InstanceDiff diff(InstanceIndex i) const;
+
+ private:
+  void compare_on_assigned_node(InstanceIndex i, const ResourceHistory& history, InstanceDiff& diff) const;
+  [[nodiscard]] bool can_live_migrate(InstanceIndex i, const ResourceHistory& history) const;
+
+  const ClusterState& cluster_;
+  const PlacementResult& placement_;
+  bool secrets_masked_;
+};
+
+/// Returns true if the instance can leave the record's node by live migration instead of a stop and a start.
+bool InstanceComparer::can_live_migrate(InstanceIndex i, const ResourceHistory& history) const {
+  const Resource& resource = cluster_.resources[cluster_.instances[i].resource];
+  const Node& node = cluster_.nodes[history.node];
+  // A pending migration can be repeated, but not redirected. A pending stop leaves nothing to migrate.
+  const auto target = pending_migration_target(cluster_, history);
+  if ((target && target != placement_.assignments[i].assigned) || history.pending == AgentTask::stop) return false;
+  // Only a healthy instance on a reachable node can migrate. Its own history must show it as active: the role can also
+  // come from an unfinished migration to this node.
+  return resource.options.allow_migrate && !history.failed() && node.online && !placement_.nodes[history.node].fence &&
+         history.pending != AgentTask::start && is_active(history.role) && !is_known_stopped(cluster_, &history);
+}
+
+/// Returns the reason for a recovery, with the failed operation and its node.
+Because failure_of(const ClusterState& cluster, const ResourceHistory& history, InstanceIndex i) {
+  constexpr std::array tasks{Task::milestone, Task::start,     Task::stop,       Task::promote,
+                             Task::demote,    Task::monitor,   Task::migrate_to, Task::migrate_from,
+                             Task::milestone, Task::milestone, Task::milestone};
+  static_assert(tasks.size() == static_cast<std::size_t>(AgentTask::other) + 1);
+  const auto task = static_cast<std::size_t>(cluster.entries[*history.failure].task);
+  return {Why::failed, tasks[task], i.value, no_entry, history.node.value};
+}
+
+/// Handles an instance that is active only on its assigned node. In order of precedence, it checks for a failure, a
+/// changed agent, a pending operation and changed parameters.
+void InstanceComparer::compare_on_assigned_node(InstanceIndex i, const ResourceHistory& history,
+                                                InstanceDiff& diff) const {
+  if (history.failed()) {
+    diff.failed = true;
+    diff.because = failure_of(cluster_, history, i);
+    if (history.response == OnFail::demote)
+      diff.promoted = RestartNeed::required;
+    else
+      diff.running = RestartNeed::required;
+    return;
+  }
+  if (history.agent_changed) {
+    diff.running = RestartNeed::required;
+    diff.because = {Why::definition_changed, Task::start, i.value, no_entry};
+    return;
+  }
+  diff.repeat = history.pending == AgentTask::start;
+  // A pending demote cannot be called off. It is repeated, and the role is restored afterwards.
+  if (history.pending == AgentTask::demote) diff.promoted = RestartNeed::required;
+  const ParameterChange change = change_since_start(cluster_, i, history, secrets_masked_);
+  if (change == ParameterChange::none) return;
+  // With no-quorum-policy=freeze, the change is deferred, because the resource could not start again without quorum.
+  const bool frozen = !cluster_.quorum && cluster_.options.no_quorum == QuorumPolicy::freeze;
+  if (frozen && cluster_.resources[cluster_.instances[i].resource].options.requires_ != Requires::nothing) return;
+  diff.because = {Why::definition_changed, Task::start, i.value, no_entry};
+  // A resource whose start is still pending cannot be reloaded.
+  if (change == ParameterChange::reload && !diff.repeat)
+    diff.reload = true;
+  else
+    diff.running = RestartNeed::optional;
+}
+
+InstanceDiff InstanceComparer::diff(InstanceIndex i) const {
+  const Instance& instance = cluster_.instances[i];
+  const Assignment& assignment = placement_.assignments[i];
+  InstanceDiff diff;
+  for (const HistoryIndex r : instance.active) diff.failed |= cluster_.histories[r].failed();
+  const bool runs = std::any_of(instance.active.begin(), instance.active.end(),
+                                [&](HistoryIndex r) { return may_run(cluster_.histories[r]); });
+  // Plain starts and stops need nothing here. They follow from State::now and State::later.
+  if (!runs || !assignment.assigned || assignment.is_held()) return diff;
+  const ResourceHistory* here = nullptr;
+  for (const HistoryIndex r : instance.active)
+    if (cluster_.histories[r].node == *assignment.assigned) here = &cluster_.histories[r];
+  if (instance.migration) {
+    // An unfinished live migration continues if the target is still the assigned node and nothing has failed.
+    // Otherwise the resource is stopped on both nodes.
+    const bool continues = assignment.assigned == instance.migration->target && !diff.failed;
+    if (!continues) {
+      diff.running = RestartNeed::required;
+      diff.because = {Why::active_twice, Task::start, i.value, no_entry};
+    } else if (instance.migration->incomplete) {
+      diff.running = RestartNeed::optional;
+      diff.can_migrate = true;
+    } else {
+      diff.stop_extra = true;
+    }
+    return diff;
+  }
+  if (instance.active.size() > 1) {
+    const Resource& resource = cluster_.resources[instance.resource];
+    const bool is_extra = resource.options.multiple_active == MultipleActive::stop_unexpected;
+    // With stop_unexpected, the instance on the assigned node keeps running. So does a fence device if another node on
+    // which it is active is being fenced. In all other cases, the resource is stopped everywhere and started again.
+    const bool keeps = is_extra || (resource.is_fence_device() &&
+                                    std::any_of(instance.active.begin(), instance.active.end(), [&](HistoryIndex r) {
+                                      return placement_.nodes[cluster_.histories[r].node].fence;
+                                    }));
+    if (keeps && here != nullptr && !here->failed()) {
+      diff.stop_extra = is_extra;
+      if (is_extra) diff.because = {Why::active_twice, Task::start, i.value, no_entry};
+      diff.repeat = here->pending == AgentTask::start;
+      return diff;
+    }
+    diff.running = RestartNeed::required;
+    diff.because = {Why::active_twice, Task::start, i.value, no_entry};
+    return diff;
+  }
+  if (here != nullptr) {
+    compare_on_assigned_node(i, *here, diff);
+    return diff;
+  }
+  // The instance moves. If it only prefers the other node, the move is dropped when it could not start there.
+  const ResourceHistory& there = cluster_.histories[instance.active.front()];
+  diff.can_migrate = can_live_migrate(i, there);
+  const Node& node = cluster_.nodes[there.node];
+  const bool must_move = there.failed() || placement_.nodes[there.node].fence ||
+                         !placement_.nodes[there.node].available || !node.online || assignment.must_leave ||
+                         there.pending == AgentTask::stop;
+  diff.running = must_move ? RestartNeed::required : RestartNeed::optional;
+  const Why why = !node.online    ? Why::node_lost
+                  : node.standby  ? Why::node_standby
+                  : node.shutdown ? Why::node_leaves
+                                  : Why::better_place;
+  diff.because =
+      there.failed() ? failure_of(cluster_, there, i) : Because{why, Task::start, there.node.value, no_entry};
+  return diff;
+}
+
+/// Finds the guest and bundle nodes whose state is unknown, and schedules a restart of their containers.
+/// Stopping the container counts as fencing the node, so all resources in it must start again.
+void find_lost_guests(const ClusterState& cluster, const PlacementResult& placement, InstanceDiffs& diffs) {
+  std::vector<bool> has_resources(cluster.nodes.size(), false);
+  std::vector<bool> must_fence(cluster.nodes.size(), false);  // After a failed stop in the guest, or on-fail=fence.
+  for (const InstanceIndex i : cluster.instances.indexes())
+    for (const HistoryIndex r : cluster.instances[i].active) {
+      const ResourceHistory& history = cluster.histories[r];
+      has_resources[history.node.value] = true;
+      if (history.fence && is_managed(cluster, i)) must_fence[history.node.value] = true;
+    }
+  const auto require_restart = [&](InstanceIndex i, InstanceIndex because_of) {
+    if (cluster.instances[i].active.empty() || !placement.assignments[i].assigned || placement.assignments[i].is_held())
+      return;
+    diffs[i].running = RestartNeed::required;
+    diffs[i].can_migrate = false;
+    diffs[i].because = {Why::guest_unclean, Task::start, because_of.value, no_entry};
+  };
+  for (const NodeIndex n : cluster.nodes.indexes()) {
+    const Node& node = cluster.nodes[n];
+    if (!node.container || !node.connection || placement.assignments[*node.container].is_held()) continue;
+    const std::vector<HistoryIndex>& outer = cluster.instances[*node.container].active;
+    const bool host_lost = std::any_of(
+        outer.begin(), outer.end(), [&](HistoryIndex r) { return placement.nodes[cluster.histories[r].node].fence; });
+    const bool gone = has_resources[n.value] && (!node.online || outer.empty());
+    diffs[*node.container].failed |= must_fence[n.value];
+    diffs[*node.connection].guest_lost = host_lost || gone || placement.nodes[n].fence ||
+                                         diffs[*node.container].failed || diffs[*node.connection].failed;
+    if (diffs[*node.connection].guest_lost) require_restart(*node.container, *node.connection);
+  }
+  for (const InstanceIndex i : diffs.indexes())
+    for (const HistoryIndex r : cluster.instances[i].active) {
+      const auto& connection = cluster.nodes[cluster.histories[r].node].connection;
+      if (connection && diffs[*connection].guest_lost) require_restart(i, *connection);
+    }
+}
+
+/// When the parameters of an unfencing device change, its node is unfenced again. Resources there that require fencing
+/// are stopped before that and started afterwards.
+void restart_for_unfencing(const ClusterState& cluster, const PlacementResult& placement, InstanceIndex device,
+                           InstanceDiffs& diffs) {
+  if (diffs[device].because.why != Why::definition_changed) return;
+  for (const InstanceIndex i : diffs.indexes()) {
+    const Assignment& assignment = placement.assignments[i];
+    const bool requires_fencing =
+        cluster.resources[cluster.instances[i].resource].options.requires_ >= Requires::fencing;
+    if (!requires_fencing || !assignment.current || assignment.current != placement.assignments[device].current)
+      continue;
+    if (assignment.assigned != assignment.current || assignment.is_held() || diffs[i].running != RestartNeed::none)
+      continue;
+    diffs[i].running = RestartNeed::required;
+    diffs[i].because = {Why::device_changed, Task::start, device.value, no_entry};
+  }
+}
+
+}  // namespace
+
+std::vector<ResourceIndex> unfencing_devices(const ClusterState& cluster) {
+  std::vector<ResourceIndex> devices;
+  if (!cluster.options.fencing) return devices;
+  for (const ResourceIndex r : cluster.resources.indexes()) {
+    const Resource& resource = cluster.resources[r];
+    if (!resource.is_fence_device() || resource.instances.empty() || resource.orphan) continue;
+    if (provides_unfencing(cluster, r)) devices.push_back(r);
+  }
+  return devices;
+}
+
+InstanceDiffs diff_instances(const ClusterState& cluster, const PlacementResult& placement, bool secrets_masked) {
+  InstanceDiffs diffs(cluster.instances.size());
+  const InstanceComparer comparer(cluster, placement, secrets_masked);
+  for (const InstanceIndex i : diffs.indexes()) diffs[i] = comparer.diff(i);
+  find_lost_guests(cluster, placement, diffs);
+  for (const ResourceIndex device : unfencing_devices(cluster))
+    for (const InstanceIndex i : cluster.resources[device].instances)
+      restart_for_unfencing(cluster, placement, i, diffs);
+  // Apply on-fail=restart-container.
+  for (const ResourceHistory& history : cluster.histories) {
+    if (!history.failed() || history.response != OnFail::restart_container || !history.instance) continue;
+    const auto container = find_resource(cluster, cluster.resources[history.resource].options.container);
+    if (!container || cluster.resources[*container].instances.empty()) continue;
+    const InstanceIndex outer = cluster.resources[*container].instances[0];
+    if (cluster.instances[outer].active.empty() || placement.assignments[outer].is_held()) continue;
+    diffs[outer].running = RestartNeed::required;
+    diffs[outer].can_migrate = false;
+    diffs[outer].because = {Why::guest_unclean, Task::start, history.instance->value, no_entry};
+  }
+  return diffs;
+}
+
+}  // namespace relevo::scheduler

@@ -1,0 +1,193 @@
+// Evaluates CIB rules (node attribute, date, resource and operation expressions) and merges attribute sets.
+#include "resmgr/scheduler/input/attribute_sets.hpp"
+
+#include <algorithm>
+
+#include "common/base/text.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/model/rule_limits.hpp"
+#include "resmgr/rules/compare.hpp"
+#include "resmgr/rules/date.hpp"
+#include "resmgr/rules/date_expression.hpp"
+
+namespace relevo::scheduler {
+namespace {
+
+/// Returns the value that an expression compares with. Depending on `value-source`, `value` is a literal or the name of
+/// a parameter or meta attribute of the resource.
+std::optional<std::string_view> reference_value(const pugi::xml_node& element, const RuleContext& context) {
+  const auto value = xml::attribute(element, "value");
+  const auto source = xml::attribute_or(element, "value-source");
+  if (!value || source.empty() || source == "literal") return value;
+  const auto* from = source == "param" ? context.parameters : source == "meta" ? context.meta : nullptr;
+  return from ? value_of(*from, *value) : std::nullopt;
+}
+
+/// Evaluates a node attribute expression.
+bool evaluate_node_expression(const pugi::xml_node& element, const RuleContext& context) {
+  if (!context.node) return false;
+  const auto operation = xml::attribute_or(element, "operation");
+  const auto name = xml::attribute_or(element, "attribute");
+  const auto full_name = context.match ? expand_captures(name, context.match) : std::string();
+  const auto actual = value_of(context.node->attributes, context.match ? std::string_view(full_name) : name);
+  if (operation == "defined") return actual.has_value();
+  if (operation == "not_defined") return !actual;
+  const auto reference = reference_value(element, context);
+  // If a value is missing, only `ne` can be true, and only if the other value exists.
+  if (!actual || !reference) return operation == "ne" && actual != reference;
+  const bool equality = operation == "eq" || operation == "ne";
+  const auto order = rules::compare(xml::attribute_or(element, "type"), !equality, *actual, *reference);
+  if (operation == "eq") return order == 0;
+  if (operation == "ne") return order != 0;
+  if (operation == "lt") return order < 0;
+  if (operation == "lte") return order <= 0;
+  if (operation == "gt") return order > 0;
+  return operation == "gte" && order >= 0;
+}
+
+/// Evaluates one field of an `rsc_expression`. A field that is not specified matches anything.
+bool matches(const pugi::xml_node& element, const char* name, std::string_view value) {
+  const auto wanted = xml::attribute(element, name);
+  return !wanted || (!value.empty() && *wanted == value);
+}
+
+/// Evaluates an `op_expression`.
+bool evaluate_op_expression(const pugi::xml_node& element, const RuleContext& context) {
+  if (context.operation.empty() || xml::attribute_or(element, "name") != context.operation) return false;
+  const auto interval = xml::attribute(element, "interval");
+  return !interval || (context.interval && parse_duration(*interval) == context.interval);
+}
+
+/// Returns the precedence of an attribute set. The set with the higher value wins.
+int rank_of(const pugi::xml_node& set) {
+  if (xml::attribute_or(set, "id") == "cib-bootstrap-options")
+    return Score::infinity + 1;  // The command line tools write to this set, so it overrides all others.
+  return model::parse_score(xml::attribute_or(set, "score", "0")).value_or(Score(0)).value;
+}
+
+}  // namespace
+
+std::string expand_captures(std::string_view text, const PatternMatch* match) {
+  std::string result;
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    const bool is_group = match && text[i] == '%' && i + 1 < text.size() && text[i + 1] >= '0' && text[i + 1] <= '9';
+    if (!is_group) {
+      result += text[i];
+      continue;
+    }
+    const auto group = static_cast<std::size_t>(text[++i] - '0');
+    if (group < match->size()) result += (*match)[group];
+  }
+  return result;
+}
+
+RuleContext rule_context_for(const Resource& resource) {
+  RuleContext context;
+  context.agent_class = resource.agent_class;
+  context.provider = resource.provider;
+  context.type = resource.type;
+  return context;
+}
+
+std::optional<std::string_view> value_of(const std::vector<Attribute>& attributes, std::string_view name) {
+  for (const auto& a : attributes)
+    if (a.name == name) return a.value;
+  return std::nullopt;
+}
+
+void AttributeSets::may_change_at(WallTime at) {
+  if (at > now_ && (!changes_at_ || at < *changes_at_)) changes_at_ = at;
+}
+
+pugi::xml_node AttributeSets::resolve(const pugi::xml_node& element) {
+  const auto reference = xml::attribute(element, "id-ref");
+  if (!reference) return element;
+  if (by_id_.empty()) {
+    std::vector<pugi::xml_node> stack{configuration_};
+    while (!stack.empty()) {
+      const auto at = stack.back();
+      stack.pop_back();
+      if (const auto id = xml::attribute(at, "id")) by_id_.emplace(*id, at);
+      for (auto inner = xml::first_element(at); inner; inner = xml::next_element(inner)) stack.push_back(inner);
+    }
+  }
+  const auto found = by_id_.find(*reference);
+  return found == by_id_.end() ? pugi::xml_node() : found->second;
+}
+
+std::optional<WallTime> AttributeSets::date(std::string_view text, std::string_view element_id) {
+  const auto read = rules::parse_date(text, utc_offset_);
+  if (read) return *read;
+  if (notes_) notes_->push_back(note(Level::warning, "{}: '{}' is no date", element_id, text));
+  return std::nullopt;
+}
+
+bool AttributeSets::evaluate_date_expression(const pugi::xml_node& element) {
+  const auto result = rules::evaluate_date(element, utc_offset_, now_);
+  if (!result) {
+    auto text = note(Level::warning, "{}: taken as false", result.error().message);
+    if (notes_ && std::find(notes_->begin(), notes_->end(), text) == notes_->end()) notes_->push_back(std::move(text));
+    return false;
+  }
+  if (result->changes_at) may_change_at(*result->changes_at);
+  return result->holds;
+}
+
+bool AttributeSets::is_true(const pugi::xml_node& rule, const RuleContext& context) {
+  std::size_t visited = 0;
+  const bool result = evaluate(rule, context, 0, visited);
+  if (visited <= model::max_rule_elements) return result;
+  auto text = note(Level::warning, "{}: the rule is too large or includes itself, so it is false",
+                   xml::attribute_or(resolve(rule), "id"));
+  if (notes_ && std::find(notes_->begin(), notes_->end(), text) == notes_->end()) notes_->push_back(std::move(text));
+  return false;
+}
+
+bool AttributeSets::evaluate(const pugi::xml_node& element, const RuleContext& context, std::size_t depth,
+                             std::size_t& visited) {
+  const std::string_view kind = element.name();
+  if (kind == "expression") return evaluate_node_expression(element, context);
+  if (kind == "date_expression") return evaluate_date_expression(element);
+  if (kind == "op_expression") return evaluate_op_expression(element, context);
+  if (kind == "rsc_expression")
+    return matches(element, "class", context.agent_class) && matches(element, "provider", context.provider) &&
+           matches(element, "type", context.type);
+  if (kind != "rule") return false;
+  // An id-ref can form a cycle. Exceeding the depth limit is reported through the element count.
+  if (depth > model::max_rule_depth) visited = model::max_rule_elements + 1;
+  const auto rule = resolve(element);
+  const bool any = equals_ignoring_case(xml::attribute_or(rule, "boolean-op", "and"), "or");
+  bool result = !any;
+  bool empty = true;
+  // Do not short-circuit: each date expression must report the time at which its result changes.
+  for (auto inner = xml::first_element(rule); inner; inner = xml::next_element(inner)) {
+    if (++visited > model::max_rule_elements) return false;
+    const bool one = evaluate(inner, context, depth + 1, visited);
+    result = any ? result || one : result && one;
+    empty = false;
+  }
+  return result && !empty;
+}
+
+void AttributeSets::collect(std::initializer_list<pugi::xml_node> owners, const char* set_name,
+                            const RuleContext& context, std::vector<Attribute>& into) {
+  std::vector<std::pair<int, pugi::xml_node>> sets;
+  for (const auto& owner : owners)
+    for (auto child = owner.last_child(); child; child = child.previous_sibling())
+      if (child.name() == std::string_view(set_name))
+        if (const auto set = resolve(child)) sets.emplace_back(rank_of(set), set);
+  if (sets.size() > 1)
+    std::stable_sort(sets.begin(), sets.end(), [](const auto& a, const auto& b) { return a.first > b.first; });
+  for (const auto& [rank, set] : sets) {
+    if (const auto rule = set.child("rule"); rule && !is_true(rule, context)) continue;
+    for (auto child = set.child("nvpair"); child; child = child.next_sibling("nvpair")) {
+      const auto pair = resolve(child);
+      const auto name = xml::attribute(child, "name") ? xml::attribute(child, "name") : xml::attribute(pair, "name");
+      const auto value = xml::attribute(pair, "value");
+      // The value `#default` is equivalent to omitting the pair.
+      if (name && value && *value != "#default" && !value_of(into, *name)) into.push_back({*name, *value});
+    }
+  }
+}
+
+}  // namespace relevo::scheduler

@@ -1,0 +1,173 @@
+// Converts the cluster status and the event history to dashboard rows, and rates the overall health.
+#include "resmgr/status/dashboard.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "common/base/text.hpp"
+#include "common/xml/tree.hpp"
+
+namespace relevo::status {
+namespace {
+
+constexpr std::size_t max_events = 50;
+
+/// Returns the domain suffix, such as `.example.com`, if all node names have it, and otherwise an empty string.
+std::string shared_domain(const std::vector<NodeLine>& nodes) {
+  if (nodes.empty()) return {};
+  const auto dot = nodes.front().name.find('.');
+  if (dot == std::string::npos) return {};
+  auto domain = nodes.front().name.substr(dot);
+  const bool is_shared = std::all_of(nodes.begin(), nodes.end(), [&](const auto& n) {
+    return n.name.size() > domain.size() && n.name.ends_with(domain);
+  });
+  return is_shared ? domain : std::string();
+}
+
+/// Removes every occurrence of `domain` from the text.
+std::string strip_domain(std::string text, const std::string& domain) {
+  if (domain.empty()) return text;
+  for (auto at = text.find(domain); at != std::string::npos; at = text.find(domain, at)) text.erase(at, domain.size());
+  return text;
+}
+
+NodeRow node_row(const NodeLine& node, const std::string& domain) {
+  NodeRow row{strip_domain(node.name, domain), node.name, "online", node.resources_running, RowStyle::good};
+  if (!node.online)
+    row.state = node.unclean ? "UNCLEAN" : "OFFLINE", row.row_style = RowStyle::bad;
+  else if (node.pending)
+    row.state = "joining", row.row_style = RowStyle::warning;
+  else if (node.standby)
+    row.state = "standby", row.row_style = RowStyle::warning;
+  else if (node.maintenance)
+    row.state = "maintenance", row.row_style = RowStyle::warning;
+  else if (node.shutdown)
+    row.state = "leaving", row.row_style = RowStyle::warning;
+  return row;
+}
+
+/// Returns the time of the last successful start, promotion or migration on the resource's current nodes, or 0.
+std::int64_t since(const ClusterView& cluster, const ResourceLine& resource) {
+  const auto recorded = resource.id.substr(0, resource.id.find(':'));
+  std::int64_t at = 0;
+  for (const auto& history : cluster.history) {
+    if (history.resource.substr(0, history.resource.find(':')) != recorded) continue;
+    if (std::find(resource.nodes.begin(), resource.nodes.end(), history.node) == resource.nodes.end()) continue;
+    for (const auto& operation : history.operations)
+      if (operation.rc == 0 &&
+          (operation.task == "start" || operation.task == "promote" || operation.task == "migrate_from"))
+        at = std::max(at, operation.at);
+  }
+  return at;
+}
+
+/// Describes the first failed action of the resource, or of any instance of its clone. Empty if there is none.
+std::string failure_of(const ClusterView& cluster, const ResourceLine& line) {
+  const auto& resource = line.id;
+  for (const auto& failure : cluster.failed) {
+    if (failure.resource.substr(0, failure.resource.find(':')) != resource.substr(0, resource.find(':'))) continue;
+    if (failure.exit_reason.empty()) return fmt::format("{} failed on {}", failure.task, failure.node);
+    // If the resource now runs on another node, name the node that failed. The row would otherwise blame the new one.
+    const bool runs_elsewhere = !line.nodes.empty() && line.nodes.front() != failure.node;
+    return fmt::format("{}{}: {}", failure.task, runs_elsewhere ? " on " + failure.node : "", failure.exit_reason);
+  }
+  return {};
+}
+
+/// Returns the resource's `ip` parameter with its netmask, or else the agent type.
+std::string address_or_agent(const ResourceLine& resource, const cib::Document& document) {
+  const auto element =
+      xml::find(document.section("resources"), "primitive", resource.id.substr(0, resource.id.find(':')));
+  std::string ip, prefix;
+  for (const auto& set : element.children("instance_attributes"))
+    for (const auto& pair : set.children("nvpair")) {
+      if (xml::attribute_or(pair, "name") == "ip") ip = xml::attribute_or(pair, "value");
+      if (xml::attribute_or(pair, "name") == "cidr_netmask") prefix = xml::attribute_or(pair, "value");
+    }
+  if (!ip.empty()) return prefix.empty() ? ip : fmt::format("{}/{}", ip, prefix);
+  const auto last = resource.agent.rfind(':');
+  return last == std::string::npos ? resource.agent : resource.agent.substr(last + 1);
+}
+
+ResourceRow resource_row(const ClusterView& cluster, const ResourceLine& resource, const cib::Document& document,
+                         const std::string& domain) {
+  ResourceRow row;
+  row.id = resource.id;
+  row.node = strip_domain(join(resource.nodes, " "), domain);
+  row.state = !resource.pending.empty() ? resource.pending : resource.role;
+  row.row_style = resource.nodes.empty() ? RowStyle::warning : RowStyle::good;
+  row.since = since(cluster, resource);
+  row.detail = address_or_agent(resource, document);
+  if (resource.disabled && resource.nodes.empty()) row.state = "disabled";
+  if (!resource.pending.empty()) row.row_style = RowStyle::warning;
+  if (!resource.managed) row.detail += ", unmanaged", row.row_style = RowStyle::warning;
+  const auto failure = failure_of(cluster, resource);
+  // A resource that is active on several nodes, or that is stopped after a failure, is also shown as failed.
+  if (resource.failed || resource.blocked || resource.nodes.size() > 1 ||
+      (resource.nodes.empty() && !failure.empty())) {
+    row.row_style = RowStyle::bad;
+    row.state = resource.blocked ? "BLOCKED" : "FAILED";
+  }
+  if (!failure.empty() && row.row_style == RowStyle::good) row.row_style = RowStyle::warning;
+  if (!failure.empty()) row.detail = strip_domain(failure, domain);
+  return row;
+}
+
+/// Sets the overall state and its tone from the most severe condition.
+void set_overall_state(const ClusterView& cluster, Dashboard& dashboard) {
+  const auto is_bad = [](const auto& row) { return row.row_style == RowStyle::bad; };
+  const bool stopped = std::any_of(dashboard.resources.begin(), dashboard.resources.end(), [](const auto& row) {
+    return row.row_style == RowStyle::warning && row.state == "Stopped";
+  });
+  dashboard.state = "OK";
+  if (!cluster.quorate)
+    dashboard.state = "NO QUORUM";
+  else if (std::any_of(dashboard.resources.begin(), dashboard.resources.end(), is_bad))
+    dashboard.state = "TROUBLE";
+  else if (std::any_of(dashboard.nodes.begin(), dashboard.nodes.end(), is_bad) || stopped || !cluster.failed.empty())
+    dashboard.state = "DEGRADED";
+  else if (cluster.maintenance_mode)
+    dashboard.state = "MAINTENANCE";
+  dashboard.row_style = dashboard.state == "OK"                                             ? RowStyle::good
+                        : dashboard.state == "DEGRADED" || dashboard.state == "MAINTENANCE" ? RowStyle::warning
+                                                                                            : RowStyle::bad;
+}
+
+}  // namespace
+
+Dashboard make_dashboard(const ClusterView& cluster, const cib::Document& document,
+                         const std::vector<events::Entry>& entries) {
+  Dashboard dashboard;
+  dashboard.cluster = cluster.cluster_name;
+  dashboard.quorate = cluster.quorate;
+  dashboard.fencing = cluster.fencing_enabled && cluster.has_fence_device;
+  const auto domain = shared_domain(cluster.nodes);
+  for (const auto& node : cluster.nodes) {
+    dashboard.nodes.push_back(node_row(node, domain));
+    dashboard.online += node.online ? 1 : 0;
+  }
+  for (const auto& resource : cluster.resources)
+    dashboard.resources.push_back(resource_row(cluster, resource, document, domain));
+  const auto by_severity = [](const auto& a, const auto& b) {
+    const auto rank = [](RowStyle row_style) {
+      return row_style == RowStyle::bad ? 0 : row_style == RowStyle::warning ? 1 : 2;
+    };
+    return rank(a.row_style) < rank(b.row_style);
+  };
+  std::stable_sort(dashboard.resources.begin(), dashboard.resources.end(), by_severity);
+  std::stable_sort(dashboard.nodes.begin(), dashboard.nodes.end(), by_severity);
+  const auto first = entries.size() > max_events ? entries.size() - max_events : 0;
+  for (auto i = first; i < entries.size(); ++i)
+    for (auto shown = events::without_secrets(entries[i]); const auto& sentence : shown.description) {
+      // Prefix an event that only one node observed with that node, and a change with its user and client.
+      const auto prefix = events::is_node_local_event(entries[i]) ? entries[i].origin + ": "
+                          : entries[i].user.empty()               ? std::string()
+                                                    : fmt::format("{} by {}: ", entries[i].user, entries[i].client);
+      dashboard.events.push_back({entries[i].at.seconds, strip_domain(prefix + sentence, domain)});
+    }
+  set_overall_state(cluster, dashboard);
+  return dashboard;
+}
+
+}  // namespace relevo::status

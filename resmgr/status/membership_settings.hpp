@@ -1,0 +1,14 @@
+// Reads the votes and timers that the safety warnings need from this node's cluster.conf.
+#pragma once
+
+#include <optional>
+
+#include "common/io/root.hpp"
+#include "resmgr/explain/verify_safety.hpp"
+
+namespace relevo::status {
+
+/// Returns nothing if the file is missing or invalid.
+[[nodiscard]] std::optional<explain::MembershipSettings> read_membership_settings(const io::Root& root);
+
+}  // namespace relevo::status

@@ -1,0 +1,176 @@
+// Checks of resources and of the replicated CIB. The checks of fencing are in fence_checks.cpp.
+#include <algorithm>
+
+#include "resmgr/planner/planner.hpp"
+#include "tests/plan_check/plan_check.hpp"
+#include "tests/sim/cluster/world.hpp"
+
+namespace relevo::sim {
+
+std::uint64_t value_in(const std::string& cib, NodeId id) {
+  const auto key = fmt::format("name=\"sim-{}\" value=\"", id);
+  const auto found = cib.find(key);
+  std::uint64_t value = 0;
+  for (auto i = found + key.size(); found != std::string::npos && cib[i] != '"'; ++i)
+    value = value * 10 + static_cast<std::uint64_t>(cib[i] - '0');
+  return value;
+}
+
+/// Runs whenever a copy becomes active or primary, so no overlap is too short to be found.
+///
+/// With fencing there is no exception. A copy on a node without access to the shared storage can do no harm and does
+/// not count. Without fencing, both halves of a two-node cluster may act, and a paused node cannot be stopped.
+void World::check_limits(const std::string& resource) {
+  if (!scenario_.has_fencing() && nodes_.size() == 2 && !scenario_.arbiter) return;
+  std::size_t active = 0, primary = 0;
+  std::string active_on, primary_on;
+  for (auto* host : nodes_) {
+    expire_leases(*host);
+    const auto found = host->services.find(resource);
+    if (found == host->services.end() || !has_storage_access(*host)) continue;
+    if (!scenario_.has_fencing() && now_ < host->unprotected_until) continue;
+    if (found->second.active) ++active, active_on += " " + host->name;
+    if (found->second.primary) ++primary, primary_on += " " + host->name;
+  }
+  const auto limit = resource != database ? 1 : scenario_.clone_max > 0 ? scenario_.clone_max : nodes_.size();
+  if (active > limit) violation(Check::active_twice, fmt::format("{} is active on{}", resource, active_on));
+  if (primary > 1) violation(Check::two_primaries, fmt::format("{} is primary on{}", resource, primary_on));
+}
+
+/// Runs at the beginning of each start, stop, promote and demote.
+void World::check_operation(Host& host, const AgentRun& run) {
+  if (run.action == "stop" || run.action == "demote") {
+    if (!harmless_fault_.empty() && host.services[run.resource].active)
+      violation(Check::needless_stop,
+                fmt::format("{} caused a {} of {} on {}", harmless_fault_, run.action, run.resource, host.name));
+    return;
+  }
+  // A node that lost its key while it was up may not know that yet.
+  if (!has_storage_access(host) && !host.key_removed_since_boot)
+    violation(Check::start_before_unfencing,
+              fmt::format("{} of {} begins on {}, which has not been unfenced", run.action, run.resource, host.name));
+  check_no_fence_in_progress(host, run);
+}
+
+void World::check_note(const Host& host, const Note& note) {
+  if (note.text.starts_with("the status differs")) violation(Check::states_differ, host.name + ": " + note.text);
+  if (note.text.find("bug") != std::string::npos) violation(Check::controller_bug, host.name + ": " + note.text);
+}
+
+/// Runs when the DC sends a message. The controller does not expose its plan, so the check plans the same CIB again.
+void World::check_plan(Host& host) {
+  auto& process = *host.process;
+  const auto version = process.controller.version();
+  if (std::exchange(process.checked_version, version) == version) return;
+  // Checking every plan would double the time of a long run.
+  if (scenario_.duration >= 1h && version.num_updates % 16 != 0) return;
+  const auto document = cib::Document::parse(process.controller.snapshot().cib);
+  if (!document) return violation(Check::controller_bug, "cannot read the CIB: " + document.error().message);
+  const auto plan = planner::plan(*document, wall());
+  if (!plan) return violation(Check::controller_bug, "cannot plan: " + plan.error().message);
+  count("checked plans");
+  const auto violations = plan_check::check(*document, *plan);
+  if (violations.empty()) return;
+  log("the CIB of the unsafe plan:\n{}", document->text());
+  violation(Check::unsafe_plan, violations.front().rule + ": " + violations.front().text);
+}
+
+/// Every node must have the same state after the same message.
+void World::check_digest(const Host& host, const Handed& message) {
+  if (!host.process || !host.process->controller.is_synced()) return;
+  // A difference persists, and comparing after every message would take most of a run's time.
+  if (scenario_.duration > 0s && message.place % 32 != 0) return;
+  const auto digest = host.process->controller.digest();
+  const auto [known, is_first] = digests_.try_emplace({message.ring, message.place, message.parting}, digest);
+  if (!is_first && known->second != digest)
+    violation(Check::states_differ, fmt::format("{} differs from another node after message {} of ring {}", host.name,
+                                                message.place, to_string(message.ring)));
+}
+
+/// A node that joins a partition with quorum must have every acknowledged change.
+void World::check_changes_after_sync(const Host& host) {
+  // Half of the nodes may have to continue with an old copy. check_changes_kept() covers them.
+  if (nodes_.size() == 2 || scenario_.arbiter) return;
+  const auto snapshot = host.process->controller.snapshot();
+  if (snapshot.quorate && snapshot.cib.find("have-quorum=\"1\"") != std::string::npos) check_changes_kept(snapshot.cib);
+}
+
+/// Without fencing both halves may accept changes, and the losing half's must then be in a cib.xml.apart-* file.
+/// With fencing every acknowledged change must be in the CIB.
+void World::check_changes_kept(const std::string& cib) {
+  for (auto& [id, client] : hosts_) {
+    const auto value = value_in(cib, id);
+    if (value >= client.acknowledged_value) continue;
+    const auto holds_change = [&, node = id, wanted = client.acknowledged_value](const std::string& file) {
+      const auto is_newer = [&](const auto& other) { return value_in(cib, other.first) > value_in(file, other.first); };
+      return value_in(file, node) >= wanted && std::ranges::any_of(hosts_, is_newer);
+    };
+    const auto has_file = [&](const Host* host) { return std::ranges::any_of(host->disk.saved_aside, holds_change); };
+    const bool halves_may_act = !scenario_.has_fencing() && (nodes_.size() == 2 || scenario_.arbiter);
+    if (!halves_may_act || std::ranges::none_of(nodes_, has_file))
+      violation(Check::lost_change, fmt::format("change {} of {} was acknowledged, but the CIB has only change {}",
+                                                client.acknowledged_value, client.name, value));
+    client.acknowledged_value = value;  // report each loss once
+  }
+}
+
+/// Runs on a settled cluster, in which the administrator has cleaned up all failures that really happened.
+void World::check_no_false_failure() {
+  const auto cib = nodes_.front()->process->controller.snapshot().cib;
+  const auto found = cib.find("name=\"fail-count-");
+  if (found == std::string::npos) return;
+  violation(Check::false_failure,
+            "no operation failed, but the status has " + cib.substr(found, cib.find('/', found) - found));
+  failure_injected_ = true;  // report it once
+}
+
+std::string World::cluster_obstacle() {
+  for (const auto* host : nodes_) {
+    if (!host->process) return "relevo-resmgrd is not running on " + host->name;
+    if (host->paused || host->process->paused) return host->name + " is paused";
+    if (!host->process->controller.is_synced()) return host->name + " is not in sync";
+    if (bus_.at(host->id).group.size() != nodes_.size()) return host->name + " does not see all nodes";
+    if (host->process->fence_requests > 0) return "a fence request on " + host->name + " has no answer";
+    if (host->process->change_pending) return "a change on " + host->name + " has no answer";
+    for (const auto& [id, run] : host->agents)
+      if (!run.recurring) return fmt::format("{} of {} is running on {}", run.action, run.resource, host->name);
+  }
+  if (!bus_.is_quiet()) return "the nodes are still exchanging messages";
+  const auto snapshot = nodes_.front()->process->controller.snapshot();
+  for (const auto& fence : snapshot.fences)
+    if (fence.state == model::FenceState::pending) return "a fence of " + fence.target + " is pending";
+  return snapshot.idle ? "" : "the cluster is not idle";
+}
+
+std::string World::placement_obstacle() {
+  std::size_t available = 0;
+  for (auto* host : nodes_) {
+    expire_leases(*host);
+    if (!host->broken) ++available;
+  }
+  const auto copies = [this](const std::string& resource, bool Service::* state) {
+    return static_cast<std::size_t>(std::ranges::count_if(
+        nodes_, [&](Host* host) { return host->services[resource].*state && has_storage_access(*host); }));
+  };
+  for (int i = 0; i < resource_count; ++i)
+    if (const auto running = copies(fmt::format("r{}", i), &Service::running); running != 1)
+      return fmt::format("r{} is running on {} nodes", i, running);
+  if (!scenario_.has_fencing()) return {};
+  const auto wanted = scenario_.clone_max > 0 ? std::min(scenario_.clone_max, available) : available;
+  if (const auto running = copies(database, &Service::running); running != wanted)
+    return fmt::format("{} has {} instances instead of {}", database, running, wanted);
+  if (const auto promoted = copies(database, &Service::promoted); promoted != 1)
+    return fmt::format("{} has {} primaries", database, promoted);
+  return {};
+}
+
+/// Requires that cluster_obstacle() has found nothing.
+std::string World::unsettled_reason() {
+  if (auto obstacle = placement_obstacle(); !obstacle.empty()) return obstacle;
+  const auto digest = nodes_.front()->process->controller.digest();
+  for (const auto* host : nodes_)
+    if (host->process->controller.digest() != digest) return "the state of " + host->name + " differs";
+  return {};
+}
+
+}  // namespace relevo::sim

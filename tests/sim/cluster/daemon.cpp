@@ -1,0 +1,157 @@
+// What relevo-resmgrd does around its cores: it feeds the controller and the executor, and performs their output.
+#include <algorithm>
+
+#include "tests/sim/cluster/world.hpp"
+
+namespace relevo::sim {
+namespace {
+
+constexpr controller::ConnectionId client_connection{1};
+
+/// Sets a timer unless an earlier one is already set. Returns whether the caller must schedule an event for it.
+bool set_earlier(std::optional<Instant>& timer, Instant when) {
+  if (timer && *timer <= when) return false;
+  timer = when;
+  return true;
+}
+
+}  // namespace
+
+void World::feed(Host& host, controller::Input input) {
+  if (!host.process || failed()) return;
+  auto& process = *host.process;
+  auto output = process.controller.step(std::move(input), now_, wall());
+  if (!output.multicasts.empty() && process.controller.is_leader()) check_plan(host);
+  perform(host, output);
+  const bool synced = process.controller.is_synced();
+  if (synced && !process.was_synced) check_changes_after_sync(host);
+  process.was_synced = synced;
+  set_controller_timer(host);
+}
+
+void World::set_controller_timer(Host& host) {
+  auto& process = *host.process;
+  const auto due = process.controller.next_deadline();
+  if (!due) return;
+  process.immediate_deadlines = *due <= now_ ? process.immediate_deadlines + 1 : 0;
+  if (process.immediate_deadlines > 100)
+    return violation(Check::controller_bug, fmt::format("the controller of {} is in a busy loop", host.name));
+  const auto when = std::max(*due, now_ + 100us);
+  if (!set_earlier(process.controller_timer, when)) return;
+  on_process(host, when - now_, [this, &host, when] {
+    if (host.process->controller_timer != when) return;
+    host.process->controller_timer.reset();
+    feed(host, controller::Tick{});
+    if (scenario_.has_fencing() || !host.process->may_renew_leases) return;
+    expire_leases(host);
+    for (auto& [resource, service] : host.services) service.lease_ends = now_ + address_lease;
+  });
+}
+
+void World::perform(Host& host, controller::Output& output) {
+  auto& process = *host.process;
+  process.may_renew_leases = output.may_renew_leases;
+  for (const auto& note : output.notes) {
+    log("  {}: {}", host.name, note.text);
+    check_note(host, note);
+  }
+  if (output.persist) store(host, std::move(*output.persist));
+  if (output.remember) host.remembered = std::move(*output.remember);
+  if (output.restart_state) host.restart_state = std::move(output.restart_state);
+  if (output.drop_addresses && !scenario_.has_fencing()) host.services.clear();
+  send_to_membership(host, output);
+  for (auto& command : output.commands) {
+    if (auto* execute = std::get_if<controller::Execute>(&command))
+      feed_executor(host, executor::Execute{std::move(execute->operation), execute->urgent});
+    else if (const auto* cancel = std::get_if<controller::CancelRecurring>(&command))
+      feed_executor(host, executor::Cancel{cancel->resource, cancel->task, cancel->interval});
+    else if (const auto* calls = std::get_if<controller::CancelFenceCalls>(&command))
+      feed_executor(host, executor::CancelFenceCalls{calls->transition_key, calls->kill_running});
+  }
+  for (const auto& reply : output.replies)
+    if (const auto client = process.clients.extract(reply.id)) client.mapped()(reply.answer);
+  if (output.panic)
+    on_process(host, 0s, [this, &host] { crash_kernel(host); });
+  else if (output.exit)
+    exit_process(host, output.left_running);
+}
+
+void World::store(Host& host, controller::Persist persist) {
+  on_process(host, between(1ms, 15ms), [this, &host, persist = std::move(persist)] {
+    if (host.disk.full) return feed(host, controller::Stored{persist.ticket, "No space left on device"});
+    if (persist.apart) host.disk.saved_aside.push_back(persist.apart->text);
+    if (!planted(PlantedBug::disk_drops_writes)) host.disk.stored = persist;
+    feed(host, controller::Stored{persist.ticket, {}});
+  });
+}
+
+void World::send_to_membership(Host& host, controller::Output& output) {
+  const auto& daemon = bus_.at(host.id);
+  if (!daemon.up || !daemon.client) return;
+  const auto client = *daemon.client;
+  if (output.ping)
+    on_process(host, between(1ms, 5ms), [this, &host] {
+      if (bus_.at(host.id).up) feed(host, controller::PingAnswered{});
+    });
+  if (output.join) bus_.send(host.id, Join{client});
+  for (auto& message : output.multicasts)
+    bus_.send(host.id,
+              groups::GroupMessage{controller::group_name, client, message.guarantee, std::move(message.payload)});
+  if (output.leave) bus_.send(host.id, Leave{{client, groups::Reason::leave}});
+}
+
+void World::exit_process(Host& host, const std::vector<std::string>& left_running) {
+  expire_leases(host);
+  for (const auto& [resource, service] : host.services)
+    if (service.active && has_storage_access(host) && std::ranges::find(left_running, resource) == left_running.end())
+      violation(Check::controller_bug,
+                fmt::format("{} leaves the cluster without reporting that {} is still active", host.name, resource));
+  on_process(host, 100ms, [this, &host] {
+    host.restart_state.reset();
+    kill_process(host);
+    if (scenario_.has_fencing() && rng_.chance(1, 2)) {
+      crash_host(host);
+      in_episode(between(500ms, 4s), [this, &host] { begin_boot(host); });
+    } else {
+      in_episode(between(500ms, 4s), [this, &host] { start_process(host); });
+    }
+  });
+}
+
+void World::feed_executor(Host& host, const executor::Input& input) {
+  auto& process = *host.process;
+  auto output = process.executor.step(input, now_, wall());
+  for (auto& effect : output.effects) {
+    if (const auto* spawn = std::get_if<executor::Spawn>(&effect)) {
+      spawn_agent(host, *spawn);
+    } else if (const auto* kill = std::get_if<executor::Kill>(&effect)) {
+      for (const auto& [id, run] : host.agents)
+        if (run.generation == host.generation && run.token == kill->token)
+          on_agent(host, id, 0s, [this, &host, id = id] { kill_agent(host, id, false); });
+    } else if (auto* result = std::get_if<executor::OperationResult>(&effect)) {
+      if (planted(PlantedBug::results_dropped) && result->operation.task == "start") continue;
+      log("  {}: {} {} returns {}", host.name, result->operation.task, result->operation.resource, result->rc);
+      on_process(host, 0s, [this, &host, result = std::move(*result)]() mutable { feed(host, std::move(result)); });
+    }
+  }
+  const auto due = process.executor.next_deadline();
+  if (!due) return;
+  const auto when = std::max(*due, now_ + 1us);
+  if (!set_earlier(process.executor_timer, when)) return;
+  on_process(host, when - now_, [this, &host, when] {
+    if (host.process->executor_timer != when) return;
+    host.process->executor_timer.reset();
+    feed_executor(host, executor::Tick{});
+  });
+}
+
+void World::request(Host& host, controller::Request request, OnAnswer on_answer) {
+  if (!host.process) return;
+  const auto id = ++last_id_;
+  if (on_answer) host.process->clients[id] = std::move(on_answer);
+  on_process(host, 0s, [this, &host, id, request = std::move(request)]() mutable {
+    feed(host, controller::ClientRequest{client_connection, id, std::move(request)});
+  });
+}
+
+}  // namespace relevo::sim

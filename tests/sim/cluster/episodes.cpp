@@ -1,0 +1,283 @@
+// The course of a run. Each episode begins and ends with a settled cluster. The simulated administrator changes the
+// configuration during an episode and repairs the hosts at its end.
+#include <algorithm>
+
+#include "tests/sim/cluster/world.hpp"
+
+namespace relevo::sim {
+namespace {
+
+/// Long enough for a chain of boots, hung agents and operations that take 100 s each.
+constexpr Duration settle_limit = 40min;
+constexpr Duration settle_limit_without_fencing = 5min;
+
+cib::Change change_of(std::vector<cib::Operation> operations) {
+  cib::Change change;
+  change.operations = std::move(operations);
+  return change;
+}
+
+}  // namespace
+
+void World::run_episode() {
+  const auto choice = rng_.below(100);
+  if (choice < 10)
+    failover_episode();
+  else if (choice < 15)
+    fault_episode(8);
+  else if (choice < 65 || !scenario_.has_fencing())
+    fault_episode(1 + rng_.below(3));
+  else if (choice < 85)
+    short_disturbance_episode();
+  else if (choice < 93 && !scenario_.arbiter)
+    node_list_episode();
+  else
+    clone_restart_episode();
+  // A long run also has quiet periods, in which only timers and monitors act.
+  advance(between(0s, scenario_.duration / 6));
+}
+
+void World::fault_episode(std::uint64_t faults) {
+  agents_may_fail_ = true;
+  if (!scenario_.has_fencing()) failure_injected_ = true;  // an expired lease is a failure
+  const bool dense = scenario_.duration == 0s;
+  for (std::uint64_t i = 0; i < faults && !failed(); ++i) {
+    const auto gap = dense || rng_.chance(1, 2) ? between(100ms, 2500ms) : outage_time();
+    send_changes(dense ? 8 : 3, std::min<Duration>(gap, 10s));
+    advance(between(0ms, 20ms));
+    inject_fault();
+    advance(gap);
+  }
+  const auto rest = dense ? 10s : outage_time() + between(0s, 30s);
+  if (!dense) send_changes(2, rest);
+  advance(rest);
+  for (auto* host : nodes_) host->agent_time.reset();
+  settle();
+}
+
+void World::short_disturbance_episode() {
+  // Timers that the previous episode started must have ended.
+  advance(15s);
+  settle();
+  if (failed()) return;
+  inject_short_disturbance();
+  send_changes(2, 3s);
+  advance(15s);
+  settle();
+  harmless_fault_.clear();
+}
+
+/// One host dies, often in the middle of an operation, and stays down. The others must take over without waiting for
+/// the timeout of that operation, and must not count it as a failure.
+void World::failover_episode() {
+  auto& host = random_host();
+  if (rng_.chance(1, 2) || !scenario_.has_fencing()) {
+    host.agent_time = 100s;
+    configure({set_standby(host.id.value, true)});
+    advance(between(1200ms, 4s));
+  }
+  record_fault("permanent host failure", &host);
+  count("failovers");
+  host.broken = true;
+  if (rng_.chance(1, 2)) set_switch(host, host.switched_on, false);
+  crash_host(host);
+  const auto began = now_;
+  wait_for([this] { return placement_obstacle(); });
+  if (!scenario_.has_fencing()) {
+    if (now_ > began + 15s) violation(Check::not_settled, "the failover waited for an operation of the dead host");
+    advance(100s);  // longer than the operation's timeout plus cluster-delay
+  }
+  host.agent_time.reset();
+  settle();
+}
+
+void World::node_list_episode() {
+  auto& spare = hosts_.rbegin()->second;
+  if (spare.in_node_list)
+    remove_node(spare);
+  else
+    add_node(spare);
+  settle();
+}
+
+/// As `pcs cluster node add`: the node list changes first, and the cluster starts on the new node later.
+void World::add_node(Host& host) {
+  record_fault("node added", &host);
+  count("nodes added");
+  host.switched_on = host.up = host.in_node_list = true;
+  host.evidence = {};
+  host.evidence.just_added = true;
+  nodes_.push_back(&host);
+  bus_.add_node(host.id);
+  send_changes(2, 3s);
+  advance(outage_time());
+}
+
+/// As `pcs cluster node remove`: the node stops, the node list changes, and the CIB forgets the node.
+void World::remove_node(Host& host) {
+  record_fault("node removed", &host);
+  count("nodes removed");
+  host.evidence.just_added = false;
+  host.broken = true;  // the cluster is not started there again
+  request(host, controller::StopRequest{});
+  wait_for([&host] { return host.process ? host.name + " does not finish its shutdown" : ""; });
+  if (failed()) return;
+  set_switch(host, host.switched_on, false);
+  advance(2s);
+  host.in_node_list = host.has_storage_key = host.broken = false;
+  host.disk = {};
+  std::erase(nodes_, &host);
+  bus_.remove_node(host.id);
+  advance(between(10ms, 500ms));
+  const auto remove = [&](const char* section, const char* element) {
+    return cib::Operation{cib::Verb::remove, section, fmt::format(R"(<{} id="{}"/>)", element, host.id), false, true};
+  };
+  configure({remove("nodes", "node"), remove("status", "node_state")});
+  advance(30s);
+}
+
+/// The instances often start at the same moment, so that their promotion scores arrive while the DC is planning.
+void World::clone_restart_episode() {
+  log("the clone is disabled and enabled");
+  count("clone starts");
+  configure({set_clone_enabled(false)});
+  wait_for([this]() -> std::string {
+    for (auto* host : nodes_)
+      if (host->services[database].active) return "the disabled clone is still active on " + host->name;
+    return cluster_obstacle();
+  });
+  if (rng_.chance(3, 4)) {
+    const auto time = between(0ms, 600ms);
+    for (auto* host : nodes_) host->agent_time = time;
+  }
+  settle();
+}
+
+void World::send_changes(int changes, Duration within) {
+  for (int i = 0; i < changes; ++i)
+    after(between(0s, within), [this] {
+      auto& host = random_host();
+      if (!host.process || std::exchange(host.process->change_pending, true)) return;
+      const auto value = ++host.last_value;
+      auto change = change_of({set_property(fmt::format("sim-{}", host.id), std::to_string(value))});
+      request(host, controller::ApplyRequest{std::move(change)},
+              [this, &host, value](const controller::Answer& answer) {
+                host.process->change_pending = false;
+                if (!std::holds_alternative<cib::Version>(answer)) return;
+                log("  {}: change {} is acknowledged", host.name, value);
+                count("acknowledged changes");
+                host.acknowledged_value = value;
+              });
+    });
+}
+
+void World::configure(std::vector<cib::Operation> operations) {
+  const auto found = std::ranges::find_if(nodes_, [this](const Host* host) {
+    return host->process && host->process->controller.is_synced() && bus_.at(host->id).quorum.quorate;
+  });
+  if (found == nodes_.end()) return;
+  request(**found, controller::ApplyRequest{change_of(std::move(operations))},
+          [this](const controller::Answer& answer) {
+            if (const auto* error = std::get_if<Error>(&answer)) log("the change was refused: {}", error->message);
+          });
+}
+
+void World::repair_hosts() {
+  for (auto* host : nodes_) {
+    host->disk.full = host->board_dead = host->broken = false;
+    // A node that a fence call has powered off must stay off until the call has ended.
+    const auto is_being_fenced = [host](const auto& caller) {
+      return std::ranges::any_of(caller.second.agents,
+                                 [host](const auto& run) { return run.second.target == host->id; });
+    };
+    if (std::ranges::any_of(hosts_, is_being_fenced) && !host->has_power()) continue;
+    // Storage fencing leaves a node running. The administrator reboots it, sooner or later.
+    if (host->up && !host->has_storage_key && host->key_removed_since_boot && rng_.chance(1, 10)) {
+      record_fault("reboot after storage fencing", host);
+      crash_host(*host);
+    }
+    // Switching the first outlet on again before the second is off would defeat any fence.
+    const auto has_pending_fence = [host](const Host* node) {
+      return node->process &&
+             std::ranges::any_of(node->process->controller.snapshot().fences, [host](const auto& fence) {
+               return fence.target == host->name && fence.state == model::FenceState::pending;
+             });
+    };
+    const bool is_half_off = host->has_power() && host->outlet_a != host->outlet_b;
+    if (!is_half_off || std::ranges::none_of(nodes_, has_pending_fence))
+      host->switched_on = host->outlet_a = host->outlet_b = true;
+    begin_boot(*host);
+    start_membership(*host);
+    start_process(*host);
+  }
+}
+
+/// Creates the configuration if it is missing, and undoes standby and disable.
+void World::repair_configuration() {
+  for (const auto* host : nodes_) {
+    if (!host->process || !host->process->controller.is_synced() || !bus_.at(host->id).quorum.quorate) continue;
+    const auto cib = host->process->controller.snapshot().cib;
+    const auto contains = [&](const std::string& text) { return cib.find(text) != std::string::npos; };
+    if (!contains(R"(id="r0")")) return configure(initial_configuration(scenario_));
+    std::vector<cib::Operation> operations;
+    for (const auto* node : nodes_)
+      if (contains(fmt::format(R"(id="nodes-{}-standby" name="standby" value="on")", node->id)))
+        operations.push_back(set_standby(node->id.value, false));
+    if (contains(R"(value="Stopped")")) operations.push_back(set_clone_enabled(true));
+    if (!operations.empty()) configure(std::move(operations));
+    return;
+  }
+}
+
+void World::settle() {
+  if (failed()) return;
+  log("all faults end");
+  ++episode_;
+  agents_may_fail_ = false;
+  heal_network();
+  repair_hosts();
+  repair_configuration();
+  advance(1s);
+  auto next_cleanup = now_;
+  wait_for([this, &next_cleanup]() -> std::string {
+    repair_hosts();
+    if (auto obstacle = cluster_obstacle(); !obstacle.empty()) return obstacle;
+    repair_configuration();
+    auto reason = unsettled_reason();
+    if (!failure_injected_) return reason;
+    if (!reason.empty() && now_ < next_cleanup) return reason;
+    next_cleanup = now_ + 40s;
+    log("the administrator cleans up all failures");
+    // While a service is down, its monitor may have yet to report that, and another cleanup has to follow.
+    failure_injected_ = !reason.empty();
+    request(*nodes_.front(), controller::CleanupRequest{"", "", true});
+    return "the cleanup has not ended";
+  });
+  if (failed()) return;
+  log("the cluster has settled");
+  check_no_false_failure();
+  check_changes_kept(nodes_.front()->process->controller.snapshot().cib);
+  for (auto* host : nodes_) {
+    host->evidence.requested = false;
+    host->agent_time.reset();
+  }
+  digests_.clear();
+}
+
+void World::wait_for(const std::function<std::string()>& obstacle) {
+  const auto began = now_;
+  const auto limit = scenario_.has_fencing() ? settle_limit : settle_limit_without_fencing;
+  while (!failed()) {
+    const auto reason = obstacle();
+    if (reason.empty()) return;
+    if (now_ > began + limit) {
+      violation(Check::not_settled, reason);
+      // The episodes that follow need a settled cluster, so this violation cannot be ignored.
+      if (!failed()) report_.violation = {Check::not_settled, now_, reason};
+      return;
+    }
+    advance(std::clamp<Duration>((now_ - began) / 4, 1s, 10s));
+  }
+}
+
+}  // namespace relevo::sim

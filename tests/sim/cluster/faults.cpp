@@ -1,0 +1,237 @@
+// The faults. Each one schedules its own end; the repair at the end of an episode ends those that last longer.
+#include <algorithm>
+
+#include "tests/sim/cluster/world.hpp"
+
+namespace relevo::sim {
+
+void World::record_fault(std::string_view name, const Host* host) {
+  log("FAULT {}{}", name, host != nullptr ? ": " + host->name : "");
+  count("faults");
+  ++faults_;
+  for (auto* node : nodes_) node->evidence.fences_since_fault = 0;
+}
+
+/// Many outages end near the grace time or while a fence device is working, where the races are.
+Duration World::outage_time() {
+  if (scenario_.duration == 0s) return between(300ms, 5s);
+  const auto range = rng_.below(4);
+  return range == 0 ? between(100ms, 3s) : range == 1 ? between(2500ms, 5s) : between(3s, range == 2 ? 20s : 200s);
+}
+
+void World::inject_fault() {
+  auto& host = random_host();
+  struct Fault {
+    std::string_view name;
+    std::uint64_t weight;
+    Event inject;
+  };
+  const std::uint64_t with_fencing = scenario_.has_fencing() ? 1 : 0;
+  const std::vector<Fault> faults{
+      {"power loss", 10, [&] { lose_power(host); }},
+      {"kernel crash", 8, [&] { crash_kernel(host); }},
+      {"power loss of all nodes", 3, [&] { std::ranges::for_each(nodes_, [this](Host* one) { lose_power(*one); }); }},
+      {"network partition", 16, [&] { partition_network(); }},
+      {"switch outage", 5, [&] { switch_outage(outage_time()); }},
+      {"host pause", 8 * with_fencing, [&] { pause_host(host, std::min<Duration>(outage_time(), 40s)); }},
+      {"relevo-resmgrd pause", 4, [&] { pause_process(host, between(300ms, 4s)); }},
+      {"relevo-resmgrd kill", 12,
+       [&] { restart_process(host, rng_.chance(1, 4) ? between(2500ms, 6s) : between(20ms, 500ms)); }},
+      {"relevo-resmgrd kill during an operation", 8, [&] { kill_during_operation(host); }},
+      {"isolation", 8 * with_fencing, [&] { fault_during_fence(host); }},
+      {"relevo-membershipd kill", 9,
+       [&] {
+         kill_membership(host);
+         in_episode(between(50ms, 1s), [this, &host] { start_membership(host); });
+       }},
+      {"service crash", 10, [&] { break_service(host); }},
+      {"cluster stop", 4, [&] { request(host, controller::StopRequest{}); }},
+      {"resource cleanup", 3, [&] { request(host, controller::CleanupRequest{"", "", rng_.chance(1, 2)}); }},
+      {"standby", 5, [&] { configure({set_standby(host.id.value, true)}); }},
+      {"full disk", 3, [&] { fill_disk(host); }},
+      {"new disk", 3, [&] { replace_disk(host); }},
+      {"manual fence", 4 * with_fencing, [&] { request_fence(host); }},
+  };
+  std::uint64_t total = 0;
+  for (const auto& fault : faults) total += fault.weight;
+  auto choice = rng_.below(total);
+  for (const auto& fault : faults) {
+    if (choice < fault.weight) {
+      record_fault(fault.name, &host);
+      return fault.inject();
+    }
+    choice -= fault.weight;
+  }
+}
+
+void World::inject_short_disturbance() {
+  auto& host = random_host();
+  const Duration time = rng_.chance(1, 3) ? 2s : between(50ms, 2s);
+  const auto begin = [&](std::string_view name) {
+    harmless_fault_ = fmt::format("{} of {} ms", name, to_ms(time));
+    record_fault(harmless_fault_, &host);
+    count("short disturbances");
+  };
+  switch (rng_.below(6)) {
+    case 0:
+      begin("a host pause");
+      return pause_host(host, time);
+    case 1:
+      begin("a switch outage");
+      return switch_outage(time);
+    case 2:
+      begin("an outage of one link");
+      host.side = 1;
+      network_changed();
+      return in_episode(time, [this] { heal_network(); });
+    case 3:
+      begin("a pause of relevo-resmgrd");
+      return pause_process(host, time);
+    case 4:
+      begin("a restart of relevo-resmgrd");
+      return restart_process(host, time);
+    default:
+      begin("a restart of every relevo-resmgrd");
+      for (auto* node : nodes_) restart_process(*node, between(time / 2, time));
+  }
+}
+
+void World::lose_power(Host& host) {
+  set_switch(host, host.switched_on, false);
+  host.board_dead = scenario_.has_fencing() && rng_.chance(1, 4);
+  in_episode(outage_time(), [this, &host] {
+    host.board_dead = false;
+    set_switch(host, host.switched_on, true);
+  });
+}
+
+/// The host keeps its power, so the fence device reports it as on.
+void World::crash_kernel(Host& host) {
+  crash_host(host);
+  in_episode(rng_.chance(1, 2) ? 0s : outage_time(), [this, &host] { begin_boot(host); });
+}
+
+void World::partition_network() {
+  for (auto* host : nodes_) host->side = static_cast<int>(rng_.below(2));
+  network_changed();
+  in_episode(outage_time(), [this] { heal_network(); });
+}
+
+void World::switch_outage(Duration time) {
+  for (auto* host : nodes_) host->side = static_cast<int>(host->id.value);
+  network_changed();
+  in_episode(time, [this] { heal_network(); });
+}
+
+void World::restart_process(Host& host, Duration after_time) {
+  kill_process(host);
+  in_episode(after_time, [this, &host] { start_process(host); });
+}
+
+/// Moves resources with slow agents, and kills a daemon in the middle of one of the operations. The placement often
+/// changes again at that moment, so that the cluster wants the resource elsewhere while the old agent still works.
+void World::kill_during_operation(Host& source) {
+  const auto time = between(500ms, scenario_.has_fencing() ? 15s : 3s);
+  for (auto* host : nodes_) host->agent_time = time;
+  configure({set_standby(source.id.value, true)});
+  constexpr std::array actions{"start", "start", "stop", "promote", "demote"};
+  const auto is_wanted = [action = actions.at(rng_.below(actions.size()))](const AgentRun& run) {
+    return run.action == action;
+  };
+  when_agent_runs(is_wanted, [this, &source](Host& host) {
+    for (auto* node : nodes_) node->agent_time.reset();
+    if (rng_.chance(2, 3)) configure({set_standby(source.id.value, false), set_standby(host.id.value, true)});
+    in_episode(between(0ms, 50ms), [this, &host] {
+      record_fault("relevo-resmgrd kill", &host);
+      restart_process(host, between(20ms, 500ms));
+    });
+  });
+}
+
+/// Cuts a node off, and disturbs the node that fences it while the fence agent runs.
+void World::fault_during_fence(Host& target) {
+  target.side = 2;
+  network_changed();
+  const auto is_fence = [](const AgentRun& run) { return run.action == "off" || run.action == "reboot"; };
+  when_agent_runs(is_fence, [this](Host& caller) {
+    record_fault("a second fault during the fence call", &caller);
+    switch (rng_.below(5)) {
+      case 0:
+        return configure({set_standby(caller.id.value, true)});
+      case 1:
+        return restart_process(caller, between(20ms, 500ms));
+      case 2:
+        return lose_power(caller);
+      case 3:
+        return switch_outage(outage_time());
+      default:
+        return heal_network();
+    }
+  });
+}
+
+void World::when_agent_runs(const std::function<bool(const AgentRun&)>& matches,
+                            const std::function<void(Host&)>& action) {
+  in_episode(between(50ms, 500ms), [this, matches, action] {
+    for (auto* host : nodes_)
+      for (const auto& [id, run] : host->agents)
+        if (run.generation == host->generation && matches(run)) return action(*host);
+    when_agent_runs(matches, action);
+  });
+}
+
+void World::break_service(Host& host) {
+  if (host.services.empty()) return;
+  auto& [resource, service] = *std::next(host.services.begin(), static_cast<long>(rng_.below(host.services.size())));
+  for (const auto& [id, run] : host.agents)
+    if (run.resource == resource && !run.recurring) return;
+  log("{} crashes on {}", resource, host.name);
+  failure_injected_ = true;
+  service = {};
+}
+
+void World::fill_disk(Host& host) {
+  host.disk.full = true;
+  in_episode(between(500ms, 6s), [this, &host] {
+    log("the disk of {} has space again", host.name);
+    host.disk.full = false;
+  });
+}
+
+void World::replace_disk(Host& host) {
+  // No system survives the loss of the only copy of a change.
+  if (!others_hold_all_changes(host)) return;
+  crash_kernel(host);
+  log("{} gets an empty disk", host.name);
+  host.disk = {};
+}
+
+/// Whether a majority of the nodes, or the other node of two, has every acknowledged change on disk.
+bool World::others_hold_all_changes(const Host& host) const {
+  if (!host.disk.saved_aside.empty()) return false;
+  std::size_t complete = 0;
+  for (const auto* other : nodes_) {
+    const auto& cib = other->disk.stored.cib;
+    const auto has_changes = [&](const auto& client) {
+      return value_in(cib, client.first) >= client.second.acknowledged_value;
+    };
+    if (other != &host && !cib.empty() && std::ranges::all_of(hosts_, has_changes)) ++complete;
+  }
+  return complete >= (nodes_.size() == 2 ? 1 : nodes_.size() / 2 + 1);
+}
+
+/// An administrator fences a node, or confirms that a node is down.
+void World::request_fence(Host& host) {
+  if (!host.process) return;
+  auto& target = random_host();
+  controller::FenceRequest fence;
+  fence.order.node = target.name;
+  fence.order.confirm = !target.up;
+  fence.order.client = "sim";
+  log("an administrator on {} {} {}", host.name, target.up ? "fences" : "confirms the fencing of", target.name);
+  if (target.up) target.evidence.requested = true;
+  ++host.process->fence_requests;
+  request(host, std::move(fence), [&host](const controller::Answer&) { --host.process->fence_requests; });
+}
+
+}  // namespace relevo::sim

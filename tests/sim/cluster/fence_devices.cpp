@@ -1,0 +1,133 @@
+// Fence agents and their devices: power switches, management boards, PDUs and shared storage.
+//
+// A call takes some time until the device acts and some more until the agent exits. It can fail before or after the
+// device has acted, or hang. A device never reports success or "off" falsely, unless a bug is planted.
+#include "common/base/text.hpp"
+#include "tests/sim/cluster/world.hpp"
+
+namespace relevo::sim {
+namespace {
+
+constexpr int exit_ok = 0, exit_failed = 1, exit_status_off = 2;
+
+constexpr const char* power_metadata =
+    R"(<resource-agent name="fence_sim_power"><parameters><parameter name="action"/><parameter name="port"/>)"
+    R"(</parameters><actions><action name="on" automatic="0"/><action name="off"/><action name="reboot"/>)"
+    R"(<action name="status"/><action name="list"/><action name="monitor"/><action name="metadata"/></actions>)"
+    R"(</resource-agent>)";
+
+/// Like fence_scsi, the agent has no reboot action, and only the target itself can run `on`.
+constexpr const char* storage_metadata =
+    R"(<resource-agent name="fence_sim_storage"><parameters><parameter name="action"/><parameter name="port"/>)"
+    R"(</parameters><actions><action name="on" on_target="1" automatic="1"/><action name="off"/>)"
+    R"(<action name="status"/><action name="monitor"/><action name="metadata"/></actions></resource-agent>)";
+
+std::string parameter(const std::string& input, const std::string& name) {
+  for (const auto& line : split(input, '\n'))
+    if (line.starts_with(name + "=")) return std::string(line.substr(name.size() + 1));
+  return {};
+}
+
+}  // namespace
+
+void World::begin_fence_agent(Host& host, RunId id, const executor::Spawn& spawn) {
+  auto& run = host.agents.at(id);
+  if (!spawn.arguments.empty()) {
+    const auto* metadata = spawn.type == "fence_sim_storage" ? storage_metadata : power_metadata;
+    run.action = "metadata";
+    return on_agent(host, id, between(1ms, 100ms),
+                    [this, &host, id, metadata] { exit_agent(host, id, exit_ok, metadata); });
+  }
+  run.action = parameter(spawn.input, "action");
+  const auto port = parameter(spawn.input, "port");
+  for (const auto& [node, target] : hosts_)
+    if (target.name == port) run.target = node;
+  if (run.target && planted(PlantedBug::wrong_port))
+    run.target = NodeId(run.target->value % static_cast<std::uint32_t>(scenario_.nodes) + 1);
+  if (run.target && planted(PlantedBug::late_call))
+    return on_agent(host, id, 2s, [this, &host, id] { call_device(host, id); });
+  call_device(host, id);
+}
+
+void World::call_device(Host& host, RunId id) {
+  const auto& run = host.agents.at(id);
+  if (!run.recurring)
+    log("  {}: calls {}: {} {}", host.name, run.resource, run.action, run.target ? hosts_.at(*run.target).name : "");
+  const bool is_fence = run.target && (run.action == "off" || run.action == "reboot");
+  if (is_fence) check_fence_call(host, run);
+
+  enum class Failure { none, before_action, after_action, hang };
+  const auto failure = fails(scenario_.agents.device_fails) ? static_cast<Failure>(rng_.between(1, 3)) : Failure::none;
+  if (failure != Failure::none) count("failed fence agent calls");
+  // Only these failures reach the status. They are noted again when they occur, which may be after a cleanup.
+  const bool is_recorded = failure != Failure::none && (!run.target || run.action == "on");
+  if (is_recorded) failure_injected_ = true;
+  const Duration until_action = failure == Failure::hang ? 10min : draw_duration(scenario_.agents.device_slow, 100s);
+  const auto until_exit = draw_duration(scenario_.agents.device_slow, std::max<Duration>(100s - until_action, 20ms));
+  on_agent(host, id, until_action, [=, this, &host, faults_at_call = faults_] {
+    if (is_recorded) failure_injected_ = true;
+    if (failure == Failure::before_action || failure == Failure::hang) return exit_agent(host, id, exit_failed);
+    host.agents.at(id).device_acted = true;
+    // A copy, because a node that fences itself loses its agents.
+    const auto call = host.agents.at(id);
+    const int result = operate_device(host, call);
+    on_agent(host, id, until_exit, [=, this, &host] {
+      if (is_recorded) failure_injected_ = true;
+      if (failure == Failure::after_action) return exit_agent(host, id, exit_failed);
+      if (is_fence && result == exit_ok && call.generation == host.generation) {
+        record_fence(host, call, faults_at_call);
+        if (planted(PlantedBug::repeated_call)) return call_device(host, id);
+      }
+      std::string ports;
+      if (call.action == "list")
+        for (const auto& [node, listed] : hosts_) ports += listed.name + ",\n";
+      exit_agent(host, id, result, std::move(ports));
+    });
+  });
+}
+
+int World::operate_device(Host& caller, const AgentRun& run) {
+  if (run.action == "monitor" || run.action == "list") return exit_ok;
+  if (!run.target) return exit_failed;
+  auto& target = hosts_.at(*run.target);
+  const bool is_storage = run.resource == "storage";
+  auto& state = is_storage                ? target.has_storage_key
+                : run.resource == "pdu-a" ? target.outlet_a
+                : run.resource == "pdu-b" ? target.outlet_b
+                                          : target.switched_on;
+  if (&state == &target.switched_on && target.board_dead) return exit_failed;
+  if (run.action == "status") {
+    count("status queries");
+    return state && !planted(PlantedBug::status_always_off) ? exit_ok : exit_status_off;
+  }
+  log("{} acts: {} {}", run.resource, run.action, target.name);
+  if (planted(run.action == "on" ? PlantedBug::unfencing_does_nothing : PlantedBug::device_does_nothing))
+    return exit_ok;
+  if (!is_storage) {
+    if (run.action != "on") set_switch(target, state, false);
+    if (run.action != "off") set_switch(target, state, true);
+    return exit_ok;
+  }
+  if (run.action == "on" && &caller == &target) {
+    count("unfencings");
+    state = true;
+    for (const auto& [resource, service] : target.services) check_limits(resource);
+    return exit_ok;
+  }
+  // As with SCSI reservations, only a node whose own key is registered can remove a key.
+  if (run.action != "off" || !caller.has_storage_key) return exit_failed;
+  state = false;
+  target.key_removed_since_boot = true;
+  return exit_ok;
+}
+
+void World::set_switch(Host& host, bool& power_switch, bool on) {
+  const bool had_power = host.has_power();
+  power_switch = on;
+  if (!host.has_power())
+    crash_host(host);
+  else if (!had_power)
+    begin_boot(host);
+}
+
+}  // namespace relevo::sim

@@ -1,0 +1,166 @@
+// Hosts and their two daemons: booting, crashing and pausing.
+#include <algorithm>
+
+#include "resmgr/cib/apply.hpp"
+#include "tests/sim/cluster/world.hpp"
+
+namespace relevo::sim {
+namespace {
+
+/// The arbiter withholds its vote from the others for this long after a node falls silent: the lease plus a quarter.
+constexpr Duration arbiter_hold = 1250ms;
+
+}  // namespace
+
+void World::begin_boot(Host& host) {
+  if (host.up || host.booting || host.broken || !host.has_power()) return;
+  log("{} begins to boot", host.name);
+  host.booting = true;
+  ++host.boot;
+  // Addresses with a lease make very fast reboots interesting too.
+  const auto shortest = scenario_.has_fencing() ? 2000ms : 100ms;
+  on_host(host, between(shortest, scenario_.longest_boot), [this, &host] {
+    log("{} is up", host.name);
+    host.booting = false;
+    host.up = true;
+    host.key_removed_since_boot = false;
+    start_membership(host);
+    start_process(host);
+  });
+}
+
+void World::crash_host(Host& host) {
+  if (!host.up && !host.booting) return;
+  log("{} goes down", host.name);
+  host.agents.clear();
+  host.services.clear();
+  host.paused = false;
+  kill_process(host);
+  kill_membership(host);
+  host.up = host.booting = false;
+  ++host.boot;
+  host.backlog.clear();
+  host.remembered.clear();
+  host.restart_state.reset();
+  host.evidence.stop_failed = false;
+}
+
+void World::pause_host(Host& host, Duration time) {
+  if (!host.up || host.paused) return;
+  log("{} is paused for {} ms", host.name, to_ms(time));
+  host.paused = true;
+  host.unprotected_until = std::max(host.unprotected_until, now_ + time + 1s);
+  bus_.pause(host.id);
+  after(std::min(time, arbiter_hold), [this] { bus_.end_hold(); });
+  network_changed();
+  after(time, [this, &host, time, boot = host.boot] {
+    if (host.boot != boot) return;
+    log("{} resumes", host.name);
+    host.paused = false;
+    if (host.process) host.process->resumed_at = now_;
+    // The others may have gone on without this host, so its quorum is new even if it never saw it go.
+    if (time >= failure_grace) host.evidence.quorate_since.reset();
+    bus_.resume(host.id, time > arbiter_hold);
+    network_changed();
+    for (auto& event : std::exchange(host.backlog, {})) event();
+  });
+}
+
+void World::start_membership(Host& host) {
+  if (!host.up || host.paused || !host.in_node_list || bus_.at(host.id).up) return;
+  bus_.start(host.id);
+  if (host.process) bus_.connect(host.id);
+  network_changed();
+}
+
+void World::kill_membership(Host& host) {
+  if (!host.in_node_list || host.paused || !bus_.at(host.id).up) return;
+  log("{}: relevo-membershipd ends", host.name);
+  if (!host.process && now_ < host.process_died_at + simultaneous_within)
+    host.unprotected_until = std::max(host.unprotected_until, now_ + address_lease);
+  bus_.kill(host.id);
+  after(arbiter_hold, [this] { bus_.end_hold(); });
+  network_changed();
+  on_process(host, 0s, [this, &host] { feed(host, controller::MembershipLost{"killed"}); });
+}
+
+void World::start_process(Host& host) {
+  if (!host.up || host.paused || !host.in_node_list || host.broken || host.process) return;
+  log("{}: relevo-resmgrd starts", host.name);
+  host.process = std::make_unique<Process>(executor::CoreOptions{host.name, std::to_string(host.id.value), {}});
+  ++host.generation;
+  host.evidence.just_added = false;
+  controller::Started started;
+  if (const auto& stored = host.disk.stored; !stored.cib.empty()) {
+    auto parsed = cib::Document::parse(stored.cib);
+    if (!parsed) return violation(Check::controller_bug, "cannot read the stored CIB: " + parsed.error().message);
+    started.cib = std::move(*parsed);
+    started.lineage = stored.lineage;
+    started.trail = stored.trail;
+    started.proven = stored.proven;
+  }
+  started.instance = rng_.next();
+  take_over(host, started);
+  started.boot_id = std::to_string(host.boot);
+  feed(host, std::move(started));
+  if (planted(PlantedBug::no_grace)) feed(host, FailureGrace{0s, 0s, false});
+  if (bus_.at(host.id).up) bus_.connect(host.id);
+}
+
+/// Does what the real daemon does with the files and the agents of its predecessor.
+void World::take_over(Host& host, controller::Started& started) {
+  while (!host.agents.empty()) kill_agent(host, host.agents.begin()->first, false);
+  started.goes_on = host.restart_state.has_value();
+  if (!started.goes_on) host.restart_state.emplace();
+  started.previous = *host.restart_state;
+  started.remembered = host.remembered;
+  const auto& unsettled = started.previous.unsettled;
+  if (started.remembered.empty() && unsettled.empty()) return;
+  started.node_name = host.name;
+  executor::Restore restore;
+  for (const auto& active : started.remembered)
+    if (std::ranges::find(unsettled, active.resource, &executor::Operation::resource) != unsettled.end())
+      restore.actives.push_back(active);
+  feed_executor(host, restore);
+}
+
+void World::kill_process(Host& host) {
+  if (!host.process || host.paused) return;
+  log("{}: relevo-resmgrd ends", host.name);
+  host.process.reset();
+  // The fence history is not stored. Once the last process has ended, a node that is absent has to be fenced again.
+  if (std::ranges::none_of(nodes_, [](const Host* node) { return static_cast<bool>(node->process); }))
+    for (auto* node : nodes_) node->evidence.fenced_at_fault.reset();
+  bus_.set_client_paused(host.id, false);
+  ++host.generation;
+  host.process_died_at = now_;
+  for (const auto& [id, run] : host.agents) {
+    if (run.recurring || run.target) continue;
+    failure_injected_ = true;
+    count("operations that outlived their daemon");
+  }
+  // The agent of a virtual IP needs only milliseconds, so it does not outlive the daemon by any time that matters.
+  while (!scenario_.has_fencing() && !host.agents.empty()) kill_agent(host, host.agents.begin()->first, false);
+  if (bus_.at(host.id).up)
+    bus_.disconnect(host.id);
+  else
+    host.unprotected_until = std::max(host.unprotected_until, now_ + address_lease);
+}
+
+void World::pause_process(Host& host, Duration time) {
+  if (!host.process || host.process->paused) return;
+  log("{}: relevo-resmgrd is paused for {} ms", host.name, to_ms(time));
+  host.process->paused = true;
+  host.unprotected_until = std::max(host.unprotected_until, now_ + time + 1s);
+  bus_.set_client_paused(host.id, true);
+  after(time, [this, &host, generation = host.generation] {
+    if (host.generation != generation) return;
+    log("{}: relevo-resmgrd resumes", host.name);
+    host.process->paused = false;
+    host.process->resumed_at = now_;
+    bus_.set_client_paused(host.id, false);
+    for (auto& event : std::exchange(host.process->backlog, {})) event();
+  });
+}
+
+}  // namespace relevo::sim

@@ -1,0 +1,207 @@
+// Draws scenarios from seeds, and writes their configuration as CIB changes.
+#include "tests/sim/cluster/scenario.hpp"
+
+#include <fmt/format.h>
+
+#include <array>
+#include <map>
+
+#include "common/base/rng.hpp"
+
+namespace relevo::sim {
+namespace {
+
+using Pairs = std::map<std::string, std::string>;
+
+cib::Operation modify(const std::string& target, const std::string& xml) {
+  cib::Operation operation;
+  operation.target = target;
+  operation.xml = xml;
+  operation.allow_create = true;
+  return operation;
+}
+
+std::string attribute_set(const std::string& element, const std::string& id, const Pairs& pairs) {
+  auto xml = fmt::format(R"(<{} id="{}">)", element, id);
+  for (const auto& [name, value] : pairs)
+    if (!value.empty()) xml += fmt::format(R"(<nvpair id="{0}-{1}" name="{1}" value="{2}"/>)", id, name, value);
+  return xml + fmt::format("</{}>", element);
+}
+
+std::string service(const std::string& id, const char* interval) {
+  return fmt::format(R"(<primitive id="{0}" class="ocf" provider="heartbeat" type="Dummy">{1}<operations>)"
+                     R"(<op id="{0}-monitor" name="monitor" interval="{2}"/></operations></primitive>)",
+                     id, attribute_set("meta_attributes", id + "-meta", {{"resource-stickiness", "10"}}), interval);
+}
+
+std::string promotable_clone(const Scenario& scenario) {
+  const Pairs meta{{"promotable", "true"},
+                   {"promoted-max", scenario.bug == PlantedBug::promoted_max_two ? "2" : "1"},
+                   {"clone-max", scenario.clone_max > 0 ? std::to_string(scenario.clone_max) : ""}};
+  return fmt::format(
+      R"(<clone id="{0}-clone">{1}<primitive id="{0}" class="ocf" provider="pacemaker" type="Stateful"><operations>)"
+      R"(<op id="{0}-monitor-promoted" name="monitor" interval="20s" role="Promoted"/>)"
+      R"(<op id="{0}-monitor-unpromoted" name="monitor" interval="31s" role="Unpromoted"/>)"
+      R"(</operations></primitive></clone>)",
+      database, attribute_set("meta_attributes", "clone-meta", meta));
+}
+
+std::string fence_device(const Scenario& scenario, const std::string& id, Pairs parameters) {
+  const bool storage = id == "storage";
+  parameters["pcmk_delay_base"] = scenario.delay_base;
+  parameters["pcmk_delay_max"] = scenario.delay_max;
+  for (const auto* action : {"monitor", "list", "status", "off", "on", "reboot"})
+    parameters[fmt::format("pcmk_{}_timeout", action)] = "120s";
+  return fmt::format(R"(<primitive id="{0}" class="stonith" type="{1}">{2}{3}<operations>)"
+                     R"(<op id="{0}-monitor" name="monitor" interval="120s"/></operations></primitive>)",
+                     id, storage ? "fence_sim_storage" : "fence_sim_power",
+                     attribute_set("instance_attributes", id + "-parameters", parameters),
+                     storage ? attribute_set("meta_attributes", id + "-meta", {{"provides", "unfencing"}}) : "");
+}
+
+/// The devices also reach the one node that a run may add.
+std::string fence_devices(const Scenario& scenario) {
+  std::string names;
+  std::string boards;
+  for (std::size_t i = 1; i <= scenario.nodes + 1; ++i) {
+    names += fmt::format("{}n{}", i > 1 ? " " : "", i);
+    boards += fence_device(scenario, fmt::format("board{}", i), {{"pcmk_host_list", fmt::format("n{}", i)}});
+  }
+  const auto shared = [&](const char* id) { return fence_device(scenario, id, {{"pcmk_host_list", names}}); };
+  switch (scenario.fencing) {
+    case Fencing::shared_switch:
+      return fence_device(scenario, "power", {});
+    case Fencing::device_per_node:
+      return boards;
+    case Fencing::power_levels:
+      return shared("power") + shared("pdu-a") + shared("pdu-b");
+    case Fencing::storage:
+      return shared("storage");
+    case Fencing::storage_levels:
+      return shared("storage") + shared("power");
+    case Fencing::disabled:
+      break;
+  }
+  return {};
+}
+
+cib::Operation fencing_levels(const char* first, const char* second) {
+  return modify("configuration",
+                fmt::format(R"(<fencing-topology><fencing-level id="level-1" target-pattern="n.*" index="1" )"
+                            R"(devices="{}"/><fencing-level id="level-2" target-pattern="n.*" index="2" )"
+                            R"(devices="{}"/></fencing-topology>)",
+                            first, second));
+}
+
+void draw_fencing(Scenario& scenario, Rng& rng) {
+  constexpr std::array<std::size_t, 6> sizes{2, 2, 3, 3, 3, 5};
+  const auto size = scenario.seed % sizes.size();
+  scenario.nodes = sizes.at(size);
+  scenario.arbiter = size == 1;
+  constexpr std::array kinds{Fencing::shared_switch, Fencing::shared_switch, Fencing::device_per_node,
+                             Fencing::power_levels,  Fencing::storage,       Fencing::storage_levels};
+  scenario.fencing = kinds.at(rng.below(kinds.size()));
+  if (rng.chance(1, 6)) scenario.fence_action = "off";
+  constexpr std::array delays{"", "", "5s", "30s", "n1:10s"};
+  scenario.delay_base = delays.at(rng.below(delays.size()));
+  if (scenario.delay_base.empty() && rng.chance(1, 3)) scenario.delay_max = "15s";
+  scenario.group = rng.chance(1, 2);
+  if (scenario.nodes > 2 && rng.chance(1, 4)) scenario.clone_max = 2;
+  scenario.ranked_scores = rng.chance(2, 3);
+  scenario.agents.slow = rng.below(40);
+  scenario.agents.device_slow = rng.below(100);
+  scenario.agents.device_fails = rng.below(30);
+  // A fence loop needs a node that boots faster than its fence device acts.
+  scenario.longest_boot = rng.chance(1, 2) ? 8s : 120s;
+  if (scenario.has_storage() && rng.chance(1, 3)) scenario.fence_reaction = "panic";
+}
+
+}  // namespace
+
+Scenario draw_scenario(std::uint64_t seed, bool fencing, bool long_run) {
+  Scenario scenario;
+  scenario.seed = seed;
+  auto rng = Rng(seed).fork(2);
+  scenario.agents.slow = rng.below(10);
+  scenario.agents.start_fails = rng.below(8);
+  scenario.agents.stop_fails = rng.chance(1, 3) ? 2 : 0;
+  scenario.agents.wrong_result = rng.below(4);
+  if (fencing) {
+    draw_fencing(scenario, rng);
+  } else {
+    scenario.nodes = 2 + seed % 4;
+    scenario.arbiter = scenario.nodes % 2 == 0 && seed % 8 < 4;
+    scenario.longest_boot = long_run ? 120s : 4s;
+    scenario.duration = 0s;
+  }
+  if (long_run) scenario.duration = 1h;
+  return scenario;
+}
+
+Scenario promotion_scenario(std::uint64_t seed, std::uint64_t count) {
+  Scenario scenario;
+  scenario.seed = seed;
+  scenario.fencing = Fencing::shared_switch;
+  scenario.ranked_scores = true;
+  scenario.agents.slow = 10;
+  scenario.longest_boot = 4s;
+  scenario.workload = Workload::promotions;
+  scenario.promotions = count;
+  return scenario;
+}
+
+std::string describe(const Scenario& scenario) {
+  constexpr std::array fencing{"no fencing",   "one power switch", "one device per node",
+                               "power levels", "storage fencing",  "storage and power levels"};
+  auto text = fmt::format("{} nodes{}, {}", scenario.nodes, scenario.arbiter ? " and an arbiter" : "",
+                          fencing.at(static_cast<std::size_t>(scenario.fencing)));
+  if (scenario.fence_action != "reboot") text += ", stonith-action=" + scenario.fence_action;
+  if (!scenario.delay_base.empty()) text += ", pcmk_delay_base=" + scenario.delay_base;
+  if (!scenario.delay_max.empty()) text += ", pcmk_delay_max=" + scenario.delay_max;
+  if (scenario.clone_max > 0) text += fmt::format(", clone-max={}", scenario.clone_max);
+  return text;
+}
+
+std::vector<cib::Operation> initial_configuration(const Scenario& scenario) {
+  std::vector<cib::Operation> operations;
+  operations.push_back(set_property("stonith-enabled", scenario.has_fencing() ? "true" : "false"));
+  // With fencing, safety must not depend on the guard time.
+  if (scenario.has_fencing() || scenario.bug == PlantedBug::no_guard_time)
+    operations.push_back(set_property("relevo-guard-time", "0"));
+  const auto* interval = scenario.has_fencing() || scenario.duration >= 1h ? "30s" : "1s";
+  const auto pair = service("r1", interval) + service("r2", interval);
+  auto resources = service("r0", interval) + (scenario.group ? R"(<group id="g">)" + pair + "</group>" : pair);
+  if (scenario.has_fencing()) {
+    resources += promotable_clone(scenario) + fence_devices(scenario);
+    operations.push_back(set_property("stonith-action", scenario.fence_action));
+    operations.push_back(set_property("fence-reaction", scenario.fence_reaction));
+    // Agents and devices take up to 100 s, so only one that hangs exceeds these timeouts.
+    operations.push_back(set_property("stonith-timeout", "120s"));
+    operations.push_back(modify(
+        "configuration",
+        "<op_defaults>" + attribute_set("meta_attributes", "defaults", {{"timeout", "150s"}}) + "</op_defaults>"));
+  }
+  operations.push_back(modify("resources", "<resources>" + resources + "</resources>"));
+  if (scenario.fencing == Fencing::power_levels) operations.push_back(fencing_levels("power", "pdu-a,pdu-b"));
+  if (scenario.fencing == Fencing::storage_levels) operations.push_back(fencing_levels("storage", "power"));
+  return operations;
+}
+
+cib::Operation set_property(const std::string& name, const std::string& value) {
+  return modify("crm_config", "<crm_config>" +
+                                  attribute_set("cluster_property_set", "cib-bootstrap-options", {{name, value}}) +
+                                  "</crm_config>");
+}
+
+cib::Operation set_standby(std::uint32_t node, bool standby) {
+  const auto attributes =
+      attribute_set("instance_attributes", fmt::format("nodes-{}", node), {{"standby", standby ? "on" : "off"}});
+  return modify("nodes", fmt::format(R"(<node id="{0}" uname="n{0}">{1}</node>)", node, attributes));
+}
+
+cib::Operation set_clone_enabled(bool enabled) {
+  const auto meta = attribute_set("meta_attributes", "clone-meta", {{"target-role", enabled ? "Started" : "Stopped"}});
+  return modify("resources", fmt::format(R"(<clone id="{}-clone">{}</clone>)", database, meta));
+}
+
+}  // namespace relevo::sim

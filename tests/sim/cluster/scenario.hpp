@@ -1,0 +1,103 @@
+// The description of one simulated cluster: its size, resources, fence devices and timing. All of it follows from a
+// seed.
+#pragma once
+
+#include <cstdint>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "resmgr/cib/apply.hpp"
+#include "tests/sim/cluster/report.hpp"
+
+namespace relevo::sim {
+
+enum class Fencing {
+  disabled,         ///< the resources are virtual IPs with a lease
+  shared_switch,    ///< one power device for all nodes, which lists its ports
+  device_per_node,  ///< one management board for each node
+  power_levels,     ///< level 1: a shared power device; level 2: two PDUs that must both be off
+  storage,          ///< a storage device with unfencing
+  storage_levels,   ///< level 1: the storage device; level 2: a shared power device
+};
+
+/// A defect that the simulator adds to its own parts, to prove that a check detects it.
+enum class PlantedBug {
+  none,
+  no_guard_time,        ///< without fencing, the survivors do not wait for a lost node to stop
+  no_grace,             ///< the controller fences and stops without a grace period
+  device_does_nothing,  ///< the device reports success and leaves the node on
+  status_always_off,    ///< the device reports every node as off
+  wrong_port,           ///< the device acts on another node
+  repeated_call,        ///< each successful fence call is made again
+  late_call,            ///< each fence call is made two seconds late
+  unfencing_does_nothing,
+  promoted_max_two,  ///< the configuration allows one primary more than the check does
+  disk_drops_writes,
+  monitor_misreports,  ///< monitors report failures that did not happen
+  results_dropped,     ///< the results of start operations never reach the controller
+};
+
+enum class Workload {
+  faults,      ///< random faults for the scenario's duration
+  promotions,  ///< no faults: the promotable clone is disabled and enabled repeatedly
+};
+
+enum class Trace { off, digest, print };
+
+/// Probabilities in percent. Failures occur only while faults are being injected.
+struct AgentBehavior {
+  std::uint64_t slow = 0;  ///< the call takes seconds, up to 100, instead of milliseconds
+  std::uint64_t start_fails = 0;
+  std::uint64_t stop_fails = 0;    ///< also applies to demote
+  std::uint64_t wrong_result = 0;  ///< the exit code does not match what happened
+  std::uint64_t device_slow = 0;
+  std::uint64_t device_fails = 0;
+};
+
+struct Scenario {
+  std::uint64_t seed = 1;
+  std::size_t nodes = 3;
+  bool arbiter = false;
+  Fencing fencing = Fencing::disabled;
+  std::string fence_action = "reboot";
+  std::string delay_base, delay_max;  ///< pcmk_delay_base and pcmk_delay_max; empty: not set
+  std::string fence_reaction = "stop";
+  bool group = false;          ///< r1 and r2 form a group
+  std::size_t clone_max = 0;   ///< of the promotable clone; 0: one instance on each node
+  bool ranked_scores = false;  ///< the promotion score depends on the node
+  AgentBehavior agents;
+  Duration longest_boot = 120s;
+  Duration duration = 10min;  ///< no new fault episode begins after this time
+  Workload workload = Workload::faults;
+  std::uint64_t promotions = 0;
+
+  PlantedBug bug = PlantedBug::none;
+  Trace trace = Trace::off;
+  std::set<Check> ignored;  ///< violations that are counted and do not end the run
+
+  [[nodiscard]] bool has_fencing() const { return fencing != Fencing::disabled; }
+  [[nodiscard]] bool has_storage() const { return fencing == Fencing::storage || fencing == Fencing::storage_levels; }
+};
+
+/// The ordinary resources are r0, r1 and r2.
+inline constexpr int resource_count = 3;
+/// The primitive of the promotable clone. Only clusters with fencing have it.
+inline constexpr const char* database = "db";
+/// How long a node may be silent before the cluster may fence it.
+inline constexpr Duration failure_grace = 3s;
+
+/// Draws a cluster from the seed. A long run lasts an hour.
+[[nodiscard]] Scenario draw_scenario(std::uint64_t seed, bool fencing, bool long_run);
+/// A three-node cluster that starts its promotable clone `count` times.
+[[nodiscard]] Scenario promotion_scenario(std::uint64_t seed, std::uint64_t count);
+/// One line for the head of a trace.
+[[nodiscard]] std::string describe(const Scenario& scenario);
+
+/// The operations that configure the whole cluster.
+[[nodiscard]] std::vector<cib::Operation> initial_configuration(const Scenario& scenario);
+[[nodiscard]] cib::Operation set_property(const std::string& name, const std::string& value);
+[[nodiscard]] cib::Operation set_standby(std::uint32_t node, bool standby);
+[[nodiscard]] cib::Operation set_clone_enabled(bool enabled);
+
+}  // namespace relevo::sim

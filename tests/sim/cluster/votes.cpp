@@ -1,0 +1,81 @@
+// Simulated quorum: majorities, two_node, and the arbiter's vote for one half of a split. It models only what a
+// resource manager can observe. The real implementation is in membership/quorum and membership/arbiter.
+#include <algorithm>
+
+#include "tests/sim/cluster/bus.hpp"
+
+namespace relevo::sim {
+
+QuorumView Bus::count(const BusDaemon& daemon, const std::vector<NodeId>& members) const {
+  const auto device = arbiter_ ? 1U : 0U;
+  const bool two_node = daemons_.size() == 2 && !arbiter_;
+  QuorumView view;
+  view.expected_votes = static_cast<std::uint32_t>(daemons_.size()) + device;
+  view.quorum = two_node ? 1U : view.expected_votes / 2 + 1;
+  view.total_votes = static_cast<std::uint32_t>(members.size());
+  view.two_node = view.wait_for_all = two_node;
+  view.device_configured = arbiter_;
+  view.device_votes = device;
+  view.members = members;
+  view.votes.assign(members.size(), 1);
+  view.quorate = view.total_votes >= view.quorum && (!two_node || daemon.saw_all);
+  view.ring = daemon.ring->id;
+  view.reason = view.quorate ? "enough votes" : "too few votes";
+  return view;
+}
+
+void Bus::set_quorum(BusDaemon& daemon, const std::vector<NodeId>& members, bool only_withdraw) {
+  daemon.saw_all = daemon.saw_all || members.size() == daemons_.size();
+  auto view = count(daemon, members);
+  const auto& before = daemon.quorum;
+  if (only_withdraw && (view.quorate || !before.quorate)) return;
+  // A half that had quorum is in doubt until the arbiter decides. Its resources keep running in the meantime.
+  const bool is_half = 2 * members.size() == daemons_.size();
+  view.in_doubt = arbiter_ && is_half && !view.quorate && (before.quorate || before.in_doubt);
+  daemon.quorum = view;
+  ++changes_;
+  hand(daemon, view);
+}
+
+std::vector<NodeId> Bus::undecided() const {
+  std::vector<NodeId> waiting;
+  if (holds_ > 0) return waiting;
+  for (const auto& [id, daemon] : daemons_) {
+    if (!daemon.up || daemon.paused) continue;
+    // The arbiter waits until every daemon has noticed the loss of its ring and has received the previous vote.
+    if (daemon.ring->frozen || daemon.delivered < daemon.ring->voted) return {};
+    const bool is_half = 2 * daemon.ring->members.size() == daemons_.size();
+    if (daemon.quorum.quorate && daemon.quorum.device_vote) return {};
+    if (is_half && !daemon.quorum.quorate) waiting.push_back(id);
+  }
+  return waiting;
+}
+
+/// Sends one decision of the arbiter. The losing half is notified first. The winning half gets the vote only after no
+/// other half is in doubt.
+void Bus::arbitrate() {
+  const auto waiting = undecided();
+  if (waiting.empty()) return;
+  const auto say = [](Ring& ring, bool yes) {
+    ring.log.emplace_back(Vote{yes});
+    ring.voted = ring.log.size();
+  };
+  const auto in_doubt = std::find_if(waiting.begin(), waiting.end(), [&](NodeId id) { return at(id).quorum.in_doubt; });
+  const auto winner = at(in_doubt == waiting.end() ? waiting.front() : *in_doubt).ring;
+  for (const auto id : waiting) {
+    const auto& ring = at(id).ring;
+    if (ring != winner && at(id).quorum.in_doubt) return say(*ring, false);
+  }
+  say(*winner, true);
+}
+
+void Bus::take_vote(BusDaemon& daemon, bool yes) {
+  auto& view = daemon.quorum;
+  view.in_doubt = false;
+  view.device_vote = yes;
+  if (yes) view.total_votes += view.device_votes;
+  view.quorate = view.total_votes >= view.quorum;
+  view.reason = yes ? "enough votes with the arbiter's" : "the arbiter has chosen the others";
+}
+
+}  // namespace relevo::sim

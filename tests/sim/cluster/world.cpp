@@ -1,0 +1,104 @@
+// Virtual time, the event queue and the trace.
+#include "tests/sim/cluster/world.hpp"
+
+#include "resmgr/controller/replica/digest.hpp"
+
+namespace relevo::sim {
+
+World::World(Scenario scenario)
+    : scenario_(std::move(scenario)),
+      rng_(scenario_.seed),
+      bus_(scenario_.nodes, scenario_.arbiter, Rng(scenario_.seed).fork(1)) {
+  for (std::uint32_t i = 1; i <= scenario_.nodes + 1; ++i) {
+    auto& host = hosts_[NodeId(i)];
+    host.id = NodeId(i);
+    host.name = fmt::format("n{}", i);
+    host.in_node_list = i <= scenario_.nodes;
+    if (host.in_node_list) nodes_.push_back(&host);
+  }
+}
+
+Report World::run() {
+  log("seed {}: {}", scenario_.seed, describe(scenario_));
+  settle();
+  if (scenario_.workload == Workload::promotions) {
+    for (std::uint64_t i = 0; i < scenario_.promotions && !failed(); ++i) clone_restart_episode();
+  } else if (scenario_.duration == 0s) {
+    fault_episode(16);
+    if (!failed()) failover_episode();
+  } else {
+    const auto end = now_ + scenario_.duration;
+    while (now_ < end && !failed()) run_episode();
+  }
+  report_.simulated = now_.time_since_epoch();
+  return report_;
+}
+
+void World::after(Duration delay, Event event) { events_.emplace(now_ + delay, std::move(event)); }
+
+void World::on_host(Host& host, Duration delay, Event event) {
+  after(delay, [this, &host, boot = host.boot, event = std::move(event)]() mutable {
+    if (host.boot != boot) return;
+    if (!host.paused) return event();
+    host.backlog.emplace_back([this, &host, event = std::move(event)] { on_host(host, 0s, event); });
+  });
+}
+
+void World::on_process(Host& host, Duration delay, Event event) {
+  after(delay, [this, &host, generation = host.generation, event = std::move(event)]() mutable {
+    if (host.generation != generation || !host.process) return;
+    if (!host.paused && !host.process->paused) return event();
+    auto& backlog = host.paused ? host.backlog : host.process->backlog;
+    backlog.emplace_back([this, &host, generation, event = std::move(event)] {
+      if (host.generation == generation) on_process(host, 0s, event);
+    });
+  });
+}
+
+void World::in_episode(Duration delay, Event event) {
+  after(delay, [this, episode = episode_, event = std::move(event)] {
+    if (episode == episode_) event();
+  });
+}
+
+void World::advance(Duration time) {
+  const auto end = now_ + time;
+  while (!failed()) {
+    if (observed_ != bus_.changes()) observe_membership();
+    if (bus_sleeps_ && !bus_.is_quiet()) wake_bus();
+    if (events_.empty() || events_.begin()->first > end) {
+      now_ = end;
+      return;
+    }
+    auto event = events_.extract(events_.begin());
+    now_ = event.key();
+    event.mapped()();
+  }
+}
+
+Duration World::between(Duration low, Duration high) {
+  return std::chrono::microseconds(rng_.between(low.count() / 1000, high.count() / 1000));
+}
+
+Duration World::draw_duration(std::uint64_t slow_percent, Duration longest) {
+  if (!rng_.chance(slow_percent, 100)) return between(0ms, 20ms);
+  const auto range = rng_.below(10);
+  return between(20ms, std::min<Duration>(longest, range < 6 ? 3s : range < 9 ? 20s : 100s));
+}
+
+void World::write_trace(const std::string& text) {
+  const auto line = fmt::format("{:9.3f} {}\n", std::chrono::duration<double>(now_.time_since_epoch()).count(), text);
+  report_.trace_digest = controller::fingerprint(line, report_.trace_digest);
+  if (scenario_.trace == Trace::print) fmt::print("{}", line);
+}
+
+void World::violation(Check check, const std::string& message) {
+  if (failed()) return;
+  log("VIOLATION {}: {}", name_of(check), message);
+  if (scenario_.ignored.contains(check))
+    ++report_.ignored[check];
+  else
+    report_.violation = {check, now_, message};
+}
+
+}  // namespace relevo::sim

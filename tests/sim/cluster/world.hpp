@@ -1,0 +1,198 @@
+// A whole cluster in one thread under virtual time. The controllers and executors are the real cores. The membership
+// layer, agents, fence devices, disks, faults and the administrator are simulated from one seed.
+#pragma once
+
+#include <fmt/format.h>
+
+#include <map>
+#include <optional>
+#include <string>
+#include <tuple>
+#include <vector>
+
+#include "tests/sim/cluster/bus.hpp"
+#include "tests/sim/cluster/host.hpp"
+#include "tests/sim/cluster/report.hpp"
+#include "tests/sim/cluster/scenario.hpp"
+
+namespace relevo::sim {
+
+class World {
+ public:
+  explicit World(Scenario scenario);
+  /// Runs the scenario to its end or to the first violation.
+  [[nodiscard]] Report run();
+
+ private:
+  using OnAnswer = std::function<void(const controller::Answer&)>;
+  using RunId = std::uint64_t;
+
+  // ---- virtual time and the trace (world.cpp)
+  void after(Duration delay, Event event);
+  /// Schedules work of the host. A pause delays it, and a crash or power-off drops it.
+  void on_host(Host& host, Duration delay, Event event);
+  /// Schedules work of the host's resource manager. A pause delays it, and the end of the process drops it.
+  void on_process(Host& host, Duration delay, Event event);
+  /// Schedules the end of a fault. The repair at the end of the episode drops it.
+  void in_episode(Duration delay, Event event);
+  void advance(Duration time);
+  [[nodiscard]] WallTime wall() const { return {1'800'000'000 + to_ms(now_.time_since_epoch()) / 1000}; }
+  [[nodiscard]] Duration between(Duration low, Duration high);
+  /// Milliseconds as a rule, and up to `longest` in `slow_percent` of the calls.
+  [[nodiscard]] Duration draw_duration(std::uint64_t slow_percent, Duration longest);
+  [[nodiscard]] Host& random_host() { return *nodes_[rng_.below(nodes_.size())]; }
+  [[nodiscard]] bool planted(PlantedBug bug) const { return scenario_.bug == bug; }
+  [[nodiscard]] bool failed() const { return report_.violation.has_value(); }
+  void count(std::string_view event) { ++report_.counters[event]; }
+  template <class... Args>
+  void log(fmt::format_string<Args...> format, Args&&... args) {
+    if (scenario_.trace != Trace::off) write_trace(fmt::format(format, std::forward<Args>(args)...));
+  }
+  void write_trace(const std::string& text);
+  void violation(Check check, const std::string& message);
+
+  // ---- hosts and their daemons (hosts.cpp)
+  void begin_boot(Host& host);
+  void crash_host(Host& host);
+  void pause_host(Host& host, Duration time);
+  void start_membership(Host& host);
+  void kill_membership(Host& host);
+  void start_process(Host& host);
+  void take_over(Host& host, controller::Started& started);
+  void kill_process(Host& host);
+  void pause_process(Host& host, Duration time);
+
+  // ---- what relevo-resmgrd does around its cores (daemon.cpp)
+  void feed(Host& host, controller::Input input);
+  void set_controller_timer(Host& host);
+  void perform(Host& host, controller::Output& output);
+  void store(Host& host, controller::Persist persist);
+  void send_to_membership(Host& host, controller::Output& output);
+  void exit_process(Host& host, const std::vector<std::string>& left_running);
+  void feed_executor(Host& host, const executor::Input& input);
+  /// Sends a request over the local socket. There is no answer if the process dies first.
+  void request(Host& host, controller::Request request, OnAnswer on_answer = {});
+
+  // ---- the network (network.cpp)
+  /// Forms new rings after a change of who reaches whom.
+  void network_changed();
+  void form_ring(const std::vector<NodeId>& members, Duration delay);
+  void heal_network();
+  void run_bus();
+  void wake_bus();
+  void deliver_inbox(Host& host);
+
+  // ---- agent processes and resource agents (agents.cpp)
+  void spawn_agent(Host& host, const executor::Spawn& spawn);
+  /// Schedules the next step of an agent, unless the agent is killed first.
+  void on_agent(Host& host, RunId id, Duration delay, Event event);
+  void exit_agent(Host& host, RunId id, executor::ChildDone done);
+  void exit_agent(Host& host, RunId id, int exit_code, std::string output = {});
+  void kill_agent(Host& host, RunId id, bool timed_out);
+  void begin_operation(Host& host, RunId id);
+  void end_operation(Host& host, RunId id, bool succeeds);
+  void apply_operation(Host& host, const AgentRun& run, bool takes_effect);
+  void set_promotion_score(Host& host, RunId id, bool remove, int exit_code);
+  [[nodiscard]] int monitor_result(Host& host, const std::string& resource);
+  [[nodiscard]] bool fails(std::uint64_t percent) { return agents_may_fail_ && rng_.chance(percent, 100); }
+  [[nodiscard]] bool has_storage_access(const Host& host) const;
+  void expire_leases(Host& host);
+
+  // ---- fence agents and devices (fence_devices.cpp)
+  void begin_fence_agent(Host& host, RunId id, const executor::Spawn& spawn);
+  void call_device(Host& host, RunId id);
+  /// Carries out the agent's action and returns its exit code.
+  [[nodiscard]] int operate_device(Host& caller, const AgentRun& run);
+  void set_switch(Host& host, bool& power_switch, bool on);
+
+  // ---- faults (faults.cpp)
+  void inject_fault();
+  void inject_short_disturbance();
+  void record_fault(std::string_view name, const Host* host = nullptr);
+  [[nodiscard]] Duration outage_time();
+  void lose_power(Host& host);
+  void crash_kernel(Host& host);
+  void partition_network();
+  void switch_outage(Duration time);
+  void restart_process(Host& host, Duration after_time);
+  void kill_during_operation(Host& source);
+  void fault_during_fence(Host& target);
+  /// Calls `action` once, when a matching agent is running on some host. Gives up at the end of the episode.
+  void when_agent_runs(const std::function<bool(const AgentRun&)>& matches, const std::function<void(Host&)>& action);
+  void break_service(Host& host);
+  void fill_disk(Host& host);
+  void replace_disk(Host& host);
+  [[nodiscard]] bool others_hold_all_changes(const Host& host) const;
+  void request_fence(Host& host);
+
+  // ---- the course of a run, and the administrator (episodes.cpp)
+  void run_episode();
+  void fault_episode(std::uint64_t faults);
+  void short_disturbance_episode();
+  void failover_episode();
+  void node_list_episode();
+  void add_node(Host& host);
+  void remove_node(Host& host);
+  void clone_restart_episode();
+  void send_changes(int changes, Duration within);
+  /// Sends a change through the first node with quorum. The change may be refused or lost.
+  void configure(std::vector<cib::Operation> operations);
+  void repair_hosts();
+  void repair_configuration();
+  /// Ends all faults and waits until the cluster is healthy and idle.
+  void settle();
+  /// Advances time until `obstacle` returns an empty string. Reports the last obstacle if that takes too long.
+  void wait_for(const std::function<std::string()>& obstacle);
+
+  // ---- checks of resources and the CIB (checks.cpp)
+  void check_limits(const std::string& resource);
+  void check_operation(Host& host, const AgentRun& run);
+  void check_note(const Host& host, const Note& note);
+  void check_plan(Host& host);
+  void check_digest(const Host& host, const Handed& message);
+  void check_changes_after_sync(const Host& host);
+  void check_changes_kept(const std::string& cib);
+  void check_no_false_failure();
+  /// Why the cluster is not settled; empty if it is.
+  [[nodiscard]] std::string unsettled_reason();
+  [[nodiscard]] std::string cluster_obstacle();
+  [[nodiscard]] std::string placement_obstacle();
+
+  // ---- checks of fencing (fence_checks.cpp)
+  void observe_membership();
+  [[nodiscard]] bool hears(const Host& observer, const Host& target);
+  void check_fence_call(const Host& caller, const AgentRun& run);
+  /// Why the target must not be fenced now; empty if fencing it is justified.
+  [[nodiscard]] std::string why_healthy(const Host& caller, const Host& target);
+  void record_fence(const Host& caller, const AgentRun& run, std::uint64_t faults_at_call);
+  void check_no_fence_in_progress(const Host& host, const AgentRun& run);
+
+  Scenario scenario_;
+  Report report_;
+  Rng rng_;
+  Bus bus_;
+  Instant now_{};
+  std::multimap<Instant, Event> events_;
+  std::map<NodeId, Host> hosts_;  ///< includes one host that is not in the node list at first
+  std::vector<Host*> nodes_;      ///< the hosts in the node list
+  std::uint64_t topology_ = 0;    ///< counts the changes of who reaches whom
+  std::uint64_t observed_ = 0;    ///< the value of Bus::changes() at the last observe_membership()
+  std::uint64_t episode_ = 0;
+  std::uint64_t faults_ = 0;
+  std::uint64_t last_id_ = 0;  ///< of requests and agent runs
+  std::map<std::tuple<RingId, std::size_t, std::uint64_t>, std::string> digests_;
+  bool bus_sleeps_ = true;
+  bool agents_may_fail_ = false;
+  bool failure_injected_ = false;  ///< an operation really failed or was interrupted since the last cleanup
+  std::string harmless_fault_;     ///< the short disturbance that must cause no stop; empty outside such an episode
+};
+
+/// The lifetime of a virtual IP that is not renewed.
+inline constexpr Duration address_lease = 2s;
+/// The other nodes cannot tell the death of a process from the loss of its host if both happen within this time.
+inline constexpr Duration simultaneous_within = 700ms;
+
+/// The last value that the test client of a node has set in this CIB; 0 if there is none.
+[[nodiscard]] std::uint64_t value_in(const std::string& cib, NodeId id);
+
+}  // namespace relevo::sim

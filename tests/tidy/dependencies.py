@@ -1,0 +1,217 @@
+"""Checks which module may include which. docs/ARCHITECTURE.md describes the layers.
+
+usage: dependencies.py SOURCE_DIR
+
+A module is a directory with C++ files. Every module has an entry in MAY_INCLUDE, and inherits nothing from its parent.
+An entry lists modules, or single headers of a module. The modules must not form a cycle.
+"""
+import graphlib
+import re
+import sys
+from collections.abc import Iterable, Iterator
+from pathlib import Path, PurePosixPath
+
+TOP_DIRECTORIES = ("agents", "cli", "common", "membership", "resmgr")
+INCLUDE = re.compile(r'\s*#\s*include\s*"([^"]+)"')
+
+PURE_COMMON = ["common/base", "common/xml", "common/config", "common/ipc"]
+COMMON = [*PURE_COMMON, "common/io", "common/io/http", "common/io/tls", "common/log", "common/net", "common/systemd"]
+GROUP_TYPES = "membership/groups/types.hpp"  # plain values that the clients of a process group also use
+MEMBERSHIP_CORES = [f"membership/{name}" for name in
+                    ("wire", "seal", "links", "totem", "groups", "quorum", "keys", "reload", "arbiter")]
+MODEL = [*PURE_COMMON, "resmgr/model", "resmgr/rules", "resmgr/cib"]
+PLAN = "resmgr/scheduler/plan.hpp"
+SCHEDULER_INTERFACE = [PLAN, "resmgr/scheduler/scheduler.hpp"]
+SCHEDULER_STAGES = [f"resmgr/scheduler/{name}" for name in ("input", "scores", "placement", "actions", "ordering")]
+SCHEDULER = [*MODEL, "resmgr/scheduler", *SCHEDULER_STAGES]
+OPERATION = "resmgr/executor/operation.hpp"
+ENGINE = [*SCHEDULER, "resmgr/cib/attributes", "resmgr/planner", "resmgr/transition", "resmgr/executor", "resmgr/fencer",
+          "resmgr/events/alerts", GROUP_TYPES]
+CONTROLLER_INTERFACE = ["resmgr/controller/types.hpp", "resmgr/controller/action_requests.hpp"]
+CONTROLLER_PARTS = [f"resmgr/controller/{name}" for name in ("replica", "sync", "fencing", "local", "dc")]
+SERVICES = [*COMMON, *SCHEDULER, "membership/client", GROUP_TYPES, "resmgr/client", "resmgr/cib/attributes",
+            "resmgr/planner", "resmgr/fencer", "resmgr/events/log", "resmgr/events/log/file", "resmgr/events/alerts",
+            "resmgr/events/alerts/run", "resmgr/explain", "resmgr/edit", "resmgr/edit/vip", "resmgr/metadata",
+            "resmgr/status", "resmgr/status/pacemaker"]
+SHARED = [*SERVICES, "cli/support", "cli/terminal", "cli/supervisor", "cli/session", "cli/hostd/protocol",
+          "cli/hostd/settings", "cli/hostd/client"]
+LEVEL = "membership/stack/level.hpp"  # a cluster setup checks that the releases of its hosts are compatible
+AGENT = [*COMMON, "resmgr/model", "agents/lib"]
+
+MAY_INCLUDE: dict[str, list[str]] = {
+    # Base
+    "common/base": [],
+    "common/xml": ["common/base"],
+    "common/config": ["common/base"],
+    "common/ipc": ["common/base", GROUP_TYPES],
+    "common/io": ["common/base"],
+    "common/io/tls": ["common/base", "common/io"],
+    "common/io/http": ["common/base", "common/io", "common/io/tls"],
+    "common/log": ["common/base", "common/io"],
+    "common/net": ["common/base"],
+    "common/systemd": ["common/base", "common/io"],
+    "membership/wire": [*PURE_COMMON, GROUP_TYPES],
+    "membership/seal": PURE_COMMON,
+    "membership/links": [*PURE_COMMON, "membership/wire", "membership/seal"],
+    "membership/totem": [*PURE_COMMON, "membership/wire", GROUP_TYPES],
+    "membership/groups": [*PURE_COMMON, "membership/wire", "membership/totem"],
+    "membership/quorum": PURE_COMMON,
+    "membership/keys": [*PURE_COMMON, "membership/seal"],
+    "membership/reload": PURE_COMMON,
+    "membership/arbiter": PURE_COMMON,
+    "membership/stack": [*PURE_COMMON, *MEMBERSHIP_CORES],
+    "membership/client": [*COMMON, GROUP_TYPES],
+    "membership/daemon": [*COMMON, *MEMBERSHIP_CORES, "membership/stack", "membership/client"],
+    "membership/arbiterd": [*COMMON, "membership/arbiter"],
+    # Model
+    "resmgr/model": PURE_COMMON,
+    "resmgr/rules": [*PURE_COMMON, "resmgr/model"],
+    "resmgr/cib": [*PURE_COMMON, "resmgr/model", "resmgr/rules"],
+    "resmgr/cib/attributes": MODEL,
+    "resmgr/client": [*COMMON, *MODEL],
+    # Engine. A stage of the scheduler may include the stages before it.
+    **{stage: [*MODEL, *SCHEDULER_INTERFACE, *SCHEDULER_STAGES[:i]] for i, stage in enumerate(SCHEDULER_STAGES)},
+    "resmgr/scheduler": [*MODEL, *SCHEDULER_STAGES],
+    "resmgr/executor": [*PURE_COMMON, "resmgr/model", "common/systemd/types.hpp"],
+    "resmgr/fencer": [*SCHEDULER, OPERATION],
+    "resmgr/planner": [*SCHEDULER, "resmgr/fencer"],
+    "resmgr/transition": [*PURE_COMMON, "resmgr/model", "resmgr/planner", OPERATION],
+    "resmgr/events/alerts": [*SCHEDULER, OPERATION],
+    "resmgr/events/alerts/run": [*COMMON, "resmgr/events/alerts"],
+    "resmgr/events/log": MODEL,
+    "resmgr/events/log/file": [*COMMON, "resmgr/events/log"],
+    # Daemon. A part of the controller may include the parts before it.
+    **{part: [*ENGINE, *CONTROLLER_INTERFACE, *CONTROLLER_PARTS[:i]] for i, part in enumerate(CONTROLLER_PARTS)},
+    "resmgr/controller": [*ENGINE, *CONTROLLER_PARTS],
+    "resmgr/daemon": [*COMMON, *ENGINE, "resmgr/controller", *CONTROLLER_PARTS, "resmgr/client", "membership/client",
+                      "resmgr/events/alerts/run", "resmgr/events/log", "resmgr/events/log/file"],
+    # Services
+    "resmgr/explain": SCHEDULER,
+    "resmgr/edit": MODEL,
+    "resmgr/edit/vip": [*MODEL, "resmgr/edit", "resmgr/explain"],
+    "resmgr/metadata": [*COMMON, *MODEL, "resmgr/edit"],
+    "resmgr/status/pacemaker": [*SCHEDULER, "resmgr/explain"],
+    "resmgr/status": [*COMMON, *SCHEDULER, "resmgr/client", "resmgr/planner", "resmgr/fencer", "resmgr/events/log",
+                      "resmgr/explain", "resmgr/status/pacemaker"],
+    # Shared by the front ends
+    "cli/support": COMMON,
+    "cli/terminal": COMMON,
+    "cli/supervisor": [*SERVICES, "cli/support"],
+    "cli/session": [*SERVICES, "cli/support", "cli/supervisor"],
+    "cli/hostd/protocol": PURE_COMMON,
+    "cli/hostd/settings": [*COMMON, "cli/hostd/protocol"],
+    "cli/hostd/client": [*COMMON, "resmgr/client", "cli/support", "cli/hostd/protocol", "cli/hostd/settings"],
+    "cli/compat/tool": SHARED,
+    # Front ends
+    "cli/commands/cluster": [*SHARED, "membership/seal"],  # writes key files
+    "cli/commands/explain": SHARED,
+    "cli/commands/history": SHARED,
+    "cli/commands/hosts": SHARED,
+    "cli/commands/membership": SHARED,
+    "cli/commands/mon": SHARED,
+    "cli/commands/quorum": SHARED,
+    "cli/commands/vip": SHARED,
+    "cli/compat/corosync": [*SHARED, "cli/compat/tool"],
+    "cli/compat/crmsh": SHARED,
+    "cli/compat/pacemaker": [*SHARED, "cli/compat/tool"],
+    "cli/compat/pacemaker/crm_mon": SHARED,
+    "cli/compat/pacemaker/crm_simulate": SHARED,
+    "cli/compat/pcs": SHARED,
+    "cli/import/keepalived": SHARED,
+    "cli/import/pacemaker": SHARED,
+    "cli/lab": [*COMMON, "resmgr/model", "cli/support"],
+    "cli/hostd/web": [],
+    "cli/hostd/core": SHARED,
+    "cli/hostd/helper": [*SHARED, LEVEL, "cli/hostd/core"],
+    "cli/hostd/daemon": [*SHARED, LEVEL, "cli/hostd/core", "cli/hostd/helper"],
+    "cli/hostd/api": [*SHARED, "cli/hostd/core", "cli/hostd/daemon", "cli/hostd/web"],
+    "cli/hostd/pcsd": [*SHARED, "cli/hostd/core", "cli/hostd/daemon", "cli/hostd/api"],
+    "cli/hostd": [*SHARED, "cli/hostd/daemon", "cli/hostd/helper", "cli/hostd/pcsd"],
+    # Agents
+    "agents": [],
+    "agents/lib": [*COMMON, "resmgr/model"],
+    "agents/tracker": [*PURE_COMMON, "resmgr/model"],
+    "agents/ocf/resource.d/heartbeat/Dummy": AGENT,
+    "agents/ocf/resource.d/heartbeat/IPaddr2": AGENT,
+    "agents/ocf/resource.d/pacemaker/Dummy": AGENT,
+    "agents/ocf/resource.d/relevo/tracker": [*AGENT, "agents/tracker"],
+}
+# cli/main.cpp selects the front end.
+MAY_INCLUDE["cli"] = [*SHARED, "cli/lab",
+                      *(name for name in MAY_INCLUDE if name.startswith(("cli/commands/", "cli/compat/", "cli/import/")))]
+
+# A front end should not call another one. These calls remain. Do not add to them: move the code to a shared module.
+KNOWN_VIOLATIONS: dict[str, list[str]] = {
+    "cli/commands/hosts": ["cli/compat/pacemaker/programs.hpp"],
+    "cli/commands/quorum": ["cli/compat/corosync/cmap_text.hpp", "cli/compat/corosync/quorumtool.hpp"],
+    "cli/commands/vip": ["cli/commands/hosts/membership_check.hpp", "cli/commands/hosts/new_cluster.hpp"],
+    "cli/compat/crmsh": ["cli/commands/cluster/cluster.hpp", "cli/compat/corosync/programs.hpp",
+                         "cli/compat/pacemaker/crm_mon/mon.hpp",
+                         "cli/compat/pacemaker/crm_simulate/simulate.hpp", "cli/compat/pacemaker/programs.hpp",
+                         "cli/compat/pcs/pcs.hpp", "cli/compat/pcs/usage_match.hpp"],
+    "cli/compat/pcs": ["cli/commands/hosts/credentials.hpp", "cli/commands/membership/membership.hpp",
+                       "cli/commands/quorum/config_text.hpp", "cli/compat/corosync/quorumtool.hpp",
+                       "cli/compat/pacemaker/programs.hpp"],
+    "cli/import/keepalived": ["cli/commands/vip/cluster_setup.hpp", "cli/commands/vip/status.hpp",
+                              "cli/commands/vip/vip.hpp"],
+}
+
+
+def module_of(path: str) -> str:
+    return str(PurePosixPath(path).parent)
+
+
+def includes(text: str) -> Iterator[tuple[int, str]]:
+    for number, line in enumerate(text.split("\n"), 1):
+        if found := INCLUDE.match(line):
+            yield number, found.group(1)
+
+
+def check_file(path: str, text: str) -> Iterator[str]:
+    """Yields a finding for each include that the module of the file may not have."""
+    module = module_of(path)
+    if module not in MAY_INCLUDE:
+        yield f"{path}:1: the directory {module} has no entry in tests/tidy/dependencies.py"
+        return
+    allowed = {module, *MAY_INCLUDE[module], *KNOWN_VIOLATIONS.get(module, [])}
+    for number, header in includes(text):
+        if header.split("/")[0] not in (*TOP_DIRECTORIES, "tests"):
+            yield f"{path}:{number}: include '{header}' by its path from the root of the repository"
+        elif header not in allowed and module_of(header) not in allowed:
+            yield f"{path}:{number}: {module} may not include {header}"
+
+
+def find_cycle(may_include: dict[str, list[str]]) -> list[str]:
+    """Returns a cycle of modules, or an empty list. Single headers do not count: they break a cycle on purpose."""
+    try:
+        graphlib.TopologicalSorter({module: set(used) & set(may_include) for module, used in may_include.items()}).prepare()
+    except graphlib.CycleError as error:
+        return list(error.args[1])
+    return []
+
+
+def check_tables(sources: dict[str, str]) -> Iterable[str]:
+    """Yields a finding for a cycle, and for each entry that no longer matches the sources."""
+    if cycle := find_cycle(MAY_INCLUDE):
+        yield f"MAY_INCLUDE allows a cycle: {' <- '.join(cycle)}"
+    existing = {*sources, *map(module_of, sources)}
+    for name in sorted({*MAY_INCLUDE, *(name for used in MAY_INCLUDE.values() for name in used)} - existing):
+        yield f"MAY_INCLUDE names {name}, which does not exist"
+    used = {(module_of(path), header) for path, text in sources.items() for _, header in includes(text)}
+    for module, headers in KNOWN_VIOLATIONS.items():
+        for header in headers:
+            if (module, header) not in used:
+                yield f"{module} no longer includes {header}. Remove it from KNOWN_VIOLATIONS."
+
+
+def main() -> int:
+    root = Path(sys.argv[1])
+    sources = {path.relative_to(root).as_posix(): path.read_text(encoding="utf-8")
+               for top in TOP_DIRECTORIES for path in sorted((root / top).rglob("*.[ch]pp"))}
+    findings = [*check_tables(sources), *(finding for path, text in sources.items() for finding in check_file(path, text))]
+    print(*findings, f"{len(sources)} files in {len(MAY_INCLUDE)} modules, {len(findings)} findings", sep="\n")
+    return 1 if findings else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

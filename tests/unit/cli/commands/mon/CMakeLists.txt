@@ -1,0 +1,1 @@
+relevo_test(unit_console SOURCES test_console.cpp DEPS relevo_cli_commands_mon)

@@ -1,0 +1,22 @@
+// `quorum config`: which options are shown, and how.
+#include <catch2/catch.hpp>
+
+#include "cli/commands/quorum/config_text.hpp"
+
+using namespace relevo;
+
+namespace {
+std::string shown(const char* text) { return cli::quorum::config_text(config::parse_sections(text, "f").value()); }
+}  // namespace
+
+TEST_CASE("quorum config: the options that pcs knows are shown, sorted, and nothing else of the file", "[quorumdevice]") {
+  CHECK(shown("totem {\n  wait_for_all: 9\n}\n") == "Options:\n");
+  CHECK(shown("quorum {\n  wait_for_all: 0\n  provider: corosync_votequorum\n  two_node: 1\n  auto_tie_breaker: 1\n}\n"
+              "quorum {\n  wait_for_all: 1\n}\n") == "Options:\n  auto_tie_breaker: 1\n  wait_for_all: 1\n");
+}
+
+TEST_CASE("quorum config: the device comes with the options of its model", "[quorumdevice]") {
+  CHECK(shown("quorum {\n  device {\n    votes: 1\n    model: net\n    timeout: 9000\n    net {\n      port: 1\n      host: q\n    }\n"
+              "    disk {\n      host: r\n    }\n    heuristics {\n      mode: on\n    }\n  }\n}\n") ==
+        "Options:\nDevice:\n  timeout: 9000\n  votes: 1\n  Model: net\n    host: q\n    port: 1\n  Heuristics:\n    mode: on\n");
+}

@@ -1,0 +1,1 @@
+relevo_test(unit_vip SOURCES test_checks.cpp DEPS relevo_agents_tracker relevo_cli_commands_vip)

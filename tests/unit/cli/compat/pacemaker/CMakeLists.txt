@@ -1,0 +1,1 @@
+relevo_test(unit_lowlevel SOURCES test_arguments.cpp test_programs.cpp DEPS relevo_cli_compat_pacemaker)

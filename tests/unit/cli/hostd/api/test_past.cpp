@@ -1,0 +1,193 @@
+// Tests for the event history in the web UI: hidden secrets, paging, undo, resource moves and downtime estimates.
+#include <catch2/catch.hpp>
+
+#include "cli/hostd/api/events.hpp"
+#include "cli/hostd/api/forecast.hpp"
+#include "cli/hostd/api/moves.hpp"
+#include "cli/hostd/api/said.hpp"
+#include "cli/session/secrets.hpp"
+#include "resmgr/model/placement_reason.hpp"
+#include "tests/unit/cli/hostd/api/cluster.hpp"
+
+using namespace relevo;
+using namespace relevo::cli::hostd::api;
+using model::without_secrets;
+
+namespace {
+
+events::Entry event(std::int64_t at, const std::string& sentence) { return events::event_entry({at}, {sentence}); }
+
+/// Returns an event with millisecond timestamps, which the first release did not record.
+events::Entry timed(std::int64_t at_ms, const std::string& sentence, std::int64_t took_ms = 0) {
+  auto entry = event(at_ms / 1000, sentence);
+  entry.ms = at_ms % 1000;
+  entry.duration_ms = took_ms;
+  return entry;
+}
+
+events::Entry change(std::int64_t at, const std::string& version, const std::string& sentence) {
+  auto entry = event(at, sentence);
+  entry.version = version;
+  entry.user = "ana";
+  entry.client = "web page";
+  entry.fingerprint_before = "before " + version;
+  entry.fingerprint_after = "after " + version;
+  entry.undo = {"<diff/>"};
+  return entry;
+}
+
+}  // namespace
+
+TEST_CASE("past: passwords that were changed are told without them", "[hostd_page]") {
+  CHECK(without_secrets("fence1: passwd is hunter2, was hunter1") == "fence1: passwd has another value");
+  CHECK(without_secrets("fence1: password is a is b") == "fence1: password has another value");
+  CHECK(without_secrets("fence1: passwd is not set any more, was hunter1") == "fence1: passwd is not set any more");
+  CHECK(without_secrets("VIP: ip is 10.0.0.1, was 10.0.0.2") == "VIP: ip is 10.0.0.1, was 10.0.0.2");
+  CHECK(without_secrets("VIP started on n1") == "VIP started on n1");
+}
+
+TEST_CASE("past: so is what an agent calls private, also of a resource that is gone", "[hostd_page]") {
+  int asked = 0;
+  const auto ask = cli::session::with_metadata_cache([&](const edit::Agent& agent) {
+    ++asked;
+    return edit::parse_metadata("<resource-agent><parameters><parameter name='seed' private='" +
+                                std::string(agent.type == "Dummy" ? "0" : "1") + "'/></parameters></resource-agent>");
+  });
+  const auto document = test::cluster();
+  const std::vector<events::Entry> past{change(1, "0.4", "VIP: seed is 1"), change(2, "0.5", "old: seed is 1"),
+                                        change(3, "0.6", "web: seed is 1"), change(4, "0.7", "l: seed is 1"),
+                                        change(5, "0.8", "deleted old (stonith:fence_ipmilan)")};
+  const auto events = events_of(past, {}, {}, cli::session::secrets_in(ask, &document, past))["events"];
+  REQUIRE(events.size() == 5);
+  CHECK(events[4]["what"][0] == "VIP: seed has another value");
+  CHECK(events[3]["what"][0] == "old: seed has another value");
+  CHECK(events[2]["what"][0] == "web: seed is 1");  // not private for this agent
+  CHECK(events[1]["what"][0] == "l: seed is 1");    // not a resource
+  (void)events_of(past, {}, {}, cli::session::secrets_in(ask, &document, past));
+  CHECK(asked == 3);
+}
+
+TEST_CASE("past: the newest events come first, and pages never tear a second apart", "[hostd_page]") {
+  const std::vector<events::Entry> past{event(1, "a"), event(2, "b"), event(2, "c"), change(3, "0.4", "VIP: ip is 1"),
+                                        change(4, "0.5", "VIP: ip is 2")};
+  const auto first = events_of(past, {0, 3})["events"];
+  REQUIRE(first.size() == 4);
+  CHECK(first[0]["what"][0] == "VIP: ip is 2");
+  CHECK(first[0]["can_undo"] == true);
+  CHECK(first[1]["can_undo"] == false);
+  CHECK(first[3]["what"][0] == "b");
+  const auto next = events_of(past, {2, 3})["events"];
+  REQUIRE(next.size() == 1);
+  CHECK(next[0]["what"][0] == "a");
+}
+
+TEST_CASE("past: a deletion is taken back where it was complete, not where the resource was stopped for it",
+          "[hostd_page]") {
+  auto stop = change(1, "0.4", "db: target-role is Stopped"),
+       removal = change(2, "0.5", "deleted db (ocf:heartbeat:Dummy)");
+  removal.fingerprint_before = stop.fingerprint_after;
+  auto there = change(3, "0.6", "n1: standby is on"),
+       back = change(4, "0.7", "n1: standby is not set any more, was on");
+  there.fingerprint_before = back.fingerprint_after = removal.fingerprint_after;
+  back.fingerprint_before = there.fingerprint_after;
+  back.reverts = there.version;
+  const auto events = events_of({stop, removal, there, back}, {})["events"];
+  REQUIRE(events.size() == 4);
+  CHECK(events[2]["what"][0] == "deleted db (ocf:heartbeat:Dummy)");
+  for (std::size_t i = 0; i < 4; ++i) CHECK(events[i]["can_undo"] == (i == 2));
+}
+
+TEST_CASE("past: what stopped here and started there is one event, with its reason and who wanted it", "[hostd_page]") {
+  std::vector<events::Entry> past{event(10, "VIP started on n1"),           change(100, "0.4", "n1: standby is on"),
+                                  timed(101'900, "VIP stopped on n1", 120), timed(102'200, "VIP started on n2", 250),
+                                  event(200, "VIP stopped on n2"),          event(201, "VIP started on n2")};
+  past[3].placement_reason = model::only_eligible.id;
+  const auto moves = moves_in(past, {});
+  REQUIRE(moves.size() == 1);
+  CHECK(moves[0].from + " " + moves[0].to + " " + moves[0].cause_text == "n1 n2 n1: standby is on");
+  const auto events = events_of(past, {}, 300ms)["events"];
+  REQUIRE(events.size() == 5);
+  const auto& moved = events[2];
+  CHECK(moved["at"] == 102);
+  CHECK(moved["user"] == "ana");
+  CHECK(moved["what"] == nlohmann::json::array({"VIP moved from n1 to n2", "about 0.4 s without it",
+                                                "because of: n1: standby is on", "n2 was the only one left"}));
+  CHECK(moved["move"]["why_there"] == "n2 was the only one left");
+  CHECK(moved["move"]["out_ms"] == 420);
+  CHECK(changed_at(past, "n1") == 100);
+  CHECK(changed_at(past, "n2") == 0);
+}
+
+TEST_CASE("past: of moves that the first release wrote down the long ones say how long they took", "[hostd_page]") {
+  const std::vector<events::Entry> past{
+      event(10, "VIP started on n1"),    event(100, "VIP stopped on n1"),   event(107, "VIP started on n2"),
+      event(200, "node n2 is lost"),     event(203, "VIP started on n1"),   event(300, "VIP stopped on n1"),
+      event(90000, "VIP started on n2"), event(90100, "VIP stopped on n2"), event(90101, "VIP started on n1")};
+  const auto events = events_of(past, {}, 300ms)["events"];
+  std::vector<int> outages;
+  for (const auto& one : events)
+    if (one["move"].is_object()) outages.push_back(one["move"]["out_ms"]);
+  CHECK(outages == std::vector<int>{0, 0, 3000, 7000});
+}
+
+TEST_CASE("past: a resource is missing from the death of its node, or from its failure", "[hostd_page]") {
+  const auto moves =
+      moves_in({timed(10'000, "VIP started on n1"), timed(100'950, "node n1 is lost"),
+                timed(101'270, "VIP started on n2", 15), timed(200'000, "monitor of VIP on n2 failed: rc 7", 10),
+                timed(200'100, "VIP stopped on n2", 20), timed(200'150, "VIP started on n3", 15)},
+               300ms);
+  REQUIRE(moves.size() == 2);
+  CHECK(moves[0].downtime_ms == 620);
+  CHECK(moves[1].downtime_ms == 160);
+}
+
+TEST_CASE("past: the next move takes as long as the last one that waited for nobody", "[hostd_page]") {
+  std::vector<events::Entry> past{timed(10'000, "VIP started on n1")};
+  const auto outage = [&past](bool is_failure) {
+    return DowntimeEstimator(test::cluster(), moves_in(past, 300ms), 300ms).ms("VIP", is_failure);
+  };
+  CHECK(outage(false) == 40);  // estimated from the duration of its operations
+  const auto failover = outage(true);
+  past.insert(past.end(), {timed(100'000, "VIP stopped on n1", 100), timed(109'000, "db stopped on n1", 8900),
+                           timed(109'500, "VIP started on n2", 400)});
+  CHECK(outage(false) == 9600);
+  CHECK(outage(true) == failover);
+  // In this move, no node could run the resource for a minute. That wait must not affect the estimate.
+  past.insert(past.end(), {timed(200'000, "VIP stopped on n2", 100), timed(260'000, "VIP started on n1", 400)});
+  CHECK(moves_in(past, {}).back().downtime_ms == 60'100);
+  CHECK(outage(false) == 9600);
+  past.insert(past.end(), {timed(300'000, "node n1 is lost"), timed(312'000, "n1 was fenced (reboot)"),
+                           timed(312'400, "VIP started on n2", 400)});
+  CHECK(outage(true) == 12'700);
+}
+
+TEST_CASE("past: each reason for a node is a sentence that the page has in its languages", "[hostd_page]") {
+  for (const auto& choice : model::placement_reasons) {
+    const auto said = understand(model::placement_reason_text(choice.id, "n2"));
+    REQUIRE(said.is_object());
+    CHECK(said["id"] == "chosen_" + std::string(choice.id));
+  }
+  CHECK(model::placement_reason_text("of a later release", "n2").empty());
+}
+
+TEST_CASE("past: a lost node is a reason, an old change is none; copies of a clone do not move", "[hostd_page]") {
+  const std::vector<events::Entry> past{event(10, "VIP started on n1"),  change(11, "0.4", "web: ip is 1"),
+                                        event(100, "node n1 is lost"),   event(101, "VIP started on n2"),
+                                        event(900, "VIP stopped on n2"), event(901, "VIP started on n1"),
+                                        event(902, "C started on n1"),   event(902, "C started on n2")};
+  const auto moves = moves_in(past, {});
+  REQUIRE(moves.size() == 2);
+  CHECK(moves[0].cause_text == "node n1 is lost");
+  CHECK_FALSE(moves[0].stop);
+  CHECK(moves[1].cause_text.empty());
+}
+
+TEST_CASE("past: a resource that follows a failed one has that failure as its cause", "[hostd_page]") {
+  // The agent's message has the form "NAME is VALUE", and must not be hidden as if it were a parameter.
+  const std::string failure = "start of web on n1 failed: nginx.conf is not valid";
+  const auto moves =
+      moves_in({event(1, "vip started on n1"), change(100, "0.2.0", "vip2: priority is 3"), event(110, failure),
+                event(111, "vip stopped on n1"), event(111, "vip started on n2"), event(112, "web started on n2")},
+               std::chrono::milliseconds(0));
+  CHECK(moves.at(0).cause_text == failure);
+}

@@ -1,0 +1,324 @@
+// Tests for the JSON cluster state and the resource details that the web UI displays.
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <catch2/catch.hpp>
+#include <filesystem>
+
+#include "cli/hostd/api/details.hpp"
+#include "cli/hostd/api/links.hpp"
+#include "cli/hostd/api/state.hpp"
+#include "cli/hostd/api/state_serializer.hpp"
+#include "common/io/file.hpp"
+#include "tests/unit/cli/hostd/api/cluster.hpp"
+
+using namespace relevo;
+using namespace relevo::cli::hostd::api;
+using nlohmann::json;
+using test::today;
+
+namespace {
+
+constexpr const char* all_votes = "quorate: 2 of 2 expected votes, one is enough in a two-node cluster";
+
+json picture(const cib::Document& document, bool is_idle = true, const std::string& quorum = all_votes,
+             const std::vector<events::Entry>& past = {}, const std::vector<model::Fence>& fences = {},
+             const std::map<std::string, std::string>& moves = {}) {
+  resmgr::Snapshot snapshot;
+  snapshot.local_node = snapshot.dc = "nodo1.example.com";
+  snapshot.quorate = quorum.starts_with("quorate");
+  snapshot.synced = true;
+  snapshot.idle = is_idle;
+  snapshot.quorum_reason = quorum;
+  snapshot.fences = fences;
+  const auto cluster = status::build(document, snapshot, today);
+  REQUIRE(cluster);
+  const auto successors = forecast(document, today);
+  return state_of({document, snapshot, *cluster, past, successors, moves, 305ms});
+}
+
+}  // namespace
+
+TEST_CASE("state: what runs where, since when, and who would take over", "[hostd_page]") {
+  const auto state = picture(test::cluster());
+  INFO(state.dump(2));
+  CHECK(state["revision"] == "0.7.3");
+  CHECK(state["cluster"]["name"] == "shop");
+  CHECK(state["cluster"]["verdict"] == "ok");
+  CHECK(state["cluster"]["may_fail"] == 1);
+  CHECK(state["cluster"]["votes"] == 2);
+  CHECK(state["cluster"]["all_votes"] == 2);
+  REQUIRE(state["resources"].size() == 2);
+  const auto& vip = state["resources"][0];
+  CHECK(vip["id"] == "VIP");
+  CHECK(vip["state"] == "started");
+  CHECK(vip["nodes"] == json::array({"nodo1.example.com"}));
+  CHECK(vip["since"] == 1766000000);
+  CHECK(vip["about"] == "172.31.0.100");
+  REQUIRE(vip["if_fails"].size() == 1);
+  CHECK(vip["if_fails"][0]["to"] == "nodo2.example.com");
+  CHECK(vip["if_fails"][0]["about_ms"] == 645);
+  REQUIRE(state["nodes"].size() == 2);
+  CHECK(state["nodes"][0]["short"] == "nodo1");
+  CHECK(state["nodes"][0]["state"] == "online");
+  CHECK(state["nodes"][0]["running"] == 2);
+  REQUIRE(state["troubles"].size() == 1);
+  CHECK(state["troubles"][0]["id"] == "no_fencing");
+}
+
+TEST_CASE("state: a resource that nobody runs is down, and stands first", "[hostd_page]") {
+  const auto state = picture(test::cluster(R"(<rsc_location id="a" rsc="web" node="nodo1.example.com" score="0"/>)"));
+  CHECK(state["cluster"]["verdict"] == "ok");
+  auto text = test::cluster_text();
+  // web has stopped on nodo1, too.
+  const auto started = test::record("web", "Dummy", true, 2), stopped = test::record("web", "Dummy", false, 2);
+  text.replace(text.find(started), started.size(), stopped);
+  const auto document = cib::Document::parse(text);
+  REQUIRE(document);
+  const auto down = picture(*document);
+  INFO(down.dump(2));
+  CHECK(down["cluster"]["verdict"] == "down");
+  CHECK(down["resources"][0]["id"] == "web");
+  CHECK(down["resources"][0]["state"] == "stopped");
+  CHECK(down["troubles"][0]["id"] == "resource_stopped");
+  CHECK(picture(*document, false)["resources"][0]["state"] == "starting");  // the cluster is not idle yet
+}
+
+TEST_CASE("state: what takes its time to stop, or is about to start elsewhere, is under way and not down",
+          "[hostd_page]") {
+  const auto web_of = [](const json& state) {
+    INFO(state.dump(2));
+    CHECK(state["cluster"]["verdict"] == "ok");
+    for (const auto& one : state["resources"])
+      if (one["id"] == "web") return one;
+    return json();
+  };
+  const auto stopping = web_of(picture(test::busy_cluster("web", "stop"), false));
+  CHECK(stopping["state"] == "stopping");
+  CHECK(stopping["nodes"] == json::array({"nodo1.example.com"}));
+  CHECK(stopping["since"] == 1766000050);
+  auto text = test::cluster_text();
+  const auto started = test::record("web", "Dummy", true, 2), stopped = test::record("web", "Dummy", false, 2);
+  text.replace(text.find(started), started.size(), stopped);
+  const auto next = cib::Document::parse(text);
+  REQUIRE(next);
+  const auto moves = planned_moves(*next, today);
+  const auto starting = web_of(picture(*next, false, all_votes, {}, {}, moves));
+  CHECK(starting["state"] == "starting");
+  CHECK(starting["moves_to"] == moves.at("web"));
+}
+
+TEST_CASE("state: where the last votes would go, nobody takes over; unless quorum does not matter", "[hostd_page]") {
+  const auto* last = "quorate: 2 of 3 expected votes, 2 needed";
+  const auto heir = [&](const std::string& text) {
+    const auto document = cib::Document::parse(text);
+    REQUIRE(document);
+    return picture(*document, true, last)["resources"][0]["if_fails"][0]["to"].get<std::string>();
+  };
+  auto text = test::cluster_text();
+  CHECK(heir(text).empty());
+  text.insert(text.find("<nvpair id=\"o-s\""), R"(<nvpair id="o-q" name="no-quorum-policy" value="ignore"/>)");
+  CHECK(heir(text) == "nodo2.example.com");
+}
+
+TEST_CASE("state: without quorum that is the first thing to know", "[hostd_page]") {
+  auto text = test::cluster_text();
+  const std::string there = R"(uname="nodo2.example.com" in_ccm="true" crmd="online")";
+  text.replace(text.find(there), there.size(), R"(uname="nodo2.example.com" in_ccm="false" crmd="offline")");
+  const auto document = cib::Document::parse(text);
+  REQUIRE(document);
+  const auto state = picture(*document, true, "not quorate: 1 of 3 expected votes, 2 needed");
+  INFO(state["troubles"].dump(2));
+  REQUIRE(state["troubles"].size() > 1);
+  CHECK(state["troubles"][0]["id"] == "no_quorum");
+  CHECK(state["troubles"][0]["values"]["why"] == "1 of 3 expected votes, 2 needed");
+  CHECK(state["cluster"]["verdict"] == "down");
+  CHECK(state["cluster"]["no_quorum_since"] == 0);
+  const std::vector<events::Entry> past{events::event_entry({5}, {"quorum lost: not quorate: old"}),
+                                        events::event_entry({7}, {"quorum gained: quorate: all"}),
+                                        events::event_entry({9}, {"node x is lost", "quorum lost: not quorate: now"})};
+  CHECK(picture(*document, true, "not quorate: 1 of 3 expected votes, 2 needed", past)["cluster"]["no_quorum_since"] ==
+        9);
+  CHECK(picture(*document, true, "quorate: 3 of 3 expected votes, 2 needed", past)["cluster"]["no_quorum_since"] == 0);
+}
+
+TEST_CASE("state: a copy for a node that is not there is not missed", "[hostd_page]") {
+  auto text = test::cluster_text();
+  const std::string web = R"(<primitive id="web" class="ocf" provider="heartbeat" type="Dummy"/>)";
+  text.replace(text.find(web), web.size(), "<clone id=\"webs\">" + web + "</clone>");
+  // nodo2 is offline.
+  const std::string there = R"(uname="nodo2.example.com" in_ccm="true" crmd="online")";
+  text.replace(text.find(there), there.size(), R"(uname="nodo2.example.com" in_ccm="false" crmd="offline")");
+  const auto document = cib::Document::parse(text);
+  REQUIRE(document);
+  const auto state = picture(*document);
+  INFO(state["resources"].dump(2));
+  REQUIRE(state["resources"].size() == 2);
+  for (const auto& one : state["resources"]) CHECK(one["state"] == "started");
+}
+
+TEST_CASE("state: failures are counted where a number of them makes the resource leave", "[hostd_page]") {
+  auto text = test::cluster_text();
+  const auto put = [&](const std::string& before, const std::string& more) { text.insert(text.find(before), more); };
+  put("<lrm id=\"1\"", R"(<transient_attributes id="1"><instance_attributes id="t">
+<nvpair id="t-a" name="fail-count-VIP#monitor_10000" value="2"/><nvpair id="t-b" name="fail-count-VIP#start_0" value="1"/>
+<nvpair id="t-c" name="fail-count-web#monitor_10000" value="2"/></instance_attributes></transient_attributes>)");
+  const auto counted = [&] { return picture(*cib::Document::parse(text))["fail_counts"]; };
+  CHECK(counted().empty());
+  put("<instance_attributes id=\"VIP-a\"",
+      R"(<meta_attributes id="VIP-m"><nvpair id="VIP-m-t" name="migration-threshold" value="5"/></meta_attributes>)");
+  CHECK(counted() == json::array({{{"resource", "VIP"}, {"node", "nodo1.example.com"}, {"count", 3}, {"limit", 5}}}));
+}
+
+TEST_CASE("state: fencing that is on without a device is the first thing to know", "[hostd_page]") {
+  auto text = test::cluster_text();
+  const std::string off = R"(name="stonith-enabled" value="false")";
+  text.replace(text.find(off), off.size(), R"(name="stonith-enabled" value="true")");
+  const auto document = cib::Document::parse(text);
+  REQUIRE(document);
+  const auto state = picture(*document);
+  INFO(state.dump(2));
+  CHECK(state["troubles"][0]["id"] == "fencing_on");
+  CHECK(state["cluster"]["verdict"] == "attention");
+  CHECK(state["resources"][0]["if_fails"][0]["to"] == "");
+}
+
+TEST_CASE("state: a node that could not be fenced is told until it is back; what it ran is not known to run",
+          "[hostd_page]") {
+  auto text = test::cluster_text();
+  const std::string off = R"(name="stonith-enabled" value="false")";
+  text.replace(text.find(off), off.size(), R"(name="stonith-enabled" value="true")");
+  const std::string resources = "<resources>";
+  text.insert(text.find(resources) + resources.size(),
+              R"(<primitive id="power" class="stonith" type="fence_ipmilan"/>)");
+  const auto healthy = cib::Document::parse(text);
+  const std::string there = R"(uname="nodo1.example.com" in_ccm="true")";
+  text.replace(text.find(there), there.size(), R"(uname="nodo1.example.com" in_ccm="false")");
+  const auto lost = cib::Document::parse(text);
+  REQUIRE((healthy && lost));
+  const auto fence = [](model::FenceState state, std::int64_t at) {
+    return model::Fence{"nodo1.example.com", "reboot", state, "relevo-resmgrd",
+                        "nodo2.example.com", "",       {at},  "no answer"};
+  };
+  const std::vector<model::Fence> failed{fence(model::FenceState::failed, 9), fence(model::FenceState::success, 5)};
+  const std::vector<model::Fence> done{fence(model::FenceState::success, 9), fence(model::FenceState::failed, 5)};
+  const auto state = picture(*lost, true, all_votes, {}, failed);
+  INFO(state.dump(2));
+  CHECK(state["troubles"][0]["id"] == "fence_failed");
+  CHECK(state["troubles"][0]["values"]["why"] == "no answer");
+  // A general warning would duplicate fence_failed.
+  for (const auto& trouble : state["troubles"]) CHECK(trouble["id"] != "warning");
+  CHECK(state["cluster"]["can_fence"] == true);
+  CHECK(state["cluster"]["verdict"] == "down");
+  const auto& vip = *std::find_if(state["resources"].begin(), state["resources"].end(),
+                                  [](const json& one) { return one["id"] == "VIP"; });
+  CHECK(vip["state"] == "unknown");
+  CHECK(vip["if_fails"].empty());
+  const auto stopped = test::record("VIP", "IPaddr2", false, 1), started = test::record("VIP", "IPaddr2", true, 1);
+  text.replace(text.find(stopped), stopped.size(), started);
+  const auto both = cib::Document::parse(text);
+  REQUIRE(both);
+  const auto shown = picture(*both)["resources"];
+  const auto moved = std::find_if(shown.begin(), shown.end(), [](const json& one) { return one["id"] == "VIP"; });
+  REQUIRE(moved != shown.end());
+  CHECK((*moved)["nodes"] == json::array({"nodo2.example.com"}));
+  for (const auto& other : {picture(*lost, true, all_votes, {}, done), picture(*healthy, true, all_votes, {}, failed)})
+    for (const auto& trouble : other["troubles"]) CHECK(trouble["id"] != "fence_failed");
+}
+
+TEST_CASE("state: a node that could not stop something is to be fenced, though it is online", "[hostd_page]") {
+  auto text = test::cluster_text();
+  const std::string off = R"(name="stonith-enabled" value="false")", resources = "<resources>";
+  text.replace(text.find(off), off.size(), R"(name="stonith-enabled" value="true")");
+  text.insert(text.find(resources) + resources.size(),
+              R"(<primitive id="power" class="stonith" type="fence_ipmilan"/>)");
+  const auto runs = test::operation("web", "start", 0, 2, "Dummy"),
+             stuck = test::operation("web", "stop", 1, 2, "Dummy");
+  text.replace(text.find(runs), runs.size(), stuck);
+  const auto document = cib::Document::parse(text);
+  REQUIRE(document);
+  const auto state = picture(*document);
+  INFO(state.dump(2));
+  CHECK(state["nodes"][0]["state"] == "unclean");
+  for (const auto& trouble : state["troubles"]) CHECK(trouble["id"] != "node_lost");
+}
+
+TEST_CASE("state: a host without a cluster is told apart from one where it does not run", "[hostd_page]") {
+  const auto folder = std::filesystem::temp_directory_path() / fmt::format("relevo-painter-{}", ::getpid());
+  const io::Root root{folder.string()};
+  std::filesystem::create_directories(folder / "etc/corosync");
+  const auto trouble = [&] {
+    return StateSerializer(root, "nodo1").serialize(nullptr, nullptr, {1})["troubles"][0]["id"];
+  };
+  CHECK(trouble() == "no_cluster");
+  REQUIRE(io::write_file_durably(
+      root.corosync_conf(),
+      "totem {\n version: 2\n cluster_name: a\n}\nnodelist {\n node {\n  ring0_addr: 10.0.0.1\n  "
+      "name: nodo1\n  nodeid: 1\n }\n}\n",
+      0644));
+  CHECK(trouble() == "not_running");
+  std::filesystem::remove_all(folder);
+}
+
+TEST_CASE("state: links belong to their node; without a report there are none, and a lost node has no broken link",
+          "[hostd_page]") {
+  const auto plain = picture(test::cluster());
+  const auto with = [&](const std::string& report) {
+    auto state = plain;
+    add_links(state, report);
+    return state;
+  };
+  for (const auto* nothing : {"", "{}", "[]", R"({"links":[]})", R"({"links":[{"node":"other","up":true}]})"})
+    CHECK(with(nothing) == plain);
+  const auto lost = with(R"({"links":[{"node":"nodo2.example.com","remote":"a","up":false}]})");
+  CHECK(lost["nodes"][1]["links"]["up"] == 0);
+  CHECK(lost["nodes"][1]["links"]["address"] == "a");
+  CHECK_FALSE(lost["nodes"][0].contains("links"));
+  CHECK(lost["troubles"] == plain["troubles"]);
+}
+
+TEST_CASE("details: secrets are named, and never sent", "[hostd_page]") {
+  const auto private_ip = [](const edit::Agent&) {
+    return edit::parse_metadata(
+        R"(<resource-agent name="IPaddr2"><parameters><parameter name="ip" private="1"/></parameters></resource-agent>)");
+  };
+  const auto settings = settings_of(test::cluster(), "VIP", private_ip);
+  REQUIRE(settings);
+  CHECK(settings->dump().find("hunter2") == std::string::npos);
+  CHECK(settings->dump().find("172.31.0.100") == std::string::npos);
+  CHECK((*settings)["parameters"][0]["secret"] == true);
+  CHECK((*settings)["parameters"][1]["secret"] == true);
+  CHECK((*settings)["agent"] == "ocf:heartbeat:IPaddr2");
+  CHECK_FALSE(settings_of(test::cluster(), "VIPP", {}));
+}
+
+TEST_CASE("details: constraints are sentences, and scores have their reasons", "[hostd_page]") {
+  const auto document = test::cluster(
+      R"(<rsc_location id="l" rsc="VIP" node="nodo1.example.com" score="INFINITY"/><rsc_colocation id="c" rsc="web" with-rsc="VIP" score="INFINITY"/>)");
+  const auto settings = settings_of(document, "VIP", {});
+  REQUIRE(settings);
+  INFO((*settings)["constraints"].dump());
+  REQUIRE((*settings)["constraints"].size() == 2);
+  CHECK((*settings)["constraints"][0]["text"] == "web runs with VIP");
+  CHECK((*settings)["constraints"][1]["text"] == "VIP prefers nodo1.example.com with INFINITY");
+  const auto why = explanation_of(document, "VIP", today);
+  REQUIRE(why);
+  INFO(why->dump(2));
+  CHECK((*why)["node"] == "nodo1.example.com");
+  CHECK((*why)["nodes"][0]["score"] == "INFINITY");
+  CHECK((*why)["nodes"][0]["reasons"].back()["constraint"] == "l");
+}
+
+TEST_CASE("state: a failure that has not been cleared is a warning after the resource has recovered", "[hostd_page]") {
+  auto text = test::cluster_text();
+  const auto record = test::record("web", "Dummy", true, 2);
+  text.insert(text.find(record) + record.rfind("</lrm_resource>"),
+              R"(<lrm_rsc_op id="web_last_failure_0" operation_key="web_start_0" operation="start" call-id="1"
+                 rc-code="1" op-status="0" interval="0" exit-reason="bad configuration" transition-key="1:0:0:a"
+                 transition-magic="0:1;1:0:0:a"/>)");
+  const auto state = picture(cib::Document::parse(text).value());
+  INFO(state.dump(2));
+  CHECK(state["cluster"]["verdict"] == "attention");
+  CHECK(state["troubles"][0]["id"] == "failure_not_cleared");
+  CHECK(state["troubles"][0]["values"]["node"] == "nodo1.example.com");
+}

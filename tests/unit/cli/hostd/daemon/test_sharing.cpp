@@ -1,0 +1,69 @@
+// Tests for the synchronization of the shared data. A host must catch up at startup before it accepts sessions, and
+// hosts must find each other after their port has changed.
+#include "tests/unit/cli/hostd/daemon/neighbour.hpp"
+
+#include <sys/socket.h>
+
+#include "common/io/fd.hpp"
+#include "common/io/sockaddr.hpp"
+
+using namespace relevo;
+using namespace relevo::test;
+
+TEST_CASE("sharing: a host that was away hears what it missed before it lets anybody in", "[hostd]") {
+  io::Loop loop;
+  Neighbour stayed(loop, "nodo1"), away(loop, "nodo2");
+  stayed.book.put("host/nodo2", {{"key", away.key}, {"address", ""}}, "nodo1");
+  stayed.book.put("session/ended/ana", {{"0123", 44200}}, "nodo1");
+  stayed.start();
+  away.book.put("host/nodo1", stayed.entry(stayed.port()), "nodo1");
+  away.start();
+  CHECK(away.host->shared_store().get("session/ended/ana").is_null());
+  bool has_ended = false, is_in = false;
+  away.host->after_initial_sync([&] {
+    is_in = true;
+    has_ended = away.host->shared_store().get("session/ended/ana").is_object();
+  });
+  CHECK_FALSE(is_in);
+  run_until(loop, [&] { return is_in; });
+  CHECK(has_ended);
+}
+
+TEST_CASE("sharing: a host whose neighbours say nothing does not wait for them for ever", "[hostd]") {
+  io::Loop loop;
+  Neighbour host(loop, "nodo1");
+  // This socket accepts connections but never responds.
+  const io::Fd silent(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
+  auto name = io::to_sockaddr(*parse_ip("127.0.0.1", 0));
+  REQUIRE(::bind(silent.get(), name.get(), name.length) == 0);
+  REQUIRE(::listen(silent.get(), 4) == 0);
+  REQUIRE(::getsockname(silent.get(), name.get(), &name.length) == 0);
+  host.book.put("host/nodo2",
+                {{"key", "another"}, {"address", "127.0.0.1"}, {"port", io::from_sockaddr(name.get()).port}}, "nodo1");
+  host.start();
+  bool is_in = false;
+  host.host->after_initial_sync([&] { is_in = true; });
+  CHECK_FALSE(is_in);
+  run_until(loop, [&] { return is_in; });
+  // The connection to the silent host must still be open, because its timeout is longer than the wait at startup.
+  const io::Fd asked(::accept4(silent.get(), nullptr, nullptr, SOCK_NONBLOCK | SOCK_CLOEXEC));
+  std::array<char, 4096> hello{};
+  ssize_t size = 1;
+  while (size > 0) size = ::recv(asked.get(), hello.data(), hello.size(), 0);
+  CHECK(size < 0);
+}
+
+TEST_CASE("sharing: hosts that were all given another port find each other again", "[hostd]") {
+  io::Loop loop;
+  Neighbour one(loop, "nodo1"), two(loop, "nodo2", "127.0.0.2");
+  for (auto* host : {&one, &two}) {
+    host->book.put("host/nodo1", one.entry(1), "nodo1");
+    host->book.put("host/nodo2", two.entry(1), "nodo1");
+  }
+  one.start();
+  two.start(one.port());
+  const auto knows = [&](const Neighbour& host, const char* name) {
+    return host.host->shared_store().get(std::string("host/") + name)["port"] == one.port();
+  };
+  run_until(loop, [&] { return knows(one, "nodo2") && knows(two, "nodo1"); });
+}

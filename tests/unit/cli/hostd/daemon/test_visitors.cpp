@@ -1,0 +1,209 @@
+// Tests for the limits on unauthenticated clients of relevo-hostd: timeouts, request sizes and connection counts.
+#include <atomic>
+#include <set>
+
+#include "tests/unit/cli/hostd/daemon/neighbour.hpp"
+#include "tests/unit/cli/hostd/daemon/visitor.hpp"
+
+using namespace relevo;
+using namespace relevo::test;
+
+namespace {
+
+constexpr std::string_view plain = "GET / HTTP/1.1\r\nHost: a\r\n\r\n",
+                           last = "GET / HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n";
+
+std::size_t count(std::string_view text, std::string_view part) {
+  std::size_t found = 0;
+  for (auto at = text.find(part); at != std::string_view::npos; at = text.find(part, at + part.size())) ++found;
+  return found;
+}
+
+}  // namespace
+
+TEST_CASE("visitors: 5 s for the handshake, 10 s for a head, 30 s for a body", "[hostd]") {
+  CHECK(io::TlsLimits{}.handshake == 5s);
+  CHECK(io::HttpLimits{}.head_time == 10s);
+  CHECK(io::HttpLimits{}.body_time == 30s);
+}
+
+TEST_CASE("visitors: whoever takes longer is out, however he spends the time", "[hostd]") {
+  const auto is_out = [](const char* text, io::HttpLimits limits, int newest = TLS1_3_VERSION) {
+    io::Loop loop;
+    io::TlsLimits tls;
+    if (newest == 0) tls.handshake = 20ms;
+    std::vector<std::unique_ptr<io::TlsConnection>> clients;
+    auto server = io::TlsServer::listen(loop, *parse_ip("127.0.0.1", 0), tls, 10, [&](auto client) {
+      clients.push_back(std::move(client));
+      clients.back()->start({});
+    });
+    REQUIRE(server);
+    (*server)->serve_web(io::make_http_service([](const auto&, const auto& exchange) { exchange.answer({}); }, limits),
+                         9);
+    std::string heard = "nothing yet";
+    beside(loop, [&] {
+      Visitor visitor((*server)->port(), "127.0.0.1", newest);
+      if (newest != 0) visitor.send(text);
+      heard = visitor.hear();
+    });
+    return heard;
+  };
+  io::HttpLimits head, body, idle;
+  head.head_time = body.body_time = idle.idle_time = 20ms;
+  CHECK(is_out("", {}, 0).empty());
+  CHECK(is_out("GET / HT", head).empty());
+  CHECK(is_out("POST / HTTP/1.1\r\nContent-Length: 9\r\n\r\nhalf", body).empty());
+  CHECK(is_out(plain.data(), idle) == "HTTP/1.1 200 OK\r\ncontent-length: 0\r\n\r\n");
+}
+
+TEST_CASE("visitors: who asks and does not take the answer is out, and so is who wants many at once", "[hostd]") {
+  for (const auto request : {plain, last}) {
+    io::Loop loop;
+    Neighbour host(loop, "nodo1");
+    std::vector<io::HttpExchange> asked;
+    host.limits.idle_time = 300ms;
+    host.browse = [&](const io::HttpRequest&, const io::HttpExchange& exchange) {
+      asked.push_back(exchange);
+      exchange.answer({200, {}, std::string(8U << 20, 'x')});
+    };
+    host.start();
+    std::unique_ptr<Visitor> visitor;
+    beside(loop, [&] {
+      visitor = std::make_unique<Visitor>(host.port());
+      std::string many;
+      for (int i = 0; i < 50; ++i) many += request;
+      visitor->send(many);
+    });
+    run_until(loop, [&] { return !asked.empty() && asked.front().is_disconnected(); });
+    CHECK(asked.size() < 10);  // the kernel's socket buffers can absorb some responses
+  }
+}
+
+TEST_CASE("visitors: who sends on and on while one request waits for its answer is out", "[hostd]") {
+  io::Loop loop;
+  Neighbour host(loop, "nodo1");
+  std::vector<io::HttpExchange> waiting;
+  host.browse = [&](const io::HttpRequest&, const io::HttpExchange& exchange) { waiting.push_back(exchange); };
+  host.start();
+  constexpr std::size_t most = 8U << 20;
+  std::size_t sent = 0;
+  beside(loop, [&] {
+    Visitor visitor(host.port());
+    const std::string more(16384, 'x');
+    visitor.send(plain);
+    while (sent < most && visitor.send(more)) sent += more.size();
+  });
+  CHECK(sent < most);
+  CHECK(waiting.at(0).is_disconnected());
+}
+
+TEST_CASE("visitors: of hundreds of requests at once each gets its answer, one after the other", "[hostd]") {
+  io::Loop loop;
+  Neighbour host(loop, "nodo1");
+  // Stack addresses of the handler. They would spread if each request were handled recursively within the previous one.
+  std::set<std::uintptr_t> places;
+  host.browse = [&](const io::HttpRequest&, const io::HttpExchange& exchange) {
+    const char here = 0;
+    places.insert(reinterpret_cast<std::uintptr_t>(&here));
+    exchange.answer({});
+  };
+  host.start();
+  std::string heard;
+  beside(loop, [&] {
+    Visitor visitor(host.port());
+    std::string many;
+    for (int i = 0; i < 999; ++i) many += plain;
+    visitor.send(many + std::string(last));
+    heard = visitor.hear();
+  });
+  CHECK(count(heard, "HTTP/1.1 200 OK") == 1000);
+  CHECK(*places.rbegin() - *places.begin() < 10'000);
+}
+
+TEST_CASE("visitors: a request that is not read any further is answered as all others are", "[hostd]") {
+  io::Loop loop;
+  Neighbour host(loop, "nodo1");
+  host.limits.body_limit_for = [](const io::HttpRequest&) { return std::size_t{10}; };
+  host.limits.error_response = [](unsigned status, const std::string& why) {
+    return io::HttpResponse{status, {{"X-Own", "yes"}}, why};
+  };
+  host.start();
+  const auto answer = [&](const std::string& text) {
+    std::string heard;
+    beside(loop, [&] {
+      Visitor visitor(host.port());
+      visitor.send(text);
+      heard = visitor.hear();
+    });
+    return heard;
+  };
+  const auto length = [](int size) { return fmt::format("POST / HTTP/1.1\r\nContent-Length: {}\r\n\r\n", size); };
+  const auto refused = answer(length(11));
+  CHECK(refused.starts_with("HTTP/1.1 413 "));
+  CHECK(refused.find("X-Own: yes\r\n") != std::string::npos);
+  CHECK(refused.ends_with("the request is too long"));
+  // This client sends the whole body before it reads the response.
+  CHECK(answer(length(300'000) + std::string(300'000, 'x')).starts_with("HTTP/1.1 413 "));
+  CHECK(answer(std::string(21'000, 'a')).starts_with("HTTP/1.1 431 "));
+  // The default handler drops the request without a response, so the server generates an error response.
+  CHECK(answer(length(10) + "0123456789").find("X-Own: yes\r\n") != std::string::npos);
+}
+
+TEST_CASE("visitors: 32 from one address and 256 together; the next one waits for a place", "[hostd]") {
+  io::Loop loop;
+  Neighbour host(loop, "nodo1");
+  std::vector<io::HttpExchange> busy;
+  host.browse = [&](const io::HttpRequest&, const io::HttpExchange& exchange) { busy.push_back(exchange); };
+  host.start();
+  std::vector<std::unique_ptr<Visitor>> visitors;
+  std::size_t from_one = 0;
+  beside(loop, [&] {
+    for (int address = 1; address <= 8; ++address)
+      for (int i = 0; i < 32 + (address == 1 ? 1 : 0); ++i) {
+        auto visitor = std::make_unique<Visitor>(host.port(), fmt::format("127.0.0.{}", address));
+        if (!visitor->is_in()) continue;
+        visitor->send(plain);
+        from_one += address == 1 ? 1 : 0;
+        visitors.push_back(std::move(visitor));
+      }
+  });
+  CHECK(from_one == 32);
+  CHECK(visitors.size() == 256);
+  std::atomic<bool> is_in = false;
+  std::thread next([&] { is_in = Visitor(host.port(), "127.0.0.9").is_in(); });
+  io::Timer look(loop);
+  look.after(300ms, [&] { loop.stop(); });
+  loop.run();
+  CHECK_FALSE(is_in);
+  visitors.pop_back();
+  run_until(loop, [&] { return is_in.load(); });
+  next.join();
+}
+
+TEST_CASE("visitors: TLS 1.3, and nothing older", "[hostd]") {
+  io::Loop loop;
+  Neighbour host(loop, "nodo1");
+  host.start();
+  beside(loop, [&] {
+    CHECK(Visitor(host.port()).is_in());
+    CHECK_FALSE(Visitor(host.port(), "127.0.0.1", TLS1_2_VERSION).is_in());
+  });
+}
+
+TEST_CASE("visitors: another host that says nothing after its handshake keeps no place", "[hostd]") {
+  io::Loop loop;
+  Neighbour one(loop, "nodo1"), other(loop, "nodo2");
+  const auto identity = hostd::Identity::load(one.identity_file());
+  REQUIRE(identity);
+  hostd::Peers peers(loop, *identity, 50ms);
+  const auto server = io::TlsServer::listen(loop, *parse_ip("127.0.0.1", 0), {}, 10, [&](auto client) {
+    peers.receive(std::move(client), [](const auto&...) {}, [](const auto&) { return true; });
+  });
+  REQUIRE(server);
+  (*server)->serve_web(io::make_http_service([](const auto&...) {}, {}), 9);
+  auto silent = io::connect_tls(loop, "127.0.0.1", (*server)->port(), {});
+  REQUIRE(silent);
+  bool is_out = false;
+  (*silent)->start({{}, {}, [&](const std::string&) { is_out = true; }});
+  run_until(loop, [&] { return is_out; });
+}

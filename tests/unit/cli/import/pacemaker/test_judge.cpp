@@ -1,0 +1,172 @@
+// Tests for the checks of a migration from Pacemaker and of its rollback. They must report each obstacle, and must
+// pass a supported cluster.
+#include <catch2/catch.hpp>
+
+#include <algorithm>
+
+#include "cli/import/pacemaker/checks.hpp"
+#include "cli/import/pacemaker/placement.hpp"
+
+using namespace relevo;
+using namespace relevo::cli::migrate;
+
+namespace {
+
+constexpr LocalTime now{WallTime{1'800'000'000}, std::chrono::seconds(0)};
+
+/// Returns a two-node CIB. `web_on` is the node on which `web` runs, "both", or empty if `web` is stopped.
+cib::Document cluster(const std::string& options, const std::string& more = {}, const std::string& web_on = "nodo1") {
+  std::string states;
+  for (const std::string id : {"1", "2"}) {
+    const auto name = "nodo" + id;
+    const auto* rc = name == web_on || web_on == "both" ? "0" : "7";
+    states += "<node_state id=\"" + id + "\" uname=\"" + name +
+              "\" in_ccm=\"true\" crmd=\"online\" join=\"member\" expected=\"member\"><lrm id=\"" + id +
+              "\"><lrm_resources><lrm_resource id=\"web\" class=\"ocf\" provider=\"heartbeat\" type=\"Dummy\">"
+              "<lrm_rsc_op id=\"web_last_0\" operation_key=\"web_monitor_0\" operation=\"monitor\" call-id=\"1\" "
+              "rc-code=\"" +
+              rc + "\" op-status=\"0\" interval=\"0\" transition-key=\"1:0:7:a\" transition-magic=\"0:" + rc +
+              ";1:0:7:a\" exit-reason=\"\" "
+              "op-digest=\"f2317cad3d54cec5d7d7aa7d0bf35cf8\"/></lrm_resource></lrm_resources></lrm></node_state>";
+  }
+  const auto text =
+      "<cib epoch=\"1\" num_updates=\"0\" admin_epoch=\"0\" have-quorum=\"1\" validate-with=\"pacemaker-3.9\">"
+      "<configuration><crm_config><cluster_property_set id=\"o\">" +
+      options +
+      "</cluster_property_set></crm_config><nodes><node id=\"1\" uname=\"nodo1\"/><node id=\"2\" uname=\"nodo2\"/>"
+      "</nodes><resources><primitive id=\"web\" class=\"ocf\" provider=\"heartbeat\" type=\"Dummy\"/>" +
+      more + "</resources><constraints/></configuration><status>" + states + "</status></cib>";
+  auto parsed = cib::Document::parse(text);
+  if (!parsed) FAIL(parsed.error().message);
+  return std::move(*parsed);
+}
+
+std::string option(const std::string& name, const std::string& value) {
+  return "<nvpair id=\"o-" + name + "\" name=\"" + name + "\" value=\"" + value + "\"/>";
+}
+
+const std::string no_fencing = option("stonith-enabled", "false");
+
+bool has(const Findings& findings, Severity grade, const std::string& part) {
+  return std::any_of(findings.begin(), findings.end(), [&](const Finding& finding) {
+    return finding.severity == grade && finding.text.find(part) != std::string::npos;
+  });
+}
+
+constexpr const char* ring =
+    "totem {\n version: 2\n cluster_name: c\n}\nnodelist {\n node {\n ring0_addr: 10.0.0.1\n name: nodo1\n nodeid: 1\n "
+    "}\n node {\n ring0_addr: 10.0.0.2\n name: other\n nodeid: 2\n }\n}\nquorum {\n provider: corosync_votequorum\n}\n";
+
+}  // namespace
+
+TEST_CASE("migrate: fencing that is on, also by default, stops a move", "[migrate]") {
+  for (const auto& options : {std::string(), option("stonith-enabled", "true")}) {
+    const auto found = check_cib(cluster(options));
+    CHECK(exit_code(found) == 2);
+    CHECK(has(found, Severity::fail, "stonith-enabled"));
+  }
+  CHECK(exit_code(check_cib(cluster(no_fencing))) == 0);
+}
+
+TEST_CASE("migrate: what Relevo keeps and does not do is a warning, what it cannot run a failure", "[migrate]") {
+  const auto fence = cluster(no_fencing, "<primitive id=\"f\" class=\"stonith\" type=\"fence_ipmilan\"/>");
+  CHECK(exit_code(check_cib(fence)) == 1);
+  const auto remote = cluster(no_fencing, "<primitive id=\"r\" class=\"ocf\" provider=\"pacemaker\" type=\"remote\"/>");
+  CHECK(has(check_cib(remote), Severity::fail, "r: "));
+  const auto guest = cluster(no_fencing,
+                             "<primitive id=\"g\" class=\"ocf\" provider=\"heartbeat\" type=\"VirtualDomain\">"
+                             "<meta_attributes id=\"gm\"><nvpair id=\"gn\" name=\"remote-node\" value=\"x\"/>"
+                             "</meta_attributes></primitive>");
+  CHECK(has(check_cib(guest), Severity::fail, "g: "));
+}
+
+TEST_CASE("migrate: the example agent that keeps its state elsewhere needs to be told where", "[migrate]") {
+  const std::string head = "<primitive id=\"d\" class=\"ocf\" provider=\"pacemaker\" type=\"Dummy\">";
+  CHECK(has(check_cib(cluster(no_fencing, head + "</primitive>")), Severity::fail, "d: "));
+  const auto told = head +
+                    "<instance_attributes id=\"da\"><nvpair id=\"ds\" name=\"state\" value=\"/x\"/>"
+                    "</instance_attributes></primitive>";
+  CHECK(exit_code(check_cib(cluster(no_fencing, told))) == 0);
+}
+
+TEST_CASE("migrate: a node must have one name in both files", "[migrate]") {
+  const auto config = config::parse_cluster_config(ring, "corosync.conf");
+  REQUIRE(config);
+  const auto found = check_corosync_conf(*config, "corosync.conf", cluster(no_fencing));
+  CHECK(has(found, Severity::fail, "calls node 2 'nodo2'"));
+  CHECK_FALSE(has(found, Severity::fail, "node 1"));
+}
+
+TEST_CASE("migrate: only variables that are set are named", "[migrate]") {
+  const auto found = check_defaults_file("/etc/default/pacemaker",
+                                         "# PCMK_debug=no\nVALGRIND_OPTS=x\n\nPCMK_logfile=/x\n PCMK_node=\n");
+  REQUIRE(found.size() == 1);
+  CHECK(found[0].text.find("PCMK_logfile=/x") != std::string::npos);
+}
+
+TEST_CASE("migrate: an agent that is not there is named once", "[migrate]") {
+  const auto two = cluster(no_fencing, "<primitive id=\"b\" class=\"ocf\" provider=\"heartbeat\" type=\"Dummy\"/>");
+  CHECK(exit_code(check_agents(two, [](const auto&...) { return true; })) == 0);
+  const auto found = check_agents(two, [](const auto&...) { return false; });
+  REQUIRE(found.size() == 1);
+  CHECK(has(found, Severity::warn, "ocf:heartbeat:Dummy"));
+}
+
+TEST_CASE("migrate: the way back stops at what Pacemaker does not know", "[migrate]") {
+  const auto config = config::parse_cluster_config(ring, "corosync.conf");
+  REQUIRE(config);
+  CHECK(exit_code(check_rollback(cluster(no_fencing), *config, "raw key")) == 0);
+  const auto own = cluster(no_fencing, "<primitive id=\"t\" class=\"ocf\" provider=\"relevo\" type=\"tracker\"/>");
+  CHECK(has(check_rollback(own, *config, "raw key"), Severity::fail, "ocf:relevo:tracker"));
+  CHECK(has(check_rollback(cluster(no_fencing), *config, "relevo-keyring 1\n"), Severity::fail, "key"));
+}
+
+TEST_CASE("migrate: only nodes that take part are online", "[migrate]") {
+  auto document = cluster(no_fencing);
+  CHECK(online_nodes(document, now) == std::set<std::string>{"nodo1", "nodo2"});
+  document.section("status").first_child().attribute("crmd").set_value("offline");
+  CHECK(online_nodes(document, now) == std::set<std::string>{"nodo2"});
+}
+
+TEST_CASE("migrate: a service that is elsewhere, or would be, is a difference", "[migrate]") {
+  const auto before = cluster(no_fencing);
+  CHECK(location_changes(before, cluster(no_fencing), now).empty());
+  CHECK(location_changes(before, cluster(no_fencing, {}, "both"), now).empty());
+  CHECK(location_changes(cluster(no_fencing, {}, "both"), before, now).size() == 1);
+  CHECK(location_changes(before, cluster(no_fencing, {}, "nodo2"), now).size() == 1);
+  CHECK(location_changes(before, cluster(no_fencing, {}, ""), now).size() == 1);
+  CHECK(location_changes(cluster(no_fencing, {}, ""), before, now).empty());
+  CHECK(disruptive_actions(cluster(no_fencing + option("maintenance-mode", "true")), now) ==
+        std::vector<std::string>());
+  CHECK(disruptive_actions(cluster(no_fencing, {}, ""), now).empty());
+  const auto standing = cluster(no_fencing + option("stop-all-resources", "true") + option("maintenance-mode", "true"));
+  CHECK(disruptive_actions(standing, now).size() == 1);
+}
+
+TEST_CASE("migrate: the check fails for whatever needs Corosync or Pacemaker itself", "[migrate]") {
+  const auto grade = [](const std::string& resources, const std::string& option = {}) {
+    const auto document = cib::Document::parse(
+        R"(<cib epoch="1" num_updates="0" admin_epoch="0" validate-with="pacemaker-3.9"><configuration><crm_config>
+           <cluster_property_set id="o"><nvpair id="s" name="stonith-enabled" value="false"/>)" +
+        option + "</cluster_property_set></crm_config><nodes/><resources>" + resources +
+        "</resources><constraints/></configuration><status/></cib>");
+    return exit_code(check_cib(document.value()));
+  };
+  const auto with = [](const std::string& name, const std::string& value) {
+    return R"(<instance_attributes id="i"><nvpair id="p" name=")" + name + R"(" value=")" + value +
+           R"("/></instance_attributes>)";
+  };
+  const std::string file_system = R"(id="fs" class="ocf" provider="heartbeat" type="Filesystem")";
+  CHECK(grade("<primitive " + file_system + ">" + with("fstype", "xfs") + "</primitive>") == 0);
+  CHECK(grade("<primitive " + file_system + ">" + with("fstype", "gfs2") + "</primitive>") == 2);
+  CHECK(grade("<template " + file_system + R"(/><primitive id="a" template="fs">)" + with("fstype", "ocfs2") +
+              "</primitive>") == 2);
+  CHECK(grade(R"(<group id="g">)" + with("password", "lrm://") + "<primitive " + file_system + "/></group>") == 2);
+  CHECK(grade(R"(<clone id="c"><primitive id="d" class="ocf" provider="pacemaker" type="controld"/></clone>)") == 2);
+  CHECK(grade(R"(<primitive id="f" class="stonith" type="fence_sbd"/>)") == 2);
+  CHECK(grade("", R"(<nvpair id="w" name="stonith-watchdog-timeout" value="10s"/>)") == 2);
+  CHECK(grade("", R"(<nvpair id="w" name="stonith-watchdog-timeout" value="0"/>)") == 0);
+  CHECK(exit_code(check_host({"sshd", "dlm_controld"}, "")) == 2);
+  CHECK(exit_code(check_host({}, "/dev/sdb /data gfs2 rw 0 0\n")) == 2);
+  CHECK(check_host({"sshd"}, "/dev/sda / ext4 rw 0 0\n").empty());
+}

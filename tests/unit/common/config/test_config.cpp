@@ -1,0 +1,112 @@
+// cluster.conf: what is read, what is refused, and with which words.
+#include <catch2/catch.hpp>
+
+#include "common/config/cluster_config.hpp"
+#include "tests/unit/common/config/tutorial.hpp"
+
+using namespace relevo;
+using config::parse_cluster_config;
+using config::test::tutorial;
+
+namespace {
+
+std::string with(const std::string& totem, const std::string& nodes,
+                 const std::string& votes = "quorum {\nprovider: corosync_votequorum\n}\n") {
+  return "totem {\nversion: 2\n" + totem + "}\nnodelist {\n" + nodes + "}\n" + votes;
+}
+
+std::string node(int id, const std::string& address, const std::string& more = "") {
+  return "node {\nnodeid: " + std::to_string(id) + "\nring0_addr: " + address + "\n" + more + "}\n";
+}
+
+std::string error_of(const std::string& text) {
+  const auto result = parse_cluster_config(text, "cluster.conf");
+  REQUIRE_FALSE(result);
+  return result.error().message;
+}
+
+}  // namespace
+
+TEST_CASE("config: the tutorial's file is read as it stands", "[config]") {
+  const auto config = parse_cluster_config(tutorial, "cluster.conf");
+  REQUIRE(config);
+  REQUIRE(config->nodes.size() == 2);
+  CHECK(config->nodes[1].name == "nodo2.example.com");
+  CHECK(config->nodes[1].addresses == std::vector<std::string>{"172.31.0.12"});
+  CHECK(config->totem.cluster_name == "cluster1");
+  CHECK(config->quorum.two_node);
+  CHECK(config->quorum.wait_for_all);
+  CHECK(config->logging.logfile == "/var/log/corosync/corosync.log");
+  CHECK(config->raw.at("nodelist.node.0.ring0_addr") == "172.31.0.11");
+}
+
+TEST_CASE("config: transport udp is accepted and a note says that relevo encrypts always", "[config]") {
+  const auto config = parse_cluster_config(tutorial, "cluster.conf");
+  REQUIRE(config);
+  const auto said = std::any_of(config->notes.begin(), config->notes.end(),
+                                [](const Note& n) { return n.text.find("always encrypted") != std::string::npos; });
+  CHECK(said);
+}
+
+TEST_CASE("config: an unknown key names file, line and the near word", "[config]") {
+  CHECK(error_of(with("tokn: 1000\n", node(1, "10.0.0.1"))) ==
+        "cluster.conf: line 3: unknown key 'tokn' in totem (did you mean 'token'?)");
+}
+
+TEST_CASE("config: wrong types and impossible values say what is allowed", "[config]") {
+  CHECK(error_of(with("token: soon\n", node(1, "10.0.0.1"))).find("milliseconds from 10 to 600000") != std::string::npos);
+  CHECK(error_of(with("token: 7\n", node(1, "10.0.0.1"))).find("line 3") != std::string::npos);
+  CHECK(error_of(with("transport: tcp\n", node(1, "10.0.0.1"))).find("knet, udp, udpu") != std::string::npos);
+  CHECK(error_of(with("heartbeat_interval: 20\nlink_timeout: 39\n", node(1, "10.0.0.1"))).find("shorter than two heartbeats") != std::string::npos);
+  CHECK(error_of("totem {\nversion: 3\n}\n").find("allowed is 2") != std::string::npos);
+}
+
+TEST_CASE("config: nodes that contradict each other are refused", "[config]") {
+  CHECK(error_of(with("", node(1, "10.0.0.1") + node(1, "10.0.0.2"))).find("nodeid 1 is used twice") != std::string::npos);
+  CHECK(error_of(with("", node(1, "10.0.0.1") + node(2, "10.0.0.1"))).find("belongs to node 1 and node 2") !=
+        std::string::npos);
+  CHECK(error_of(with("", node(1, "10.0.0.1", "ring1_addr: 10.1.0.1\n") + node(2, "10.0.0.2"))).find("same number") !=
+        std::string::npos);
+  CHECK_THAT(error_of(with("", node(1, "10.0.0.1") + "node {\nring0_addr: 10.0.0.2\n}\n")),
+             Catch::Contains("no 'nodeid': write a line 'nodeid: 2' into its section"));
+  CHECK(error_of("totem {\nversion: 2\n}\n").find("no nodes") != std::string::npos);
+}
+
+TEST_CASE("config: one note names the nodes that have an IP address for want of a name", "[config]") {
+  const auto config = parse_cluster_config(
+      with("", node(2, "10.0.0.2") + node(1, "10.0.0.1") + node(3, "c.example.com") + node(4, "10.0.0.4", "name: d\n")), "f");
+  REQUIRE(config);
+  CHECK(config->nodes[0].name == "10.0.0.1");
+  REQUIRE(config->notes.size() == 1);
+  CHECK(config->notes[0] == Note{Level::warning, "f: nodes without a name are called by their address here (node 2: 10.0.0.2, node 1: 10.0.0.1); "
+                                                 "Pacemaker called them by their host names: write a line 'name: HOSTNAME' into the section of each"});
+}
+
+TEST_CASE("config: a gap in the link numbers is refused with what to write instead", "[config]") {
+  CHECK(error_of(with("interface {\nlinknumber: 1\nmcastport: 5500\n}\n", "node {\nnodeid: 1\nring1_addr: 10.1.0.1\n}\n")) ==
+        "cluster.conf: line 9: node 1 has ring1_addr but no ring0_addr: links are numbered without a gap: on every node write "
+        "ring0_addr instead of ring1_addr, 'linknumber: 0' in line 4");
+  CHECK_THAT(error_of(with("", node(1, "10.0.0.1", "ring2_addr: 10.2.0.1\nring3_addr: 10.3.0.1\n"))),
+             Catch::EndsWith("on every node write ring1_addr instead of ring2_addr, ring2_addr instead of ring3_addr"));
+  CHECK_THAT(error_of(with("", "node {\nnodeid: 1\nring1_addr: 10.1.0.1\n}\n" + node(2, "10.0.0.2", "ring1_addr: 10.1.0.2\n"))),
+             Catch::EndsWith("no ring0_addr: other nodes have one, and every node needs an address for each link"));
+}
+
+TEST_CASE("config: broken syntax names the line", "[config]") {
+  CHECK(error_of("totem {\nversion: 2\n").find("line 1: section 'totem' is never closed") != std::string::npos);
+  CHECK(error_of("}\n").find("line 1: '}' closes nothing") != std::string::npos);
+  CHECK(error_of("totem {\nversion 2\n}\n").find("line 2") != std::string::npos);
+  CHECK(error_of("totm {\n}\n").find("did you mean 'totem'?") != std::string::npos);
+  CHECK(error_of("resource {\n}\n").find("did you mean 'resources'?") != std::string::npos);
+  CHECK(error_of("token: 5\n").find("outside of any section") != std::string::npos);
+}
+
+TEST_CASE("config: two_node in a cluster of three is ignored with a warning", "[config]") {
+  const auto config = parse_cluster_config(
+      with("", node(1, "10.0.0.1", "name: a\n") + node(2, "10.0.0.2", "name: b\n") + node(3, "10.0.0.3", "name: c\n"),
+           "quorum {\nprovider: corosync_votequorum\ntwo_node: 1\n}\n"),
+      "f");
+  REQUIRE(config);
+  CHECK_FALSE(config->quorum.two_node);
+  CHECK(config->notes.back().level == Level::warning);
+}

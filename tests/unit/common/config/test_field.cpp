@@ -1,0 +1,206 @@
+// Tests for existing corosync.conf files. A file that Corosync accepts must have the same meaning in Relevo, or must be
+// rejected with instructions for correcting it.
+#include <catch2/catch.hpp>
+
+#include "common/config/normalize_text.hpp"
+#include "tests/unit/common/config/files.hpp"
+
+using namespace relevo;
+using namespace relevo::config_test;
+
+namespace {
+
+/// Returns a configuration without node IDs, as found in guides for PostgreSQL and Corosync 2.
+std::string without_ids(const std::string& totem, const std::string& addresses = "10.9.1.1 192.168.41.12") {
+  std::string out = "totem {\nversion: 2\n" + totem + "}\nnodelist {\n";
+  for (const auto& address : words(addresses)) out += "node {\nring0_addr: " + address + "\n}\n";
+  return out + "}\n" + quorum("");
+}
+
+config::ClusterConfig read(const std::string& text) {
+  auto config = config::parse_cluster_config(text, "f");
+  INFO((config ? std::string{} : config.error().message));
+  REQUIRE(config);
+  return *config;
+}
+
+std::string refusal(const std::string& text) {
+  const auto config = config::parse_cluster_config(text, "f");
+  REQUIRE_FALSE(config);
+  return config.error().message;
+}
+
+std::string warnings(const config::ClusterConfig& config) {
+  std::string out;
+  for (const auto& note : config.notes)
+    if (note.level >= Level::warning) out += note.text + "\n";
+  return out;
+}
+
+std::string utf16(const std::string& text, bool big, bool mark) {
+  std::string out = mark ? (big ? "\xfe\xff" : "\xff\xfe") : "";
+  for (const char c : text) out += big ? std::string{'\0', c} : std::string{c, '\0'};
+  return out;
+}
+
+}  // namespace
+
+TEST_CASE("field: two_node gives way to auto_tie_breaker, so never do both halves act", "[config]") {
+  const auto config = parse("", 2, 1, quorum("two_node: 1\nauto_tie_breaker: 1\n"));
+  REQUIRE(config);
+  CHECK_FALSE(config->quorum.two_node);
+  CHECK(config->quorum.auto_tie_breaker);
+  CHECK(config->quorum.wait_for_all);  // Corosync's flags: WaitForAll AutoTieBreaker
+  CHECK_THAT(warnings(*config), Catch::Contains("two_node is ignored"));
+}
+
+TEST_CASE("field: without a provider votes are counted all the same", "[config]") {
+  const auto silent = read(
+      "totem {\nversion: 2\n}\nnodelist {\nnode {\nnodeid: 1\nname: a\nring0_addr: 10.0.0.1\n}\nnode {\nnodeid: "
+      "2\nname: b\nring0_addr: 10.0.0.2\n}\n}\n");
+  CHECK(silent.quorum.configured);
+  CHECK_THAT(warnings(silent),
+             Catch::Contains("of these two nodes none goes on alone: write that section, with 'two_node: 1'"));
+  const auto votes = parse("", 3, 1, "quorum {\nexpected_votes: 3\n}\n");
+  REQUIRE(votes);
+  CHECK(votes->quorum.configured);
+  CHECK(votes->quorum.expected_votes == 3);
+}
+
+TEST_CASE("field: of lines that stand twice the last counts, sections that stand twice are one", "[config]") {
+  const auto config = parse("token: 1000\ntoken: 2000\n", 2, 1,
+                            quorum("two_node: 1\n") + "totem {\njoin: 60\n}\nquorum {\nwait_for_all: 0\n}\n");
+  REQUIRE(config);
+  CHECK(config->totem.token == 2s);
+  CHECK(config->totem.join == 60ms);
+  CHECK(config->quorum.two_node);
+  CHECK_FALSE(config->quorum.wait_for_all);
+  CHECK(warnings(*config) ==
+        "cluster.conf: line 23: a second 'totem' section: its lines are taken as if they stood in that of line 1\n"
+        "cluster.conf: line 26: a second 'quorum' section: its lines are taken as if they stood in that of line 19\n"
+        "cluster.conf: line 5: 'token' stands in line 4, too: the last one counts, '2000'\n");
+}
+
+TEST_CASE("field: with udp and udpu a node without an id has that of its IPv4 address", "[config]") {
+  const auto config = read(without_ids("transport: udpu\n"));
+  CHECK(config.nodes[0].id == NodeId(168362241));  // what Corosync 3.1.7 shows for 10.9.1.1
+  CHECK(config.nodes[1].id == NodeId(3232246028));
+  CHECK(config.raw.at("nodelist.node.0.nodeid") == "168362241");
+  CHECK(read(without_ids("transport: udp\nclear_node_high_bit: yes\n")).nodes[1].id == NodeId(1084762380));
+  CHECK_THAT(refusal(without_ids("")), Catch::Contains("write a line 'nodeid: 1'"));
+  CHECK_THAT(refusal(without_ids("transport: udpu\n", "fd00::1 fd00::2")), Catch::Contains("write a line 'nodeid: 1'"));
+}
+
+TEST_CASE("field: the sample of Corosync's package is no cluster", "[config]") {
+  const auto file = [](const std::string& address) {
+    return read(
+        "totem {\nversion: 2\ncluster_name: debian\n}\nnodelist {\nnode {\nname: node1\nnodeid: 1\nring0_addr: " +
+        address + "\n}\n}\n" + quorum(""));
+  };
+  for (const std::string address : {"127.0.0.1", "127.0.1.1", "::1", "localhost"})
+    CHECK(config::is_unfinished(file(address)));
+  for (const std::string address : {"10.0.0.1", "fd00::1", "a.example.com"})
+    CHECK_FALSE(config::is_unfinished(file(address)));
+}
+
+TEST_CASE("field: a link-local address needs its interface", "[config]") {
+  const auto file = [](const std::string& address) {
+    return "totem {\nversion: 2\n}\nnodelist {\nnode {\nname: a\nnodeid: 1\nring0_addr: " + address + "\n}\n}\n" +
+           quorum("");
+  };
+  CHECK_THAT(refusal(file("fe80::1")),
+             Catch::Contains("ring0_addr fe80::1 is a link-local address") && Catch::Contains("fe80::1%eth0"));
+  CHECK(read(file("fe80::1%eth0")).nodes[0].addresses[0] == "fe80::1%eth0");
+}
+
+TEST_CASE("field: hosts that Corosync found without a node list are asked for by name", "[config]") {
+  CHECK_THAT(refusal("totem {\nversion: 2\ninterface {\nbindnetaddr: 10.0.0.0\nmcastaddr: 239.1.1.1\n}\n}\n"),
+             Catch::Contains("add a nodelist section"));
+  CHECK_THAT(refusal("totem {\nversion: 2\ninterface {\nmember {\nmemberaddr: 10.0.0.1\n}\nmember {\nmemberaddr: "
+                     "10.0.0.2\n}\n}\n}\n"),
+             Catch::Contains("a node section for each host (10.0.0.1, 10.0.0.2)"));
+}
+
+TEST_CASE("field: which address of a name is taken says the file, or else the host", "[config]") {
+  for (const auto* transport : {"", "transport: udpu\n", "transport: udp\n"})
+    CHECK(totem_of(transport, 2).ip_version == config::IpVersion::system);
+  CHECK(totem_of("transport: udp\nip_version: ipv6\n", 2).ip_version == config::IpVersion::ipv6);
+  CHECK(totem_of("ip_version: ipv6-4\n", 2).ip_version == config::IpVersion::ipv6_4);
+}
+
+TEST_CASE("field: what Corosync passes over is passed over, but not what looks like a mistake", "[config]") {
+  const auto config =
+      parse("cluster_color: blue\nsecauth:\n", 2, 1,
+            "monitoring {\npace: 5\n}\nlogging {\nlogging_daemon {\nname: corosync\nsubsys: CFG\n}\n}\n");
+  INFO((config ? std::string{} : config.error().message));
+  REQUIRE(config);
+  CHECK(warnings(*config) ==
+        "cluster.conf: line 5: 'secauth' has no value: it is read as if it were not there\n"
+        "cluster.conf: line 4: 'cluster_color' has no effect: there is no such option in totem\n"
+        "cluster.conf: line 19: section 'monitoring' has no effect: there is no such section in the file\n");
+  CHECK_THAT(error_of("two_node: 1\n", 2),
+             Catch::Contains("'two_node' does not belong in totem but in quorum: move the line there"));
+  CHECK_THAT(error_of("tokenn: 1\n", 2), Catch::Contains("did you mean 'token'?"));
+  CHECK_THAT(error_of("quorum {\n}\n", 2),
+             Catch::Contains("section 'quorum' stands in totem and belongs in the file: is a '}' missing before it"));
+}
+
+TEST_CASE("field: a remark behind a value is named as what it is", "[config]") {
+  CHECK_THAT(
+      refusal("totem {\nversion: 2\n}\nnodelist {\nnode {\nnodeid: 1\nring0_addr: 10.0.0.1 # first ring\n}\n}\n"),
+      Catch::Contains("line 7: '10.0.0.1 # first ring' is not a value for 'ring0_addr'") &&
+          Catch::Contains("a remark needs a line of its own"));
+}
+
+TEST_CASE("field: a long token says how long a silent node may still be alive", "[config]") {
+  const auto t = totem_of("token: 30000\n", 2);
+  CHECK(t.token == 30s);
+  CHECK(t.link_timeout == 27s);
+  CHECK(t.heartbeat == 200ms);
+  CHECK(t.token_retransmit == 400ms);
+  CHECK(t.hold == 3s);
+  CHECK_FALSE(t.ask_hosts);
+  CHECK_THAT(parse("token: 30000\n", 2)->notes.front().text, Catch::Contains("counts as dead after 27000 ms"));
+  const auto own = totem_of("token: 30000\nlink_timeout: 400\n", 2);
+  CHECK(own.link_timeout == 400ms);
+  CHECK(own.failure_grace.total == 30s);
+  CHECK(totem_of("token: 3000\n", 5).link_timeout == 400ms);
+  CHECK(totem_of("profile: fast\ntoken: 1000\n", 2).link_timeout == 20ms);
+}
+
+TEST_CASE("field: an interface section that says nothing of the pace changes and tells nothing of it", "[config]") {
+  const auto config = parse("interface {\nlinknumber: 0\nmcastport: 5500\n}\n", 2);
+  REQUIRE(config);
+  CHECK(config->notes.empty());
+  CHECK(config->totem.links[0].heartbeat == 0ms);
+}
+
+TEST_CASE("field: what Windows editors and word processors save is the same file", "[config]") {
+  const auto text = file_text("", 2);
+  const auto as_written = read(text).raw;
+  std::string crlf, cr, blanks = text;
+  for (const char c : text) (c == '\n' ? crlf += "\r\n" : crlf += c), cr += c == '\n' ? '\r' : c;
+  for (auto at = blanks.find(": "); at != std::string::npos; at = blanks.find(": ", at + 3))
+    blanks.replace(at, 2, ":\xc2\xa0");
+  const std::map<std::string, std::string> variants = {
+      {"UTF-8 with a mark", "\xef\xbb\xbf" + text},
+      {"UTF-16 little", utf16(text, false, true)},
+      {"UTF-16 big", utf16(text, true, true)},
+      {"UTF-16 little without a mark", utf16(text, false, false)},
+      {"UTF-16 big without a mark", utf16(text, true, false)},
+      {"CR LF", crlf},
+      {"CR", cr},
+      {"no-break spaces", blanks},
+      {"a remark in an old code page", "# B\xfcro\n" + text},
+      {"Ctrl-Z", text + "\x1a"},
+  };
+  for (const auto& [name, variant] : variants) {
+    INFO(name);
+    CHECK(read(variant).raw == as_written);
+  }
+  CHECK_THAT(refusal(utf16(text, false, true) + "x"), Catch::Contains("save it as UTF-8"));
+  CHECK_THAT(refusal(std::string("\xff\xfe\0\0t\0\0\0", 8)), Catch::Contains("UTF-32"));
+  CHECK(config::normalize_text("\xe2\x82\xac \xf0\x9f\x98\x80\r\n", "f") == "\xe2\x82\xac \xf0\x9f\x98\x80\n");
+  CHECK(config::normalize_text(std::string("\xff\xfe\xac\x20\x3d\xd8\x00\xde", 8), "f") ==
+        "\xe2\x82\xac\xf0\x9f\x98\x80");
+}

@@ -1,1 +1,0 @@
-relevo_test(unit_hostd_compat SOURCES test_door.cpp test_tokens.cpp test_files.cpp DEPS relevo_cli_hostd_compat relevo_cli_hostd relevo_cli_hostd_page)

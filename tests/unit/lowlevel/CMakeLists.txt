@@ -1,1 +1,0 @@
-relevo_test(unit_lowlevel SOURCES test_arguments.cpp test_programs.cpp DEPS relevo_cli_lowlevel)

@@ -1,1 +1,0 @@
-relevo_test(unit_migrate SOURCES test_judge.cpp test_token.cpp DEPS relevo_cli_migrate)

@@ -1,0 +1,60 @@
+// Tests for a node that resumes after a pause and has lost its peer. The node must wait before it restarts a resource,
+// because the peer may have taken it over.
+#include <catch2/catch.hpp>
+
+#include "tests/unit/resmgr/controller/alone.hpp"
+
+using namespace relevo;
+using namespace relevo::controller;
+using namespace relevo::controller::testing;
+
+namespace {
+
+/// Returns node n1 of a two-node cluster, with VIP running on it.
+Alone holder() {
+  auto node = with_configuration(R"(<primitive id="VIP" class="ocf" provider="heartbeat" type="Dummy"/>)", "", 2);
+  node.pass(std::chrono::seconds(5));
+  REQUIRE(obey(node) == "monitor VIP, start VIP");
+  node.pass(std::chrono::seconds(1));
+  return node;
+}
+
+void lose_other(Alone& node) {
+  node.feed(groups::GroupView{group_name,
+                              {NodeId(1), 8},
+                              {node.me},
+                              {},
+                              {{{NodeId(2), 7}, groups::Reason::node_down}},
+                              groups::Reason::join,
+                              {}});
+}
+
+void lose_address(Alone& node) {
+  auto monitor = running("VIP");
+  monitor.task = "monitor";
+  monitor.interval = std::chrono::seconds(10);
+  auto result = done(monitor, 7);
+  result.call_id = 100;
+  node.feed(std::move(result));
+}
+
+}  // namespace
+
+TEST_CASE("apart: who stood still stops what has failed, and waits a second before it starts it", "[controller]") {
+  auto node = holder();
+  // Advancing the clock without a Tick simulates a pause of the process.
+  node.now += std::chrono::seconds(4);
+  lose_other(node);
+  lose_address(node);
+  node.pass(900ms);
+  CHECK(obey(node) == "stop VIP");
+  node.pass(200ms);
+  CHECK(obey(node) == "start VIP");
+}
+
+TEST_CASE("apart: who did not stand still waits for nobody with what it had itself", "[controller]") {
+  auto node = holder();
+  lose_other(node);
+  lose_address(node);
+  CHECK(obey(node) == "stop VIP, start VIP");
+}

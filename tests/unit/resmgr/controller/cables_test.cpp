@@ -1,0 +1,78 @@
+// Tests that the controller clears a failure caused by a missing network link after the link has returned.
+#include <catch2/catch.hpp>
+
+#include "common/base/link_exit_reasons.hpp"
+#include "tests/unit/resmgr/controller/alone.hpp"
+
+using namespace relevo;
+using namespace relevo::controller;
+using namespace relevo::controller::testing;
+
+namespace {
+
+const std::string addresses = R"(<primitive id="VIP" class="ocf" provider="heartbeat" type="IPaddr2"/>
+  <primitive id="OTHER" class="ocf" provider="heartbeat" type="IPaddr2"/>)";
+
+void fail_start(Alone& node, const std::string& resource, const std::string& reason) {
+  auto start = running(resource);
+  start.type = "IPaddr2";
+  auto result = done(start, 5);
+  result.exit_reason = reason;
+  node.feed(std::move(result));
+}
+
+bool is_banned(const Alone& node, const std::string& resource) {
+  return node.core.snapshot().cib.find("fail-count-" + resource) != std::string::npos;
+}
+
+}  // namespace
+
+TEST_CASE("cables: what is missing is found in a reason", "[controller]") {
+  CHECK(missing_link(link_is_down("eth0") + ", 10.0.0.1 cannot be reached") == "eth0");
+  CHECK(missing_link("interface vlan7 does not exist") == "vlan7");
+  CHECK(missing_link("eth0 has no network that contains 10.0.0.1: give cidr_netmask") == "10.0.0.1");
+  CHECK_FALSE(missing_link("another host on eth0 has 10.0.0.1"));
+  CHECK_FALSE(missing_link("the link of eth0"));
+}
+
+TEST_CASE("cables: an address waits for its network", "[controller]") {
+  const std::map<std::string, bool> networks{
+      {"10.1.0.7/16", true}, {"10.1.2.0/23", true}, {"10.1.2.0/24", false}, {"fd00::1/8", false}};
+  for (const auto& [network, is_its_own] : networks) {
+    auto node = with_configuration(addresses, "", 1);
+    fail_start(node, "VIP",
+               "no interface of this node has a network that contains 10.1.3.4: give nic and cidr_netmask");
+    node.feed(LinksUp{{"eth0", "lo"}, {"127.0.0.1/8"}});
+    node.pass(std::chrono::seconds(10));
+    CHECK(is_banned(node, "VIP"));
+    node.feed(LinksUp{{"eth0", "lo"}, {"127.0.0.1/8", network}});
+    node.pass(std::chrono::seconds(5));
+    CHECK(is_banned(node, "VIP") != is_its_own);
+  }
+}
+
+TEST_CASE("cables: what failed without a carrier is forgotten when the link has been up for a while, nothing else",
+          "[controller]") {
+  auto node = with_configuration(addresses, "", 1);
+  node.feed(LinksUp{{"lo"}, {}});
+  fail_start(node, "VIP", link_is_down("eth0"));
+  fail_start(node, "OTHER", "another host on eth0 has 10.0.0.2");
+  node.pass(std::chrono::seconds(60));
+  CHECK(is_banned(node, "VIP"));
+  node.feed(LinksUp{{"eth0", "lo"}, {}});
+  node.pass(std::chrono::milliseconds(2500));
+  CHECK(is_banned(node, "VIP"));
+  node.pass(std::chrono::seconds(2));
+  CHECK_FALSE(is_banned(node, "VIP"));
+  CHECK(is_banned(node, "OTHER"));
+}
+
+TEST_CASE("cables: a node that reaches no other leaves them time to come back first", "[controller]") {
+  auto node = with_configuration(addresses, "", 2);
+  fail_start(node, "VIP", link_is_down("eth0"));
+  node.feed(LinksUp{{"eth0"}, {}});
+  node.pass(std::chrono::seconds(15));
+  CHECK(is_banned(node, "VIP"));
+  node.pass(std::chrono::seconds(10));
+  CHECK_FALSE(is_banned(node, "VIP"));
+}

@@ -1,0 +1,163 @@
+// Tests for fencing in the controller: when it starts, which device is called, retries, and the replies to clients.
+#include <catch2/catch.hpp>
+
+#include "tests/unit/resmgr/controller/alone.hpp"
+
+using namespace relevo;
+using namespace relevo::controller;
+using namespace relevo::controller::testing;
+
+namespace {
+
+constexpr const char* resources =
+    R"(<primitive id="power" class="stonith" type="fence_x"><instance_attributes id="p"><nvpair id="pc" name="pcmk_host_check" value="none"/>
+       <nvpair id="pr" name="pcmk_reboot_retries" value="1"/></instance_attributes></primitive>
+       <primitive id="VIP" class="ocf" provider="heartbeat" type="IPaddr2"/>)";
+
+/// Returns node n1 of a two-node cluster with fencing enabled. Node n2 has never been seen.
+Alone with_fencing() {
+  auto node = with_configuration(resources, "", 2);
+  auto enabled = property("stonith-enabled", "true");
+  // Use the ID of the existing nvpair, so that the change replaces stonith-enabled=false.
+  auto& xml = enabled.change.operations[0].xml;
+  xml.replace(xml.find("o-stonith-enabled"), std::string_view("o-stonith-enabled").size(), "s");
+  node.ask(1, std::move(enabled));
+  node.stored();
+  return node;
+}
+
+/// Completes the pending fence calls with `rc`, and other operations with their expected exit codes. Returns the fence
+/// calls, such as "reboot n2".
+std::string fence_calls(Alone& node, int rc) {
+  std::string text;
+  while (!node.commands.empty()) {
+    const auto command = node.commands.front();
+    node.commands.erase(node.commands.begin());
+    const auto* order = std::get_if<Execute>(&command);
+    if (order == nullptr) continue;
+    const auto& op = order->operation;
+    const bool is_fence = op.klass == "stonith" && op.meta.contains("target");
+    if (is_fence) text += (text.empty() ? "" : ", ") + op.task + " " + op.meta.at("target");
+    auto result = done(op, is_fence ? rc : op.expected_rc);
+    if (is_fence && rc != 0) result.status = executor::OpStatus::error, result.exit_reason = "no power";
+    node.feed(std::move(result));
+  }
+  return text;
+}
+
+bool runs(const Alone& node, const std::string& resource) {
+  return node.core.snapshot().cib.find(
+             fmt::format("id=\"{}_last_0\" operation_key=\"{}_start_0\"", resource, resource)) != std::string::npos;
+}
+
+}  // namespace
+
+TEST_CASE("fence: a node that nobody has seen is given time to boot, then it is fenced and its work goes on",
+          "[controller]") {
+  auto node = with_fencing();
+  node.pass(std::chrono::seconds(15));
+  CHECK(fence_calls(node, 0).empty());
+  CHECK_FALSE(runs(node, "VIP"));
+  node.pass(std::chrono::seconds(6));
+  CHECK(fence_calls(node, 0) == "reboot n2");
+  CHECK(runs(node, "VIP"));
+  const auto fences = node.core.snapshot().fences;
+  REQUIRE(fences.size() == 1);
+  CHECK(fences[0].state == model::FenceState::success);
+  CHECK(fences[0].client == "relevo-resmgrd");
+  CHECK(fences[0].delegate == "n1");
+  node.pass(std::chrono::seconds(60));
+  CHECK(fence_calls(node, 0).empty());
+}
+
+TEST_CASE("fence: it is tried so often in a row, then only when something happens", "[controller]") {
+  auto node = with_fencing();
+  node.ask(2, property("stonith-max-attempts", "3"));
+  node.stored();
+  node.pass(std::chrono::seconds(21));
+  int attempts = 0;
+  for (int i = 0; i < 60; ++i) {
+    attempts += fence_calls(node, 1).empty() ? 0 : 1;
+    node.pass(std::chrono::seconds(1));
+  }
+  CHECK(attempts == 3);
+  CHECK_FALSE(runs(node, "VIP"));
+  CHECK(node.core.snapshot().idle);
+  node.ask(3, AttributeRequest{"n1", "color", "red", {}});
+  CHECK(fence_calls(node, 0) == "reboot n2");
+  CHECK(runs(node, "VIP"));
+}
+
+TEST_CASE("fence: whoever asks hears what came of it", "[controller]") {
+  auto node = with_fencing();
+  node.replies.clear();
+  FenceRequest request;
+  request.order.node = "n2";
+  request.order.action = "off";
+  request.order.client = "pcs";
+  node.ask(7, request);
+  CHECK(node.replies.empty());
+  SECTION("it has worked") {
+    CHECK(fence_calls(node, 0) == "off n2");
+    REQUIRE(node.replies.size() == 1);
+    const auto& record = std::get<model::Fence>(node.replies[0].answer);
+    CHECK(record.action == "off");
+    CHECK(record.origin == "n1");
+    CHECK(record.client == "pcs");
+  }
+  SECTION("it has failed") {
+    // The retry also waits for the grace period, because this node has only just gained quorum.
+    while (!fence_calls(node, 1).empty()) node.pass(std::chrono::seconds(3));
+    REQUIRE(node.replies.size() == 1);
+    CHECK(std::get<Error>(node.replies[0].answer).message.find("no power") != std::string::npos);
+  }
+  SECTION("a person is quicker") {
+    request.order.confirm = true;
+    node.ask(8, request);
+    CHECK(node.replies.size() == 2);
+  }
+  SECTION("the membership daemon dies") {
+    node.connected = false;
+    node.feed(MembershipLost{"killed"});
+    REQUIRE(node.replies.size() == 1);
+    CHECK(std::get<Error>(node.replies[0].answer).kind == ErrorKind::timeout);
+  }
+}
+
+TEST_CASE("fence: calls of a device leave no trace in the record of operations", "[controller]") {
+  auto node = with_fencing();
+  FenceRequest request;
+  request.order.node = "n2";
+  node.ask(7, request);
+  CHECK_FALSE(fence_calls(node, 1).empty());
+  SECTION("at once") {}
+  SECTION("nor when the members tell each other what they have done") {
+    node.view();
+    node.stored();
+    CHECK(node.core.is_synced());
+  }
+  const auto cib = node.core.snapshot().cib;
+  CHECK(cib.find("reboot_0") == std::string::npos);
+  CHECK(cib.find("fail-count-power") == std::string::npos);
+}
+
+TEST_CASE("fence: whoever is fenced and lives gives up everything at once", "[controller]") {
+  auto node = with_fencing();
+  node.pass(std::chrono::seconds(21));
+  (void)fence_calls(node, 0);
+  REQUIRE(runs(node, "VIP"));
+  FenceRequest request;
+  request.order.node = "n1";
+  node.ask(7, request);
+  const auto is_fence = [](const ExecutorCommand& command) {
+    const auto* order = std::get_if<Execute>(&command);
+    return order != nullptr && order->operation.task == "reboot";
+  };
+  const auto call = std::find_if(node.commands.begin(), node.commands.end(), is_fence);
+  REQUIRE(call != node.commands.end());
+  const auto operation = std::get<Execute>(*call).operation;
+  node.commands.clear();
+  node.feed(done(operation, 0));
+  CHECK(node.urgent() == "stop power, stop VIP");
+  CHECK_FALSE(node.core.is_synced());
+}

@@ -1,0 +1,227 @@
+// Tests for fences in the replicated state. They check the state of the target node after each possible outcome.
+#include <catch2/catch.hpp>
+
+#include "resmgr/cib/attributes/transient.hpp"
+#include "resmgr/controller/replica/history.hpp"
+#include "resmgr/controller/replica/replica.hpp"
+
+using namespace relevo;
+using namespace relevo::controller;
+
+namespace {
+
+constexpr NodeId one(1), two(2), three(3);
+
+executor::OperationResult started_there() {
+  executor::OperationResult result;
+  result.operation.resource = "VIP";
+  result.operation.task = "start";
+  result.operation.transition_key = "1:2:0:00000001-0000-4000-8000-000000000001";
+  result.rc = 0;
+  result.status = executor::OpStatus::done;
+  return result;
+}
+
+Hello hello_of(NodeId node, std::uint8_t level = own_level) {
+  Hello hello;
+  hello.name = fmt::format("n{}", node);
+  hello.details.level = level;
+  if (node == two) hello.history = {started_there()};
+  return hello;
+}
+
+/// n1, n2 and n3 are in sync and have quorum; n2 runs VIP.
+Replica three_nodes(std::uint8_t level_of_three = own_level) {
+  Replica replica;
+  replica.set_ring({Configuration::Kind::regular, {one, 8}, {one, two, three}});
+  QuorumView quorum;
+  quorum.quorate = true;
+  quorum.quorum = 2;
+  quorum.expected_votes = quorum.total_votes = 3;
+  quorum.members = {one, two, three};
+  quorum.votes = {1, 1, 1};
+  quorum.ring = {one, 8};
+  replica.set_quorum(quorum);
+  Image image;
+  image.cib = cib::Document{}.text();
+  image.level = own_level;
+  std::map<groups::Member, Hello> hellos;
+  for (const auto node : {one, two, three}) {
+    image.names.push_back({node, fmt::format("n{}", node)});
+    hellos[{node, 1}] = hello_of(node, node == three ? level_of_three : own_level);
+  }
+  REQUIRE(replica.load(image, {one, 1}, hellos));
+  REQUIRE(replica.may_act());
+  return replica;
+}
+
+FenceRequest request(const std::string& node, const std::string& action = "reboot") {
+  FenceRequest asked{{node, action}, "n1", {1700000000}};
+  asked.order.client = "pcs";
+  return asked;
+}
+
+void lose(Replica& replica, NodeId node) { replica.depart({{node, 1}, groups::Reason::node_down}); }
+
+Standing standing_of(const Replica& replica, const char* uuid) { return standing(replica.cib(), uuid); }
+
+/// Begins a fence and returns its number, or 0 if the request is refused.
+std::uint64_t begin(Replica& replica, const FenceRequest& asked) { return replica.begin_fence(asked).value_or(0); }
+
+Fenced success(std::uint64_t number) { return {number, true, "n1", "power", "", {1700000009}}; }
+
+}  // namespace
+
+TEST_CASE("fences: a lost node that was fenced is down, and nothing runs there", "[controller]") {
+  auto replica = three_nodes();
+  lose(replica, two);
+  CHECK(standing_of(replica, "2") == Standing::lost);
+  const auto number = replica.begin_fence(request("n2"));
+  REQUIRE(number);
+  CHECK(replica.has_pending());
+  CHECK(replica.fences().records().at(0).state == model::FenceState::pending);
+  SECTION("it has worked") {
+    CHECK(replica.apply(success(*number)) == FenceEffect::down);
+    CHECK(standing_of(replica, "2") == Standing::left);
+    CHECK(recorded_resources(replica.cib(), "2").empty());
+    CHECK(replica.fences().records().at(0).delegate == "n1");
+    CHECK(replica.apply(success(*number)) == FenceEffect::none);
+  }
+  SECTION("it has failed") {
+    CHECK(replica.apply(Fenced{*number, false, "", "", "no power", {1700000009}}) == FenceEffect::failed);
+    CHECK(standing_of(replica, "2") == Standing::lost);
+    CHECK_FALSE(recorded_resources(replica.cib(), "2").empty());
+    CHECK(replica.fences().records().at(0).reason == "no power");
+  }
+  CHECK_FALSE(replica.has_pending());
+}
+
+TEST_CASE("fences: a member that was fenced is not fenced again when the membership notices its end", "[controller]") {
+  auto replica = three_nodes();
+  const auto number = replica.begin_fence(request("n2"));
+  REQUIRE(number);
+  CHECK(replica.apply(success(*number)) == FenceEffect::down);
+  CHECK(standing_of(replica, "2") == Standing::left);
+  lose(replica, two);
+  CHECK(standing_of(replica, "2") == Standing::left);
+  lose(replica, three);
+  CHECK(standing_of(replica, "3") == Standing::lost);
+}
+
+TEST_CASE("fences: the delivery of a success shows whether a node that joined after the call is alive",
+          "[controller]") {
+  auto replica = three_nodes();
+  lose(replica, two);
+  const auto number = replica.begin_fence(request("n2"));
+  executor::Operation call;
+  call.task = "reboot";
+  call.transition_key = fence_key(*number, 1);
+  REQUIRE(replica.begin_fence_call(call));
+  const auto image = replica.image(own_level);
+  REQUIRE(replica.load(image, {one, 1},
+                       {{{one, 1}, hello_of(one)}, {{two, 2}, hello_of(two)}, {{three, 1}, hello_of(three)}}));
+  SECTION("it has acknowledged the message") {
+    CHECK(replica.apply(success(*number)) == FenceEffect::outdated);
+    CHECK(standing_of(replica, "2") == Standing::member);
+    CHECK_FALSE(recorded_resources(replica.cib(), "2").empty());
+  }
+  SECTION("the ring broke up without it") {
+    replica.ring_breaks({one, three});
+    CHECK(replica.apply(success(*number)) == FenceEffect::down);
+    lose(replica, two);
+    CHECK(standing_of(replica, "2") == Standing::left);
+  }
+  CHECK_FALSE(replica.begin_fence_call(call));
+}
+
+TEST_CASE("fences: the oldest member that is not the target carries it out", "[controller]") {
+  auto replica = three_nodes();
+  CHECK(replica.fencer_of("n2") == groups::Member{one, 1});
+  CHECK(replica.fencer_of("n1") == groups::Member{two, 1});
+}
+
+TEST_CASE("fences: one at a time for each node", "[controller]") {
+  auto replica = three_nodes();
+  const auto number = replica.begin_fence(request("n2"));
+  REQUIRE(number);
+  CHECK(begin(replica, request("n2")) == *number);
+  const auto other = replica.begin_fence(request("n2", "off"));
+  REQUIRE_FALSE(other);
+  CHECK(other.error().kind == ErrorKind::try_again);
+  CHECK(begin(replica, request("n3", "off")) > *number);
+  CHECK(replica.begin_fence(request("n9")).error().kind == ErrorKind::not_found);
+}
+
+TEST_CASE("fences: what was done a moment ago is enough for whoever tolerates that", "[controller]") {
+  auto replica = three_nodes();
+  lose(replica, two);
+  const auto first = replica.begin_fence(request("n2"));
+  replica.apply(success(*first));
+  auto again = request("n2");
+  again.at = {1700000019};
+  again.order.tolerance = std::chrono::seconds(10);
+  CHECK(begin(replica, again) == *first);
+  again.order.tolerance = std::chrono::seconds(9);
+  CHECK(begin(replica, again) > *first);
+}
+
+TEST_CASE("fences: a person can vouch only for a node that nobody hears", "[controller]") {
+  auto replica = three_nodes();
+  auto vouch = request("n2");
+  vouch.order.confirm = true;
+  const auto refused = replica.begin_fence(vouch);
+  REQUIRE_FALSE(refused);
+  CHECK(refused.error().message.find("pcs stonith fence n2") != std::string::npos);
+  lose(replica, two);
+  replica.set_ring({Configuration::Kind::regular, {one, 12}, {one, three}});
+  const auto pending = replica.begin_fence(request("n2"));
+  CHECK(begin(replica, vouch) == *pending);
+  CHECK(standing_of(replica, "2") == Standing::left);
+  CHECK_FALSE(replica.has_pending());
+}
+
+TEST_CASE("fences: without quorum nobody fences, nor beside an older release, which is named", "[controller]") {
+  auto replica = three_nodes();
+  replica.set_quorum({});
+  CHECK(replica.begin_fence(request("n2")).error().kind == ErrorKind::no_quorum);
+  CHECK_FALSE(three_nodes(1).may_fence());
+  CHECK(three_nodes(1).member_without_fencing() == "n3");
+  CHECK_FALSE(three_nodes().member_without_fencing());
+}
+
+TEST_CASE("fences: the history travels to joiners, but to no older release", "[controller]") {
+  auto replica = three_nodes();
+  REQUIRE(replica.begin_fence(request("n2")));
+  const auto read_back = [&](std::uint8_t level) {
+    return std::get<Image>(decode(encode(replica.image(level))).value()).fences.entries();
+  };
+  CHECK(read_back(own_level) == replica.fences().entries());
+  CHECK(read_back(1).empty());
+}
+
+TEST_CASE("fences: a node that was let in may run what needs that", "[controller]") {
+  auto replica = three_nodes();
+  const auto number = replica.begin_fence(request("n2", "on"));
+  CHECK(replica.apply(success(*number)) == FenceEffect::let_in);
+  CHECK(attributes::transient(replica.cib(), "2", "#node-unfenced") == "1700000009");
+  CHECK(standing_of(replica, "2") == Standing::member);
+}
+
+TEST_CASE("fences: 500 are kept, and those at work longer than others", "[controller]") {
+  Fences fences;
+  FenceEntry entry;
+  entry.record.target = "first";
+  fences.add(entry, 1);
+  entry.record.state = model::FenceState::failed;
+  for (int i = 0; i < 600; ++i) {
+    entry.record.target = fmt::format("n{}", i % 7);
+    fences.add(entry, 1);
+  }
+  CHECK(fences.entries().size() == 500);
+  CHECK(fences.is_pending("first"));
+  CHECK(fences.records().front().target == "n4");
+  CHECK(fences.remove_failed("n4"));
+  CHECK_FALSE(fences.remove_failed("n4"));
+  CHECK(fences.remove_failed(""));
+  CHECK(fences.entries().size() == 1);
+}

@@ -1,0 +1,388 @@
+// Tests for how a node stops its resources when it is cut off or shuts down, including in maintenance mode. They also
+// cover how the DC treats resources that a departed node has left running.
+#include <catch2/catch.hpp>
+
+#include "resmgr/controller/dc/blocked_starts.hpp"
+#include "resmgr/controller/replica/messages.hpp"
+#include "resmgr/controller/sync/packets.hpp"
+#include "tests/unit/resmgr/controller/alone.hpp"
+
+using namespace relevo;
+using namespace relevo::controller;
+using namespace relevo::controller::testing;
+using namespace std::chrono_literals;
+
+namespace {
+
+constexpr const char* dummy = R"(class="ocf" provider="heartbeat" type="Dummy")";
+
+cib::Document document(const std::string& resources, const std::string& constraints = "",
+                       const std::string& options = "") {
+  auto parsed = cib::Document::parse(fmt::format(
+      R"(<cib epoch="1" num_updates="0" admin_epoch="0" validate-with="pacemaker-3.0"><configuration>
+    <crm_config><cluster_property_set id="o"><nvpair id="s" name="stonith-enabled" value="false"/>{}</cluster_property_set></crm_config>
+    <nodes><node id="1" uname="n1"/></nodes><resources>{}</resources><constraints>{}</constraints></configuration><status/></cib>)",
+      options, resources, constraints));
+  REQUIRE(parsed.has_value());
+  return std::move(*parsed);
+}
+
+/// Returns a synced node whose resource manager has restarted. `found` lists the resources that the previous process
+/// had started, each with the exit code of its probe.
+Alone with(cib::Document cib, const std::vector<std::pair<executor::Operation, int>>& found) {
+  Alone node;
+  Started started;
+  started.instance = 42;
+  started.cib = std::move(cib);
+  for (const auto& [operation, rc] : found) started.remembered.push_back(operation);
+  node.feed(std::move(started));
+  for (std::size_t i = 0; i < found.size(); ++i)
+    node.feed(done(std::get<Execute>(node.commands[i]).operation, found[i].second));
+  node.feed(Connected{NodeId(1), 1, {{NodeId(1), "n1"}}});
+  node.feed(Configuration{Configuration::Kind::regular, {NodeId(1), 4}, {NodeId(1)}});
+  node.quorum(true);
+  node.view();
+  node.stored();
+  node.urgent();
+  return node;
+}
+
+void cut(Alone& node) {
+  node.connected = false;
+  node.feed(MembershipLost{"killed"});
+}
+
+std::string group(const std::string& of) {
+  return fmt::format(R"(<group id="G"><primitive id="fs" {0}/>{1}<primitive id="db" {0}><operations>
+    <op id="db-stop" name="stop" interval="0" timeout="77s"/></operations></primitive></group>)",
+                     dummy, of);
+}
+
+}  // namespace
+
+TEST_CASE("leaving: a node that is cut off stops a group from its end, with the time-outs of the configuration",
+          "[controller]") {
+  auto node = with(document(group("")), {{running("fs"), 0}, {running("db"), 0}});
+  cut(node);
+  CHECK(node.urgent() == "stop db");
+  CHECK(node.orders.at("stop db").timeout == 77s);
+  node.pass(5s);
+  CHECK(node.urgent().empty());
+  node.end("stop db");
+  CHECK(node.urgent() == "stop fs");
+}
+
+TEST_CASE("leaving: a mandatory order is kept in reverse, resources without one go at once", "[controller]") {
+  const auto primitives =
+      fmt::format(R"(<primitive id="a" {0}/><primitive id="b" {0}/><primitive id="c" {0}/>)", dummy);
+  auto node = with(document(primitives, R"(<rsc_order id="o1" first="a" then="b"/>)"),
+                   {{running("a"), 0}, {running("b"), 0}, {running("c"), 0}});
+  cut(node);
+  CHECK(node.urgent() == "stop b, stop c");
+  node.end("stop b");
+  CHECK(node.urgent() == "stop a");
+}
+
+TEST_CASE("leaving: what is promoted is demoted first, and told of its clone", "[controller]") {
+  auto clone = fmt::format(
+      R"(<clone id="C"><meta_attributes id="cm"><nvpair id="cp" name="promotable" value="true"/></meta_attributes>
+    <primitive id="db" {}/></clone>)",
+      dummy);
+  auto node = with(document(clone), {{running("db"), 8}});
+  cut(node);
+  CHECK(node.urgent() == "demote db");
+  node.end("demote db", 0);
+  CHECK(node.urgent() == "stop db");
+  const auto& meta = node.orders.at("stop db").meta;
+  CHECK(meta.contains("clone_max"));
+  CHECK(meta.contains("promoted_max"));
+}
+
+TEST_CASE("leaving: a demotion that fails does not keep it from being stopped", "[controller]") {
+  auto clone = fmt::format(
+      R"(<clone id="C"><meta_attributes id="cm"><nvpair id="cp" name="promotable" value="true"/></meta_attributes>
+    <primitive id="db" {}/></clone>)",
+      dummy);
+  auto node = with(document(clone), {{running("db"), 8}});
+  cut(node);
+  CHECK(node.urgent() == "demote db");
+  node.end("demote db", 1);
+  node.pass(2500ms);
+  CHECK(node.urgent() == "stop db");
+}
+
+TEST_CASE("leaving: cut off, an address waits for its turn no longer than the others wait for this node",
+          "[controller]") {
+  auto address = running("vip");
+  address.type = "IPaddr2";
+  auto node = with(document(group(R"(<primitive id="vip" class="ocf" provider="heartbeat" type="IPaddr2"/>)")),
+                   {{running("fs"), 0}, {address, 0}, {running("db"), 0}});
+  cut(node);
+  CHECK(node.urgent() == "stop db");
+  node.pass(200ms);
+  CHECK(node.urgent() == "stop vip");
+  node.end("stop vip");
+  node.end("stop db");
+  CHECK(node.urgent() == "stop fs");
+}
+
+TEST_CASE("leaving: what is not managed is left alone, whatever becomes of the node", "[controller]") {
+  const auto primitives = fmt::format(R"(<primitive id="mine" {0}/><primitive id="kept" {0}><meta_attributes id="m">
+    <nvpair id="mi" name="is-managed" value="false"/></meta_attributes></primitive>)",
+                                      dummy);
+  auto node = with(document(primitives), {{running("kept"), 0}, {running("mine"), 0}});
+  SECTION("without its membership daemon") {
+    cut(node);
+    CHECK(node.urgent() == "stop mine");
+    node.end("stop mine");
+    node.pass(10s);
+    CHECK(node.urgent().empty());
+  }
+  SECTION("without quorum") {
+    node.quorum(false);
+    CHECK(node.urgent() == "stop mine");
+  }
+}
+
+TEST_CASE("leaving: what stands below an unmanaged resource is managed, and is stopped", "[controller]") {
+  const auto kept = fmt::format(R"(<primitive id="kept" {}><meta_attributes id="m">
+    <nvpair id="mi" name="is-managed" value="false"/></meta_attributes></primitive>)",
+                                dummy);
+  auto node = with(document(fmt::format(R"(<group id="G"><primitive id="mine" {}/>{}</group>)", dummy, kept)),
+                   {{running("mine"), 0}, {running("kept"), 0}});
+  cut(node);
+  CHECK(node.unmanaged.back() == std::set<std::string>{"kept"});
+  CHECK(node.urgent() == "stop mine");
+}
+
+TEST_CASE("leaving: a lost node in maintenance keeps what it runs", "[controller]") {
+  const auto cib = [](const char* maintenance) {
+    auto made = cib::Document::parse(fmt::format(
+        R"(<cib validate-with="pacemaker-3.9" epoch="1" num_updates="0" admin_epoch="0"><configuration><crm_config/><nodes>
+<node id="2" uname="n2"><instance_attributes id="i"><nvpair id="im" name="maintenance" value="{}"/></instance_attributes></node>
+</nodes><resources/><constraints/></configuration><status><node_state id="2" uname="n2" in_ccm="false" crmd="offline"
+join="down" expected="member"><lrm id="2"><lrm_resources><lrm_resource id="vip" class="ocf" provider="heartbeat" type="IPaddr2">
+<lrm_rsc_op id="vip_last_0" operation="start" call-id="3" rc-code="0" op-status="0" interval="0"/></lrm_resource></lrm_resources>
+</lrm></node_state></status></cib>)",
+        maintenance));
+    REQUIRE(made);
+    return std::move(*made);
+  };
+  const auto may_start = [&](const char* maintenance) {
+    planner::Plan plan;
+    auto& start = plan.actions.emplace_back();
+    start.resource = start.instance = "vip";
+    start.node = "n1";
+    start.task = "start";
+    block_if_active_elsewhere(cib(maintenance), plan);
+    return plan.actions.front().runnable;
+  };
+  CHECK_FALSE(may_start("true"));
+  CHECK(may_start("false"));
+}
+
+TEST_CASE("leaving: no instance is promoted while one on a node that has left may be promoted", "[controller]") {
+  // Each entry is the last operation of the clone instance on one node that has left.
+  const auto may_promote = [](const std::vector<std::pair<const char*, int>>& entries) {
+    std::string status;
+    for (int id = 2; const auto& [task, rc] : entries)
+      status += fmt::format(
+          R"(<node_state id="{0}" uname="n{0}" in_ccm="false" crmd="offline" join="down" expected="down"><lrm id="{0}">
+<lrm_resources><lrm_resource id="db" class="ocf" provider="pacemaker" type="Stateful">
+<lrm_rsc_op id="db_last_0" operation="{1}" call-id="3" rc-code="{2}" op-status="0" interval="0"/>
+</lrm_resource></lrm_resources></lrm></node_state>)",
+          id++, task, rc);
+    const auto cib = cib::Document::parse(fmt::format(
+        R"(<cib validate-with="pacemaker-3.9" epoch="1" num_updates="0" admin_epoch="0"><configuration><crm_config/>
+<nodes/><resources/><constraints/></configuration><status>{}</status></cib>)",
+        status));
+    REQUIRE(cib);
+    planner::Plan plan;
+    auto& promote = plan.actions.emplace_back();
+    promote.resource = "db";
+    promote.instance = "db:0";
+    promote.node = "n1";
+    promote.task = "promote";
+    block_if_active_elsewhere(*cib, plan);
+    return plan.actions.front().runnable;
+  };
+  CHECK(may_promote({{"stop", 0}}));
+  CHECK(may_promote({{"start", 0}, {"demote", 0}}));
+  CHECK_FALSE(may_promote({{"stop", 1}}));
+  CHECK_FALSE(may_promote({{"demote", 1}}));
+  CHECK_FALSE(may_promote({{"promote", 1}}));
+  CHECK_FALSE(may_promote({{"monitor", 9}}));
+  CHECK_FALSE(may_promote({{"promote", 0}, {"start", 0}}));
+}
+
+TEST_CASE("leaving: a live migration is held as a whole", "[controller]") {
+  planner::Plan plan;
+  for (const char* task : {"migrate_to", "migrate_from"}) {
+    auto& action = plan.actions.emplace_back();
+    action.resource = action.instance = "vm";
+    action.node = plan.actions.size() == 1 ? "n1" : "n2";
+    action.task = task;
+  }
+  block_starts("a node may have taken over", plan);
+  CHECK_FALSE(plan.actions[0].runnable);
+  CHECK_FALSE(plan.actions[1].runnable);
+}
+
+TEST_CASE("leaving: in maintenance a node leaves at once and touches nothing", "[controller]") {
+  auto node = with(document(fmt::format(R"(<primitive id="a" {}/>)", dummy), "",
+                            R"(<nvpair id="m" name="maintenance-mode" value="true"/>)"),
+                   {{running("a"), 0}});
+  node.feed(ShutdownRequested{});
+  CHECK(node.exited);
+  CHECK(node.urgent().empty());
+  CHECK(node.last.left_running.empty());
+}
+
+TEST_CASE("leaving: the shell is told which resources are not managed, once and when that changes", "[controller]") {
+  std::vector<std::set<std::string>> told;
+  auto node = with(document(fmt::format(R"(<primitive id="a" {}/>)", dummy)), {{running("a"), 0}});
+  for (const char* value : {"true", "true", "false"}) {
+    node.ask(7, property("maintenance-mode", value));
+    node.stored();
+    for (auto& each : std::exchange(node.unmanaged, {})) told.push_back(each);
+  }
+  CHECK(told == std::vector<std::set<std::string>>{{}, {"a"}, {}});
+}
+
+TEST_CASE("leaving: a stop may take as long as its time-out says", "[controller]") {
+  Alone node;
+  node.start({running("vm")});
+  node.feed(done(std::get<Execute>(node.commands[0]).operation, 0));
+  node.feed(ShutdownRequested{});
+  CHECK(node.urgent() == "stop vm");
+  SECTION("the node waits for its end") {
+    node.pass(10min);
+    CHECK_FALSE(node.exited);
+    node.end("stop vm");
+    CHECK(node.exited);
+    CHECK(node.last.left_running.empty());
+  }
+  SECTION("until shutdown-escalation is over: then it says what it leaves behind") {
+    node.pass(21min);
+    CHECK(node.exited);
+    CHECK(node.left_running == std::vector<std::string>{"vm"});
+  }
+  SECTION("a stop that fails is tried again, and not for ever") {
+    for (int retry = 0; retry < 2; ++retry) {
+      node.end("stop vm", 1);
+      node.pass(2500ms);
+      REQUIRE_FALSE(node.exited);
+      REQUIRE(node.urgent() == "stop vm");
+    }
+    node.end("stop vm", 1);
+    CHECK(node.exited);
+    CHECK(node.left_running == std::vector<std::string>{"vm"});
+  }
+}
+
+TEST_CASE("leaving: what a node left running is started nowhere else until its record is cleaned", "[controller]") {
+  const groups::Member other{NodeId(2), 2};
+  Alone node;
+  Started started;
+  started.instance = 42;
+  started.cib = document(fmt::format(R"(<primitive id="stuck" {0}/><primitive id="free" {0}/>)", dummy));
+  node.feed(std::move(started));
+  node.feed(Connected{NodeId(1), 1, {{NodeId(1), "n1"}, {NodeId(2), "n2"}}});
+  node.feed(Configuration{Configuration::Kind::regular, {NodeId(1), 4}, {NodeId(1), NodeId(2)}});
+  node.quorum(true);
+  node.feed(
+      groups::GroupView{group_name, {NodeId(1), 4}, {node.me, other}, {node.me, other}, {}, groups::Reason::join, {}});
+  Hello hello;
+  hello.name = "n2";
+  auto failed = done(running("stuck"), 1);
+  failed.operation.task = "stop";
+  hello.history.push_back(failed);
+  auto down = failed;
+  down.operation.resource = "free";
+  down.rc = 0;
+  hello.history.push_back(down);
+  for (auto& piece : to_pieces(encode(Message(hello))))
+    node.feed(groups::GroupMessage{group_name, other, groups::Guarantee::agreed, piece});
+  node.stored();
+  REQUIRE(node.core.is_synced());
+  const auto started_here = [&] {
+    std::string text;
+    for (std::size_t i = 0; i < node.commands.size(); ++i) {  // each result can append further commands
+      const auto* order = std::get_if<Execute>(&node.commands[i]);
+      if (order == nullptr) continue;
+      const auto op = order->operation;
+      if (op.task == "start") text += op.resource + " ";
+      node.feed(done(op, op.expected_rc));
+    }
+    node.commands.clear();
+    return text;
+  };
+  auto here = started_here();
+  node.feed(groups::GroupView{
+      group_name, {NodeId(1), 4}, {node.me}, {}, {{other, groups::Reason::leave}}, groups::Reason::join, {}});
+  here += started_here();
+  CHECK(here == "free ");
+  node.ask(9, CleanupRequest{"stuck", "n2", true});
+  CHECK(started_here() == "stuck ");
+}
+
+TEST_CASE("controller: who cleans up a bundle means the parts that it made, not what is named alike", "[controller]") {
+  // Maintenance mode keeps the controller from stopping the resources that this test reports as running.
+  std::vector<std::pair<executor::Operation, int>> found;
+  for (const char* name :
+       {"web-0", "web-1-db", "web-db", "web-docker-0", "web-ip-192.168.122.5", "web-ip-check", "app:0"})
+    found.emplace_back(running(name), 0);
+  auto node =
+      with(document(fmt::format(R"(<bundle id="web"><docker image="app"/><primitive id="app" {}/></bundle>)", dummy),
+                    "", R"(<nvpair id="m" name="maintenance-mode" value="true"/>)"),
+           found);
+  node.ask(8, CleanupRequest{"web", "", true});
+  node.stored();
+  REQUIRE(node.replies.size() == 1);
+  std::set<std::string> cleaned;
+  for (const auto& item : std::get<Cleaned>(node.replies[0].answer).items) cleaned.insert(item.resource);
+  CHECK(cleaned == std::set<std::string>{"app:0", "web-0", "web-docker-0", "web-ip-192.168.122.5"});
+}
+
+TEST_CASE("controller: the end of an earlier stop does not hide that the resource has been started again",
+          "[controller]") {
+  auto node = with_configuration(R"(<primitive id="VIP" class="ocf" provider="heartbeat" type="IPaddr2"/>)", "", 1);
+  REQUIRE(obey(node) == "monitor VIP, start VIP");
+  // Quorum is lost briefly. The node starts a local stop of VIP. After quorum returns, the DC requests a second stop.
+  node.quorum(false);
+  REQUIRE(node.urgent() == "stop VIP");
+  node.quorum(true);
+  node.ask(1, property("stop-all-resources", "true"));
+  node.stored();
+  REQUIRE(node.commands.size() == 1);
+  const auto second = std::get<Execute>(node.commands.front()).operation;
+  REQUIRE(second.task == "stop");
+  node.commands.clear();
+  node.end("stop VIP");
+  node.ask(2, property("stop-all-resources", "false"));
+  node.stored();
+  REQUIRE(node.commands.size() == 1);
+  REQUIRE(std::get<Execute>(node.commands.front()).operation.task == "start");
+  node.feed(done(second, 0));
+  CHECK(node.core.snapshot().cib.find("operation_key=\"VIP_start_0\"") != std::string::npos);
+}
+
+TEST_CASE("controller: after a short cut no address stays because its agent is slow to stop it", "[controller]") {
+  auto node = with_configuration(R"(<primitive id="VIP" class="ocf" provider="heartbeat" type="IPaddr2"/>)", "", 1);
+  REQUIRE(obey(node) == "monitor VIP, start VIP");
+  node.quorum(false);
+  REQUIRE(node.urgent() == "stop VIP");
+  CHECK_FALSE(node.dropped_addresses);  // the agent gets half of the guard time to stop the address
+  node.quorum(true);
+  CHECK(node.dropped_addresses);
+}
+
+TEST_CASE("controller: after a short cut nothing is taken away when all is stopped", "[controller]") {
+  auto node = with_configuration(R"(<primitive id="VIP" class="ocf" provider="heartbeat" type="IPaddr2"/>)", "", 1);
+  REQUIRE(obey(node) == "monitor VIP, start VIP");
+  node.quorum(false);
+  REQUIRE(node.urgent() == "stop VIP");
+  node.end("stop VIP");
+  node.quorum(true);
+  CHECK_FALSE(node.dropped_addresses);
+}

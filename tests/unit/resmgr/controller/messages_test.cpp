@@ -1,0 +1,189 @@
+// The group's messages as bytes and back, and long ones in pieces.
+#include <catch2/catch.hpp>
+
+#include <set>
+
+#include "common/base/rng.hpp"
+#include "resmgr/controller/replica/messages.hpp"
+#include "resmgr/controller/sync/packets.hpp"
+
+using namespace relevo;
+using namespace relevo::controller;
+
+namespace {
+
+executor::OperationResult some_result() {
+  executor::OperationResult result;
+  result.operation.resource = "VIP";
+  result.operation.klass = "ocf";
+  result.operation.provider = "heartbeat";
+  result.operation.type = "IPaddr2";
+  result.operation.task = "monitor";
+  result.operation.interval = std::chrono::milliseconds(10000);
+  result.operation.parameters = {{"ip", "172.31.0.100"}};
+  result.call_id = 7;
+  result.rc = 0;
+  result.status = executor::OpStatus::done;
+  return result;
+}
+
+ConfigAncestry some_trail() {
+  ConfigAncestry trail;
+  trail.record_change(partition_hash({NodeId(1), 8}, {}), {0, 4, 2}, {0, 5, 0});
+  trail.record_change(partition_hash({NodeId(1), 12}, {NodeId(1)}), {0, 5, 9}, {0, 7, 0});
+  return trail;
+}
+
+std::vector<Message> samples() {
+  Hello hello;
+  hello.name = "nodo1";
+  hello.instance = 99;
+  hello.lineage = 12;
+  hello.version = {1, 2, 3};
+  hello.shutting_down = true;
+  hello.history = {some_result(), some_result()};
+  Image image;
+  image.level = own_level;
+  image.cib = "<cib/>";
+  image.lineage = 5;
+  image.established = true;
+  image.seniority = {{NodeId(1), 4}, {NodeId(2), 1}};
+  image.names = {{NodeId(1), "nodo1"}, {NodeId(2), "nodo2"}};
+  image.orphaned = {NodeId(3)};
+  image.commands = {{NodeId(2), {77, 3, {1, 2}}}};
+  FenceEntry entry;
+  entry.record = {"nodo2", "off", model::FenceState::failed, "pcs", "nodo1", "nodo3", {1700000000}, "no power"};
+  entry.timeout = std::chrono::seconds(20);
+  entry.delay = std::chrono::milliseconds(-1);
+  entry.returned = true;
+  image.fences.add(entry, 4);
+  FenceRequest fence{
+      {"nodo2", "reboot", std::chrono::seconds(20), std::chrono::milliseconds(-1)}, "nodo1", {5}, "lost"};
+  cib::Change change;
+  change.operations.push_back({cib::Verb::create, "resources", "<primitive/>", false, false, false});
+  change.user = "root";
+  std::vector<Message> all{
+      hello,
+      image,
+      GiveUp{{{NodeId(1), 1}}, {{NodeId(2), 2}}},
+      OnDisk{{0, 5, 0}, "abc"},
+      OpRequest{"nodo2", {1700000000}, some_result().operation},
+      OpResult{"nodo2", some_result()},
+      NodeShutdown{NodeId(3), {1700000001}},
+      Idle{42},
+      NodeLost{NodeId(2)},
+      Resync{},
+      Details{1, true, false, true, some_trail(), std::vector<AttributeValue>{{"color", "red"}, {"a", ""}}},
+      Details{},
+      Proceed{{NodeId(2), 44}},
+      Checksum{7, "abc"}};
+  all.emplace_back(FencePlanned{fence});
+  all.emplace_back(Fenced{7, true, "nodo3", "power,switch", "", {1700000000}});
+  all.emplace_back(Command{9, 5, fence});
+  all.emplace_back(Command{9, 6, FenceCleanupRequest{"nodo2"}});
+  all.emplace_back(Command{9, 1, change});
+  all.emplace_back(Command{9, 2, CleanupRequest{"VIP", "nodo1", true}});
+  all.emplace_back(Command{9, 3, AttributeRequest{"nodo1", "color", "red"}});
+  all.emplace_back(Command{9, 4, AttributeRequest{"nodo1", "color", std::nullopt}});
+  return all;
+}
+
+}  // namespace
+
+TEST_CASE("messages: each comes back as it was sent", "[controller]") {
+  for (const auto& message : samples()) {
+    const auto bytes = encode(message);
+    const auto back = decode(bytes);
+    REQUIRE(back.has_value());
+    CHECK(back->index() == message.index());
+    CHECK(encode(*back) == bytes);
+  }
+}
+
+TEST_CASE("messages: an absent attribute value is not an empty one", "[controller]") {
+  const auto back = decode(encode(Command{9, 4, AttributeRequest{"n", "a", std::nullopt}}));
+  REQUIRE(back.has_value());
+  CHECK_FALSE(std::get<AttributeRequest>(std::get<Command>(*back).what).value.has_value());
+}
+
+TEST_CASE("messages: a shortened one is an error, what a newer release put behind it is ignored", "[controller]") {
+  for (const auto& message : samples()) {
+    const auto bytes = encode(message);
+    for (std::size_t n = 0; n < bytes.size(); ++n)
+      if (const auto less = decode(BytesView(bytes).first(n))) {
+        REQUIRE(std::holds_alternative<Image>(*less));  // those of older releases end earlier
+        CHECK(std::get<Image>(*less).level < own_level);
+      }
+    auto longer = bytes;
+    longer.insert(longer.end(), {0, 7, 255});
+    const auto read = decode(longer);
+    REQUIRE(read.has_value());
+    CHECK(encode(*read) == bytes);
+  }
+}
+
+TEST_CASE("messages: an unknown type is one of a newer release", "[controller]") {
+  const auto read = decode(Bytes{200, 1, 2});
+  REQUIRE_FALSE(read.has_value());
+  CHECK(read.error().kind == ErrorKind::unsupported);
+}
+
+TEST_CASE("messages: the first release does not see what it cannot read", "[controller]") {
+  // It drops a piece whose first byte is above 3, and reads all others to their last byte.
+  for (const auto& message : samples()) {
+    const auto number = encode(message).front();
+    for (const auto& piece : to_pieces(encode(message), is_optional(message))) CHECK((piece[0] > 3) == (number > 10));
+  }
+}
+
+TEST_CASE("messages: an instance tells whether details come before a hello", "[controller]") {
+  Rng rng(7);
+  std::set<std::uint64_t> all;
+  for (int i = 0; i < 1000; ++i) {
+    const auto random = rng.next();
+    CHECK_FALSE(sends_details(random));
+    CHECK(sends_details(mark_instance(random)));
+    all.insert(mark_instance(random));
+  }
+  CHECK(all.size() == 1000);
+}
+
+TEST_CASE("messages: any bytes give a message or an error", "[controller]") {
+  Rng rng(1);
+  const auto all = samples();
+  for (int i = 0; i < 20000; ++i) {
+    auto bytes = encode(all[rng.below(all.size())]);
+    for (auto n = 1 + rng.below(4); n > 0; --n) bytes[rng.below(bytes.size())] = static_cast<std::uint8_t>(rng.next());
+    const auto message = decode(bytes);
+    if (message) CHECK_FALSE(encode(*message).empty());
+  }
+}
+
+TEST_CASE("pieces: a long message is split and joined, also when senders take turns", "[controller]") {
+  Bytes a(1000, 1);
+  Bytes b(777, 2);
+  const auto pieces_a = to_pieces(a, false, 100);
+  const auto pieces_b = to_pieces(b, true, 100);
+  REQUIRE(pieces_a.size() == 10);
+  Assembler assembler;
+  const groups::Member one{NodeId(1), 1};
+  const groups::Member two{NodeId(2), 1};
+  std::optional<Bytes> got_a, got_b;
+  for (std::size_t i = 0; i < pieces_a.size(); ++i) {
+    if (auto whole = assembler.take(one, pieces_a[i])) got_a = std::move(whole);
+    if (i < pieces_b.size())
+      if (auto whole = assembler.take(two, pieces_b[i])) got_b = std::move(whole);
+  }
+  CHECK(got_a == a);
+  CHECK(got_b == b);
+}
+
+TEST_CASE("pieces: a message whose beginning was not seen is dropped", "[controller]") {
+  const auto pieces = to_pieces(Bytes(300, 7), false, 100);
+  Assembler assembler;
+  const groups::Member one{NodeId(1), 1};
+  CHECK_FALSE(assembler.take(one, pieces[1]).has_value());
+  CHECK_FALSE(assembler.take(one, pieces[2]).has_value());
+  CHECK(assembler.take(one, to_pieces(Bytes(3, 7))[0]) == Bytes(3, 7));
+  CHECK_FALSE(assembler.take(one, {}).has_value());
+}

@@ -1,0 +1,132 @@
+// Tests for the replicated state without a controller: cleanups, unproven nodes and the lineage. Members of different
+// releases must compute the same results.
+#include <catch2/catch.hpp>
+
+#include "resmgr/controller/replica/history.hpp"
+#include "resmgr/controller/replica/replica.hpp"
+
+using namespace relevo;
+using namespace relevo::controller;
+
+namespace {
+
+const groups::Member here{NodeId(1), 1};
+
+/// Returns a state in which node 1 is a member with the protocol level `level`. Node 2 is offline, and its history has
+/// a failed start of `d`.
+Replica with_absent_failure(std::uint8_t level) {
+  cib::Document cib;
+  set_standing(cib, "1", "n1", Standing::member);
+  set_standing(cib, "2", "n2", Standing::member);
+  executor::OperationResult failure;
+  failure.operation.resource = "d";
+  failure.operation.klass = "ocf";
+  failure.operation.provider = "heartbeat";
+  failure.operation.type = "Dummy";
+  failure.operation.task = "start";
+  failure.operation.transition_key = "1:2:0:00000001-0000-4000-8000-000000000001";
+  failure.rc = 1;
+  failure.status = executor::OpStatus::error;
+  record(cib, "2", "n2", failure);
+  Image image;
+  image.level = level;
+  image.cib = cib.text();
+  image.names = {{NodeId(1), "n1"}, {NodeId(2), "n2"}};
+  Hello hello;
+  hello.name = "n1";
+  hello.details.level = level;
+  Replica replica;
+  REQUIRE(replica.load(image, here, {{here, hello}}));
+  return replica;
+}
+
+std::size_t cleaned(Replica& replica, const std::string& node) {
+  const auto outcome = replica.apply(Command{7, 1, CleanupRequest{"d", node, true}}, NodeId(1));
+  const auto* what = std::get_if<Cleaned>(&outcome.answer);
+  REQUIRE(what != nullptr);
+  return what->items.size();
+}
+
+}  // namespace
+
+TEST_CASE("replica: what an absent node has failed is forgotten when somebody names it", "[controller]") {
+  auto named = with_absent_failure(1);
+  CHECK(cleaned(named, "n2") == 1);
+  auto everywhere = with_absent_failure(1);
+  CHECK(cleaned(everywhere, "") == 0);
+}
+
+TEST_CASE("replica: beside a node of the first release, which cleans members only, nobody does more", "[controller]") {
+  auto replica = with_absent_failure(0);
+  CHECK(cleaned(replica, "n2") == 0);
+}
+
+TEST_CASE("replica: a pending promote survives an earlier result only if all members use that rule", "[controller]") {
+  const auto stays_pending = [](std::uint8_t level) {
+    auto replica = with_absent_failure(level);
+    executor::OperationResult result;
+    result.operation.resource = "d";
+    result.operation.task = "promote";
+    replica.apply(OpResult{"n1", pending(result.operation, {})});
+    REQUIRE(has_pending(replica.cib(), "1"));
+    result.operation.task = "start";
+    result.status = executor::OpStatus::done;
+    replica.apply(OpResult{"n1", result});
+    return has_pending(replica.cib(), "1");
+  };
+  CHECK(stays_pending(safe_fencing_level));
+  CHECK_FALSE(stays_pending(fencing_level));
+}
+
+TEST_CASE("replica: what only an absent node may know is waited for before anything is changed", "[controller]") {
+  const groups::Member other{NodeId(2), 1};
+  const auto refused = [&](std::vector<bool> proven) {
+    Image image;
+    image.level = 1;
+    image.cib = cib::Document().text();
+    Hello hello;
+    hello.details.level = 1;
+    std::map<groups::Member, Hello> hellos;
+    for (const auto& member : {here, other}) {
+      hello.details.proven = proven[member.node.value - 1];
+      hello.name = fmt::format("n{}", member.node);
+      hellos[member] = hello;
+    }
+    QuorumView quorum;
+    quorum.quorate = true;
+    quorum.expected_votes = 3;
+    quorum.total_votes = quorum.quorum = 2;
+    quorum.members = {NodeId(1), NodeId(2)};
+    quorum.votes = {1, 1};
+    Replica replica;
+    replica.set_quorum(quorum);
+    REQUIRE(replica.load(image, here, hellos));
+    cib::Operation operation{cib::Verb::create, "resources",
+                             R"(<primitive id="a" class="ocf" provider="heartbeat" type="Dummy"/>)"};
+    const auto outcome = replica.apply(Command{7, 1, cib::Change{{operation}, "n1", "pcs", "root", {1}}}, NodeId(1));
+    return std::holds_alternative<Error>(outcome.answer);
+  };
+  CHECK_FALSE(refused({true, true}));
+  CHECK(refused({true, false}));         // one of three nodes has a new disk, and another is offline
+  CHECK_FALSE(refused({false, false}));  // a new cluster, before its third node has started
+}
+
+TEST_CASE("replica: who is waiting for a sync gets no later lineage by the ring that it sees meanwhile",
+          "[controller]") {
+  auto replica = with_absent_failure(own_level);
+  const auto see = [&](std::uint64_t seq) {
+    replica.set_ring({Configuration::Kind::regular, {NodeId(1), seq}, {NodeId(1)}});
+    QuorumView quorum;
+    quorum.quorate = true;
+    quorum.quorum = quorum.expected_votes = quorum.total_votes = 1;
+    quorum.members = {NodeId(1)};
+    quorum.votes = {1};
+    quorum.ring = {NodeId(1), seq};
+    replica.set_quorum(quorum);
+  };
+  see(8);
+  CHECK(replica.lineage() == 8);
+  replica.begin_sync();
+  see(12);
+  CHECK(replica.lineage() == 8);
+}

@@ -1,0 +1,292 @@
+// Several controllers on a scripted network, with a fence device whose every move the test decides.
+//
+// Messages are delivered at once and in one order within each partition. Resource agents always succeed.
+#pragma once
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <deque>
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "resmgr/controller/controller.hpp"
+#include "resmgr/executor/fence_agent.hpp"
+#include "resmgr/executor/power_status.hpp"
+
+namespace relevo::controller::testing {
+
+class TestCluster {
+ public:
+  using Partition = std::vector<std::uint32_t>;
+  struct Node {
+    Controller core;
+    bool powered = true, exited = false, panicked = false, in_group = false;
+    std::uint32_t boots = 0, process = 0;
+    std::set<std::string> running;
+    std::vector<groups::Member> view;
+    std::vector<Reply> replies;
+    Duration lease_extension{};
+  };
+  /// A call to power a node off, which the device has not answered yet.
+  struct FenceCall {
+    std::uint32_t runner = 0;
+    executor::Operation operation;
+  };
+
+  /// Starts nodes n1 to nN with a fence device `power` and one service on each: S1 prefers n1, and so on.
+  explicit TestCluster(std::uint32_t size, const std::map<std::string, std::string>& properties = {},
+                       const std::map<std::string, std::string>& device = {}, const std::string& constraints = {})
+      : size_(size) {
+    std::string resources, locations;
+    for (std::uint32_t id = 1; id <= size; ++id) {
+      resources += fmt::format(R"(<primitive id="S{}" class="ocf" provider="heartbeat" type="Dummy"/>)", id);
+      locations += fmt::format(R"(<rsc_location id="l{0}" rsc="S{0}" node="n{0}" score="100"/>)", id);
+    }
+    auto parameters = device;
+    parameters.emplace("pcmk_host_list", "n1 n2 n3 n4 n5");
+    cib_ = fmt::format(R"(<cib epoch="1" num_updates="0" admin_epoch="0" validate-with="pacemaker-3.0"><configuration>
+      <crm_config><cluster_property_set id="cib-bootstrap-options">{}</cluster_property_set></crm_config><nodes/>
+      <resources><primitive id="power" class="stonith" type="fence_x"><instance_attributes id="p">{}
+      </instance_attributes></primitive>{}</resources><constraints>{}{}</constraints></configuration><status/></cib>)",
+                       pairs(properties), pairs(parameters), resources, locations, constraints);
+    Partition all;
+    for (std::uint32_t id = 1; id <= size; ++id) {
+      boot(id);
+      all.push_back(id);
+    }
+    connect({all});
+    pass(std::chrono::seconds(1));
+    events.clear();
+  }
+
+  /// Forms these rings. A node that is in none hears nothing.
+  void connect(const std::vector<Partition>& partitions) {
+    partitions_ = partitions;
+    for (const auto& partition : partitions) form_ring(partition);
+    deliver();
+  }
+  void power_off(std::uint32_t id) {
+    nodes[id].powered = false;
+    nodes[id].running.clear();
+  }
+  /// Boots the host, which has the first configuration on its disk. It joins at the next connect().
+  void boot(std::uint32_t id) {
+    auto& node = nodes[id];
+    node.powered = true;
+    node.running.clear();
+    ++node.boots;
+    start_process(id);
+  }
+  void start_process(std::uint32_t id) {
+    auto& node = nodes[id];
+    node.core = Controller();
+    node.exited = node.in_group = false;
+    node.view.clear();
+    Started started;
+    started.cib = cib::Document::parse(cib_).value();
+    started.instance = std::uint64_t{id * 100 + ++node.process} << 32U;
+    started.boot_id = fmt::format("boot {}", node.boots);
+    feed(id, std::move(started));
+    welcome(id);
+  }
+  /// Changes cluster.conf to list the nodes n1 to nN. A new node is not started.
+  void resize(std::uint32_t size) {
+    size_ = size;
+    for (const auto& [id, node] : nodes) welcome(id);
+    connect(std::vector<Partition>(partitions_));
+  }
+  void pass(Duration time) {
+    for (const auto end = now + time; now < end;) {
+      now = std::min(end, now + std::chrono::milliseconds(100));
+      for (const auto& [id, node] : nodes) feed(id, Tick{});
+      deliver();
+    }
+  }
+  /// The node's process does not run for that long, while the others do.
+  void pause(std::uint32_t id, Duration time) {
+    nodes[id].powered = false;
+    pass(time);
+    nodes[id].powered = true;
+  }
+  void input(std::uint32_t id, Input value) {
+    feed(id, std::move(value));
+    deliver();
+  }
+  void ask(std::uint32_t id, Request request) { input(id, ClientRequest{ConnectionId(1), 1, std::move(request)}); }
+  /// The device answers the oldest open call.
+  void answer_fence(bool success) {
+    const auto call = fence_calls.front();
+    fence_calls.pop_front();
+    input(call.runner, result_of(call.operation, success ? 0 : 1));
+  }
+
+  [[nodiscard]] std::string holders(const std::string& service) const {
+    std::string names;
+    for (const auto& [id, node] : nodes)
+      if (node.running.contains(service)) names += fmt::format("n{}", id);
+    return names;
+  }
+  /// How many of the events begin with that text: "stop S1 on n1", "reboot n3 by n1".
+  [[nodiscard]] std::ptrdiff_t count(const std::string& prefix) const {
+    return std::count_if(events.begin(), events.end(), [&](const auto& event) { return event.starts_with(prefix); });
+  }
+
+  Instant now = Instant{} + std::chrono::hours(1);
+  std::map<std::uint32_t, Node> nodes;
+  std::deque<FenceCall> fence_calls;
+  std::vector<std::string> events;
+  std::uint32_t arbiter_votes_for = 0;  ///< the node whose partition gets the vote; 0 if there is no arbiter
+  bool status_works = true;             ///< else the device cannot tell whether a node is off
+
+ private:
+  static std::string pairs(const std::map<std::string, std::string>& values) {
+    std::string text;
+    for (const auto& [name, value] : values)
+      text += fmt::format(R"(<nvpair id="o-{0}" name="{0}" value="{1}"/>)", name, value);
+    return text;
+  }
+  executor::OperationResult result_of(const executor::Operation& operation, int rc) {
+    executor::OperationResult result;
+    result.operation = operation;
+    result.rc = rc;
+    result.call_id = ++calls_;
+    result.status = executor::OpStatus::done;
+    return result;
+  }
+  [[nodiscard]] groups::Member member(std::uint32_t id) const { return {NodeId(id), nodes.at(id).process}; }
+
+  void welcome(std::uint32_t id) {
+    Connected connected{NodeId(id), nodes[id].process, {}};
+    for (std::uint32_t other = 1; other <= size_; ++other)
+      connected.nodes.push_back({NodeId(other), fmt::format("n{}", other)});
+    feed(id, std::move(connected));
+  }
+
+  void form_ring(const Partition& partition) {
+    const RingId ring{NodeId(partition.front()), ring_sequence_ += 4};
+    QuorumView quorum;
+    quorum.ring = ring;
+    for (const auto id : partition) quorum.members.emplace_back(id);
+    quorum.votes.assign(partition.size(), 1);
+    quorum.two_node = quorum.wait_for_all = size_ == 2;
+    quorum.expected_votes = size_;
+    quorum.total_votes = static_cast<std::uint32_t>(partition.size());
+    quorum.quorum = size_ == 2 ? 1 : size_ / 2 + 1;
+    if (arbiter_votes_for != 0) {
+      quorum.two_node = quorum.wait_for_all = false;
+      quorum.device_configured = true;
+      quorum.device_vote = std::count(partition.begin(), partition.end(), arbiter_votes_for) > 0;
+      quorum.device_votes = 1;
+      quorum.expected_votes += 1;
+      quorum.total_votes += quorum.device_vote ? 1 : 0;
+      quorum.quorum = quorum.expected_votes / 2 + 1;
+    }
+    quorum.quorate = quorum.total_votes >= quorum.quorum;
+    for (const auto id : partition) {
+      feed(id, Configuration{Configuration::Kind::regular, ring, quorum.members});
+      feed(id, quorum);
+    }
+    change_view(partition, groups::Reason::node_down);
+  }
+
+  void change_view(const Partition& partition, groups::Reason reason) {
+    std::vector<groups::Member> members;
+    for (const auto id : partition)
+      if (nodes[id].in_group) members.push_back(member(id));
+    const auto has = [](const auto& all, const auto& one) { return std::count(all.begin(), all.end(), one) > 0; };
+    for (const auto& receiver : members) {
+      auto& known = nodes[receiver.node.value].view;
+      groups::GroupView view{group_name, {members.front().node, ring_sequence_}, members, {}, {}, {}, {}};
+      for (const auto& one : members)
+        if (!has(known, one)) view.joined.push_back(one);
+      for (const auto& one : known)
+        if (!has(members, one)) view.left.push_back({one, reason});
+      known = members;
+      feed(receiver.node.value, std::move(view));
+    }
+  }
+
+  void feed(std::uint32_t id, Input value) {
+    auto& node = nodes[id];
+    if (!node.powered || node.exited) return;
+    auto out = node.core.step(std::move(value), now, WallTime{1'700'000'000 + to_ms(now.time_since_epoch()) / 1000});
+    node.replies.insert(node.replies.end(), out.replies.begin(), out.replies.end());
+    node.exited = out.exit;
+    node.panicked = node.panicked || out.panic;
+    node.lease_extension = out.lease_extension;
+    if (out.join || out.leave) node.in_group = out.join;
+    if (out.leave) leavers_.push_back(id);
+    if (out.persist) local_.emplace_back(id, Stored{out.persist->ticket, {}});
+    for (auto& multicast : out.multicasts)
+      messages_.push_back({group_name, member(id), multicast.guarantee, std::move(multicast.payload)});
+    for (const auto& command : out.commands) {
+      if (const auto* execute = std::get_if<Execute>(&command)) run(id, execute->operation);
+      if (const auto* cancel = std::get_if<CancelFenceCalls>(&command); cancel != nullptr && cancel->kill_running)
+        events.push_back(fmt::format("kill the fence agent on n{}", id));
+    }
+  }
+
+  void run(std::uint32_t id, const executor::Operation& operation) {
+    const auto& task = operation.task;
+    auto result = result_of(operation, 0);
+    if (executor::is_fence_call(operation)) {
+      const auto& target = operation.meta.at("target");
+      events.push_back(fmt::format("{} {} by n{}", task, target, id));
+      if (task == "off" || task == "reboot") return fence_calls.push_back({id, operation});
+      const auto found = nodes.find(static_cast<std::uint32_t>(target.back() - '0'));
+      if (task == "status" && !status_works) {
+        result.rc = 1;
+      } else if (task == "status" && found != nodes.end() && !found->second.powered) {
+        result.rc = 7;
+        executor::mark_power_off(result);
+      }
+    } else {
+      auto& running = nodes[id].running;
+      events.push_back(fmt::format("{} {} on n{}", task, operation.resource, id));
+      if (task == "start") running.insert(operation.resource);
+      if (task == "stop") running.erase(operation.resource);
+      if (task == "monitor" && !running.contains(operation.resource)) result.rc = 7;
+    }
+    local_.emplace_back(id, std::move(result));
+  }
+
+  [[nodiscard]] Partition partition_of(std::uint32_t id) const {
+    for (const auto& partition : partitions_)
+      if (std::count(partition.begin(), partition.end(), id) > 0) return partition;
+    return {};
+  }
+
+  void deliver() {
+    while (!messages_.empty() || !local_.empty() || !leavers_.empty()) {
+      if (!messages_.empty()) {
+        const auto message = std::move(messages_.front());
+        messages_.pop_front();
+        for (const auto id : partition_of(message.from.node.value))
+          if (nodes[id].in_group) feed(id, message);
+      } else if (!leavers_.empty()) {
+        const auto id = leavers_.back();
+        leavers_.pop_back();
+        change_view(partition_of(id), groups::Reason::leave);
+      } else {
+        auto [id, value] = std::move(local_.front());
+        local_.pop_front();
+        feed(id, std::move(value));
+      }
+    }
+  }
+
+  std::uint32_t size_;
+  std::string cib_;
+  std::vector<Partition> partitions_;
+  std::uint64_t ring_sequence_ = 0;
+  int calls_ = 0;
+  std::deque<groups::GroupMessage> messages_;
+  std::deque<std::pair<std::uint32_t, Input>> local_;
+  std::vector<std::uint32_t> leavers_;
+};
+
+}  // namespace relevo::controller::testing

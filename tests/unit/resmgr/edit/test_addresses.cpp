@@ -1,0 +1,67 @@
+// Tests for the validation of a new virtual IP: its syntax, duplicates in the CIB, and conflicts on the network.
+#include <catch2/catch.hpp>
+
+#include "resmgr/edit/addresses.hpp"
+
+using namespace relevo;
+using namespace relevo::edit;
+
+namespace {
+
+const Agent ip_agent{"ocf", "heartbeat", "IPaddr2"};
+
+cib::Document cluster_with_vip() {
+  return std::move(*cib::Document::parse(
+      R"(<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0"><configuration><crm_config/><nodes/>
+<resources><primitive id="VIP" class="ocf" provider="heartbeat" type="IPaddr2"><instance_attributes id="a">
+<nvpair id="b" name="ip" value="10.0.0.9"/></instance_attributes></primitive></resources><constraints/></configuration><status/></cib>)"));
+}
+
+std::vector<std::string> refusals(const Pairs& parameters, const AddressProbe& look = {},
+                                  const Agent& agent = ip_agent) {
+  const auto document = cluster_with_vip();
+  EditResult change;
+  check_address({document}, "new", agent, parameters, look, change);
+  return change.errors;
+}
+
+}  // namespace
+
+TEST_CASE("addresses: one that a resource has is refused, however it is written", "[cli]") {
+  CHECK(refusals({{"ip", "10.0.0.9"}}) ==
+        std::vector<std::string>{"10.0.0.9 is the address of resource VIP already, use --force to override"});
+  CHECK(refusals({{"ip", "10.0.0.10"}}).empty());
+  CHECK(refusals({{"ip", "10.0.0.9"}}, {}, {"ocf", "heartbeat", "Dummy"}).empty());
+}
+
+TEST_CASE("addresses: a prefix or a typing error in the address is named", "[cli]") {
+  CHECK(refusals({{"ip", "10.0.0.10/16"}})
+            .front()
+            .starts_with("'10.0.0.10/16' is an address with its prefix: write ip=10.0.0.10 cidr_netmask=16"));
+  CHECK(refusals({{"ip", "10.0.0.300"}}).front().starts_with("'10.0.0.300' is not an IPv4 or IPv6 address"));
+}
+
+TEST_CASE("addresses: what the network says of an address is an objection", "[cli]") {
+  const auto say = [](const AddressProbeResult& facts) {
+    const auto found =
+        refusals({{"ip", "10.0.0.10"}, {"nic", "eth0"}, {"cidr_netmask", "24"}}, [&](const AddressRequest& wish) {
+          CHECK(wish.interface == "eth0");
+          CHECK(wish.prefix == 24);
+          return facts;
+        });
+    return found.empty() ? std::string() : found.front();
+  };
+  CHECK(say({}).empty());
+  CHECK(say({.owner = "node n2 itself (ring0_addr)"}).starts_with("10.0.0.10 is the address of node n2 itself"));
+  CHECK(say({.reserved = "the broadcast address of the network 10.0.0.0/24"}).find("no host can have it") !=
+        std::string::npos);
+  CHECK(say({.responder_mac = "02:00:00:00:00:01"}).find("somebody has it") != std::string::npos);
+}
+
+TEST_CASE("addresses: with --force the objection is a warning", "[cli]") {
+  const auto document = cluster_with_vip();
+  EditResult change;
+  check_address({document, true}, "new", ip_agent, {{"ip", "10.0.0.9"}}, {}, change);
+  CHECK(change.errors.empty());
+  CHECK(change.warnings == std::vector<std::string>{"10.0.0.9 is the address of resource VIP already"});
+}

@@ -1,0 +1,114 @@
+// Tests for the event history file: reading it from the end, and concurrent access by two writers.
+#include <unistd.h>
+
+#include <catch2/catch.hpp>
+#include <filesystem>
+#include <thread>
+
+#include "common/io/file.hpp"
+#include "resmgr/events/log/file/file.hpp"
+
+using namespace relevo;
+using namespace relevo::events;
+
+namespace {
+
+struct Place {
+  Place() : folder(std::filesystem::temp_directory_path() / ("relevo-journal-" + std::to_string(::getpid()))) {
+    std::filesystem::remove_all(folder);
+    std::filesystem::create_directories(folder);
+  }
+  ~Place() {
+    std::error_code ignored;
+    std::filesystem::remove_all(folder, ignored);
+  }
+  [[nodiscard]] std::string file() const { return folder / "history"; }
+  std::filesystem::path folder;
+};
+
+Entry event(std::int64_t at, std::size_t length = 1) { return event_entry({at}, {std::string(length, 'x')}); }
+
+std::vector<std::int64_t> times(const std::string& text) {
+  std::vector<std::int64_t> out;
+  for (const auto& entry : decode(text)) out.push_back(entry.at.seconds);
+  return out;
+}
+
+}  // namespace
+
+TEST_CASE("journal file: a page of it is read without the rest", "[journal]") {
+  const Place place;
+  for (std::int64_t at = 1000; at < 3000; ++at) (void)append_entry(place.file(), event(at / 2, 100));
+  const auto page = read_range(place.file(), 1000, 0, 700);
+  REQUIRE(page);
+  CHECK(page->text.size() <= 1000);
+  CHECK(page->has_older);
+  CHECK(times(page->text).back() == 699);
+  const auto between = read_range(place.file(), 1U << 20, 600, 602);
+  REQUIRE(between);
+  CHECK(times(between->text) == std::vector<std::int64_t>{600, 600, 601, 601});
+  CHECK_FALSE(between->has_older);
+  CHECK(times(read_range(place.file(), 1U << 20, 0, 502)->text).front() == 500);
+  CHECK(read_range(place.file(), 1U << 20, 0, 500)->text.empty());
+  CHECK(read_range(place.file(), 1U << 20, 5000)->text.empty());
+}
+
+TEST_CASE("journal file: a change that another host has told of is not written again", "[journal]") {
+  const Place place;
+  Entry change = event(1000);
+  change.version = "0.7";
+  change.fingerprint_after = "one";
+  const auto written = [&place] { return times(io::read_file(place.file()).value()); };
+  (void)append_entry(place.file(), change);
+  (void)append_entry(place.file(), event(1001));
+  (void)append_entry(place.file(), change);
+  CHECK(written() == std::vector<std::int64_t>{1000, 1001});
+  // A change that was made during a split. Both writers of the file receive it at the same time.
+  change.fingerprint_after = "another";
+  change.at = {1002};
+  REQUIRE(rewrite(place.file(), 0, [&](const std::string& text) {
+    (void)append_entry(place.file(), change);
+    (void)append_entry(place.file(), event(1003));
+    return text + encode(change) + "\n";
+  }));
+  CHECK(written() == std::vector<std::int64_t>{1000, 1001, 1002, 1003});
+}
+
+TEST_CASE("journal file: a line that is longer than a page comes whole, and is passed over in the search",
+          "[journal]") {
+  const Place place;
+  for (const std::int64_t at : {1, 2, 3, 4}) (void)append_entry(place.file(), event(at, at == 3 ? 100'000 : 1));
+  CHECK(times(read_range(place.file(), 50, 0, 4)->text).back() == 3);
+  CHECK(times(read_range(place.file(), 30, 0, 3)->text) == std::vector<std::int64_t>{2});
+}
+
+TEST_CASE("journal file: more is read until it is enough", "[journal]") {
+  const Place place;
+  for (std::int64_t at = 0; at < 3000; ++at) (void)append_entry(place.file(), event(at, 200));
+  std::size_t longest = 0;
+  const auto text = read_backwards(place.file(), no_time_limit, [&](std::string_view part) {
+    longest = std::max(longest, part.size());
+    return decode(part).size() >= 2000;
+  });
+  REQUIRE(text);
+  CHECK(times(*text).size() >= 2000);
+  CHECK(times(*text).back() == 2999);
+  CHECK_FALSE(read_backwards(place.file() + ".no", no_time_limit, [](std::string_view) { return true; }));
+}
+
+TEST_CASE("journal file: what one adds while another rewrites it is there", "[journal]") {
+  const Place place;
+  constexpr int lines = 2000;
+  (void)append_entry(place.file(), event(0));
+  std::thread other([&] {
+    for (int at = 1; at <= lines; ++at) (void)append_entry(place.file(), event(at));
+  });
+  for (int i = 0; i < 20; ++i) {
+    const auto done = rewrite(place.file(), 0, [](const std::string& text) { return encode(event(0)) + "\n" + text; });
+    CHECK(done);
+  }
+  other.join();
+  const auto all = times(*io::read_file(place.file()));
+  CHECK(all.size() == lines + 21);
+  CHECK(std::is_sorted(all.begin(), all.end()));
+}

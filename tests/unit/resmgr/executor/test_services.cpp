@@ -1,0 +1,112 @@
+// Tests for resources of the classes systemd, lsb and service: the command for each operation, and the translation of
+// its exit status into an OCF code.
+#include <catch2/catch.hpp>
+
+#include "resmgr/executor/outcome.hpp"
+#include "resmgr/executor/services.hpp"
+#include "tests/unit/resmgr/executor/script.hpp"
+
+using namespace relevo;
+using namespace relevo::executor;
+using namespace relevo::executor::testing;
+
+namespace {
+
+Operation service(const char* klass, const char* type, const char* task) {
+  auto op = operation("web", task);
+  op.klass = klass;
+  op.provider.clear();
+  op.type = type;
+  return op;
+}
+
+std::string command(const Operation& op) {
+  const auto made = command_of(op);
+  std::string text = made.program;
+  for (const auto& argument : made.arguments) text += " " + argument;
+  return text;
+}
+
+int code(const Operation& op, int exit_code, const std::string& out = "") {
+  ChildDone done;
+  done.exit_code = exit_code;
+  done.out = out;
+  return outcome_of(to_ocf_result(done, op), op).rc;
+}
+
+}  // namespace
+
+TEST_CASE("executor: a unit needs no program, and its result is not translated", "[executor]") {
+  Script s;
+  CHECK(s.execute(service("systemd", "-.mount", "monitor")) == "run web monitor");
+  CHECK(s.spawned.back().program.empty());
+  ChildDone done;
+  done.is_unit_result = true;
+  done.exit_code = ocf_error;
+  CHECK(to_ocf_result(done, service("service", "nginx", "monitor")).exit_code == ocf_error);
+}
+
+TEST_CASE("executor: a cibsecret placeholder fails a start and a fence call, but not a stop", "[executor]") {
+  Script s;
+  auto op = operation("db", "start");
+  op.parameters["password"] = "lrm://";
+  CHECK(s.execute(op) == "db start rc=6 status=0");
+  CHECK(s.results.back().exit_reason.find("cibsecret") != std::string::npos);
+  op.task = "stop";
+  CHECK(s.execute(op) == "run db stop");
+  CHECK(s.last.notes.size() == 1);
+  op.klass = "stonith";
+  op.task = "reboot";
+  CHECK(s.execute(op) == "db reboot rc=6 status=0");
+}
+
+TEST_CASE("executor: an init script's status is told in the codes of OCF", "[executor]") {
+  const auto look = service("lsb", "nginx", "monitor");
+  CHECK(command(look) == "/etc/init.d/nginx status");
+  CHECK(command(service("lsb", "nginx", "start")) == "/etc/init.d/nginx start");
+  CHECK(code(look, 0) == ocf_ok);
+  for (const int down : {1, 2, 3}) CHECK(code(look, down) == ocf_not_running);
+  CHECK(code(look, 4) == ocf_error);
+  CHECK(code(service("lsb", "nginx", "start"), 5) == ocf_not_installed);
+}
+
+TEST_CASE("executor: the class service is whichever there is, a script or a unit", "[executor]") {
+  const auto look = service("service", "nginx", "monitor");
+  CHECK(command(look) == "/usr/sbin/service nginx status");
+  CHECK(command(service("service", "nginx", "stop")) == "/usr/sbin/service nginx stop");
+  CHECK(code(look, 0) == ocf_ok);
+  CHECK(code(look, 3) == ocf_not_running);
+  CHECK(code(look, 4) == ocf_not_installed);
+  CHECK(command(service("service", "--status-all", "start")).empty());
+}
+
+TEST_CASE("executor: a service that is not there has surely stopped", "[executor]") {
+  const auto end = [](const char* klass, const char* task, int exit_code, const char* err) {
+    ChildDone done;
+    done.exit_code = exit_code;
+    done.err = err;
+    const auto op = service(klass, "nginx", task);
+    return outcome_of(to_ocf_result(done, op), op).rc;
+  };
+  CHECK(end("service", "stop", 5, "Failed to stop nginx.service: Unit nginx.service not loaded.\n") == ocf_ok);
+  CHECK(end("service", "stop", 1, "Job for nginx.service failed.\n") == ocf_error);
+  CHECK(end("service", "monitor", 1, "nginx: unrecognized service\n") == ocf_not_installed);
+  CHECK(end("service", "stop", 1, "nginx: unrecognized service\n") == ocf_ok);
+}
+
+TEST_CASE("executor: what no service can do is said, and a name is no path", "[executor]") {
+  Script s;
+  CHECK(s.execute(service("systemd", "nginx", "promote")) == "web promote rc=3 status=3");
+  CHECK(s.results.back().exit_reason == "'promote' is no operation on the service systemd:nginx");
+  CHECK(command(service("lsb", "../../bin/sh", "start")).empty());
+  CHECK(s.execute(service("lsb", "nginx", "start")) == "run web start");
+  CHECK(s.spawned.back().program == "/etc/init.d/nginx");
+}
+
+TEST_CASE("executor: the first line of what a service's command complains of is the reason", "[executor]") {
+  const auto start = service("lsb", "nginx", "start");
+  ChildDone done;
+  done.exit_code = 1;
+  done.err = "Job for nginx.service failed.\nSee \"systemctl status nginx.service\".\n";
+  CHECK(outcome_of(to_ocf_result(done, start), start).reason == "Job for nginx.service failed.");
+}

@@ -1,0 +1,170 @@
+// Tests for the explanation of a resource's placement, and for the remedies that would move it to another node.
+#include <algorithm>
+
+#include <catch2/catch.hpp>
+
+#include "resmgr/explain/explain.hpp"
+#include "resmgr/explain/inject.hpp"
+#include "resmgr/explain/simulated_event.hpp"
+#include "tests/unit/resmgr/explain/small_cib.hpp"
+
+using namespace relevo;
+using namespace relevo::explain;
+using relevo::explain::test::at_rest;
+using relevo::explain::test::dummy;
+using relevo::explain::test::here;
+using relevo::explain::test::now;
+using relevo::explain::test::small_cib;
+using relevo::explain::test::web_with_db;
+
+namespace {
+
+std::vector<Explanation> ask(const cib::Document& document, std::string_view resource) {
+  const auto situation = run_scheduler(document, here);
+  REQUIRE(situation.has_value());
+  auto told = explain::explain(*situation, resource);
+  REQUIRE(told.has_value());
+  return std::move(*told);
+}
+
+Remedy remedy(const cib::Document& document, std::string_view resource, std::string_view node) {
+  auto found = find_remedy(document, here, resource, node);
+  REQUIRE(found.has_value());
+  return std::move(*found);
+}
+
+std::vector<std::string> commands(const Remedy& remedy) {
+  std::vector<std::string> all;
+  for (const auto& step : remedy.steps) all.push_back(step.text);
+  return all;
+}
+
+using Texts = std::vector<std::string>;
+
+}  // namespace
+
+TEST_CASE("explain: contributions add up to the score and name their constraint", "[advice]") {
+  const auto told = ask(at_rest(small_cib(dummy("db") + dummy("web"), web_with_db)), "web");
+  REQUIRE(told.size() == 1);
+  const auto& web = told.front();
+  CHECK(web.verdict == "it stays on n1");
+  CHECK(web.decision_details == "n1: the only node that can run it");
+  REQUIRE(web.nodes.size() == 2);
+  CHECK(web.nodes[0].chosen);
+  CHECK(web.nodes[1].score.is_minus_infinity());
+  REQUIRE_FALSE(web.nodes[1].reasons.empty());
+  CHECK(web.nodes[1].reasons[0].constraint == "web-with-db");
+  CHECK(web.nodes[1].reasons[0].text == "colocation web-with-db with db, which is on n1");
+  CHECK(text_of(web) ==
+        "web: it stays on n1\n"
+        "  decided by: n1: the only node that can run it\n"
+        "  n1: 0 <- it stays here\n"
+        "            0  nothing speaks for or against it\n"
+        "  n2: -INFINITY\n"
+        "    -INFINITY  colocation web-with-db with db, which is on n1\n");
+}
+
+TEST_CASE("explain: the best score is told with the next one", "[advice]") {
+  const auto told = ask(at_rest(small_cib(dummy("a"), R"(<rsc_location id="l" rsc="a" node="n2" score="50"/>)")), "a");
+  CHECK(told.front().decision_details == "n2: the highest score (50; next: n1 with 0)");
+}
+
+TEST_CASE("explain: a mistyped name is answered with the near one", "[advice]") {
+  const auto document = small_cib(dummy("web"));
+  const auto situation = run_scheduler(document, here);
+  REQUIRE(situation.has_value());
+  const auto told = explain::explain(*situation, "webb");
+  REQUIRE_FALSE(told.has_value());
+  CHECK(told.error().message == "there is no resource 'webb'; did you mean 'web'?");
+}
+
+TEST_CASE("explain: a member of a group goes with the one before it, and no constraint is named", "[advice]") {
+  const auto told = ask(at_rest(small_cib(R"(<group id="g">)" + dummy("a") + dummy("b") + "</group>")), "g");
+  REQUIRE(told.size() == 2);
+  const auto& elsewhere = told[1].nodes[1];
+  REQUIRE_FALSE(elsewhere.reasons.empty());
+  CHECK(elsewhere.reasons[0].constraint.empty());
+  CHECK(elsewhere.reasons[0].text == "colocation within the group with a, which is on n1");
+}
+
+TEST_CASE("explain: what a bundle implies names no constraint of others", "[advice]") {
+  const auto bundle =
+      std::string(R"(<bundle id="b"><docker image="i" replicas="2"/><network ip-range-start="10.0.0.1"/>)") +
+      dummy("inside") + "</bundle>";
+  const auto together = R"(<rsc_colocation id="x-with-y" rsc="x" with-rsc="y" score="INFINITY"/>)";
+  for (const auto* constraints : {"", together}) {
+    const auto told = ask(small_cib(bundle + dummy("x") + dummy("y"), constraints), "b");
+    CHECK(told.size() > 2);
+    for (const auto& one : told)
+      for (const auto& node : one.nodes)
+        for (const auto& reason : node.reasons) CHECK(reason.constraint.empty());
+  }
+}
+
+TEST_CASE("explain: a failure is told in the agent's own words", "[advice]") {
+  auto document =
+      at_rest(small_cib(dummy("a", R"(<operations><op id="m" name="monitor" interval="10s"/></operations>)")));
+  REQUIRE(inject_result(document, *parse_operation_spec("a_monitor_10000@n1=7"), now).has_value());
+  const auto told = ask(document, "a");
+  CHECK(told.front().verdict == "it is recovered on n1");
+  CHECK(told.front().failures == Texts{"monitor on n1 said: not running (7): Simulated action result"});
+}
+
+TEST_CASE("explain: a node that takes nothing says why", "[advice]") {
+  auto document = at_rest(small_cib(dummy("a")));
+  REQUIRE(apply_event(document, {EventKind::standby, "n2"}, here).has_value());
+  const auto told = ask(document, "a");
+  CHECK(told.front().nodes[1].unusable == "is in standby");
+}
+
+TEST_CASE("remedy: one preference is enough where the leader can come along", "[advice]") {
+  const auto found = remedy(at_rest(small_cib(dummy("db") + dummy("web"), web_with_db)), "web", "n2");
+  REQUIRE(found.works);
+  CHECK(commands(found) == Texts{"relevo constraint location web prefers n2=INFINITY"});
+  REQUIRE(found.side_effects.size() == 1);
+  CHECK(found.side_effects[0].resource == "db");
+  CHECK(found.side_effects[0].after == "Started n2");
+}
+
+TEST_CASE("remedy: the smallest score that does is proposed", "[advice]") {
+  const auto document = at_rest(small_cib(dummy("a"), R"(<rsc_location id="l" rsc="a" node="n1" score="50"/>)"));
+  CHECK(commands(remedy(document, "a", "n2")) == Texts{"relevo constraint location a prefers n2=51"});
+}
+
+TEST_CASE("remedy: a preference takes the place of a ban for the same node, and says so", "[advice]") {
+  const auto document =
+      at_rest(small_cib(dummy("a"), R"(<rsc_location id="ban" rsc="a" node="n2" score="-INFINITY"/>)"));
+  const auto found = remedy(document, "a", "n2");
+  CHECK(commands(found) == Texts{"relevo constraint location a prefers n2=INFINITY"});
+  CHECK(found.replaces == Texts{"ban"});
+}
+
+TEST_CASE("remedy: what binds it to another node has to go", "[advice]") {
+  const auto document =
+      at_rest(small_cib(dummy("a"), R"(<rsc_location id="bound" rsc="a" node="n1" score="INFINITY"/>)"));
+  const auto found = remedy(document, "a", "n2");
+  REQUIRE(found.works);
+  CHECK(commands(found).back() == "relevo constraint delete bound");
+}
+
+TEST_CASE("remedy: what keeps a leader away has to go too, and nothing else is named", "[advice]") {
+  const auto ban = std::string(R"(<rsc_location id="ban" rsc="db" node="n2" score="-INFINITY"/>)");
+  auto document = at_rest(small_cib(dummy("db") + dummy("web"), web_with_db + ban));
+  REQUIRE(apply_event(document, {EventKind::standby, "n2"}, here).has_value());
+  CHECK(commands(remedy(document, "web", "n2")) == Texts{"relevo constraint location web prefers n2=INFINITY",
+                                                         "relevo constraint delete ban", "relevo node unstandby n2"});
+}
+
+TEST_CASE("remedy: a disabled resource is enabled, and a node that is down must come up", "[advice]") {
+  auto document = small_cib(dummy("a"));
+  REQUIRE(apply_event(document, {EventKind::disable, "a"}, here).has_value());
+  REQUIRE(apply_event(document, {EventKind::kill, "n1"}, here).has_value());
+  CHECK(commands(remedy(document, "a", "n1")) ==
+        Texts{"relevo resource enable a", "n1 must come up (relevo cluster start, there)"});
+}
+
+TEST_CASE("remedy: where a copy of the same clone is, no command brings another one", "[advice]") {
+  const auto found = remedy(at_rest(small_cib(R"(<clone id="c">)" + dummy("a") + "</clone>")), "a", "n2");
+  CHECK_FALSE(found.works);
+  CHECK(found.obstacles == Texts{"another instance is there, and one is as good as the other"});
+}

@@ -1,0 +1,214 @@
+// Tests for a fencing job: the order of its agent calls, retries, delays and timeouts.
+#include "cluster.hpp"
+
+using namespace relevo::fencer::testing;
+using namespace std::chrono_literals;
+using relevo::fencer::Call;
+using relevo::fencer::JobRequest;
+
+namespace {
+
+relevo::cib::Document two_levels() {
+  return cluster(device("a") + device("b") + device("c"),
+                 topology(level(1, "target='n2'", "a") + level(2, "target='n2'", "b,c")));
+}
+
+}  // namespace
+
+TEST_CASE("job: a device that fails is tried again from another node, then comes the next level") {
+  Carrier it(two_levels(), reboot());
+  CHECK(it.run([](const Call& call) { return call.operation.resource == "a" ? fails : works; }) ==
+        "a reboot on n1, a reboot on n3, b off on n1, c off on n1, b on on n1, c on on n1");
+  REQUIRE(it.job.outcome());
+  CHECK(it.job.outcome()->success);
+  CHECK(it.job.outcome()->devices == "b,c");
+  CHECK(it.job.outcome()->node == "n1");
+  CHECK(it.job.outcome()->reason == "a: 'reboot' on n3: no answer");
+}
+
+TEST_CASE("job: of a level with several devices all have to switch off, and none is switched on before") {
+  Carrier it(two_levels(), reboot());
+  CHECK(it.run([](const Call& call) {
+    return call.operation.resource == "a" || call.operation.resource == "c" ? fails : works;
+  }) == "a reboot on n1, a reboot on n3, b off on n1, c off on n1, c off on n3");
+  CHECK_FALSE(it.job.outcome()->success);
+  CHECK(it.job.outcome()->reason == "a: 'reboot' on n3: no answer; c: 'off' on n3: no answer");
+}
+
+TEST_CASE("job: a withdrawn fence switches on again what it has switched off, and fails") {
+  Carrier it(cluster(device("b") + device("c"), topology(level(1, "target='n2'", "b,c"))), reboot());
+  const auto second = it.give(it.job.start(it.now).front(), works);
+  REQUIRE(second.front().operation.resource == "c");
+  REQUIRE(it.job.can_withdraw());
+  const auto restore = it.job.withdraw(it.now);
+  REQUIRE(restore.size() == 1);
+  CHECK(restore.front().operation.resource == "b");
+  CHECK(restore.front().operation.task == "on");
+  CHECK(it.give(restore.front(), works).empty());
+  REQUIRE(it.job.outcome());
+  CHECK_FALSE(it.job.outcome()->success);
+}
+
+TEST_CASE("job: a node that is off and does not come on again is fenced") {
+  Carrier it(two_levels(), reboot());
+  it.run(
+      [](const Call& call) { return call.operation.resource == "a" || call.operation.task == "on" ? fails : works; });
+  CHECK(it.job.outcome()->success);
+}
+
+TEST_CASE("job: an agent without reboot gets off and no on") {
+  Carrier it(cluster(device("a", "pcmk_host_check=none")), reboot());
+  CHECK(it.run([](const Call& call) { return call.operation.task == "reboot" ? cannot : works; }) ==
+        "a reboot on n1, a off on n1");
+  CHECK(it.job.outcome()->success);
+}
+
+TEST_CASE("job: where the agent is missing another node runs it, and that is no attempt") {
+  Carrier it(cluster(device("a", "pcmk_host_check=none pcmk_reboot_retries=1")), reboot());
+  CHECK(it.run([](const Call& call) { return call.node == "n1" ? missing : works; }) ==
+        "a reboot on n1, a reboot on n3");
+  CHECK(it.job.outcome()->success);
+}
+
+TEST_CASE("job: without a device it fails at once and says why") {
+  Carrier none(cluster(""), reboot());
+  CHECK(none.run([](const Call&) { return works; }) == "");
+  CHECK(none.job.outcome()->reason == "there is no fence device");
+  Carrier other(cluster(device("a", "pcmk_host_list=n1") + device("b", "", "target-role=Stopped")), reboot());
+  other.run([](const Call&) { return works; });
+  CHECK(other.job.outcome()->reason == "a names other nodes; b is disabled");
+}
+
+TEST_CASE("job: when the node that runs the agent is lost another one runs it") {
+  Carrier it(cluster(device("a", "pcmk_host_check=none")), reboot());
+  REQUIRE(it.job.start(it.now).front().node == "n1");
+  const auto next = it.job.on_node_lost("n1", it.now);
+  REQUIRE(next.size() == 1);
+  CHECK(next.front().node == "n3");
+  CHECK(it.job.on_node_lost("n1", it.now).empty());
+  CHECK(it.job.on_node_lost("n3", it.now).empty());
+  CHECK_FALSE(it.job.outcome()->success);
+}
+
+TEST_CASE("job: results of earlier calls change nothing") {
+  Carrier it(cluster(device("a", "pcmk_host_check=none")), reboot());
+  const auto first = it.job.start(it.now).front();
+  CHECK(it.give(first, fails).empty());
+  const auto second = it.wait().front();
+  CHECK(it.give(first, works).empty());
+  CHECK_FALSE(it.job.outcome());
+  CHECK(it.give(second, works).empty());
+  CHECK(it.job.outcome()->success);
+}
+
+TEST_CASE("job: who never answers is given up") {
+  Carrier it(cluster(device("a", "pcmk_host_check=none")), reboot());
+  REQUIRE(it.job.start(it.now).size() == 1);
+  const auto end = it.job.next_deadline();
+  REQUIRE(end);
+  CHECK(it.job.on_time(*end - 1ms).empty());
+  CHECK_FALSE(it.job.outcome());
+  CHECK(it.job.on_time(*end).empty());
+  CHECK(it.job.outcome()->reason == "a: n1 did not answer");
+  CHECK_FALSE(it.job.next_deadline());
+}
+
+TEST_CASE("job: an agent gets the time of its device, of the order, or of the cluster") {
+  const auto time_of = [](const char* options, JobRequest order) {
+    return Carrier(cluster(device("a", options)), std::move(order)).job.start({}).front().operation.timeout;
+  };
+  CHECK(time_of("pcmk_host_check=none", reboot()) == 60s);
+  CHECK(time_of("pcmk_host_check=none", {"n2", "reboot", 0ms, 25s}) == 25s);
+  CHECK(time_of("pcmk_host_check=none pcmk_reboot_timeout=90s", {"n2", "reboot", 0ms, 25s}) == 90s);
+}
+
+TEST_CASE("job: the first attempt waits for the delays, and the second for one second") {
+  const auto delays = [](const std::string& options, JobRequest order) {
+    Carrier it(cluster(device("a", "pcmk_host_check=none " + options)), std::move(order));
+    it.run([](const Call&) { return fails; });
+    for (const auto& call : it.made) CHECK(call.operation.start_delay == 0ms);
+    return it.waits;
+  };
+  using Delays = std::vector<std::int64_t>;
+  CHECK(delays("pcmk_delay_base=2s", reboot()) == Delays{2000, 1000});
+  CHECK(delays("pcmk_delay_base=2s", {"n2", "off", 1s}) == Delays{3000, 1000});
+  CHECK(delays("pcmk_delay_base=n1:2s;n2:5s", reboot()) == Delays{5000, 1000});
+  CHECK(delays("pcmk_delay_base=n1:2s", reboot()) == Delays{0, 1000});
+  CHECK(delays("pcmk_delay_base=2s", {"n2", "off", -1ms}) == Delays{0, 1000});
+  CHECK(delays("pcmk_delay_base=2s", {"n2", "on", 1s}) == Delays{0, 1000});
+  const auto random = delays("pcmk_delay_base=2s pcmk_delay_max=9s", reboot()).front();
+  CHECK(random >= 2000);
+  CHECK(random <= 9000);
+}
+
+TEST_CASE("job: the device gets its own name of the node") {
+  const auto port_of = [](const char* options) {
+    return Carrier(cluster(device("a", options)), reboot()).job.start({}).front().operation.meta.at("port");
+  };
+  CHECK(port_of("pcmk_host_check=none") == "n2");
+  CHECK(port_of("pcmk_host_map=n1:4;n2:5,6") == "5,6");
+  CHECK(port_of("pcmk_host_list=n2 port=3") == "");
+  CHECK(port_of("pcmk_host_map=n2:5 port=3") == "5");
+}
+
+TEST_CASE("job: no fence call is emitted during the delay, but the device is asked for its list") {
+  Carrier it(cluster(device("a", "pcmk_delay_base=5s")), reboot());
+  const auto started = it.now;
+  const auto list = it.job.start(it.now).front();
+  CHECK(list.operation.task == "list");
+  CHECK(it.give(list, works).empty());
+  CHECK(it.job.next_deadline() == started + 5s);
+  CHECK(it.job.on_time(started + 5s - 1ms).empty());
+  CHECK_FALSE(it.job.has_sent_fence_call());
+  const auto calls = it.wait();
+  REQUIRE(calls.size() == 1);
+  CHECK(calls.front().operation.timeout == 60s);
+  CHECK(it.job.has_sent_fence_call());
+}
+
+TEST_CASE("job: a node that is lost during the delay does not get the call") {
+  Carrier it(cluster(device("a", "pcmk_host_check=none pcmk_delay_base=5s")), reboot());
+  CHECK(it.job.start(it.now).empty());
+  CHECK(it.job.on_node_lost("n1", it.now).empty());
+  CHECK(it.wait().at(0).node == "n3");
+
+  Carrier alone(cluster(device("a", "pcmk_host_check=none pcmk_delay_base=5s")), reboot(), {"n1"});
+  CHECK(alone.job.start(alone.now).empty());
+  CHECK(alone.job.on_node_lost("n1", alone.now).empty());
+  CHECK(alone.wait().empty());
+  REQUIRE(alone.job.outcome());
+  CHECK_FALSE(alone.job.outcome()->success);
+}
+
+TEST_CASE("job: the delay of a device at a later level applies too, and the order's delay only once") {
+  Carrier it(cluster(device("a", "pcmk_reboot_retries=1") + device("b", "pcmk_delay_base=4s"),
+                     topology(level(1, "target='n2'", "a") + level(2, "target='n2'", "b"))),
+             {"n2", "reboot", 2s});
+  it.run([](const Call& call) { return call.operation.resource == "a" ? fails : works; });
+  CHECK(it.waits == std::vector<std::int64_t>{2000, 4000});
+}
+
+TEST_CASE("job: the deadline allows for calls of other targets that are ahead in the device's queue") {
+  const auto patience = [](const std::string& options) {
+    Carrier it(cluster(device("a", "pcmk_reboot_timeout=300s " + options)), reboot());
+    REQUIRE(it.job.start(it.now).size() == 1);
+    return *it.job.next_deadline() - it.now;
+  };
+  CHECK(patience("pcmk_host_list=n2") == 330s);
+  CHECK(patience("pcmk_host_list=n1,n2,n3") == 930s);
+  CHECK(patience("pcmk_host_check=none pcmk_action_limit=2") == 630s);
+  CHECK(patience("pcmk_host_check=none pcmk_action_limit=-1") == 330s);
+}
+
+TEST_CASE("job: time in the device's queue does not cost the second attempt") {
+  Carrier it(cluster(device("a", "pcmk_host_check=none")), reboot());
+  const auto first = it.job.start(it.now).front();
+  relevo::executor::OperationResult result;
+  result.operation = first.operation;
+  result.rc = 1;
+  result.status = relevo::executor::OpStatus::done;
+  result.queue_time = 100s;
+  it.now += 110s;
+  CHECK(it.job.on_result(first.node, result, it.now).empty());
+  CHECK(it.wait().at(0).operation.timeout == 49s);
+}

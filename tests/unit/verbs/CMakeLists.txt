@@ -1,2 +1,0 @@
-relevo_test(unit_verbs SOURCES test_addresses.cpp test_draft.cpp test_moves.cpp test_parameters.cpp test_unsupported.cpp DEPS relevo_cli_verbs)
-relevo_test(unit_verbs_undo SOURCES test_undo.cpp test_rule_limits.cpp DEPS relevo_cli_verbs relevo_resmgr_journal)

@@ -1,1 +1,0 @@
-relevo_test(unit_view SOURCES test_fences.cpp test_probe_reasons.cpp DEPS relevo_cli_view)
