@@ -38,7 +38,7 @@ struct Turn {
   Instant now;
   WallTime wall;
   Output out;
-  std::size_t looked_at = 0;  ///< of the notes: what is for the journal has been taken out
+  std::size_t looked_at = 0;  ///< of the notes: what is for the event log has been taken out
   Told ended{};               ///< what is known of the operation that the next of them is about
   template <class... Args>
   void say(Level level, fmt::format_string<Args...> format, Args&&... args) {
@@ -160,7 +160,7 @@ struct Controller::Impl {
   [[nodiscard]] bool in_safe_mode() const { return safe_mode.covers(configuration_version); }
   [[nodiscard]] bool is_dc_in_safe_mode() const;
 
-  // ---- the journal (record_events.cpp)
+  // ---- the event log (record_events.cpp)
   /// A name for an input that all members of the ring get at the same place; else nothing.
   [[nodiscard]] std::optional<std::uint64_t> event_id_of(const Input&);
   /// Tells what was said since the last call. Without a mark no other host says it. `for_all`: it is true for all.

@@ -217,7 +217,7 @@ struct Reply {
   Answer answer;
 };
 
-/// What people will ask for later, for the journal of each host.
+/// What people will ask for later, for the event log of each host.
 struct Told {
   std::string text;
   std::string mark;     ///< of the input that it follows from: the same on every host that got it in the agreed order

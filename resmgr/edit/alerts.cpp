@@ -13,7 +13,7 @@
 namespace relevo::edit {
 namespace {
 
-/// Applies the settings to an alert or recipient. `target` names the attribute for wish.target: path or value.
+/// Applies the settings to an alert or recipient. `target` names the attribute for spec.target: path or value.
 void apply_alert_spec(const Draft& draft, pugi::xml_node node, const char* target, const AlertSpec& spec) {
   if (spec.target) xml::set_attribute(node, target, *spec.target);
   if (spec.description && spec.description->empty()) node.remove_attribute("description");

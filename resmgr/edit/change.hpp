@@ -1,5 +1,5 @@
-// The input and output types of all verbs. A verb is a function that takes a CIB and a request, and returns CIB
-// operations and messages. Verbs perform no I/O, so pcs, crm and the web UI can share them.
+// The input and output types of all edit functions. An edit function takes a CIB and a request, and returns CIB
+// operations and messages. Edit functions perform no I/O, so pcs, crm and the web UI can share them.
 #pragma once
 
 #include <map>
@@ -11,14 +11,14 @@
 
 namespace relevo::edit {
 
-/// The context of a verb: the CIB to edit and the options that apply to every command.
+/// The context of an edit function: the CIB to edit and the options that apply to every command.
 struct EditContext {
   const cib::Document& document;
   bool force = false;  ///< --force: forceable errors become warnings
   bool live = false;   ///< the CIB comes from the running cluster, not from a file
 };
 
-/// The result of a verb. If `errors` is not empty, the caller must not apply `operations`.
+/// The result of an edit function. If `errors` is not empty, the caller must not apply `operations`.
 struct EditResult {
   std::vector<cib::Operation> operations;
   std::vector<std::string> info;      ///< messages that are printed without a prefix
@@ -29,7 +29,7 @@ struct EditResult {
       option_of_error;  ///< error text -> option that caused it, for the fields of a form
 
   /// Adds a forceable error: an error that --force turns into a warning. `option` names the option that caused it.
-  /// Verbs continue after an error where they can, so that one attempt reports all mistakes.
+  /// Edit functions continue after an error where they can, so that one attempt reports all mistakes.
   void add_forceable_error(const EditContext& context, const std::string& what, const std::string& option = {}) {
     context.force ? warnings.push_back(what) : add_error(what + ", use --force to override", option);
   }

@@ -1,5 +1,5 @@
 // Validation helpers for constraints: constrained resources, IDs, roles, scores and options.
-// The verbs for tags, alerts, ACLs and fencing levels also use the ID functions.
+// The edit functions for tags, alerts, ACLs and fencing levels also use the ID functions.
 #pragma once
 
 #include <string>

@@ -1,4 +1,5 @@
-// An editable copy of the CIB. A verb edits the copy, and the difference to the original gives the CIB operations.
+// An editable copy of the CIB. An edit function changes the copy.
+// The difference to the original gives the CIB operations.
 // This suits edits of several dependent steps, such as moving a resource between groups.
 #pragma once
 

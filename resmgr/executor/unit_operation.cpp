@@ -69,7 +69,7 @@ std::string drop_in_text(const UnitState& unit, bool is_ordered) {
       "the unit.\n";
   // systemd stops units in reverse order. At shutdown it therefore leaves this unit to the resource manager.
   if (is_ordered && can_be_ordered(unit)) text += fmt::format("[Unit]\nBefore={}\n", manager_unit);
-  // The cluster handles recovery. A restart by systemd would hide a failure, or run a second copy after a failover.
+  // The cluster handles recovery. A restart by systemd would hide a failure, or run a second instance after a failover.
   if (unit.id.ends_with(".service")) text += "[Service]\nRestart=no\nRestartForceExitStatus=\n";
   return text;
 }
@@ -193,7 +193,7 @@ void UnitOperation::monitor(const UnitState& state, Output& out) const {
                              "'systemctl disable {0}' on this node",
                              unit_));
   if (awaits_restart(state)) {
-    // "Not running" would let the cluster start a second copy, just before systemd restarts this one.
+    // "Not running" would let the cluster start a second instance, just before systemd restarts this one.
     out.verdict =
         Verdict{ocf_error,
                 with_journal_hint(

@@ -1,4 +1,4 @@
-// Turns the scheduler's scores into explanations. It makes no decisions: the scheduler's ledger has every contribution.
+// Turns the scheduler's scores into explanations. It makes no decisions: the score log has every contribution.
 #include "resmgr/explain/explain.hpp"
 
 #include <algorithm>

@@ -19,7 +19,7 @@ namespace {
 
 using cib::edit::Operations;
 
-/// In the order of the enum Supposed, because word() uses the enum as an index.
+/// In the order of the enum EventKind, because word() uses the enum as an index.
 constexpr std::array<EventOption, 20> words{{
     {EventKind::fail, "fail", "RESOURCE[@NODE]", "its monitor fails"},
     {EventKind::cleanup, "cleanup", "RESOURCE", "its failures are cleaned up"},

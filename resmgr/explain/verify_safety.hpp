@@ -11,7 +11,7 @@
 
 namespace relevo::explain {
 
-/// The facts from cluster.conf that the CIB does not have.
+/// The settings from cluster.conf that the CIB does not have.
 struct MembershipSettings {
   std::uint32_t votes = 0;   ///< of all nodes and of the quorum device
   Duration failure_grace{};  ///< how long a node must be silent before it is fenced

@@ -16,7 +16,7 @@ inline constexpr std::string_view hidden_secret = "(hidden)";
 
 /// Returns whether the name of a parameter suggests a secret. Few agents mark their secrets.
 [[nodiscard]] bool is_secret(std::string_view parameter);
-/// Returns whether the agent of the resource `thing` marks the parameter as private.
+/// Returns whether the agent of `resource` marks the parameter as private.
 using IsSecret = std::function<bool(std::string_view resource, std::string_view parameter)>;
 
 /// Returns the text with the values of secret options and the passwords of URLs replaced by `hidden_secret`.

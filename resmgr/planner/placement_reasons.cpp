@@ -1,4 +1,4 @@
-// Translates the criterion that selected each node into a stable ID from `model::choices`.
+// Translates the criterion that selected each node into a stable ID from `model::placement_reasons`.
 #include "resmgr/planner/placement_reasons.hpp"
 
 #include <set>

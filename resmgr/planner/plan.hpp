@@ -49,10 +49,11 @@ struct Action {
   std::map<std::string, std::string> meta;        ///< The CRM_meta_* attributes without the prefix.
   std::string klass, provider, type;              ///< The resource agent.
   bool runnable = true;                           ///< If false, the action is shown but not executed.
-  int priority = 0;                ///< INFINITY for post-notifications and the milestones before them. Otherwise 0.
-  std::vector<ActionId> after;     ///< The actions that this one waits for.
-  std::string reason;              ///< Why the action is in the plan, or why it is not runnable.
-  std::string placement_reason{};  ///< For a start outside a clone: why this node was chosen. See model::choices.
+  int priority = 0;             ///< INFINITY for post-notifications and the milestones before them. Otherwise 0.
+  std::vector<ActionId> after;  ///< The actions that this one waits for.
+  std::string reason;           ///< Why the action is in the plan, or why it is not runnable.
+  /// For a start outside a clone: why this node was chosen. See model::placement_reasons.
+  std::string placement_reason{};
 };
 
 /// The cluster options that limit and time the execution of a plan.

@@ -32,7 +32,7 @@ struct PlanOptions {
 
 /// What shall be done now. Errors: invalid (a document that says nothing about nodes or resources in a readable way).
 [[nodiscard]] Result<Plan> plan(const cib::Document& document, WallTime now, const PlanOptions& options = {});
-/// The same for who has read the facts already.
+/// The same for a caller that already has the ClusterState.
 [[nodiscard]] Plan plan(const ClusterState& facts, const PlanOptions& options = {});
 
 }  // namespace relevo::scheduler

@@ -127,7 +127,7 @@ FailedAction failed_action(const pugi::xml_node& entry) {
 
 /// In the order of the status; of an operation that has two entries the first.
 void put_failures(ClusterView& cluster, const cib::Document& document, const ClusterState& facts) {
-  std::set<std::pair<std::string_view, std::string_view>> failures;  // by node and id: those of the facts
+  std::set<std::pair<std::string_view, std::string_view>> failures;  // by node and id: those of the ClusterState
   for (const auto& record : facts.histories) {
     if (!facts.nodes[record.node].online) continue;
     for (const auto at : record.entries)

@@ -108,7 +108,7 @@ struct ClusterView {
   std::vector<TicketLine> tickets;
   std::vector<std::string> moved;     ///< resources with a cli-prefer or cli-ban constraint in force
   std::vector<std::string> warnings;  ///< what cannot be shown or is not supported
-  std::vector<std::string> safety_warnings;  ///< from advice::safety_warnings(); build() leaves it empty
+  std::vector<std::string> safety_warnings;  ///< from explain::safety_warnings(); build() leaves it empty
   std::size_t instances = 0, disabled = 0, blocked = 0;
 };
 

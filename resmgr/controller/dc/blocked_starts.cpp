@@ -93,9 +93,9 @@ std::multimap<std::string, AbsentCopy> copies_on_absent_nodes(const cib::Documen
   return all;
 }
 
-/// Returns whether the action conflicts with the copy in `left`.
+/// Returns whether the action conflicts with the instance in `absent`.
 ///
-/// Anonymous clone instances may run on many nodes, so only their promotion conflicts, and only with a promoted copy.
+/// Anonymous clone instances may run on many nodes, so only their promotion conflicts, and only with a promoted one.
 bool must_wait(const planner::Action& action, const AbsentCopy& absent) {
   if (action.kind != planner::ActionKind::resource || !action.runnable || action.node == absent.node) return false;
   const bool is_instance = !action.instance.empty() && action.instance != action.resource;
@@ -129,7 +129,7 @@ void block_if_active_elsewhere(const cib::Document& cib, planner::Plan& plan) {
   const auto all = copies_on_absent_nodes(cib);
   if (all.empty()) return;
   for (auto& action : plan.actions) {
-    // An anonymous clone can have a copy on each absent node.
+    // An anonymous clone can have an instance on each absent node.
     const auto [first, end] = all.equal_range(action.resource);
     const auto found = std::find_if(first, end, [&](const auto& copy) { return must_wait(action, copy.second); });
     if (found == end) continue;

@@ -14,7 +14,7 @@ void block_action(planner::Action& action, const std::string& why, planner::Plan
 /// Blocks the start or promotion of a resource that an absent node's history still shows as active.
 ///
 /// This applies to a node that left cleanly and to an absent node in maintenance mode. The scheduler assumes that
-/// such a node runs nothing, so it would start a second copy. The hold lasts until the node returns, or until an
+/// such a node runs nothing, so it would start a second instance. The hold lasts until the node returns, or until an
 /// administrator confirms the stop by clearing its history. Each blocked action adds a warning to the plan.
 void block_if_active_elsewhere(const cib::Document& cib, planner::Plan& plan);
 /// Blocks all promotions, and all starts except those of anonymous clone instances. Stops remain runnable.

@@ -1,4 +1,4 @@
-// Counts the copies of a resource in the operation history, and reads upper bounds of their limits.
+// Counts the instances of a resource in the operation history, and reads upper bounds of their limits.
 #include "resmgr/controller/local/limits.hpp"
 
 #include <algorithm>
@@ -16,7 +16,7 @@ namespace {
 
 constexpr std::int64_t unlimited = std::numeric_limits<std::int64_t>::max();
 
-/// A copy of the resource on another node.
+/// An instance of the resource on another node.
 struct OtherCopy {
   std::string node;
   bool promoted = false;
@@ -63,7 +63,7 @@ std::optional<OtherCopy> read_copy(const pugi::xml_node& record) {
   return copy;
 }
 
-/// Returns the copies of the requested resource on all other nodes.
+/// Returns the instances of the requested resource on all other nodes.
 std::vector<OtherCopy> other_copies(const cib::Document& cib, const OpRequest& request) {
   const auto& instance = request.operation.resource;
   const bool fencing = cib::bool_option(cib, "stonith-enabled");
@@ -134,7 +134,7 @@ class ResourceSettings {
 std::optional<LimitViolation> find_limit_violation(const cib::Document& cib, const OpRequest& request) {
   const auto& operation = request.operation;
   const bool promotes = operation.task == "promote";
-  // Starting a fence device only monitors it, so a second copy is harmless.
+  // Starting a fence device only monitors it, so a second instance is harmless.
   if ((!promotes && operation.task != "start") || operation.klass == "stonith") return std::nullopt;
   auto copies = other_copies(cib, request);
   if (promotes) std::erase_if(copies, [](const OtherCopy& copy) { return !copy.promoted; });
@@ -149,7 +149,7 @@ std::optional<LimitViolation> find_limit_violation(const cib::Document& cib, con
   if (kind == "bundle") return std::nullopt;
 
   ResourceSettings settings(cib, top);
-  // With on-fail=ignore, or with a `requires` that does not wait for fencing, a correct plan may disregard a copy.
+  // With on-fail=ignore, or with a `requires` that does not wait for fencing, a correct plan may disregard an instance.
   // A template is not read here, so it might contain either setting.
   const bool ignores_failures =
       primitive.attribute("template") || settings.may_have("on-fail", [](auto value) { return value == "ignore"; });

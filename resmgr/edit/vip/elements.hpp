@@ -33,7 +33,7 @@ pugi::xml_node set_tracker(Draft& draft, const std::string& id, const std::map<s
 
 /// Sets the OCF agent of a primitive. Adds a monitor with an interval of 10 s if the primitive has no operations.
 void set_primitive(pugi::xml_node primitive, const char* provider, const char* type);
-/// Sets a rule expression to match only the node `server`.
+/// Sets a rule expression to match only `node`.
 void set_node_expression(pugi::xml_node expression, const std::string& node);
 /// Replaces the instance attributes of a primitive by the given parameters for each node.
 /// Parameters that are equal on all nodes go into one set. The others go into one set for each node, with a rule.

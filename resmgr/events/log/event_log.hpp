@@ -31,7 +31,7 @@ struct Entry {
   // ---- Events only. The first release writes none of these fields.
   std::optional<std::int64_t> ms;  ///< the milliseconds after `at`, from 0 to 999
   std::int64_t duration_ms = 0;    ///< the duration of the operation that the event reports
-  std::string placement_reason;    ///< for a start, why that node was chosen; an ID from model::choices
+  std::string placement_reason;    ///< for a start, why that node was chosen; an ID from model::placement_reasons
   // ---- Configuration changes only
   std::string version;  ///< the resulting configuration version; empty for an event
   std::string user, client;

@@ -30,7 +30,7 @@ struct InstanceDiff {
 using InstanceDiffs = Table<InstanceIndex, InstanceDiff>;
 /// Returns the fence devices that must unfence a node before anything runs there.
 [[nodiscard]] std::vector<ResourceIndex> unfencing_devices(const ClusterState& cluster);
-/// Compares each instance with its placement. `is_saved` is PlanOptions::is_saved.
+/// Compares each instance with its placement. `secrets_masked` is PlanOptions::is_saved.
 [[nodiscard]] InstanceDiffs diff_instances(const ClusterState& cluster, const PlacementResult& placement,
                                            bool secrets_masked);
 
@@ -71,7 +71,7 @@ struct NotifyMilestones {
   ActionId actions_done = no_entry;  ///< The actions have completed.
   ActionId post_done = no_entry;     ///< The post-notifications have completed.
 };
-/// The kinds of actions that have notifications, in execution order. The values are indexes into Gates.
+/// The kinds of actions that have notifications, in execution order. The values are indexes into NotifyPhases.
 enum class NotifiedAction : std::uint8_t { demote, stop, start, promote };
 using NotifyPhases = std::array<NotifyMilestones, 4>;
 

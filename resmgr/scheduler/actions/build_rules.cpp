@@ -12,13 +12,13 @@ namespace {
 using MaybeNode = std::optional<NodeIndex>;
 
 /// One instance of a resource as a constraint sees it, with its current and assigned node. `states` has the state of
-/// each primitive in it, so a group has several. A resource that is not cloned has one Copy.
+/// each primitive in it, so a group has several. A resource that is not cloned has one InstanceStates.
 struct InstanceStates {
   MaybeNode current, assigned;
   std::vector<StateIndex> states;
 };
 
-/// Builds the rules. Each `tie_*` method handles one source of dependencies.
+/// Builds the rules. Each `add_*_rules` method handles one source of dependencies.
 class RuleBuilder {
  public:
   RuleBuilder(const ClusterState& cluster, const PlacementResult& placement, const InstanceDiffs& diffs)
@@ -211,7 +211,7 @@ void RuleBuilder::collect(ResourceIndex resource, std::uint32_t instance, bool p
     for (const ResourceIndex child : row.children) collect(child, instance, promotion, as_first, to);
     return;
   }
-  std::optional<ResourceIndex> parts[5];  // Indexed by Part.
+  std::optional<ResourceIndex> parts[5];  // Indexed by BundlePart.
   for (const ResourceIndex child : row.children)
     parts[static_cast<std::size_t>(cluster_.resources[child].part)] = child;
   const auto& [none, content, address, container, connection] = parts;
@@ -274,7 +274,7 @@ void RuleBuilder::add_replica_rules() {
     const Resource& row = cluster_.resources[r];
     if (row.kind != ResourceKind::bundle) continue;
     for (std::uint32_t k = 0; k < instance_count(r); ++k) {
-      std::optional<InstanceIndex> parts[5];  // Indexed by Part.
+      std::optional<InstanceIndex> parts[5];  // Indexed by BundlePart.
       for (const ResourceIndex child : row.children)
         if (const Resource& c = cluster_.resources[child]; k < c.instances.count)
           parts[static_cast<std::size_t>(c.part)] = c.instances[k];
@@ -349,7 +349,8 @@ void RuleBuilder::add_order_rules() {
         for (auto next = begin; next != end; ++next)
           if (std::find(chain.begin(), chain.end(), next->second) == chain.end()) {
             chain.push_back(next->second);
-            order(resource_state(next->second, false, instances_of(next->second, false, true)), member_state, false, true);
+            order(resource_state(next->second, false, instances_of(next->second, false, true)), member_state, false,
+                  true);
           }
       }
     }

@@ -12,7 +12,7 @@
 namespace relevo::scheduler {
 namespace {
 
-/// Computes the Need of single instances.
+/// Computes the InstanceDiff of single instances.
 class InstanceComparer {
  public:
   InstanceComparer(const ClusterState& cluster, const PlacementResult& placement, bool secrets_masked)

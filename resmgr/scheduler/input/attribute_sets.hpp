@@ -43,7 +43,7 @@ class AttributeSets {
   AttributeSets(const pugi::xml_node& configuration, WallTime now, std::chrono::seconds utc_offset, Notes* notes)
       : configuration_(configuration), now_(now), utc_offset_(utc_offset), notes_(notes) {}
 
-  /// Creates an evaluator for use after read_facts(). It reports no warnings, so that none appears twice.
+  /// Creates an evaluator for use after read_cluster_state(). It reports no warnings, so that none appears twice.
   explicit AttributeSets(const ClusterState& cluster)
       : AttributeSets(cluster.configuration, cluster.now, cluster.utc_offset, nullptr) {}
 

@@ -207,7 +207,7 @@ struct Operation {
 /// for the others.
 ///
 /// `result` and `expected` are OCF exit codes. The common ones are 0 (success), 7 (not running) and 8 (promoted).
-/// `Code` in op_history.cpp lists all of them. `status` is the execution status, as in `executor::OpStatus`:
+/// `OcfCode` in op_history.cpp lists all of them. `status` is the execution status, as in `executor::OpStatus`:
 ///
 ///     -1 pending        2 timed out        5 hard error       8 not connected      11 secrets not available
 ///      0 done           3 not supported    6 fatal error      9 invalid request

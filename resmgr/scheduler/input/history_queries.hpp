@@ -16,7 +16,7 @@ namespace relevo::scheduler {
 enum class ParameterChange : std::uint8_t { none, reload, restart };
 
 /// Compares the digests of a history entry with the current parameters of the instance and of `operation`.
-/// `is_saved` means that private parameters may be masked in the CIB, so a change to only those is ignored.
+/// `secrets_masked` means that private parameters may be masked in the CIB, so a change to only those is ignored.
 [[nodiscard]] ParameterChange parameter_change(const ClusterState& cluster, const HistoryEntry& entry,
                                                InstanceIndex instance, NodeIndex node,
                                                std::optional<OperationIndex> operation, bool secrets_masked);

@@ -1,5 +1,5 @@
 // Interprets operation histories: the role of each resource on each node, unresolved failures, unfinished live
-// migrations, and the nodes that must be fenced as a result. Internal to facts*.cpp and placement.cpp.
+// migrations, and the nodes that must be fenced as a result. Internal to the CIB readers and placement.cpp.
 #pragma once
 
 #include "resmgr/scheduler/input/cluster_state.hpp"

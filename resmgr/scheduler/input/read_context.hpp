@@ -1,4 +1,5 @@
-// The state and the helpers that the CIB readers share while read_facts() fills the tables. Internal to the scheduler.
+// The state and the helpers that the CIB readers share while read_cluster_state() fills the tables.
+// Internal to the scheduler.
 #pragma once
 
 #include <string>
@@ -17,7 +18,7 @@ struct ResourceRef {
   std::optional<std::uint32_t> number{};
 };
 
-/// The context of one read_facts() call: the tables under construction and lookup indexes for them.
+/// The context of one read_cluster_state() call: the tables under construction and lookup indexes for them.
 struct ReadContext {
   ClusterState& cluster;
   AttributeSets& sets;
@@ -33,7 +34,7 @@ struct ReadContext {
   std::vector<Attribute> resource_defaults{};  ///< The cached rsc_defaults. Valid only if `defaults_vary` is false.
   bool defaults_vary = false;                  ///< rsc_defaults has rules, so it is evaluated for each resource.
 
-  /// Stores a generated string, and returns a view that stays valid for the lifetime of the facts.
+  /// Stores a generated string, and returns a view that stays valid for the lifetime of the ClusterState.
   std::string_view store_string(std::string text) { return cluster.strings.emplace_back(std::move(text)); }
   template <class... Args>
   void warn(fmt::format_string<Args...> format, Args&&... args) {
@@ -63,11 +64,11 @@ void read_histories(ReadContext& in);
 void read_constraints(ReadContext& in);
 /// Generates the parameters of the implicit resources of bundles. The instances must exist.
 void generate_bundle_parameters(ReadContext& in);
-/// Returns the IP address `steps` addresses after `first`. Returns `first` unchanged if it is not an IP address.
+/// Returns the IP address `offset` addresses after `first`. Returns `first` unchanged if it is not an IP address.
 [[nodiscard]] std::string address_after(std::string_view first, std::uint32_t offset);
 
 /// Parses the attribute `name` as a boolean, score, duration or count. `into` keeps its value if the attribute is
-/// absent or invalid. An invalid value also adds a warning that names the element `of`.
+/// absent or invalid. An invalid value also adds a warning that names `element_id`.
 template <class Value>
 void read_value(ReadContext& in, const std::vector<Attribute>& from, std::string_view name, Value& into,
                 std::string_view element_id);
@@ -75,7 +76,7 @@ void read_value(ReadContext& in, const std::vector<Attribute>& from, std::string
 [[nodiscard]] std::optional<Role> parse_role(std::string_view text);
 /// Returns the task for an action name, or AgentTask::other for a custom action.
 [[nodiscard]] AgentTask task_of(std::string_view operation);
-/// Returns the response to a failure of the operation. `written` is the configured on-fail, if any. The default applies
+/// Returns the response to a failure of the operation. `configured` is its on-fail setting, if any. The default applies
 /// if that value is absent or does not apply to the operation.
 [[nodiscard]] OnFail effective_on_fail(const ClusterState& cluster, const Resource& resource,
                                        const Operation& operation, std::optional<OnFail> configured);

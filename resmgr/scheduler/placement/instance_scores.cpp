@@ -1,5 +1,5 @@
 // Computes the scores of single clone instances. Placement decides for a clone as a whole, but users and scripts read
-// scores per instance, so this file records them in the ledger afterwards.
+// scores per instance, so this file records them in the score log afterwards.
 #include <algorithm>
 #include <numeric>
 

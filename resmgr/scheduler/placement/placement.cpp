@@ -336,7 +336,7 @@ void Placer::leave_unassigned(InstanceIndex instance, Outcome outcome, std::opti
   assignment.outcome = outcome;
   assignment.because_of = because_of;
   const auto& row = cluster_.instances[instance];
-  // If the scores do not explain why the instance has no node, the ledger gets a ban on all nodes with the reason.
+  // If the scores do not explain why the instance has no node, the score log gets a ban on all nodes with the reason.
   const bool regardless_of_scores = outcome == Outcome::surplus || outcome == Outcome::primary_stopped ||
                                     outcome == Outcome::member_stopped || outcome == Outcome::failed ||
                                     is_disabled(row.resource);

@@ -1,5 +1,4 @@
-// Declares the placement algorithm behind place_resources() and its working state. Internal to places*.cpp.
-// In a colocation, "follower" means the dependent resource and "leader" means the primary. A "copy" is an instance.
+// Declares the placement algorithm behind place_resources() and its working state. Internal to this directory.
 #pragma once
 
 #include <limits>
@@ -34,7 +33,7 @@ class Placer {
   /// By ResourceIndex: whether the resource is already included in a sum. This ends cycles and prevents double
   /// counting.
   using Visited = std::vector<bool>;
-  /// Score contributions for the ledger. A function that gets a null Journal records nothing.
+  /// Score contributions for the score log. A function that gets a null `log` records nothing.
   using Contributions = std::vector<Contribution>;
   enum class Stage : std::uint8_t { waiting, being_placed, placed };
   /// Options for breaking ties between equal totals.
@@ -63,10 +62,10 @@ class Placer {
   };
 
   // placement.cpp: the order of placement, and decisions that need no scores
-  /// Returns the top-level resources in the order in which they are placed. place() moves primaries ahead.
+  /// Returns the top-level resources in placement order. place_with_primaries() moves primaries ahead.
   [[nodiscard]] std::vector<ResourceIndex> placement_order() const;
   /// Returns the scores that rank a resource in the order of placement: its base scores, with -INFINITY where a
-  /// mandatory primary cannot run. The stickiness of clone instances is excluded. `claims` caches the results.
+  /// mandatory primary cannot run. The stickiness of clone instances is excluded. `cache` stores the results.
   const NodeScores& ranking_scores(ResourceIndex resource, std::vector<NodeScores>& cache) const;
   void place_with_primaries(ResourceIndex top);
   void collect_primaries(ResourceIndex resource, std::vector<ResourceIndex>& primaries) const;
@@ -119,7 +118,7 @@ class Placer {
   void add_dependent_scores(NodeScores& scores, const Colocation& colocation, ColocationIndex cause, Visited& visited,
                             Contributions* log) const;
   /// Adds `other` weighted by `score`, unless the last-node rule prevents it. Returns whether it was added.
-  /// `as` is the template for the recorded contributions.
+  /// `prototype` is the template for the recorded contributions.
   bool add_weighted(NodeScores& scores, const NodeScores& other, Score score, Contribution prototype,
                     Contributions* log) const;
   /// Returns true if an available node has a total of 0 or more and the `needed` capacity.
@@ -208,9 +207,9 @@ class Placer {
   // instance_scores.cpp: the scores of single instances
   /// Returns the score of a placed instance on its assigned node: its base score plus a positive promotion score.
   [[nodiscard]] Score assigned_score(InstanceIndex instance) const;
-  /// Records the scores of each instance of a placed clone in the ledger. It changes no placement.
+  /// Records the scores of each instance of a placed clone in the score log. It changes no placement.
   void log_instance_scores(ResourceIndex clone, const std::vector<ResourceIndex>& primitives);
-  /// Records -INFINITY for the instance in the ledger on each node for which `is_banned` returns true.
+  /// Records -INFINITY for the instance in the score log on each node for which `is_banned` returns true.
   template <class Test>
   void log_bans(InstanceIndex instance, ScoreCause because, std::optional<ResourceIndex> other, const Test& is_banned) {
     for (const NodeIndex n : cluster_.nodes.indexes())
@@ -236,7 +235,7 @@ class Placer {
   std::vector<Utilization> reserved_;
   Contributions log_;
   bool by_capacity_;                                        ///< placement-strategy is not `default`.
-  mutable int depth_ = 0;                                   ///< See Descent.
+  mutable int depth_ = 0;                                   ///< See DepthGuard.
   int current_priority_ = std::numeric_limits<int>::min();  ///< The priority of the resource that is being placed.
   /// True while total_scores() evaluates a dependent that was reached through a colocation with a finite score.
   mutable bool in_optional_colocation_ = false;

@@ -380,7 +380,7 @@ void Placer::place_unique(ResourceIndex clone, const NodeScores& scores, const N
 /// Places the containers like a unique clone. The address, the connection and the bundled primitive follow them.
 void Placer::place_bundle(ResourceIndex bundle) {
   const auto& row = cluster_.resources[bundle];
-  std::optional<ResourceIndex> parts[5];  // Indexed by Part.
+  std::optional<ResourceIndex> parts[5];  // Indexed by BundlePart.
   for (const auto part : row.children) parts[static_cast<std::size_t>(cluster_.resources[part].part)] = part;
   const auto& [none, content, address, container, connection] = parts;
   if (!container) return;

@@ -9,7 +9,7 @@
 namespace relevo::scheduler {
 namespace {
 
-/// Returns a dependent's preference weighted by a colocation score: wish * score / INFINITY.
+/// Returns a dependent's preference weighted by a colocation score: preference * score / INFINITY.
 /// The result is rounded to the nearest integer, with halves away from 0. A nonzero product never becomes 0.
 Score weighted(Score preference, Score score) {
   // In an anti-colocation, a node that the dependent avoids does not attract the primary.

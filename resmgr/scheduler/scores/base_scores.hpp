@@ -1,5 +1,5 @@
-// Base scores ("wishes"): the score of each resource on each node from the configuration and the status alone, before
-// colocations apply.
+// Base scores: the score of each resource on each node from the configuration and the status alone, before colocations
+// apply.
 #pragma once
 
 #include <vector>
@@ -22,7 +22,7 @@ struct BaseScores {
   Table<InstanceIndex, std::vector<NodeScore>> of_instances;
   /// The scores of location constraints for the promoted role. A row is empty if the resource has no such constraint.
   Table<ResourceIndex, NodeScores> promotion;
-  std::vector<Contribution> contributions;  ///< All of the above with their causes, for the ledger.
+  std::vector<Contribution> contributions;  ///< All of the above with their causes, for the score log.
 };
 
 /// Computes the base scores.

@@ -1,4 +1,4 @@
-// The score log ("ledger"). It records every contribution to a score with its cause, so that a placement can be
+// The score log. It records every contribution to a score with its cause, so that a placement can be
 // explained. A score is exactly the sum of its contributions.
 #pragma once
 
@@ -33,8 +33,8 @@ enum class ScoreCause : std::uint8_t {
   agent,                ///< The promotion score that the agent has set.
   no_agent_score,       ///< The agent has set no promotion score.
   promote_failed,       ///< A promote has just failed.
-  held,                 ///< The instance must be left where it is. Place::outcome has the reason.
-  unavailable,  ///< The instance is not placed regardless of scores (Place::outcome), or the node is unavailable.
+  held,                 ///< The instance must be left where it is. Assignment::outcome has the reason.
+  unavailable,  ///< The instance is not placed regardless of scores (Assignment::outcome), or the node is unavailable.
   occupied,     ///< Instances that were placed earlier have filled the node.
 };
 

@@ -54,7 +54,7 @@ bool is_promotable(const ClusterState& cluster, ResourceIndex resource) {
 }
 
 /// Returns whether the node is unclean because it or its cluster process is unreachable.
-/// The FenceCause values from `gone` to `never_seen` are the membership failures.
+/// The FenceCause values from `left_membership` to `never_seen` are the membership failures.
 bool is_lost(const Node& node) {
   return node.unclean &&
          (!node.online || (node.fence_cause != FenceCause::none && node.fence_cause <= FenceCause::never_seen));
