@@ -90,7 +90,7 @@ class ScoreCalculator {
   [[nodiscard]] Instant propagation_deadline(const Instance& instance) const;
   /// Returns whether the score is lowered by a check that may be about to fail on the other nodes too.
   [[nodiscard]] bool may_fail_on_all_nodes(const Instance& instance) const;
-  /// Applies the publication delays to `worth`, and returns the score to publish now.
+  /// Applies the publication delays to `score`, and returns the score to publish now.
   [[nodiscard]] NodeScore delayed_score(const Instance& instance, NodeScore score, Instant now, const IsHeld& is_held);
 
   Rules rules_;

@@ -1,4 +1,4 @@
-// The D-Bus messages that query the state of a systemd unit. This file does no I/O; the tracker's Inquiry sends them.
+// The D-Bus messages that query the state of a systemd unit. This file does no I/O; AsyncCheck sends them.
 // Source: the D-Bus specification, "Authentication Protocol" and "Message Protocol"; org.freedesktop.systemd1(5).
 #pragma once
 

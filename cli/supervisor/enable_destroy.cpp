@@ -78,7 +78,7 @@ Status back_up_cluster_files(const io::Root& root) {
   };
   std::vector<std::string> all;
   for (const auto& entry : fs::directory_iterator(root.state_dir(), error))
-    // `prepared` holds the files of a pending cluster setup (hostd/staging.cpp).
+    // `prepared` holds the files of a pending cluster setup (cli/hostd/helper/staging.cpp).
     if (const auto name = entry.path().filename(); name != "prepared" && name != "destroyed")
       all.push_back(entry.path().string());
   for (const auto& file : {root.authkey(), root.corosync_authkey(), configs[0], configs[1]})

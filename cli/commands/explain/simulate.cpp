@@ -4,7 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "resmgr/status/pacemaker/plan_text.hpp"  // must be first: it uses `advice::` for relevo::advice
+#include "resmgr/status/pacemaker/plan_text.hpp"  // must be first: it uses `explain::` for relevo::explain
 //
 #include "cli/commands/explain/explain.hpp"
 #include "cli/commands/explain/input.hpp"

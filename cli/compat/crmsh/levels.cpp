@@ -118,7 +118,7 @@ Command move_command(std::string action) {
   return {"RESOURCE [NODE] [LIFETIME] [force]",
           [action = std::move(action)](const Words& more) { return move_resource(action, more); }};
 }
-/// Returns a command that runs a tool with `words`. If `takes` is not empty, the first argument is appended.
+/// Returns a command that runs a tool with `words`. If `usage` is not empty, the first argument is appended.
 Command tool_alias(std::string usage, std::string name, Words words) {
   const bool takes_argument = !usage.empty();
   return {std::move(usage), [name = std::move(name), words = std::move(words), takes_argument](const Words& more) {

@@ -1,4 +1,4 @@
-// The `cib` level of crm, which manages shadow CIBs through crm_shadow. The code calls a shadow CIB a copy.
+// The `cib` level of crm, which manages shadow CIBs through crm_shadow.
 #pragma once
 
 #include <string>

@@ -70,7 +70,7 @@ int remove(Call& call);
 /// cluster. Returns the agent's exit code.
 int run_agent(Call& call);
 
-/// Returns the value of --timeout, or `otherwise` if the option is missing. Errors: invalid.
+/// Returns the value of --timeout, or `fallback` if the option is missing. Errors: invalid.
 Result<Duration> time_limit(const Call& call, Duration fallback);
 
 /// A node on which a resource is active.

@@ -68,7 +68,7 @@ std::vector<cib::Operation> role_operations(const Call& call, const std::optiona
               : cib::edit::unset_meta_attribute(document, call.id, "target-role");
 }
 
-/// Returns the operations that revert verbs::ban(). They restore an existing ban that it would replace.
+/// Returns the operations that revert edit::ban(). They restore an existing ban that it would replace.
 std::vector<cib::Operation> unban_operations(const cib::Document& document, const edit::MoveRequest& ban) {
   const auto id = fmt::format("cli-ban-{}-on-{}", ban.resource, ban.node);
   std::vector<cib::Operation> operations;

@@ -44,7 +44,7 @@ struct Route {
   std::string_view method;                ///< GET never changes anything; POST requires a matching Origin header
   std::string_view path;                  ///< below /relevo/v1/; a trailing `/` means that a name follows
   Role role;                              ///< the minimum role; a change can require a higher one (change_request.hpp)
-  std::vector<std::string_view> members;  ///< the allowed body members; read_order() checks those of a change
+  std::vector<std::string_view> members;  ///< the allowed body members; parse_change_request() checks those of a change
 };
 [[nodiscard]] std::span<const Route> routes();
 

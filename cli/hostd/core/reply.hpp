@@ -1,5 +1,5 @@
 // The reply to a request and the callbacks that deliver it. Local commands, other hosts and the web UI use the same
-// types. A request consists of an operation name (`what`) and JSON arguments (`words`).
+// types. A request consists of an operation name and JSON arguments.
 #pragma once
 
 #include <functional>

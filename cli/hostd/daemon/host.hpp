@@ -34,8 +34,8 @@ class Host : public Accounts {
   /// Opens the TLS port and the local socket, and starts the periodic tasks. Errors: a socket cannot be opened, for
   /// example because the port is in use.
   Status listen();
-  /// Calls `go` after the first synchronization with the other hosts, which takes at most 2 s. Logins and sessions wait
-  /// for it, because a session or a role may have been revoked while this host was down.
+  /// Calls `callback` after the first synchronization with the other hosts, which takes at most 2 s. Logins and
+  /// sessions wait for it, because a session or a role may have been revoked while this host was down.
   void after_initial_sync(std::function<void()> callback);
   io::TlsServer& server() { return *server_; }
   /// Serves HTTP on the same port. Browsers and hosts share a limit of 256 connections, with 32 for each address.

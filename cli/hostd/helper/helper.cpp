@@ -282,7 +282,7 @@ void Helper::check_account(const nlohmann::json& args, const Responder& responde
 }
 
 void Helper::stop_without_coordinator() {
-  if (!children_.empty()) return;  // a command is running, possibly the stop; Leaving calls again in a second
+  if (!children_.empty()) return;  // a command, possibly the stop, is running; CoordinatedStop retries in a second
   log::write(Level::notice, "the host that led the stop of several is silent: this one stops by itself");
   run_cluster_command("stop", {{}, [](const Reply& reply) {
                                  if (!reply.ok()) log::write(Level::error, reply.message());

@@ -1,5 +1,5 @@
-// The helper's requests for the event history (the journal). The helper reads the history for the web UI and for other
-// nodes, and merges the events that other nodes recorded while this one was offline.
+// The helper's requests for the event history. The helper reads the history for the web UI and for other nodes,
+// and merges the events that other nodes recorded while this one was offline.
 #pragma once
 
 #include <string>

@@ -1,4 +1,4 @@
-// The facts about a host that commands use to verify their result. Some take time to find, so the caller asks for them.
+// Information about a host that commands use to verify their result. Items that are slow to collect must be requested.
 #pragma once
 
 #include <nlohmann/json.hpp>
@@ -9,7 +9,7 @@
 
 namespace relevo::cli::hostd {
 
-/// Adds facts to the answer to a `node` request, and sends it.
+/// Adds these members to the reply to a `node` request, and sends the reply.
 ///
 /// - `outdated`, always: whether an upgrade has replaced the program of this process.
 /// - `resolved`, for the names in the request's `resolve`: the IP addresses of each name on this host.

@@ -42,7 +42,7 @@ struct Holders {
 [[nodiscard]] std::vector<cib::Operation> undo_operations(const cib::Document& current, const cib::Document& original,
                                                           const ImportPlan& plan);
 
-/// Returns the cluster node name for a Server::name of the plan.
+/// Returns the cluster node name for a NodeFile::name of the plan.
 [[nodiscard]] std::string node_of(const ImportPlan& plan, const std::string& server);
 /// Returns the tracker's parameters for one node, sorted by name. See docs/internals/agents.md, "The tracker".
 [[nodiscard]] edit::Pairs tracker_parameters(const ImportPlan& plan, const std::string& server);

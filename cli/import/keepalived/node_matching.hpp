@@ -15,7 +15,7 @@ struct Host {
   std::vector<std::string> addresses;
 };
 
-/// Matches each file to a host, and sets `name`, `node` and `address` of its Server.
+/// Matches each file to a host, and sets `name`, `node` and `address` of its NodeFile.
 ///
 /// A name from the command line decides if there is one. Otherwise the criteria are, in order: a source address in
 /// the file, the router_id, and the path. A single file that matches no host belongs to `this_host`.

@@ -12,7 +12,7 @@
 
 namespace relevo::cli::keepalived {
 
-/// The result of analyzing the files. `services` points into `node_files`, so a Plan may be moved but not copied.
+/// The result of analyzing the files. `services` points into `node_files`, so the plan may be moved but not copied.
 struct ImportPlan {
   std::vector<NodeFile> node_files;
   std::vector<Service> services;  ///< empty if the files have errors

@@ -1,5 +1,5 @@
 // Preflight checks for an import. Each node reports whether keepalived runs and which checks and scripts work.
-// A temporary resource (the scout) collects the reports. See docs/internals/agents.md, "The tracker".
+// A temporary preflight resource collects the reports. See docs/internals/agents.md, "The tracker".
 #pragma once
 
 #include <chrono>
@@ -38,7 +38,7 @@ using Reports = std::map<std::string, PreflightReport>;
 /// Returns the plan, adapted to the preflight results.
 ///
 /// Missing interfaces are replaced where possible. A check of weight 0 that fails on all nodes is ignored until it
-/// first passes. The resulting findings are added both to the plan and to `news`.
+/// first passes. The resulting findings are added both to the plan and to `new_findings`.
 [[nodiscard]] ImportPlan apply_preflight_results(ImportPlan plan, const Reports& reports,
                                                  std::vector<Finding>& new_findings);
 /// Returns an error message if enable_script_security forbids a check or script, and otherwise an empty string.

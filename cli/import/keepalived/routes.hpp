@@ -15,7 +15,7 @@ namespace relevo::cli::keepalived {
 /// they start after the addresses. Returns the resource IDs.
 std::vector<std::string> add_routes(edit::Draft& draft, pugi::xml_node group, const ImportPlan& plan,
                                     const Service& service);
-/// Restricts a clone to the nodes in `by_server`, and removes its other location constraints.
+/// Restricts a clone to the nodes in `by_node`, and removes its other location constraints.
 /// With `resource-discovery=exclusive`, other nodes are not probed. An identical route or service that exists there
 /// for another reason is therefore not stopped.
 void restrict_clone_to_nodes(edit::Draft& draft, const std::string& clone,

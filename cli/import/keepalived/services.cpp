@@ -187,7 +187,7 @@ class ServiceBuilder {
 
   const std::vector<NodeFile>& node_files_;
   std::vector<Service> services_;
-  std::vector<std::vector<std::size_t>> node_indexes_;  ///< for each service, the Server index of each candidate
+  std::vector<std::vector<std::size_t>> node_indexes_;  ///< for each service, the NodeFile index of each candidate
   std::map<std::string, std::size_t> by_address_;
   std::map<RouterKey, std::size_t> by_router_;
 };

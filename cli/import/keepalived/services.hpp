@@ -25,7 +25,7 @@ struct Service {
   SourceLocation at;
   std::vector<VirtualAddress> addresses;                ///< from all files, without duplicates
   std::vector<Candidate> candidates;                    ///< one for each node whose file has the service
-  std::vector<std::vector<const Instance*>> instances;  ///< for each candidate; they point into its Server
+  std::vector<std::vector<const Instance*>> instances;  ///< for each candidate; they point into its NodeFile
   std::vector<const SyncGroup*> groups;                 ///< for each candidate; null if it has no sync group
 };
 

@@ -113,7 +113,7 @@ struct Host {
   std::map<std::uint64_t, AgentRun> agents;
   std::map<std::string, Service> services;
   std::optional<Duration> agent_time;  ///< overrides the random duration of resource agents
-  /// Without fencing, nothing can stop this host from holding a second copy until this time.
+  /// Without fencing, nothing can stop this host from running a second instance of a resource until this time.
   Instant unprotected_until;
 
   // The test client of this host sends one change at a time. Each sets the host's own property to a greater value.

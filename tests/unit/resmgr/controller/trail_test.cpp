@@ -1,4 +1,4 @@
-// Tests for Trail, which shows whether one configuration contains all changes of another.
+// Tests for ConfigAncestry, which shows whether one configuration contains all changes of another.
 #include <catch2/catch.hpp>
 
 #include "resmgr/controller/replica/config_ancestry.hpp"

@@ -27,7 +27,7 @@ using CreationTime = std::uint64_t;
 /// Returns the built-in check that is equivalent to `script`, or nothing if the script must be run.
 /// On a host without systemd, a `systemctl` command is run as a script, because the host may have a substitute for it.
 [[nodiscard]] std::optional<BuiltinCheck> builtin_check_for(const std::string& script);
-/// Runs a carrier, file or process check, and returns whether it passes. For the other kinds, use Inquiry.
+/// Runs a carrier, file or process check, and returns whether it passes. For the other kinds, use AsyncCheck.
 /// `cached_process` caches a matching process between calls. While that process exists, /proc need not be searched.
 [[nodiscard]] bool run_local_check(const BuiltinCheck& builtin, std::string* cached_process = nullptr);
 

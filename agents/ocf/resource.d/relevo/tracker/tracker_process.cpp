@@ -1,5 +1,5 @@
 // The I/O of the tracker process: it runs checks, writes node attributes with attrd_updater, and runs notify scripts.
-// Judge computes the scores, and Teller selects the events.
+// ScoreCalculator computes the scores, and NotifyState selects the events.
 #include "agents/ocf/resource.d/relevo/tracker/tracker_process.hpp"
 
 #include <sys/stat.h>

@@ -19,7 +19,7 @@
 
 namespace relevo::agents::tracker {
 
-/// Drives a Judge and a Teller from the event loop.
+/// Drives a ScoreCalculator and a NotifyState from the event loop.
 class TrackerProcess {
  public:
   /// The names and paths that the process takes from its OCF environment.
