@@ -90,14 +90,13 @@ std::size_t remove_folder(const std::string& lab) {
   return removed;
 }
 
-/// A lab that nobody will ever take down: its `up` or its owner was killed.
+}  // namespace
+
 bool is_orphan(const std::string& name) {
   const auto lab = load(name);
   if (!lab || !lab->ready) return true;
   return lab->owner.pid != 0 && !is_alive(lab->owner);
 }
-
-}  // namespace
 
 Result<std::size_t> take_down(const std::string& name) {
   if (auto named = check_lab_name(name); !named) return pass(named.error());

@@ -17,6 +17,9 @@ Status bring_up(Lab lab, const std::function<void(const std::string&)>& tell);
 /// Gives how many things were removed.
 Result<std::size_t> take_down(const std::string& name);
 
+/// Returns whether a lab is incomplete or its owner has exited. The result is reliable only while its lock is held.
+[[nodiscard]] bool is_orphan(const std::string& name);
+
 /// Removes what labs left behind whose command was killed: half made, or owned by a process that is dead.
 void sweep();
 

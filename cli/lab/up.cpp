@@ -65,7 +65,8 @@ Status bring_up(Lab lab, const std::function<void(const std::string&)>& tell) {
   sweep();
   auto lock = Lock::take(lab.name, std::chrono::seconds(10));
   if (!lock) return pass(lock.error());
-  if (load(lab.name))
+  // sweep() skips a lab whose lock is busy, so the remains of a killed command may still be here.
+  if (!is_orphan(lab.name))
     return fail(ErrorKind::exists, "lab '{}' is up already: 'relevo lab down --name {}' removes it", lab.name,
                 lab.name);
   static_cast<void>(take_down(lab.name));  // namespaces whose records are gone

@@ -1,4 +1,5 @@
 """A bare lab from its making to its end: isolation, power, faults, and nothing left behind."""
+import fcntl
 import json
 import os
 import signal
@@ -177,6 +178,20 @@ def finished(name):
         return False
 
 
+def abandoned_while_locked(name: str) -> None:
+    """A child of a killed command can hold the lab's lock a little longer. The next `up` must still replace the lab."""
+    with open(f"/run/relevo-lab/{name}.lock", "a", encoding="utf-8") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        with open(f"/run/relevo-lab/{name}/lab.json", "r+", encoding="utf-8") as file:
+            record = json.load(file)
+            file.seek(0)
+            file.truncate()
+            json.dump({**record, "ready": False}, file)
+        up = subprocess.Popen([RELEVO, "lab", "up", "--bare", "--name", name], stdout=subprocess.DEVNULL)
+        time.sleep(0.5)
+    expect(up.wait(timeout=60) == 0, "an incomplete lab is replaced even if its lock was busy at first")
+
+
 def killed_up(lab):
     """A command that is killed in the middle is cleaned up by the next one, and a lab's owner takes it along."""
     name = lab.name + "k"
@@ -190,6 +205,7 @@ def killed_up(lab):
     done = run(RELEVO, "lab", "up", "--bare", "--name", name)
     expect("is up" in done.stdout, "a lab whose up was killed can be made anew")
     expect(lab.sh("nodo1", "true") == "", "and the other lab was not touched")
+    abandoned_while_locked(name)
     run(RELEVO, "lab", "down", "--name", name)
     wait_until(f"nothing is left of it: {traces(name)}", lambda: not traces(name), 5)
 
