@@ -145,9 +145,8 @@ Status check_move(const cib::Document& document, const Move& move) {
     const bool reached = move.away ? p.to != move.node && !p.to.empty() : p.to == move.node;
     if (!reached)
       return fail(
-          "Unable to move resource '{0}' using a location constraint. Current location of the resource may be affected "
-          "by "
-          "some other constraint: see 'relevo explain {0}'. Nothing was changed.",
+          "Unable to move resource '{0}': a location constraint would not have that effect. Run 'relevo explain "
+          "{0}' to see why. Nothing was changed.",
           move.resource);
   }
   if (move.remove_constraint.empty()) return {};

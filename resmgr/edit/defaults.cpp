@@ -37,7 +37,7 @@ void check_defaults(DefaultsKind kind, const Pairs& values, EditResult& change) 
     if (is_time && !value.empty() && !parse_duration(value))
       change.warnings.push_back(invalid_duration_message(name, value));
   }
-  change.warnings.emplace_back("Defaults do not apply to resources which override them with their own defined values");
+  change.warnings.emplace_back("A resource or operation that sets one of these options itself keeps its own value");
 }
 
 /// Adds, changes or removes nvpairs in one set. Unlike update_block(), it also edits a set that has a rule.

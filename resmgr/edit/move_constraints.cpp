@@ -97,9 +97,8 @@ EditResult ban(const EditContext& context, const MoveRequest& request) {
   const RuleIds ids{id + "-rule", id + "-expr", id + "-lifetime"};
   change.operations.push_back({cib::Verb::create, "constraints", location_text(request, id, ids, "-INFINITY")});
   change.warnings.push_back(
-      fmt::format("Creating location constraint '{0}' with a score of -INFINITY for resource {1} on {2}.\n"
-                  "\tThis will prevent {1} from {3} on {2} until the constraint is removed\n"
-                  "\tThis will be the case even if {2} is the last node in the cluster",
+      fmt::format("The new constraint '{0}' bans {1} from {3} on {2}, even if no other node is left. "
+                  "Run 'pcs resource clear {1}' to remove it",
                   id, request.resource, request.node, request.promoted ? "being promoted" : "running"));
   return change;
 }

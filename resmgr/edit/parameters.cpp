@@ -95,9 +95,9 @@ void check_parameters(const EditContext& context, const std::string& resource, c
     if (!duplicates.empty())
       change.add_forceable_error(
           context,
-          fmt::format("Value '{}' of option '{}' is not unique across '{}' resources. Following resources "
-                      "are configured with the same value of the instance attribute: {}",
-                      value, parameter.name, to_string(agent), quoted(duplicates)),
+          fmt::format(
+              "'{}' is already in use: option '{}' must be unique among '{}' resources. The value is set in: {}", value,
+              parameter.name, to_string(agent), quoted(duplicates)),
           parameter.name);
   }
 }

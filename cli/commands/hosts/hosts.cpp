@@ -441,9 +441,9 @@ int cluster_main(const Args& args) {
     return hostd::client::print_errors(all_known.error());
   if (args[0] == "status") return show_clusters(names);
   if (args[0] == "stop" && !all && !force && stop_costs_quorum(prefix, names))
-    return print_error(
-        {"Stopping the node(s) will cause a loss of the quorum, use --force to override"},
-        "the others would stop what they run. 'pcs node standby NODE' empties a node and keeps its vote");
+    return print_error({"The remaining nodes would lose quorum. To stop anyway, use --force"},
+                       "without quorum, they stop their resources. 'pcs node standby NODE' moves resources away and "
+                       "keeps the node's vote");
   return hostd::client::run_on_hosts(root, args[0], names, seconds);
 }
 

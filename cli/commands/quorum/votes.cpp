@@ -85,8 +85,10 @@ int unblock(const std::vector<std::string>& args) {
   if (!is_waiting(*report)) return print_error({"cluster is not waiting for nodes to establish quorum"});
   const auto missing = missing_nodes(*report);
   if (missing.empty()) return print_error({"no unjoined nodes found"});
-  const auto danger = fmt::format("If node(s) '{}' are not powered off or they do have access to shared resources, data corruption and/or cluster "
-                                  "failure may occur", join(missing, "', '"));
+  const auto danger = fmt::format(
+      "Make sure that these nodes are powered off or cannot reach shared storage: '{}'. "
+      "Otherwise resources can run twice and corrupt data",
+      join(missing, "', '"));
   if (const auto ended = ended_by_operator(danger, force)) return *ended;
   if (const auto done = (*daemon)->command("cancel-wait-for-all"); !done) return print_error(done.error());
   const auto after = report_after_wait(**daemon);

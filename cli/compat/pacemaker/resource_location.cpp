@@ -62,8 +62,8 @@ std::optional<std::string> only_active_node(const std::vector<ActiveAt>& locatio
   if (std::count_if(locations.begin(), locations.end(), is_promoted) == 1)
     return std::find_if(locations.begin(), locations.end(), is_promoted)->node;
   fmt::print(stderr,
-             "crm_resource: Resource '{0}' not moved: active in {1} locations.\n"
-             "To prevent '{0}' from running on a specific location, specify a node.\n",
+             "crm_resource: cannot move '{0}' away from its node, because it is active on {1} nodes. Name a node with "
+             "--node.\n",
              id, locations.size());
   return std::nullopt;
 }

@@ -8,6 +8,9 @@
 namespace relevo::cli::pcs {
 namespace {
 
+constexpr std::string_view incomplete_operation =
+    "'op' needs an action and its options, such as 'op monitor interval=10s'";
+
 bool is_pair(const std::string& word) { return word.find('=') != std::string::npos; }
 
 }  // namespace
@@ -37,14 +40,12 @@ Result<edit::OperationSpecs> read_operations(const Sections& sections, bool is_u
   edit::OperationSpecs operations;
   for (const auto& [keyword, words] : sections.all()) {
     if (keyword != "op" || (is_update && words.empty())) continue;
-    if (words.size() < 2 || is_pair(words.front()))
-      return fail(ErrorKind::invalid, "When using 'op' you must specify an operation name and at least one option");
+    if (words.size() < 2 || is_pair(words.front())) return fail(ErrorKind::invalid, "{}", incomplete_operation);
     for (auto word = words.begin(); word != words.end();) {
       const auto next = std::find_if_not(word + 1, words.end(), is_pair);
       auto options = parse_pairs({word + 1, next});
       if (!options) return pass(options.error());
-      if (options->empty())
-        return fail(ErrorKind::invalid, "When using 'op' you must specify an operation name and at least one option");
+      if (options->empty()) return fail(ErrorKind::invalid, "{}", incomplete_operation);
       operations.push_back({*word, std::move(*options)});
       word = next;
     }

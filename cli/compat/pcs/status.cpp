@@ -56,9 +56,10 @@ void print_warnings(const status::ClusterView& cluster) {
     warnings.emplace_back("Fencing is off: a node that hangs may keep what it had (relevo-guard-time only bounds it)");
   warnings.insert(warnings.end(), cluster.safety_warnings.begin(), cluster.safety_warnings.end());
   if (!cluster.moved.empty()) {
-    warnings.push_back(fmt::format("Following resources have been moved and their move constraints are still in place: '{}'",
+    warnings.push_back(fmt::format("An earlier move still restricts where these resources can run: '{}'",
                                    join(cluster.moved, "', '")));
-    warnings.emplace_back("Run 'pcs constraint location' or 'pcs resource clear <resource id>' to view or remove the constraints, respectively");
+    warnings.emplace_back(
+        "List the constraints with 'pcs constraint location', and remove them with 'pcs resource clear RESOURCE'");
   }
   if (warnings.empty()) return;
   fmt::print("\nWARNINGS:\n");

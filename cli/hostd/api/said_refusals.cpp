@@ -53,8 +53,8 @@ std::span<const Sentence> said_of_refusals() {
       {"parameter_missing", "required resource option '{name*}' is missing"},
       {"parameters_missing", "required resource options '{names*}' are missing"},
       {"value_taken",
-       "Value '{value*}' of option '{name*}' is not unique across '{agent*}' resources. Following resources are "
-       "configured with the same value of the instance attribute: {names*}"},
+       "'{value*}' is already in use: option '{name*}' must be unique among '{agent*}' resources. The value is set in: "
+       "{names*}"},
       {"ip_with_prefix", "'{value*}' is an address with its prefix: write ip={ip} cidr_netmask={prefix}"},
       {"ip_wrong", "'{value*}' is not an IPv4 or IPv6 address"},
       {"ip_of_resource", "{ip} is the address of resource {resource} already"},
@@ -89,13 +89,11 @@ std::span<const Sentence> said_of_refusals() {
       {"referenced", "Unable to remove resource '{resource*}' because it is referenced in {what}: '{names*}'"},
       {"referenced", "Unable to remove resource '{resource*}' because it is referenced in the tag: '{names*}'"},
       {"banned",
-       "Creating location constraint '{name*}' with a score of -INFINITY for resource {resource} on {node}.\n\tThis "
-       "will prevent {it} from {what} on {there} until the constraint is removed\n\tThis will be the case even if "
-       "{last} is the last node in the cluster"},
+       "The new constraint '{name*}' bans {resource} from {what} on {node}, even if no other node is left. Run 'pcs "
+       "resource clear {it}' to remove it"},
       {"banned",
-       "Creating location constraint '{name*}' with a score of -INFINITY for resource {resource} on {node}.\n\tThis "
-       "will prevent {it} from being promoted on {there} until the constraint is removed\n\tThis will be the case even "
-       "if {last} is the last node in the cluster"},
+       "The new constraint '{name*}' bans {resource} from being promoted on {node}, even if no other node is left. Run "
+       "'pcs resource clear {it}' to remove it"},
       {"move_returns",
        "Unable to move resource '{resource*}' for good: without the constraint it would go {where!}; {why!}. Nothing "
        "was changed."},
@@ -107,8 +105,8 @@ std::span<const Sentence> said_of_refusals() {
        "nothing keeps it where it runs. 'pcs resource defaults update resource-stickiness=1' does, or the constraint "
        "itself: 'pcs resource move-with-constraint {resource}'"},
       {"move_refused",
-       "Unable to move resource '{resource*}' using a location constraint. Current location of the resource may be "
-       "affected by some other constraint: see 'relevo explain {name}'. Nothing was changed."},
+       "Unable to move resource '{resource*}': a location constraint would not have that effect. Run 'relevo "
+       "explain {name}' to see why. Nothing was changed."},
       {"needs_dlm", "{name} needs the distributed lock manager (DLM), which works only with Corosync"},
       {"is_dlm", "the distributed lock manager (DLM) works only with Corosync"},
       {"needs_sbd", "{name*} needs the SBD daemon, which works only with Corosync and Pacemaker"},

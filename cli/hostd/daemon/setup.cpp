@@ -222,8 +222,7 @@ std::vector<std::string> preflight_errors(const SetupState& setup, const std::ma
   for (auto& one : loopback_errors(setup, states)) out.push_back(std::move(one));
   if (taken)
     out.emplace_back(
-        "Some nodes are already in a cluster. Enforcing this will destroy existing cluster on those nodes. Use --force "
-        "to override");
+        "At least one host is already in a cluster. To delete that cluster's configuration from the host, use --force");
   return out;
 }
 

@@ -205,7 +205,7 @@ def let_a_third_in(lab):
     expect(all(f"nodo{n}.example.com" in names and f"172.31.0.1{n}" in names for n in (1, 2, 3)), "a third host comes in by an invitation, and all show browsers one certificate with the names and addresses of all three")
     lab.sh("nodo1", "crm_resource", "--wait")
     refused = typed(lab, "nodo1", "", "pcs", "cluster", "stop", "nodo2", "nodo3", check=False)
-    expect(refused.returncode == 1 and "loss of the quorum" in refused.stderr and lab.votes("nodo1") == 3, "two of three are not stopped: the last one would stop what it runs")
+    expect(refused.returncode == 1 and "would lose quorum" in refused.stderr and lab.votes("nodo1") == 3, "two of three are not stopped: the last one would stop what it runs")
     lab.sh("nodo1", "pcs", "cluster", "stop", "nodo3")
     wait_until("two votes", lambda: lab.votes("nodo1") == 2)
     refused = typed(lab, "nodo1", "", "pcs", "cluster", "node", "remove", "nodo2", check=False)
