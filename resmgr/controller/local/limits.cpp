@@ -17,7 +17,7 @@ namespace {
 constexpr std::int64_t unlimited = std::numeric_limits<std::int64_t>::max();
 
 /// An instance of the resource on another node.
-struct OtherCopy {
+struct OtherInstance {
   std::string node;
   bool promoted = false;
   bool same_instance = false;  ///< for unique clones: it has the number of the requested instance
@@ -34,7 +34,7 @@ std::int64_t history_number(const pugi::xml_node& entry, const char* name) {
 }
 
 /// Reads one lrm_resource element. Returns nothing unless the scheduler is certain to count the resource as active.
-std::optional<OtherCopy> read_copy(const pugi::xml_node& record) {
+std::optional<OtherInstance> read_instance(const pugi::xml_node& record) {
   constexpr std::int64_t pending = -1, ok = 0, generic_error = 1, not_running = 7, running_promoted = 8;
   const std::string id(xml::attribute_or(record, "id"));
   const auto last = xml::child(record, "lrm_rsc_op", id + "_last_0");
@@ -47,7 +47,7 @@ std::optional<OtherCopy> read_copy(const pugi::xml_node& record) {
   // A later monitor has found the resource stopped.
   if (!is_pending && failed_since && history_number(failure, "rc-code") == not_running) return std::nullopt;
 
-  OtherCopy copy;
+  OtherInstance copy;
   if (task == "monitor") {
     if (is_pending || (rc != ok && rc != running_promoted)) return std::nullopt;
     copy.found_by_probe = true;
@@ -64,10 +64,10 @@ std::optional<OtherCopy> read_copy(const pugi::xml_node& record) {
 }
 
 /// Returns the instances of the requested resource on all other nodes.
-std::vector<OtherCopy> other_copies(const cib::Document& cib, const OpRequest& request) {
+std::vector<OtherInstance> other_instances(const cib::Document& cib, const OpRequest& request) {
   const auto& instance = request.operation.resource;
   const bool fencing = cib::bool_option(cib, "stonith-enabled");
-  std::vector<OtherCopy> copies;
+  std::vector<OtherInstance> copies;
   for (const auto& state : cib.section("status").children("node_state")) {
     const auto node = xml::attribute_or(state, "uname");
     const auto uuid = xml::attribute_or(state, "id");
@@ -78,7 +78,7 @@ std::vector<OtherCopy> other_copies(const cib::Document& cib, const OpRequest& r
     for (const auto& record : state.child("lrm").child("lrm_resources").children("lrm_resource")) {
       const std::string_view id = record.attribute("id").value();
       if (primitive_id(id) != primitive_id(instance)) continue;
-      auto copy = read_copy(record);
+      auto copy = read_instance(record);
       if (!copy) continue;
       copy->node = node;
       copy->same_instance = id == instance;
@@ -136,8 +136,8 @@ std::optional<LimitViolation> find_limit_violation(const cib::Document& cib, con
   const bool promotes = operation.task == "promote";
   // Starting a fence device only monitors it, so a second instance is harmless.
   if ((!promotes && operation.task != "start") || operation.klass == "stonith") return std::nullopt;
-  auto copies = other_copies(cib, request);
-  if (promotes) std::erase_if(copies, [](const OtherCopy& copy) { return !copy.promoted; });
+  auto copies = other_instances(cib, request);
+  if (promotes) std::erase_if(copies, [](const OtherInstance& copy) { return !copy.promoted; });
   if (copies.empty()) return std::nullopt;
 
   const auto resources = cib.section("resources");
@@ -156,7 +156,7 @@ std::optional<LimitViolation> find_limit_violation(const cib::Document& cib, con
   const bool skips_fencing = primitive.attribute("template") || settings.may_have("requires", [](auto value) {
     return value != "fencing" && value != "unfencing";
   });
-  std::erase_if(copies, [&](const OtherCopy& copy) {
+  std::erase_if(copies, [&](const OtherInstance& copy) {
     return (copy.operation_failed && ignores_failures) || (copy.node_lost && skips_fencing);
   });
 
@@ -165,7 +165,7 @@ std::optional<LimitViolation> find_limit_violation(const cib::Document& cib, con
   if (promotes)
     limit = settings.upper_bound({"promoted-max", "master-max"}, 1);
   else if (primitive_id(operation.resource) != operation.resource)
-    std::erase_if(copies, [](const OtherCopy& copy) { return !copy.same_instance; });
+    std::erase_if(copies, [](const OtherInstance& copy) { return !copy.same_instance; });
   else if (kind == "clone" || kind == "master")
     limit = settings.upper_bound({"clone-max"}, unlimited);
   if (static_cast<std::int64_t>(copies.size()) < limit) return std::nullopt;

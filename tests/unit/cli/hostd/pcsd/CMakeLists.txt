@@ -1,1 +1,1 @@
-relevo_test(unit_hostd_compat SOURCES test_door.cpp test_tokens.cpp test_files.cpp DEPS relevo_cli_hostd_pcsd relevo_cli_hostd_daemon relevo_cli_hostd_api)
+relevo_test(unit_hostd_compat SOURCES test_pcsd_handler.cpp test_tokens.cpp test_files.cpp DEPS relevo_cli_hostd_pcsd relevo_cli_hostd_daemon relevo_cli_hostd_api)

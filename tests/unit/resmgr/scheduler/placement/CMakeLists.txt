@@ -1,4 +1,4 @@
-relevo_test(unit_scheduler_places SOURCES test_places.cpp DEPS relevo_resmgr_scheduler)
+relevo_test(unit_scheduler_places SOURCES test_placement.cpp DEPS relevo_resmgr_scheduler)
 
 # Prints what the scheduler reads and decides, for comparing it with other programs.
 add_executable(show_places show_places.cpp)
