@@ -138,13 +138,15 @@ class Round:
     def small_disk(self, node):
         """The state of that host's daemons on a file system of its own, and back."""
         place = "/var/lib/relevo"
+        self.cluster.remounted.add(node)
         # A file that the daemon renames meanwhile makes the copy a torn one.
         self.run(node, "sh", "-ec", f"mkdir -p /run/small; mount -t tmpfs -o size=300k,mode=750 tmpfs /run/small; "
                  f"rm -f {place}/history; for try in 1 2 3 4 5; do cp -a {place}/. /run/small 2>&- && break; done; mount --move /run/small {place} || mount --bind /run/small {place}")
         try:
             yield
         finally:
-            self.run(node, "sh", "-ec", f"mkdir -p /run/kept; cp -a {place}/. /run/kept; umount {place}; cp -a /run/kept/. {place}; rm -r /run/kept")
+            self.run(node, "sh", "-ec", f"mkdir -p /run/kept; for try in 1 2 3 4 5; do cp -a {place}/. /run/kept 2>&- && break; done; "
+                     f"umount {place} || umount --lazy {place}; cp -a /run/kept/. {place}; rm -r /run/kept")
 
 
 def choose(rng, options):

@@ -30,6 +30,8 @@ AT_REST = ["relevo-init", "relevo-super", "relevo-standin", "relevo-membersh", "
 # Lines that no fault excuses. Of the errors some say what the fault is: a daemon killed, a disk that takes nothing.
 BAD = re.compile(r" (error|critical): |assert|terminate called|Sanitizer|did not stop in time")
 EXCUSED = re.compile(r"No space left|Read-only file system|Input/output error|the membership daemon is gone")
+# Mounting a file system over the state directory hides a temporary file that a daemon is about to rename.
+HIDDEN_BY_MOUNT = re.compile(r"/var/lib/relevo/\S+: cannot [a-z ]+: No such file or directory")
 CRASHED = re.compile(r"signal (4|6|7|8|11)\b|exit code [1-9]")
 
 
@@ -41,6 +43,7 @@ class Cluster:
         self.lab = Lab(nodes=nodes, vip=f"{VIP}/16")
         self.nodes = self.lab.nodes()
         self.changes, self.marks, self.program = Changes(self.attempt), {}, None
+        self.remounted = set()  # the nodes whose state directory was mounted anew since the last call of scars()
 
     def __enter__(self):
         self.lab.__enter__()
@@ -134,10 +137,12 @@ class Cluster:
             root = f"/proc/{self.truth.pid(node)}/root"
             for name in ("membershipd", "resmgrd", "supervisor"):
                 wrong += [f"{node}: {line}" for line in self.news(f"{root}/var/log/relevo/{name}.log", (node, name))
-                          if BAD.search(line) and not EXCUSED.search(line)]
+                          if BAD.search(line) and not EXCUSED.search(line)
+                          and not (node in self.remounted and HIDDEN_BY_MOUNT.search(line))]
             with open(f"{root}/run/relevo/supervisor.json") as f:
                 ends = {name: record["last_end"] for name, record in json.load(f).items() if isinstance(record, dict) and "last_end" in record}
             wrong += [f"{node}: {name} {end}" for name, end in ends.items() if CRASHED.search(end)]
+        self.remounted.clear()
         return wrong
 
     def news(self, path, key):
