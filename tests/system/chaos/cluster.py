@@ -43,7 +43,7 @@ class Cluster:
         self.lab = Lab(nodes=nodes, vip=f"{VIP}/16")
         self.nodes = self.lab.nodes()
         self.changes, self.marks, self.program = Changes(self.attempt), {}, None
-        self.remounted = set()  # the nodes whose state directory was mounted anew since the last call of scars()
+        self.remounted = set()  # the nodes whose state directory was remounted since the last call of scars()
 
     def __enter__(self):
         self.lab.__enter__()
