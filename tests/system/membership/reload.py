@@ -141,7 +141,11 @@ def test_names(net, nodes):
     nodes[2].know({})
     net.ip("n3", "link", "set", "eth0", "up")
     wait_for("who finds no names then says so", lambda: "does not resolve" in " ".join(nodes[2].status()["troubles"]))
-    must(members(nodes[2]) == [1, 2, 3], "and stays")
+    # The node receives the configuration as soon as one link is up, which can be before it has rejoined.
+    wait_for("the node rejoins", lambda: members(nodes[2]) == [1, 2, 3])
+    time.sleep(0.5)
+    must(members(nodes[2]) == [1, 2, 3] and "does not resolve" in " ".join(nodes[2].status()["troubles"]),
+         "it remains a member while the names do not resolve")
     nodes[2].know({"h1": "10.70.0.1", "h2": "10.70.0.2", "h3": "10.70.0.33"})
     wait_for("until it can run by it", lambda: "token: 5500" in nodes[2].file() and not nodes[2].status()["troubles"])
     nodes[0].change(config(totem=["token: 5000"]))
