@@ -259,7 +259,7 @@ int main(int argc, char** argv) {
   const auto configured = hostd::read_settings(io::find_root(root));
   if (!configured) return log_failure(configured.error());
   auto address = listen.empty() ? configured->bind.value_or(Address{}) : parse_ip(listen);
-  if (!address) return log_failure(Error{"--listen: '" + listen + "' is no IP address", ErrorKind::invalid});
+  if (!address) return log_failure(Error{"--listen: '" + listen + "' is not an IP address", ErrorKind::invalid});
   address->port = port.value_or(configured->port);
   return run({io::find_root(root), name.data(), *address}, process);
 }

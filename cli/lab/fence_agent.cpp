@@ -73,7 +73,8 @@ int fence_agent_main(const std::vector<std::string>& args) {
   }
   const bool needs_node = action == "on" || action == "off" || action == "reboot" || action == "status";
   if (!needs_node && action != "list" && action != "monitor")
-    return fail_with_usage(fmt::format("'{}' is no action: on, off, reboot, status, list, monitor", action));
+    return fail_with_usage(
+        fmt::format("'{}' is not a valid action. Use one of: on, off, reboot, status, list, monitor", action));
   if (needs_node && node.empty()) return fail_with_usage("which node? -n nodo2");
   const auto answer = send_power_request(needs_node ? action + " " + node : "list");
   if (!answer) {

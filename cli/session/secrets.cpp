@@ -57,8 +57,8 @@ edit::MetadataLoader with_metadata_cache(edit::MetadataLoader load_metadata) {
 
 bool is_secret(const edit::MetadataLoader& load_metadata, const edit::Agent& agent, std::string_view parameter) {
   if (model::is_secret(parameter)) return true;
-  const auto metadata =
-      load_metadata && !agent.type.empty() ? load_metadata(agent) : Result<edit::AgentMetadata>(fail("nobody to ask"));
+  const auto metadata = load_metadata && !agent.type.empty() ? load_metadata(agent)
+                                                             : Result<edit::AgentMetadata>(fail("no agent metadata"));
   return metadata && std::any_of(metadata->parameters.begin(), metadata->parameters.end(),
                                  [&](const auto& one) { return one.secret && one.name == parameter; });
 }

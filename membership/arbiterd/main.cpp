@@ -110,7 +110,7 @@ int main(int argc, char** argv) {
   settings.lease = std::chrono::milliseconds(lease_ms);
   if (!listen.empty()) {
     const auto address = parse_ip(listen, port);
-    if (!address) return log_failure(Error{"--listen: '" + listen + "' is no IP address", ErrorKind::invalid});
+    if (!address) return log_failure(Error{"--listen: '" + listen + "' is not an IP address", ErrorKind::invalid});
     settings.listen = *address;
   }
   return run(std::move(settings), debug);

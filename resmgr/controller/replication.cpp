@@ -61,7 +61,8 @@ void Controller::Impl::publish_disk_error(Turn& turn) {
   if (disk_error.empty())
     turn.say(Level::notice, "the disk takes the configuration again");
   else
-    turn.say(Level::error, "the CIB cannot be written, the others go on without this disk: {}", disk_error);
+    turn.say(Level::error, "the CIB cannot be written on this node, so only the other nodes store changes: {}",
+             disk_error);
   AttributeRequest notice{name, std::string(cib::disk_notice), std::nullopt};
   if (!disk_error.empty()) notice.value = disk_error;
   commands.add(nobody, 0, Command{instance, 0, std::move(notice)}, turn.now + settings.request_limit);

@@ -89,7 +89,7 @@ void Controller::Impl::advance_shutdown(Turn& turn) {
   // A sync is short, so the node waits for it. The DC then moves the resources in the correct cluster-wide order.
   const bool is_syncing = connected && was_synced && round.is_active() && replica.quorum().quorate;
   if (has_resources && ((!can_hand_over && !is_syncing) || dc_stop_failed || stopping_since))
-    stop_local_resources(can_hand_over ? "the cluster could not stop them" : "nobody can take them over", turn);
+    stop_local_resources(can_hand_over ? "the cluster could not stop them" : "no other node can take them over", turn);
   // The node leaves only after its results have been ordered. Otherwise its history would still show them as pending.
   const bool recorded = !is_announced || !has_pending(replica.cib(), replica.uuid_of(self));
   // The node also waits for a fence device that it has called. Its successor would not know what the device has done,

@@ -73,8 +73,7 @@ void check_address(const EditContext& context, const std::string& resource, cons
   const auto result = inspect(request);
   if (!result.owner.empty())
     change.add_forceable_error(
-        context,
-        fmt::format("{} is the address of {}; a virtual address must be one that nobody has", text, result.owner),
+        context, fmt::format("{} is the address of {}; a virtual IP must be an unused address", text, result.owner),
         "ip");
   else if (!result.reserved.empty())
     change.add_forceable_error(context, fmt::format("{} is {}: no host can have it", text, result.reserved), "ip");
@@ -82,7 +81,9 @@ void check_address(const EditContext& context, const std::string& resource, cons
     change.add_forceable_error(context, result.interface_error, "ip");
   else if (!result.responder_mac.empty())
     change.add_forceable_error(
-        context, fmt::format("{} answers on this network ({}): somebody has it", text, result.responder_mac), "ip");
+        context,
+        fmt::format("{} answers on this network ({}), so the address is already in use", text, result.responder_mac),
+        "ip");
 }
 
 }  // namespace relevo::edit

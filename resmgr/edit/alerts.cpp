@@ -27,7 +27,7 @@ void check_alert_meta(EditResult& change, const AlertSpec& spec) {
   for (const auto& [name, value] : spec.meta) {
     if (name != "timeout" && name != "timestamp-format" && name != "enabled")
       change.warnings.push_back(
-          fmt::format("nobody knows the meta option '{}': there are 'enabled', 'timeout', 'timestamp-format'", name));
+          fmt::format("unknown meta option '{}'. The options are 'enabled', 'timeout' and 'timestamp-format'", name));
     if (name == "timeout" && !value.empty() && !parse_duration(value))
       change.warnings.push_back(invalid_duration_message(name, value));
   }

@@ -31,8 +31,7 @@ void check_defaults(DefaultsKind kind, const Pairs& values, EditResult& change) 
   for (const auto& [name, value] : kind == DefaultsKind::operations ? values : Pairs{}) {
     const bool is_known = std::find(known.begin(), known.end(), name) != known.end();
     if (!is_known && !value.empty())
-      change.warnings.push_back(
-          fmt::format("'{}' is no option that the cluster knows{}", name, suggestion_suffix(name, known)));
+      change.warnings.push_back(fmt::format("'{}' is not a known option{}", name, suggestion_suffix(name, known)));
     const bool is_time = name == "timeout" || name == "interval" || name == "start-delay";
     if (is_time && !value.empty() && !parse_duration(value))
       change.warnings.push_back(invalid_duration_message(name, value));

@@ -77,7 +77,7 @@ EditResult update_tag(const EditContext& context, const std::string& id, const T
   const auto position = xml::child(tag, "obj_ref", anchor_id);
   if (!anchor_id.empty() && !position) change.add_error(fmt::format("tag '{}' does not contain '{}'", id, anchor_id));
   if (std::find(request.add.begin(), request.add.end(), anchor_id) != request.add.end())
-    change.add_error(fmt::format("'{}' cannot stand beside itself", anchor_id));
+    change.add_error(fmt::format("'{}' cannot be placed before or after itself", anchor_id));
   if (!change.errors.empty()) return change;
   auto last = position;
   for (const auto& member : request.add) {

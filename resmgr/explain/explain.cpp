@@ -133,7 +133,7 @@ class ExplanationBuilder {
       case Outcome::no_quorum:
         return "this part of the cluster has no quorum";
       case Outcome::failed:
-        return "it failed, and the configuration says that it shall stay stopped then";
+        return "it failed, and its configuration keeps it stopped after a failure";
       case Outcome::no_node:
         return "no node can run it";
       case Outcome::no_capacity:
@@ -141,7 +141,7 @@ class ExplanationBuilder {
       case Outcome::primary_stopped:
         return fmt::format("{} does not run, and it must be where that is", name(assignment.because_of));
       case Outcome::member_stopped:
-        return fmt::format("{}, which stands before it in its group, does not run", name(assignment.because_of));
+        return fmt::format("{}, an earlier member of its group, is not running", name(assignment.because_of));
       case Outcome::undecided:
         return "nothing asks for it";
     }

@@ -34,7 +34,7 @@ constexpr std::array<EventOption, 20> words{{
     {EventKind::revoke, "revoke", "TICKET", "the ticket is revoked"},
     {EventKind::activate, "activate", "TICKET", "the ticket is no longer in standby"},
     {EventKind::remove, "delete", "CONSTRAINT", "the constraint is deleted"},
-    {EventKind::location, "location", "RESOURCE=NODE[:SCORE]", "the resource is told to go there"},
+    {EventKind::location, "location", "RESOURCE=NODE[:SCORE]", "a location constraint is added for that node"},
     {EventKind::disable, "disable", "RESOURCE", "the resource is disabled"},
     {EventKind::enable, "enable", "RESOURCE", "the resource is enabled"},
     {EventKind::unmanage, "unmanage", "RESOURCE", "the resource is left alone"},
@@ -100,7 +100,7 @@ class EventApplier {
     }
     const auto equals = subject.find('=');
     if (equals == std::string::npos || equals == 0)
-      return fail(ErrorKind::invalid, "'{}' is no cluster property: write NAME=VALUE", subject);
+      return fail(ErrorKind::invalid, "'{}' is not a valid property setting. Use NAME=VALUE", subject);
     const auto name = subject.substr(0, equals), value = subject.substr(equals + 1);
     return description_or_error(apply(cib::edit::set_cluster_property(document_, name, value)),
                                 fmt::format("cluster property {} is {}", name, value));
@@ -291,7 +291,8 @@ class EventApplier {
   Result<std::string> add_location(const std::string& subject) {
     const auto equals = subject.find('=');
     if (equals == std::string::npos || equals == 0)
-      return fail(ErrorKind::invalid, "'{}' is no location: write RESOURCE=NODE or RESOURCE=NODE:SCORE", subject);
+      return fail(ErrorKind::invalid, "'{}' is not a valid location. Use RESOURCE=NODE or RESOURCE=NODE:SCORE",
+                  subject);
     const auto id = subject.substr(0, equals), target = subject.substr(equals + 1);
     if (const auto known = check_resource(id); !known) return pass(known.error());
     const auto colon = target.rfind(':');
@@ -300,7 +301,8 @@ class EventApplier {
     const auto score = colon == std::string::npos ? std::optional(model::Score(model::Score::infinity))
                                                   : model::parse_score(target.substr(colon + 1));
     if (!score)
-      return fail(ErrorKind::invalid, "'{}' is no score: a number, INFINITY or -INFINITY", target.substr(colon + 1));
+      return fail(ErrorKind::invalid, "'{}' is not a valid score. Use a number, INFINITY or -INFINITY",
+                  target.substr(colon + 1));
     for (const auto& old : locations_for(document_, id, *name)) (void)remove_constraint(old);
     // The search for remedies calls this very often, so the XML is edited directly, without a copy or validation.
     const auto text = to_string(*score);
@@ -323,7 +325,7 @@ class EventApplier {
   Result<std::string> set_meta(const std::string& subject) {
     const auto colon = subject.find(':'), equals = subject.find('=');
     if (colon == std::string::npos || equals == std::string::npos || colon == 0 || equals < colon + 2)
-      return fail(ErrorKind::invalid, "'{}' is no meta attribute: write RESOURCE:NAME=VALUE", subject);
+      return fail(ErrorKind::invalid, "'{}' is not a valid meta attribute setting. Use RESOURCE:NAME=VALUE", subject);
     const auto id = subject.substr(0, colon), name = subject.substr(colon + 1, equals - colon - 1),
                value = subject.substr(equals + 1);
     if (const auto known = check_resource(id); !known) return pass(known.error());

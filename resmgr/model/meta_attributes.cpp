@@ -53,9 +53,7 @@ std::string meta_attribute_warning(const std::string& name, const std::string& v
     return ok ? std::string() : ok.error().message;
   }
   const auto suggestion = did_you_mean(name, names_of(meta_attributes()));
-  return suggestion
-             ? fmt::format("'{}' is no meta attribute that the cluster knows (did you mean '{}'?)", name, *suggestion)
-             : "";
+  return suggestion ? fmt::format("'{}' is not a known meta attribute (did you mean '{}'?)", name, *suggestion) : "";
 }
 
 }  // namespace relevo::model

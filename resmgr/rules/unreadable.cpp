@@ -54,7 +54,7 @@ void look_at(const pugi::xml_node& part, const RuleIds& ids, Sentences& out) {
     if (const auto answer = evaluate_date(part, {}, {}); !answer) out.push_back(answer.error().message);
   } else if (name == "op_expression") {
     const auto interval = xml::attribute(part, "interval");
-    if (interval && !parse_duration(*interval)) out.push_back(fmt::format("{}: interval=\"{}\" is no duration such as 10s", xml::path_of(part), *interval));
+    if (interval && !parse_duration(*interval)) out.push_back(fmt::format("{}: interval=\"{}\" is not a duration such as 10s", xml::path_of(part), *interval));
   } else if (name == "rule") {
     for (auto& sentence : unreadable(part, ids)) out.push_back(std::move(sentence));
   } else if (name != "expression" && name != "rsc_expression") {

@@ -15,7 +15,7 @@ int run(const std::vector<std::string>& args, const CommandTable& more) {
   CommandTable table = {
       {"start", "start the cluster on this node; with --all, or names: there", start_main},
       {"stop", "hand the resources over and stop it; --all, names", supervisor::stop_main},
-      {"status", "what runs here, the ring, the quorum", status_main},
+      {"status", "show the local daemons, the membership and quorum", status_main},
       {"enable", "start it at boot", supervisor::enable_main},
       {"disable", "do not start it at boot", supervisor::disable_main},
       {"destroy", "stop it and forget it on this node", supervisor::destroy_main},

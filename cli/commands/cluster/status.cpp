@@ -68,9 +68,9 @@ std::vector<std::string> troubles_of(const supervisor::Running& running, bool un
   std::vector<std::string> troubles;
   const auto hangs = [&](std::size_t i, bool answers) {
     if (is_alive(running.daemons[i].process) && !answers)
-      troubles.push_back(
-          fmt::format("{} runs and does not answer{}", supervisor::daemon_names[i],
-                      under_systemd ? fmt::format("; 'journalctl -u {}' tells why", supervisor::daemon_names[i]) : ""));
+      troubles.push_back(fmt::format(
+          "{} is running but does not respond{}", supervisor::daemon_names[i],
+          under_systemd ? fmt::format(". Run 'journalctl -u {}' to see its log", supervisor::daemon_names[i]) : ""));
   };
   hangs(supervisor::membershipd, ring_answers);
   hangs(supervisor::resmgrd, manager_answers);

@@ -25,7 +25,7 @@ Result<Input> read_input(const InputOptions& options) {
   if (!options.at.empty()) {
     const auto at = rules::parse_date(options.at);
     if (!at)
-      return fail(ErrorKind::invalid, "--at: '{}' is no date; write it as 2026-11-21 or 2026-11-21T12:30:00Z",
+      return fail(ErrorKind::invalid, "--at: '{}' is not a valid date; write it as 2026-11-21 or 2026-11-21T12:30:00Z",
                   options.at);
     now = io::local_time(*at);
   }

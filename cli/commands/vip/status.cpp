@@ -114,7 +114,7 @@ std::vector<std::string> status_lines(const std::vector<VipStatus>& all, std::in
   std::vector<std::string> out;
   std::string previous_unit;
   for (const auto& one : all) {
-    const auto holder = one.node.empty() ? "nobody has it (" + one.state + ")"
+    const auto holder = one.node.empty() ? "not active on any node (" + one.state + ")"
                         : one.since > 0  ? fmt::format("{}, for {}", one.node, age_text(now - one.since))
                                          : one.node;
     out.push_back(fmt::format("{:<18} {}", one.address, holder));

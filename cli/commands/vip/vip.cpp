@@ -224,11 +224,11 @@ int add(const Words& args) {
   std::string node_list;
   Words checks;
   Options options("relevo vip add ADDRESS",
-                  "This server and those that join it share an address: one that lives has it.");
+                  "Add a virtual IP that fails over between this node and the nodes that join it.");
   options.flag("--plan", "show what would happen, and change nothing", plan);
-  options.flag("--force", "also an address that somebody seems to have", force);
-  options.value("--prefer", "SERVER,SERVER", "the first of them that lives has it", node_list);
-  options.flag("--stay", "who has it keeps it when a better one comes back", no_failback);
+  options.flag("--force", "add the address even if another host seems to use it", force);
+  options.value("--prefer", "SERVER,SERVER", "run the address on the first available node in this list", node_list);
+  options.flag("--stay", "do not move the address back when a preferred node returns", no_failback);
   options.flag("--without-quorum", "keep it on the last node standing; in a split-brain, both sides have it",
                without_quorum);
   options.values(
@@ -243,7 +243,7 @@ int add(const Words& args) {
   const std::uint64_t max_prefix = address && address->family == Address::Family::v6 ? 128 : 32;
   const auto prefix = text == words[0] ? max_prefix : parse_uint(words[0].substr(text.size() + 1)).value_or(0);
   if (!address || prefix == 0 || prefix > max_prefix)
-    return print_error({fmt::format("'{}' is no IP address", words[0]), ErrorKind::invalid});
+    return print_error({fmt::format("'{}' is not an IP address", words[0]), ErrorKind::invalid});
   if (hostd::protocol::is_loopback_address(ip_text(*address)))
     return print_error(
         {fmt::format("{} is known to each server as itself: nobody else could reach it", text), ErrorKind::invalid});
@@ -295,7 +295,7 @@ int add(const Words& args) {
     }
   for (const auto& one : vip_statuses(*session)) {
     if (one.address != text) continue;
-    say("{}: {}", text, one.node.empty() ? "nobody has it yet" : one.node + " has it");
+    say("{}: {}", text, one.node.empty() ? "not yet active on any node" : one.node + " has it");
     const auto lines = status_lines({one}, std::time(nullptr));
     for (std::size_t i = 1; i < lines.size(); ++i) print_line(lines[i]);
   }
@@ -374,7 +374,7 @@ int change_addresses(const Words& words,
     else
       return print_error({parse_ip(word)
                               ? word + " is not shared"
-                              : fmt::format("'{}' is no shared address and no server{}", word,
+                              : fmt::format("'{}' is neither a virtual IP nor a node{}", word,
                                             edit::suggestion_suffix(word, edit::node_names(session->document()))),
                           ErrorKind::not_found});
   }
@@ -425,13 +425,13 @@ int take(const Words& args) {
 int prefer(const Words& args) {
   bool no_failback = false;
   Options options("relevo vip prefer ADDRESS SERVER[,SERVER]...",
-                  "The first of these servers that lives has the address.");
-  options.flag("--stay", "who has it keeps it when a better one comes back", no_failback);
+                  "Run the virtual IP on the first available node in this list.");
+  options.flag("--stay", "do not move the address back when a preferred node returns", no_failback);
   Words words;
   if (const auto early_exit = options.words(2, 2).parse_or_end(args, words)) return *early_exit;
   const auto is_ip = [](const std::string& word) { return parse_ip(word.substr(0, word.find('/'))).has_value(); };
   if (is_ip(words[1])) std::swap(words[0], words[1]);
-  if (!is_ip(words[0])) return print_error({fmt::format("'{}' is no IP address", words[0]), ErrorKind::invalid});
+  if (!is_ip(words[0])) return print_error({fmt::format("'{}' is not an IP address", words[0]), ErrorKind::invalid});
   return change_addresses({words[0]}, [&](session::Session& session, const VipStatus& one, const std::string&) {
     edit::EditResult refused;
     refused.add_error(
@@ -522,7 +522,7 @@ int remove(const Words& args) {
   if (found == nullptr) return print_error({words[0] + " is not shared", ErrorKind::not_found});
   const auto is_same_unit = [&](const VipStatus& one) { return one.unit_id == found->unit_id; };
   const int code = remove_address(*session, *found, std::count_if(all.begin(), all.end(), is_same_unit) == 1);
-  if (code == exit_ok) say("{}: nobody has it any more", found->address);
+  if (code == exit_ok) say("{}: removed from all nodes", found->address);
   return code;
 }
 
@@ -555,7 +555,7 @@ int run(const Words& args) {
   for (const auto& [name, command] : commands) known.emplace_back(name);
   if (!wants_help)
     (void)print_usage_error(
-        fmt::format("'{}' is no word for this{}", args[0], edit::suggestion_suffix(args[0], known)));
+        fmt::format("'{}' is not a 'relevo vip' command{}", args[0], edit::suggestion_suffix(args[0], known)));
   say("Usage: relevo vip                      who has which address\n"
       "       relevo vip add ADDRESS          share one; prints the line for the next server\n"
       "       relevo vip invite               the same line again, for one more server\n"

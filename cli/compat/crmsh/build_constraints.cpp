@@ -92,7 +92,8 @@ void Builder::ticket() {
 
 void Builder::set_score(pugi::xml_node element, const std::string& id, const std::string& score) {
   if (!is_score(score))
-    return change_.add_error(fmt::format("{} {}: '{}' is no score: a number, inf or -inf", name_, id, score));
+    return change_.add_error(
+        fmt::format("{} {}: '{}' is not a valid score. Use a number, inf or -inf", name_, id, score));
   xml::set_attribute(element, "score", score_value(score));
 }
 

@@ -59,7 +59,7 @@ void Builder::primitive(const char* tag) {
     if (const auto parsed = metadata::parse_agent(agent); parsed && parsed->provider.empty())
       parts = {parsed->standard, parsed->type};
     if (parts.size() < 2 || parts.size() > 3)
-      return change_.add_error(fmt::format("{}: '{}' is no agent: CLASS:[PROVIDER:]TYPE", id, agent));
+      return change_.add_error(fmt::format("{}: '{}' is not a valid agent name. Use CLASS:[PROVIDER:]TYPE", id, agent));
     xml::set_attribute(element, "class", parts[0]);
     if (parts.size() == 3) xml::set_attribute(element, "provider", parts[1]);
     xml::set_attribute(element, "type", parts.back());
@@ -133,7 +133,7 @@ void Builder::blocks(pugi::xml_node element, const char* parameters) {
       continue;
     }
     const auto pair = pair_of(word);
-    if (!pair) return change_.add_error(fmt::format("{} {}: '{}' is no NAME=VALUE", name_, id, word));
+    if (!pair) return change_.add_error(fmt::format("{} {}: '{}' is not in the form NAME=VALUE", name_, id, word));
     if (pair->first == "description" && found.empty() && !op)
       xml::set_attribute(element, "description", pair->second);
     else if (block == "op")

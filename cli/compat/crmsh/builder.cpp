@@ -96,7 +96,7 @@ void Builder::options(const char* section, const char* tag, const char* default_
   }
   for (const auto& word : tokens_.rest()) {
     const auto option = pair_of(word);
-    if (!option) return change_.add_error(fmt::format("{}: '{}' is no NAME=VALUE", name_, word));
+    if (!option) return change_.add_error(fmt::format("{}: '{}' is not in the form NAME=VALUE", name_, word));
     auto pair = set.find_child([&](const auto& p) { return xml::attribute_or(p, "name") == option->first; });
     if (!pair) {
       pair = set.append_child("nvpair");
@@ -110,7 +110,7 @@ void Builder::options(const char* section, const char* tag, const char* default_
 void Builder::raw_xml() {
   pugi::xml_document parsed;
   const auto text = tokens_.take();
-  if (!parsed.load_string(text.c_str())) return change_.add_error("xml: this is no XML element");
+  if (!parsed.load_string(text.c_str())) return change_.add_error("xml: the text is not a well-formed XML element");
   const auto element = xml::first_element(parsed);
   const std::string_view name = element.name();
   const auto is_section = name == "fencing-topology" || name == "acls" || name == "alerts";

@@ -402,7 +402,7 @@ int Configure::remove(const Statement& words) {
 
 int Configure::rename(const Statement& words) {
   if (words.size() != 3) return report_error("usage: configure rename OLD NEW");
-  if (edit::id_exists(*document_, words[2])) return report_error(fmt::format("{} exists already", words[2]));
+  if (edit::id_exists(*document_, words[2])) return report_error(fmt::format("{} already exists", words[2]));
   edit::Draft draft(*document_);
   const auto element = find_definition(draft.document(), words[1]);
   if (!element) return report_error(fmt::format("object {} does not exist", words[1]));

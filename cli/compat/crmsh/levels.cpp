@@ -104,7 +104,8 @@ int fence(const Words& words) {
   const auto question = fmt::format("{} loses power at once, whatever runs there. Fence it? [y/N] ", words[0]);
   const bool is_forced = words.size() > 1 && words[1] == "force";
   if (!is_forced && ::isatty(STDIN_FILENO) == 0)
-    return report_error(fmt::format("nobody can be asked: 'crm -F node fence {}' does it", words[0]));
+    return report_error(
+        fmt::format("cannot ask for confirmation without a terminal. Run 'crm -F node fence {}' instead", words[0]));
   if (!is_forced && !says_yes(question)) return 1;
   return tool("stonith_admin", {"--reboot", words[0], "--tag", "crm"});
 }

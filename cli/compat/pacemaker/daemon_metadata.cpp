@@ -113,7 +113,7 @@ int run_daemon_command(const std::string& program, const std::vector<std::string
     return print_option_metadata(program, "Options of how nodes work together", model::cluster_options(),
                                  is_controller_option);
   if (program == "pacemaker-fenced")
-    return print_option_metadata(program, "What every fence device may be told", model::fence_device_options(),
+    return print_option_metadata(program, "Options that all fence devices accept", model::fence_device_options(),
                                  [](std::string_view) { return true; });
   return print_option_metadata(
       program, "Options of where resources run and what is done for that", model::cluster_options(),

@@ -207,7 +207,7 @@ int why(Call& call) {
     const bool runs = std::any_of(locations.begin(), locations.end(),
                                   [&](const ActiveAt& at) { return node.empty() || at.node == node; });
     fmt::print("Resource {} is {}running{}\n", name, runs ? "" : "not ", node.empty() ? "" : " on host " + node);
-    if (!runs) fmt::print("  * 'relevo explain {}' tells why\n", name);
+    if (!runs) fmt::print("  * Run 'relevo explain {}' to see why\n", name);
   }
   return exit_ok;
 }

@@ -44,7 +44,7 @@ int crm_error(const std::vector<std::string>& args) {
   }
   for (const auto& word : arguments.words()) {
     const auto code = parse_int(word);
-    if (!code) return report("crm_error", {fmt::format("'{}' is no number", word), ErrorKind::invalid});
+    if (!code) return report("crm_error", {fmt::format("'{}' is not a number", word), ErrorKind::invalid});
     fmt::print("{}\n", describe_code(*code, arguments.has("exit")));
   }
   return exit_ok;

@@ -108,7 +108,8 @@ Status change_device(Arguments arguments) {
       if (change.errors.empty()) warn_about_unknown_hosts(context.document, wanted.parameters, change);
       return change;
     }
-    change.add_error(found ? fmt::format("'{}' is no fence device: use 'resource update'", id) : found.error().message);
+    change.add_error(found ? fmt::format("'{}' is not a fence device. Use 'resource update'", id)
+                           : found.error().message);
     return change;
   });
 }
@@ -124,7 +125,7 @@ Status as_resource(const std::string& verb, Arguments arguments) {
   for (; at != arguments.words.end(); ++at) {
     const auto found = edit::find_resource(session->document(), *at);
     if (found && std::string_view(found->name()) == "primitive" && xml::attribute_or(*found, "class") != "stonith")
-      return fail(ErrorKind::invalid, "'{}' is no fence device: use 'resource {}'", *at, verb);
+      return fail(ErrorKind::invalid, "'{}' is not a fence device. Use 'resource {}'", *at, verb);
     if (!takes_many) break;
   }
   arguments.words.insert(arguments.words.begin(), verb);

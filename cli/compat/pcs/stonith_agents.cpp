@@ -48,7 +48,8 @@ Status describe_fence_agent(const Arguments& arguments) {
     fmt::print("  {}{}{}\n", parameter.name, parameter.required ? " (required)" : "",
                text.empty() ? "" : ": " + in_one_line(text));
   }
-  if (!arguments.full) fmt::print("\nWhat every device may be told besides: 'stonith describe {} --full'\n", type);
+  if (!arguments.full)
+    fmt::print("\nRun 'stonith describe {} --full' to see the options that all fence devices accept.\n", type);
   return {};
 }
 

@@ -79,7 +79,7 @@ void Authenticator::authorize(const io::HttpRequest& request, const ResponseChan
                               on_authorized = std::move(on_authorized)](const Result<Role>& answer) {
     if (!answer) return channel.answer(error_response(answer.error()));
     const auto role = *answer;
-    if (role == Role::nobody) return channel.answer(error_response(401, "no_session", "Log in first"));
+    if (role == Role::none) return channel.answer(error_response(401, "no_session", "Log in first"));
     if (role < required)
       return channel.answer(error_response(
           403, "role", fmt::format("Your role is '{}', this needs '{}'", role_name(role), role_name(required))));
@@ -102,7 +102,7 @@ void Authenticator::check_password(const std::string& user, const std::string& p
       [=, this, on_success = std::move(on_success), alive = std::weak_ptr(alive_)](const Result<Role>& role) {
         if (alive.expired()) return;
         // An account without a role gets the same response as a wrong password.
-        const bool is_accepted = role && *role != Role::nobody;
+        const bool is_accepted = role && *role != Role::none;
         services_.login_limiter.record_result(user, address, is_accepted, services_.loop.now());
         if (is_accepted) return on_success(*role);
         if (!role && role.error().kind != ErrorKind::permission) return channel.answer(error_response(role.error()));
@@ -189,13 +189,14 @@ void Authenticator::assign_role(const AuthenticatedUser& caller, const ResponseC
     return channel.answer(error_response(403, "confirm", "Type your password again to change something"));
   const auto is_plain = [](char c) { return c > ' ' && c != '/' && c != ':' && c != '\x7f'; };
   if (user.empty() || user.size() > max_user_length || !std::all_of(user.begin(), user.end(), is_plain))
-    return channel.answer(error_response(400, "invalid", "This is no name of an account"));
+    return channel.answer(error_response(400, "invalid", "The user name is not valid"));
   // These two accounts are always administrators, which prevents a lockout from role management.
   if (user == "root" || user == "hacluster")
     return channel.answer(error_response(400, "invalid", user + " may always do everything"));
   const auto wanted = role_from(role);
   if (!role.empty() && !wanted)
-    return channel.answer(error_response(400, "invalid", "A role is viewer, operating, admin or nobody"));
+    return channel.answer(
+        error_response(400, "invalid", "The role must be 'viewer', 'operating', 'admin' or 'nobody'"));
   services_.write(std::string(role_entry) + user, wanted ? json{{"role", role_name(*wanted)}} : json());
   roles_.invalidate(user);
   list_roles(channel);

@@ -18,7 +18,7 @@ namespace relevo::cli::hostd::api {
 /// The authenticated user of a request.
 struct AuthenticatedUser {
   Session session;
-  Role role = Role::nobody;
+  Role role = Role::none;
 };
 
 /// The authenticator of the web UI.

@@ -176,10 +176,11 @@ Result<Preview> preview_of(const ChangeRequest& request, const cib::Document& do
         warning("power_cut", {{"node", planned.node}},
                 fmt::format("{} loses its power at once, with what it has not written to disk", planned.node)));
   if (request.action == "fence_confirm")
-    warnings.push_back(warning("vouch", {{"node", planned.node}},
-                               fmt::format("Only go on if you have seen that {} has no power: what it ran is started "
-                                           "elsewhere, and data that two hosts write to is destroyed",
-                                           planned.node)));
+    warnings.push_back(
+        warning("vouch", {{"node", planned.node}},
+                fmt::format("Continue only if you have verified that {} is powered off. Its resources will start on "
+                            "other nodes, which corrupts shared data if it is still running",
+                            planned.node)));
   const auto ready = ready_nodes(planned.after, now);
   if (ready.size() == 1 && ready_nodes(document, now).size() > 1)
     warnings.push_back(warning("no_spare", {{"node", ready.front()}},

@@ -15,7 +15,7 @@ std::optional<Role> RoleCache::recent(const std::string& user, Instant now) cons
 }
 
 void RoleCache::store(const std::string& user, Role role, Instant now) {
-  if (role == Role::nobody)
+  if (role == Role::none)
     entries_.erase(user);
   else
     entries_[user] = {role, now, now};

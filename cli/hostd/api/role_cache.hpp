@@ -24,7 +24,7 @@ class RoleCache {
 
  private:
   struct CachedRole {
-    Role role = Role::nobody;
+    Role role = Role::none;
     Instant checked_at, confirmed_at;  ///< the last check, and the last successful check
   };
   std::map<std::string, CachedRole> entries_;

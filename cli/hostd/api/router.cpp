@@ -81,8 +81,8 @@ void Router::handle(const io::HttpRequest& request, const ResponseChannel& chann
   auto body = route.method == "GET" ? Result<json>(json::object()) : read_body(request.body);
   if (body && route.endpoint != Endpoint::plan && route.endpoint != Endpoint::apply)
     if (const auto known = check_members(*body, route.members); !known) body = pass(known.error());
-  if (!body && route.role == Role::nobody) return channel.answer(error_response(body.error()));
-  if (route.role == Role::nobody) return handle_public({request, channel, found, *target, std::move(*body)});
+  if (!body && route.role == Role::none) return channel.answer(error_response(body.error()));
+  if (route.role == Role::none) return handle_public({request, channel, found, *target, std::move(*body)});
   authenticator_.authorize(request, channel, route.role, [=, this](const AuthenticatedUser& caller) {
     if (!body) return channel.answer(error_response(body.error()));
     handle_authenticated(caller, {request, channel, found, *target, *body});

@@ -36,8 +36,8 @@ Result<std::string> unescaped(std::string_view text) {
 
 std::span<const Route> routes() {
   static const std::vector<Route> all{
-      {Endpoint::about, "GET", "about", Role::nobody, {}},
-      {Endpoint::login, "POST", "login", Role::nobody, {"user", "password"}},
+      {Endpoint::about, "GET", "about", Role::none, {}},
+      {Endpoint::login, "POST", "login", Role::none, {"user", "password"}},
       {Endpoint::confirm, "POST", "confirm", Role::viewer, {"password"}},
       {Endpoint::logout, "POST", "logout", Role::viewer, {}},
       {Endpoint::me, "GET", "me", Role::viewer, {}},
@@ -120,8 +120,8 @@ Result<nlohmann::json> read_body(std::string_view text) {
   };
   auto value = json::parse(text, check_event, false);
   if (too_deep) return fail(ErrorKind::invalid, "the JSON is nested more than {} levels", max_depth);
-  if (has_duplicate) return fail(ErrorKind::invalid, "a name stands twice in the JSON");
-  if (!value.is_object()) return fail(ErrorKind::invalid, "the body is no JSON object");
+  if (has_duplicate) return fail(ErrorKind::invalid, "a key occurs twice in the JSON");
+  if (!value.is_object()) return fail(ErrorKind::invalid, "the body is not a JSON object");
   return value;
 }
 

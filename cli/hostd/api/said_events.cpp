@@ -3,7 +3,7 @@
 
 namespace relevo::cli::hostd::api {
 
-/// resmgr/events/log/describe.cpp: who is told so much else would take anything for one of these.
+/// resmgr/events/log/describe.cpp: these patterns match almost any text, so they have their own table.
 std::span<const Sentence> said_of_changes() {
   static constexpr Sentence all[] = {
       {"set", "{thing}: {name*} is {value*}"},
@@ -107,14 +107,17 @@ std::span<const Sentence> said_of_events() {
       {"stops_all", "stopping every resource on this node: {why+}"},
       {"no_daemon", "no membership daemon"},
       {"cannot_hand_over", "the cluster could not stop them"},
-      {"nobody_takes", "nobody can take them over"},
+      {"nobody_takes", "no other node can take them over"},
+      {"nobody_takes", "nobody can take them over"},  // as stored by release 00b17e40
       {"stops_again", "{resource} is still not known to be down: stopping it again"},
       {"leaves_running", "{resource} is not known to be down, and this node leaves: {why+}"},
       {"escalation_over", "shutdown-escalation is over"},
       {"stop_fails", "its stop fails again and again"},
       {"leaving", "leaving"},
       {"disk_back", "the disk takes the configuration again"},
-      {"disk_fails", "the CIB cannot be written, the others go on without this disk: {why+}"},
+      {"disk_fails", "the CIB cannot be written on this node, so only the other nodes store changes: {why+}"},
+      {"disk_fails",
+       "the CIB cannot be written, the others go on without this disk: {why+}"},  // as stored by release 00b17e40
       {"write_hangs", "a write does not come to an end"},
       {"unplannable", "the CIB cannot be planned for: {why+}"},
       {"plan_start", "Start {resource}: stopped -> {place}{more?}"},
@@ -189,7 +192,8 @@ std::span<const Sentence> said_of_events() {
        "{thing}: remote-node=\"{value*}\" is the name of a resource or cluster node too, so it makes no node"},
       {"copies_alike",
        "{thing}: copies of {resource} cannot differ, since {member} is of class {class}; globally-unique is left out"},
-      {"date_unreadable", "{thing}: '{value*}' is no date"},
+      {"date_unreadable", "{thing}: '{value*}' is not a valid date"},
+      {"date_unreadable", "{thing}: '{value*}' is no date"},  // as stored by release 00b17e40
       {"rule_unreadable", "{why+}: taken as false"},
       {"default_taken", "{why!}; the default '{value*}' is taken"},
       {"version_only", "changed only the configuration version"},

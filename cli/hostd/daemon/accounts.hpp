@@ -10,8 +10,8 @@
 
 namespace relevo::cli::hostd {
 
-/// In ascending order: each role includes the permissions of the roles before it. `nobody` has no access.
-enum class Role : std::uint8_t { nobody, viewer, operating, admin };
+/// In ascending order: each role includes the permissions of the roles before it. `none` has no access.
+enum class Role : std::uint8_t { none, viewer, operating, admin };
 
 [[nodiscard]] const char* role_name(Role role);
 /// Parses a role name. Also accepts the pcs permissions `read`, `write` and `full`.
@@ -26,7 +26,7 @@ class Accounts {
   /// `address` is the client's IP address, or empty for a local command.
   virtual void log_in(const std::string& user, const std::string& password, const std::string& address,
                       std::function<void(Result<Role>)> done) = 0;
-  /// Returns the current role of a user, or `nobody` if the account is removed, locked or expired. Errors: try_again,
+  /// Returns the current role of a user, or `none` if the account is removed, locked or expired. Errors: try_again,
   /// if the check could not be made.
   virtual void role_of(const std::string& user, std::function<void(Result<Role>)> done) = 0;
 };

@@ -110,7 +110,7 @@ Role Host::role_for(const std::string& user, const Reply& account) const {
   if (const auto given = role_from(text_of(shared_store_.get("role/" + user), "role"))) return *given;
   if (user == admin_user || user == "root") return Role::admin;
   const auto groups = texts_of(account.body.value("groups", nlohmann::json()));
-  return std::find(groups.begin(), groups.end(), operator_group) != groups.end() ? Role::operating : Role::nobody;
+  return std::find(groups.begin(), groups.end(), operator_group) != groups.end() ? Role::operating : Role::none;
 }
 
 void Host::log_in(const std::string& user, const std::string& password, const std::string& address,
@@ -128,7 +128,7 @@ void Host::role_of(const std::string& user, std::function<void(Result<Role>)> do
   helper_.request("account", {{"user", user}}, {{}, [this, user, done = std::move(done)](const Reply& reply) {
                                                   if (!reply.ok() && reply.status != 401)
                                                     return done(fail(ErrorKind::try_again, "{}", reply.message()));
-                                                  done(reply.ok() ? role_for(user, reply) : Role::nobody);
+                                                  done(reply.ok() ? role_for(user, reply) : Role::none);
                                                 }});
 }
 
@@ -300,10 +300,11 @@ void Host::serve_local(std::unique_ptr<io::Connection> made) {
         role_of(user_name(uid), [=, this](const Result<Role>& role) {
           if (!role) return responder.end(error_reply(503, role.error().message));
           if (*role < (is_read_only ? Role::viewer : Role::admin))
-            return responder.end(
-                error_reply(403, fmt::format("this account may not do that: try again as root or {}, or have it "
-                                             "made an administrator on the page",
-                                             admin_user)));
+            return responder.end(error_reply(
+                403,
+                fmt::format(
+                    "this account may not do that: try again as root or {}, or give it the admin role in the web UI",
+                    admin_user)));
           execute(operation, args, responder);
         });
       },

@@ -25,7 +25,8 @@ Result<JoinToken> JoinToken::parse(const std::string& line) {
   const auto port = parts.size() == 5 ? parse_uint(parts[2]) : std::nullopt;
   if (!port || *port == 0 || *port > 65535 || parts[0].empty() || parts[1].empty() || parts[3].empty() ||
       parts[4].empty())
-    return fail(ErrorKind::invalid, "that is no invitation: paste the whole line that 'relevo host invite' prints");
+    return fail(ErrorKind::invalid,
+                "the join token is not valid. Paste the whole line that 'relevo host invite' prints");
   return JoinToken{parts[0], parts[1], static_cast<std::uint16_t>(*port), parts[3], parts[4]};
 }
 

@@ -116,7 +116,7 @@ void Host::renew_certificate(const nlohmann::json& args, const Responder& respon
   const auto names = texts_of(args.value("names", json()));
   for (const auto& name : names)
     if (!is_certificate_name(name) || (name.find(':') != std::string::npos && !parse_ip(name)))
-      return responder.end(error_reply(400, fmt::format("'{}' is no name and no address of a host", name)));
+      return responder.end(error_reply(400, fmt::format("'{}' is neither a valid host name nor an IP address", name)));
   if (!names.empty()) write("web/names", names);
   make_certificate([this, responder](const Status& made) {
     responder.end(made ? certificate_reply() : error_reply(503, made.error().message));
@@ -154,7 +154,7 @@ void Host::describe_certificate(const Responder& responder) {
 void Host::replace_certificate(const nlohmann::json& args, const Responder& responder) {
   const io::Certificate wanted{text_of(args, "certificate"), text_of(args, "key")};
   if (!io::read_certificate(wanted.certificate))
-    return responder.end(error_reply(400, "the first file is no certificate in PEM (-----BEGIN CERTIFICATE-----)"));
+    return responder.end(error_reply(400, "the first file is not a PEM certificate (-----BEGIN CERTIFICATE-----)"));
   if (const auto used = server_->use_certificate(wanted); !used)
     return responder.end(error_reply(400, used.error().message +
                                               "\nNothing was changed. Check that the second file is the key of "

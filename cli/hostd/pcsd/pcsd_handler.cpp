@@ -60,7 +60,7 @@ void PcsdHandler::handle(const io::HttpRequest& request, const Respond& respond)
   services_.accounts.role_of(*user,
                              [this, respond, route, cib_user, user = *user, form = *form](const Result<Role>& role) {
                                if (!role) return respond(text_response(role.error().message, 503));
-                               if (*role == Role::nobody) return respond(unauthorized_response());
+                               if (*role == Role::none) return respond(unauthorized_response());
                                if (*role < route->role) return respond(text_response("Permission denied", 403));
                                if (user != "hacluster" || cib_user.empty() || cib_user == "root" || cib_user == user)
                                  return serve(*route, user, form, respond);
@@ -88,7 +88,7 @@ void PcsdHandler::log_in(const io::HttpRequest& request, const Form& form, const
     services_.login_limiter.record_result(user, address, role.has_value(), services_.loop.now());
     if (!role && role.error().kind != ErrorKind::permission) return respond(text_response(role.error().message, 503));
     // The client interprets an empty body as a wrong password.
-    if (!role || *role == Role::nobody) return respond(text_response(""));
+    if (!role || *role == Role::none) return respond(text_response(""));
     log::write(Level::notice, "{} logs in by pcs from {}", user, address);
     respond(text_response(
         issue_token(services_.shared_store(), services_.write, services_.host, user, address, services_.loop.wall())));

@@ -12,7 +12,7 @@ namespace relevo::cli::hostd::pcsd {
 
 std::span<const Route> routes() {
   static constexpr std::array<Route, 22> all{{
-      {"auth", Operation::login, Role::nobody, false},
+      {"auth", Operation::login, Role::none, false},
       {"check_auth", Operation::check_login, Role::viewer, true},
       {"check_host", Operation::check_host, Role::viewer, true},
       {"status", Operation::status, Role::viewer, true},
@@ -51,7 +51,7 @@ Result<Form> Form::read(const io::HttpRequest& request) {
   form.pairs_.insert(form.pairs_.end(), body->query.begin(), body->query.end());
   std::set<std::string_view> names;
   for (const auto& pair : form.pairs_)
-    if (!names.insert(pair.first).second) return fail(ErrorKind::invalid, "a name stands twice in the request");
+    if (!names.insert(pair.first).second) return fail(ErrorKind::invalid, "a key occurs twice in the request");
   return form;
 }
 

@@ -10,7 +10,7 @@ const Settings& LiveSettings::current() {
   const auto error = read ? std::string() : read.error().message;
   if (read) settings_ = *read;
   if (!error.empty() && error != last_error_)
-    log::write(Level::error, "{}; until that is mended, what it said before counts", error);
+    log::write(Level::error, "{}; the previous settings stay in effect until the file is corrected", error);
   last_error_ = error;
   return settings_;
 }

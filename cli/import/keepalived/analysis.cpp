@@ -178,10 +178,11 @@ void warn_mismatched_settings(const Service& service, Findings& findings) {
 /// Adds a note if the service's advert_int makes the import shorten the heartbeat interval.
 void note_heartbeat_interval(const Service& service, Findings& findings) {
   if (const auto interval = wanted_heartbeat_interval({service}))
-    findings.add(Kind::note, service.instances.front().front()->at,
-                 fmt::format("{}: for such an advert_int the servers look after each other every {} ms instead of 200 "
-                             "('profile: fast' in cluster.conf)",
-                             service.name, interval->count()));
+    findings.add(
+        Kind::note, service.instances.front().front()->at,
+        fmt::format("{}: to match this advert_int, the nodes send heartbeats every {} ms instead of every 200 ms "
+                    "('profile: fast' in cluster.conf)",
+                    service.name, interval->count()));
 }
 
 /// Reports a service without addresses, duplicate addresses, and addresses that only some files contain.
@@ -220,7 +221,7 @@ std::vector<FailoverScenario> failover_scenarios(const Service& service, bool ch
   const auto baseline = healthy_baseline(service);
   const auto holder = next_holder(all, baseline, std::nullopt, checks_decide);
   const auto name = [&](std::optional<std::size_t> index) { return index ? all[*index].node_name : std::string(); };
-  std::vector<FailoverScenario> out = {{"all is well", name(holder), "", ""}};
+  std::vector<FailoverScenario> out = {{"normally", name(holder), "", ""}};
   if (!holder) return out;
   auto without = baseline;
   without[*holder].is_down = true;

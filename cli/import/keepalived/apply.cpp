@@ -106,8 +106,8 @@ Status check_take_over(const ImportPlan& plan, const Reports& reports) {
   for (const auto& [server, report] : reports)
     if (has_broken_program(report))
       return fail(ErrorKind::invalid,
-                  "a check or script cannot run on {} (see above): mend it, or take it out of the file. Nothing was "
-                  "changed, and keepalived goes on",
+                  "a check or script cannot run on {} (see above). Fix it or remove it from the file. Nothing was "
+                  "changed, and keepalived keeps running",
                   server);
   return {};
 }
@@ -221,7 +221,7 @@ int finish_import(const ImportPlan& plan, const ImportOptions& settings, bool ch
 /// and an error is only a warning.
 bool apply_heartbeat_interval(const ImportPlan& plan) {
   const auto done = set_heartbeat_interval(wanted_heartbeat_interval(plan.services));
-  if (!done) print_warning("the servers look after each other as often as before: " + done.error().message);
+  if (!done) print_warning("the heartbeat interval was not changed: " + done.error().message);
   return done.value_or(false);
 }
 
@@ -279,7 +279,7 @@ int apply_import(session::Session& session, ImportPlan plan, const ImportOptions
       return print_error({fmt::format("keepalived still runs on {}, and two would manage one address: nothing was "
                                       "changed",
                                       where)},
-                         "the same command with --take-over ends it there and goes on with its addresses");
+                         "add --take-over to stop keepalived there and take over its addresses");
     }
     if (const auto taken = stopped.empty() ? address_in_use(session, plan) : ""; !taken.empty()) {
       if (settings.as_json) print_json(plan_json(plan, false));
@@ -320,8 +320,8 @@ int apply_import(session::Session& session, ImportPlan plan, const ImportOptions
       wait_until_stable(session, wanted.resources, is_new && nopreempt ? nopreempt_polls : default_polls);
   for (const auto& id : settings.take_over ? std::vector<std::string>() : not_started)
     print_warning(
-        fmt::format("nobody has {} yet. A check that must hold fails on every server, or is slow: try the "
-                    "commands above by hand",
+        fmt::format("{} is not yet active on any node. A required health check is slow or fails on every node. Run the "
+                    "commands above manually",
                     id));
   // An IPv6 address takes about one second longer to start than the other members of its group.
   constexpr Duration start_timeout = std::chrono::seconds(10);

@@ -330,7 +330,7 @@ void read_addresses(Findings& findings, const Statement& block, std::vector<Virt
         slash == std::string::npos ? std::optional<std::int64_t>(max_prefix) : parse_int(word.substr(slash + 1));
     if (report_undefined_variable(findings, line, word)) continue;
     if (!ip || !prefix || *prefix < 0 || *prefix > max_prefix) {
-      findings.add(Kind::error, line.at, fmt::format("'{}' is no IP address", word));
+      findings.add(Kind::error, line.at, fmt::format("'{}' is not an IP address", word));
       continue;
     }
     VirtualAddress address;

@@ -150,7 +150,8 @@ void ConfigurationBuilder::add_instance_line(Instance& instance, const Statement
     instance.interface = line.word(1);
     if (instance.interface.find_first_of("$<>?/ ") != std::string::npos)
       add_finding(Kind::error, line.at,
-                  fmt::format("'{}' is no interface: was a template not filled in?", instance.interface));
+                  fmt::format("'{}' is not a valid interface name. Check for an unexpanded template variable",
+                              instance.interface));
   } else if (word == "virtual_router_id") {
     instance.router_id = read_number(findings, line, 1, 255, 0);
   } else if (word == "priority") {

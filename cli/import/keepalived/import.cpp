@@ -226,7 +226,7 @@ int import_keepalived(const std::vector<std::string>& args) {
   options.flag("--json", "for programs", settings.as_json);
   options.flag("--checks-decide", "a failed check moves the address, whatever the priorities are",
                settings.checks_decide);
-  options.flag("--take-over", "where keepalived still runs: end it, and go on with its addresses", settings.take_over);
+  options.flag("--take-over", "stop keepalived where it still runs, and take over its addresses", settings.take_over);
   options.value("-f,--file", "CIB", "change this file instead of the cluster", settings.target.file);
   if (const auto early_exit = options.words(0, 64).parse_or_end(args, words)) return *early_exit;
   if (words.empty())

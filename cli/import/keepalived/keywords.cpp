@@ -13,7 +13,7 @@ namespace {
 /// Returns the keywords for which Relevo behaves differently, each with the text of its note.
 const std::map<std::string_view, std::string_view, std::less<>>& keyword_notes() {
   static constexpr std::string_view mac_note =
-      "the address has the server's own MAC address now; neighbours are told when it moves";
+      "the address now uses the node's own MAC address. A failover announces the new one to the network";
   static constexpr std::string_view accept_note =
       "the address answers now: with this word keepalived drops its packets";
   static constexpr std::string_view status_note = "programs ask 'relevo vip --json' for the state now";
@@ -215,7 +215,7 @@ std::string_view keyword_note(std::string_view word) {
 void warn_unknown_keyword(Findings& findings, const Statement& statement, std::string_view where) {
   if (statement.words.empty()) return;
   findings.add(Finding::Kind::warning, statement.at,
-               fmt::format("'{}' is no word that keepalived knows {}{}: {}", statement.words[0], where,
+               fmt::format("'{}' is not a keepalived keyword {}{}: {}", statement.words[0], where,
                            edit::suggestion_suffix(statement.words[0], supported_keywords()),
                            statement.has_block ? "the whole block is left out" : "left out"));
 }

@@ -81,7 +81,7 @@ std::vector<CheckDescription> checks_of(const ImportPlan& plan, const Service& s
 }
 
 std::string holder_text(const FailoverScenario& scenario) {
-  if (scenario.holder.empty()) return "nobody: no other server may hold it";
+  if (scenario.holder.empty()) return "stopped: no other node may run it";
   if (scenario.holder != scenario.before) return scenario.holder;
   return fmt::format("stays on {}{}", scenario.holder, scenario.reason.empty() ? "" : " (" + scenario.reason + ")");
 }
@@ -166,7 +166,7 @@ ImportPlan make_plan(std::vector<NodeFile> servers, bool checks_decide, bool had
   plan.findings.add(route_conflicts(plan));
   if (had_fast_timers && !plan.services.empty() && !wanted_heartbeat_interval(plan.services))
     plan.findings.add(Finding::Kind::note, plan.services.front().instances.front().front()->at,
-                      "no advert_int is below 0.3 s any more: the servers look after each other as seldom as usual "
+                      "no advert_int is below 0.3 s any more, so the heartbeat interval returns to its default "
                       "again ('profile: fast' goes from cluster.conf)");
   return plan;
 }

@@ -147,7 +147,7 @@ ImportPlan apply_preflight_results(ImportPlan plan, const Reports& reports, Warn
   for (const auto& [id, where] : passing)
     if (wanted.contains(id) && id.kind != CheckKind::file)
       new_findings.push_back({Finding::Kind::note, check_location(plan.node_files, id),
-                              fmt::format("{} was tried and is well on {}", id.name, join(where, ", "))});
+                              fmt::format("{} was tested and passed on {}", id.name, join(where, ", "))});
   auto node_files = std::move(plan.node_files);
   for (auto& node_file : node_files) {
     const auto report = reports.find(node_file.node.empty() ? node_file.name : node_file.node);

@@ -112,8 +112,8 @@ class Reader {
 };
 
 void Reader::read_file(const SourceFile& file, int depth) {
-  if (file.text.size() > max_file_size) return error({file.path, 0}, "longer than 1 MiB: this is no keepalived.conf");
-  if (file.text.find('\0') != std::string::npos) return error({file.path, 0}, "this is no text");
+  if (file.text.size() > max_file_size) return error({file.path, 0}, "the file is larger than the limit of 1 MiB");
+  if (file.text.find('\0') != std::string::npos) return error({file.path, 0}, "the file is not a text file");
   // With CR line endings, the file would be parsed as a single line. A leading comment would then hide all of it.
   if (file.text.find('\n') == std::string::npos && trim(file.text).find('\r') != std::string_view::npos)
     return error({file.path, 0}, "its lines end with a carriage return alone: tr '\\r' '\\n' mends that");

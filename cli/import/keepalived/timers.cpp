@@ -19,18 +19,20 @@ constexpr Microseconds fast_advert_limit = milliseconds(300);
 /// machine delays packets by more than that.
 constexpr milliseconds max_heartbeat_interval{100}, min_heartbeat_interval{10};
 /// The comment that precedes the lines written by an import. Timers without it were set by the administrator.
-constexpr const char* import_marker =
-    "    # by 'relevo import keepalived' for advert_int: the next one writes these 3 lines anew";
+/// Only this prefix identifies the comment, because releases differ in the text after it.
+constexpr std::string_view import_marker = "    # by 'relevo import keepalived' for advert_int:";
 
 std::vector<std::string> timer_lines(milliseconds interval) {
-  return {import_marker, "    profile: fast", fmt::format("    heartbeat_interval: {}", interval.count()),
+  return {fmt::format("{} the next import replaces the following 3 lines", import_marker), "    profile: fast",
+          fmt::format("    heartbeat_interval: {}", interval.count()),
           fmt::format("    link_timeout: {}", 2 * interval.count())};
 }
 
 /// Returns the lines of cluster.conf without those that an import has written.
 std::vector<std::string> without_imported_timers(const std::string& text) {
   auto lines = split(text, '\n');
-  const auto own = std::find(lines.begin(), lines.end(), import_marker);
+  const auto own =
+      std::find_if(lines.begin(), lines.end(), [](const auto& line) { return line.starts_with(import_marker); });
   if (own == lines.end()) return lines;
   auto end = own + 1;
   for (const auto* name : {"profile:", "heartbeat_interval:", "link_timeout:"})

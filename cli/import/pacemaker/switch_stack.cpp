@@ -169,7 +169,7 @@ Status StackSwitcher::enter_maintenance() {
   document = read_cib(direction_.from);
   if (!document) return pass(document.error());
   if (!is_on(edit::properties(*document), maintenance))
-    return fail(ErrorKind::try_again, "somebody has ended maintenance mode");
+    return fail(ErrorKind::try_again, "maintenance mode was turned off during the migration");
   if (auto made = io::make_directories(io::Root{}.state_dir(), 0755); !made) return made;
   if (auto saved = io::write_file_durably(saved_cib_path_, document->text(), 0600); !saved) return saved;
   return write_cib(direction_.to, *document);
@@ -308,7 +308,7 @@ Status StackSwitcher::run() {
   if (is_active(direction_.from.manager_unit)) {
     if (auto ready = wait_until_all_ready(); !ready) return ready;
     mark_started();
-    say("Services run on, and nobody looks after them until the end of this");
+    say("Services keep running, but they are not monitored until the migration ends");
     if (auto paused = enter_maintenance(); !paused) return paused;
   }
   mark_started();
@@ -349,10 +349,10 @@ MigrationResult switch_stack(const Direction& direction, const MigrationOptions&
   const auto moved = switcher.run();
   if (moved) return {};
   if (!switcher.has_begun()) return stop(moved.error());
-  return stop(moved.error(),
-              fmt::format("what runs goes on, and nobody looks after it. '{}' again goes on from here, and "
-                          "'{}' goes back",
-                          direction.command, direction.reverse_command));
+  return stop(
+      moved.error(),
+      fmt::format("services keep running, but they are not monitored. Run '{}' again to continue, or '{}' to roll back",
+                  direction.command, direction.reverse_command));
 }
 
 }  // namespace relevo::cli::migrate

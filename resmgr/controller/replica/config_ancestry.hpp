@@ -22,8 +22,9 @@ struct AncestryStep {
 
 /// Returns a hash that identifies a ring, or one transitional configuration of it.
 ///
-/// When a ring splits, its parts may apply different changes from the remaining messages. `transitional` lists the
-/// members of the transitional configuration, so each part gets its own hash. It is empty in a regular configuration.
+/// When the cluster splits, its partitions may apply different changes from the remaining messages. `transitional`
+/// lists the members of the transitional configuration, so each partition has its own hash. It is empty in a regular
+/// configuration.
 [[nodiscard]] std::uint64_t partition_hash(const RingId& ring, const std::vector<NodeId>& transitional);
 
 /// The most recent steps of a configuration's ancestry. Versions alone cannot show a divergence, because two

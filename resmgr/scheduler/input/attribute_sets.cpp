@@ -118,7 +118,7 @@ pugi::xml_node AttributeSets::resolve(const pugi::xml_node& element) {
 std::optional<WallTime> AttributeSets::date(std::string_view text, std::string_view element_id) {
   const auto read = rules::parse_date(text, utc_offset_);
   if (read) return *read;
-  if (notes_) notes_->push_back(note(Level::warning, "{}: '{}' is no date", element_id, text));
+  if (notes_) notes_->push_back(note(Level::warning, "{}: '{}' is not a valid date", element_id, text));
   return std::nullopt;
 }
 

@@ -111,6 +111,7 @@ class ScoreText {
   }
 
  private:
+  // The `pcmk__` labels are part of the output of `crm_simulate --show-scores`, which scripts parse.
   void put(ResourceIndex at) {
     const auto& resource = cluster_.resources[at];
     if (resource.kind == ResourceKind::primitive) {

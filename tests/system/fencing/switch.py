@@ -57,7 +57,7 @@ def test():
                               (("-o", "off", "-n", "nodo9"), "has no host 'nodo9'"),
                               (("-o", "status", "-n", "client"), "client is no node"),
                               (("-o", "status", "-n", "nodo9"), "has no host 'nodo9'"),
-                              (("-o", "status"), "which node"), (("-o", "explode", "-n", "nodo2"), "is no action")):
+                              (("-o", "status"), "which node"), (("-o", "explode", "-n", "nodo2"), "is not a valid action")):
             done = agent(lab, on[0], *words)
             expect(done.returncode == 1 and reason in done.stderr, f"{' '.join(words)} is refused: {reason}")
 

@@ -78,7 +78,7 @@ def obey_roles(lab):
     lab.sh("nodo1", "useradd", "-M", "-G", "haclient", "ana")
     looked = typed(lab, "nodo1", "", "runuser", "-u", "ana", "--", "pcs", "status", "pcsd", "nodo1", "nodo2")
     refused = typed(lab, "nodo1", "", "runuser", "-u", "ana", "--", "pcs", "cluster", "stop", "--all", check=False)
-    expect(looked.stdout.count("Online") == 2 and "made an administrator on the page" in refused.stderr, "who is in haclient may look at the hosts, and not stop them")
+    expect(looked.stdout.count("Online") == 2 and "the admin role in the web UI" in refused.stderr, "who is in haclient may look at the hosts, and not stop them")
     lab.sh("nodo1", "runuser", "-u", "hacluster", "--", "pcs", "cluster", "start", "--all", "--wait=60", "--request-timeout=60")
     expect(True, "hacluster may do everything, with the options that scripts have")
 
@@ -205,7 +205,7 @@ def let_a_third_in(lab):
     expect(all(f"nodo{n}.example.com" in names and f"172.31.0.1{n}" in names for n in (1, 2, 3)), "a third host comes in by an invitation, and all show browsers one certificate with the names and addresses of all three")
     lab.sh("nodo1", "crm_resource", "--wait")
     refused = typed(lab, "nodo1", "", "pcs", "cluster", "stop", "nodo2", "nodo3", check=False)
-    expect(refused.returncode == 1 and "would lose quorum" in refused.stderr and lab.votes("nodo1") == 3, "two of three are not stopped: the last one would stop what it runs")
+    expect(refused.returncode == 1 and "would lose quorum" in refused.stderr and lab.votes("nodo1") == 3, "stopping two of three nodes is refused, because the third would lose quorum")
     lab.sh("nodo1", "pcs", "cluster", "stop", "nodo3")
     wait_until("two votes", lambda: lab.votes("nodo1") == 2)
     refused = typed(lab, "nodo1", "", "pcs", "cluster", "node", "remove", "nodo2", check=False)

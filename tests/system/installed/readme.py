@@ -75,7 +75,7 @@ def take_package(servers, lines):
     expect(servers.what_is_there("nodo1")[2] == ["inactive"] * 3, "started before there is a cluster, nothing runs that could be in the way later")
     servers.type("nodo1", rest)
     servers.fails("nodo1", f"relevo vip add {ADDRESS}", "only root", user="nobody")
-    servers.fails("nodo1", f"relevo vip add {ADDRESS}0", "is no IP address")
+    servers.fails("nodo1", f"relevo vip add {ADDRESS}0", "is not an IP address")
 
 
 def take_checkout(servers, lines):

@@ -69,7 +69,7 @@ def test():
         expect("VI_1" not in lab.sh("nodo1", "cibadmin", "-Q", "-o", "configuration"), "with the last address all goes that came from the files")
         wait_until("the scripts hear of the end", lambda: all(heard(lab, node)[-1] == "STOP" for node in lab.nodes()))
         said = bring(lab, FIRST, step=0)
-        expect(re.search(r"all is well +nodo2", said) and lab.owners(FIRST) == ["nodo2"],
+        expect(re.search(r"normally +nodo2", said) and lab.owners(FIRST) == ["nodo2"],
                "of equal servers that with the greater IP address gets it, as the plan says")
 
 

@@ -121,7 +121,7 @@ def test():
         expect(True, "makes both servers as quick")
         write(lab)
         usual = bring(lab)
-        expect(usual.returncode == 0 and "as seldom as usual" in usual.stdout, f"files without it {usual.stderr}")
+        expect(usual.returncode == 0 and "returns to its default" in usual.stdout, f"files without it {usual.stderr}")
         expect(not any("profile" in lab.sh(node, "cat", "/etc/relevo/cluster.conf") for node in lab.nodes()), "take that back")
 
 

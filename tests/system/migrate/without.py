@@ -24,7 +24,7 @@ def test():
             read_until(one, "Pacemaker has ended")
             bed.interrupt("nodo1")
             said = finish("nodo1", one, words, code=1)
-            expect("'relevo migrate go' again goes on" in said, "interrupted halfway it says what runs, and how to go on")
+            expect("Run 'relevo migrate go' again to continue" in said, "interrupted halfway it says what runs, and how to go on")
             finish("nodo1", bed.type("nodo1", words), words)
             finish("nodo2", two, words)
         expect(bed.states(NEW, BOTH) == {"active"} and bed.states(OLD, BOTH) == {"inactive"}, "both nodes have moved")

@@ -86,7 +86,8 @@ def check_text(lab, client, login):
 
 
 def check_roles(lab, client, admin, routes):
-    source = {(method, path.replace("explain/", "explain/ID").replace("resource/", "resource/ID").replace("agents/", "agents/NAME")): role
+    source = {(method, path.replace("explain/", "explain/ID").replace("resource/", "resource/ID").replace("agents/", "agents/NAME")):
+              "nobody" if role == "none" else role  # the API's name for Role::none
               for method, path, role in re.findall(r'\{Endpoint::\w+, "(\w+)", "([^"]+)", Role::(\w+)', open(ROUTES, encoding="utf-8").read())}
     expect(source == routes, f"11: the guide has each address with its role {sorted(set(source.items()) ^ set(routes.items())) or ''}")
     expect(client.api("roles", {"user": "vera", "role": "viewer"}, admin).status == 200, "an admin lets somebody look")

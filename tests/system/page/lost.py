@@ -62,7 +62,7 @@ def vouches_for_what_is_off(lab, browser):
     reading.look(browser, "not fenced")
     reading.picture(browser, "not-fenced")
     browser.click("[aria-labelledby=urgent] [aria-label^='I have']")
-    confirm(browser, "nodo2", "has no power")
+    confirm(browser, "nodo2", "is powered off")
     wait_until("the address to be elsewhere", lambda: lab.wait_one_owner() != "nodo2")
     expect(True, "where the device fails, whoever has switched the host off says so, and what it ran starts elsewhere")
     lab.sh("nodo1", "pcs", "property", "set", "stonith-enabled=false")

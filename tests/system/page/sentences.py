@@ -31,14 +31,14 @@ NOT_FOR_THE_PAGE = {
     "commands, XML and headers": ["pcs ", "relevo ", "<", "default-src", "text/plain", "Warning: {}", "event: "],
     "it has an id of its own": [
         "A value is needed", "This must be ", "{} of several resources", "{} goes where", "{} if it can", "{} {}s after {}", "{} needs the ticket",
-        "{} of {} links", "This page comes from", "No other node can run", "{} loses its power", "Only go on if", "Afterwards only", "Browsers will ask",
+        "{} of {} links", "This page comes from", "No other node can run", "{} loses its power", "Continue only if", "Afterwards only", "Browsers will ask",
         "lost, and may still", "{} has failed: {}", "{} runs nowhere", "Fencing is ", "This reverts: ", "This deletes "],
     "the table has it as a part of others, or in parts": [
         "{} of {} on {} failed: rc", "quorate: ", "not quorate: ", "{}: {} of {} expected votes", "not allowed by name", "wish of a part",
         "member list", ": target-role is Stopped", "wish of the whole", "no place", "'{}' is not a valid {} value, use time interval"],
     "only programs ask so": [
         "There is no such address", "This address takes", "Changes are taken from", "'nodes' is a list", "'{}' is a number", "'do' does not say",
-        "'{}' has no '{}'", "an object of texts", "'{}' needs '{}'", "the address has a wrong", "the JSON is", "a name stands twice", "the body is no",
+        "'{}' has no '{}'", "an object of texts", "'{}' needs '{}'", "the address has a wrong", "the JSON is", "a key occurs twice", "the body is no",
         "'{}' is not known here", "unknown kind of command", "messages of type", "a message of type", "the resource's name", "the node's name",
         "the client's name", "the attribute's "],
     "hosts and commands among themselves": [
@@ -57,7 +57,7 @@ NOT_FOR_THE_PAGE = {
         " ({}; next: {} with {})", "{} on {} said: ", "timed out", "another instance is there", "it waits for {}, which was", "nothing that could be",
         "it cannot be started", "{} has not enough", "{} is shutting down", "what other resources need"],
     "in logs, or while something is read": [
-        "the cluster's CIB", "nobody to ask", "listing the routes", "interface number", "the node list has changed", "connected to the membership",
+        "the cluster's CIB", "no agent metadata", "listing the routes", "interface number", "the node list has changed", "connected to the membership",
         "the membership daemon answers", "the CIB sent by another", "'{}' is no step", "a trail of", "an agent run that nobody", "the scheduler does not know", "only root can run", "there is no user",
         "passwd password", "could not complete the ", "could not wait for the cluster", "the resource has not stopped"],
     "what the page does not offer": [

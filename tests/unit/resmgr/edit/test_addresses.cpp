@@ -55,7 +55,7 @@ TEST_CASE("addresses: what the network says of an address is an objection", "[cl
   CHECK(say({.owner = "node n2 itself (ring0_addr)"}).starts_with("10.0.0.10 is the address of node n2 itself"));
   CHECK(say({.reserved = "the broadcast address of the network 10.0.0.0/24"}).find("no host can have it") !=
         std::string::npos);
-  CHECK(say({.responder_mac = "02:00:00:00:00:01"}).find("somebody has it") != std::string::npos);
+  CHECK(say({.responder_mac = "02:00:00:00:00:01"}).find("already in use") != std::string::npos);
 }
 
 TEST_CASE("addresses: with --force the objection is a warning", "[cli]") {

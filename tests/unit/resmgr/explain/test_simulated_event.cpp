@@ -80,7 +80,7 @@ TEST_CASE("supposition: failures and tickets", "[advice]") {
         "Started n1");
 }
 
-TEST_CASE("supposition: each is told as a sentence, and what is wrong names what fits", "[advice]") {
+TEST_CASE("simulated event: each has a description, and an error names the expected form", "[advice]") {
   const auto document = at_rest(small_cib(dummy("web")));
   CHECK(told(document, {EventKind::standby, "n1"}) == "node n1 is put in standby");
   CHECK(told(document, {EventKind::fail, "web"}) == "the monitor of web fails on n1");
@@ -91,9 +91,10 @@ TEST_CASE("supposition: each is told as a sentence, and what is wrong names what
   CHECK(told(document, {EventKind::remove, "c"}) == "Error: there is no constraint 'c'");
   CHECK(told(document, {EventKind::grant, "T"}) == "Error: there is no ticket 'T'");
   CHECK(told(document, {EventKind::location, "web=n2:much"}) ==
-        "Error: 'much' is no score: a number, INFINITY or -INFINITY");
+        "Error: 'much' is not a valid score. Use a number, INFINITY or -INFINITY");
   CHECK(told(document, {EventKind::location, "web"}) ==
-        "Error: 'web' is no location: write RESOURCE=NODE or RESOURCE=NODE:SCORE");
-  CHECK(told(document, {EventKind::meta, "web=1"}) == "Error: 'web=1' is no meta attribute: write RESOURCE:NAME=VALUE");
-  CHECK(told(document, {EventKind::property, "a"}) == "Error: 'a' is no cluster property: write NAME=VALUE");
+        "Error: 'web' is not a valid location. Use RESOURCE=NODE or RESOURCE=NODE:SCORE");
+  CHECK(told(document, {EventKind::meta, "web=1"}) ==
+        "Error: 'web=1' is not a valid meta attribute setting. Use RESOURCE:NAME=VALUE");
+  CHECK(told(document, {EventKind::property, "a"}) == "Error: 'a' is not a valid property setting. Use NAME=VALUE");
 }

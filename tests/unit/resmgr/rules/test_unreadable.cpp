@@ -29,9 +29,12 @@ TEST_CASE("rules: a rule that can be read gives no sentence, whatever it asks", 
 }
 
 TEST_CASE("rules: every part that cannot be read is named with its path", "[rules]") {
-  CHECK(told("<rule id='r'><date_expression id='d' operation='lt' end='soon'/><rule id='s'><op_expression id='o' name='start' interval='often'/></rule></rule>") ==
-        Sentences{"/rule[@id='r']/date_expression[@id='d']: 'soon' is no date; write it as 2026-11-21 or 2026-11-21T12:30:00Z",
-                  "/rule[@id='r']/rule[@id='s']/op_expression[@id='o']: interval=\"often\" is no duration such as 10s"});
+  CHECK(
+      told("<rule id='r'><date_expression id='d' operation='lt' end='soon'/><rule id='s'><op_expression id='o' "
+           "name='start' interval='often'/></rule></rule>") ==
+      Sentences{"/rule[@id='r']/date_expression[@id='d']: 'soon' is not a valid date; write it as 2026-11-21 or "
+                "2026-11-21T12:30:00Z",
+                "/rule[@id='r']/rule[@id='s']/op_expression[@id='o']: interval=\"often\" is not a duration such as 10s"});
 }
 
 TEST_CASE("rules: an id-ref that leads nowhere or back is told, another one is not", "[rules]") {

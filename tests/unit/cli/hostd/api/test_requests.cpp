@@ -27,7 +27,7 @@ TEST_CASE("routes: GET changes nothing, and what changes something takes POST on
 TEST_CASE("routes: only two are for everybody", "[hostd_page]") {
   std::vector<std::string_view> open;
   for (const auto& route : routes())
-    if (route.role == Role::nobody) open.push_back(route.path);
+    if (route.role == Role::none) open.push_back(route.path);
   CHECK(open == std::vector<std::string_view>{"about", "login"});
 }
 

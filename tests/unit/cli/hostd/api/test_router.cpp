@@ -103,7 +103,7 @@ TEST_CASE("front: changes from elsewhere are refused", "[hostd_page]") {
 
 TEST_CASE("front: each address as each role", "[hostd_page]") {
   World world;
-  const std::map<Role, Login> logins{{Role::nobody, {}},
+  const std::map<Role, Login> logins{{Role::none, {}},
                                      {Role::viewer, world.log_in("vera")},
                                      {Role::operating, world.log_in("olga")},
                                      {Role::admin, world.log_in("ana")}};
@@ -114,7 +114,7 @@ TEST_CASE("front: each address as each role", "[hostd_page]") {
       const auto answer = world.send(world.request(path, body_for(route), login));
       INFO(path << " as " << cli::hostd::role_name(role) << ": " << answer.status << " " << answer.body);
       CHECK(answer.body.find("hunter2") == std::string::npos);  // a password in the cluster's configuration
-      if (route.role > Role::nobody && role == Role::nobody)
+      if (route.role > Role::none && role == Role::none)
         CHECK(id_of(answer) == "no_session");
       else
         CHECK((id_of(answer) == "role") == (role < route.role));

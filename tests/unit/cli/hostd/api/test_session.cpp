@@ -90,7 +90,7 @@ TEST_CASE("roles: an account that is locked or removed is out after seconds, unl
   CHECK(roles.stale_fallback("ana", start + 50s) == Role::admin);
   CHECK(roles.recent("ana", start + 53s) == Role::admin);
   CHECK_FALSE(roles.stale_fallback("ana", start + 61s));
-  roles.store("ana", Role::nobody, start + 62s);
+  roles.store("ana", Role::none, start + 62s);
   CHECK_FALSE(roles.recent("ana", start + 62s));
 }
 

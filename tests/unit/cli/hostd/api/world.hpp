@@ -37,7 +37,7 @@ class Accounts : public cli::hostd::Accounts {
   void role_of(const std::string& user, std::function<void(Result<Role>)> done) override {
     if (is_busy) return done(fail(ErrorKind::try_again, "busy"));
     const auto found = roles.find(user);
-    done(found == roles.end() ? Role::nobody : found->second);
+    done(found == roles.end() ? Role::none : found->second);
   }
 };
 

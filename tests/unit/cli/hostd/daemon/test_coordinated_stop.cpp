@@ -91,7 +91,7 @@ TEST_CASE("leaving: another stop's mark means nothing", "[hostd]") {
   io::Loop loop;
   Manager manager(loop);
   manager.marks["nodo2"] = "1";
-  hostd::CoordinatedStop leaving(loop, manager.root, [] { FAIL("it was told to stop"); });
+  hostd::CoordinatedStop leaving(loop, manager.root, [] { FAIL("the stop callback ran"); });
   REQUIRE(leaving.begin({{"nodo1", "nodo2"}, "1766000000"}));
   // The host abandons the stop after ten checks that find no node with this stop's mark.
   run_until(loop, [&] { return !io::file_exists(manager.root.run_dir() + "/leaving.json"); });

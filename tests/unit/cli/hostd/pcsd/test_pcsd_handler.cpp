@@ -28,7 +28,7 @@ class CompatPeople : public Accounts {
   }
   void role_of(const std::string& user, std::function<void(Result<Role>)> done) override {
     const auto found = roles.find(user);
-    done(found == roles.end() ? Role::nobody : found->second);
+    done(found == roles.end() ? Role::none : found->second);
   }
 };
 
@@ -146,7 +146,7 @@ TEST_CASE("compat: a request bears one credential, and each is judged by its own
 TEST_CASE("compat: each address as each role, and what changes something not by GET but for those without words",
           "[hostd_compat]") {
   CompatWorld world;
-  const std::map<Role, std::string> cookies{{Role::nobody, ""},
+  const std::map<Role, std::string> cookies{{Role::none, ""},
                                             {Role::viewer, world.log_in("vera")},
                                             {Role::operating, world.log_in("olga")},
                                             {Role::admin, world.log_in("hacluster")}};
@@ -157,8 +157,8 @@ TEST_CASE("compat: each address as each role, and what changes something not by 
     for (const auto& [role, cookie] : cookies) {
       INFO(route.name << " as " << role_name(role));
       const auto status = world.send("POST", std::string(route.name), "", cookie).status;
-      CHECK((status == 401) == (role == Role::nobody));
-      CHECK((status == 403) == (role != Role::nobody && role < route.role));
+      CHECK((status == 401) == (role == Role::none));
+      CHECK((status == 403) == (role != Role::none && role < route.role));
     }
     const bool may_get = route.role != Role::admin || by_get.contains(route.name);
     CHECK((world.send("GET", std::string(route.name), "", cookies.at(Role::admin)).status != 405) == may_get);
@@ -171,7 +171,7 @@ TEST_CASE("compat: each address as each role, and what changes something not by 
 TEST_CASE("compat: who is no admin may ask how a host is, and nothing else", "[hostd_compat]") {
   std::set<std::string_view> open, for_viewers;
   for (const auto& route : pcsd::routes()) {
-    if (route.role == Role::nobody) open.insert(route.name);
+    if (route.role == Role::none) open.insert(route.name);
     if (route.role == Role::viewer || route.role == Role::operating) for_viewers.insert(route.name);
   }
   CHECK(open == std::set<std::string_view>{"auth"});

@@ -302,11 +302,16 @@ TEST_CASE("keepalived: a quick advert_int makes the servers quick, unless somebo
   CHECK(with_heartbeat_interval(own, 50ms).value() == own);
   // If later files have no short advert_int, the import removes its own timers and keeps those of the administrator.
   CHECK(with_heartbeat_interval(quick, std::nullopt).value() == usual);
+  // Release 00b17e40 wrote a different comment before the timers.
+  const std::string released =
+      "totem {\n    # by 'relevo import keepalived' for advert_int: the next one writes these 3 lines anew\n"
+      "    profile: fast\n    heartbeat_interval: 50\n    link_timeout: 100\n    version: 2\n}\n";
+  CHECK(with_heartbeat_interval(released, std::nullopt).value() == usual);
   for (const auto& text : {usual, own, chosen}) CHECK(with_heartbeat_interval(text, std::nullopt).value() == text);
   const auto told = [](const ImportPlan& after) {
     const auto list = after.findings.list();
     return std::any_of(list.begin(), list.end(),
-                       [](const Finding& one) { return one.text.find("as seldom as usual") != std::string::npos; });
+                       [](const Finding& one) { return one.text.find("returns to its default") != std::string::npos; });
   };
   CHECK(told(make_plan(plan("").node_files, false, true)));
   CHECK_FALSE(told(make_plan(plan("").node_files, false, false)));
@@ -408,7 +413,7 @@ TEST_CASE("keepalived: a plan is fitted to what the servers say of themselves", 
   const auto one_fails =
       apply_preflight_results(imported({{"a", text}, {"b", text}}), {{"a", report}, {"b", {}}}, news);
   REQUIRE(news.size() == 3);
-  CHECK((news[1].kind == Finding::Kind::note && news[1].text == "c was tried and is well on b"));
+  CHECK((news[1].kind == Finding::Kind::note && news[1].text == "c was tested and passed on b"));
   CHECK(edit::value_or(tracker_parameters(one_fails, "a"), "instance-V") ==
         "priority=100 checks=interface-eth0:0,c:0 addresses=10.0.0.1");
   CHECK(edit::value_or(tracker_parameters(one_fails, "b"), "instance-V") ==

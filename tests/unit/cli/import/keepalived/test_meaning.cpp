@@ -115,7 +115,7 @@ TEST_CASE("keepalived: each keyword that is not imported is named", "[keepalived
       "debug notify_master_rx_lower_pri notify_deleted notify_priority_changes kernel_rx_buf_size v3_checksum_as_v2 "
       "timer_expired_backup no_virtual_ipaddress vmac_garp_intvl owner_ignore_adverts";
   const auto is_named = [](const std::string& keyword, const std::string& file) {
-    CHECK_THAT(output_for({file}), Contains(keyword) && !Contains("is no word that keepalived knows"));
+    CHECK_THAT(output_for({file}), Contains(keyword) && !Contains("is not a keepalived keyword"));
   };
   for (const auto& keyword : words(global)) is_named(keyword, "global_defs {\n" + keyword + " 1\n}\n");
   for (const auto& keyword : words(top_level)) is_named(keyword, keyword + " {\n}\n");

@@ -99,7 +99,8 @@ TEST_CASE("keepalived: what a template left behind is an error with its line", "
 }
 
 TEST_CASE("keepalived: limits are kept and unclosed blocks told", "[keepalived]") {
-  CHECK(first_error(read(std::string(max_file_size + 1, 'a'))).find("longer than 1 MiB") != std::string::npos);
+  CHECK(first_error(read(std::string(max_file_size + 1, 'a'))).find("larger than the limit of 1 MiB") !=
+        std::string::npos);
   CHECK(first_error(read("a\nb {\nc")) == "dir/main.conf:2 the block that begins here is not closed");
   CHECK(first_error(read("# one comment\ra {\r}\r")).find("carriage return") != std::string::npos);
   std::string deep;
