@@ -113,7 +113,7 @@ def test():
         lab.type("nodo1", f"relevo vip return; relevo vip release {ADDRESS} nodo2")
         lab.wait_owner("nodo1", address=ADDRESS)
         typo = lab.type("nodo1", "relevo vip take nodo3", check=False)
-        expect(typo.returncode != 0 and "no server" in typo.stderr, "a server gives it away and takes it, also a named one")
+        expect(typo.returncode != 0 and "'nodo3' is neither a virtual IP nor a node" in typo.stderr, "a server gives it away and takes it, also a named one")
         lab.type("nodo1", "relevo vip return")
         lab.lab("power-off", "nodo1")
         lab.wait_owner("nodo2", limit=10, address=ADDRESS)
