@@ -1,6 +1,8 @@
 // Asking the membership daemon and reading its report with distrust: a key that is missing is an empty answer.
 #include "cli/supervisor/ring.hpp"
 
+#include <algorithm>
+
 #include "common/io/loop.hpp"
 #include "resmgr/cib/notices.hpp"
 #include "resmgr/client/client.hpp"
@@ -59,12 +61,23 @@ RingSummary summarize(const nlohmann::json& report) {
     if (!node.is_object()) continue;
     (node.value("member", false) ? summary.members : summary.missing).push_back(text_in(node, "name"));
   }
+  if (const auto peers = report.find("peers"); peers != report.end() && peers->is_array())
+    for (const auto& peer : *peers)
+      if (peer.is_object() && peer.value("up", false) &&
+          std::ranges::find(summary.missing, text_in(peer, "name")) != summary.missing.end())
+        summary.has_joining_peer = true;
   return summary;
 }
 
 bool resmgr_answers(const io::Root& root) {
   auto client = resmgr::Client::connect(root.resmgr_socket(), std::chrono::seconds(3));
   return client && client->request({{"op", "ping"}}).has_value();
+}
+
+bool resmgr_has_quorum(const io::Root& root) {
+  auto client = resmgr::Client::connect(root.resmgr_socket(), std::chrono::seconds(3));
+  const auto snapshot = client ? client->snapshot() : Result<resmgr::Snapshot>(pass(client.error()));
+  return snapshot && snapshot->quorate && snapshot->synced;
 }
 
 std::vector<std::string> safe_mode_notices(const io::Root& root) {

@@ -32,12 +32,15 @@ struct RingSummary {
   std::string quorum_reason;
   std::vector<std::string> members;  ///< names
   std::vector<std::string> missing;  ///< configured and not in the ring
+  bool has_joining_peer = false;     ///< a node that is reachable is not in the ring
   std::vector<std::string> troubles; ///< what the daemon says of itself that somebody should look at
 };
 [[nodiscard]] RingSummary summarize(const nlohmann::json& report);
 
 /// The resource manager answers: one that hangs still takes connections.
 [[nodiscard]] bool resmgr_answers(const io::Root& root);
+/// Returns whether the resource manager has the state of a partition with quorum.
+[[nodiscard]] bool resmgr_has_quorum(const io::Root& root);
 /// Returns the notices of all nodes if a resource manager is in safe mode. It does not run the scheduler, so it works
 /// on a configuration that crashes the other status commands.
 [[nodiscard]] std::vector<std::string> safe_mode_notices(const io::Root& root);

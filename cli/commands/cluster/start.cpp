@@ -102,6 +102,24 @@ Status hopeless(const io::Root& root, const LogSizes& before) {
   return {};
 }
 
+/// Waits until the node has joined the nodes that are running.
+///
+/// A node first forms a ring of its own, in which the next command would fail for lack of quorum. The wait is short,
+/// and reaching its limit is not an error: the daemons run, and the status explains why the node has not joined.
+void wait_until_joined(const io::Root& root) {
+  constexpr auto discovery_time = 500ms;  // a running node answers well within this time
+  const auto discovery_end = std::chrono::steady_clock::now() + discovery_time;
+  const auto has_joined = [&] {
+    const auto report = supervisor::ask_ring(root, 1s);
+    if (interrupted != 0 || !report) return true;
+    const auto ring = supervisor::summarize(*report);
+    if (ring.state != "operational" || ring.has_joining_peer) return false;
+    if (ring.quorate) return supervisor::resmgr_has_quorum(root);
+    return std::chrono::steady_clock::now() >= discovery_end;
+  };
+  (void)wait_until(has_joined, 5s, 20ms);
+}
+
 Status wait_until_up(const io::Root& root, std::chrono::seconds limit, const LogSizes& before) {
   struct sigaction action{};
   action.sa_handler = on_interrupt;
@@ -124,7 +142,10 @@ Status wait_until_up(const io::Root& root, std::chrono::seconds limit, const Log
       send_signal(running->supervisor, SIGTERM);
     return trouble;
   }
-  if (in_time) return {};
+  if (in_time) {
+    wait_until_joined(root);
+    return {};
+  }
   return fail(ErrorKind::timeout,
               "the daemons run, and the node is not up after {} s: 'relevo cluster status' says more", limit.count());
 }

@@ -11,7 +11,7 @@ import sys
 
 from administration import Administration
 from audit import settle
-from labkit import expect, main
+from labkit import expect, main, wait_until
 from load import Watcher
 from releases import Hosts, Programs, has_lower_level, today
 from truth import Truth
@@ -53,6 +53,9 @@ class Cluster:
                 # An earlier release forgets the attributes that were set while it was stopped, if it first runs alone.
                 self.work.restarted(node)
             self.hosts.start(node)
+            if release != "today":
+                # An earlier release can report the start before the node has joined.
+                wait_until(f"{node} has quorum", lambda: "partition with quorum" in self.hosts.sh(node, "crm_mon", "-1", check=False))
             self.release[node] = release
             self.work.do(node)
         self.check(f"{node} runs {release}, the cluster {' '.join(self.release.values())}")
