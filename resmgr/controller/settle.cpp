@@ -44,6 +44,7 @@ void Controller::Impl::settle(Turn& turn) {
   answer_waiting(turn);
   check_alerts(turn);
   turn.out.persist = disks.take_write(turn.now);
+  turn.out.change_number = disks.change_number();
   save_restart_state(turn);
   push_changes(turn);
   // A restarted process may renew as soon as it takes part in a sync: no member acts until that sync has ended, and a

@@ -164,6 +164,7 @@ struct ApartFile {
 struct SupersededCib {
   std::string cib;
   bool is_single_change = false;  ///< as in Persist
+  std::uint64_t change_number = 0;
 };
 /// To be written by the helper thread and answered with Stored; one at a time.
 struct Persist {
@@ -175,6 +176,7 @@ struct Persist {
   std::optional<ApartFile> apart;  ///< to be written before the rest
   std::vector<SupersededCib> superseded{};  ///< oldest first
   bool is_single_change = false;            ///< exactly one change lies between the previous configuration and this one
+  std::uint64_t change_number = 0;          ///< counts the configurations of this process, from 1
 };
 struct Multicast {
   groups::Guarantee guarantee = groups::Guarantee::agreed;
@@ -236,6 +238,7 @@ struct Claim {
 
 struct Output {
   std::optional<Persist> persist;
+  std::uint64_t change_number = 0;  ///< the Persist::change_number of the current configuration, written or not
   /// The list of perhaps running resources changed: to be saved before the commands below are performed.
   std::optional<std::vector<executor::Operation>> remember;
   /// To be saved before the commands and replies below are performed.

@@ -175,7 +175,7 @@ void Daemon::perform(controller::Output& output) {
   if (output.panic && ::reboot(RB_AUTOBOOT) != 0)
     log::write(Level::error, "cannot reboot for fence-reaction=panic: {}. Stopping the resources instead",
                io::errno_text(errno));
-  write_down(output.told);
+  write_down(output.told, output.change_number);
   if (output.persist) persist(std::move(*output.persist));
   if (output.remember) remember(*output.remember);
   if (output.restart_state)
@@ -266,32 +266,51 @@ void Daemon::persist(controller::Persist what) {
       [job, store = store_] {
         if (auto saved = store.save(job->what); !saved) job->error = saved.error().message;
       },
-      [this, job] {
-        feed(controller::Stored{job->what.ticket, job->error});
-        if (job->error.empty())
-          loop_.offload(
-              [job, journal = journal_, at = loop_.wall()] {
-                for (auto& earlier : job->what.superseded)
-                  journal->record_configuration(std::move(earlier.cib), at, earlier.is_single_change);
-                journal->record_configuration(std::move(job->what.cib), at, job->what.is_single_change);
-              },
-              [] {}, io::Loop::Helping::configuration);
+      [this, job, at = loop_.wall()] {
+        auto& write = job->what;
+        if (job->error.empty()) {
+          for (auto& earlier : write.superseded) record_configuration(std::move(earlier), at);
+          record_configuration({std::move(write.cib), write.is_single_change, write.change_number}, at);
+        }
+        append_events(write.change_number);
+        feed(controller::Stored{write.ticket, job->error});
       });
 }
 
+void Daemon::record_configuration(controller::SupersededCib configuration, WallTime at) {
+  append_events(configuration.change_number - 1);
+  // The history is sorted by time when it is merged, so a change must not be dated later than its effects.
+  if (!held_events_.empty()) at.seconds = std::min(at.seconds, held_events_.front().second.at.seconds);
+  loop_.offload(
+      [journal = journal_, configuration = std::move(configuration), at]() mutable {
+        journal->record_configuration(std::move(configuration.cib), at, configuration.is_single_change);
+      },
+      [] {}, io::Loop::Helping::configuration);
+}
+
 /// What an administrator will ask for later: `relevo history`.
-void Daemon::write_down(const std::vector<controller::Told>& told) {
+void Daemon::write_down(const std::vector<controller::Told>& told, std::uint64_t change_number) {
   if (told.empty()) return;
   const auto now_ms = to_ms(std::chrono::system_clock::now().time_since_epoch());
-  std::vector<events::Entry> entries;
   for (const auto& one : told) {
-    auto& entry = entries.emplace_back(events::event_entry({now_ms / 1000}, {one.text}));
+    auto& entry = held_events_.emplace_back(change_number, events::event_entry({now_ms / 1000}, {one.text})).second;
     entry.ms = now_ms % 1000;
     entry.event_id = one.mark;
     entry.duration_ms = one.took.count();
     entry.placement_reason = one.choice;
     if (!one.by_all) entry.origin = node_name_.empty() ? host_name() : node_name_;
   }
+  append_events(recorded_change_);
+}
+
+/// Appends the events that happened up to that configuration. A change enters the history only when it is on disk, so
+/// later events are held: they must not overtake their cause.
+void Daemon::append_events(std::uint64_t change_number) {
+  recorded_change_ = std::max(recorded_change_, change_number);
+  std::vector<events::Entry> entries;
+  for (; !held_events_.empty() && held_events_.front().first <= recorded_change_; held_events_.pop_front())
+    entries.push_back(std::move(held_events_.front().second));
+  if (entries.empty()) return;
   loop_.offload(
       [journal = journal_, entries = std::move(entries)] {
         for (const auto& entry : entries) journal->add(entry);
@@ -312,6 +331,7 @@ void Daemon::remember(const std::vector<executor::Operation>& actives) {
 
 void Daemon::finish() {
   ending_ = true;
+  if (!held_events_.empty()) append_events(held_events_.back().first);
   restart_files_.clear();
   clients_.close();
   // What was handed to the membership daemon and to clients still has to leave this process.

@@ -69,7 +69,9 @@ class Daemon {
   membership::Handlers handlers();
   void send_waiting();
   void persist(controller::Persist what);
-  void write_down(const std::vector<controller::Told>& told);
+  void write_down(const std::vector<controller::Told>& told, std::uint64_t change_number);
+  void record_configuration(controller::SupersededCib configuration, WallTime at);
+  void append_events(std::uint64_t change_number);
   void remember(const std::vector<executor::Operation>& actives);
   void make_executor(const std::string& node_name, const std::string& node_id);
   void finish();
@@ -81,6 +83,9 @@ class Daemon {
   std::function<void(const std::string&)> on_state_ = [](const std::string&) {};
   CibStore store_;
   std::shared_ptr<EventLogWriter> journal_;
+  /// Events for the history, each with the number of the configuration that must be recorded first.
+  std::deque<std::pair<std::uint64_t, events::Entry>> held_events_;
+  std::uint64_t recorded_change_ = 0;
   controller::Controller controller_;
   Clients clients_;
   std::unique_ptr<membership::Client> membership_;

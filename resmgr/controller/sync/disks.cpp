@@ -18,7 +18,7 @@ constexpr std::size_t most_superseded_bytes = 32U << 20;
 /// `newer` is written instead of `older`. It carries the older text along, so that the history has every change.
 void supersede(Persist& newer, Persist older) {
   auto texts = std::move(older.superseded);
-  texts.push_back({std::move(older.cib), older.is_single_change});
+  texts.push_back({std::move(older.cib), older.is_single_change, older.change_number});
   std::move(newer.superseded.begin(), newer.superseded.end(), std::back_inserter(texts));
   while (!texts.empty() && texts.size() * newer.cib.size() > most_superseded_bytes) {
     texts.erase(texts.begin());
@@ -36,6 +36,7 @@ cib::Version on_disk(cib::Version version) {
 void Disks::changed(const cib::Version& version, Persist write) {
   OnDisk what{on_disk(version), text_digest(write.cib)};
   write.is_single_change = !digests_.empty();  // a sync empties it, and may bring many changes at once
+  write.change_number = ++change_number_;
   if (next_) supersede(write, std::move(next_->write));
   digests_[what.version] = what.digest;
   if (digests_.size() > remembered_digests) digests_.erase(digests_.begin());

@@ -24,6 +24,8 @@ class Disks {
   }
   void depart(const groups::Member& member) { members_.erase(member); }
 
+  /// Returns the Persist::change_number of the newest configuration.
+  [[nodiscard]] std::uint64_t change_number() const { return change_number_; }
   /// The next write, unless one is under way, nothing is left to write, or the last one failed a moment ago.
   [[nodiscard]] std::optional<Persist> take_write(Instant now);
   /// A write ended: what to tell the others, nothing when it failed or was overtaken by a sync. What failed is written
@@ -45,7 +47,7 @@ class Disks {
   std::optional<ApartFile> apart_;
   std::string trouble_;
   Instant try_again_, began_;
-  std::uint64_t last_ticket_ = 0;
+  std::uint64_t last_ticket_ = 0, change_number_ = 0;
   std::map<cib::Version, std::string> digests_;  ///< of the configurations since the sync
   std::map<groups::Member, cib::Version> members_;
 };
