@@ -27,7 +27,7 @@ install(SCRIPT ${CMAKE_SOURCE_DIR}/packaging/install_links.cmake)
 
 # The client library: one archive of what these rooms have compiled, and the headers that its users include.
 add_library(relevo-client STATIC $<TARGET_OBJECTS:relevo_membership_client> $<TARGET_OBJECTS:relevo_common_io>
-  $<TARGET_OBJECTS:relevo_common_ipc> $<TARGET_OBJECTS:relevo_common_base>)
+  $<TARGET_OBJECTS:relevo_common_ipc> $<TARGET_OBJECTS:relevo_common_base> $<TARGET_OBJECTS:relevo_common_message>)
 set_target_properties(relevo-client PROPERTIES LINKER_LANGUAGE CXX)
 set(libdir ${CMAKE_INSTALL_LIBDIR})
 if(CMAKE_LIBRARY_ARCHITECTURE)  # where Debian's tools look, below any prefix
@@ -38,7 +38,7 @@ configure_file(packaging/relevo-client.pc.in relevo-client.pc @ONLY)
 install(TARGETS relevo-client ARCHIVE DESTINATION ${libdir} COMPONENT dev)
 install(FILES ${CMAKE_BINARY_DIR}/relevo-client.pc DESTINATION ${libdir}/pkgconfig COMPONENT dev)
 foreach(header common/base/bytes common/base/ids common/base/result common/base/text common/base/time common/base/view common/io/loop
-    membership/groups/types membership/client/client)
+    common/message/message membership/groups/types membership/client/client)
   cmake_path(GET header PARENT_PATH folder)
   install(FILES ${CMAKE_SOURCE_DIR}/${header}.hpp DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/relevo/${folder} COMPONENT dev)
 endforeach()

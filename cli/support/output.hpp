@@ -12,12 +12,12 @@
 namespace relevo::cli {
 
 /// `Error: MESSAGE` and, when there is one, `Hint: HINT`, on standard error. Gives the exit code of the error.
-int print_error(const Error& error, std::string_view hint = {});
+int print_error(const Error& error, const UserMessage& hint = {});
 /// The same for a mistake in the words of the command. Gives exit_usage.
-int print_usage_error(std::string_view message, std::string_view hint = {});
+int print_usage_error(const UserMessage& message, const UserMessage& hint = {});
 /// For errors of asking a daemon: how to start it, when it does not run.
-[[nodiscard]] std::string_view start_hint(const Error& error);
-void print_warning(std::string_view message);
+[[nodiscard]] UserMessage start_hint(const Error& error);
+void print_warning(const UserMessage& message);
 /// What a person at the terminal answers, in one line without blanks around it; empty when there is none.
 [[nodiscard]] std::string ask(std::string_view question);
 /// Asks a person at the terminal; whatever is not `y` or `yes` means no.

@@ -1,1 +1,1 @@
-relevo_library(common_base PURE DEPS fmt::fmt)
+relevo_library(common_base PURE DEPS relevo_common_message fmt::fmt)

@@ -7,20 +7,23 @@
 #include <utility>
 #include <vector>
 
+#include "common/message/message.hpp"
+
 namespace relevo {
 
 enum class Level { trace, debug, info, notice, warning, error };
 
 struct Note {
   Level level = Level::info;
-  std::string text;
+  UserMessage message;
   bool operator==(const Note&) const = default;
 };
 using Notes = std::vector<Note>;
 
+/// Returns a note for developers. Its level is `debug` or `trace`, and its text is not in the catalogue.
 template <class... Args>
-[[nodiscard]] Note note(Level level, fmt::format_string<Args...> format, Args&&... args) {
-  return Note{level, fmt::format(format, std::forward<Args>(args)...)};
+[[nodiscard]] Note debug_note(Level level, fmt::format_string<Args...> format, Args&&... args) {
+  return Note{level, verbatim(fmt::format(format, std::forward<Args>(args)...))};
 }
 
 }  // namespace relevo

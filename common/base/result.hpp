@@ -7,6 +7,8 @@
 #include <tl/expected.hpp>
 #include <utility>
 
+#include "common/message/message.hpp"
+
 namespace relevo {
 
 /// What kind of failure it is, for callers that must choose (exit codes are chosen only in cli/).
@@ -23,8 +25,14 @@ enum class ErrorKind {
   try_again,      ///< busy or in a membership change: nothing was done
 };
 
-/// An expected failure: one sentence for a person, naming the file, line, element or argument.
+/// An expected failure. Its reason names the file, line, element or argument.
 struct Error {
+  Error() = default;
+  explicit Error(UserMessage why);
+  Error(UserMessage why, ErrorKind error_kind);
+
+  UserMessage reason;
+  /// The English text of `reason`, for printing. Never search it or assign to it.
   std::string message;
   ErrorKind kind = ErrorKind::failed;
 };
@@ -33,23 +41,15 @@ template <class T>
 using Result = tl::expected<T, Error>;
 using Status = Result<void>;
 
-/// Makes a failed Result: `return fail("line {}: unknown key '{}'", line, key);`
-template <class... Args>
-[[nodiscard]] tl::unexpected<Error> fail(fmt::format_string<Args...> format, Args&&... args) {
-  return tl::unexpected<Error>(Error{fmt::format(format, std::forward<Args>(args)...), ErrorKind::failed});
-}
-
+/// Makes a failed Result: `return fail(msg::config::unknown_key(line, key));`
+[[nodiscard]] tl::unexpected<Error> fail(UserMessage reason);
 /// The same with a kind.
-template <class... Args>
-[[nodiscard]] tl::unexpected<Error> fail(ErrorKind kind, fmt::format_string<Args...> format, Args&&... args) {
-  return tl::unexpected<Error>(Error{fmt::format(format, std::forward<Args>(args)...), kind});
-}
+[[nodiscard]] tl::unexpected<Error> fail(ErrorKind kind, UserMessage reason);
 
-/// Passes an error up with a word of context in front: `loading cluster.conf: line 7: ...`.
-[[nodiscard]] inline tl::unexpected<Error> in_context(Error error, std::string_view what) {
-  error.message = fmt::format("{}: {}", what, error.message);
-  return tl::unexpected<Error>(std::move(error));
-}
+/// Passes an error up with its context in front: `loading cluster.conf: line 7: ...`.
+[[nodiscard]] tl::unexpected<Error> in_context(const Error& error, const UserMessage& context);
+/// The same with a name or a path as the context.
+[[nodiscard]] tl::unexpected<Error> in_context(const Error& error, std::string_view name);
 
 /// Passes an error up unchanged.
 [[nodiscard]] inline tl::unexpected<Error> pass(Error error) { return tl::unexpected<Error>(std::move(error)); }

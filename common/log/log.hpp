@@ -27,11 +27,7 @@ struct LogConfig {
 Status init(const LogConfig& config);
 /// Writes when the level asks for it. The black box takes every note, whatever the level.
 void write(const Note& note);
-void write(Level level, std::string_view text);
-template <class... Args>
-void write(Level level, fmt::format_string<Args...> format, Args&&... args) {
-  write(level, std::string_view(fmt::format(format, std::forward<Args>(args)...)));
-}
+void write(Level level, const UserMessage& message);
 void write(const Notes& notes);
 /// Waits until the log file has everything, a second at most. An orderly end of the process does the same by itself.
 void finish();

@@ -46,7 +46,8 @@ find_program(MOLD_PROGRAM mold)
 if(MOLD_PROGRAM AND NOT RELEVO_FUZZ)
   add_link_options(-fuse-ld=mold)
 endif()
-include_directories(${CMAKE_SOURCE_DIR})
+set(RELEVO_GENERATED ${CMAKE_BINARY_DIR}/generated)
+include_directories(${CMAKE_SOURCE_DIR} ${RELEVO_GENERATED})
 
 # Most of a file's compile time is its headers: the sources of a module share them. The presets `dev` and `tidy` compile each
 # file alone, so that a missing include is still found.

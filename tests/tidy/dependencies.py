@@ -14,6 +14,7 @@ from pathlib import Path, PurePosixPath
 TOP_DIRECTORIES = ("agents", "cli", "common", "membership", "resmgr")
 INCLUDE = re.compile(r'\s*#\s*include\s*"([^"]+)"')
 
+MESSAGES = ["common/message", "common/message/codes"]  # every module may include these; the second is generated
 PURE_COMMON = ["common/base", "common/xml", "common/config", "common/ipc"]
 COMMON = [*PURE_COMMON, "common/io", "common/io/http", "common/io/tls", "common/log", "common/net", "common/systemd"]
 GROUP_TYPES = "membership/groups/types.hpp"  # plain values that the clients of a process group also use
@@ -40,6 +41,7 @@ AGENT = [*COMMON, "resmgr/model", "agents/lib"]
 
 MAY_INCLUDE: dict[str, list[str]] = {
     # Base
+    "common/message": [],
     "common/base": [],
     "common/xml": ["common/base"],
     "common/config": ["common/base"],
@@ -173,7 +175,7 @@ def check_file(path: str, text: str) -> Iterator[str]:
     if module not in MAY_INCLUDE:
         yield f"{path}:1: the directory {module} has no entry in tests/tidy/dependencies.py"
         return
-    allowed = {module, *MAY_INCLUDE[module], *KNOWN_VIOLATIONS.get(module, [])}
+    allowed = {module, *MESSAGES, *MAY_INCLUDE[module], *KNOWN_VIOLATIONS.get(module, [])}
     for number, header in includes(text):
         if header.split("/")[0] not in (*TOP_DIRECTORIES, "tests"):
             yield f"{path}:{number}: include '{header}' by its path from the root of the repository"

@@ -28,6 +28,8 @@ def within(path):
     """A header of ours and all that it includes, by itself or by another one of ours."""
     found = {path}
     for kind, name in INCLUDE.findall(path.read_text(encoding="utf-8")):
+        if name.startswith("common/message/codes/"):  # generated, and includes only this header
+            name = "common/message/message.hpp"
         found |= within(SOURCE / name) if kind == '"' else {name}
     return frozenset(found)
 
