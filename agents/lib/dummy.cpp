@@ -2,7 +2,6 @@
 #include "agents/lib/dummy.hpp"
 
 #include <fcntl.h>
-#include <fmt/format.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -10,6 +9,9 @@
 #include <cerrno>
 #include <cstring>
 #include <ctime>
+
+#include "common/message/codes/agent.hpp"
+#include "common/message/codes/general.hpp"
 
 namespace relevo::agents {
 namespace {
@@ -53,7 +55,7 @@ std::string state_file(const Call& call) {
 
 Answer failed(const std::string& path, int error) {
   return {error == EACCES || error == EPERM ? Exit::no_permission : Exit::error,
-          fmt::format("{}: {}", path, ::strerrordesc_np(error))};
+          msg::general::context(path, ::strerrordesc_np(error))};
 }
 
 void take_time(const Call& call) {
@@ -83,18 +85,17 @@ Answer monitor(const Call& call) {
   take_time(call);
   if (::access(state_file(call).c_str(), F_OK) == 0) return {};
   if (call.is_probe() || call.action() != "monitor") return {Exit::not_running, {}};
-  return {Exit::not_running, "the state file " + state_file(call) + " is gone"};
+  return {Exit::not_running, msg::agent::state_file_missing(state_file(call))};
 }
 
 Answer validate(const Call& call) {
   if (const auto seconds = call.number("op_sleep", 0, 0, 86400); !seconds) {
-    return {Exit::bad_argument, seconds.error().message};
+    return {Exit::bad_argument, seconds.error().reason};
   }
   const auto path = state_file(call);
   const auto folder = path.substr(0, path.rfind('/'));
   ::mkdir(folder.c_str(), 0755);
-  if (::access(folder.c_str(), W_OK) != 0)
-    return {Exit::bad_argument, "state file " + path + ": its folder is not writable"};
+  if (::access(folder.c_str(), W_OK) != 0) return {Exit::bad_argument, msg::agent::state_directory_not_writable(path)};
   return {};
 }
 
@@ -107,7 +108,7 @@ Answer start(const Call& call) {
   }
   take_time(call);
   if (call.parameter("fail_start_on") == host_name(call)) {
-    return {Exit::error, "told by fail_start_on to fail on " + host_name(call)};
+    return {Exit::error, msg::agent::start_failure_requested(host_name(call))};
   }
   return write_file(state_file(call), "");
 }

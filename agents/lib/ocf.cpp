@@ -5,6 +5,8 @@
 #include <unistd.h>
 
 #include "common/base/text.hpp"
+#include "common/message/codec.hpp"
+#include "common/message/codes/agent.hpp"
 
 namespace relevo::agents {
 namespace {
@@ -59,7 +61,7 @@ Result<bool> Call::boolean(const std::string& name, bool fallback) const {
   const auto text = parameter(name);
   if (!text) return fallback;
   const auto value = parse_bool(*text);
-  if (!value) return fail(ErrorKind::invalid, "parameter {}: '{}' is neither true nor false", name, *text);
+  if (!value) return fail(ErrorKind::invalid, msg::agent::parameter_not_boolean(name, *text));
   return *value;
 }
 
@@ -68,7 +70,7 @@ Result<long> Call::number(const std::string& name, long fallback, long low, long
   if (!text) return fallback;
   const auto value = parse_int(*text);
   if (!value || *value < low || *value > high) {
-    return fail(ErrorKind::invalid, "parameter {}: '{}' is not a whole number from {} to {}", name, *text, low, high);
+    return fail(ErrorKind::invalid, msg::agent::parameter_out_of_range(name, *text, low, high));
   }
   return static_cast<long>(*value);
 }
@@ -76,6 +78,16 @@ Result<long> Call::number(const std::string& name, long fallback, long low, long
 std::string Call::state_folder() const {
   if (const auto own = variable("RELEVO_RSCTMP")) return *own;
   return variable("HA_RSCTMP").value_or("/run/resource-agents");
+}
+
+std::string reason_lines(const Call& call, std::string_view type, const Answer& answer) {
+  if (answer.reason.empty()) return {};
+  if (answer.code == Exit::ok) return "WARNING: " + answer.reason.text() + "\n";
+  auto lines = call.variable("OCF_EXIT_REASON_PREFIX").value_or("ocf-exit-reason:") + answer.reason.text() + "\n";
+  // Another agent that calls this one passes on its own environment, but does not expect the additional line.
+  const auto prefix = call.variable("RELEVO_ENCODED_REASON_PREFIX");
+  if (prefix && call.variable("OCF_RESOURCE_TYPE") == type) lines += *prefix + encode_message(answer.reason) + "\n";
+  return lines;
 }
 
 int run_agent(int argc, char** argv, const Metadata& metadata, const Handlers& handlers) {
@@ -95,11 +107,7 @@ int run_agent(int argc, char** argv, const Metadata& metadata, const Handlers& h
   }
   const auto call = Call::from_environment(action);
   const auto answer = handler->second(call);
-  if (!answer.reason.empty()) {
-    const bool failed = answer.code != Exit::ok;
-    const auto prefix = failed ? call.variable("OCF_EXIT_REASON_PREFIX").value_or("ocf-exit-reason:") : "WARNING: ";
-    write_all(STDERR_FILENO, prefix + answer.reason + "\n");
-  }
+  write_all(STDERR_FILENO, reason_lines(call, metadata.name, answer));
   return static_cast<int>(answer.code);
 }
 

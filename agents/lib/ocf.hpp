@@ -27,7 +27,7 @@ enum class Exit : int {
 /// An end of an action: the code and the sentence that explains a failure (with `ok`: a warning).
 struct Answer {
   Exit code = Exit::ok;
-  std::string reason;
+  UserMessage reason;
 };
 
 /// What the caller said, read from the environment once.
@@ -62,6 +62,10 @@ class Call {
 };
 
 using Handlers = std::map<std::string, std::function<Answer(const Call&)>>;
+
+/// Returns what an agent writes to standard error for an answer: nothing, a warning, or the `ocf-exit-reason:` line.
+/// If Relevo's executor has run the agent `type` and asks for it, the encoded reason follows on a second line.
+[[nodiscard]] std::string reason_lines(const Call& call, std::string_view type, const Answer& answer);
 
 /// The main of an agent: `meta-data`, `usage` and `help` are answered here, other actions by their handler, unknown
 /// ones with the usage and code 3. Writes `ocf-exit-reason:` lines. Gives the exit code.

@@ -6,12 +6,13 @@
 
 #include "agents/tracker/builtin_check.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/tracker.hpp"
 
 namespace relevo::agents::tracker {
 namespace {
 
 tl::unexpected<Error> invalid_value(const std::string& parameter, const std::string& word) {
-  return fail(ErrorKind::invalid, "{}: '{}' cannot be understood", parameter, word);
+  return fail(ErrorKind::invalid, msg::tracker::invalid_value(parameter, word));
 }
 
 /// Splits a word at the first `at`. The second part is empty if the word has no such character.
@@ -151,7 +152,7 @@ Status read_other_parameter(Rules& rules, const std::string& name, const std::st
   constexpr std::array known = {"master", "backup", "fault", "stop", "any"};
   auto* found = find_notify_target(rules, target);
   if (found == nullptr || std::find(known.begin(), known.end(), event) == known.end())
-    return fail(ErrorKind::invalid, "{} belongs to nothing that is known", name);
+    return fail(ErrorKind::invalid, msg::tracker::unknown_notify_parameter(name));
   found->scripts[event].command = text;
   // Earlier imports put `runuser` into the command itself, and that program must be run by root.
   if (text.starts_with("runuser ")) found->scripts[event].user = "root";
@@ -168,7 +169,7 @@ Result<Rules> read_rules(const std::map<std::string, std::string>& parameters) {
       if (!check) return pass(check.error());
       const auto script = parameters.find("script-" + check->name);
       if (script == parameters.end() || trim(script->second).empty())
-        return fail(ErrorKind::invalid, "{}: there is no script-{}", name, check->name);
+        return fail(ErrorKind::invalid, msg::tracker::script_missing(name, check->name));
       check->script = script->second;
       const auto builtin = parse_builtin_check(check->script);
       check->requires_file = builtin && builtin->kind == BuiltinCheck::Kind::file && !builtin->is_negated;
@@ -196,7 +197,7 @@ Result<Rules> read_rules(const std::map<std::string, std::string>& parameters) {
   for (const auto& instance : rules.instances)
     for (const auto& weighted : instance.check_weights)
       if (!rules.checks.contains(weighted.check))
-        return fail(ErrorKind::invalid, "instance-{}: there is no check-{}", instance.name, weighted.check);
+        return fail(ErrorKind::invalid, msg::tracker::check_missing(instance.name, weighted.check));
   return rules;
 }
 

@@ -1,29 +1,38 @@
-// The exit reasons for a virtual IP that cannot start because its interface, carrier or subnet is missing.
-// The controller parses them to clean up the failure later, so changing their wording changes behavior.
+// Recognizes the exit reasons of a virtual IP that failed because its interface, carrier or subnet is missing.
+// The controller cleans up such a failure when the missing part returns.
 #pragma once
 
 #include <optional>
 #include <string>
 #include <string_view>
 
-namespace relevo {
+#include "common/message/codes/agent.hpp"
+#include "common/message/codes/net.hpp"
+#include "common/message/message.hpp"
 
-/// Returns the exit reason for an interface without a carrier, such as `the link of eth0 is down`.
-[[nodiscard]] inline std::string link_is_down(std::string_view interface) {
-  return "the link of " + std::string(interface) + " is down";
-}
+namespace relevo {
 
 /// Returns what an exit reason reports as missing: an interface without a carrier, an interface that does not exist, or
 /// an address outside all subnets of the host. Returns nothing for any other reason.
-[[nodiscard]] inline std::optional<std::string_view> missing_link(std::string_view reason) {
-  // The second phrase comes from find_link(), and the third from find_interface(). Both are in common/net.
-  constexpr std::string_view phrases[][2] = {
+///
+/// A reason is verbatim text if it comes from an agent of an earlier release, or if it was read back from the CIB.
+[[nodiscard]] inline std::optional<std::string> missing_link(const UserMessage& reason) {
+  for (const auto id : std::initializer_list<MessageId>{msg::agent::link_down, msg::net::interface_missing})
+    if (const auto found = reason.find(id); !found.empty()) return found.argument("interface").text();
+  for (const auto id : std::initializer_list<MessageId>{msg::net::no_network_on_interface, msg::net::no_network})
+    if (const auto found = reason.find(id); !found.empty()) return found.argument("address").text();
+  if (!reason.code().empty()) return std::nullopt;
+
+  // The frozen wording of earlier releases. Never change these phrases.
+  // The CIB stores only the English text of a reason, so the four entries above must keep this wording too.
+  constexpr std::string_view frozen_phrases[][2] = {
       {"the link of ", " is down"}, {"interface ", " does not exist"}, {" network that contains ", ": give "}};
-  for (const auto& [before, after] : phrases) {
-    const auto begin = reason.find(before);
-    if (begin == std::string_view::npos) continue;
-    const auto rest = reason.substr(begin + before.size());
-    if (const auto end = rest.find(after); end != std::string_view::npos) return rest.substr(0, end);
+  const auto text = reason.text();
+  for (const auto& [before, after] : frozen_phrases) {
+    const auto begin = text.find(before);
+    if (begin == std::string::npos) continue;
+    const auto rest = text.substr(begin + before.size());
+    if (const auto end = rest.find(after); end != std::string::npos) return rest.substr(0, end);
   }
   return std::nullopt;
 }

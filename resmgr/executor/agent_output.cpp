@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/executor.hpp"
 #include "resmgr/executor/outcome.hpp"
 
 namespace relevo::executor {
@@ -26,7 +27,8 @@ bool starts_with_pattern(std::string_view line, std::string_view pattern) {
   return true;
 }
 
-Note note_of(const std::string& prefix, std::string_view line) {
+/// Returns the log level of a line, and its text without the timestamp and the level tag.
+std::pair<Level, std::string_view> parse_line(std::string_view line) {
   constexpr std::array<std::pair<std::string_view, Level>, 6> level_tags{{{"DEBUG:", Level::debug},
                                                                           {"INFO:", Level::info},
                                                                           {"NOTICE:", Level::notice},
@@ -34,14 +36,11 @@ Note note_of(const std::string& prefix, std::string_view line) {
                                                                           {"ERROR:", Level::warning},
                                                                           {"CRIT:", Level::warning}}};
   // An agent's errors are logged as warnings. Only the operation's result shows whether the resource has failed.
-  if (line.starts_with(exit_reason_prefix))
-    return Note{Level::warning,
-                fmt::format("{}: {}", prefix, fit_for_document(trim(line.substr(exit_reason_prefix.size()))))};
+  if (line.starts_with(exit_reason_prefix)) return {Level::warning, trim(line.substr(exit_reason_prefix.size()))};
   line = strip_timestamp(line);
   for (const auto& [tag, level] : level_tags)
-    if (line.starts_with(tag))
-      return Note{level, fmt::format("{}: {}", prefix, fit_for_document(trim(line.substr(tag.size()))))};
-  return Note{Level::info, fmt::format("{}: {}", prefix, fit_for_document(line))};
+    if (line.starts_with(tag)) return {level, trim(line.substr(tag.size()))};
+  return {Level::info, line};
 }
 
 }  // namespace
@@ -54,20 +53,20 @@ std::string_view strip_timestamp(std::string_view line) {
 
 Notes AgentOutputFilter::filter(const std::string& resource, const std::string& task, bool recurring,
                                 std::string_view err) {
-  const auto prefix = fmt::format("{} ({})", resource, task);
   Notes notes;
   std::size_t omitted = 0;
-  std::string output;
+  std::vector<UserMessage> output;
   for (const auto& line : split(err, '\n')) {
-    if (trim(line).empty()) continue;
+    if (trim(line).empty() || line.starts_with(encoded_reason_prefix)) continue;
     if (notes.size() >= max_output_lines) {
       ++omitted;
       continue;
     }
-    notes.push_back(note_of(prefix, trim(line)));
-    output += notes.back().text + "\n";
+    const auto [level, text] = parse_line(trim(line));
+    notes.push_back({level, msg::executor::agent_output(resource, task, fit_for_document(text))});
+    output.push_back(notes.back().message);
   }
-  if (omitted > 0) notes.push_back(note(Level::info, "{}: {} more lines", prefix, omitted));
+  if (omitted > 0) notes.push_back({Level::info, msg::executor::agent_output_omitted(resource, task, omitted)});
   if (!recurring) return notes;
   auto& before = last_output_[{resource, task}];
   if (before == output) return {};

@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "common/base/note.hpp"
 
@@ -18,11 +19,13 @@ class AgentOutputFilter {
  public:
   /// Returns the log messages for `err`, the complete standard error of one run. Only the first 40 lines are kept.
   /// Returns nothing if a recurring operation repeats its previous output, which would otherwise flood the log.
+  /// The line with the encoded exit reason is not agent output, and is skipped.
   [[nodiscard]] Notes filter(const std::string& resource, const std::string& task, bool recurring,
                              std::string_view err);
 
  private:
-  std::map<std::pair<std::string, std::string>, std::string> last_output_;  ///< the last output, by resource and task
+  /// The last output, by resource and task.
+  std::map<std::pair<std::string, std::string>, std::vector<UserMessage>> last_output_;
 };
 
 }  // namespace relevo::executor

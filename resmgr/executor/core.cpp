@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/message/codes/executor.hpp"
+#include "common/message/codes/general.hpp"
 #include "resmgr/executor/environment.hpp"
 #include "resmgr/executor/fence_agent.hpp"
 #include "resmgr/executor/outcome.hpp"
@@ -27,14 +29,13 @@ bool is_supported(const Operation& op) {
   return is_fence_device(op) || (op.klass == "ocf" && !is_connection(op));
 }
 
-std::string unsupported_text(const Operation& op) {
-  if (is_service(op)) return fmt::format("'{}' is no operation on the service {}:{}", op.task, op.klass, op.type);
-  return is_connection(op) ? "connections to remote nodes are not supported yet"
-                           : fmt::format("resources of class '{}' are not supported yet", op.klass);
+UserMessage why_unsupported(const Operation& op) {
+  if (is_service(op)) return msg::executor::unsupported_service_operation(op.task, op.klass, op.type);
+  return is_connection(op) ? msg::executor::remote_nodes_unsupported() : msg::executor::class_unsupported(op.klass);
 }
 
-/// Returns why a parameter of the operation has no usable value, or an empty string.
-std::string missing_secret(const Operation& op) {
+/// Returns why a parameter of the operation has no usable value, or an empty message.
+UserMessage missing_secret(const Operation& op) {
   for (const auto& [name, value] : op.parameters)
     if (model::is_cibsecret_placeholder(value)) return model::why_parameter_is_unsupported(op.type, name, value);
   return {};
@@ -112,7 +113,7 @@ void Core::on(const Execute& in, Turn& turn) {
     const auto& task = in.operation.task;
     if (task == "start" || task == "migrate_from" || task.starts_with("reload") || is_fence_call(in.operation))
       return answer(job, ocf_not_configured, OpStatus::done, std::move(reason), turn);
-    turn.out.notes.push_back(note(Level::warning, "{}: {}", in.operation.resource, reason));
+    turn.out.notes.push_back({Level::warning, msg::general::context(in.operation.resource, reason)});
   }
   if (is_fence_call(in.operation)) return fence_calls_[in.operation.resource].queue.push_back(std::move(job));
   auto& resource = resources_[in.operation.resource];
@@ -133,7 +134,7 @@ void Core::refuse(const Job& job, Turn& turn) {
   const auto& op = job.operation;
   if (op.task == "stop") return answer(job, ocf_ok, OpStatus::done, {}, turn);
   if (op.task == "monitor" && op.interval.count() == 0) return answer(job, ocf_not_running, OpStatus::done, {}, turn);
-  answer(job, ocf_unimplemented, OpStatus::not_supported, unsupported_text(op), turn);
+  answer(job, ocf_unimplemented, OpStatus::not_supported, why_unsupported(op), turn);
 }
 
 void Core::on(const Cancel& in, Turn& turn) {

@@ -49,15 +49,17 @@ struct ChildDone {
   bool timed_out = false;
   int exit_code = -1;
   int signal = 0;
-  std::string out, err, error;
+  std::string out, err;
+  UserMessage error;
   Duration run_time{0};
   bool is_unit_result = false;  ///< of a UnitOperation: `exit_code` is an OCF code already
+  UserMessage exit_reason{};    ///< a reason that the executor determined itself; `err` is then not searched for one
 };
 /// A state seen from outside, to be reported as if a monitor had found it.
 struct Observe {
   std::string resource;
   int rc = 7;
-  std::string reason;
+  UserMessage reason;
 };
 /// What an earlier run of the daemon had.
 struct Restore {
@@ -184,7 +186,7 @@ class Core {
   struct Refusal {
     int rc = 0;
     OpStatus status = OpStatus::done;
-    std::string reason;
+    UserMessage reason;
   };
   struct Turn {  // one step: its time and its output
     Instant now;
@@ -214,7 +216,7 @@ class Core {
   void run_device(Resource& resource, Turn& turn);
   /// The next run of the same operation has begun.
   bool continue_device(Resource& resource, Run& run, const ChildDone& done, Turn& turn);
-  void end_device(Resource& resource, int rc, OpStatus status, std::string reason, Turn& turn);
+  void end_device(Resource& resource, int rc, OpStatus status, UserMessage reason, Turn& turn);
   void note_automatic_unfencing(OperationResult& result) const;
   [[nodiscard]] std::optional<FenceAgent> known_agent(const std::string& type) const;
   /// Caches the metadata that `done` printed, and returns what is known about the agent afterwards.
@@ -229,7 +231,7 @@ class Core {
   void finish(Resource& resource, const Run& run, OperationResult result, Turn& turn);
   void finish_recurring(Resource& resource, const Key& key, OperationResult result, Turn& turn);
   void learn(Resource& resource, const OperationResult& result, Turn& turn);
-  void answer(const Job& job, int rc, OpStatus status, std::string reason, Turn& turn);
+  void answer(const Job& job, int rc, OpStatus status, UserMessage reason, Turn& turn);
   /// Such a task is queued or running.
   static bool has(const Resource& resource, std::string_view task);
 

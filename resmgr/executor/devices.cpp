@@ -38,9 +38,9 @@ std::optional<Core::Refusal> Core::spawn_fence_agent(Run& run, Turn& turn) {
   Spawn spawn{RunToken{next_token_++}, op.klass, op.provider, op.type, op.task, fence_environment(options_)};
   if (run.agent) {
     if (auto usable = check_action(op, *run.agent, options_.node_name); !usable)
-      return Refusal{ocf_unimplemented, OpStatus::not_supported, usable.error().message};
+      return Refusal{ocf_unimplemented, OpStatus::not_supported, usable.error().reason};
     if (auto prepared = prepare_call(op, *run.agent, spawn); !prepared)
-      return Refusal{ocf_not_configured, OpStatus::done, prepared.error().message};
+      return Refusal{ocf_not_configured, OpStatus::done, prepared.error().reason};
     ++run.attempt;
   } else {
     spawn.arguments = {"-o", "metadata"};
@@ -93,7 +93,7 @@ bool Core::continue_device(Resource& resource, Run& run, const ChildDone& done, 
   return true;
 }
 
-void Core::end_device(Resource& resource, int rc, OpStatus status, std::string reason, Turn& turn) {
+void Core::end_device(Resource& resource, int rc, OpStatus status, UserMessage reason, Turn& turn) {
   const auto run = std::move(*resource.run);
   resource.run.reset();
   OperationResult result;
@@ -112,7 +112,7 @@ void Core::note_automatic_unfencing(OperationResult& result) const {
   const bool succeeded = result.status == OpStatus::done && (result.rc == ocf_ok || result.rc == ocf_not_running);
   if (!is_fence_device(op) || !succeeded || op.interval.count() > 0) return;
   if (const auto agent = known_agent(op.type); agent && agent->automatic)
-    result.exit_reason = model::automatic_unfencing_reason;
+    result.exit_reason = verbatim(model::automatic_unfencing_reason);
 }
 
 }  // namespace relevo::executor

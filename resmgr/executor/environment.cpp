@@ -42,6 +42,7 @@ std::map<std::string, std::string> agent_environment(const Operation& op, const 
   env["OCF_RA_VERSION_MAJOR"] = "1";
   env["OCF_RA_VERSION_MINOR"] = "1";
   env["OCF_EXIT_REASON_PREFIX"] = exit_reason_prefix;
+  env["RELEVO_ENCODED_REASON_PREFIX"] = encoded_reason_prefix;
   env["OCF_RESOURCE_INSTANCE"] = op.resource;
   env["OCF_RESOURCE_TYPE"] = op.type;
   env["OCF_RESOURCE_PROVIDER"] = op.provider;

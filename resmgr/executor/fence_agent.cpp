@@ -5,6 +5,7 @@
 #include <array>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/fencing.hpp"
 #include "common/xml/parse.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/executor/agent_output.hpp"
@@ -116,7 +117,7 @@ Result<FenceAgent> read_fence_agent(std::string_view metadata) {
     agent.on_target = is_set("on_target");
     agent.automatic = is_set("automatic") || is_set("required");  // `required` is the older name
   }
-  if (agent.actions.empty()) return fail(ErrorKind::invalid, "it names no actions");
+  if (agent.actions.empty()) return fail(ErrorKind::invalid, msg::fencing::metadata_without_actions());
   for (const auto& parameter : top.child("parameters").children("parameter"))
     agent.parameters.emplace(xml::attribute_or(parameter, "name"),
                              xml::attribute_or(parameter.child("content"), "default"));
@@ -140,17 +141,18 @@ Status check_action(const Operation& op, const FenceAgent& agent, const std::str
   // An action that the administrator has named is tried even if the metadata omits it, as it does `enable`.
   const bool is_standard = action == (is_fence_call(op) ? op.task : "monitor") || model::is_glue_plugin(op.type);
   if (is_standard && !agent.actions.empty() && !agent.actions.contains(action))
-    return fail("{} knows no action '{}'", op.type, action);
+    return fail(msg::fencing::action_unsupported(op.type, action));
   if (has_purpose(op, model::call_purpose::check_power) || has_purpose(op, model::call_purpose::restore_power))
     return check_reports_power(op, agent);
   // The `on` half of a reboot would give a hung node its storage back.
   // A storage device is therefore never rebooted. The refusal makes the fencer fall back to `off`.
   const bool completes_reboot = has_purpose(op, model::call_purpose::complete_reboot);
-  if ((completes_reboot || action == "reboot") && agent.is_storage()) return fail("{} does not control power", op.type);
+  if ((completes_reboot || action == "reboot") && agent.is_storage())
+    return fail(msg::fencing::no_power_control(op.type));
   // On another node, fence_scsi would replace that node's key with the target's.
   const bool on_target = agent.on_target || model::unfences_on_target(op.type);
   if (op.task == "on" && on_target && !equals_ignoring_case(value_in(op.meta, "target"), local_node))
-    return fail("{} can unfence a node only when it runs on that node", op.type);
+    return fail(msg::fencing::unfence_only_on_target(op.type));
   return {};
 }
 
@@ -189,8 +191,7 @@ Result<std::string> input_of(const Operation& op, const FenceAgent& agent) {
   for (const auto& [name, value] : parameters) {
     // A line break would let a value set another parameter, such as `action`.
     if ((name + value).find_first_of(std::string_view("\n\0", 2)) != std::string::npos)
-      return fail(ErrorKind::invalid, "its parameter {} has several lines: fence agents take one",
-                  fit_for_document(name));
+      return fail(ErrorKind::invalid, msg::fencing::multiline_parameter(fit_for_document(name)));
     lines += fmt::format("{}={}\n", name, value);
   }
   return lines;
@@ -233,7 +234,7 @@ ChildDone fence_to_ocf_result(ChildDone done, const Operation& op) {
     // Truncated output does not show that the target is absent.
     if (done.out.size() >= fence_output_limit) {
       done.exit_code = ocf_error;
-      done.err = fmt::format("{}the list is longer than {} MiB", exit_reason_prefix, fence_output_limit >> 20);
+      done.exit_reason = msg::fencing::list_too_long(fence_output_limit >> 20);
     }
     return done;
   }

@@ -4,6 +4,7 @@
 // the device's stop waited behind it, the DC would count the stop as failed and fence the healthy node that runs it.
 #include <algorithm>
 
+#include "common/message/codes/fencing.hpp"
 #include "resmgr/executor/core.hpp"
 #include "resmgr/executor/fence_agent.hpp"
 #include "resmgr/executor/outcome.hpp"
@@ -23,7 +24,7 @@ void Core::on(const CancelFenceCalls& in, Turn& turn) {
   };
   for (auto& [device, calls] : fence_calls_) {
     for (const auto& job : calls.queue)
-      if (is_selected(job)) answer(job, ocf_unknown, OpStatus::cancelled, "the fence call was cancelled", turn);
+      if (is_selected(job)) answer(job, ocf_unknown, OpStatus::cancelled, msg::fencing::call_cancelled(), turn);
     std::erase_if(calls.queue, is_selected);
     // A call that is still reading the agent's metadata has not reached the device either.
     for (auto& run : calls.runs)
@@ -70,7 +71,7 @@ bool Core::end_fence_call(const ChildDone& done, Turn& turn) {
     calls.runs.erase(found);
     const auto& op = run.job.operation;
     if (run.killed) {
-      answer(run.job, ocf_unknown, OpStatus::cancelled, "the fence call was cancelled", turn);
+      answer(run.job, ocf_unknown, OpStatus::cancelled, msg::fencing::call_cancelled(), turn);
     } else if (!run.agent && done.found && done.started && !done.timed_out) {
       // This run was the metadata query. The action itself follows.
       run.agent = remember_agent(op.type, done);

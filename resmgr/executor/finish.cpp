@@ -1,4 +1,5 @@
 // The end of a run: its result, what is reported, what is known to be active afterwards.
+#include "common/message/codes/executor.hpp"
 #include "resmgr/executor/core.hpp"
 #include "resmgr/executor/fence_agent.hpp"
 #include "resmgr/executor/outcome.hpp"
@@ -30,7 +31,7 @@ void Core::on(const ChildDone& in, Turn& turn) {
   if (end_fence_call(in, turn)) return;
   const auto owner = runs_.find(in.token);
   if (owner == runs_.end()) {
-    turn.out.notes.push_back(note(Level::warning, "an agent run that nobody waits for has ended"));
+    turn.out.notes.push_back({Level::warning, msg::executor::unknown_agent_run()});
     return;
   }
   auto& resource = resources_.at(owner->second);
@@ -44,7 +45,7 @@ void Core::on(const ChildDone& in, Turn& turn) {
                             : is_fence_device(op) ? fence_to_ocf_result(in, op)
                                                   : in,
                             op);
-  if (run.killed) outcome = {ocf_unknown, OpStatus::cancelled, "ended to make room for an urgent stop"};
+  if (run.killed) outcome = {ocf_unknown, OpStatus::cancelled, msg::executor::killed_for_urgent_stop()};
   finish(resource, run, result_of(run, in, std::move(outcome)), turn);
 }
 
@@ -101,7 +102,7 @@ void Core::learn(Resource& resource, const OperationResult& result, Turn& turn) 
   if (had != resource.active.has_value()) turn.out.actives_changed = true;
 }
 
-void Core::answer(const Job& job, int rc, OpStatus status, std::string reason, Turn& turn) {
+void Core::answer(const Job& job, int rc, OpStatus status, UserMessage reason, Turn& turn) {
   OperationResult result;
   result.operation = job.operation;
   result.call_id = job.call_id;

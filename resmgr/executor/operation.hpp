@@ -36,7 +36,7 @@ struct OperationResult {
   int call_id = 0;
   int rc = 193;
   OpStatus status = OpStatus::pending;
-  std::string exit_reason;
+  UserMessage exit_reason;
   std::chrono::milliseconds exec_time{0}, queue_time{0};
   WallTime last_rc_change, last_run;
   bool first = true;  ///< recurring: first result or changed (only those are reported)
@@ -44,6 +44,7 @@ struct OperationResult {
 
 [[nodiscard]] Bytes encode(const Operation& operation);
 Result<Operation> decode_operation(BytesView bytes);
+/// The encoding holds only the English text of the exit reason. decode_result() returns that text verbatim.
 [[nodiscard]] Bytes encode(const OperationResult& result);
 Result<OperationResult> decode_result(BytesView bytes);
 

@@ -1,4 +1,5 @@
 // Operations and results as bytes. Decoding is total: any input gives a value or an error.
+#include "common/message/codes/executor.hpp"
 #include "resmgr/executor/operation.hpp"
 
 namespace relevo::executor {
@@ -52,10 +53,10 @@ Operation get_operation(Reader& in) {
 bool is_sane(milliseconds time) { return time >= milliseconds(0) && time <= std::chrono::hours(24 * 365 * 100); }
 
 Status check(const Operation& op) {
-  if (op.resource.empty() || op.task.empty()) return fail(ErrorKind::invalid, "operation without a resource or a task");
+  if (op.resource.empty() || op.task.empty()) return fail(ErrorKind::invalid, msg::executor::operation_incomplete());
   for (const auto time : {op.interval, op.timeout, op.start_delay}) {
     if (!is_sane(time))
-      return fail(ErrorKind::invalid, "operation {} of {}: a time is out of range", op.task, op.resource);
+      return fail(ErrorKind::invalid, msg::executor::operation_time_out_of_range(op.task, op.resource));
   }
   return {};
 }
@@ -76,7 +77,7 @@ Result<Operation> decode_operation(BytesView bytes) {
   const auto version = in.u8();
   auto op = get_operation(in);
   if (version != format_version || !in.done())
-    return fail(ErrorKind::invalid, "malformed operation ({} bytes)", bytes.size());
+    return fail(ErrorKind::invalid, msg::executor::malformed_operation(bytes.size()));
   if (auto ok = check(op); !ok) return pass(ok.error());
   return op;
 }
@@ -86,7 +87,7 @@ Bytes encode(const OperationResult& result) {
   out.u8(format_version);
   put_operation(out, result.operation);
   for (const auto number : {result.call_id, result.rc, static_cast<int>(result.status)}) out.i64(number);
-  out.text(result.exit_reason);
+  out.text(result.exit_reason.text());
   for (const auto time : {result.exec_time, result.queue_time}) out.i64(time.count());
   for (const auto time : {result.last_rc_change, result.last_run}) out.i64(time.seconds);
   out.boolean(result.first);
@@ -101,12 +102,12 @@ Result<OperationResult> decode_result(BytesView bytes) {
   result.call_id = static_cast<int>(in.i64());
   result.rc = static_cast<int>(in.i64());
   result.status = static_cast<OpStatus>(static_cast<int>(in.i64()));
-  result.exit_reason = in.text(longest_text);
+  result.exit_reason = verbatim(in.text(longest_text));
   for (auto* time : {&result.exec_time, &result.queue_time}) *time = milliseconds(in.i64());
   for (auto* time : {&result.last_rc_change, &result.last_run}) time->seconds = in.i64();
   result.first = in.boolean();
   if (version != format_version || !in.done() || !known(result.status)) {
-    return fail(ErrorKind::invalid, "malformed operation result ({} bytes)", bytes.size());
+    return fail(ErrorKind::invalid, msg::executor::malformed_result(bytes.size()));
   }
   if (auto ok = check(result.operation); !ok) return pass(ok.error());
   return result;

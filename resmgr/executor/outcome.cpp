@@ -4,6 +4,8 @@
 #include <fmt/format.h>
 
 #include "common/base/text.hpp"
+#include "common/message/codec.hpp"
+#include "common/message/codes/executor.hpp"
 
 namespace relevo::executor {
 namespace {
@@ -37,6 +39,23 @@ std::string agent_name(const Operation& op) {
 
 bool is_defined(int rc) { return (rc >= 0 && rc <= 9) || rc == ocf_degraded || rc == ocf_degraded_promoted; }
 
+/// Returns `message` if its English text is `text`, and otherwise `text` verbatim.
+UserMessage message_or_text(const UserMessage& message, std::string_view text) {
+  return message.text() == text ? message : verbatim(text);
+}
+
+/// Returns why the agent could not be executed, in a form that is safe to store in the CIB.
+UserMessage exec_error_of(const ChildDone& done) {
+  return message_or_text(done.error, fit_for_document(done.error.text()));
+}
+
+/// Returns the exit reason of a run. The executor's own reason has the same limits as an agent's.
+UserMessage exit_reason_of(const ChildDone& done) {
+  if (done.exit_reason.empty()) return exit_reason_in(done.err);
+  const auto text = done.exit_reason.text();
+  return message_or_text(done.exit_reason, fit_for_document(trim(std::string_view(text).substr(0, text.find('\n')))));
+}
+
 }  // namespace
 
 std::string fit_for_document(std::string_view text) {
@@ -55,16 +74,25 @@ std::string fit_for_document(std::string_view text) {
   return out;
 }
 
-std::string exit_reason_in(std::string_view text) {
-  std::string_view reason;
+UserMessage decode_exit_reason(std::string_view encoded, std::string_view text) {
+  return encoded.empty() ? verbatim(text) : message_or_text(decode_message(encoded, text), text);
+}
+
+UserMessage exit_reason_in(std::string_view text) {
+  std::string_view reason, encoded;
   while (!text.empty()) {
     const auto end = text.find('\n');
     const auto line = text.substr(0, end);
-    if (line.starts_with(exit_reason_prefix)) reason = trim(line.substr(exit_reason_prefix.size()));
+    if (line.starts_with(exit_reason_prefix)) {
+      reason = trim(line.substr(exit_reason_prefix.size()));
+      encoded = {};
+    } else if (line.starts_with(encoded_reason_prefix)) {
+      encoded = line.substr(encoded_reason_prefix.size());
+    }
     if (end == std::string_view::npos) break;
     text.remove_prefix(end + 1);
   }
-  return fit_for_document(reason);
+  return decode_exit_reason(encoded, fit_for_document(reason));
 }
 
 bool means_running(int rc) {
@@ -74,29 +102,26 @@ bool means_running(int rc) {
 Outcome outcome_of(const ChildDone& done, const Operation& operation) {
   if (!done.found) {
     // Also one that is there and cannot run on this host: it is as good as none.
-    const auto why = done.error.empty() ? std::string("is not installed on this node")
-                                        : "cannot run on this node: " + fit_for_document(done.error);
     return {ocf_not_installed, OpStatus::not_installed,
-            fmt::format("resource agent {} {}", agent_name(operation), why)};
+            done.error.empty() ? msg::executor::agent_not_installed(agent_name(operation))
+                               : msg::executor::agent_cannot_run(agent_name(operation), exec_error_of(done))};
   }
   if (!done.started) {
-    const auto reason =
-        fmt::format("resource agent {} could not be started: {}", agent_name(operation), fit_for_document(done.error));
+    const auto reason = msg::executor::agent_not_started(agent_name(operation), exec_error_of(done));
     return {done.permitted ? ocf_error : ocf_no_permission, OpStatus::error, reason};
   }
-  auto reason = exit_reason_in(done.err);
+  auto reason = exit_reason_of(done);
   if (done.timed_out) {
     if (reason.empty()) {
-      reason = fmt::format("resource agent did not finish within {}", duration_text(operation.timeout));
+      reason = msg::executor::agent_timed_out(duration_text(operation.timeout));
     }
     return {ocf_error, OpStatus::timeout, std::move(reason)};
   }
-  if (done.signal != 0)
-    return {ocf_error, OpStatus::error, fmt::format("resource agent died of signal {}", done.signal)};
+  if (done.signal != 0) return {ocf_error, OpStatus::error, msg::executor::agent_killed(done.signal)};
   if (reason.empty() && !is_defined(done.exit_code)) {
-    reason = fmt::format("resource agent ended with {}, which is no OCF exit code", done.exit_code);
+    reason = msg::executor::invalid_exit_code(done.exit_code);
   }
-  if (done.exit_code == ocf_ok) reason.clear();
+  if (done.exit_code == ocf_ok) reason = {};
   return {done.exit_code, OpStatus::done, std::move(reason)};
 }
 

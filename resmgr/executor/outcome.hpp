@@ -16,11 +16,13 @@ constexpr int ocf_ok = 0, ocf_error = 1, ocf_unimplemented = 3, ocf_no_permissio
 
 /// The line an agent begins with this explains its failure.
 constexpr std::string_view exit_reason_prefix = "ocf-exit-reason:";
+/// A built-in agent repeats its exit reason as an encoded message, on a later line that starts with this prefix.
+constexpr std::string_view encoded_reason_prefix = "relevo-encoded-reason:";
 
 struct Outcome {
   int rc = ocf_unknown;
   OpStatus status = OpStatus::error;
-  std::string reason;
+  UserMessage reason;
 };
 
 /// Classifies the end of a run of `operation`.
@@ -31,6 +33,10 @@ struct Outcome {
 [[nodiscard]] std::string fit_for_document(std::string_view text);
 /// The last `ocf-exit-reason:` line of an agent's standard error, made fit for a document: what an agent says last is
 /// why it gave up.
-[[nodiscard]] std::string exit_reason_in(std::string_view text);
+/// The result is verbatim text, unless an encoded reason follows that line and decode_exit_reason() accepts it.
+[[nodiscard]] UserMessage exit_reason_in(std::string_view text);
+/// Returns the encoded message if its English text is exactly `text`. Otherwise returns `text` verbatim, so the text
+/// that reaches the CIB never depends on the catalogue of the reader.
+[[nodiscard]] UserMessage decode_exit_reason(std::string_view encoded, std::string_view text);
 
 }  // namespace relevo::executor

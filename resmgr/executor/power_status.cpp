@@ -2,6 +2,7 @@
 #include "resmgr/executor/power_status.hpp"
 
 #include "common/base/text.hpp"
+#include "common/message/codes/fencing.hpp"
 #include "resmgr/executor/fence_agent.hpp"
 #include "resmgr/executor/outcome.hpp"
 #include "resmgr/model/fence_agent_traits.hpp"
@@ -31,18 +32,18 @@ bool selects_target_by_plug(const Operation& op, const FenceAgent& agent) {
 bool has_purpose(const Operation& op, std::string_view purpose) { return value_in(op.meta, "purpose") == purpose; }
 
 Status check_reports_power(const Operation& op, const FenceAgent& agent) {
-  if (!agent.actions.contains("status")) return fail("{} has no status action", op.type);
-  if (agent.is_storage()) return fail("{} does not control power", op.type);
+  if (!agent.actions.contains("status")) return fail(msg::fencing::no_status_action(op.type));
+  if (agent.is_storage()) return fail(msg::fencing::no_power_control(op.type));
   // `status_file` identifies a copy of fence_dummy under another name.
   if (model::has_unreliable_status(op.type) || agent.parameters.contains("status_file"))
-    return fail("{} can report a running node as off", op.type);
+    return fail(msg::fencing::unreliable_status(op.type));
   for (const auto* name : {"missing_as_off", "network_fencing"})
-    if (is_flag_set(op, agent, name)) return fail("with {}, {} can report a running node as off", name, op.type);
+    if (is_flag_set(op, agent, name)) return fail(msg::fencing::unreliable_status_with_parameter(name, op.type));
   // An inverted relay is configured with pcmk_off_action=on. Its "off" means that the node has power.
   for (const auto* task : {"status", "off", "on"})
-    if (model::agent_action(op.parameters, task) != task) return fail("the device's '{}' action is replaced", task);
+    if (model::agent_action(op.parameters, task) != task) return fail(msg::fencing::action_replaced(task));
   if (op.meta.contains("shared") && !selects_target_by_plug(op, agent))
-    return fail("the device is configured for several nodes, but reports the state of one machine");
+    return fail(msg::fencing::shared_device_reports_one_machine());
   return {};
 }
 

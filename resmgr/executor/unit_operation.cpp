@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/message/codes/executor.hpp"
 #include "resmgr/executor/outcome.hpp"
 
 namespace relevo::executor {
@@ -78,16 +79,16 @@ bool needs_reload_for_drop_in(const UnitState& unit) {
   return !has_drop_in(unit) || (can_be_ordered(unit) && !list_contains(unit.before, manager_unit));
 }
 
-std::string failure_text(const UnitState& unit) {
+UserMessage failure_cause(const UnitState& unit) {
   // The status is that of the main process, so it is 0 if another command of the unit has failed.
-  if (unit.result == "exit-code" && unit.exit_status != 0) return fmt::format("exit code {}", unit.exit_status);
+  if (unit.result == "exit-code" && unit.exit_status != 0) return msg::executor::unit_exit_code(unit.exit_status);
   if ((unit.result == "signal" || unit.result == "core-dump") && unit.exit_status != 0)
-    return fmt::format("killed by signal {}", unit.exit_status);
-  return fmt::format("result '{}'", unit.result);
+    return msg::executor::unit_killed(unit.exit_status);
+  return msg::executor::unit_result(unit.result);
 }
 
-std::string with_journal_hint(const std::string& reason, const UnitState& unit) {
-  return fmt::format("{}. See 'journalctl -u {}'", reason, unit.id);
+UserMessage with_journal_hint(const UserMessage& reason, const UnitState& unit) {
+  return msg::executor::see_journal(reason, unit.id);
 }
 
 }  // namespace
@@ -104,7 +105,7 @@ UnitOperation::Output UnitOperation::step(const Input& input, Instant now) {
   Output out;
   if (const auto* state = std::get_if<UnitState>(&input)) {
     in_flight_ = Call::none;
-    connection_error_.clear();
+    connection_error_ = {};
     retry_delay_ = {};
     unit_ = state->id;
     on_state(*state, now, out);
@@ -159,7 +160,7 @@ void UnitOperation::on_error(const systemd::CallError& error, Instant now, Outpu
     retry_delay_ = std::clamp(2 * retry_delay_, shortest_retry_delay, longest_retry_delay);
     wake_at_ = now + retry_delay_;
   } else if (call == Call::reload) {
-    out.notes.push_back(note(Level::warning, "systemd cannot reload the settings of {}: {}", unit_, error.message));
+    out.notes.push_back({Level::warning, msg::executor::unit_reload_failed(unit_, error.message)});
     query(out);
   } else if (error.kind == systemd::CallError::Kind::no_such_unit) {
     // A unit that does not exist is stopped. To fail its stop would get the node fenced.
@@ -173,8 +174,8 @@ void UnitOperation::on_error(const systemd::CallError& error, Instant now, Outpu
 void UnitOperation::on_state(const UnitState& state, Instant now, Output& out) {
   if (phase_ == Phase::inspecting && is_missing(state)) {
     out.drop_in = "";
-    out.verdict = Verdict{task_ == Task::stop ? ocf_ok : ocf_not_installed,
-                          fmt::format("the unit {} is not installed on this node", unit_), true};
+    out.verdict =
+        Verdict{task_ == Task::stop ? ocf_ok : ocf_not_installed, msg::executor::unit_not_installed(unit_), true};
   } else if (task_ == Task::probe || task_ == Task::monitor) {
     monitor(state, out);
   } else if (task_ == Task::stop) {
@@ -188,21 +189,16 @@ void UnitOperation::on_state(const UnitState& state, Instant now, Output& out) {
 
 void UnitOperation::monitor(const UnitState& state, Output& out) const {
   if (task_ == Task::probe && state.unit_file_state == "enabled")
-    out.notes.push_back(note(Level::warning,
-                             "the unit {0} is enabled, so systemd starts it at boot outside the cluster's control. Run "
-                             "'systemctl disable {0}' on this node",
-                             unit_));
+    out.notes.push_back({Level::warning, msg::executor::unit_enabled(unit_)});
   if (awaits_restart(state)) {
     // "Not running" would let the cluster start a second instance, just before systemd restarts this one.
     out.verdict =
-        Verdict{ocf_error,
-                with_journal_hint(
-                    fmt::format("{} has exited ({}) and systemd is restarting it", unit_, failure_text(state)), state)};
+        Verdict{ocf_error, with_journal_hint(msg::executor::unit_restarting(unit_, failure_cause(state)), state)};
   } else if (is_down(state)) {
     const bool has_failed = task_ == Task::monitor && state.active_state == "failed";
     out.verdict = Verdict{
         ocf_not_running,
-        has_failed ? with_journal_hint(fmt::format("{} has failed ({})", unit_, failure_text(state)), state) : ""};
+        has_failed ? with_journal_hint(msg::executor::unit_failed(unit_, failure_cause(state)), state) : UserMessage()};
     if (task_ != Task::probe) return;
     out.drop_in = "";
     if (has_drop_in(state)) out.call = Call::reload;
@@ -269,21 +265,22 @@ void UnitOperation::check_start(const UnitState& state, Instant now, Output& out
 }
 
 UnitOperation::Verdict UnitOperation::failed_start(const UnitState& state) const {
-  std::string why;
+  UserMessage why;
   if (!state.result.empty() && state.result != "success")
-    why = failure_text(state);
+    why = failure_cause(state);
   else if (job_result_ == "dependency")
-    why = "a unit that it requires has failed";
+    why = msg::executor::unit_dependency_failed();
   else if (!job_result_.empty() && job_result_ != "done")
-    why = fmt::format("job result '{}'", job_result_);
+    why = msg::executor::unit_job_result(job_result_);
   else if (phase_ == Phase::settling)
-    why = "it exited without an error";
+    why = msg::executor::unit_exited_cleanly();
   else if (state.type == "oneshot")
-    why = "a condition skipped it, or it has Type=oneshot without RemainAfterExit=yes";
+    why = msg::executor::unit_skipped_or_oneshot();
   else
-    why = "a condition skipped it, or it exited at once";
-  const auto* what = phase_ == Phase::settling ? "stopped just after its start" : "failed to start";
-  return {ocf_error, with_journal_hint(fmt::format("{} {} ({})", unit_, what, why), state)};
+    why = msg::executor::unit_skipped_or_exited();
+  const auto reason = phase_ == Phase::settling ? msg::executor::unit_stopped_after_start(unit_, why)
+                                                : msg::executor::unit_start_failed(unit_, why);
+  return {ocf_error, with_journal_hint(reason, state)};
 }
 
 void UnitOperation::check_stop(const UnitState& state, Instant now, Output& out) {
@@ -308,8 +305,8 @@ void UnitOperation::check_stop(const UnitState& state, Instant now, Output& out)
     // failed stop would get the node fenced.
     out.call = Call::stop_unordered_at_shutdown;
   } else if (!job_result_.empty() && job_result_ != "done" && job_result_ != "canceled") {
-    out.verdict = Verdict{
-        ocf_error, with_journal_hint(fmt::format("{} failed to stop (job result '{}')", unit_, job_result_), state)};
+    const auto reason = msg::executor::unit_stop_failed(unit_, msg::executor::unit_job_result(job_result_));
+    out.verdict = Verdict{ocf_error, with_journal_hint(reason, state)};
   } else {
     // If the job has ended, something has started the unit again. It gets another stop after the wait.
     if (!state.has_job || !job_result_.empty()) job_.clear();
@@ -317,11 +314,12 @@ void UnitOperation::check_stop(const UnitState& state, Instant now, Output& out)
   }
 }
 
-std::string UnitOperation::timeout_reason() const {
+UserMessage UnitOperation::timeout_reason() const {
   if (!connection_error_.empty()) return connection_error_;
-  if (phase_ != Phase::awaiting_job) return fmt::format("systemd did not answer a request for {} in time", unit_);
-  return fmt::format("{0} did not {1} within the operation's timeout. See 'journalctl -u {0}'", unit_,
-                     task_ == Task::start ? "start" : "stop");
+  if (phase_ != Phase::awaiting_job) return msg::executor::systemd_timed_out(unit_);
+  const auto reason =
+      task_ == Task::start ? msg::executor::unit_start_timed_out(unit_) : msg::executor::unit_stop_timed_out(unit_);
+  return msg::executor::see_journal(reason, unit_);
 }
 
 }  // namespace relevo::executor

@@ -53,7 +53,7 @@ class UnitOperation {
   /// The result of the operation.
   struct Verdict {
     int rc = 0;  ///< an OCF exit code
-    std::string reason;
+    UserMessage reason;
     bool is_unit_missing = false;  ///< systemd has no such unit, so a `service:` resource may be an init script
   };
   /// The shell performs the members from top to bottom.
@@ -74,7 +74,7 @@ class UnitOperation {
   /// Returns the unit's primary name, once systemd has reported it.
   [[nodiscard]] const std::string& unit() const { return unit_; }
   /// Returns the exit reason for a timeout at this moment.
-  [[nodiscard]] std::string timeout_reason() const;
+  [[nodiscard]] UserMessage timeout_reason() const;
 
  private:
   enum class Phase : std::uint8_t {
@@ -109,7 +109,7 @@ class UnitOperation {
   std::string invocation_id_;  ///< of the run that has to settle
   Instant settled_at_;
   Instant ordered_until_;         ///< stop: at shutdown, the job may wait for other units until then
-  std::string connection_error_;  ///< empty if systemd answered the last call
+  UserMessage connection_error_;  ///< empty if systemd answered the last call
   Duration retry_delay_{0};
 };
 

@@ -1,6 +1,7 @@
 // What cannot wait for its turn: urgent operations, and states seen from outside.
 #include <algorithm>
 
+#include "common/message/codes/executor.hpp"
 #include "resmgr/executor/core.hpp"
 #include "resmgr/executor/outcome.hpp"
 
@@ -24,7 +25,7 @@ void Core::drop_queue(Resource& resource, Turn& turn) {
       job.ready_at = std::min(job.ready_at, turn.now);
       kept.push_back(std::move(job));
     } else if (!job.recurring) {
-      answer(job, ocf_unknown, OpStatus::cancelled, "dropped to make room for an urgent stop", turn);
+      answer(job, ocf_unknown, OpStatus::cancelled, msg::executor::dropped_for_urgent_stop(), turn);
     }
   }
   resource.queue = std::move(kept);

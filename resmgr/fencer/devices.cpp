@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/fencing.hpp"
 #include "resmgr/model/cluster_options.hpp"
 #include "resmgr/model/fence_agent_traits.hpp"
 #include "resmgr/model/fence_parameters.hpp"
@@ -102,14 +103,14 @@ std::optional<Device::HostCheck> host_check_of(const Parameters& parameters, con
 
 Result<Device> device_for(const ClusterState& cluster, ResourceIndex resource, const FenceTarget& fence_target) {
   const auto& config = cluster.resources[resource];
-  if (config.options.target_role == scheduler::Role::stopped) return fail("{} is disabled", config.id);
+  if (config.options.target_role == scheduler::Role::stopped) return fail(msg::fencing::device_disabled(config.id));
   Device device{std::string(config.id), std::string(config.type), config.options.priority};
   device.unfences = scheduler::provides_unfencing(cluster, resource);
   if (!config.instances.empty()) device.runners = runners_of(cluster, resource, fence_target, device.unfences);
-  if (device.runners.empty()) return fail("{} may run on no node that is online", config.id);
+  if (device.runners.empty()) return fail(msg::fencing::device_has_no_online_node(config.id));
   const auto& parameters = device.runners.front().parameters;
   const auto host_check = host_check_of(parameters, fence_target.node);
-  if (!host_check) return fail("{} names other nodes", config.id);
+  if (!host_check) return fail(msg::fencing::target_not_in_host_list(config.id));
   device.host_check = *host_check;
   device.port = port_of(parameters, fence_target.node);
   // Older configurations give the priority as a parameter.

@@ -56,7 +56,7 @@ struct FenceTarget {
 /// The usable fencing levels of one target.
 struct FencingLevels {
   std::vector<Level> levels;         ///< tried in this order until one succeeds
-  std::vector<std::string> reasons;  ///< why other levels or devices cannot be used
+  std::vector<UserMessage> reasons;  ///< why other levels or devices cannot be used
 };
 
 /// Returns the fencing levels for the target. Without a topology for it, each eligible device is a level of its own.

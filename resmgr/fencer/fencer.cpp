@@ -6,6 +6,8 @@
 #include <utility>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/fencing.hpp"
+#include "common/message/codes/general.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/model/fence_parameters.hpp"
@@ -55,9 +57,9 @@ int attempts_of(const Parameters& parameters, const std::string& task) {
       std::clamp<std::int64_t>(parse_int(option(parameters, "pcmk_" + task + "_retries")).value_or(2), 1, 100));
 }
 
-/// Returns the text that describes a failed call.
-std::string failure_text(const OperationResult& result) {
-  return result.exit_reason.empty() ? fmt::format("result {}", result.rc) : result.exit_reason;
+/// Returns why a call failed.
+UserMessage failure_cause(const OperationResult& result) {
+  return result.exit_reason.empty() ? msg::fencing::call_result(result.rc) : result.exit_reason;
 }
 
 /// Removes `node` from the nodes that may run the device.
@@ -129,11 +131,11 @@ std::vector<Call> Job::enter_level(Instant now) {
     const auto& level = levels_.front();
     const auto storage = std::find_if(level.begin(), level.end(), [](const Device& d) { return d.unfences; });
     if (storage == level.end()) break;
-    reasons_.push_back(fmt::format("{} does not control power", storage->id));
+    reasons_.push_back(msg::fencing::no_power_control(storage->id));
     levels_.erase(levels_.begin());
   }
   if (levels_.empty()) {
-    if (reasons_.empty()) reasons_.emplace_back("there is no fence device");
+    if (reasons_.empty()) reasons_.push_back(msg::fencing::no_devices());
     finish(false);
     return {};
   }
@@ -160,7 +162,7 @@ std::vector<Call> Job::enter_step(Instant now) {
   const auto& step = steps_.front();
   const auto& device = levels_.front()[step.device];
   failures_ = 0;
-  if (device.runners.empty()) return fail_step("no node is left that may run it", now);
+  if (device.runners.empty()) return fail_step(msg::fencing::no_node_left(), now);
   // Only `off` and `reboot` are delayed, and the timeout starts after the delay. No call is issued during the delay,
   // so the fence can still be canceled safely.
   const auto begins = is_fencing_task(step.task) ? std::max(now, end_of_delay(device, now)) : now;
@@ -214,7 +216,7 @@ std::vector<Call> Job::call(Instant now) {
   call_at_.reset();
   const auto& step = steps_.front();
   const auto& device = levels_.front()[step.device];
-  if (device.runners.empty()) return fail_step("no node is left that may run it", now);
+  if (device.runners.empty()) return fail_step(msg::fencing::no_node_left(), now);
   // Each retry uses the next node, because the device may be reachable from some nodes only.
   const auto& runner = device.runners[static_cast<std::size_t>(failures_) % device.runners.size()];
   executor::Operation operation;
@@ -248,7 +250,7 @@ std::vector<Call> Job::on_result(const std::string& node, const OperationResult&
   step_ends_ += result.queue_time;  // waiting behind pcmk_action_limit does not use up the timeout
   const auto step = steps_.front();
   auto& device = levels_.front()[step.device];
-  const auto reason = fmt::format("'{}' on {}: {}", step.task, node, failure_text(result));
+  const auto reason = msg::fencing::call_failed(step.task, node, failure_cause(result));
   if (result.status == OpStatus::not_installed) {
     // The agent is missing on that node only. The device was not contacted, so this does not count as an attempt.
     remove_runner(device, node);
@@ -268,22 +270,23 @@ std::vector<Call> Job::on_result(const std::string& node, const OperationResult&
     }
     return next_step(now);
   }
-  if (ended && step.task == "list" && result.rc == not_running) return fail_step("it does not list the node", now);
+  if (ended && step.task == "list" && result.rc == not_running)
+    return fail_step(msg::fencing::target_not_listed(), now);
   return on_failure(reason, now);
 }
 
 std::vector<Call> Job::on_power_status(const std::string& node, const OperationResult& result, Instant now) {
-  if (result.rc == 0) return fail_step("the node is powered on", now);
+  if (result.rc == 0) return fail_step(msg::fencing::target_powered_on(), now);
   // A wrong proof would run resources twice. The result code is not enough, because an executor of an earlier release
   // reports every exit code 2 as "off". Only the mark shows that the executor has validated the device and its output.
   if (result.rc != not_running || !result.operation.meta.contains(model::power_off_mark))
-    return fail_step(fmt::format("'status' on {}: {}", node, failure_text(result)), now);
+    return fail_step(msg::fencing::call_failed("status", node, failure_cause(result)), now);
   last_node_ = node;
   done_by_.push_back(levels_.front()[steps_.front().device].id);
   return next_step(now);
 }
 
-std::vector<Call> Job::on_failure(const std::string& reason, Instant now) {
+std::vector<Call> Job::on_failure(const UserMessage& reason, Instant now) {
   // A power check is not retried here. The controller repeats the whole check, and fences the node if none succeeds.
   if (request_.purpose == Purpose::check_power) return fail_step(reason, now);
   auto& step = steps_.front();
@@ -297,7 +300,7 @@ std::vector<Call> Job::on_failure(const std::string& reason, Instant now) {
   // An account may be allowed to switch a machine but not to list all machines. A failed `list` therefore falls back
   // to `status`, unless the administrator has chosen the method with pcmk_host_check.
   if (step.task == "list" && request_.purpose == Purpose::fence && !parameters.contains("pcmk_host_check")) {
-    reasons_.push_back(fmt::format("{}: {}", device.id, reason));
+    reasons_.push_back(msg::general::context(device.id, reason));
     list_failed_ = true;
     step.task = "status";
     return enter_step(now);
@@ -306,7 +309,7 @@ std::vector<Call> Job::on_failure(const std::string& reason, Instant now) {
 }
 
 /// Handles an action that the agent lacks or the executor refuses, by using a substitute where one exists.
-std::vector<Call> Job::on_unsupported(const std::string& reason, Instant now) {
+std::vector<Call> Job::on_unsupported(const UserMessage& reason, Instant now) {
   auto& step = steps_.front();
   if (request_.purpose != Purpose::fence) return fail_step(reason, now);
   // Two steps are skipped. A refused `on` after a reboot belongs to a storage device, which must stay off. An agent
@@ -323,10 +326,10 @@ std::vector<Call> Job::on_unsupported(const std::string& reason, Instant now) {
   return enter_step(now);
 }
 
-std::vector<Call> Job::fail_step(const std::string& reason, Instant now) {
+std::vector<Call> Job::fail_step(const UserMessage& reason, Instant now) {
   call_at_.reset();
   const auto& step = steps_.front();
-  reasons_.push_back(fmt::format("{}: {}", levels_.front()[step.device].id, reason));
+  reasons_.push_back(msg::general::context(levels_.front()[step.device].id, reason));
   // A level fences the target only if all its devices succeed, so the remaining steps of this level are dropped.
   if (!step.may_fail) return leave_level(now);
   level_failed_ = true;
@@ -341,7 +344,7 @@ std::vector<Call> Job::on_node_lost(const std::string& node, Instant now) {
   // reports a fence that did not happen. The repeat does not count as a failed attempt.
   run_.reset();
   const auto& step = steps_.front();
-  if (levels_.front()[step.device].runners.empty()) return fail_step(node + " was lost while it ran it", now);
+  if (levels_.front()[step.device].runners.empty()) return fail_step(msg::fencing::node_lost_during_call(node), now);
   return call(now);
 }
 
@@ -353,7 +356,7 @@ std::vector<Call> Job::on_time(Instant now) {
   if (!run_ || now < run_->deadline) return {};
   // The effect of the call is unknown, so it counts as a failure.
   const auto node = std::exchange(run_, std::nullopt)->node;
-  return fail_step(node + " did not answer", now);
+  return fail_step(msg::fencing::node_did_not_answer(node), now);
 }
 
 std::vector<Call> Job::withdraw(Instant now) {
@@ -365,13 +368,15 @@ std::vector<Call> Job::withdraw(Instant now) {
   const auto& level = levels_.front();
   for (std::size_t d = 0; d < level.size(); ++d)
     if (std::ranges::find(done_by_, level[d].id) != done_by_.end()) steps_.push_back({d, "on", true});
-  reasons_.emplace_back("the node has returned");
+  reasons_.push_back(msg::fencing::target_returned());
   return enter_step(now);
 }
 
 std::optional<Instant> Job::next_deadline() const { return run_ ? std::optional(run_->deadline) : call_at_; }
 
-void Job::finish(bool success) { outcome_ = Outcome{success, join(done_by_, ","), last_node_, join(reasons_, "; ")}; }
+void Job::finish(bool success) {
+  outcome_ = Outcome{success, join(done_by_, ","), last_node_, join_messages(reasons_, "; ")};
+}
 
 bool can_fence(const cib::Document& document, const std::string& target) {
   std::vector<std::string> all;

@@ -49,7 +49,7 @@ struct Outcome {
   bool success = false;
   std::string devices;  ///< the devices that succeeded, separated by commas
   std::string node;     ///< the node that ran the last successful device
-  std::string reason;   ///< why the job failed; after a success, the errors that occurred before it
+  UserMessage reason;   ///< why the job failed; after a success, the errors that occurred before it
 };
 
 /// Tries the fencing levels of one target in order, until all devices of one level have succeeded.
@@ -111,11 +111,11 @@ class Job {
   /// Issues the next attempt of the current step.
   std::vector<Call> call(Instant now);
   std::vector<Call> on_power_status(const std::string& node, const executor::OperationResult& result, Instant now);
-  std::vector<Call> on_unsupported(const std::string& reason, Instant now);
+  std::vector<Call> on_unsupported(const UserMessage& reason, Instant now);
   /// Handles a failed attempt: schedules a retry, falls back from `list` to `status`, or fails the step.
-  std::vector<Call> on_failure(const std::string& reason, Instant now);
+  std::vector<Call> on_failure(const UserMessage& reason, Instant now);
   /// Records the reason and continues with the next level, or with the next step if this one may fail.
-  std::vector<Call> fail_step(const std::string& reason, Instant now);
+  std::vector<Call> fail_step(const UserMessage& reason, Instant now);
   void finish(bool success);
   /// Returns when the first attempt of an `off` or `reboot` with this device may begin.
   Instant end_of_delay(const Device& device, Instant now);
@@ -140,8 +140,8 @@ class Job {
   Instant started_;
   Instant step_ends_;                      ///< the end of the current step's timeout
   std::map<std::string, Instant> delays_;  ///< when the delay of each device ends
-  /// The devices of the current level that have succeeded, and all errors so far.
-  std::vector<std::string> done_by_, reasons_;
+  std::vector<std::string> done_by_;       ///< the devices of the current level that have succeeded
+  std::vector<UserMessage> reasons_;       ///< all errors so far
   std::string last_node_;
   std::optional<Outcome> outcome_;
 };

@@ -3,6 +3,7 @@
 #include <map>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/fencing.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/fencer/devices.hpp"
 #include "resmgr/model/pattern.hpp"
@@ -65,7 +66,7 @@ Result<Level> level_of(const ClusterState& cluster, const std::vector<std::strin
   Level level;
   for (const auto& name : names) {
     const auto resource = scheduler::find_resource(cluster, name);
-    if (!resource || !cluster.resources[*resource].is_fence_device()) return fail("there is no fence device {}", name);
+    if (!resource || !cluster.resources[*resource].is_fence_device()) return fail(msg::fencing::device_missing(name));
     auto device = device_for(cluster, *resource, fence_target);
     if (!device) return pass(device.error());
     device->host_check = Device::HostCheck::known;  // the level assigns the device to the target, so no query is needed
@@ -100,7 +101,7 @@ FencingLevels fencing_levels_for(const cib::Document& document, const FenceTarge
   const auto is_target = [&](const std::string& node) { return equals_ignoring_case(node, fence_target.node); };
   if (fence_target.unfence && std::any_of(fence_target.online.begin(), fence_target.online.end(), is_target)) {
     auto level = unfencing_level(cluster, fence_target);
-    if (!level) return {{}, {level.error().message}};
+    if (!level) return {{}, {level.error().reason}};
     if (!level->empty()) return {{std::move(*level)}, {}};
   }
   const auto topology = topology_of(cluster, fence_target.node);
@@ -109,7 +110,7 @@ FencingLevels fencing_levels_for(const cib::Document& document, const FenceTarge
     if (level)
       selection.levels.push_back(std::move(*level));
     else
-      selection.reasons.push_back(fmt::format("level {}: {}", index, level.error().message));
+      selection.reasons.push_back(msg::fencing::level_unusable(index, level.error().reason));
   }
   // There is no fallback to devices outside the topology. One of them alone might not isolate the node.
   if (!topology.empty()) return selection;
@@ -118,7 +119,7 @@ FencingLevels fencing_levels_for(const cib::Document& document, const FenceTarge
     if (!cluster.resources[resource].is_fence_device() || cluster.resources[resource].orphan) continue;
     auto device = device_for(cluster, resource, fence_target);
     if (!device) {
-      selection.reasons.push_back(device.error().message);
+      selection.reasons.push_back(device.error().reason);
     } else {
       selection.levels.push_back({std::move(*device)});
     }

@@ -106,7 +106,7 @@ TEST_CASE("runner: an agent that hangs is ended at its time-out, with everything
   const auto result = b.run(op);
   CHECK(result.status == OpStatus::timeout);
   CHECK(result.rc == 1);
-  CHECK(result.exit_reason == "resource agent did not finish within 200ms");
+  CHECK(result.exit_reason.text() == "resource agent did not finish within 200ms");
   CHECK(result.exec_time >= std::chrono::milliseconds(200));
   std::string pid;
   std::ifstream(b.folder.path() + "/pid") >> pid;
@@ -126,12 +126,12 @@ TEST_CASE(
   b.agent("odd", "exit 77");
   const auto crash = b.run(Bench::operation("crash", "start"));
   CHECK(crash.status == OpStatus::error);
-  CHECK(crash.exit_reason == "resource agent died of signal 11");
+  CHECK(crash.exit_reason.text() == "resource agent died of signal 11");
   const auto garbage = b.run(Bench::operation("garbage", "start"));
   CHECK(garbage.status == OpStatus::done);
   CHECK(garbage.rc == 1);
-  CHECK(b.run(Bench::operation("early", "start")).exit_reason == "the disk is on fire");
-  CHECK(b.run(Bench::operation("odd", "start")).exit_reason ==
+  CHECK(b.run(Bench::operation("early", "start")).exit_reason.text() == "the disk is on fire");
+  CHECK(b.run(Bench::operation("odd", "start")).exit_reason.text() ==
         "resource agent ended with 77, which is no OCF exit code");
 }
 
@@ -143,7 +143,7 @@ TEST_CASE(
   const auto missing = b.run(Bench::operation("nowhere", "start"));
   CHECK(missing.rc == 5);
   CHECK(missing.status == OpStatus::not_installed);
-  CHECK(missing.exit_reason == "resource agent ocf:test:nowhere is not installed on this node");
+  CHECK(missing.exit_reason.text() == "resource agent ocf:test:nowhere is not installed on this node");
   CHECK(b.run(Bench::operation("plain", "start")).rc == 4);
   CHECK(b.run(Bench::operation("sh", "start", "../../../../../../bin")).rc == 5);
   b.agent("broken", "exit 0");
@@ -151,7 +151,7 @@ TEST_CASE(
   const auto broken = b.run(Bench::operation("broken", "start"));
   CHECK(broken.rc == 5);
   CHECK(broken.status == OpStatus::not_installed);
-  CHECK(broken.exit_reason.find("its interpreter /no/such/shell is missing") != std::string::npos);
+  CHECK(broken.exit_reason.text().find("its interpreter /no/such/shell is missing") != std::string::npos);
 }
 
 TEST_CASE("runner: an urgent stop does not wait for a start that hangs", "[agents]") {
@@ -190,7 +190,7 @@ TEST_CASE("runner: an agent whose interpreter is missing is not installed, one w
   const auto missing = b.run(Bench::operation("script", "start"));
   CHECK(missing.rc == 5);
   CHECK(missing.status == OpStatus::not_installed);
-  CHECK(missing.exit_reason.find("its interpreter /usr/bin/no-such-python is missing") != std::string::npos);
+  CHECK(missing.exit_reason.text().find("its interpreter /usr/bin/no-such-python is missing") != std::string::npos);
   b.agent("closed", "exit 0", 0644);
   CHECK(b.run(Bench::operation("closed", "start")).rc == 4);
 }
@@ -198,7 +198,7 @@ TEST_CASE("runner: an agent whose interpreter is missing is not installed, one w
 TEST_CASE("runner: what an agent says reaches the log under the resource's name", "[agents]") {
   Bench b;
   std::vector<std::string> notes;
-  b.runner.on_note([&](const Note& note) { notes.push_back(note.text); });
+  b.runner.on_note([&](const Note& note) { notes.push_back(note.message.text()); });
   b.agent("talks", "echo 'unknown directive rooot' >&2; exit 1");
   REQUIRE(b.run(Bench::operation("talks", "start")).rc == 1);
   CHECK(std::find(notes.begin(), notes.end(), "r-talks (start): unknown directive rooot") != notes.end());
@@ -217,14 +217,14 @@ TEST_CASE("runner: a fence agent is told everything on its standard input, and n
          "echo 'ERROR: login with hunter2 failed' >&2\nexit 1\n";
   ::chmod(path.c_str(), 0755);
   std::vector<std::string> log;
-  b.runner.on_note([&](const Note& note) { log.push_back(note.text); });
+  b.runner.on_note([&](const Note& note) { log.push_back(note.message.text()); });
   auto op = Bench::operation("fence_test", "off", "");
   op.klass = "stonith";
   op.parameters = {{"ip", "pdu1"}, {"passwd", "hunter2"}, {"pcmk_host_list", "n2"}};
   op.meta = {{"target", "n2"}, {"port", "7"}};
   const auto result = b.run(op);
   CHECK(result.rc == 1);
-  CHECK(result.exit_reason == "login with *** failed");
+  CHECK(result.exit_reason.text() == "login with *** failed");
   for (const auto& line : log) CHECK(line.find("hunter2") == std::string::npos);
 
   std::ifstream file(b.folder.path() + "/told");
@@ -242,5 +242,5 @@ TEST_CASE("runner: a fence agent that is missing is not installed", "[agents]") 
   op.klass = "stonith";
   const auto result = b.run(op);
   CHECK(result.status == OpStatus::not_installed);
-  CHECK(result.exit_reason == "resource agent stonith:fence_nobody is not installed on this node");
+  CHECK(result.exit_reason.text() == "resource agent stonith:fence_nobody is not installed on this node");
 }

@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "common/io/installation.hpp"
+#include "common/message/codes/alerts.hpp"
 
 namespace relevo::alerts {
 namespace {
@@ -23,20 +24,19 @@ EventTime event_time_now() {
   return at;
 }
 
-std::string why_unusable(const std::string& program) {
+UserMessage why_unusable(const std::string& program) {
   struct stat info{};
-  if (!program.starts_with('/')) return fmt::format("'{}' is no absolute path", program);
-  if (::stat(program.c_str(), &info) != 0) return program + " does not exist";
-  if (!S_ISREG(info.st_mode)) return program + " is no file";
-  return ::access(program.c_str(), X_OK) == 0 ? std::string() : program + " is not executable";
+  if (!program.starts_with('/')) return msg::alerts::path_not_absolute(program);
+  if (::stat(program.c_str(), &info) != 0) return msg::alerts::agent_missing(program);
+  if (!S_ISREG(info.st_mode)) return msg::alerts::agent_not_a_file(program);
+  return ::access(program.c_str(), X_OK) == 0 ? UserMessage() : msg::alerts::agent_not_executable(program);
 }
 
 Result<io::ChildSpec> make_child_spec(Call call, std::uint64_t sequence, const EventTime& at, const io::Root& root) {
-  if (auto why = why_unusable(call.program); !why.empty()) return fail(ErrorKind::not_found, "{}", why);
-  if (::geteuid() != 0) return fail(ErrorKind::permission, "only root can run {} as {}", call.program, account);
+  if (auto why = why_unusable(call.program); !why.empty()) return fail(ErrorKind::not_found, std::move(why));
+  if (::geteuid() != 0) return fail(ErrorKind::permission, msg::alerts::root_required(call.program, account));
   const auto* user = ::getpwnam(account);
-  if (user == nullptr)
-    return fail(ErrorKind::not_found, "there is no user {}, as whom alerts run: 'systemd-sysusers' makes it", account);
+  if (user == nullptr) return fail(ErrorKind::not_found, msg::alerts::user_missing(account));
   add_sequence_and_timestamp(call, sequence, at);
   io::ChildSpec spec;
   spec.program = "/usr/bin/setpriv";

@@ -13,8 +13,8 @@ namespace relevo::alerts {
 
 /// Returns the current time. All calls for one event should use the same value.
 [[nodiscard]] EventTime event_time_now();
-/// Returns why this host cannot execute the file at that path, or an empty string if it can.
-[[nodiscard]] std::string why_unusable(const std::string& program);
+/// Returns why this host cannot execute the file at that path, or an empty message if it can.
+[[nodiscard]] UserMessage why_unusable(const std::string& program);
 /// Returns a process that runs the agent as the user hacluster, with Relevo's tools first in PATH.
 ///
 /// `sequence` is the number of the call on this host.

@@ -2,6 +2,7 @@
 #include <catch2/catch.hpp>
 
 #include "agents/lib/ocf.hpp"
+#include "common/message/codes/agent.hpp"
 
 using namespace relevo;
 using namespace relevo::agents;
@@ -46,4 +47,18 @@ TEST_CASE("agents: metadata is escaped, and required parameters have no default"
   CHECK(xml.find("<content type=\"string\" />") != std::string::npos);
   CHECK(xml.find("<content type=\"integer\" default=\"5\" />") != std::string::npos);
   CHECK(xml.find("<action name=\"monitor\" timeout=\"20s\" interval=\"10s\" depth=\"0\" />") != std::string::npos);
+}
+
+TEST_CASE("agents: the encoded exit reason is printed only if the executor runs the agent and asks for it",
+          "[agents]") {
+  const auto reason = msg::agent::link_down("eth0");
+  const auto plain = "ocf-exit-reason:" + reason.text() + "\n";
+  const Call executor("start", {{"RELEVO_ENCODED_REASON_PREFIX", "encoded:"}, {"OCF_RESOURCE_TYPE", "IPaddr2"}});
+  const Call pacemaker("start", {{"OCF_RESOURCE_TYPE", "IPaddr2"}});
+  const Call other_agent("start", {{"RELEVO_ENCODED_REASON_PREFIX", "encoded:"}, {"OCF_RESOURCE_TYPE", "Wrapper"}});
+  CHECK(reason_lines(executor, "IPaddr2", {Exit::error, reason}) == plain + "encoded:[\"agent.link_down\",\"eth0\"]\n");
+  CHECK(reason_lines(pacemaker, "IPaddr2", {Exit::error, reason}) == plain);
+  CHECK(reason_lines(other_agent, "IPaddr2", {Exit::error, reason}) == plain);
+  CHECK(reason_lines(executor, "IPaddr2", {Exit::ok, reason}) == "WARNING: " + reason.text() + "\n");
+  CHECK(reason_lines(executor, "IPaddr2", {Exit::not_running, {}}).empty());
 }

@@ -1,7 +1,7 @@
 // Tests that the controller clears a failure caused by a missing network link after the link has returned.
 #include <catch2/catch.hpp>
 
-#include "common/base/link_exit_reasons.hpp"
+#include "common/message/codes/agent.hpp"
 #include "tests/unit/resmgr/controller/alone.hpp"
 
 using namespace relevo;
@@ -17,7 +17,7 @@ void fail_start(Alone& node, const std::string& resource, const std::string& rea
   auto start = running(resource);
   start.type = "IPaddr2";
   auto result = done(start, 5);
-  result.exit_reason = reason;
+  result.exit_reason = verbatim(reason);
   node.feed(std::move(result));
 }
 
@@ -26,14 +26,6 @@ bool is_banned(const Alone& node, const std::string& resource) {
 }
 
 }  // namespace
-
-TEST_CASE("cables: what is missing is found in a reason", "[controller]") {
-  CHECK(missing_link(link_is_down("eth0") + ", 10.0.0.1 cannot be reached") == "eth0");
-  CHECK(missing_link("interface vlan7 does not exist") == "vlan7");
-  CHECK(missing_link("eth0 has no network that contains 10.0.0.1: give cidr_netmask") == "10.0.0.1");
-  CHECK_FALSE(missing_link("another host on eth0 has 10.0.0.1"));
-  CHECK_FALSE(missing_link("the link of eth0"));
-}
 
 TEST_CASE("cables: an address waits for its network", "[controller]") {
   const std::map<std::string, bool> networks{
@@ -55,7 +47,7 @@ TEST_CASE("cables: what failed without a carrier is forgotten when the link has 
           "[controller]") {
   auto node = with_configuration(addresses, "", 1);
   node.feed(LinksUp{{"lo"}, {}});
-  fail_start(node, "VIP", link_is_down("eth0"));
+  fail_start(node, "VIP", msg::agent::link_down("eth0").text());
   fail_start(node, "OTHER", "another host on eth0 has 10.0.0.2");
   node.pass(std::chrono::seconds(60));
   CHECK(is_banned(node, "VIP"));
@@ -69,7 +61,7 @@ TEST_CASE("cables: what failed without a carrier is forgotten when the link has 
 
 TEST_CASE("cables: a node that reaches no other leaves them time to come back first", "[controller]") {
   auto node = with_configuration(addresses, "", 2);
-  fail_start(node, "VIP", link_is_down("eth0"));
+  fail_start(node, "VIP", msg::agent::link_down("eth0").text());
   node.feed(LinksUp{{"eth0"}, {}});
   node.pass(std::chrono::seconds(15));
   CHECK(is_banned(node, "VIP"));

@@ -37,9 +37,9 @@ TEST_CASE("agent variables: a bad line is reported without its content, and late
   const auto variables = parsed_variables("A='1\n2'\nulimit -c 0\nB=\"secret\nC=3\n");
   CHECK(variables.values == Environment{{"A", "1\n2"}, {"C", "3"}});
   REQUIRE(variables.warnings.size() == 2);
-  CHECK(variables.warnings[0].starts_with("file: line 3 is ignored"));
-  CHECK(variables.warnings[1].starts_with("file: line 4 is ignored"));
-  CHECK(variables.warnings[1].find("secret") == std::string::npos);
+  CHECK(variables.warnings[0].text().starts_with("file: line 3 is ignored"));
+  CHECK(variables.warnings[1].text().starts_with("file: line 4 is ignored"));
+  CHECK(variables.warnings[1].text().find("secret") == std::string::npos);
 }
 
 TEST_CASE("agent variables: Relevo's file overrides Pacemaker's files", "[executor]") {
@@ -47,7 +47,7 @@ TEST_CASE("agent variables: Relevo's file overrides Pacemaker's files", "[execut
       relevo::model::read_agent_variables("/root", [](const std::string& path) -> relevo::Result<std::string> {
         if (path == "/root/etc/default/pacemaker") return "A=1\nB=1\n";
         if (path == "/root/etc/relevo/agents.env") return "B=2\n";
-        return relevo::fail(relevo::ErrorKind::not_found, "missing");
+        return relevo::fail(relevo::ErrorKind::not_found, relevo::verbatim("missing"));
       });
   CHECK(variables.values == Environment{{"A", "1"}, {"B", "2"}});
   CHECK(variables.warnings.empty());

@@ -19,7 +19,7 @@ OperationResult sample() {
   result.call_id = 12;
   result.rc = 0;
   result.status = OpStatus::pending;
-  result.exit_reason = "why";
+  result.exit_reason = verbatim("why");
   result.exec_time = std::chrono::milliseconds(3);
   result.last_run = WallTime{1700000000};
   return result;

@@ -108,7 +108,7 @@ TEST_CASE("executor: an agent is told the node as it calls it, on its standard i
 TEST_CASE("executor: what an agent does not know is not tried", "[executor]") {
   Asked s;
   CHECK(s.execute(of_device("reboot")) == "power reboot rc=3 status=3");
-  CHECK(s.results.back().exit_reason == "fence_pdu knows no action 'reboot'");
+  CHECK(s.results.back().exit_reason.text() == "fence_pdu knows no action 'reboot'");
   Asked silent("no XML");
   CHECK(silent.execute(of_device("reboot")) == "run power reboot");  // requests the metadata again
   CHECK(silent.done(1) == "run power reboot");
@@ -139,10 +139,10 @@ TEST_CASE("executor: the reason of a failed fence agent is its first error, or i
   s.said("", 1,
          "2026-01-02 03:04:05,678 ERROR: Failed: no such plug\n\n"
          "2026-01-02 03:04:05,679 ERROR: Please use '-h' for usage\n");
-  CHECK(s.results.back().exit_reason == "Failed: no such plug");
+  CHECK(s.results.back().exit_reason.text() == "Failed: no such plug");
   s.execute(of_device("off"));
   s.said("", 1, "Traceback:\n  File x\nModuleNotFoundError: No module named 'y'\n");
-  CHECK(s.results.back().exit_reason == "ModuleNotFoundError: No module named 'y'");
+  CHECK(s.results.back().exit_reason.text() == "ModuleNotFoundError: No module named 'y'");
 }
 
 TEST_CASE("executor: secrets are taken out of what an agent says", "[executor]") {

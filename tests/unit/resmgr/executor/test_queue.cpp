@@ -55,7 +55,7 @@ TEST_CASE("executor: a class that is not supported is answered at once, without 
   auto op = operation("web", "start");
   op.klass = "nagios";
   CHECK(s.execute(op) == "web start rc=3 status=3");
-  CHECK(s.results.back().exit_reason == "resources of class 'nagios' are not supported yet");
+  CHECK(s.results.back().exit_reason.text() == "resources of class 'nagios' are not supported yet");
   op.task = "monitor";
   CHECK(s.execute(op) == "web monitor rc=7 status=0");  // surely not active: else it would count as running everywhere
   CHECK(s.core.busy() == 0);
@@ -71,7 +71,7 @@ TEST_CASE("executor: a connection to a remote node is never active, and starting
   };
   CHECK(told("monitor") == "r1 monitor rc=7 status=0");
   CHECK(told("start") == "r1 start rc=3 status=3");
-  CHECK(s.results.back().exit_reason == "connections to remote nodes are not supported yet");
+  CHECK(s.results.back().exit_reason.text() == "connections to remote nodes are not supported yet");
   CHECK(told("stop") == "r1 stop rc=0 status=0");
 }
 

@@ -51,7 +51,7 @@ TEST_CASE("executor: a cibsecret placeholder fails a start and a fence call, but
   auto op = operation("db", "start");
   op.parameters["password"] = "lrm://";
   CHECK(s.execute(op) == "db start rc=6 status=0");
-  CHECK(s.results.back().exit_reason.find("cibsecret") != std::string::npos);
+  CHECK(s.results.back().exit_reason.text().find("cibsecret") != std::string::npos);
   op.task = "stop";
   CHECK(s.execute(op) == "run db stop");
   CHECK(s.last.notes.size() == 1);
@@ -97,7 +97,7 @@ TEST_CASE("executor: a service that is not there has surely stopped", "[executor
 TEST_CASE("executor: what no service can do is said, and a name is no path", "[executor]") {
   Script s;
   CHECK(s.execute(service("systemd", "nginx", "promote")) == "web promote rc=3 status=3");
-  CHECK(s.results.back().exit_reason == "'promote' is no operation on the service systemd:nginx");
+  CHECK(s.results.back().exit_reason.text() == "'promote' is no operation on the service systemd:nginx");
   CHECK(command(service("lsb", "../../bin/sh", "start")).empty());
   CHECK(s.execute(service("lsb", "nginx", "start")) == "run web start");
   CHECK(s.spawned.back().program == "/etc/init.d/nginx");
@@ -108,5 +108,5 @@ TEST_CASE("executor: the first line of what a service's command complains of is 
   ChildDone done;
   done.exit_code = 1;
   done.err = "Job for nginx.service failed.\nSee \"systemctl status nginx.service\".\n";
-  CHECK(outcome_of(to_ocf_result(done, start), start).reason == "Job for nginx.service failed.");
+  CHECK(outcome_of(to_ocf_result(done, start), start).reason.text() == "Job for nginx.service failed.");
 }

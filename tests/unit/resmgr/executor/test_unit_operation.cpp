@@ -35,7 +35,7 @@ UnitState with_job(UnitState state) {
   return state;
 }
 
-CallError lost_connection() { return {CallError::Kind::disconnected, "connection reset"}; }
+CallError lost_connection() { return {CallError::Kind::disconnected, relevo::verbatim("connection reset")}; }
 
 /// Steps an operation on the alias www.service, and describes each output in a few words.
 class Driver {
@@ -64,7 +64,7 @@ class Driver {
     REQUIRE(feed(web_unit("inactive")) == "start");
     feed(UnitOperation::JobQueued{"job"});
   }
-  [[nodiscard]] std::string reason() const { return last_.verdict ? last_.verdict->reason : ""; }
+  [[nodiscard]] std::string reason() const { return last_.verdict ? last_.verdict->reason.text() : ""; }
   [[nodiscard]] const UnitOperation& operation() const { return operation_; }
   [[nodiscard]] relevo::Duration elapsed() const { return now_.time_since_epoch(); }
 
@@ -134,7 +134,7 @@ TEST_CASE("units: a start fails if the service is skipped, exits or is restarted
 TEST_CASE("units: a lost connection is retried, and a lost job signal changes no result", "[executor]") {
   Driver monitor(Task::monitor);
   CHECK(monitor.feed(lost_connection()).empty());
-  CHECK(monitor.operation().timeout_reason() == "connection reset");
+  CHECK(monitor.operation().timeout_reason().text() == "connection reset");
   CHECK(monitor.wait() == "query");
   CHECK(monitor.feed(with_drop_in(web_unit("active"))) == "order =0");
 

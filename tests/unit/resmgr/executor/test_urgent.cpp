@@ -81,22 +81,22 @@ TEST_CASE("executor: what is seen from outside is the recurring monitor's result
   monitor.transition_key = "3:1:0:x";
   s.execute(monitor);
   s.done(0);
-  CHECK(s.feed(Observe{"vip", 7, "gone"}) == "vip monitor rc=7 status=0");
+  CHECK(s.feed(Observe{"vip", 7, relevo::verbatim("gone")}) == "vip monitor rc=7 status=0");
   CHECK(s.results.back().operation.transition_key == "3:1:0:x");
   CHECK(s.results.back().operation.interval == 10s);
-  CHECK(s.results.back().exit_reason == "gone");
+  CHECK(s.results.back().exit_reason.text() == "gone");
   CHECK(s.after(10s) == "run vip monitor");
   CHECK(s.done(0) == "vip monitor rc=0 status=0");  // it is back: that is a change again
   s.execute(operation("vip", "stop"));
-  CHECK(s.feed(Observe{"vip", 7, "gone"}) == "");
-  CHECK(s.feed(Observe{"nobody", 7, "gone"}) == "");
+  CHECK(s.feed(Observe{"vip", 7, relevo::verbatim("gone")}) == "");
+  CHECK(s.feed(Observe{"nobody", 7, relevo::verbatim("gone")}) == "");
 }
 
 TEST_CASE("executor: without a recurring monitor an observation is a monitor of its own", "[executor]") {
   Script s;
   s.execute(operation("vip", "start"));
   s.done(0);
-  CHECK(s.feed(Observe{"vip", 7, "gone"}) == "vip monitor rc=7 status=0");
+  CHECK(s.feed(Observe{"vip", 7, relevo::verbatim("gone")}) == "vip monitor rc=7 status=0");
   CHECK(s.results.back().operation.interval == 0s);
 }
 

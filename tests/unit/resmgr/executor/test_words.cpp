@@ -14,12 +14,12 @@ TEST_CASE("agent words: each line stands under its resource, with the level that
       "ocf-exit-reason:no configuration\n");
   REQUIRE(notes.size() == 4);
   CHECK(notes[0].level == Level::info);
-  CHECK(notes[0].text == "web (start): going up");
+  CHECK(notes[0].message.text() == "web (start): going up");
   CHECK(notes[1].level == Level::warning);
-  CHECK(notes[1].text == "web (start): unknown directive \"rooot\"");
-  CHECK(notes[2].text == "web (start): plain ? text");
+  CHECK(notes[1].message.text() == "web (start): unknown directive \"rooot\"");
+  CHECK(notes[2].message.text() == "web (start): plain ? text");
   CHECK(notes[3].level == Level::warning);
-  CHECK(notes[3].text == "web (start): no configuration");
+  CHECK(notes[3].message.text() == "web (start): no configuration");
 }
 
 TEST_CASE("agent words: a recurring operation that says the same again is not told again, whatever the time",
@@ -38,5 +38,5 @@ TEST_CASE("agent words: a flood is cut and counted", "[executor]") {
   for (int i = 0; i < 1000; ++i) flood += "line\n";
   const auto notes = words.filter("web", "start", false, flood);
   REQUIRE(notes.size() == 41);
-  CHECK(notes.back().text == "web (start): 960 more lines");
+  CHECK(notes.back().message.text() == "web (start): 960 more lines");
 }

@@ -100,7 +100,7 @@ class Carrier {
     result.operation = call.operation;
     result.rc = end.rc;
     result.status = end.status;
-    result.exit_reason = end.reason;
+    result.exit_reason = verbatim(end.reason);
     now += std::chrono::milliseconds(300);
     return job.on_result(call.node, result, now);
   }

@@ -23,7 +23,7 @@ TEST_CASE("job: a device that fails is tried again from another node, then comes
   CHECK(it.job.outcome()->success);
   CHECK(it.job.outcome()->devices == "b,c");
   CHECK(it.job.outcome()->node == "n1");
-  CHECK(it.job.outcome()->reason == "a: 'reboot' on n3: no answer");
+  CHECK(it.job.outcome()->reason.text() == "a: 'reboot' on n3: no answer");
 }
 
 TEST_CASE("job: of a level with several devices all have to switch off, and none is switched on before") {
@@ -32,7 +32,7 @@ TEST_CASE("job: of a level with several devices all have to switch off, and none
     return call.operation.resource == "a" || call.operation.resource == "c" ? fails : works;
   }) == "a reboot on n1, a reboot on n3, b off on n1, c off on n1, c off on n3");
   CHECK_FALSE(it.job.outcome()->success);
-  CHECK(it.job.outcome()->reason == "a: 'reboot' on n3: no answer; c: 'off' on n3: no answer");
+  CHECK(it.job.outcome()->reason.text() == "a: 'reboot' on n3: no answer; c: 'off' on n3: no answer");
 }
 
 TEST_CASE("job: a withdrawn fence switches on again what it has switched off, and fails") {
@@ -73,10 +73,10 @@ TEST_CASE("job: where the agent is missing another node runs it, and that is no 
 TEST_CASE("job: without a device it fails at once and says why") {
   Carrier none(cluster(""), reboot());
   CHECK(none.run([](const Call&) { return works; }) == "");
-  CHECK(none.job.outcome()->reason == "there is no fence device");
+  CHECK(none.job.outcome()->reason.text() == "there is no fence device");
   Carrier other(cluster(device("a", "pcmk_host_list=n1") + device("b", "", "target-role=Stopped")), reboot());
   other.run([](const Call&) { return works; });
-  CHECK(other.job.outcome()->reason == "a names other nodes; b is disabled");
+  CHECK(other.job.outcome()->reason.text() == "a names other nodes; b is disabled");
 }
 
 TEST_CASE("job: when the node that runs the agent is lost another one runs it") {
@@ -109,7 +109,7 @@ TEST_CASE("job: who never answers is given up") {
   CHECK(it.job.on_time(*end - 1ms).empty());
   CHECK_FALSE(it.job.outcome());
   CHECK(it.job.on_time(*end).empty());
-  CHECK(it.job.outcome()->reason == "a: n1 did not answer");
+  CHECK(it.job.outcome()->reason.text() == "a: n1 did not answer");
   CHECK_FALSE(it.job.next_deadline());
 }
 

@@ -72,7 +72,7 @@ TEST_CASE("another node unfences a node only if the agent does not declare on_ta
   CHECK(nodes.run(banned, {"n2", "on"}, all_nodes) == "s on on n1");
   nodes.agents["s"] = scsi_disk;
   CHECK(nodes.run(banned, {"n2", "on"}, all_nodes).empty());
-  CHECK(nodes.outcome.reason == "s: fence_s can unfence a node only when it runs on that node");
+  CHECK(nodes.outcome.reason.text() == "s: fence_s can unfence a node only when it runs on that node");
   CHECK(nodes.run(cluster(device("s", for_n2)), {"n2", "on"}).empty());
 }
 

@@ -8,15 +8,15 @@
 #include "agents/ocf/resource.d/heartbeat/IPaddr2/announcer.hpp"
 #include "agents/ocf/resource.d/heartbeat/IPaddr2/presence.hpp"
 #include "agents/ocf/resource.d/heartbeat/IPaddr2/record.hpp"
-#include "common/base/link_exit_reasons.hpp"
+#include "common/message/codes/agent.hpp"
 #include "common/net/lease.hpp"
 
 namespace relevo::agents::ipaddr2 {
 namespace {
 
 /// A probe asks whether it runs; that it does not is no complaint.
-Answer not_running(const Call& call, std::string reason) {
-  return {Exit::not_running, call.is_probe() ? std::string() : std::move(reason)};
+Answer not_running(const Call& call, UserMessage reason) {
+  return {Exit::not_running, call.is_probe() ? UserMessage() : std::move(reason)};
 }
 
 /// Before the first address of a network goes: the others in it stay.
@@ -48,19 +48,19 @@ Call bare(const Call& call) {
 Answer monitor(const Call& call) {
   const auto s = read_settings(call);
   if (!s) return s.error();
-  if (const auto entered = enter_namespace(*s); !entered) return not_running(call, entered.error().message);
+  if (const auto entered = enter_namespace(*s); !entered) return not_running(call, entered.error().reason);
   const auto presence = find_presence(*s);
-  if (!presence) return {Exit::error, presence.error().message};
+  if (!presence) return {Exit::error, presence.error().reason};
   const auto ip = ip_text(s->ip);
   switch (presence->condition) {
     case Condition::absent:
-      return not_running(call, ip + " is on no interface");
+      return not_running(call, msg::agent::address_missing(ip));
     case Condition::link_down:
-      return not_running(call, fmt::format("{}, {} cannot be reached", link_is_down(presence->link.name), ip));
+      return not_running(call, msg::agent::address_unreachable(msg::agent::link_down(presence->link.name), ip));
     case Condition::duplicate:
-      return {Exit::error, fmt::format("another host on {} has {}", presence->link.name, ip)};
+      return {Exit::error, msg::agent::address_in_use(presence->link.name, ip)};
     case Condition::unlabelled:
-      return {Exit::error, fmt::format("{} on {} has no label {}", ip, presence->link.name, s->label)};
+      return {Exit::error, msg::agent::label_missing(ip, presence->link.name, s->label)};
     case Condition::good:
       break;
   }
@@ -73,9 +73,9 @@ Answer monitor(const Call& call) {
 Answer validate(const Call& call) {
   const auto s = read_settings(call);
   if (!s) return s.error();
-  if (const auto entered = enter_namespace(*s); !entered) return {Exit::not_installed, entered.error().message};
+  if (const auto entered = enter_namespace(*s); !entered) return {Exit::not_installed, entered.error().reason};
   const auto place = net::find_interface(s->ip, s->nic, s->prefix);
-  if (!place) return {Exit::not_installed, place.error().message};
+  if (!place) return {Exit::not_installed, place.error().reason};
   return check_label(*s, place->link.name).value_or(Answer{});
 }
 
@@ -84,18 +84,18 @@ Answer stop(const Call& call) {
   const auto s = read_settings(bare(call));
   // What cannot be read was never started by this agent either.
   if (!s) return {};
-  if (::geteuid() != 0) return {Exit::no_permission, "removing an address needs root"};
+  if (::geteuid() != 0) return {Exit::no_permission, msg::agent::remove_requires_root()};
   if (const auto entered = enter_namespace(*s); !entered) return {};
   stop_announcing(*s);
   // First the record: whoever renews the lease must not take the removal for a loss.
   net::remove_lease(s->state_folder, s->resource);
   const auto found = copies(*s);
-  if (!found) return {Exit::error, found.error().message};
+  if (!found) return {Exit::error, found.error().reason};
   if (!found->empty() && s->ip.family == Address::Family::v4) promote_others(*found);
   for (const auto& address : *found) {
     detach_routes(*s, address);
-    const auto removed = net::remove_address(address, "interface " + std::to_string(address.interface));
-    if (!removed && removed.error().kind != ErrorKind::not_found) return {Exit::error, removed.error().message};
+    const auto removed = net::remove_address(address, msg::agent::interface_by_index(address.interface).text());
+    if (!removed && removed.error().kind != ErrorKind::not_found) return {Exit::error, removed.error().reason};
   }
   return {};
 }

@@ -12,6 +12,7 @@
 #include <ctime>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/agent.hpp"
 #include "common/net/addresses.hpp"
 #include "common/net/announce.hpp"
 
@@ -87,7 +88,7 @@ Status announce_burst(const Settings& s, const net::Link& link, long count) {
   const auto first = net::announce(link, s.ip);
   if (count == 1 || link.loopback) return first;
   const pid_t middle = ::fork();
-  if (middle < 0) return fail("no process for further announcements of {}", ip_text(s.ip));
+  if (middle < 0) return fail(msg::agent::cannot_fork_announcer(ip_text(s.ip)));
   if (middle == 0) {
     let_go_of_everything();
     const pid_t worker = ::fork();

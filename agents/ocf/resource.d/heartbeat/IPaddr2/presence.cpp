@@ -9,6 +9,8 @@
 #include <cerrno>
 #include <cstring>
 
+#include "common/message/codes/agent.hpp"
+
 namespace relevo::agents::ipaddr2 {
 namespace {
 
@@ -27,11 +29,11 @@ Status enter_namespace(const Settings& s) {
   if (s.network_namespace.empty()) return {};
   const auto path = "/run/netns/" + s.network_namespace;
   const int fd = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
-  if (fd < 0) return fail("network namespace {}: {}", s.network_namespace, ::strerrordesc_np(errno));
+  if (fd < 0) return fail(msg::agent::cannot_enter_namespace(s.network_namespace, ::strerrordesc_np(errno)));
   const int done = ::setns(fd, CLONE_NEWNET);
   const int error = errno;
   ::close(fd);
-  if (done != 0) return fail("network namespace {}: {}", s.network_namespace, ::strerrordesc_np(error));
+  if (done != 0) return fail(msg::agent::cannot_enter_namespace(s.network_namespace, ::strerrordesc_np(error)));
   return {};
 }
 

@@ -16,7 +16,7 @@ Answer record_lease(const Settings& s, const net::InterfaceAddress& address, con
   ::mkdir(s.state_folder.c_str(), 0755);
   const auto written = net::write_lease(s.state_folder, s.resource,
                                         {address.ip, address.prefix, interface_name, std::chrono::seconds(*s.lease)});
-  if (!written) return {Exit::error, written.error().message};
+  if (!written) return {Exit::error, written.error().reason};
   return {};
 }
 

@@ -9,7 +9,7 @@
 #include "agents/ocf/resource.d/heartbeat/IPaddr2/announcer.hpp"
 #include "agents/ocf/resource.d/heartbeat/IPaddr2/presence.hpp"
 #include "agents/ocf/resource.d/heartbeat/IPaddr2/record.hpp"
-#include "common/base/link_exit_reasons.hpp"
+#include "common/message/codes/agent.hpp"
 #include "common/net/prefix_route.hpp"
 #include "common/net/source_routes.hpp"
 
@@ -56,7 +56,7 @@ Status wait_for_carrier(const net::Link& link, bool just_up) {
     const auto now = net::find_link(link.name);
     if (!now) return pass(now.error());
     if (now->lower_up && (now->operational || waited >= carrier_wait)) return {};
-    if (!now->lower_up && (!just_up || waited >= carrier_wait)) return fail("{}", link_is_down(link.name));
+    if (!now->lower_up && (!just_up || waited >= carrier_wait)) return fail(msg::agent::link_down(link.name));
     pause(milliseconds(5));
   }
 }
@@ -70,8 +70,8 @@ Status wait_for_dad(const Settings& s, const net::InterfaceAddress& wanted, cons
     const auto it = std::find_if(list->begin(), list->end(), [&](const net::InterfaceAddress& address) {
       return address.ip == wanted.ip && address.interface == wanted.interface;
     });
-    if (it == list->end()) return fail("{} vanished from {} while it was being checked", ip_text(s.ip), link.name);
-    if (it->dad_failed) return fail("another host on {} has {}", link.name, ip_text(s.ip));
+    if (it == list->end()) return fail(msg::agent::address_removed_during_dad(ip_text(s.ip), link.name));
+    if (it->dad_failed) return fail(msg::agent::address_in_use(link.name, ip_text(s.ip)));
     if (!it->tentative) return {};
     // The lease runs while nobody renews it yet.
     if (s.lease && waited.count() % 500 == 0) (void)net::extend_address(wanted, link.name);
@@ -84,21 +84,21 @@ Answer tell_neighbours(const Settings& s, const net::Link& link) {
   ::mkdir(s.state_folder.c_str(), 0755);
   const auto told = announce_burst(s, link, s.arp_count);
   // The address is up and further announcements follow: a lost first one is no reason to move it elsewhere.
-  return {Exit::ok, told ? std::string() : told.error().message};
+  return {Exit::ok, told ? UserMessage() : told.error().reason};
 }
 
 Answer add(const Settings& s, const net::Place& place) {
   const auto& link = place.link;
   if (!link.up) {
-    if (const auto up = net::set_link_up(link); !up) return {code_of(up.error()), up.error().message};
+    if (const auto up = net::set_link_up(link); !up) return {code_of(up.error()), up.error().reason};
   }
   const auto address = wanted_address(s, place);
   if (s.ip.family == Address::Family::v4) net::promote_secondaries(link);
   const auto added = net::add_address(address, link.name);
-  if (!added && added.error().kind != ErrorKind::exists) return {code_of(added.error()), added.error().message};
+  if (!added && added.error().kind != ErrorKind::exists) return {code_of(added.error()), added.error().reason};
   const auto give_up = [&](Exit code, const Error& why) {
     (void)net::remove_address(address, link.name);
-    return Answer{code, why.message};
+    return Answer{code, why.reason};
   };
   if (s.check_link_status) {
     if (const auto carrier = wait_for_carrier(link, !link.up); !carrier)
@@ -118,7 +118,7 @@ Answer keep(const Settings& s, const Presence& presence) {
   set_lifetimes(s, address);
   if (address.valid_lft != presence.address.valid_lft || address.preferred_lft != presence.address.preferred_lft) {
     const auto set = net::change_lifetime(presence.address, address, presence.link.name);
-    if (!set) return {code_of(set.error()), set.error().message};
+    if (!set) return {code_of(set.error()), set.error().reason};
   }
   return record_lease(s, address, presence.link.name);
 }
@@ -128,16 +128,17 @@ Answer keep(const Settings& s, const Presence& presence) {
 Answer start(const Call& call) {
   const auto s = read_settings(call);
   if (!s) return s.error();
-  if (::geteuid() != 0) return {Exit::no_permission, "adding an address needs root"};
-  if (const auto entered = enter_namespace(*s); !entered) return {Exit::not_installed, entered.error().message};
+  if (::geteuid() != 0) return {Exit::no_permission, msg::agent::add_requires_root()};
+  if (const auto entered = enter_namespace(*s); !entered) return {Exit::not_installed, entered.error().reason};
   const auto presence = find_presence(*s);
-  if (!presence) return {Exit::error, presence.error().message};
+  if (!presence) return {Exit::error, presence.error().reason};
   if (presence->condition == Condition::good) return keep(*s, *presence);
   if (presence->condition == Condition::link_down) {
-    return {Exit::not_installed, fmt::format("{} is there, but {}", ip_text(s->ip), link_is_down(presence->link.name))};
+    return {Exit::not_installed,
+            msg::agent::address_unusable(ip_text(s->ip), msg::agent::link_down(presence->link.name))};
   }
   const auto place = net::find_interface(s->ip, s->nic, s->prefix);
-  if (!place) return {Exit::not_installed, place.error().message};
+  if (!place) return {Exit::not_installed, place.error().reason};
   if (const auto too_long = check_label(*s, place->link.name)) return *too_long;
   if (presence->condition != Condition::absent) {
     detach_routes(*s, presence->address);

@@ -17,6 +17,7 @@
 #include "common/io/child.hpp"
 #include "common/io/readable.hpp"
 #include "common/io/unix_path.hpp"
+#include "common/message/codes/tracker.hpp"
 
 namespace relevo::agents::tracker {
 namespace {
@@ -37,7 +38,7 @@ Result<Addresses> addresses_of(const std::string& host, const std::string& port,
   hints.ai_socktype = SOCK_STREAM;
   hints.ai_flags = flags;
   if (const int code = ::getaddrinfo(host.c_str(), port.c_str(), &hints, &first); code != 0)
-    return fail("{}", ::gai_strerror(code));
+    return fail(verbatim(::gai_strerror(code)));
   return Addresses(first, ::freeaddrinfo);
 }
 
@@ -197,7 +198,7 @@ Result<io::Fd> connect_to(const std::string& host, const std::string& port, int 
       (void)::setsockopt(socket.get(), SOL_SOCKET, option, &limit, sizeof limit);
     if (::connect(socket.get(), one->ai_addr, one->ai_addrlen) == 0) return socket;
   }
-  return fail("it does not answer");
+  return fail(msg::tracker::cannot_connect());
 }
 
 int check_port_main(const std::string& host, const std::string& port, int family) {

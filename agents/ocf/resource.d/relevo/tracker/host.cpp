@@ -108,7 +108,8 @@ std::vector<pid_t> keepalived_processes(KeepalivedRole role, const std::string& 
   for (const auto& entry : fs::directory_iterator("/proc", error)) {
     const auto path = entry.path().string();
     const auto pid = parse_int(entry.path().filename().string());
-    const auto name = pid ? io::read_file(path + "/comm", 64) : fail("no process");
+    if (!pid) continue;
+    const auto name = io::read_file(path + "/comm", 64);
     if (!name || trim(*name) != "keepalived" || network_namespace_of(path) != own_namespace) continue;
     const auto line = command_line(path);
     const auto has = [&line](const std::string& word) {

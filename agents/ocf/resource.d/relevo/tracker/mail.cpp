@@ -13,6 +13,7 @@
 #include "agents/ocf/resource.d/relevo/tracker/async_check.hpp"
 #include "common/base/text.hpp"
 #include "common/io/fd.hpp"
+#include "common/message/codes/tracker.hpp"
 
 namespace relevo::agents::tracker {
 namespace {
@@ -38,9 +39,9 @@ Status expect_reply(const io::Fd& socket, std::string_view code) {
       line.clear();
       continue;
     }
-    return line.starts_with(code) ? Status{} : Status(fail("{}", trim(line)));
+    return line.starts_with(code) ? Status{} : Status(fail(verbatim(trim(line))));
   }
-  return fail("it ended in the middle");
+  return fail(msg::tracker::smtp_session_interrupted());
 }
 
 /// Waits for the server's greeting, then sends each command and checks its reply against the expected code.
@@ -48,7 +49,8 @@ Status run_smtp_session(const io::Fd& socket, const std::vector<std::pair<std::s
   if (const auto banner = expect_reply(socket, "220"); !banner) return banner;
   for (const auto& [line, code] : lines) {
     const auto text = line + "\r\n";
-    if (::send(socket.get(), text.data(), text.size(), MSG_NOSIGNAL) < 0) return fail("it ended in the middle");
+    if (::send(socket.get(), text.data(), text.size(), MSG_NOSIGNAL) < 0)
+      return fail(msg::tracker::smtp_session_interrupted());
     if (const auto reply = expect_reply(socket, code); !reply) return reply;
   }
   return {};
@@ -74,15 +76,15 @@ io::ChildSpec mail_process_for(const Mail& mail, const Instance& instance, const
   const auto host = host_name(), what = instance.addresses.empty() ? instance.name : join(instance.addresses, ", ");
   const auto subject =
       fmt::format("[{}] {}: {}", mail.subject_prefix.empty() ? host : mail.subject_prefix, instance.name, event);
-  const auto text = event == "MASTER"   ? fmt::format("{} has {} now.", host, what)
-                    : event == "BACKUP" ? fmt::format("{} does not have {}, and is ready to take over.", host, what)
-                    : event == "FAULT"  ? fmt::format("{} cannot have {}: 'relevo vip' says why.", host, what)
-                                        : fmt::format("{} was stopped, and leaves {} to the others.", host, what);
+  const auto body = event == "MASTER"   ? msg::tracker::mail_master(host, what)
+                    : event == "BACKUP" ? msg::tracker::mail_backup(host, what)
+                    : event == "FAULT"  ? msg::tracker::mail_fault(host, what)
+                                        : msg::tracker::mail_stop(host, what);
   io::ChildSpec spec;
   spec.program = "/proc/self/exe";
   spec.arguments = {send_mail_argument};
-  spec.environment = {{"TO", join(mail.to, ",")}, {"FROM", mail.from}, {"SERVER", mail.server}, {"PORT", mail.port},
-                      {"HELO", mail.helo},        {"TEXT", text},      {"SUBJECT", subject}};
+  spec.environment = {{"TO", join(mail.to, ",")}, {"FROM", mail.from},   {"SERVER", mail.server}, {"PORT", mail.port},
+                      {"HELO", mail.helo},        {"TEXT", body.text()}, {"SUBJECT", subject}};
   spec.timeout = mail_timeout;
   return spec;
 }
@@ -104,8 +106,7 @@ int send_mail() {
   const auto done = socket ? run_smtp_session(*socket, lines) : Status(pass(socket.error()));
   if (done) return 0;
   ::openlog("relevo-tracker", 0, LOG_DAEMON);
-  ::syslog(LOG_WARNING, "no mail to %s: the mail server %s says: %s", to.c_str(), server.c_str(),
-           done.error().message.c_str());
+  ::syslog(LOG_WARNING, "%s", msg::tracker::mail_failed(to, server, done.error().reason).text().c_str());
   return 1;
 }
 
