@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "common/message/codes/edit.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/constraint_checks.hpp"
 #include "resmgr/edit/draft.hpp"
@@ -12,18 +13,17 @@ namespace relevo::edit {
 namespace {
 
 const char* tag_of(AclSubject subject) { return subject == AclSubject::group ? "acl_group" : "acl_target"; }
-const char* name_of(AclSubject subject) { return subject == AclSubject::group ? "group" : "user"; }
 
 /// Validates the permissions and appends them to `role`.
 void write_permissions(const EditContext& context, const Draft& draft, EditResult& change, pugi::xml_node role,
                        const std::vector<Permission>& permissions) {
   for (const auto& permission : permissions) {
     if (permission.kind != "read" && permission.kind != "write" && permission.kind != "deny")
-      change.add_error(fmt::format("invalid permission '{}', use 'read', 'write' or 'deny'", permission.kind));
+      change.add_error(msg::edit::invalid_acl_permission(permission.kind));
     if (permission.selector_type != "xpath" && permission.selector_type != "id")
-      change.add_error(fmt::format("'{}' is neither 'xpath' nor 'id'", permission.selector_type));
+      change.add_error(msg::edit::invalid_acl_scope_type(permission.selector_type));
     if (permission.selector_type == "id" && !id_exists(context.document, permission.selector))
-      change.add_error(fmt::format("id '{}' does not exist", permission.selector));
+      change.add_error(msg::edit::acl_reference_missing(permission.selector));
     auto element = role.append_child("acl_permission");
     xml::set_attribute(element, "id",
                        new_id(draft, fmt::format("{}-{}", xml::attribute_or(role, "id"), permission.kind)));
@@ -35,10 +35,9 @@ void write_permissions(const EditContext& context, const Draft& draft, EditResul
 /// Assigns `role` to a user or group. Adds an error if the role does not exist or is already assigned.
 void add_role_reference(EditResult& change, const pugi::xml_node& acls, pugi::xml_node subject,
                         const std::string& role) {
-  if (!xml::child(acls, "acl_role", role)) return change.add_error(fmt::format("ACL role '{}' does not exist", role));
+  if (!xml::child(acls, "acl_role", role)) return change.add_error(msg::edit::acl_role_missing(role));
   if (xml::child(subject, "role", role))
-    return change.add_error(
-        fmt::format("Role '{}' is already assigned to '{}'", role, xml::attribute_or(subject, "id")));
+    return change.add_error(msg::edit::acl_role_already_assigned(role, xml::attribute_or(subject, "id")));
   xml::set_attribute(subject.append_child("role"), "id", role);
 }
 
@@ -49,8 +48,9 @@ pugi::xml_node find_acl_subject(EditResult& change, const pugi::xml_node& acls, 
     if (auto user = xml::child(acls, "acl_target", name)) return user;
   if (subject != AclSubject::user)
     if (auto group = xml::child(acls, "acl_group", name)) return group;
-  change.add_error(fmt::format("ACL {} '{}' does not exist: create it first",
-                               subject == AclSubject::either ? "user or group" : name_of(subject), name));
+  change.add_error(subject == AclSubject::user    ? msg::edit::acl_user_missing(name)
+                   : subject == AclSubject::group ? msg::edit::acl_group_missing(name)
+                                                  : msg::edit::acl_user_or_group_missing(name));
   return {};
 }
 
@@ -74,7 +74,7 @@ EditResult remove_role(const EditContext& context, const std::string& id, bool a
   Draft draft(context.document);
   auto acls = draft.section("acls");
   const auto role = xml::child(acls, "acl_role", id);
-  if (!role) change.add_error(fmt::format("ACL role '{}' does not exist", id));
+  if (!role) change.add_error(msg::edit::acl_role_missing(id));
   for (auto subject = acls.first_child(); subject;) {
     const auto next = subject.next_sibling();
     const bool had_role = !xml::child(subject, "role", id).empty();
@@ -111,7 +111,7 @@ EditResult remove_permission(const EditContext& context, const std::string& id) 
   if (permission)
     permission.parent().remove_child(permission);
   else
-    change.add_error(fmt::format("ACL permission '{}' does not exist", id));
+    change.add_error(msg::edit::acl_permission_missing(id));
   change.operations = draft.operations();
   return change;
 }
@@ -121,7 +121,7 @@ EditResult create_acl_subject(const EditContext& context, AclSubject subject, co
   EditResult change;
   Draft draft(context.document);
   auto acls = draft.section("acls");
-  if (xml::child(acls, tag_of(subject), name)) change.add_error(fmt::format("'{}' already exists", name));
+  if (xml::child(acls, tag_of(subject), name)) change.add_error(msg::edit::id_exists(name));
   auto element = acls.append_child(tag_of(subject));
   xml::set_attribute(element, "id", name);
   for (const auto& role : roles) add_role_reference(change, acls, element, role);
@@ -156,7 +156,7 @@ EditResult unassign_role(const EditContext& context, const std::string& role, Ac
   if (const auto assignment = xml::child(found, "role", role))
     found.remove_child(assignment);
   else if (found)
-    change.add_error(fmt::format("Role '{}' is not assigned to '{}'", role, name));
+    change.add_error(msg::edit::acl_role_not_assigned(role, name));
   if (autodelete && found && !found.child("role")) found.parent().remove_child(found);
   change.operations = draft.operations();
   return change;

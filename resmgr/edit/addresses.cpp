@@ -1,9 +1,8 @@
 // Lists the configured virtual IPs, and checks a new one against them and against the local network.
 #include "resmgr/edit/addresses.hpp"
 
-#include <fmt/format.h>
-
 #include "common/base/text.hpp"
+#include "common/message/codes/edit.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/virtual_addresses.hpp"
@@ -56,14 +55,13 @@ void check_address(const EditContext& context, const std::string& resource, cons
     const bool has_prefix = slash != std::string::npos && parse_ip(text.substr(0, slash));
     change.add_forceable_error(context,
                                has_prefix
-                                   ? fmt::format("'{}' is an address with its prefix: write ip={} cidr_netmask={}",
-                                                 text, text.substr(0, slash), text.substr(slash + 1))
-                                   : fmt::format("'{}' is not an IPv4 or IPv6 address", text),
+                                   ? msg::edit::address_has_prefix(text, text.substr(0, slash), text.substr(slash + 1))
+                                   : msg::edit::invalid_address(text),
                                "ip");
     return;
   }
   if (const auto owner_id = resource_with_address(context.document, resource, *ip); !owner_id.empty()) {
-    change.add_forceable_error(context, fmt::format("{} is the address of resource {} already", text, owner_id), "ip");
+    change.add_forceable_error(context, msg::edit::address_used_by_resource(text, owner_id), "ip");
     return;
   }
   if (!inspect) return;
@@ -72,18 +70,13 @@ void check_address(const EditContext& context, const std::string& resource, cons
     request.prefix = static_cast<std::uint8_t>(*prefix);
   const auto result = inspect(request);
   if (!result.owner.empty())
-    change.add_forceable_error(
-        context, fmt::format("{} is the address of {}; a virtual IP must be an unused address", text, result.owner),
-        "ip");
+    change.add_forceable_error(context, msg::edit::address_used_by_host(text, result.owner), "ip");
   else if (!result.reserved.empty())
-    change.add_forceable_error(context, fmt::format("{} is {}: no host can have it", text, result.reserved), "ip");
+    change.add_forceable_error(context, msg::edit::address_reserved(text, result.reserved), "ip");
   else if (!result.interface_error.empty())
     change.add_forceable_error(context, result.interface_error, "ip");
   else if (!result.responder_mac.empty())
-    change.add_forceable_error(
-        context,
-        fmt::format("{} answers on this network ({}), so the address is already in use", text, result.responder_mac),
-        "ip");
+    change.add_forceable_error(context, msg::edit::address_in_use(text, result.responder_mac), "ip");
 }
 
 }  // namespace relevo::edit

@@ -23,9 +23,9 @@ struct AddressRequest {
 
 /// The result of probing the local network for an address. Each non-empty field is a reason not to use the address.
 struct AddressProbeResult {
-  std::string owner{};            ///< the node or host that has the address: `node n2 itself (ring0_addr)`
-  std::string interface_error{};  ///< why no interface matches the address
-  std::string reserved{};         ///< why no host can use it: `the broadcast address of the network 172.31.0.0/16`
+  UserMessage owner{};            ///< the node or host that has the address: `node n2 itself (ring0_addr)`
+  UserMessage interface_error{};  ///< why no interface matches the address
+  UserMessage reserved{};         ///< why no host can use it: `the broadcast address of the network 172.31.0.0/16`
   std::string responder_mac{};    ///< the MAC address of a neighbor that replied for the address
 };
 

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/edit.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/constraint_checks.hpp"
 #include "resmgr/edit/draft.hpp"
@@ -26,8 +27,7 @@ void apply_alert_spec(const Draft& draft, pugi::xml_node node, const char* targe
 void check_alert_meta(EditResult& change, const AlertSpec& spec) {
   for (const auto& [name, value] : spec.meta) {
     if (name != "timeout" && name != "timestamp-format" && name != "enabled")
-      change.warnings.push_back(
-          fmt::format("unknown meta option '{}'. The options are 'enabled', 'timeout' and 'timestamp-format'", name));
+      change.warnings.push_back(msg::edit::unknown_alert_meta_option(name));
     if (name == "timeout" && !value.empty() && !parse_duration(value))
       change.warnings.push_back(invalid_duration_message(name, value));
   }
@@ -38,13 +38,12 @@ void check_duplicate_recipient(const EditContext& context, EditResult& change, c
                                const AlertSpec& spec) {
   for (const auto& other : alert.children("recipient"))
     if (spec.target && xml::attribute_or(other, "value") == *spec.target && xml::attribute_or(other, "id") != spec.id)
-      change.add_forceable_error(context, fmt::format("Recipient '{}' in alert '{}' already exists", *spec.target,
-                                                      xml::attribute_or(alert, "id")));
+      change.add_forceable_error(context, msg::edit::recipient_exists(*spec.target, xml::attribute_or(alert, "id")));
 }
 
-/// Deletes the elements with the tag `element` and the given IDs. `kind` names them in error messages.
+/// Deletes the elements with the tag `element` and the given IDs. `missing` is the error for an unknown ID.
 EditResult remove_from_alerts(const EditContext& context, const std::vector<std::string>& ids, const char* element,
-                              const char* kind) {
+                              MessageCode<1> missing) {
   EditResult change;
   Draft draft(context.document);
   for (const auto& id : ids) {
@@ -52,7 +51,7 @@ EditResult remove_from_alerts(const EditContext& context, const std::vector<std:
     if (found)
       found.parent().remove_child(found);
     else
-      change.add_error(fmt::format("{} '{}' does not exist", kind, id));
+      change.add_error(missing(id));
   }
   change.operations = draft.operations();
   return change;
@@ -64,7 +63,7 @@ EditResult create_alert(const EditContext& context, const AlertSpec& spec) {
   EditResult change;
   Draft draft(context.document);
   check_alert_meta(change, spec);
-  if (!spec.target || spec.target->empty()) change.add_error("required option 'path' is missing");
+  if (!spec.target || spec.target->empty()) change.add_error(msg::edit::required_option_missing("path"));
   if (!spec.id.empty()) check_new_id(draft, change, spec.id);
   auto alert = draft.section("alerts").append_child("alert");
   xml::set_attribute(alert, "id", spec.id.empty() ? new_id(draft, "alert") : spec.id);
@@ -79,17 +78,17 @@ EditResult update_alert(const EditContext& context, const AlertSpec& spec) {
   check_alert_meta(change, spec);
   auto alert = xml::child(draft.section("alerts"), "alert", spec.id);
   if (!alert) {
-    change.add_error(fmt::format("alert '{}' does not exist", spec.id));
+    change.add_error(msg::edit::alert_missing(spec.id));
     return change;
   }
-  if (spec.target && spec.target->empty()) change.add_error("an alert needs a 'path'");
+  if (spec.target && spec.target->empty()) change.add_error(msg::edit::alert_path_empty());
   apply_alert_spec(draft, alert, "path", spec);
   change.operations = draft.operations();
   return change;
 }
 
 EditResult remove_alerts(const EditContext& context, const std::vector<std::string>& ids) {
-  return remove_from_alerts(context, ids, "alert", "alert");
+  return remove_from_alerts(context, ids, "alert", msg::edit::alert_missing);
 }
 
 EditResult add_recipient(const EditContext& context, const std::string& id, const AlertSpec& spec) {
@@ -97,8 +96,8 @@ EditResult add_recipient(const EditContext& context, const std::string& id, cons
   Draft draft(context.document);
   check_alert_meta(change, spec);
   auto alert = xml::child(draft.section("alerts"), "alert", id);
-  if (!alert) change.add_error(fmt::format("alert '{}' does not exist", id));
-  if (!spec.target || spec.target->empty()) change.add_error("required option 'value' is missing");
+  if (!alert) change.add_error(msg::edit::alert_missing(id));
+  if (!spec.target || spec.target->empty()) change.add_error(msg::edit::required_option_missing("value"));
   if (!change.errors.empty()) return change;
   check_duplicate_recipient(context, change, alert, spec);
   if (!spec.id.empty()) check_new_id(draft, change, spec.id);
@@ -114,8 +113,8 @@ EditResult update_recipient(const EditContext& context, const AlertSpec& spec) {
   Draft draft(context.document);
   check_alert_meta(change, spec);
   auto recipient = xml::find(draft.section("alerts"), "recipient", spec.id);
-  if (!recipient) change.add_error(fmt::format("recipient '{}' does not exist", spec.id));
-  if (spec.target && spec.target->empty()) change.add_error("a recipient needs a 'value'");
+  if (!recipient) change.add_error(msg::edit::recipient_missing(spec.id));
+  if (spec.target && spec.target->empty()) change.add_error(msg::edit::recipient_value_empty());
   if (!change.errors.empty()) return change;
   check_duplicate_recipient(context, change, recipient.parent(), spec);
   apply_alert_spec(draft, recipient, "value", spec);
@@ -124,7 +123,7 @@ EditResult update_recipient(const EditContext& context, const AlertSpec& spec) {
 }
 
 EditResult remove_recipients(const EditContext& context, const std::vector<std::string>& ids) {
-  return remove_from_alerts(context, ids, "recipient", "recipient");
+  return remove_from_alerts(context, ids, "recipient", msg::edit::recipient_missing);
 }
 
 }  // namespace relevo::edit

@@ -7,6 +7,8 @@
 #include <fmt/format.h>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/edit.hpp"
+#include "common/message/codes/model.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
 #include "resmgr/edit/lookup.hpp"
@@ -28,19 +30,20 @@ void check_names(const EditContext& context, const char* what, const Pairs& pair
                  EditResult& change) {
   for (const auto& [name, value] : pairs) {
     if (std::find(known.begin(), known.end(), name) != known.end()) continue;
-    change.add_forceable_error(context, fmt::format("invalid {} option '{}'{}, allowed options are: '{}'", what, name,
-                                                    suggestion_suffix(name, known), join(known, "', '")));
+    change.add_forceable_error(
+        context, msg::edit::unknown_bundle_option(what, name, suggestion_suffix(name, known), join(known, "', '")));
   }
 }
 
-/// Adds an error unless exactly one of the options in `alternatives` is set.
+/// Adds an error unless exactly one of the options in `alternatives` is set. There are one or two alternatives.
 void require_exactly_one(const char* what, const Pairs& pairs, const OptionNames& alternatives, EditResult& change) {
   const auto given = std::count_if(alternatives.begin(), alternatives.end(),
                                    [&](const auto& n) { return !value_or(pairs, n).empty(); });
+  const auto &first = alternatives.front(), &last = alternatives.back();
   if (given == 0)
-    change.add_error(fmt::format("required {} option '{}' is missing", what, join(alternatives, "' or '")));
-  if (given > 1)
-    change.add_error(fmt::format("Only one of {} options '{}' can be used", what, join(alternatives, "' and '")));
+    change.add_error(alternatives.size() == 1 ? msg::edit::bundle_option_missing(what, first)
+                                              : msg::edit::bundle_alternatives_missing(what, first, last));
+  if (given > 1) change.add_error(msg::edit::bundle_options_exclusive(what, first, last));
 }
 
 /// Checks the values of numeric options and port ranges. --force overrides only the netmask and range checks.
@@ -48,13 +51,13 @@ void check_numbers(const EditContext& context, const Pairs& pairs, EditResult& c
   struct Rule {
     std::string_view name;
     std::int64_t low, high;
-    const char* expected;
+    MessageCode<0> expected;
   };
-  static constexpr const char* port = "a port number (1..65535)";
-  static constexpr Rule rules[] = {{"replicas", 1, INT32_MAX, "a positive integer"},
-                                   {"replicas-per-host", 1, INT32_MAX, "a positive integer"},
-                                   {"promoted-max", 0, INT32_MAX, "a non-negative integer"},
-                                   {"masters", 0, INT32_MAX, "a non-negative integer"},
+  static constexpr auto port = msg::edit::allowed_port;
+  static constexpr Rule rules[] = {{"replicas", 1, INT32_MAX, msg::edit::allowed_positive_integer},
+                                   {"replicas-per-host", 1, INT32_MAX, msg::edit::allowed_positive_integer},
+                                   {"promoted-max", 0, INT32_MAX, msg::edit::allowed_non_negative_integer},
+                                   {"masters", 0, INT32_MAX, msg::edit::allowed_non_negative_integer},
                                    {"control-port", 1, 65535, port},
                                    {"port", 1, 65535, port},
                                    {"internal-port", 1, 65535, port}};
@@ -62,14 +65,12 @@ void check_numbers(const EditContext& context, const Pairs& pairs, EditResult& c
     const auto rule = std::find_if(std::begin(rules), std::end(rules), [&](const auto& r) { return r.name == name; });
     const auto number = parse_int(value);
     if (rule != std::end(rules) && !value.empty() && (!number || *number < rule->low || *number > rule->high))
-      change.add_error(fmt::format("'{}' is not a valid {} value, use {}", value, name, rule->expected));
+      change.add_error(msg::model::invalid_value(value, name, rule->expected()));
     if (name == "host-netmask" && !value.empty() && (!number || *number < 1 || *number > 32))
-      change.add_forceable_error(
-          context,
-          fmt::format("'{}' is not a valid host-netmask value, use a number of bits of the mask (1..32)", value));
+      change.add_forceable_error(context, msg::model::invalid_value(value, name, msg::edit::allowed_prefix_length()));
     const auto ends = split(value, '-');
     if (name == "range" && (ends.size() != 2 || !parse_uint(ends[0]) || !parse_uint(ends[1])))
-      change.add_forceable_error(context, fmt::format("'{}' is not a valid range value, use port-port", value));
+      change.add_forceable_error(context, msg::model::invalid_value(value, name, msg::edit::allowed_port_range()));
   }
 }
 
@@ -132,7 +133,7 @@ void write_bundle(const Draft& draft, pugi::xml_node bundle, const BundleSpec& w
 void remove_mappings(pugi::xml_node part, const char* tag, const std::vector<std::string>& ids, EditResult& change) {
   for (const auto& id : ids) {
     const auto mapping = xml::child(part, tag, id);
-    if (!mapping) change.add_error(fmt::format("{} '{}' does not exist", tag, id));
+    if (!mapping) change.add_error(msg::edit::bundle_mapping_missing(tag, id));
     part.remove_child(mapping);
   }
 }
@@ -141,7 +142,7 @@ void remove_mappings(pugi::xml_node part, const char* tag, const std::vector<std
 pugi::xml_node find_bundle(const Draft& draft, const std::string& id, EditResult& change) {
   const auto found = find_resource(draft.document(), id);
   if (found && std::string_view(found->name()) == "bundle") return *found;
-  change.add_error(found ? fmt::format("'{}' is not a bundle", id) : fmt::format("bundle '{}' does not exist", id));
+  change.add_error(found ? msg::edit::not_a_bundle(id) : msg::edit::bundle_missing(id));
   return {};
 }
 
@@ -155,10 +156,10 @@ pugi::xml_node container_in(const pugi::xml_node& bundle) {
 
 EditResult create_bundle(const EditContext& context, const std::string& id, const BundleSpec& wanted) {
   EditResult change;
-  if (const auto bad = invalid_name_message("bundle", id); !bad.empty()) change.add_error(bad);
-  if (id_exists(context.document, id)) change.add_error(fmt::format("'{}' already exists", id));
+  if (const auto bad = invalid_name_message(msg::edit::kind_bundle(), id); !bad.empty()) change.add_error(bad);
+  if (id_exists(context.document, id)) change.add_error(msg::edit::id_exists(id));
   if (wanted.container != "docker" && wanted.container != "podman")
-    change.add_error(fmt::format("'{}' is not a valid container type value, use 'docker', 'podman'", wanted.container));
+    change.add_error(msg::edit::invalid_container_type(wanted.container));
   check_bundle(context, wanted, change);
   require_exactly_one("container", wanted.options, {"image"}, change);
   if (!change.errors.empty()) return change;

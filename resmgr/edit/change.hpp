@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "common/message/message.hpp"
 #include "resmgr/cib/apply.hpp"
 #include "resmgr/cib/document.hpp"
 
@@ -21,20 +22,19 @@ struct EditContext {
 /// The result of an edit function. If `errors` is not empty, the caller must not apply `operations`.
 struct EditResult {
   std::vector<cib::Operation> operations;
-  std::vector<std::string> info;      ///< messages that are printed without a prefix
-  std::vector<std::string> warnings;  ///< printed after "Warning: "
-  std::vector<std::string> errors;    ///< errors, printed after "Error: "
+  std::vector<UserMessage> info;      ///< messages that are printed without a prefix
+  std::vector<UserMessage> warnings;  ///< printed after "Warning: "
+  std::vector<UserMessage> errors;    ///< errors, printed after "Error: "
   bool not_found = false;             ///< the item to remove does not exist; scripts test the exit code
-  std::map<std::string, std::string>
-      option_of_error;  ///< error text -> option that caused it, for the fields of a form
+  /// Maps an entry of `errors` to the option that caused it, for the fields of a form.
+  std::map<UserMessage, std::string> option_of_error;
 
   /// Adds a forceable error: an error that --force turns into a warning. `option` names the option that caused it.
+  /// The error is `edit.forceable`, with `what` as its cause.
   /// Edit functions continue after an error where they can, so that one attempt reports all mistakes.
-  void add_forceable_error(const EditContext& context, const std::string& what, const std::string& option = {}) {
-    context.force ? warnings.push_back(what) : add_error(what + ", use --force to override", option);
-  }
+  void add_forceable_error(const EditContext& context, const UserMessage& what, const std::string& option = {});
   /// Adds an error that --force does not override.
-  void add_error(std::string what, const std::string& option = {}) {
+  void add_error(UserMessage what, const std::string& option = {}) {
     if (!option.empty()) option_of_error[what] = option;
     errors.push_back(std::move(what));
   }
@@ -43,5 +43,8 @@ struct EditResult {
     operations.insert(operations.end(), std::make_move_iterator(more.begin()), std::make_move_iterator(more.end()));
   }
 };
+
+/// Replaces each `edit.forceable` in the message by its cause, at any depth. Use it where there is no --force option.
+[[nodiscard]] UserMessage without_force_hint(const UserMessage& message);
 
 }  // namespace relevo::edit

@@ -1,9 +1,8 @@
 // Wraps a primitive or group in a clone, and unwraps it again.
 #include "resmgr/edit/clones.hpp"
 
-#include <fmt/format.h>
-
 #include "common/base/text.hpp"
+#include "common/message/codes/edit.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
 #include "resmgr/edit/groups.hpp"
@@ -30,11 +29,9 @@ void check_promotable(const EditContext& context, const pugi::xml_node& resource
     if (!metadata || metadata->api != "1.1" || (metadata->has_action("promote") && metadata->has_action("demote")))
       continue;
     const bool in_group = std::string_view(resource.name()) == "group";
-    change.add_forceable_error(
-        context,
-        fmt::format(
-            "Clone option 'promotable' is not compatible with '{}' resource agent{}", to_string(agent),
-            in_group ? fmt::format(" of resource '{}' in group '{}'", id_text(primitive), id_text(resource)) : ""));
+    change.add_forceable_error(context, in_group ? msg::edit::group_member_not_promotable(
+                                                       to_string(agent), id_text(primitive), id_text(resource))
+                                                 : msg::edit::agent_not_promotable(to_string(agent)));
   }
 }
 
@@ -42,10 +39,9 @@ void check_promotable(const EditContext& context, const pugi::xml_node& resource
 
 void wrap_in_clone(Draft& draft, const EditContext& context, pugi::xml_node resource, const CloneSpec& clone,
                    const MetadataLoader& load_metadata, EditResult& change) {
-  if (const auto bad = invalid_name_message("clone", clone.id); !clone.id.empty() && !bad.empty())
+  if (const auto bad = invalid_name_message(msg::edit::kind_clone(), clone.id); !clone.id.empty() && !bad.empty())
     change.add_error(bad);
-  if (!clone.id.empty() && id_exists(draft.document(), clone.id))
-    change.add_error(fmt::format("'{}' already exists", clone.id));
+  if (!clone.id.empty() && id_exists(draft.document(), clone.id)) change.add_error(msg::edit::id_exists(clone.id));
   warn_about_meta(clone.options, change);
   if (parse_bool(value_or(clone.options, "promotable")).value_or(false))
     check_promotable(context, resource, load_metadata, change);
@@ -63,21 +59,18 @@ EditResult make_clone(const EditContext& context, const std::string& id, const C
   auto found = find_resource(draft.document(), id);
   const std::string_view kind = found ? found->name() : "";
   if (kind != "primitive" && kind != "group") {
-    change.add_error(fmt::format("unable to find group or resource: {}", id));
+    change.add_error(msg::edit::clone_resource_missing(id));
     return change;
   }
   const auto parent = parent_resource(*found);
   if (is_clone(parent) || is_clone(parent_resource(parent)) || std::string_view(parent.name()) == "bundle") {
-    change.add_error(fmt::format("{} is already a {} resource", id,
-                                 std::string_view(parent.name()) == "bundle" ? "bundle" : "clone"));
+    change.add_error(std::string_view(parent.name()) == "bundle" ? msg::edit::already_bundled(id)
+                                                                 : msg::edit::already_cloned(id));
     return change;
   }
   for (const auto& primitive : primitives_in(*found))
     if (agent_of(primitive).standard == "stonith")
-      change.add_forceable_error(
-          context, fmt::format("'{}' is a fence device: every node can use it, wherever it runs, and a clone "
-                               "adds nothing",
-                               id_text(primitive)));
+      change.add_forceable_error(context, msg::edit::cloning_fence_device(id_text(primitive)));
   auto top_level = kind == "primitive" ? move_to_top_level(draft, *found, change) : *found;
   wrap_in_clone(draft, context, top_level, clone, load_metadata, change);
   rename_in_constraints(draft, id, id_text(parent_resource(*find_resource(draft.document(), id))));
@@ -90,13 +83,13 @@ EditResult unclone(const EditContext& context, const std::string& id) {
   Draft draft(context.document);
   const auto found = find_resource(draft.document(), id);
   if (!found) {
-    change.add_error(fmt::format("could not find resource: {}", id));
+    change.add_error(msg::edit::unclone_resource_missing(id));
     return change;
   }
   auto clone = *found;
   while (clone && !is_clone(clone)) clone = parent_resource(clone);
   if (!clone) {
-    change.add_error(fmt::format("'{}' is not a clone resource", id));
+    change.add_error(msg::edit::not_a_clone(id));
     return change;
   }
   EditResult cleanup;

@@ -3,9 +3,8 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "common/base/text.hpp"
+#include "common/message/codes/edit.hpp"
 #include "common/xml/chars.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
@@ -24,37 +23,33 @@ void check_options(EditResult& change, const Options& options, const std::vector
   for (const auto& [name, value] : options) {
     const auto found = std::find_if(allowed.begin(), allowed.end(), [&](const auto& a) { return a.name == name; });
     if (found == allowed.end()) {
-      change.add_error(fmt::format("invalid option '{}'{}, allowed options are: '{}'", name,
-                                   suggestion_suffix(name, names), join(names, "', '")));
+      change.add_error(msg::edit::unknown_option(name, suggestion_suffix(name, names), join(names, "', '")));
       continue;
     }
-    if (name == "score" && !parse_cli_score(value))
-      change.add_error(fmt::format("invalid score '{}', use integer or INFINITY or -INFINITY", value), name);
+    if (name == "score" && !parse_cli_score(value)) change.add_error(msg::edit::invalid_score(value), name);
     const auto choices = split(found->choices, '/');
     if (!found->choices.empty() && std::find(choices.begin(), choices.end(), value) == choices.end())
-      change.add_error(fmt::format("'{}' is not a valid {} value{}, use '{}'", value, name,
-                                   suggestion_suffix(value, choices), join(choices, "', '")),
+      change.add_error(msg::edit::invalid_choice(value, name, suggestion_suffix(value, choices), join(choices, "', '")),
                        name);
   }
 }
 
 void check_constrained(const EditContext& context, EditResult& change, const std::string& id) {
   const auto found = find_resource(context.document, id);
-  if (!found) return change.add_error(found.error().message);
+  if (!found) return change.add_error(found.error().reason);
   for (auto outer = found->parent(); outer; outer = outer.parent()) {
     const std::string_view name = outer.name();
     if (name != "clone" && name != "master" && name != "bundle") continue;
     return change.add_forceable_error(context,
-                                      fmt::format("'{}' runs as copies of '{}', which the constraint has to name", id,
-                                                  xml::attribute_or(outer, "id")));
+                                      msg::edit::constraint_on_inner_resource(id, xml::attribute_or(outer, "id")));
   }
 }
 
 void check_new_id(const Draft& draft, EditResult& change, const std::string& id) {
   if (!xml::is_ncname(id))
-    change.add_error(fmt::format("'{}' cannot be an id: letters, digits, '-', '_' and '.', a letter first", id));
+    change.add_error(msg::edit::invalid_id(id));
   else if (cib::edit::free_id(draft.document(), id) != id)
-    change.add_error(fmt::format("'{}' already exists", id));
+    change.add_error(msg::edit::id_exists(id));
 }
 
 std::string new_id(const Draft& draft, std::string_view wanted) {

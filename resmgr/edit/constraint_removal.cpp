@@ -2,8 +2,7 @@
 #include <algorithm>
 #include <functional>
 
-#include <fmt/format.h>
-
+#include "common/message/codes/edit.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/constraints.hpp"
 #include "resmgr/edit/lookup.hpp"
@@ -40,7 +39,7 @@ EditResult remove_from_constraints(const EditContext& context, const char* eleme
     if (std::none_of(all.begin(), all.end(), [&](const auto& c) {
           return is_selected(c) && (refers_to_any(c, {resource}) || xml::find(c, "resource_ref", resource));
         }))
-      change.add_error(fmt::format("no such constraint names resource '{}'", resource));
+      change.add_error(msg::edit::no_matching_constraint(resource));
     for (auto c = constraints.child(element); c;) {
       const auto next = c.next_sibling(element);
       if (is_selected(c)) {
@@ -85,8 +84,8 @@ EditResult remove_by_id(const EditContext& context, const std::vector<std::strin
     }
     // The ID is valid if an earlier argument has already deleted it, such as a rule with its constraint.
     if (std::find(known.begin(), known.end(), id) != known.end()) continue;
-    change.add_error(fmt::format("Unable to find {} - '{}'{}", with_constraints ? "constraint" : "rule", id,
-                                 suggestion_suffix(id, known)));
+    const auto missing = with_constraints ? msg::edit::constraint_missing : msg::edit::rule_missing;
+    change.add_error(missing(id, suggestion_suffix(id, known)));
   }
   change.operations = draft.operations();
   return change;
@@ -116,7 +115,7 @@ EditResult remove_colocation(const EditContext& context, const std::string& one,
     }
     c = next;
   }
-  if (!found) change.add_error(fmt::format("no colocation of '{}' and '{}' exists", one, other));
+  if (!found) change.add_error(msg::edit::colocation_missing(one, other));
   change.operations = draft.operations();
   return change;
 }

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/edit.hpp"
 #include "common/xml/chars.hpp"
 #include "common/xml/tree.hpp"
 
@@ -41,8 +42,7 @@ class ConstraintBuilder {
   EditResult finish(const std::function<std::string(const pugi::xml_node&)>& key) {
     for (const auto& other : draft_.section("constraints").children(element_))
       if (other != constraint_ && key(other) == key(constraint_))
-        change_.add_forceable_error(
-            context_, fmt::format("duplicate constraint already exists: '{}'", xml::attribute_or(other, "id")));
+        change_.add_forceable_error(context_, msg::edit::duplicate_constraint(xml::attribute_or(other, "id")));
     change_.operations = draft_.operations();
     return std::move(change_);
   }
@@ -66,24 +66,23 @@ std::string attributes_key(const pugi::xml_node& node, const std::vector<std::pa
 std::string checked_role(EditResult& change, const std::string& word) {
   if (word.empty()) return {};
   auto role = canonical_role(word);
-  if (role.empty())
-    change.add_error(fmt::format("invalid role '{}', use 'Promoted', 'Unpromoted', 'Started' or 'Stopped'", word));
+  if (role.empty()) change.add_error(msg::edit::invalid_role(word));
   return role;
 }
 
 std::string checked_action(EditResult& change, const std::string& word) {
   if (word.empty()) return "start";
   if (word != "start" && word != "stop" && word != "promote" && word != "demote")
-    change.add_error(fmt::format("invalid action '{}', use 'start', 'stop', 'promote' or 'demote'", word));
+    change.add_error(msg::edit::invalid_action(word));
   return word;
 }
 
 /// Checks a ticket name. The check prepends a letter because a ticket name, unlike an ID, may start with a digit.
 void check_ticket(EditResult& change, const std::string& ticket) {
   if (ticket.empty())
-    change.add_error("the ticket is missing: ticket=TICKET");
+    change.add_error(msg::edit::ticket_required());
   else if (!xml::is_ncname("a" + ticket))
-    change.add_error(fmt::format("invalid ticket name '{}': use letters, digits, '-', '_' and '.'", ticket));
+    change.add_error(msg::edit::invalid_ticket_name(ticket));
 }
 
 /// Returns the first and last character of each resource ID, for a short but recognizable constraint ID.
@@ -189,7 +188,7 @@ EditResult add_set_constraint(const EditContext& context, SetKind kind, const st
   }
   auto constraint = builder.make(fmt::format("{}_set_{}", name, initials(sets)), attributes, options);
   for (const auto& set : sets) {
-    if (set.resources.empty()) change.add_error("a set needs at least one resource");
+    if (set.resources.empty()) change.add_error(msg::edit::resource_set_empty());
     check_options(change, set.options,
                   {{"action", "start/stop/promote/demote"},
                    {"require-all", "true/false"},

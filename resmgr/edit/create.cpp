@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "common/message/codes/edit.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
 #include "resmgr/edit/fence_devices.hpp"
@@ -15,21 +16,19 @@ namespace {
 
 /// Checks the new ID, the bundle and the --with resource.
 void check_ids(const EditContext& context, const NewResource& wanted, EditResult& change) {
-  if (const auto bad = invalid_name_message("resource", wanted.id); !bad.empty()) change.add_error(bad, "id");
+  if (const auto bad = invalid_name_message(msg::edit::kind_resource(), wanted.id); !bad.empty())
+    change.add_error(bad, "id");
   if (id_exists(context.document, wanted.id) || wanted.id == wanted.group)
-    change.add_error(fmt::format("'{}' already exists", wanted.id), "id");
+    change.add_error(msg::edit::id_exists(wanted.id), "id");
   if (!wanted.bundle.empty()) {
     const auto bundle = find_resource(context.document, wanted.bundle);
     if (!bundle || std::string_view(bundle->name()) != "bundle")
-      change.add_error(fmt::format("bundle '{}' does not exist", wanted.bundle));
+      change.add_error(msg::edit::bundle_missing(wanted.bundle));
     else if (const auto inner = bundle->child("primitive"))
-      change.add_error(
-          fmt::format("bundle '{}' already contains resource '{}', a bundle may contain at most one resource",
-                      wanted.bundle, xml::attribute_or(inner, "id")));
+      change.add_error(msg::edit::bundle_has_resource(wanted.bundle, xml::attribute_or(inner, "id")));
   }
   if (!wanted.with.empty())
-    if (const auto found = find_resource(context.document, wanted.with); !found)
-      change.add_error(found.error().message);
+    if (const auto found = find_resource(context.document, wanted.with); !found) change.add_error(found.error().reason);
 }
 
 /// Returns `meta` with target-role=Stopped if `disabled` is set.
@@ -68,7 +67,7 @@ void add_with_constraints(Draft& draft, const std::string& resource, const std::
   for (const auto& [name, value] : Pairs{
            {"first", other}, {"then", resource}, {"first-action", "start"}, {"then-action", "start"}, {"id", order_id}})
     xml::set_attribute(order, name, value);
-  change.info.push_back(fmt::format("{0} runs where {1} runs, and starts after it", resource, other));
+  change.info.push_back(msg::edit::colocated_and_ordered(resource, other));
 }
 
 /// Returns the ID that a constraint should use for a resource: that of the enclosing clone or bundle, if any.
@@ -91,7 +90,7 @@ EditResult create(const EditContext& context, const NewResource& wanted, const M
   check_parameters_are_supported(context, wanted.agent, wanted.parameters, change);
   // With --force, an agent without metadata is accepted. The checks that need the metadata are then skipped.
   auto metadata = load_metadata(wanted.agent);
-  if (!metadata) change.add_forceable_error(context, metadata.error().message);
+  if (!metadata) change.add_forceable_error(context, metadata.error().reason);
   auto operations = wanted.operations;
   check_operations(context, metadata ? &*metadata : nullptr, operations, change);
   if (metadata) check_parameters(context, wanted.id, wanted.agent, *metadata, wanted.parameters, true, change);

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/edit.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
 #include "resmgr/edit/draft.hpp"
@@ -31,12 +32,12 @@ void check_defaults(DefaultsKind kind, const Pairs& values, EditResult& change) 
   for (const auto& [name, value] : kind == DefaultsKind::operations ? values : Pairs{}) {
     const bool is_known = std::find(known.begin(), known.end(), name) != known.end();
     if (!is_known && !value.empty())
-      change.warnings.push_back(fmt::format("'{}' is not a known option{}", name, suggestion_suffix(name, known)));
+      change.warnings.push_back(msg::edit::unknown_operation_default(name, suggestion_suffix(name, known)));
     const bool is_time = name == "timeout" || name == "interval" || name == "start-delay";
     if (is_time && !value.empty() && !parse_duration(value))
       change.warnings.push_back(invalid_duration_message(name, value));
   }
-  change.warnings.emplace_back("A resource or operation that sets one of these options itself keeps its own value");
+  change.warnings.push_back(msg::edit::defaults_do_not_override());
 }
 
 /// Adds, changes or removes nvpairs in one set. Unlike update_block(), it also edits a set that has a rule.
@@ -78,10 +79,8 @@ EditResult update_defaults(const EditContext& context, DefaultsKind kind, const 
   Draft draft(context.document);
   const auto sets = sets_of(draft, kind);
   if (sets.size() > 1) {
-    change.add_error(
-        fmt::format("Several options sets exist, please use the 'pcs resource {}defaults set update' command and "
-                    "specify an option set ID",
-                    kind == DefaultsKind::operations ? "op " : ""));
+    change.add_error(msg::edit::several_defaults_sets(
+        kind == DefaultsKind::operations ? "pcs resource op defaults set update" : "pcs resource defaults set update"));
     return change;
   }
   check_defaults(kind, values, change);
@@ -95,12 +94,11 @@ EditResult update_defaults(const EditContext& context, DefaultsKind kind, const 
 
 EditResult create_defaults(const EditContext& context, DefaultsKind kind, const DefaultsSet& wanted) {
   EditResult change;
-  if (!wanted.id.empty() && id_exists(context.document, wanted.id))
-    change.add_error(fmt::format("'{}' already exists", wanted.id));
-  if (const auto bad = invalid_name_message("set", wanted.id); !wanted.id.empty() && !bad.empty())
+  if (!wanted.id.empty() && id_exists(context.document, wanted.id)) change.add_error(msg::edit::id_exists(wanted.id));
+  if (const auto bad = invalid_name_message(msg::edit::kind_set(), wanted.id); !wanted.id.empty() && !bad.empty())
     change.add_error(bad);
   if (!wanted.score.empty() && !model::parse_score(wanted.score))
-    change.add_error(fmt::format("invalid score '{}', use integer or INFINITY or -INFINITY", wanted.score));
+    change.add_error(msg::edit::invalid_score(wanted.score));
   if (!change.errors.empty()) return change;
   check_defaults(kind, wanted.values, change);
   Draft draft(context.document);
@@ -119,7 +117,7 @@ EditResult update_defaults_set(const EditContext& context, DefaultsKind kind, co
   Draft draft(context.document);
   const auto set = xml::child(draft.document().section(section_of(kind)), "meta_attributes", id);
   if (!set) {
-    change.add_error(fmt::format("options set '{}' does not exist", id));
+    change.add_error(msg::edit::defaults_set_missing(id));
     return change;
   }
   check_defaults(kind, values, change);
@@ -134,7 +132,7 @@ EditResult remove_defaults(const EditContext& context, DefaultsKind kind, const 
   auto section = draft.section(section_of(kind));
   for (const auto& id : without_duplicates(ids))
     if (!section.remove_child(xml::child(section, "meta_attributes", id)))
-      change.add_error(fmt::format("options set '{}' does not exist", id));
+      change.add_error(msg::edit::defaults_set_missing(id));
   change.operations = draft.operations();
   return change;
 }

@@ -1,8 +1,7 @@
 // Edits the target-role and is-managed meta attributes of resources.
 #include "resmgr/edit/enable_manage.hpp"
 
-#include <fmt/format.h>
-
+#include "common/message/codes/edit.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/draft.hpp"
 #include "resmgr/edit/lookup.hpp"
@@ -22,7 +21,7 @@ std::vector<pugi::xml_node> named_resources(const Draft& draft, const Names& nam
         if (const auto member = find_resource(draft.document(), std::string(xml::attribute_or(reference, "id"))))
           found.push_back(*member);
     } else {
-      change.add_error(resource.error().message);
+      change.add_error(resource.error().reason);
     }
   }
   return found;
@@ -92,8 +91,7 @@ EditResult manage(const EditContext& context, const Names& resources, bool monit
       visit_with_parents(primitive, clear);
       if (monitors) set_monitors(primitive, true);
       if (!has_enabled_monitor(primitive) && primitive.child("operations").child("op"))
-        change.warnings.push_back(fmt::format("no monitor of {} is enabled: the cluster does not notice when it fails",
-                                              xml::attribute_or(primitive, "id")));
+        change.warnings.push_back(msg::edit::no_enabled_monitor(xml::attribute_or(primitive, "id")));
     }
   }
   change.add(draft.operations());

@@ -4,6 +4,8 @@
 #include <algorithm>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/edit.hpp"
+#include "common/message/codes/model.hpp"
 #include "resmgr/model/cluster_options.hpp"
 #include "resmgr/model/fence_parameters.hpp"
 
@@ -12,19 +14,19 @@ namespace {
 
 /// Validates one `pcmk_*` value. Three options have a syntax of their own, in addition to the check of their type.
 Status check_device_option(const model::ClusterOption& option, const std::string& value) {
-  const auto invalid = [&](const char* form) {
-    return fail(ErrorKind::invalid, "'{}' is not a valid {} value, use {}", value, option.name, form);
+  const auto invalid = [&](const UserMessage& form) {
+    return fail(ErrorKind::invalid, msg::model::invalid_value(value, option.name, form));
   };
   const auto entries = model::parse_host_map(value);
   if (option.name == "pcmk_host_map" &&
       std::any_of(entries.begin(), entries.end(), [](const auto& entry) { return entry.value.empty(); }))
-    return invalid("NODE:PLUG entries such as node1:1;node2:2,3, with a backslash before a blank in a plug");
+    return invalid(msg::edit::allowed_host_map());
   if (option.name == "pcmk_delay_base" && !parse_duration(value) &&
       std::any_of(entries.begin(), entries.end(), [](const auto& entry) { return !parse_duration(entry.value); }))
-    return invalid("a time such as 5s, or NODE:TIME entries such as node1:1s;node2:5s");
+    return invalid(msg::edit::allowed_delay());
   if (const auto check = to_lower(value); option.name == "pcmk_host_check" && check != "dynamic-list" &&
                                           check != "static-list" && check != "status" && check != "none")
-    return invalid("dynamic-list, static-list, status or none");
+    return invalid(msg::edit::allowed_host_check());
   return model::check_value(option, value);
 }
 
@@ -44,16 +46,13 @@ void check_fence_parameters(const EditContext& context, const Pairs& parameters,
     if (const auto* option = model::find_option(model::fence_device_options(), name)) {
       // pcs accepts any value, and scripts rely on its exit code.
       if (const auto valid = check_device_option(*option, value); !valid)
-        change.warnings.push_back(valid.error().message);
+        change.warnings.push_back(valid.error().reason);
     } else if (name == "action" && model::agent_action({{name, value}}, "reboot") == "reboot") {
-      change.add_forceable_error(
-          context, fmt::format("action={} has no effect: set pcmk_reboot_action or pcmk_off_action instead", value),
-          name);
+      change.add_forceable_error(context, msg::edit::fence_action_ignored(value), name);
     } else if (name == "provides") {
-      change.warnings.emplace_back("provides has no effect as a parameter: set it as a meta attribute");
+      change.warnings.push_back(msg::edit::provides_parameter_ignored());
     } else if (name == "stonith-timeout") {
-      change.warnings.emplace_back(
-          "stonith-timeout has no effect on a fence device: set pcmk_reboot_timeout or pcmk_off_timeout instead");
+      change.warnings.push_back(msg::edit::stonith_timeout_ignored());
     }
   }
 }

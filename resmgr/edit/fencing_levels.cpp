@@ -6,6 +6,8 @@
 #include <fmt/format.h>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/edit.hpp"
+#include "common/message/codes/model.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/constraint_checks.hpp"
 #include "resmgr/edit/draft.hpp"
@@ -49,7 +51,7 @@ Result<FenceTarget> read_fence_target(const std::string& word) {
   if (word.starts_with("regexp%")) return FenceTarget{FenceTarget::Kind::pattern, word.substr(7), ""};
   if (word.starts_with("attrib%")) {
     const auto equals = word.find('=');
-    if (equals == std::string::npos) return fail(ErrorKind::invalid, "'{}' needs a value: attrib%NAME=VALUE", word);
+    if (equals == std::string::npos) return fail(ErrorKind::invalid, msg::edit::fence_target_value_missing(word));
     return FenceTarget{FenceTarget::Kind::attribute, word.substr(7, equals - 7), word.substr(equals + 1)};
   }
   if (word.starts_with("node%")) return FenceTarget{FenceTarget::Kind::node, word.substr(5), ""};
@@ -63,23 +65,22 @@ EditResult add_fencing_level(const EditContext& context, const std::string& leve
   auto target = wanted;
   const auto index = parse_int(level_text);
   if (!index || *index < 1)
-    change.add_error(fmt::format("'{}' is not a valid level value, use a positive integer", level_text));
+    change.add_error(msg::model::invalid_value(level_text, "level", msg::edit::allowed_positive_integer()));
   const auto level = std::to_string(index.value_or(0));
   if (target.kind == FenceTarget::Kind::node) {
     if (const auto node = find_node(context.document, target.name))
       target.name = std::string(xml::attribute_or(*node, "uname"));
     else if (!is_remote_node(context.document, target.name))
-      change.add_forceable_error(context, node.error().message);
+      change.add_forceable_error(context, node.error().reason);
   }
   if (const auto missing = missing_devices(context.document, devices); !missing.empty())
-    change.add_forceable_error(context, fmt::format("Stonith resource(s) '{}' do not exist", join(missing, "', '")));
+    change.add_forceable_error(context, msg::edit::fence_devices_missing(join(missing, "', '")));
   const auto list = join(devices, ",");
   auto topology = draft.section("fencing-topology");
   for (const auto& old : topology.children("fencing-level"))
     if (has_target(old, target) && xml::attribute_or(old, "index") == level &&
         xml::attribute_or(old, "devices") == list)
-      change.add_error(fmt::format("Fencing level for '{}' at level '{}' with device(s) '{}' already exists",
-                                   text_of(target), level, join(devices, "', '")));
+      change.add_error(msg::edit::fencing_level_exists(text_of(target), level, join(devices, "', '")));
   auto element = topology.append_child("fencing-level");
   xml::set_attribute(element, "id", new_id(draft, fmt::format("fl-{}-{}", target.name, level)));
   xml::set_attribute(element, "index", level);
@@ -112,25 +113,26 @@ EditResult remove_fencing_levels(const EditContext& context, const std::string& 
     old = next;
   }
   if (!found && !removes_all)
-    change.add_error(fmt::format("Fencing level{}{}{} does not exist",
-                                 target ? fmt::format(" for '{}'", text_of(*target)) : "",
-                                 level.empty() ? "" : fmt::format(" at level '{}'", level),
-                                 devices.empty() ? "" : fmt::format(" with device(s) '{}'", join(devices, "', '"))));
+    change.add_error(msg::edit::fencing_level_missing(
+        target ? msg::edit::fencing_level_target(text_of(*target)) : UserMessage(),
+        level.empty() ? UserMessage() : msg::edit::fencing_level_index(level),
+        devices.empty() ? UserMessage() : msg::edit::fencing_level_devices(join(devices, "', '"))));
   change.operations = draft.operations();
   return change;
 }
 
-std::vector<std::string> verify_fencing_levels(const cib::Document& document) {
-  std::vector<std::string> errors, devices;
+std::vector<UserMessage> verify_fencing_levels(const cib::Document& document) {
+  std::vector<UserMessage> errors;
+  std::vector<std::string> devices;
   for (const auto& level : document.section("fencing-topology").children("fencing-level")) {
     for (const auto& id : split(xml::attribute_or(level, "devices"), ','))
       if (std::find(devices.begin(), devices.end(), id) == devices.end()) devices.push_back(id);
     const std::string target(xml::attribute_or(level, "target"));
     if (!target.empty() && !find_node(document, target) && !is_remote_node(document, target))
-      errors.push_back(fmt::format("Node '{}' does not appear to exist in configuration", target));
+      errors.push_back(msg::edit::node_missing(target, UserMessage()));
   }
   if (const auto missing = missing_devices(document, devices); !missing.empty())
-    errors.insert(errors.begin(), fmt::format("Stonith resource(s) '{}' do not exist", join(missing, "', '")));
+    errors.insert(errors.begin(), msg::edit::fence_devices_missing(join(missing, "', '")));
   return errors;
 }
 

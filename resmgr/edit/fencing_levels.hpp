@@ -26,6 +26,6 @@ Result<FenceTarget> read_fence_target(const std::string& word);
 [[nodiscard]] EditResult remove_fencing_levels(const EditContext& context, const std::string& level,
                                                const FenceTarget* target, const std::vector<std::string>& devices);
 /// Returns error messages for the nodes and devices that levels refer to but that are not configured.
-[[nodiscard]] std::vector<std::string> verify_fencing_levels(const cib::Document& document);
+[[nodiscard]] std::vector<UserMessage> verify_fencing_levels(const cib::Document& document);
 
 }  // namespace relevo::edit

@@ -4,9 +4,8 @@
 #include <algorithm>
 #include <set>
 
-#include <fmt/format.h>
-
 #include "common/base/text.hpp"
+#include "common/message/codes/edit.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/pairs.hpp"
@@ -30,23 +29,21 @@ void check_members(const cib::Document& document, const std::string& group, cons
     }
     const auto found = find_resource(document, id);
     if (!found) {
-      change.add_error(fmt::format("'{}' does not exist", id));
+      change.add_error(msg::edit::id_missing(id));
       continue;
     }
     const auto parent = parent_resource(*found);
     if (std::string_view(found->name()) != "primitive")
-      change.add_error(fmt::format("'{}' is a {}: only single resources can be put into a group", id, found->name()));
+      change.add_error(msg::edit::group_member_not_primitive(id, found->name()));
     else if (parent && !is_group(parent))
-      change.add_error(fmt::format("'{}' cannot be put into a group because its parent '{}' is a {} resource", id,
-                                   element_id(parent), parent.name()));
+      change.add_error(msg::edit::group_member_has_parent(id, element_id(parent), parent.name()));
     else if (id == position.member)
-      change.add_error(fmt::format("Cannot put resource '{}' next to itself", id));
+      change.add_error(msg::edit::group_position_is_self(id));
     else if (element_id(parent) == group && position.member.empty())
-      change.add_error(fmt::format("Cannot add resource '{}', it is already present in group '{}'", id, group));
+      change.add_error(msg::edit::already_in_group(id, group));
   }
   if (!duplicates.empty())
-    change.add_error(fmt::format("Resources to add or remove must be unique, duplicate resources: '{}'",
-                                 join({duplicates.begin(), duplicates.end()}, "', '")));
+    change.add_error(msg::edit::duplicate_group_members(join({duplicates.begin(), duplicates.end()}, "', '")));
 }
 
 /// Returns the IDs that are deleted with an empty group: its own, and that of its clone.
@@ -68,14 +65,14 @@ void remove_empty_group(pugi::xml_node group) {
 pugi::xml_node find_or_create_group(Draft& draft, const std::string& id, const GroupPosition& position,
                                     EditResult& change) {
   auto found = find_resource(draft.document(), id);
-  if (found && !is_group(*found)) change.add_error(fmt::format("'{}' is not a group", id), "group");
-  if (!found && id_exists(draft.document(), id)) change.add_error(fmt::format("'{}' already exists", id), "group");
-  if (const auto bad = invalid_name_message("group", id); !found && !bad.empty()) change.add_error(bad, "group");
+  if (found && !is_group(*found)) change.add_error(msg::edit::not_a_group(id), "group");
+  if (!found && id_exists(draft.document(), id)) change.add_error(msg::edit::id_exists(id), "group");
+  if (const auto bad = invalid_name_message(msg::edit::kind_group(), id); !found && !bad.empty())
+    change.add_error(bad, "group");
   if (!position.member.empty() && !find_resource(draft.document(), position.member))
-    change.add_error(fmt::format("'{}' does not exist", position.member));
+    change.add_error(msg::edit::id_missing(position.member));
   else if (!position.member.empty() && (!found || !xml::child(*found, "primitive", position.member)))
-    change.add_error(fmt::format("There is no resource '{}' in the group '{}', cannot add resources next to it",
-                                 position.member, id));
+    change.add_error(msg::edit::group_position_missing(position.member, id));
   if (!change.errors.empty()) return {};
   if (found) return *found;
   auto group = draft.section("resources").append_child("group");
@@ -117,10 +114,7 @@ EditResult add_to_group(const EditContext& context, const std::string& id, const
     if (old.child("primitive")) continue;
     const auto constraints = constraints_of(context.document, ids_removed_with(old));
     if (!constraints.empty())
-      change.add_error(
-          fmt::format("group '{0}' would be left empty, and '{1}' names it: take it apart first, with 'pcs resource "
-                      "ungroup {0}'",
-                      element_id(old), join(constraints, "', '")));
+      change.add_error(msg::edit::emptied_group_has_constraints(element_id(old), join(constraints, "', '")));
     remove_empty_group(old);
   }
   change.operations = draft.operations();
@@ -142,17 +136,17 @@ EditResult ungroup(const EditContext& context, const std::string& id, const std:
   Draft draft(context.document);
   const auto group = find_resource(draft.document(), id);
   if (!group || !is_group(*group)) {
-    change.add_error(fmt::format("Group '{}' does not exist", id));
+    change.add_error(msg::edit::group_missing(id));
     return change;
   }
   std::vector<pugi::xml_node> members;
   for (const auto& resource : without_duplicates(resources)) {
     members.push_back(xml::child(*group, "primitive", resource));
-    if (!members.back()) change.add_error(fmt::format("Resource '{}' does not exist in group '{}'", resource, id));
+    if (!members.back()) change.add_error(msg::edit::not_in_group(resource, id));
   }
   if (resources.empty()) members = primitives_in(*group);
   if (parent_resource(*group) && members.size() == primitives_in(*group).size())
-    change.add_error("Cannot remove all resources from a cloned group");
+    change.add_error(msg::edit::cloned_group_would_be_empty());
   if (!change.errors.empty()) return change;
   for (const auto& member : members) move_to_top_level(draft, member, change);
   change.operations = draft.operations();

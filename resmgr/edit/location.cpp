@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "common/message/codes/edit.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/model/score.hpp"
@@ -21,9 +22,9 @@ std::string checked_node(const EditContext& context, EditResult& change, const s
   if (node) return std::string(xml::attribute_or(*node, "uname"));
   if (is_remote_node(context.document, name)) return name;
   if (context.live)
-    change.add_error(node.error().message);
+    change.add_error(node.error().reason);
   else if (!node_names(context.document).empty())
-    change.warnings.push_back(node.error().message);
+    change.warnings.push_back(node.error().reason);
   return name;
 }
 
@@ -72,7 +73,7 @@ EditResult prefer(const EditContext& context, const LocationTarget& target, cons
     const auto& score_text = preference.score;
     const auto score = parse_cli_score(score_text);
     if (!score) {
-      change.add_error(fmt::format("invalid score '{}', use integer or INFINITY or -INFINITY", score_text), "score");
+      change.add_error(msg::edit::invalid_score(score_text), "score");
       continue;
     }
     const auto node = checked_node(context, change, preference.node);
@@ -126,8 +127,7 @@ EditResult add_location_rule(const EditContext& context, const LocationTarget& t
   for (const auto& other : constraints.children("rsc_location"))
     if (other != location && applies_to(other, target) && other.child("rule") &&
         has_same_conditions(location.child("rule"), other.child("rule")))
-      change.add_forceable_error(
-          context, fmt::format("duplicate constraint already exists: '{}'", xml::attribute_or(other, "id")));
+      change.add_forceable_error(context, msg::edit::duplicate_constraint(xml::attribute_or(other, "id")));
   change.operations = draft.operations();
   return change;
 }
@@ -137,7 +137,7 @@ EditResult add_rule(const EditContext& context, const std::string& constraint, c
   Draft draft(context.document);
   auto location = xml::child(draft.section("constraints"), "rsc_location", constraint);
   if (!location) {
-    change.add_error(fmt::format("Unable to find constraint: {}", constraint));
+    change.add_error(msg::edit::location_constraint_missing(constraint));
     return change;
   }
   // A location constraint has either a node and a score, or rules.

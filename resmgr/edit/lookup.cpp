@@ -5,6 +5,8 @@
 #include <set>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/edit.hpp"
+#include "common/message/codes/general.hpp"
 #include "common/xml/tree.hpp"
 
 namespace relevo::edit {
@@ -25,9 +27,9 @@ void each_element(const pugi::xml_node& top, const Visit& visit) {
 
 }  // namespace
 
-std::string suggestion_suffix(std::string_view word, const std::vector<std::string>& known) {
+UserMessage suggestion_suffix(std::string_view word, const std::vector<std::string>& known) {
   const auto near = did_you_mean(word, known);
-  return near ? fmt::format(" (did you mean '{}'?)", *near) : std::string();
+  return near ? msg::general::did_you_mean(*near) : UserMessage();
 }
 
 std::vector<std::string> without_duplicates(const std::vector<std::string>& names) {
@@ -43,8 +45,7 @@ Result<pugi::xml_node> find_resource(const cib::Document& document, const std::s
     if (is_resource(node.name()) && xml::attribute_or(node, "id") == id) found = node;
   });
   if (found) return found;
-  return fail(ErrorKind::not_found, "Resource '{}' does not exist{}", id,
-              suggestion_suffix(id, resource_ids(document)));
+  return fail(ErrorKind::not_found, msg::edit::resource_missing(id, suggestion_suffix(id, resource_ids(document))));
 }
 
 pugi::xml_node parent_resource(const pugi::xml_node& resource) {
@@ -83,8 +84,7 @@ Result<pugi::xml_node> find_node(const cib::Document& document, const std::strin
   for (const auto& node : document.section("nodes").children("node"))
     if (xml::attribute_or(node, "uname").starts_with(name + ".")) longer.push_back(node);
   if (longer.size() == 1) return longer.front();
-  return fail(ErrorKind::not_found, "Node '{}' does not appear to exist in configuration{}", name,
-              suggestion_suffix(name, node_names(document)));
+  return fail(ErrorKind::not_found, msg::edit::node_missing(name, suggestion_suffix(name, node_names(document))));
 }
 
 bool is_remote_node(const cib::Document& document, std::string_view name) {

@@ -13,8 +13,8 @@
 
 namespace relevo::edit {
 
-/// Returns ` (did you mean 'x'?)` if a name in `known` is similar to `word`, and otherwise an empty string.
-[[nodiscard]] std::string suggestion_suffix(std::string_view word, const std::vector<std::string>& known);
+/// Returns ` (did you mean 'x'?)` if a name in `known` is similar to `word`, and otherwise an empty message.
+[[nodiscard]] UserMessage suggestion_suffix(std::string_view word, const std::vector<std::string>& known);
 /// Returns the names without duplicates, in the order of their first occurrence.
 [[nodiscard]] std::vector<std::string> without_duplicates(const std::vector<std::string>& names);
 /// Returns the primitive, group, clone, master or bundle with this ID.

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "common/message/codes/edit.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/rules/date.hpp"
@@ -96,10 +97,8 @@ EditResult ban(const EditContext& context, const MoveRequest& request) {
   remove_location_if_exists(change, context.document, id);
   const RuleIds ids{id + "-rule", id + "-expr", id + "-lifetime"};
   change.operations.push_back({cib::Verb::create, "constraints", location_text(request, id, ids, "-INFINITY")});
-  change.warnings.push_back(
-      fmt::format("The new constraint '{0}' bans {1} from {3} on {2}, even if no other node is left. "
-                  "Run 'pcs resource clear {1}' to remove it",
-                  id, request.resource, request.node, request.promoted ? "being promoted" : "running"));
+  const auto warning = request.promoted ? msg::edit::promotion_ban_created : msg::edit::ban_created;
+  change.warnings.push_back(warning(id, request.resource, request.node));
   return change;
 }
 
@@ -114,7 +113,7 @@ EditResult clear_move_constraints(const EditContext& context, const ClearRequest
     if (wanted.promoted && xml::attribute_or(location, "role") != "Promoted") continue;
     if (wanted.only_expired && !has_expired(location, wanted.now)) continue;
     remove_location_if_exists(change, context.document, id);
-    change.info.push_back("Removing constraint: " + id);
+    change.info.push_back(msg::edit::removing_move_constraint(id));
   }
   return change;
 }

@@ -3,9 +3,8 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "common/base/text.hpp"
+#include "common/message/codes/edit.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
 #include "resmgr/edit/lookup.hpp"
@@ -21,7 +20,7 @@ EditResult set_node_pairs(const EditContext& context, const std::string& node, N
   EditResult change;
   const auto found = find_node(context.document, node);
   if (!found) {
-    change.add_error(found.error().message);
+    change.add_error(found.error().reason);
     return change;
   }
   const std::string id(xml::attribute_or(*found, "id"));
@@ -29,14 +28,13 @@ EditResult set_node_pairs(const EditContext& context, const std::string& node, N
     // Every edit is computed from the unmodified document, so all edits choose the same ID for a missing set.
     const auto owner = cib::edit::node_pairs(context.document, id, tag_of(block));
     if (!value.empty() && block == NodeBlock::utilization && !parse_int(value))
-      change.add_error(fmt::format("Value of utilization attribute must be integer: '{}={}'", name, value));
+      change.add_error(msg::edit::utilization_not_integer(name, value));
     else if (!value.empty())
       change.add(cib::edit::set_pair(context.document, owner, name, value));
     else if (cib::edit::pair_value(owner, name))
       change.add(cib::edit::unset_pair(owner, name));
     else if (block == NodeBlock::attributes) {
-      change.add_error(
-          fmt::format("attribute: '{}' doesn't exist for node: '{}'", name, xml::attribute_or(*found, "uname")));
+      change.add_error(msg::edit::node_attribute_missing(name, xml::attribute_or(*found, "uname")));
       change.not_found = true;
     }
   }
@@ -49,7 +47,7 @@ EditResult set_node_flag(const EditContext& context, const std::vector<std::stri
   for (const auto& name : nodes) {
     const auto node = find_node(context.document, name);
     if (!node) {
-      change.add_error(node.error().message);
+      change.add_error(node.error().reason);
       continue;
     }
     const std::string id(xml::attribute_or(*node, "id"));

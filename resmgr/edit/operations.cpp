@@ -8,6 +8,8 @@
 #include <fmt/format.h>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/edit.hpp"
+#include "common/message/codes/model.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
 #include "resmgr/edit/lookup.hpp"
@@ -47,10 +49,7 @@ std::string normalized_interval(const std::string& text) {
 void replace_legacy_role(std::string& role, EditResult& change) {
   const auto* replacement = role == "Master" ? "Promoted" : role == "Slave" ? "Unpromoted" : nullptr;
   if (replacement == nullptr) return;
-  change.info.push_back(
-      fmt::format("Deprecation Warning: Value '{}' of option role is deprecated and should not be used, use '{}' value "
-                  "instead",
-                  role, replacement));
+  change.info.push_back(msg::edit::deprecated_role(role, replacement));
   role = replacement;
 }
 
@@ -65,16 +64,15 @@ void check_options(OperationSpec& operation, EditResult& change) {
     if (is_time && !parse_duration(value)) change.warnings.push_back(invalid_duration_message(name, value));
     const auto choices = operation_choices().find(name);
     if (choices != operation_choices().end() && !is_listed(choices->second, value))
-      change.add_error(
-          fmt::format("'{}' is not a valid {} value, use '{}'", value, name, join(choices->second, "', '")), name);
+      change.add_error(msg::model::invalid_choice(value, name, join(choices->second, "', '")), name);
     else if (name == "role")
       replace_legacy_role(value, change);
   }
   for (const auto& name : unknown)
-    change.add_error(fmt::format("invalid resource operation option '{}'{}, allowed options are: '{}'", name,
-                                 suggestion_suffix(name, operation_options()), join(operation_options(), "', '")));
+    change.add_error(msg::edit::unknown_operation_option(name, suggestion_suffix(name, operation_options()),
+                                                         join(operation_options(), "', '")));
   if (!value_or(operation.options, "interval-origin").empty() && !value_or(operation.options, "start-delay").empty())
-    change.add_error("Only one of resource operation options 'interval-origin' and 'start-delay' can be used");
+    change.add_error(msg::edit::interval_origin_with_start_delay());
 }
 
 std::string interval_of(const OperationSpec& operation) {
@@ -89,10 +87,7 @@ void check_intervals(const OperationSpecs& operations, EditResult& change) {
     seen[{operation.action, normalized_interval(interval)}].push_back(interval);
   }
   for (const auto& [key, intervals] : seen)
-    if (intervals.size() > 1)
-      change.add_error(
-          fmt::format("multiple specification of the same operation with the same interval:\n{} with intervals {}",
-                      key.first, join(intervals, ", ")));
+    if (intervals.size() > 1) change.add_error(msg::edit::duplicate_operations(key.first, join(intervals, ", ")));
 }
 
 /// Of several operations with the same action and interval, keeps only the last.
@@ -128,9 +123,7 @@ void make_unique(OperationSpec& operation, std::set<std::string>& taken, EditRes
     interval = std::to_string(time->count() / 1000);
   }
   taken.insert(normalized_interval(interval));
-  if (interval != wanted)
-    change.warnings.push_back(fmt::format(
-        "changing a monitor operation interval from {} to {} to make the operation unique", wanted, interval));
+  if (interval != wanted) change.warnings.push_back(msg::edit::monitor_interval_changed(wanted, interval));
 }
 
 pugi::xml_node find_op_by_id(const pugi::xml_node& operations, const std::string& id) {
@@ -175,7 +168,7 @@ Result<pugi::xml_node> find_primitive(const cib::Document& document, const std::
   auto found = find_resource(document, id);
   if (!found) return found;
   if (std::string_view(found->name()) == "primitive") return found;
-  return fail(ErrorKind::invalid, "{} is a {}: operations belong to the resources in it", id, found->name());
+  return fail(ErrorKind::invalid, msg::edit::operations_need_primitive(id, found->name()));
 }
 
 }  // namespace
@@ -188,17 +181,16 @@ void check_operations(const EditContext& context, const AgentMetadata* agent, Op
       if (!is_listed(known, action.name)) known.push_back(action.name);
   std::sort(known.begin(), known.end());
   // In an update, an unknown action is only a warning. Existing operations may have been written for another agent.
-  const auto report = [&](const std::string& what) {
+  const auto report = [&](const UserMessage& what) {
     updated ? change.warnings.push_back(what) : change.add_forceable_error(context, what);
   };
   for (auto& operation : operations) {
     if (!known.empty() && !is_listed(known, operation.action))
-      report(fmt::format("'{}' is not a valid operation name value, use '{}'", operation.action, join(known, "', '")));
+      report(msg::edit::invalid_operation_name(operation.action, join(known, "', '")));
     check_options(operation, change);
     const auto id = value_or(operation.options, "id");
     const bool is_own = xml::attribute_or(find_op_by_id(updated.child("operations"), id), "name") == operation.action;
-    if (!id.empty() && !is_own && id_exists(context.document, id))
-      change.add_error(fmt::format("'{}' already exists", id));
+    if (!id.empty() && !is_own && id_exists(context.document, id)) change.add_error(msg::edit::id_exists(id));
   }
   if (updated)
     keep_last(operations);
@@ -261,21 +253,21 @@ EditResult add_operation(const EditContext& context, const std::string& resource
   EditResult change;
   const auto found = find_primitive(context.document, resource);
   if (!found) {
-    change.add_error(found.error().message);
+    change.add_error(found.error().reason);
     return change;
   }
   const auto agent = load_metadata(agent_of(*found));
   OperationSpecs one{std::move(operation)};
   check_operations(context, nullptr, one, change);
   if (agent && !agent->has_action(one.front().action))
-    change.warnings.push_back(fmt::format("the agent has no action '{}'", one.front().action));
+    change.warnings.push_back(msg::edit::agent_action_missing(one.front().action));
   for (const auto& op : found->child("operations").children("op"))
     if (is_same_operation(op, one.front()))
-      change.add_error(fmt::format("operation {} with interval {} already specified for {}:\n{}", one.front().action,
-                                   interval_of(one.front()), resource, describe(op)));
+      change.add_error(msg::edit::conflicting_operation(
+          msg::edit::operation_interval_exists(one.front().action, interval_of(one.front()), resource), describe(op)));
     else if (xml::attribute_or(op, "name") == one.front().action && !context.force)
-      change.add_error(fmt::format("operation {} already specified for {}, use --force to override:\n{}",
-                                   one.front().action, resource, describe(op)));
+      change.add_error(msg::edit::conflicting_operation(
+          msg::edit::forceable(msg::edit::operation_exists(one.front().action, resource)), describe(op)));
   Draft draft(context.document);
   write_operation(draft, *find_resource(draft.document(), resource), one.front(), false);
   change.add(draft.operations());
@@ -286,7 +278,7 @@ EditResult remove_operation(const EditContext& context, const std::string& resou
   EditResult change;
   const auto found = find_primitive(context.document, resource);
   if (!found) {
-    change.add_error(found.error().message);
+    change.add_error(found.error().reason);
     return change;
   }
   std::vector<pugi::xml_node> matching;
@@ -298,7 +290,7 @@ EditResult remove_operation(const EditContext& context, const std::string& resou
   if (!matching.empty()) return change;
   auto description = operation.action;
   for (const auto& [name, value] : operation.options) description += fmt::format(" {}={}", name, value);
-  change.add_error(fmt::format("Unable to find operation matching: {}", description));
+  change.add_error(msg::edit::no_matching_operation(description));
   return change;
 }
 
@@ -307,7 +299,7 @@ EditResult remove_operation(const EditContext& context, const std::string& opera
     if (const auto op = find_op_by_id(find_resource(context.document, id)->child("operations"), operation_id))
       return removal_of(op);
   EditResult change;
-  change.add_error(fmt::format("unable to find operation id: {}", operation_id));
+  change.add_error(msg::edit::operation_id_missing(operation_id));
   return change;
 }
 

@@ -5,6 +5,8 @@
 
 #include <fmt/format.h>
 
+#include "common/message/codes/edit.hpp"
+#include "common/message/codes/model.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
 #include "resmgr/model/meta_attributes.hpp"
@@ -70,20 +72,18 @@ void warn_about_meta(const Pairs& meta, EditResult& change) {
 
 std::string_view name_for_id(std::string_view name) { return name.substr(0, 20); }
 
-std::string invalid_duration_message(std::string_view name, std::string_view value) {
-  return fmt::format("'{}' is not a valid {} value, use time interval (e.g. 1, 2s, 3m, 4h, PT1H)", value, name);
+UserMessage invalid_duration_message(std::string_view name, std::string_view value) {
+  return msg::model::invalid_value(value, name, msg::model::allowed_duration());
 }
 
-std::string invalid_name_message(std::string_view kind, std::string_view name) {
+UserMessage invalid_name_message(const UserMessage& kind, std::string_view name) {
   const auto is_name_start = [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_'; };
   const auto is_name_part = [&](char c) { return is_name_start(c) || (c >= '0' && c <= '9') || c == '-' || c == '.'; };
-  if (name.empty()) return fmt::format("{} name cannot be empty", kind);
-  if (!is_name_start(name.front()))
-    return fmt::format("invalid {0} name '{1}', '{2}' is not a valid first character for a {0} name", kind, name,
-                       name.front());
+  if (name.empty()) return msg::edit::name_empty(kind);
+  if (!is_name_start(name.front())) return msg::edit::invalid_name_start(kind, name, name.front());
   const auto wrong = std::find_if_not(name.begin(), name.end(), is_name_part);
   if (wrong == name.end()) return {};
-  return fmt::format("invalid {0} name '{1}', '{2}' is not a valid character for a {0} name", kind, name, *wrong);
+  return msg::edit::invalid_name_character(kind, name, *wrong);
 }
 
 }  // namespace relevo::edit

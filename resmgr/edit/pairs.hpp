@@ -26,10 +26,11 @@ void update_block(const Draft& draft, pugi::xml_node owner, const char* tag, con
 void warn_about_meta(const Pairs& meta, EditResult& change);
 
 /// Returns the message for a duration that cannot be parsed. Callers only warn, because pcs accepts such values.
-[[nodiscard]] std::string invalid_duration_message(std::string_view name, std::string_view value);
-/// Returns an error message such as `invalid KIND name 'x', ...`, or an empty string if the name is valid.
+/// It equals the error of model::check_value() for a duration, so one comparison recognizes both.
+[[nodiscard]] UserMessage invalid_duration_message(std::string_view name, std::string_view value);
+/// Returns an error message such as `invalid KIND name 'x', ...`, or an empty message if the name is valid.
 /// Unlike the CIB, it rejects ':', which separates the instance number in the name of a clone instance.
-[[nodiscard]] std::string invalid_name_message(std::string_view kind, std::string_view name);
+[[nodiscard]] UserMessage invalid_name_message(const UserMessage& kind, std::string_view name);
 /// Returns the first 20 characters of `name`. Like pcs, new properties and defaults use only these in the nvpair ID.
 [[nodiscard]] std::string_view name_for_id(std::string_view name);
 

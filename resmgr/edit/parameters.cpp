@@ -3,9 +3,8 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "common/base/text.hpp"
+#include "common/message/codes/edit.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/addresses.hpp"
 #include "resmgr/edit/fence_devices.hpp"
@@ -38,9 +37,9 @@ void check_known(const EditContext& context, const Agent& agent, const AgentMeta
       unknown.push_back(name);
   if (unknown.empty()) return;
   change.add_forceable_error(
-      context, fmt::format("invalid resource option{} {}{}, allowed options are: {}", unknown.size() > 1 ? "s:" : "",
-                           quoted(unknown), unknown.size() == 1 ? suggestion_suffix(unknown.front(), known) : "",
-                           quoted(known)));
+      context, unknown.size() == 1 ? msg::edit::unknown_parameter(
+                                         unknown.front(), suggestion_suffix(unknown.front(), known), quoted(known))
+                                   : msg::edit::unknown_parameters(quoted(unknown), quoted(known)));
 }
 
 void check_required(const EditContext& context, const AgentMetadata& metadata, const Pairs& parameters,
@@ -58,10 +57,9 @@ void check_required(const EditContext& context, const AgentMetadata& metadata, c
   }
   std::sort(missing.begin(), missing.end());
   if (missing.size() == 1)
-    change.add_forceable_error(context, fmt::format("required resource option {} is missing", quoted(missing)),
-                               missing.front());
+    change.add_forceable_error(context, msg::edit::required_parameter_missing(missing.front()), missing.front());
   else if (!missing.empty())
-    change.add_forceable_error(context, fmt::format("required resource options {} are missing", quoted(missing)));
+    change.add_forceable_error(context, msg::edit::required_parameters_missing(quoted(missing)));
 }
 
 /// Returns the IDs of the other resources that have the same agent and the same value for this parameter.
@@ -83,7 +81,7 @@ List resources_with_value(const cib::Document& document, const std::string& reso
 void check_parameters(const EditContext& context, const std::string& resource, const Agent& agent,
                       const AgentMetadata& metadata, const Pairs& parameters, bool is_new, EditResult& change) {
   for (const auto& [name, value] : parameters)
-    if (is_new && value.empty()) change.add_error(fmt::format("{} cannot be empty", name), name);
+    if (is_new && value.empty()) change.add_error(msg::edit::parameter_empty(name), name);
   check_known(context, agent, metadata, parameters, change);
   if (agent.standard == "stonith") check_fence_parameters(context, parameters, change);
   if (is_new) check_required(context, metadata, parameters, change);
@@ -94,10 +92,7 @@ void check_parameters(const EditContext& context, const std::string& resource, c
     const auto duplicates = resources_with_value(context.document, resource, agent, parameter.name, value);
     if (!duplicates.empty())
       change.add_forceable_error(
-          context,
-          fmt::format(
-              "'{}' is already in use: option '{}' must be unique among '{}' resources. The value is set in: {}", value,
-              parameter.name, to_string(agent), quoted(duplicates)),
+          context, msg::edit::parameter_not_unique(value, parameter.name, to_string(agent), quoted(duplicates)),
           parameter.name);
   }
 }

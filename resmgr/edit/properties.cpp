@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/edit.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
 #include "resmgr/edit/lookup.hpp"
@@ -44,10 +45,7 @@ void unset_property(const EditContext& context, const std::map<std::string, std:
   const auto aliases = aliases_in(values, name);
   for (const auto& alias : aliases) change.add(cib::edit::unset_cluster_property(context.document, alias));
   change.add(cib::edit::unset_cluster_property(context.document, name));
-  if (!values.contains(name) && aliases.empty())
-    change.add_forceable_error(
-        context,
-        fmt::format("Cannot remove property '{}', it is not present in property set 'cib-bootstrap-options'", name));
+  if (!values.contains(name) && aliases.empty()) change.add_forceable_error(context, msg::edit::property_not_set(name));
 }
 
 bool has_fence_device(const cib::Document& document) {
@@ -65,17 +63,16 @@ EditResult set_properties(const EditContext& context, const Pairs& pairs) {
       unset_property(context, values, name, change);
       continue;
     }
-    if (const auto ok = model::check_option(name, value); !ok) change.add_forceable_error(context, ok.error().message);
+    if (const auto ok = model::check_option(name, value); !ok) change.add_forceable_error(context, ok.error().reason);
     const bool turns_fencing_on =
         (name == "stonith-enabled" || name == "fencing-enabled") && parse_bool(value).value_or(false);
     if (turns_fencing_on && context.live && !has_fence_device(context.document))
-      change.warnings.emplace_back("there is no fence device: nothing starts before 'pcs stonith create' has made one");
+      change.warnings.push_back(msg::edit::no_fence_device());
     if (name == "enable-acl" && parse_bool(value).value_or(false) && context.live)
-      change.warnings.emplace_back(
-          "this version keeps access lists and does not enforce them: who may talk to the cluster may do everything");
+      change.warnings.push_back(msg::edit::acls_not_enforced());
     if (model::canonical_name(name) == "stonith-watchdog-timeout" &&
         parse_duration(value) != std::chrono::milliseconds(0))
-      change.add_error("stonith-watchdog-timeout can only be unset or set to 0: no watchdog device is in use");
+      change.add_error(msg::edit::watchdog_timeout_unsupported());
     // An alias with another value could take precedence over the new one.
     for (const auto& alias : aliases_in(values, name)) change.add(set_property(context.document, alias, value));
     change.add(set_property(context.document, name, value));

@@ -3,9 +3,8 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "common/base/text.hpp"
+#include "common/message/codes/edit.hpp"
 #include "common/xml/tree.hpp"
 
 namespace relevo::edit {
@@ -32,11 +31,11 @@ bool shrink_sets(pugi::xml_node constraint, const Ids& ids, EditResult& change) 
     had_sets = true;
     for (auto& reference : elements_of(set)) {
       if (!ids.contains(own_id(reference))) continue;
-      change.info.push_back(fmt::format("Removing {} from set {}", own_id(reference), own_id(set)));
+      change.info.push_back(msg::edit::removing_from_set(own_id(reference), own_id(set)));
       set.remove_child(reference);
     }
     if (xml::first_element(set)) continue;
-    change.info.push_back(fmt::format("Removing set {}", own_id(set)));
+    change.info.push_back(msg::edit::removing_set(own_id(set)));
     constraint.remove_child(set);
   }
   return !had_sets || constraint.child("resource_set");
@@ -69,9 +68,9 @@ void remove_references(Draft& draft, const Ids& ids, EditResult& change) {
   for (auto& constraint : elements_of(constraints)) {
     const auto id = own_id(constraint);
     if (refers_to_any(constraint, ids))
-      change.info.push_back(fmt::format("Removing Constraint - {}", id));
+      change.info.push_back(msg::edit::removing_constraint(id));
     else if (!shrink_sets(constraint, ids, change))
-      change.info.push_back(fmt::format("Removing constraint {}", id));
+      change.info.push_back(msg::edit::removing_set_constraint(id));
     else
       continue;
     constraints.remove_child(constraint);

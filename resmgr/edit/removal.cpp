@@ -3,9 +3,8 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "common/base/text.hpp"
+#include "common/message/codes/edit.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/draft.hpp"
 #include "resmgr/edit/lookup.hpp"
@@ -59,7 +58,7 @@ EditResult remove(const EditContext& context, const std::vector<std::string>& re
     const auto found = find_resource(draft.document(), id);
     if (!found) {
       // The ID is valid if an earlier argument has already deleted it, such as a member with its group.
-      if (const auto missing = find_resource(context.document, id); !missing) change.add_error(missing.error().message);
+      if (const auto missing = find_resource(context.document, id); !missing) change.add_error(missing.error().reason);
       continue;
     }
     auto outermost = outermost_to_delete(*found);
@@ -68,12 +67,12 @@ EditResult remove(const EditContext& context, const std::vector<std::string>& re
     collect(outermost, ids, primitives);
     for (const auto& removed_id : ids)
       if (const auto tags = tags_of(context.document, removed_id); !tags.empty())
-        change.add_error(fmt::format("Unable to remove resource '{}' because it is referenced in {}: '{}'", removed_id,
-                                     tags.size() == 1 ? "the tag" : "tags", join(tags, "', '")));
+        change.add_error(tags.size() == 1 ? msg::edit::resource_in_tag(removed_id, tags.front())
+                                          : msg::edit::resource_in_tags(removed_id, join(tags, "', '")));
     remove_references(draft, ids, change);
-    for (const auto& primitive : primitives) change.info.push_back(fmt::format("Deleting Resource - {}", primitive));
+    for (const auto& primitive : primitives) change.info.push_back(msg::edit::deleting_resource(primitive));
     if (primitives.empty())
-      change.info.push_back(fmt::format("Deleting {} - {}", outermost.name(), resource_id_of(outermost)));
+      change.info.push_back(msg::edit::deleting_empty_resource(outermost.name(), resource_id_of(outermost)));
     outermost.parent().remove_child(outermost);
   }
   if (change.errors.empty()) change.operations = draft.operations();

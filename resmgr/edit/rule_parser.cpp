@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/edit.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/model/rule_limits.hpp"
 #include "resmgr/model/text_validation.hpp"
@@ -62,7 +63,7 @@ class RuleParser {
   Result<Condition> read() {
     auto condition = read_chain();
     if (condition && position_ < tokens_.size())
-      return fail(ErrorKind::invalid, "'{}' is not expected here", tokens_[position_]);
+      return fail(ErrorKind::invalid, msg::edit::rule_unexpected_token(tokens_[position_]));
     return condition;
   }
 
@@ -73,7 +74,7 @@ class RuleParser {
   }
 
   static Result<Condition> too_deep() {
-    return fail(ErrorKind::invalid, "it has more than {} levels of nesting; simplify it", model::max_rule_depth);
+    return fail(ErrorKind::invalid, msg::edit::rule_too_deep(model::max_rule_depth));
   }
 
   /// Parses operands that are joined by `and` or `or`.
@@ -101,24 +102,23 @@ class RuleParser {
   Result<Condition> read_operand() {
     is_parenthesized_ = false;
     const auto word = next();
-    if (word.empty()) return fail(ErrorKind::invalid, "a condition is missing at the end");
+    if (word.empty()) return fail(ErrorKind::invalid, msg::edit::rule_condition_missing());
     if (word == "(") {
       if (++open_parentheses_ > model::max_rule_depth) return too_deep();
       auto inner = read_chain();
       --open_parentheses_;
-      if (inner && next() != ")") return fail(ErrorKind::invalid, "a ')' is missing");
+      if (inner && next() != ")") return fail(ErrorKind::invalid, msg::edit::rule_parenthesis_missing());
       is_parenthesized_ = true;
       return inner;
     }
     if (++conditions_ > model::max_rule_elements)
-      return fail(ErrorKind::invalid, "it has more than {} conditions; split it into several rules",
-                  model::max_rule_elements);
+      return fail(ErrorKind::invalid, msg::edit::rule_too_large(model::max_rule_elements));
     if (word == "date") return read_date();
     if (word == "date-spec") return read_fields({"date_expression", {{"operation", "date_spec"}}, "date_spec", {}, {}});
     if (context_ != RuleContext::nodes) return read_resource_or_op(word);
     if (word == "defined" || word == "not_defined") {
       const auto name = next();
-      if (name.empty()) return fail(ErrorKind::invalid, "'{}' needs the name of a node attribute", word);
+      if (name.empty()) return fail(ErrorKind::invalid, msg::edit::rule_attribute_missing(word));
       return Condition{"expression", {{"operation", word}, {"attribute", name}}, "", {}, {}};
     }
     return read_comparison(word);
@@ -129,22 +129,20 @@ class RuleParser {
     const bool is_known = word == "resource" || (word == "op" && context_ == RuleContext::operations);
     const auto what = is_known ? next() : std::string();
     if (what.empty())
-      return fail(ErrorKind::invalid,
-                  "'{}' is no condition here: there are 'resource CLASS:PROVIDER:TYPE', 'date ...', 'date-spec ...'{}",
-                  word, context_ == RuleContext::operations ? " and 'op ACTION [interval=TIME]'" : "");
+      return fail(ErrorKind::invalid, context_ == RuleContext::operations
+                                          ? msg::edit::rule_invalid_operation_condition(word)
+                                          : msg::edit::rule_invalid_resource_condition(word));
     if (word == "op") {
       Condition out{"op_expression", {{"name", what}}, "", {}, {}, "-op-" + what};
       if (position_ < tokens_.size() && tokens_[position_].starts_with("interval=")) {
         const auto interval = next().substr(9);
-        if (!parse_duration(interval)) return fail(ErrorKind::invalid, "'{}' is no time", interval);
+        if (!parse_duration(interval)) return fail(ErrorKind::invalid, msg::edit::rule_invalid_interval(interval));
         out.attributes.emplace_back("interval", interval);
       }
       return out;
     }
     const auto parts = split(what, ':');
-    if (parts.size() != 2 && parts.size() != 3)
-      return fail(ErrorKind::invalid, "'{}' names no agents: use CLASS:PROVIDER:TYPE, of which parts may be empty",
-                  what);
+    if (parts.size() != 2 && parts.size() != 3) return fail(ErrorKind::invalid, msg::edit::rule_invalid_agent(what));
     Condition out{"rsc_expression", {}, "", {}, {}, "-rsc"};
     for (const auto& [name, value] :
          Options{{"class", parts.front()}, {"provider", parts.size() == 3 ? parts[1] : ""}, {"type", parts.back()}}) {
@@ -159,8 +157,8 @@ class RuleParser {
   Result<Condition> read_comparison(const std::string& attribute) {
     const auto operation = next();
     if (!contains(comparisons(), operation))
-      return fail(ErrorKind::invalid, "'{} {}' is no condition: use 'ATTRIBUTE {} VALUE' or 'defined ATTRIBUTE'",
-                  attribute, operation, join(comparisons(), "|"));
+      return fail(ErrorKind::invalid,
+                  msg::edit::rule_invalid_comparison(attribute, operation, join(comparisons(), "|")));
     Options attributes{{"operation", operation}, {"attribute", attribute}};
     auto value = next();
     // A type name is the value itself if no other value follows it.
@@ -169,17 +167,17 @@ class RuleParser {
       attributes.emplace_back("type", value);
       value = next();
       if (attributes.back().second == "integer" && !parse_int(value))
-        return fail(ErrorKind::invalid, "'{}' is not an integer", value);
+        return fail(ErrorKind::invalid, msg::edit::rule_invalid_integer(value));
     }
-    if (value.empty() || value == ")") return fail(ErrorKind::invalid, "'{} {}' needs a value", attribute, operation);
+    if (value.empty() || value == ")")
+      return fail(ErrorKind::invalid, msg::edit::rule_value_missing(attribute, operation));
     attributes.emplace_back("value", value);
     return Condition{"expression", std::move(attributes), "", {}, {}};
   }
 
   Result<std::string> read_timestamp() {
     auto word = next();
-    if (auto ok = rules::parse_date(word); !ok)
-      return fail(ErrorKind::invalid, "'{}' is not a date: use ISO 8601, such as 2026-12-31 or 2026-12-31T18:00", word);
+    if (auto ok = rules::parse_date(word); !ok) return fail(ErrorKind::invalid, msg::edit::rule_invalid_date(word));
     return word;
   }
 
@@ -187,7 +185,7 @@ class RuleParser {
   Result<Condition> read_date() {
     const auto operation = next();
     if (operation != "gt" && operation != "lt" && operation != "in_range")
-      return fail(ErrorKind::invalid, "'date {}': use 'date gt|lt DATE' or 'date in_range DATE to DATE'", operation);
+      return fail(ErrorKind::invalid, msg::edit::rule_invalid_date_comparison(operation));
     Condition out{"date_expression", {{"operation", operation}}, "", {}, {}};
     // Only rules in defaults may omit the start of a range.
     const bool is_open = context_ != RuleContext::nodes && operation == "in_range" && is_next("to");
@@ -197,7 +195,7 @@ class RuleParser {
       out.attributes.emplace_back(operation == "lt" ? "end" : "start", *first);
     }
     if (operation != "in_range") return out;
-    if (next() != "to") return fail(ErrorKind::invalid, "'date in_range DATE' needs 'to' and a date or 'duration'");
+    if (next() != "to") return fail(ErrorKind::invalid, msg::edit::rule_range_end_missing());
     if (is_next("duration")) {
       ++position_;
       out.inner = "duration";
@@ -223,8 +221,7 @@ class RuleParser {
       const auto name = word.substr(0, word.find('=')), value = word.substr(name.size() + 1);
       const auto known =
           std::find_if(std::begin(fields), std::end(fields), [&](const auto& f) { return f.name == name; });
-      if (known == std::end(fields))
-        return fail(ErrorKind::invalid, "'{}' is no part of a date: use hours, weekdays, ...", name);
+      if (known == std::end(fields)) return fail(ErrorKind::invalid, msg::edit::rule_unknown_date_field(name));
       const auto dash = value.find('-');
       const auto low = parse_int(value.substr(0, dash));
       const auto high = dash == std::string::npos ? low : parse_int(value.substr(dash + 1));
@@ -232,12 +229,12 @@ class RuleParser {
       const bool is_range =
           out.inner != "duration" && low && high && *low >= known->low && *high <= known->high && *low <= *high;
       if (!is_number && !is_range)
-        return fail(ErrorKind::invalid, "'{}' is not a valid value of {}{}", value, name,
-                    out.inner == "duration" ? ": use a number"
-                                            : fmt::format(": {} to {}, or a range", known->low, known->high));
+        return fail(ErrorKind::invalid, out.inner == "duration"
+                                            ? msg::edit::rule_invalid_duration_field(value, name)
+                                            : msg::edit::rule_invalid_date_field(value, name, known->low, known->high));
       out.fields.emplace_back(name, value);
     }
-    if (out.fields.empty()) return fail(ErrorKind::invalid, "'{}' needs parts such as hours=9-16", out.inner);
+    if (out.fields.empty()) return fail(ErrorKind::invalid, msg::edit::rule_date_fields_missing(out.inner));
     return out;
   }
 
@@ -266,17 +263,17 @@ void write_condition(const Draft& draft, pugi::xml_node parent, const std::strin
 void append_rule(const Draft& draft, EditResult& change, pugi::xml_node parent, const RuleSpec& spec) {
   check_options(change, spec.options, {{"score", ""}, {"score-attribute", ""}, {"role", ""}});
   const auto score = value_or(spec.options, "score", ""), by_attribute = value_or(spec.options, "score-attribute", "");
-  if (!score.empty() && !by_attribute.empty()) change.add_error("a rule has either 'score' or 'score-attribute'");
+  if (!score.empty() && !by_attribute.empty()) change.add_error(msg::edit::rule_score_with_attribute());
   const auto role = value_or(spec.options, "role", "");
   if (!role.empty() && canonical_role(role) != "Promoted" && canonical_role(role) != "Unpromoted")
-    change.add_error(fmt::format("invalid role '{}', use 'Promoted' or 'Unpromoted'", role));
+    change.add_error(msg::edit::invalid_rule_role(role));
   auto condition = RuleParser(spec.expression, spec.context).read();
   if (!condition) {
     constexpr std::size_t max_quote_length = 200;
     auto input = join(spec.expression, " ");
     if (input.size() > max_quote_length)
       input = model::replace_invalid_bytes(input.substr(0, max_quote_length)) + "...";
-    return change.add_error(fmt::format("'{}' is not a valid rule expression: {}", input, condition.error().message));
+    return change.add_error(msg::edit::invalid_rule(input, condition.error().reason));
   }
   if (!spec.id.empty()) check_new_id(draft, change, spec.id);
   const auto id = spec.id.empty() ? new_id(draft, fmt::format("{}-rule", xml::attribute_or(parent, "id"))) : spec.id;

@@ -4,9 +4,8 @@
 #include <algorithm>
 #include <set>
 
-#include <fmt/format.h>
-
 #include "common/base/text.hpp"
+#include "common/message/codes/edit.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/constraint_checks.hpp"
 #include "resmgr/edit/constraints.hpp"
@@ -19,8 +18,8 @@ namespace {
 void check_members(const EditContext& context, EditResult& change, const std::vector<std::string>& members) {
   std::set<std::string> seen;
   for (const auto& id : members) {
-    if (const auto found = find_resource(context.document, id); !found) change.add_error(found.error().message);
-    if (!seen.insert(id).second) change.add_error(fmt::format("'{}' is named twice", id));
+    if (const auto found = find_resource(context.document, id); !found) change.add_error(found.error().reason);
+    if (!seen.insert(id).second) change.add_error(msg::edit::tag_member_repeated(id));
   }
 }
 
@@ -45,11 +44,11 @@ EditResult remove_tags(const EditContext& context, const std::vector<std::string
   for (const auto& id : without_duplicates(ids)) {
     const auto tag = xml::child(tags, "tag", id);
     if (!tag) {
-      change.add_error(fmt::format("tag '{}' does not exist", id));
+      change.add_error(msg::edit::tag_missing(id));
       continue;
     }
     if (const auto users = constraints_referring_to(context.document, id); !users.empty())
-      change.add_error(fmt::format("tag '{}' is named by constraints: '{}'", id, join(users, "', '")));
+      change.add_error(msg::edit::tag_has_constraints(id, join(users, "', '")));
     tags.remove_child(tag);
   }
   change.operations = draft.operations();
@@ -61,7 +60,7 @@ EditResult update_tag(const EditContext& context, const std::string& id, const T
   Draft draft(context.document);
   auto tag = xml::child(draft.section("tags"), "tag", id);
   if (!tag) {
-    change.add_error(fmt::format("tag '{}' does not exist", id));
+    change.add_error(msg::edit::tag_missing(id));
     return change;
   }
   check_members(context, change, request.add);
@@ -69,15 +68,15 @@ EditResult update_tag(const EditContext& context, const std::string& id, const T
     if (auto found = xml::child(tag, "obj_ref", member))
       tag.remove_child(found);
     else
-      change.add_error(fmt::format("tag '{}' does not contain '{}'", id, member));
+      change.add_error(msg::edit::not_in_tag(id, member));
     if (std::find(request.add.begin(), request.add.end(), member) != request.add.end())
-      change.add_error(fmt::format("'{}' cannot be added and removed at once", member));
+      change.add_error(msg::edit::tag_member_added_and_removed(member));
   }
   const auto& anchor_id = request.before.empty() ? request.after : request.before;
   const auto position = xml::child(tag, "obj_ref", anchor_id);
-  if (!anchor_id.empty() && !position) change.add_error(fmt::format("tag '{}' does not contain '{}'", id, anchor_id));
+  if (!anchor_id.empty() && !position) change.add_error(msg::edit::not_in_tag(id, anchor_id));
   if (std::find(request.add.begin(), request.add.end(), anchor_id) != request.add.end())
-    change.add_error(fmt::format("'{}' cannot be placed before or after itself", anchor_id));
+    change.add_error(msg::edit::tag_position_is_self(anchor_id));
   if (!change.errors.empty()) return change;
   auto last = position;
   for (const auto& member : request.add) {
@@ -91,8 +90,7 @@ EditResult update_tag(const EditContext& context, const std::string& id, const T
     xml::set_attribute(reference, "id", member);
     last = reference;
   }
-  if (!tag.child("obj_ref"))
-    change.add_error(fmt::format("nothing would be left in tag '{0}': 'tag delete {0}' removes it", id));
+  if (!tag.child("obj_ref")) change.add_error(msg::edit::tag_would_be_empty(id));
   change.operations = draft.operations();
   return change;
 }

@@ -6,7 +6,7 @@
 namespace relevo::edit {
 namespace {
 
-void report_unsupported(const EditContext& context, const std::string& why, const std::string& option,
+void report_unsupported(const EditContext& context, const UserMessage& why, const std::string& option,
                         EditResult& change) {
   if (why.empty()) return;
   if (context.live)

@@ -3,9 +3,8 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "common/base/text.hpp"
+#include "common/message/codes/edit.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/draft.hpp"
 #include "resmgr/edit/lookup.hpp"
@@ -43,7 +42,7 @@ void check_required_not_removed(const EditContext& context, const AgentMetadata&
   for (const auto& parameter : metadata.parameters)
     for (const auto& [name, value] : parameters)
       if (parameter.required && name == parameter.name && value.empty())
-        change.add_forceable_error(context, fmt::format("required resource option '{}' is missing", name), name);
+        change.add_forceable_error(context, msg::edit::required_parameter_missing(name), name);
 }
 
 /// Returns false if the primitive already has this `ip`. The network probe would then find the resource's own address.
@@ -65,14 +64,13 @@ EditResult update(const EditContext& context, const std::string& id, const Updat
     auto meta = wanted.parameters;
     meta.insert(meta.end(), wanted.meta.begin(), wanted.meta.end());
     auto change = update_meta(context, id, meta);
-    if (!wanted.operations.empty())
-      change.add_error(fmt::format("{} is a clone: operations belong to the resource in it", id));
+    if (!wanted.operations.empty()) change.add_error(msg::edit::operations_on_clone(id));
     return change;
   }
   EditResult change;
   if (kind != "primitive") {
-    change.add_error(fmt::format("Unable to find resource: {}{}", id,
-                                 found ? fmt::format("\nHint: it is a {}: use 'pcs resource meta {}'", kind, id) : ""));
+    change.add_error(
+        msg::edit::update_resource_missing(id, found ? msg::edit::use_resource_meta_hint(kind, id) : UserMessage()));
     return change;
   }
   const auto agent = agent_of(*found);
@@ -83,7 +81,7 @@ EditResult update(const EditContext& context, const std::string& id, const Updat
   check_parameters_are_supported(context, agent, wanted.parameters, change);
   if (metadata) check_required_not_removed(context, *metadata, wanted.parameters, change);
   if (is_new_address(*found, wanted.parameters)) check_address(context, id, agent, wanted.parameters, probe, change);
-  if (!metadata && !wanted.parameters.empty()) change.add_forceable_error(context, metadata.error().message);
+  if (!metadata && !wanted.parameters.empty()) change.add_forceable_error(context, metadata.error().reason);
   Draft draft(context.document);
   auto primitive = *find_resource(draft.document(), id);
   update_block(draft, primitive, "instance_attributes", wanted.parameters);
@@ -97,7 +95,7 @@ EditResult update(const EditContext& context, const std::string& id, const Updat
 EditResult update_meta(const EditContext& context, const std::string& id, const Pairs& meta) {
   EditResult change;
   if (const auto found = find_resource(context.document, id); !found) {
-    change.add_error(found.error().message);
+    change.add_error(found.error().reason);
     return change;
   }
   Draft draft(context.document);
@@ -111,10 +109,9 @@ EditResult update_utilization(const EditContext& context, const std::string& id,
   EditResult change;
   const auto found = find_resource(context.document, id);
   if (!found || std::string_view(found->name()) != "primitive")
-    change.add_error(fmt::format("Unable to find a resource: {}", id));
+    change.add_error(msg::edit::utilization_resource_missing(id));
   for (const auto& [name, value] : values)
-    if (!value.empty() && !parse_int(value))
-      change.add_error(fmt::format("Value of utilization attribute must be integer: '{}={}'", name, value));
+    if (!value.empty() && !parse_int(value)) change.add_error(msg::edit::utilization_not_integer(name, value));
   if (!change.errors.empty()) return change;
   Draft draft(context.document);
   update_block(draft, *find_resource(draft.document(), id), "utilization", values);

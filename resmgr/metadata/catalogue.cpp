@@ -13,6 +13,8 @@
 #include "common/io/file.hpp"
 #include "common/io/installation.hpp"
 #include "common/io/root.hpp"
+#include "common/message/codes/general.hpp"
+#include "common/message/codes/metadata.hpp"
 #include "common/xml/parse.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/metadata/services.hpp"
@@ -62,15 +64,16 @@ Names fence_agents() {
 
 /// Runs a program and returns its standard output. Fails with not_found unless it succeeds and prints something.
 Result<std::string> run_for_output(io::ChildSpec spec, const std::string& name) {
-  spec.timeout = std::chrono::seconds(20);
+  constexpr std::chrono::seconds timeout(20);
+  spec.timeout = timeout;
   spec.output_limit = 1U << 20;
   spec.environment.insert({{"LC_ALL", "C"}, {"PATH", agent_search_path}});
   auto result = io::run_and_wait(spec);
   if (result.started && result.exit_code == 0 && !result.out.empty()) return std::move(result.out);
-  return fail(ErrorKind::not_found, "{} does not describe itself: {}", name,
-              !result.started    ? result.error
-              : result.timed_out ? "no answer in 20 s"
-                                 : fmt::format("exit code {}", result.exit_code));
+  return fail(ErrorKind::not_found,
+              msg::metadata::query_failed(name, !result.started    ? message_argument(result.error)
+                                                : result.timed_out ? msg::metadata::query_timed_out(timeout.count())
+                                                                   : msg::metadata::exit_code(result.exit_code)));
 }
 
 /// Returns the call of an OCF agent, with the environment variables that identify the agent and the resource.
@@ -87,7 +90,7 @@ Result<io::ChildSpec> ocf_program(const Agent& agent, const std::string& resourc
                         {"OCF_RESOURCE_INSTANCE", resource}};
     return spec;
   }
-  return fail(ErrorKind::not_found, "there is no agent {}", to_string(agent));
+  return fail(ErrorKind::not_found, msg::metadata::agent_missing(to_string(agent)));
 }
 
 Result<std::string> ocf_metadata(const Agent& agent) {
@@ -111,12 +114,11 @@ std::optional<std::string> shortdesc_from_source(const std::string& script) {
 }
 
 Result<std::string> glue_metadata(const std::string& plugin) {
-  if (::access(model::glue_program, X_OK) != 0)
-    return fail(ErrorKind::not_found, "{} is a plugin of cluster-glue: install that package on every node", plugin);
+  if (::access(model::glue_program, X_OK) != 0) return fail(ErrorKind::not_found, msg::metadata::glue_missing(plugin));
   // The program prints metadata even for a plugin that does not exist.
   const auto installed = words(run_for_output({model::glue_program, {"-L"}, {}}, plugin).value_or(""));
   if (std::find(installed.begin(), installed.end(), plugin) == installed.end())
-    return fail(ErrorKind::not_found, "cluster-glue has no plugin {}: 'stonith -L' lists the installed ones", plugin);
+    return fail(ErrorKind::not_found, msg::metadata::glue_plugin_missing(plugin));
   return run_for_output({model::glue_program, {"-t", plugin, "-m"}, {}}, plugin);
 }
 
@@ -128,7 +130,7 @@ Result<std::string> fence_metadata(const Agent& agent) {
   for (const std::string dir : model::fence_agent_dirs)
     if (program.empty() && ::access((dir + "/" + agent.type).c_str(), X_OK) == 0) program = dir + "/" + agent.type;
   if (!agent.type.starts_with("fence_") || program.empty())
-    return fail(ErrorKind::not_found, "there is no program {}/{}", model::fence_agent_dirs[0], agent.type);
+    return fail(ErrorKind::not_found, msg::metadata::program_missing(model::fence_agent_dirs[0], agent.type));
   auto text = run_for_output({program, {"-o", "metadata"}, {}}, agent.type);
   if (!text) return text;
   xml::Limits limits;
@@ -157,7 +159,7 @@ Result<Agent> parse_agent(std::string_view name) {
   bool is_valid = parts.size() == (is_ocf ? 3U : 2U);
   for (const auto& part : parts)
     is_valid = is_valid && !part.empty() && part[0] != '.' && part.find('/') == std::string::npos;
-  if (!is_valid) return fail(ErrorKind::invalid, "'{}' is not a valid agent specification", name);
+  if (!is_valid) return fail(ErrorKind::invalid, msg::metadata::invalid_agent_specification(name));
   return is_ocf ? Agent{parts[0], parts[1], parts[2]} : Agent{parts[0], "", parts[1]};
 }
 
@@ -198,7 +200,7 @@ Result<std::string> metadata(const Agent& agent) {
   if (any || agent.standard == "systemd")
     if (auto text = unit_metadata(agent.type); text || !any) return text;
   if (any || agent.standard == "lsb") return script_metadata(agent.type);
-  return fail(ErrorKind::not_found, "there is no standard '{}'", agent.standard);
+  return fail(ErrorKind::not_found, msg::metadata::unknown_standard(agent.standard));
 }
 
 std::string title(const Agent& agent) {
@@ -224,9 +226,7 @@ void add_agent_variables(std::map<std::string, std::string>& environment, const 
 
 Result<RunResult> run(const Run& run) {
   if (run.agent.standard != "ocf")
-    return fail(ErrorKind::unsupported,
-                "{}: only agents of the standard ocf can be run by hand; for a service use systemctl or its script",
-                to_string(run.agent));
+    return fail(ErrorKind::unsupported, msg::metadata::manual_run_needs_ocf(to_string(run.agent)));
   auto spec = ocf_program(run.agent, run.resource, run.action);
   if (!spec) return pass(spec.error());
   const auto& links = io::installation().links;
@@ -241,9 +241,9 @@ Result<RunResult> run(const Run& run) {
   add_agent_variables(spec->environment, io::find_root({}).prefix);
   spec->timeout = run.timeout;
   auto result = io::run_and_wait(*spec);
-  if (!result.started) return fail(ErrorKind::not_found, "{}: {}", to_string(run.agent), result.error);
-  if (result.timed_out) return fail(ErrorKind::timeout, "{} did not end in time", to_string(run.agent));
-  if (result.signal != 0) return fail("{} was ended by signal {}", to_string(run.agent), result.signal);
+  if (!result.started) return fail(ErrorKind::not_found, msg::general::context(to_string(run.agent), result.error));
+  if (result.timed_out) return fail(ErrorKind::timeout, msg::metadata::agent_timed_out(to_string(run.agent)));
+  if (result.signal != 0) return fail(msg::metadata::agent_killed(to_string(run.agent), result.signal));
   return RunResult{result.exit_code, std::move(result.out), std::move(result.err)};
 }
 

@@ -1,6 +1,7 @@
 // Reads the metadata of a fence agent, and adds the options that every fence device accepts.
 #include "resmgr/metadata/fence_agents.hpp"
 
+#include "common/message/codes/metadata.hpp"
 #include "resmgr/metadata/catalogue.hpp"
 #include "resmgr/model/cluster_options.hpp"
 
@@ -9,8 +10,8 @@ namespace relevo::metadata {
 Result<edit::AgentMetadata> fence_agent_metadata(const edit::Agent& agent) {
   const auto metadata = metadata::metadata({agent.standard, agent.provider, agent.type});
   if (!metadata)
-    return fail(ErrorKind::not_found, "Agent 'stonith:{}' is not installed or does not provide valid metadata: {}",
-                agent.type, metadata.error().message);
+    return fail(ErrorKind::not_found,
+                msg::metadata::agent_unavailable("stonith:" + agent.type, metadata.error().reason));
   auto parsed = edit::parse_metadata(*metadata);
   if (!parsed) return parsed;
   for (const auto& option : model::fence_device_options())

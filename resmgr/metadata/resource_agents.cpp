@@ -5,6 +5,8 @@
 #include <array>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/general.hpp"
+#include "common/message/codes/metadata.hpp"
 #include "resmgr/metadata/catalogue.hpp"
 
 namespace relevo::metadata {
@@ -19,7 +21,7 @@ Result<edit::Agent> from_bare_type(const std::string& typed) {
     for (const auto& provider : providers)
       for (const auto& type : types("ocf", provider))
         if (exactly ? type == typed : equals_ignoring_case(type, typed)) return edit::Agent{"ocf", provider, type};
-  return fail(ErrorKind::not_found, "Unable to find agent '{}', try specifying its full name", typed);
+  return fail(ErrorKind::not_found, msg::metadata::agent_type_missing(typed));
 }
 
 }  // namespace
@@ -31,11 +33,7 @@ Result<edit::Agent> resolve_agent(const std::string& typed) {
   if (parts.size() == 2 && parts[0] == "ocf") return from_bare_type(parts[1]);
   const auto agent = parse_agent(typed);
   if (!agent || std::find(known.begin(), known.end(), agent->standard) == known.end())
-    return fail(
-        ErrorKind::invalid,
-        "'{}' is not an agent name: use ocf:PROVIDER:TYPE, systemd:UNIT, lsb:SCRIPT or service:NAME. 'pcs resource "
-        "list' shows what is installed",
-        typed);
+    return fail(ErrorKind::invalid, msg::metadata::invalid_agent_name(typed));
   return edit::Agent{agent->standard, agent->provider, agent->type};
 }
 
@@ -43,8 +41,7 @@ Result<edit::AgentMetadata> ask_agent(const edit::Agent& agent) {
   const auto metadata = metadata::metadata({agent.standard, agent.provider, agent.type});
   const auto facts = metadata ? edit::parse_metadata(*metadata) : Result<edit::AgentMetadata>(pass(metadata.error()));
   if (facts) return facts;
-  return fail(ErrorKind::not_found, "Agent '{}' is not installed or does not provide valid metadata: {}",
-              to_string(agent), facts.error().message);
+  return fail(ErrorKind::not_found, msg::metadata::agent_unavailable(to_string(agent), facts.error().reason));
 }
 
 Status validate_by_agent(const edit::Agent& agent, const std::string& resource, const edit::Pairs& parameters) {
@@ -57,8 +54,8 @@ Status validate_by_agent(const edit::Agent& agent, const std::string& resource, 
   constexpr std::string_view mark = "ocf-exit-reason:";
   std::string said(trim(result->err + result->out));
   if (said.starts_with(mark)) said.erase(0, mark.size());
-  return fail(ErrorKind::invalid, "the agent refuses these parameters (exit code {}){}{}", result->exit_code,
-              said.empty() ? "" : ": ", said);
+  const auto failure = msg::metadata::validation_failed(result->exit_code);
+  return fail(ErrorKind::invalid, said.empty() ? failure : msg::general::context(failure, said));
 }
 
 }  // namespace relevo::metadata

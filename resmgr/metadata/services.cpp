@@ -8,6 +8,7 @@
 
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/metadata.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/model/unit_name.hpp"
 
@@ -136,7 +137,7 @@ std::set<std::string> systemd_units() {
 Result<std::string> unit_metadata(const std::string& unit) {
   const auto name = model::full_unit_name(unit);
   const auto text = io::read_file(unit_file(name).string(), 1U << 20);
-  if (!text) return fail(ErrorKind::not_found, "there is no unit {}", template_of(name));
+  if (!text) return fail(ErrorKind::not_found, msg::metadata::unit_missing(template_of(name)));
   std::string description;
   for (const auto& line : split(*text, '\n'))
     if (line.starts_with("Description=")) description = trim(std::string_view(line).substr(12));
@@ -144,24 +145,22 @@ Result<std::string> unit_metadata(const std::string& unit) {
                      {"100", "60"});
 }
 
-std::string enabled_service_warning(const std::string& standard, const std::string& type) {
+UserMessage enabled_service_warning(const std::string& standard, const std::string& type) {
   if (standard != "systemd" && standard != "service" && standard != "lsb") return {};
   const auto unit = primary_name(model::full_unit_name(type));
   const auto file = unit_file(unit);
   // A unit that was generated from an init script is enabled by the script's links.
   const bool is_script = file.empty() || file.parent_path() == "/run/systemd/generator.late";
   if (is_script ? !is_enabled_script(type) : !is_enabled(unit)) return {};
-  return fmt::format(
-      "{} is enabled on this node, so it starts at boot outside the cluster's control and can run on two nodes at "
-      "once. "
-      "Run '{}' on every node",
-      is_script ? type : unit, is_script ? "update-rc.d " + type + " disable" : "systemctl disable " + unit);
+  return msg::metadata::service_enabled(is_script ? type : unit,
+                                        is_script ? "update-rc.d " + type + " disable" : "systemctl disable " + unit);
 }
 
 Result<std::string> script_metadata(const std::string& script) {
   const auto path = "/etc/init.d/" + script;
   const auto text = io::read_file(path, 1U << 20);
-  if (!text || ::access(path.c_str(), X_OK) != 0) return fail(ErrorKind::not_found, "there is no program {}", path);
+  if (!text || ::access(path.c_str(), X_OK) != 0)
+    return fail(ErrorKind::not_found, msg::metadata::program_missing("/etc/init.d", script));
   const auto summary = init_info_value(*text, "Short-Description:"),
              description = init_info_value(*text, "Description:");
   return service_xml(script, summary.empty() ? "init script " + path : summary,

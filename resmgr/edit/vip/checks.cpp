@@ -7,6 +7,7 @@
 
 #include "common/base/address.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/vip.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/vip/elements.hpp"
@@ -113,10 +114,7 @@ Result<std::string> script_for(const std::string& input) {
   if (kind == "process" && !rest.empty() && is_word) return "pidof " + rest;
   if (kind == "file" && rest.starts_with('/') && is_word) return "test -e " + rest;
   if (kind == "command" && !rest.empty()) return rest;
-  return fail(
-      ErrorKind::invalid,
-      "'{}' is no check: say 'process NAME', 'file /PATH' (it must be there), or 'command LINE' (it must succeed)",
-      input);
+  return fail(ErrorKind::invalid, msg::vip::invalid_check(input));
 }
 
 std::string check_display_name(const std::string& script) {

@@ -22,7 +22,7 @@ std::vector<std::string> refusals(const Pairs& parameters, const AddressProbe& l
   const auto document = cluster_with_vip();
   EditResult change;
   check_address({document}, "new", agent, parameters, look, change);
-  return change.errors;
+  return texts_of(change.errors);
 }
 
 }  // namespace
@@ -52,8 +52,9 @@ TEST_CASE("addresses: what the network says of an address is an objection", "[cl
     return found.empty() ? std::string() : found.front();
   };
   CHECK(say({}).empty());
-  CHECK(say({.owner = "node n2 itself (ring0_addr)"}).starts_with("10.0.0.10 is the address of node n2 itself"));
-  CHECK(say({.reserved = "the broadcast address of the network 10.0.0.0/24"}).find("no host can have it") !=
+  CHECK(say({.owner = verbatim("node n2 itself (ring0_addr)")})
+            .starts_with("10.0.0.10 is the address of node n2 itself"));
+  CHECK(say({.reserved = verbatim("the broadcast address of the network 10.0.0.0/24")}).find("no host can have it") !=
         std::string::npos);
   CHECK(say({.responder_mac = "02:00:00:00:00:01"}).find("already in use") != std::string::npos);
 }
@@ -63,5 +64,5 @@ TEST_CASE("addresses: with --force the objection is a warning", "[cli]") {
   EditResult change;
   check_address({document, true}, "new", ip_agent, {{"ip", "10.0.0.9"}}, {}, change);
   CHECK(change.errors.empty());
-  CHECK(change.warnings == std::vector<std::string>{"10.0.0.9 is the address of resource VIP already"});
+  CHECK(texts_of(change.warnings) == std::vector<std::string>{"10.0.0.9 is the address of resource VIP already"});
 }

@@ -21,7 +21,7 @@ EditResult checked(const Pairs& parameters) {
   return change;
 }
 
-std::vector<std::string> refusals_for(const Pairs& parameters) { return checked(parameters).errors; }
+std::vector<std::string> refusals_for(const Pairs& parameters) { return relevo::texts_of(checked(parameters).errors); }
 
 }  // namespace
 

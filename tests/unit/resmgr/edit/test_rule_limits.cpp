@@ -12,7 +12,7 @@ std::string rule_refusal(const std::vector<std::string>& expression) {
   edit::Draft draft(document);
   edit::EditResult change;
   edit::append_rule(draft, change, draft.section("constraints").append_child("rsc_location"), {"r", {}, expression});
-  return change.errors.empty() ? "" : change.errors.front();
+  return change.errors.empty() ? "" : change.errors.front().text();
 }
 
 std::vector<std::string> chain_of(int conditions, bool alternates) {
