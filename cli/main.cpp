@@ -33,6 +33,7 @@
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/io/root.hpp"
+#include "common/message/codes/cli.hpp"
 
 namespace relevo::cli {
 namespace {
@@ -40,7 +41,7 @@ namespace {
 using Args = std::vector<std::string>;
 
 int not_available(const std::string& name) {
-  return print_error({fmt::format("{} is not available yet in this version of relevo", name), ErrorKind::unsupported});
+  return print_error({msg::cli::program_not_available(name), ErrorKind::unsupported});
 }
 
 /// The programs of the field that this binary stands in for: those that the build makes links for.
@@ -188,6 +189,7 @@ int main(int argc, char** argv) {
     return relevo::cli::dispatch(name, {argv + (argc > 0 ? 1 : 0), argv + argc});
   } catch (const std::exception& failure) {
     // Only libraries throw; what they throw ends the command with their words.
-    return relevo::cli::print_error({fmt::format("unexpected: {}", failure.what()), relevo::ErrorKind::failed});
+    return relevo::cli::print_error(
+        {relevo::msg::cli::unexpected_exception(failure.what()), relevo::ErrorKind::failed});
   }
 }

@@ -21,6 +21,8 @@
 #include "common/io/file.hpp"
 #include "common/io/installation.hpp"
 #include "common/io/root.hpp"
+#include "common/message/codes/general.hpp"
+#include "common/message/codes/lab.hpp"
 
 namespace relevo::cli::lab {
 namespace {
@@ -42,7 +44,7 @@ std::string cgroup_of(const std::string& lab) { return cgroup_mount() + "/relevo
 Status mount_at(const char* what, const char* type, const std::string& where, unsigned long flags,
                 const char* options) {
   if (::mount(what, where.c_str(), type, flags, options) == 0) return {};
-  return fail("{}: {}", where, io::errno_text(errno));
+  return fail(msg::general::context(where, io::errno_text(errno)));
 }
 
 /// Mounts a minimal /dev, so that the lab host cannot access the machine's terminals and disks.
@@ -57,7 +59,7 @@ Status make_devices() {
   const auto mask = ::umask(0);
   for (const auto& device : devices)
     if (::mknod(fmt::format("/dev/{}", device.name).c_str(), S_IFCHR | 0666, makedev(device.major, device.minor)) != 0)
-      return fail("/dev/{}: {}", device.name, io::errno_text(errno));
+      return fail(msg::general::context(fmt::format("/dev/{}", device.name), io::errno_text(errno)));
   ::umask(mask);
   std::error_code error;
   for (const auto* directory : {"/dev/pts", "/dev/shm"}) fs::create_directory(directory, error);
@@ -134,15 +136,14 @@ Status write_units() {
 bool boots_systemd(const Lab& lab, const Host& host) { return lab.systemd && host.role == Host::Role::node; }
 
 Status enter_cgroup(const Lab& lab, const Host& host) {
-  if (!io::file_exists(systemd))
-    return fail(ErrorKind::unsupported, "there is no {}: --systemd needs the package systemd", systemd);
-  if (cgroup_mount().empty())
-    return fail(ErrorKind::unsupported, "this machine has no cgroup v2 tree, which --systemd needs");
+  if (!io::file_exists(systemd)) return fail(ErrorKind::unsupported, msg::lab::systemd_not_installed(systemd));
+  if (cgroup_mount().empty()) return fail(ErrorKind::unsupported, msg::lab::cgroup_v2_missing());
   const auto group = cgroup_of(lab.name) + "/" + host.name;
   if (auto made = io::make_directories(group, 0755); !made) return made;
   const io::Fd file(::open((group + "/cgroup.procs").c_str(), O_WRONLY | O_CLOEXEC));
-  if (!file.valid() || ::write(file.get(), "0", 1) != 1) return fail("{}: {}", group, io::errno_text(errno));
-  return ::unshare(CLONE_NEWCGROUP) == 0 ? Status{} : fail("a cgroup namespace: {}", io::errno_text(errno));
+  if (!file.valid() || ::write(file.get(), "0", 1) != 1)
+    return fail(msg::general::context(group, io::errno_text(errno)));
+  return ::unshare(CLONE_NEWCGROUP) == 0 ? Status{} : fail(msg::lab::cgroup_namespace_failed(io::errno_text(errno)));
 }
 
 Status prepare_boot(const Host& host) {
@@ -173,14 +174,15 @@ void boot() {
 }
 
 Status wait_for_boot(const Lab& lab, const Host& host) {
-  std::string state;
+  UserMessage state;
   const auto is_up = [&] {
     const auto answer = capture_in(lab, host, {"systemctl", "is-system-running"}, std::chrono::seconds(5));
-    state = answer ? std::string(trim(answer->out)) : answer.error().message;
-    return state == "running" || state == "degraded";
+    const auto output = answer ? trim(answer->out) : std::string_view();
+    state = answer ? verbatim(output) : answer.error().reason;
+    return output == "running" || output == "degraded";
   };
   if (wait_until(is_up, std::chrono::seconds(60), std::chrono::milliseconds(100))) return {};
-  return fail(ErrorKind::timeout, "systemd does not come up on {}: {}", host.name, state);
+  return fail(ErrorKind::timeout, msg::lab::boot_timed_out(host.name, state));
 }
 
 void remove_cgroups(const std::string& lab) {

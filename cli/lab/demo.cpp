@@ -17,6 +17,7 @@
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
 #include "cli/support/self.hpp"
+#include "common/message/codes/lab.hpp"
 
 namespace relevo::cli::lab {
 namespace {
@@ -117,19 +118,18 @@ class Demo {
   Status record(const std::string& what, const Host& who, std::int64_t at) {
     if (auto settled = settle(); !settled) return settled;
     const auto gap = longest_silence(probe_->echoes(), at);
-    if (!gap) return fail("the client hears nobody after {}", what);
+    if (!gap) return fail(msg::lab::demo_no_reply(what));
     const auto ms = std::chrono::ceil<std::chrono::milliseconds>(*gap).count();
     gaps_.emplace_back(what, ms);
     tell(fmt::format("  {} answers now. The client was without an answer for {} ms.", who.name, ms));
     const auto holders = vip_holders(lab_);
-    if (holders != std::vector{who.name})
-      return fail("{} hosts have the address, and it should be one", holders.size());
+    if (holders != std::vector{who.name}) return fail(msg::lab::demo_wrong_vip_count(holders.size()));
     return {};
   }
 
   Status settle() const {
     wait_until([] { return interrupted(); }, std::chrono::milliseconds(500));
-    if (interrupted()) return fail("interrupted");
+    if (interrupted()) return fail(msg::lab::interrupted());
     return {};
   }
 
@@ -144,8 +144,8 @@ class Demo {
       return interrupted() || !found.name.empty();
     };
     if (!wait_until(answered, std::chrono::seconds(20)))
-      return fail(ErrorKind::timeout, "no other host took {} over within 20 s", vip_address(lab_));
-    if (interrupted()) return fail("interrupted");
+      return fail(ErrorKind::timeout, msg::lab::demo_failover_timed_out(vip_address(lab_)));
+    if (interrupted()) return fail(msg::lab::interrupted());
     return found;
   }
 
@@ -188,8 +188,8 @@ int run_demo(const std::vector<std::string>& args) {
     told = demo.tell_the_story();
     if (told) demo.print_result();
   }
-  if (interrupted()) return print_error({"interrupted; everything the demonstration made is removed again"});
-  if (!told) return print_error(told.error(), "everything the demonstration made is removed again");
+  if (interrupted()) return print_error(Error(msg::lab::demo_interrupted()));
+  if (!told) return print_error(told.error(), msg::lab::demo_removed());
   print_line("Everything the demonstration made is removed again.");
   return exit_ok;
 }

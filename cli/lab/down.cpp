@@ -16,6 +16,7 @@
 #include "cli/lab/verb.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/output.hpp"
+#include "common/message/codes/lab.hpp"
 
 namespace relevo::cli::lab {
 namespace {
@@ -119,7 +120,7 @@ void sweep() {
     auto lock = Lock::take(name, std::chrono::milliseconds(0));
     if (!lock || !is_orphan(name)) continue;
     if (take_down(name)) {
-      print_warning(fmt::format("removed lab '{}', which a killed command had left behind", name));
+      print_warning(msg::lab::orphan_removed(name));
       lock->remove();
     }
   }
@@ -131,7 +132,7 @@ int down_main(const std::vector<std::string>& args) {
   auto options = lab_options({"relevo lab down", "Removes a lab: hosts, processes, networks, files."}, name);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   if (auto rights = check_rights(); !rights) return print_error(rights.error());
-  if (auto named = check_lab_name(name); !named) return print_usage_error(named.error().message);
+  if (auto named = check_lab_name(name); !named) return print_usage_error(named.error().reason);
   auto lock = Lock::take(name, std::chrono::seconds(60));
   if (!lock) return print_error(lock.error());
   const auto removed = take_down(name);

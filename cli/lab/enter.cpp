@@ -20,6 +20,9 @@
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/output.hpp"
 #include "cli/support/self.hpp"
+#include "common/message/codes/cli.hpp"
+#include "common/message/codes/general.hpp"
+#include "common/message/codes/lab.hpp"
 
 namespace relevo::cli::lab {
 namespace {
@@ -64,7 +67,7 @@ void set_environment() {
   words.push_back(nullptr);
   ::execvp(words[0], words.data());
   const int error = errno;
-  print_error({fmt::format("{}: {}", command[0], io::errno_text(error)), ErrorKind::failed});
+  print_error({msg::general::context(command[0], io::errno_text(error)), ErrorKind::failed});
   ::_exit(error == ENOENT ? 127 : 126);
 }
 
@@ -90,21 +93,20 @@ Status join_host(const Machine& machine) {
   for (std::size_t i = 0; i < kinds.size(); ++i) {
     const auto path = fmt::format("/proc/{}/ns/{}", machine.init.pid, kinds[i].name);
     fds[i] = io::Fd(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
-    if (!fds[i].valid()) return fail("{}: {}", path, io::errno_text(errno));
+    if (!fds[i].valid()) return fail(msg::general::context(path, io::errno_text(errno)));
   }
-  if (!is_alive(machine.init)) return fail(ErrorKind::not_found, "the host died just now");
+  if (!is_alive(machine.init)) return fail(ErrorKind::not_found, msg::lab::host_just_stopped());
   for (std::size_t i = 0; i < kinds.size(); ++i)
     if (::setns(fds[i].get(), kinds[i].flag) != 0)
-      return fail("joining the host's {} namespace: {}", kinds[i].name, io::errno_text(errno));
+      return fail(msg::lab::host_namespace_failed(kinds[i].name, io::errno_text(errno)));
   return {};
 }
 
 Result<pid_t> fork_in(const Lab& lab, const Host& host, const std::function<int()>& body) {
   const auto machine = machine_of(lab, host);
-  if (!machine)
-    return fail(ErrorKind::not_found, "{} is off: 'relevo lab power-on {}' switches it on", host.name, host.name);
+  if (!machine) return fail(ErrorKind::not_found, msg::lab::host_off(host.name));
   const auto outer = ::fork();
-  if (outer < 0) return fail("fork: {}", io::errno_text(errno));
+  if (outer < 0) return fail(msg::cli::fork_failed(io::errno_text(errno)));
   if (outer > 0) return outer;
   ::prctl(PR_SET_PDEATHSIG, SIGKILL);
   if (auto joined = join_host(*machine); !joined) ::_exit(print_error(joined.error()));
@@ -129,7 +131,7 @@ Result<int> exec_in(const Lab& lab, const Host& host, const std::vector<std::str
 Result<Captured> capture_in(const Lab& lab, const Host& host, const std::vector<std::string>& command,
                             std::chrono::milliseconds limit) {
   std::array<int, 2> pipe{};
-  if (::pipe2(pipe.data(), O_CLOEXEC) != 0) return fail("a pipe: {}", io::errno_text(errno));
+  if (::pipe2(pipe.data(), O_CLOEXEC) != 0) return fail(msg::lab::pipe_failed(io::errno_text(errno)));
   const io::Fd reader(pipe[0]);
   io::Fd writer(pipe[1]);
   const auto child = fork_in(lab, host, [&]() -> int {
@@ -152,7 +154,7 @@ Result<Captured> capture_in(const Lab& lab, const Host& host, const std::vector<
     if (polled == 0) {
       ::kill(*child, SIGKILL);
       wait_for(*child);
-      return fail(ErrorKind::timeout, "{} on {} did not end within {} ms", command[0], host.name, limit.count());
+      return fail(ErrorKind::timeout, msg::lab::command_timed_out(command[0], host.name, limit.count()));
     }
     const auto n = ::read(reader.get(), buffer.data(), buffer.size());
     if (n <= 0) break;
@@ -173,7 +175,7 @@ int exec_main(const std::vector<std::string>& args) {
   std::vector<std::string> words;
   if (const auto ended = options.parse_or_end({args.begin(), dashes}, words)) return *ended;
   if (dashes != args.end()) words.insert(words.end(), dashes + 1, args.end());
-  if (words.size() < 2) return print_usage_error("say where and what: relevo lab exec nodo1 -- ip address");
+  if (words.size() < 2) return print_usage_error(msg::lab::exec_arguments_missing());
   if (auto rights = check_rights(); !rights) return print_error(rights.error());
   const auto lab = load(name);
   if (!lab) return print_error(lab.error());

@@ -6,6 +6,7 @@
 #include "cli/lab/verb.hpp"
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/lab.hpp"
 
 namespace relevo::cli::lab {
 namespace {
@@ -43,8 +44,7 @@ Result<std::vector<std::string>> ports_meant(const Lab& lab, const std::vector<s
   for (std::uint32_t link = 0; link < lab.links; ++link) ports.push_back(port_of(*host, link));
   if (words.size() == 1) return ports;
   const auto number = parse_uint(words[1]);
-  if (!number || *number >= lab.links)
-    return fail(ErrorKind::invalid, "'{}' is no link of this lab: it has 0 to {}", words[1], lab.links - 1);
+  if (!number || *number >= lab.links) return fail(ErrorKind::invalid, msg::lab::invalid_link(words[1], lab.links - 1));
   return std::vector{ports[static_cast<std::size_t>(*number)]};
 }
 
@@ -90,7 +90,7 @@ int one_way_main(const std::vector<std::string>& args) {
                     1, args, [](const Lab& lab, Faults& faults, const auto& words) -> Status {
                       const auto sides = parse_sides(lab, words[0]);
                       if (!sides) return pass(sides.error());
-                      if (sides->size() != 2) return fail(ErrorKind::invalid, "one-way takes two sides: one-way 1:2");
+                      if (sides->size() != 2) return fail(ErrorKind::invalid, msg::lab::one_way_needs_two_sides());
                       for (const auto& from : sides->at(0))
                         for (const auto& to : sides->at(1)) faults.cuts.emplace(from.name, to.name);
                       return {};
@@ -117,8 +117,7 @@ int delay_main(const std::vector<std::string>& args) {
                       if (!host) return pass(host.error());
                       const auto time = parse_duration(words[1]);
                       if (!time || *time <= 0ms || *time > 10s)
-                        return fail(ErrorKind::invalid, "'{}' is no delay: write 5ms, up to 10s; 'heal' ends it",
-                                    words[1]);
+                        return fail(ErrorKind::invalid, msg::lab::invalid_delay(words[1]));
                       faults.delay_us[host->name] = static_cast<std::uint32_t>(time->count() * 1000);
                       return {};
                     });

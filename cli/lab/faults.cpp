@@ -8,6 +8,7 @@
 #include "cli/lab/store.hpp"
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/lab.hpp"
 
 namespace relevo::cli::lab {
 namespace {
@@ -26,9 +27,7 @@ Status apply_rules(const Lab& lab, const Faults& faults) {
   const auto netns = switch_namespace(lab);
   auto done = run_tool("ip", {"netns", "exec", netns, "nft", "-f", "-"}, nft_rules(lab, faults));
   if (done) return {};
-  return fail(ErrorKind::unsupported,
-              "{} (cuts and losses need nftables with its bridge family in the kernel, and the package nftables)",
-              done.error().message);
+  return fail(ErrorKind::unsupported, msg::lab::nftables_failed(done.error().reason));
 }
 
 Status apply_ports(const Lab& lab, const Faults& faults) {
@@ -57,9 +56,7 @@ Status apply_delay(const Lab& lab, const Host& host, const Faults& faults) {
       }
       const auto done = run_tool("tc", {"-n", netns, "qdisc", "replace", "dev", interface, "root", "netem", "delay",
                                         fmt::format("{}us", it->second), "limit", "100000"});
-      if (!done)
-        return fail(ErrorKind::unsupported, "this kernel cannot delay packets (it has no sch_netem): {}",
-                    done.error().message);
+      if (!done) return fail(ErrorKind::unsupported, msg::lab::netem_failed(done.error().reason));
     }
   }
   return {};
@@ -113,7 +110,7 @@ Result<Faults> load_faults(const Lab& lab) {
   const auto text = io::read_file(faults_path(lab), 1U << 20);
   if (!text) return faults;
   const auto json = nlohmann::json::parse(*text, nullptr, false);
-  if (!json.is_object()) return fail("{} is damaged: 'relevo lab heal' writes it anew", faults_path(lab));
+  if (!json.is_object()) return fail(msg::lab::fault_file_corrupt(faults_path(lab)));
   const auto list = [&](const char* key) {
     const auto it = json.find(key);
     return it != json.end() && it->is_array() ? *it : nlohmann::json::array();
@@ -157,17 +154,17 @@ Result<std::vector<std::vector<Host>>> parse_sides(const Lab& lab, const std::st
     for (const auto& word : split(side, ',')) {
       auto host = find_host(lab, std::string(trim(word)));
       if (!host) return pass(host.error());
-      if (!seen.insert(host->name).second) return fail(ErrorKind::invalid, "{} is named twice", host->name);
+      if (!seen.insert(host->name).second) return fail(ErrorKind::invalid, msg::lab::duplicate_host(host->name));
       hosts.push_back(std::move(*host));
     }
     sides.push_back(std::move(hosts));
   }
-  if (sides.size() < 2) return fail(ErrorKind::invalid, "'{}' has one side only: write both, as in 1:2,3", text);
+  if (sides.size() < 2) return fail(ErrorKind::invalid, msg::lab::partition_needs_two_sides(text));
   return sides;
 }
 
 Result<std::uint32_t> parse_loss(const std::string& text) {
-  const auto wrong = [&] { return fail(ErrorKind::invalid, "'{}' is no loss: write 10% or 2.5%, up to 100%", text); };
+  const auto wrong = [&] { return fail(ErrorKind::invalid, msg::lab::invalid_loss(text)); };
   auto number = std::string(trim(text));
   if (number.ends_with('%')) number.pop_back();
   const auto parts = split(number, '.');

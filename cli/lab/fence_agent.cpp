@@ -9,6 +9,7 @@
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
 #include "common/io/unix_path.hpp"
+#include "common/message/codes/lab.hpp"
 
 namespace relevo::cli::lab {
 namespace {
@@ -45,16 +46,16 @@ Result<std::string> send_power_request(const std::string& request) {
   const io::Fd socket(::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0));
   const auto address = io::unix_path(power_socket);
   if (!address || ::connect(socket.get(), address->get(), sizeof address->address) != 0)
-    return fail("there is no power switch here: only the nodes of a lab have one ('relevo lab up')");
+    return fail(msg::lab::power_switch_missing());
   ::send(socket.get(), request.data(), request.size(), MSG_NOSIGNAL);
   ::shutdown(socket.get(), SHUT_WR);
   const auto answer = read_to_end(socket.get());
   if (answer.starts_with("ok\n")) return answer.substr(3);
-  return fail("{}", answer.empty() ? "the power switch gave no answer" : answer);
+  return fail(answer.empty() ? msg::lab::power_switch_no_reply() : verbatim(answer));
 }
 
-int fail_with_usage(const std::string& text) {
-  print_usage_error(text);
+int fail_with_usage(const UserMessage& message) {
+  print_usage_error(message);
   return exit_failed;
 }
 
@@ -73,9 +74,8 @@ int fence_agent_main(const std::vector<std::string>& args) {
   }
   const bool needs_node = action == "on" || action == "off" || action == "reboot" || action == "status";
   if (!needs_node && action != "list" && action != "monitor")
-    return fail_with_usage(
-        fmt::format("'{}' is not a valid action. Use one of: on, off, reboot, status, list, monitor", action));
-  if (needs_node && node.empty()) return fail_with_usage("which node? -n nodo2");
+    return fail_with_usage(msg::lab::invalid_fence_action(action));
+  if (needs_node && node.empty()) return fail_with_usage(msg::lab::fence_target_missing());
   const auto answer = send_power_request(needs_node ? action + " " + node : "list");
   if (!answer) {
     print_error(answer.error());

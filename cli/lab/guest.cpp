@@ -25,6 +25,7 @@
 #include "cli/support/process.hpp"
 #include "common/io/file.hpp"
 #include "common/io/installation.hpp"
+#include "common/message/codes/lab.hpp"
 
 namespace relevo::cli::lab {
 namespace {
@@ -75,9 +76,9 @@ Status install(const Lab& lab, const Host& host, const std::string& key) {
 Status become_host(const Lab& lab, const Host& host) {
   const io::Fd netns(::open(netns_path(namespace_of(lab, host)).c_str(), O_RDONLY | O_CLOEXEC));
   if (!netns.valid() || ::setns(netns.get(), CLONE_NEWNET) != 0)
-    return fail("its network namespace: {}", io::errno_text(errno));
+    return fail(msg::lab::host_netns_failed(io::errno_text(errno)));
   const auto name = full_name(host);
-  if (::sethostname(name.data(), name.size()) != 0) return fail("its host name: {}", io::errno_text(errno));
+  if (::sethostname(name.data(), name.size()) != 0) return fail(msg::lab::hostname_failed(io::errno_text(errno)));
   const auto key = io::read_file(folder_of(lab.name) + "/authkey", 4096);
   if (!key) return pass(key.error());
   if (auto done = build_view(lab, host); !done) return done;
@@ -153,12 +154,12 @@ void start_services(const Lab& lab, const Host& host) {
 
 Result<pid_t> start_guest(const Lab& lab, const Host& host, int power_socket) {
   std::array<int, 2> pipe{};
-  if (::pipe2(pipe.data(), O_CLOEXEC) != 0) return fail("a pipe: {}", io::errno_text(errno));
+  if (::pipe2(pipe.data(), O_CLOEXEC) != 0) return fail(msg::lab::pipe_failed(io::errno_text(errno)));
   const io::Fd reader(pipe[0]);
   io::Fd writer(pipe[1]);
   constexpr unsigned long flags = CLONE_NEWNS | CLONE_NEWPID | CLONE_NEWUTS | CLONE_NEWIPC | SIGCHLD;
   const auto child = static_cast<pid_t>(::syscall(SYS_clone, flags, nullptr, nullptr, nullptr, 0));
-  if (child < 0) return fail("new namespaces: {} (a lab needs root)", io::errno_text(errno));
+  if (child < 0) return fail(msg::lab::namespace_creation_failed(io::errno_text(errno)));
   if (child == 0) {
     ::prctl(PR_SET_PDEATHSIG, SIGKILL);
     guest_main(lab, host, power_socket, writer.get());
@@ -170,7 +171,7 @@ Result<pid_t> start_guest(const Lab& lab, const Host& host, int power_socket) {
     text.append(buffer.data(), static_cast<std::size_t>(n));
   if (text == "ready") return child;
   ::waitpid(child, nullptr, 0);
-  return fail("{}", text.empty() ? "it died while it was being built" : text);
+  return fail(text.empty() ? msg::lab::init_exited_during_setup() : verbatim(text));
 }
 
 }  // namespace relevo::cli::lab

@@ -20,6 +20,8 @@
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/self.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/cli.hpp"
+#include "common/message/codes/lab.hpp"
 
 namespace relevo::cli::lab {
 namespace {
@@ -27,7 +29,7 @@ namespace {
 constexpr int report_fd = 3;  // where the keeper says "ready" or what went wrong
 
 /// Everything that the pipe brings until it is closed, for at most 20 s.
-std::string read_report(int fd) {
+Result<std::string> read_report(int fd) {
   std::string text;
   std::array<char, 1024> buffer{};
   pollfd ready{fd, POLLIN, 0};
@@ -36,7 +38,7 @@ std::string read_report(int fd) {
     if (n <= 0) return text;
     text.append(buffer.data(), static_cast<std::size_t>(n));
   }
-  return "no answer within 20 s";
+  return fail(msg::lab::keeper_timed_out());
 }
 
 /// In the child: becomes the keeper, detached from the caller's terminal and session.
@@ -58,18 +60,19 @@ std::string read_report(int fd) {
 
 Status start_keeper(const Lab& lab, const Host& host) {
   std::array<int, 2> pipe{};
-  if (::pipe2(pipe.data(), O_CLOEXEC) != 0) return fail("a pipe: {}", io::errno_text(errno));
+  if (::pipe2(pipe.data(), O_CLOEXEC) != 0) return fail(msg::lab::pipe_failed(io::errno_text(errno)));
   const io::Fd reader(pipe[0]);
   io::Fd writer(pipe[1]);
   const auto child = ::fork();
-  if (child < 0) return fail("fork: {}", io::errno_text(errno));
+  if (child < 0) return fail(msg::cli::fork_failed(io::errno_text(errno)));
   if (child == 0) become_keeper(lab, host, writer.get());
   writer.reset();
   int status = 0;
   while (::waitpid(child, &status, 0) < 0 && errno == EINTR) continue;
   const auto report = read_report(reader.get());
-  if (report == "ready") return {};
-  return fail("{} did not start: {}", host.name, report.empty() ? "its keeper died" : report);
+  if (!report) return fail(msg::lab::host_start_failed(host.name, report.error().reason));
+  if (*report == "ready") return {};
+  return fail(msg::lab::host_start_failed(host.name, report->empty() ? msg::lab::keeper_exited() : verbatim(*report)));
 }
 
 void report_and_close(std::string_view text) {
@@ -80,7 +83,7 @@ void report_and_close(std::string_view text) {
 }  // namespace
 
 Status switch_on(const Lab& lab, const Host& host) {
-  if (machine_of(lab, host)) return fail(ErrorKind::exists, "{} is on already", host.name);
+  if (machine_of(lab, host)) return fail(ErrorKind::exists, msg::lab::host_already_on(host.name));
   unplug(lab, host);  // leftovers of a host that died by itself
   auto done = plug_in(lab, host);
   if (done) done = apply_faults(lab);
@@ -91,12 +94,12 @@ Status switch_on(const Lab& lab, const Host& host) {
 
 Status switch_off(const Lab& lab, const Host& host) {
   const auto machine = machine_of(lab, host);
-  if (!machine) return fail(ErrorKind::not_found, "{} is off already", host.name);
+  if (!machine) return fail(ErrorKind::not_found, msg::lab::host_already_off(host.name));
   cut_cables(lab, host);
   send_signal(machine->init, SIGKILL);
   const auto gone = [&] { return !is_alive(machine->init) && !is_alive(machine->keeper); };
   if (!wait_until(gone, std::chrono::seconds(10), std::chrono::milliseconds(1)))
-    return fail(ErrorKind::timeout, "{}: its processes were killed and still are not gone", host.name);
+    return fail(ErrorKind::timeout, msg::lab::power_off_timed_out(host.name));
   return {};
 }
 
@@ -115,7 +118,7 @@ int keeper_main(const std::vector<std::string>& args) {
   const auto first = init ? identify(*init) : std::nullopt;
   const auto self = identify(::getpid());
   if (!first || !self) {
-    report_and_close(init ? "its first process died at once" : init.error().message);
+    report_and_close(init ? msg::lab::init_exited().text() : init.error().message);
     return exit_failed;
   }
   if (auto saved = save_machine(*lab, *host, {*first, *self}); !saved) {

@@ -17,6 +17,7 @@
 #include <cstring>
 
 #include "common/io/fd.hpp"
+#include "common/message/codes/lab.hpp"
 
 namespace relevo::cli::lab {
 namespace {
@@ -72,12 +73,12 @@ NamespaceId namespace_id(const std::string& path) {
 Status in_netns(const std::string& name, const std::function<Status()>& work) {
   const io::Fd home(::open("/proc/self/ns/net", O_RDONLY | O_CLOEXEC));
   const io::Fd there(::open(netns_path(name).c_str(), O_RDONLY | O_CLOEXEC));
-  if (!there.valid()) return fail(ErrorKind::not_found, "there is no network namespace '{}'", name);
+  if (!there.valid()) return fail(ErrorKind::not_found, msg::lab::netns_missing(name));
   if (!home.valid() || ::setns(there.get(), CLONE_NEWNET) != 0)
-    return fail(ErrorKind::permission, "entering the namespace {}: {}", name, io::errno_text(errno));
+    return fail(ErrorKind::permission, msg::lab::netns_enter_failed(name, io::errno_text(errno)));
   auto done = work();
   if (::setns(home.get(), CLONE_NEWNET) != 0 && done)
-    return fail("leaving the namespace {}: {}", name, io::errno_text(errno));
+    return fail(msg::lab::netns_leave_failed(name, io::errno_text(errno)));
   return done;
 }
 
@@ -87,11 +88,11 @@ Status set_interface(const std::string& netns, const std::string& interface, boo
     ifreq request{};
     interface.copy(request.ifr_name, IFNAMSIZ - 1);
     if (!socket.valid() || ::ioctl(socket.get(), SIOCGIFFLAGS, &request) != 0)
-      return fail(ErrorKind::not_found, "{} in {}: {}", interface, netns, io::errno_text(errno));
+      return fail(ErrorKind::not_found, msg::lab::interface_change_failed(interface, netns, io::errno_text(errno)));
     const auto flags = static_cast<unsigned>(static_cast<unsigned short>(request.ifr_flags));
     request.ifr_flags = static_cast<short>(up ? flags | IFF_UP : flags & ~static_cast<unsigned>(IFF_UP));
     if (::ioctl(socket.get(), SIOCSIFFLAGS, &request) != 0)
-      return fail("{} in {}: {}", interface, netns, io::errno_text(errno));
+      return fail(msg::lab::interface_change_failed(interface, netns, io::errno_text(errno)));
     return {};
   });
 }
@@ -100,7 +101,7 @@ Result<std::vector<InterfaceAddress>> addresses_in(const std::string& netns) {
   std::vector<InterfaceAddress> found;
   const auto done = in_netns(netns, [&]() -> Status {
     ifaddrs* list = nullptr;
-    if (::getifaddrs(&list) != 0) return fail("addresses in {}: {}", netns, io::errno_text(errno));
+    if (::getifaddrs(&list) != 0) return fail(msg::lab::address_list_failed(netns, io::errno_text(errno)));
     for (const auto* entry = list; entry; entry = entry->ifa_next)
       if (InterfaceAddress address; read_entry(*entry, address)) found.push_back(address);
     ::freeifaddrs(list);

@@ -8,6 +8,7 @@
 #include "cli/lab/start_cluster.hpp"
 #include "cli/lab/verb.hpp"
 #include "cli/support/output.hpp"
+#include "common/message/codes/lab.hpp"
 
 namespace relevo::cli::lab {
 namespace {
@@ -16,7 +17,7 @@ using Words = std::vector<std::string>;
 
 Result<Machine> running_machine(const Lab& lab, const Host& host) {
   if (auto machine = machine_of(lab, host)) return *machine;
-  return fail(ErrorKind::not_found, "{} is off: 'relevo lab power-on {}' switches it on", host.name, host.name);
+  return fail(ErrorKind::not_found, msg::lab::host_off(host.name));
 }
 
 /// One host named by the first word, under the lab's lock.

@@ -16,6 +16,8 @@
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/io/unix_path.hpp"
+#include "common/message/codes/general.hpp"
+#include "common/message/codes/lab.hpp"
 
 namespace relevo::cli::lab {
 namespace {
@@ -32,10 +34,10 @@ Status set_power(const Lab& lab, const Host& host, bool on, const Host* requeste
   if (!lock) return pass(lock.error());
   if (!load(lab.name)) {
     lock->remove();  // the lab was removed in the meantime, so do not leave the lock file behind
-    return fail(ErrorKind::not_found, "the lab is gone");
+    return fail(ErrorKind::not_found, msg::lab::removed());
   }
   // If two nodes fence each other, the first request wins. The second comes from a node that is now off.
-  if (requester && !machine_of(lab, *requester)) return fail("{} is off itself", requester->name);
+  if (requester && !machine_of(lab, *requester)) return fail(msg::lab::requester_off(requester->name));
   if (machine_of(lab, host).has_value() == on) return {};
   return on ? switch_on(lab, host) : switch_off(lab, host);
 }
@@ -50,10 +52,10 @@ Result<std::string> execute_power_request(const Lab& lab, const Host& requester,
     return all;
   }
   if (action != "on" && action != "off" && action != "reboot" && action != "status")
-    return fail(ErrorKind::invalid, "the power switch knows no '{}'", action);
+    return fail(ErrorKind::invalid, msg::lab::unknown_power_action(action));
   const auto host = find_host(lab, target);
   if (!host) return pass(host.error());
-  if (host->role != Host::Role::node) return fail(ErrorKind::invalid, "{} is no node", host->name);
+  if (host->role != Host::Role::node) return fail(ErrorKind::invalid, msg::lab::not_a_node(host->name));
   if (action != "status")
     if (auto done = set_power(lab, *host, action == "on", &requester); !done) return pass(done.error());
   return power_status_line(lab, *host);
@@ -85,7 +87,7 @@ std::string read_to_end(int fd) {
 
 Result<io::Fd> make_power_socket() {
   io::Fd socket(::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0));
-  if (!socket.valid()) return fail("a socket: {}", io::errno_text(errno));
+  if (!socket.valid()) return fail(msg::lab::socket_failed(io::errno_text(errno)));
   return socket;
 }
 
@@ -95,7 +97,7 @@ Status bind_power_socket(int socket) {
   const auto address = io::unix_path(path);
   if (!address) return pass(address.error());
   if (::bind(socket, address->get(), sizeof address->address) != 0 || ::listen(socket, 8) != 0)
-    return fail("{}: {}", path, io::errno_text(errno));
+    return fail(msg::general::context(path, io::errno_text(errno)));
   return {};
 }
 

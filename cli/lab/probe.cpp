@@ -21,6 +21,7 @@
 #include "cli/lab/enter.hpp"
 #include "common/base/address.hpp"
 #include "common/base/bytes.hpp"
+#include "common/message/codes/lab.hpp"
 
 namespace relevo::cli::lab {
 
@@ -124,7 +125,7 @@ int Probe::body(Shared& shared, const std::string& text) {
 
 Result<std::unique_ptr<Probe>> Probe::start(const Lab& lab, const Host& client, const std::string& address) {
   void* memory = ::mmap(nullptr, sizeof(Shared), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-  if (memory == MAP_FAILED) return fail("shared memory: {}", io::errno_text(errno));
+  if (memory == MAP_FAILED) return fail(msg::lab::shared_memory_failed(io::errno_text(errno)));
   auto* shared = new (memory) Shared;
   const auto child = fork_in(lab, client, [&] { return body(*shared, address); });
   if (!child) {

@@ -8,6 +8,7 @@
 
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/lab.hpp"
 
 namespace relevo::cli::lab {
 namespace {
@@ -51,7 +52,7 @@ Status stop_all(const ProcessId& init) {
     return stopped;
   };
   if (wait_until(all_stopped, std::chrono::seconds(5), std::chrono::milliseconds(1))) return {};
-  return fail(ErrorKind::timeout, "some processes did not stop within 5 s");
+  return fail(ErrorKind::timeout, msg::lab::pause_timed_out());
 }
 
 void continue_all(const ProcessId& init) {

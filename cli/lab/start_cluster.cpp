@@ -10,6 +10,8 @@
 #include "cli/lab/interrupt.hpp"
 #include "cli/support/self.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/cli.hpp"
+#include "common/message/codes/lab.hpp"
 
 namespace relevo::cli::lab {
 namespace {
@@ -34,7 +36,7 @@ Status start_all(const Lab& lab, const std::vector<Host>& nodes) {
   std::vector<std::pair<pid_t, Host>> children;
   for (const auto& node : nodes) {
     const auto child = ::fork();
-    if (child < 0) return fail("fork: {}", io::errno_text(errno));
+    if (child < 0) return fail(msg::cli::fork_failed(io::errno_text(errno)));
     if (child == 0) {
       const auto done = relevo_on(lab, node, {"cluster", "start", "--no-wait"});
       if (!done) static_cast<void>(!::write(2, (done.error().message + "\n").c_str(), done.error().message.size() + 1));
@@ -46,7 +48,7 @@ Status start_all(const Lab& lab, const std::vector<Host>& nodes) {
   for (const auto& [child, node] : children) {
     int status = 0;
     while (::waitpid(child, &status, 0) < 0 && errno == EINTR) continue;
-    if (status != 0 && result) result = fail("the cluster did not start on {}", node.name);
+    if (status != 0 && result) result = fail(msg::lab::cluster_start_failed(node.name));
   }
   return result;
 }
@@ -56,7 +58,7 @@ Status make_vip(const Lab& lab, const Host& node) {
   auto done = relevo_on(lab, node,
                         {"resource", "create", "VIP", "ocf:heartbeat:IPaddr2", "ip=" + parts[0],
                          "cidr_netmask=" + parts[1], "op", "monitor", "interval=10s"});
-  if (!done) return in_context(done.error(), "making the virtual IP");
+  if (!done) return in_context(done.error(), msg::lab::vip_creation_failed());
   return {};
 }
 
@@ -68,7 +70,7 @@ Result<std::string> relevo_on(const Lab& lab, const Host& host, const std::vecto
   command.insert(command.end(), args.begin(), args.end());
   auto done = capture_in(lab, host, command, limit);
   if (!done) return pass(done.error());
-  if (done->exit_code != 0) return fail("{}: relevo {}: {}", host.name, join(args, " "), trim(done->out));
+  if (done->exit_code != 0) return fail(msg::lab::command_failed(host.name, join(args, " "), trim(done->out)));
   return std::move(done->out);
 }
 
@@ -87,9 +89,8 @@ Status start_cluster(const Lab& lab, const std::function<void(const std::string&
   for (const auto& node : nodes)
     if (!wait_until([&] { return interrupted() || sees_all(lab, node); }, std::chrono::seconds(30),
                     std::chrono::milliseconds(50)))
-      return fail(ErrorKind::timeout, "{} does not see one quorate ring of {} nodes within 30 s: {}", node.name,
-                  lab.nodes, "'relevo lab exec " + node.name + " -- relevo cluster status' says more");
-  if (interrupted()) return fail("interrupted");
+      return fail(ErrorKind::timeout, msg::lab::cluster_not_formed(node.name, lab.nodes));
+  if (interrupted()) return fail(msg::lab::interrupted());
   tell(fmt::format("one ring of {} nodes, with quorum", nodes.size()));
   auto set = relevo_on(lab, nodes[0], {"property", "set", "stonith-enabled=false"});
   if (!set) return pass(set.error());

@@ -11,6 +11,7 @@
 #include <nlohmann/json.hpp>
 
 #include "common/io/file.hpp"
+#include "common/message/codes/lab.hpp"
 
 namespace relevo::cli::lab {
 namespace {
@@ -44,7 +45,7 @@ Result<Lock> Lock::take(const std::string& lab, std::chrono::milliseconds limit)
     return fd.valid() && ::flock(fd.get(), LOCK_EX | LOCK_NB) == 0 && same_file(fd.get(), path);
   };
   if (!wait_until(attempt, limit, std::chrono::milliseconds(20)))
-    return fail(ErrorKind::try_again, "another command is at work on lab '{}'", lab);
+    return fail(ErrorKind::try_again, msg::lab::locked(lab));
   return Lock(std::move(fd), path);
 }
 
@@ -56,8 +57,8 @@ Result<Lab> load(const std::string& name) {
   if (auto named = check_lab_name(name); !named) return pass(named.error());
   const auto text = io::read_file(description_path(name), 1U << 20);
   if (!text)
-    return fail(ErrorKind::not_found, "no lab '{}' is up: make one with 'relevo lab up{}'", name,
-                name == "lab" ? "" : " --name " + name);
+    return fail(ErrorKind::not_found,
+                msg::lab::not_found(name, name == "lab" ? "relevo lab up" : "relevo lab up --name " + name));
   auto lab = lab_from_json(*text);
   if (!lab) return in_context(lab.error(), description_path(name));
   return lab;

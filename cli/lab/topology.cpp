@@ -6,13 +6,14 @@
 
 #include "common/base/address.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/lab.hpp"
 
 namespace relevo::cli::lab {
 
 Status check_lab_name(const std::string& name) {
   const auto allowed = [](char c) { return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-'; };
   if (name.empty() || name.size() > 40 || name[0] == '-' || !std::all_of(name.begin(), name.end(), allowed))
-    return fail(ErrorKind::invalid, "'{}' cannot name a lab: lower-case letters, digits and dashes, at most 40", name);
+    return fail(ErrorKind::invalid, msg::lab::invalid_name(name));
   return {};
 }
 
@@ -21,14 +22,13 @@ Status check_vip(const Lab& lab) {
   const auto parts = split(lab.vip, '/');
   const auto address = parse_ip(parts[0]);
   const auto prefix = parts.size() == 2 ? parse_uint(parts[1]) : std::nullopt;
-  if (!address || !prefix)
-    return fail(ErrorKind::invalid, "--vip takes ADDRESS/PREFIX, for example 172.31.0.100/16, not '{}'", lab.vip);
+  if (!address || !prefix) return fail(ErrorKind::invalid, msg::lab::invalid_vip(lab.vip));
   const auto most = address->family == Address::Family::v4 ? 32U : 128U;
-  if (*prefix == 0 || *prefix > most) return fail(ErrorKind::invalid, "--vip: the prefix goes from 1 to {}", most);
+  if (*prefix == 0 || *prefix > most) return fail(ErrorKind::invalid, msg::lab::invalid_vip_prefix(most));
   for (const auto& host : hosts_of(lab))
     for (std::uint32_t link = 0; link < lab.links; ++link)
       if (address_of(host, link) == parts[0])
-        return fail(ErrorKind::invalid, "--vip: {} is the address of {} itself", parts[0], host.name);
+        return fail(ErrorKind::invalid, msg::lab::vip_is_host_address(parts[0], host.name));
   return {};
 }
 
@@ -48,7 +48,7 @@ Result<Host> find_host(const Lab& lab, const std::string& word) {
       return std::move(host);
     names.push_back(host.name);
   }
-  return fail(ErrorKind::not_found, "lab '{}' has no host '{}': it has {}", lab.name, word, join(names, ", "));
+  return fail(ErrorKind::not_found, msg::lab::unknown_host(lab.name, word, join(names, ", ")));
 }
 
 std::string full_name(const Host& host) { return host.name + ".example.com"; }
@@ -78,7 +78,7 @@ nlohmann::json to_json(const Lab& lab) {
 
 Result<Lab> lab_from_json(const std::string& text) {
   const auto json = nlohmann::json::parse(text, nullptr, false);
-  if (!json.is_object()) return fail("it is no lab's description");
+  if (!json.is_object()) return fail(msg::lab::invalid_description());
   Lab lab;
   const auto number = [&](const char* key, std::uint64_t fallback) {
     const auto it = json.find(key);

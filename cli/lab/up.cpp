@@ -15,6 +15,9 @@
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/output.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/cli.hpp"
+#include "common/message/codes/general.hpp"
+#include "common/message/codes/lab.hpp"
 
 namespace relevo::cli::lab {
 namespace {
@@ -24,14 +27,14 @@ Status make_folder(const Lab& lab) {
   const auto folder = folder_of(lab.name);
   if (auto made = io::make_directories(folder, 0711); !made) return made;
   if (::mount("tmpfs", folder.c_str(), "tmpfs", MS_NODEV, "mode=0711") != 0)
-    return fail(ErrorKind::permission, "{}: {}", folder, io::errno_text(errno));
+    return fail(ErrorKind::permission, msg::general::context(folder, io::errno_text(errno)));
   return {};
 }
 
 Status make_key(const Lab& lab) {
   std::array<char, 256> key{};
   if (::getrandom(key.data(), key.size(), 0) != static_cast<ssize_t>(key.size()))
-    return fail("random bytes: {}", io::errno_text(errno));
+    return fail(msg::cli::random_bytes_failed(io::errno_text(errno)));
   return io::write_file_durably(folder_of(lab.name) + "/authkey", {key.data(), key.size()}, 0400);
 }
 
@@ -43,11 +46,11 @@ Status build(Lab& lab, const std::function<void(const std::string&)>& tell) {
   for (const auto& host : hosts_of(lab)) {
     if (auto done = switch_on(lab, host); !done) return done;
     tell(fmt::format("{:<7} {:<18} {}", host.name, namespace_of(lab, host), address_of(host, 0)));
-    if (interrupted()) return fail("interrupted");
+    if (interrupted()) return fail(msg::lab::interrupted());
   }
   if (!lab.bare)
     if (auto done = start_cluster(lab, tell); !done) return done;
-  if (interrupted()) return fail("interrupted");
+  if (interrupted()) return fail(msg::lab::interrupted());
   lab.ready = true;
   return save(lab);
 }
@@ -66,9 +69,7 @@ Status bring_up(Lab lab, const std::function<void(const std::string&)>& tell) {
   auto lock = Lock::take(lab.name, std::chrono::seconds(10));
   if (!lock) return pass(lock.error());
   // sweep() skips a lab whose lock is busy, so the remains of a killed command may still be here.
-  if (!is_orphan(lab.name))
-    return fail(ErrorKind::exists, "lab '{}' is up already: 'relevo lab down --name {}' removes it", lab.name,
-                lab.name);
+  if (!is_orphan(lab.name)) return fail(ErrorKind::exists, msg::lab::already_exists(lab.name));
   static_cast<void>(take_down(lab.name));  // namespaces whose records are gone
   auto built = build(lab, tell);
   if (!built) {
@@ -90,11 +91,10 @@ int up_main(const std::vector<std::string>& args) {
   options.flag("--systemd", "the nodes boot a real systemd, with the cluster's units", lab.systemd);
   options.flag("--dns", "a name server too: www.example.com is the virtual IP", lab.dns);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
-  if (lab.bare && !lab.vip.empty())
-    return print_usage_error("--vip makes a cluster resource and --bare makes no cluster: choose one");
+  if (lab.bare && !lab.vip.empty()) return print_usage_error(msg::lab::vip_needs_cluster());
   defer_interrupts();
   const auto up = bring_up(lab, [](const std::string& line) { print_line(line); });
-  if (interrupted() && !up) return print_error({"interrupted; what was made of the lab is removed again"});
+  if (interrupted() && !up) return print_error(Error(msg::lab::creation_interrupted()));
   if (!up) return print_error(up.error());
   say("Lab '{}' is up. Try: relevo lab exec{} nodo1 -- {}", lab.name, lab.name == "lab" ? "" : " --name " + lab.name,
       lab.bare ? "ip address" : "crm_mon -1");

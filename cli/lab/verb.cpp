@@ -6,14 +6,13 @@
 #include "cli/lab/store.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/output.hpp"
+#include "common/message/codes/lab.hpp"
 
 namespace relevo::cli::lab {
 
 Status check_rights() {
   if (::geteuid() == 0) return {};
-  return fail(ErrorKind::permission,
-              "a lab makes network and mount namespaces, which only root may here. Run it as root, or in a shell with "
-              "namespaces of its own: unshare -Urmnpf --mount-proc sh -c 'mount -t tmpfs tmpfs /run && exec bash'");
+  return fail(ErrorKind::permission, msg::lab::root_required());
 }
 
 Options lab_options(const VerbText& text, std::string& name) {

@@ -14,23 +14,25 @@
 #include "common/base/text.hpp"
 #include "common/io/fd.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/general.hpp"
+#include "common/message/codes/lab.hpp"
 
 namespace relevo::cli::lab {
 namespace {
 
 namespace fs = std::filesystem;
 
-Status check(int result, std::string_view what) {
+Status check(int result, std::string_view path) {
   if (result == 0) return {};
-  return fail("{}: {}", what, io::errno_text(errno));
+  return fail(msg::general::context(path, io::errno_text(errno)));
 }
 
 Status set_read_only(int folder, const char* path, bool read_only) {
   mount_attr attributes{};
   (read_only ? attributes.attr_set : attributes.attr_clr) = MOUNT_ATTR_RDONLY;
   const auto flags = static_cast<unsigned>(AT_RECURSIVE) | (*path == '\0' ? static_cast<unsigned>(AT_EMPTY_PATH) : 0U);
-  return check(::mount_setattr(folder, path, flags, &attributes, sizeof attributes),
-               fmt::format("changing the mount {}", path));
+  if (::mount_setattr(folder, path, flags, &attributes, sizeof attributes) == 0) return {};
+  return fail(msg::lab::mount_change_failed(path, io::errno_text(errno)));
 }
 
 /// mountinfo writes a blank in a path as \040.
@@ -132,11 +134,11 @@ Status mount_kernel_views() {
 
 Status build_view(const Lab& lab, const Host& host) {
   const auto disk = disk_of(lab.name, host.name);
-  if (auto done = check(::mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr), "making mounts private"); !done)
-    return done;
+  if (::mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0)
+    return fail(msg::lab::private_mounts_failed(io::errno_text(errno)));
   const auto tree_path = shared_tree();
   const io::Fd tree(::open_tree(AT_FDCWD, tree_path.c_str(), OPEN_TREE_CLONE | OPEN_TREE_CLOEXEC | AT_RECURSIVE));
-  if (!tree.valid()) return fail("{}: {}", tree_path, io::errno_text(errno));
+  if (!tree.valid()) return fail(msg::general::context(tree_path, io::errno_text(errno)));
   for (const std::string folder : {"/etc", "/var"})
     if (auto done = mount_persistent(folder, disk + folder); !done) return done;
   if (auto done = set_read_only(AT_FDCWD, "/", true); !done) return done;

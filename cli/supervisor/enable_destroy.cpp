@@ -15,6 +15,8 @@
 #include "cli/support/output.hpp"
 #include "common/io/fd.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/general.hpp"
+#include "common/message/codes/supervisor.hpp"
 
 namespace relevo::cli::supervisor {
 namespace {
@@ -32,7 +34,8 @@ Status set_enabled(const io::Root& root, bool enabled) {
   }
   std::error_code error;
   if (!enabled) fs::remove(boot_marker(root), error);
-  if (!enabled) return error ? fail(ErrorKind::permission, "{}: {}", boot_marker(root), error.message()) : Status{};
+  if (!enabled)
+    return error ? fail(ErrorKind::permission, msg::general::context(boot_marker(root), error.message())) : Status{};
   if (auto made = io::make_directories(root.state_dir(), 0755); !made) return made;
   return io::write_file_durably(boot_marker(root), "", 0644);
 }
@@ -57,8 +60,7 @@ Status move_to_backup(const std::string& from, const std::string& to) {
   fs::copy(from, to, fs::copy_options::recursive | fs::copy_options::overwrite_existing, error);
   if (error) {
     fs::remove(to, ignored);  // a truncated copy
-    return fail("cannot back up {} to {}: {}. It was not removed. Correct the cause and run the command again", from,
-                to, error.message());
+    return fail(msg::supervisor::backup_failed(from, to, error.message()));
   }
   fs::remove_all(from, ignored);
   return {};
@@ -95,7 +97,7 @@ Status back_up_cluster_files(const io::Root& root) {
   for (const auto& path : all)
     if (auto moved = move_to_backup(path, backup_path(path)); !moved) return moved;
   for (const auto& file : configs)
-    if (fs::exists(file, error)) return fail(ErrorKind::permission, "{} cannot be removed", file);
+    if (fs::exists(file, error)) return fail(ErrorKind::permission, msg::supervisor::remove_failed(file));
   fs::remove(incomplete, error);
   return {};
 }

@@ -11,6 +11,8 @@
 #include "cli/support/process.hpp"
 #include "common/io/file.hpp"
 #include "common/io/installation.hpp"
+#include "common/message/codes/cli.hpp"
+#include "common/message/codes/supervisor.hpp"
 
 namespace relevo::cli::supervisor {
 
@@ -19,7 +21,7 @@ Status start_supervisor(const io::Root& root, bool stop_only) {
     if (auto made = io::make_directories(directory, 0755); !made) return made;
   const auto log = root.log_dir() + "/supervisor.log";
   const auto child = ::fork();
-  if (child < 0) return fail("fork: {}", io::errno_text(errno));
+  if (child < 0) return fail(msg::cli::fork_failed(io::errno_text(errno)));
   if (child == 0) {
     ::setsid();
     if (::fork() != 0) ::_exit(0);
@@ -38,7 +40,7 @@ Status start_supervisor(const io::Root& root, bool stop_only) {
   if (wait_until([&] { return live_supervisor(root) || (stop_only && !any_daemon(what_runs(root))); },
                  std::chrono::seconds(5)))
     return {};
-  return fail("the supervisor did not start: see {}", log);
+  return fail(msg::supervisor::start_failed(log));
 }
 
 }  // namespace relevo::cli::supervisor

@@ -11,6 +11,7 @@
 
 #include "common/base/text.hpp"
 #include "common/io/unix_path.hpp"
+#include "common/message/codes/general.hpp"
 
 namespace relevo::cli::supervisor {
 
@@ -28,7 +29,7 @@ Result<NotifySocket> NotifySocket::listen(const std::string& path) {
   ::unlink(path.c_str());
   if (!bound.socket_.valid() || ::setsockopt(bound.fd(), SOL_SOCKET, SO_PASSCRED, &on, sizeof on) != 0 ||
       ::bind(bound.fd(), address->get(), sizeof(sockaddr_un)) != 0 || ::chmod(path.c_str(), 0600) != 0)
-    return fail("{}: {}", path, io::errno_text(errno));
+    return fail(msg::general::context(path, io::errno_text(errno)));
   return bound;
 }
 

@@ -11,6 +11,7 @@
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/io/installation.hpp"
+#include "common/message/codes/supervisor.hpp"
 
 namespace relevo::cli::supervisor {
 namespace {
@@ -47,10 +48,9 @@ std::set<std::string> other_stack_daemons() {
 Status check_no_other_stack() {
   const auto found = other_stack_daemons();
   if (found.empty()) return {};
-  return fail(ErrorKind::exists,
-              "{} runs on this node, and two clusters would hold the same addresses: 'relevo migrate check' tells how "
-              "this one takes over, 'systemctl disable --now pacemaker corosync' ends the other",
-              join({found.begin(), found.end()}, " and "));
+  const auto programs =
+      found.size() == 1 ? verbatim(*found.begin()) : msg::supervisor::two_programs(*found.begin(), *found.rbegin());
+  return fail(ErrorKind::exists, msg::supervisor::other_stack_running(programs));
 }
 
 int check_other_stack_main(const std::vector<std::string>&) {

@@ -8,6 +8,7 @@
 
 #include "common/io/fd.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/supervisor.hpp"
 
 namespace relevo::cli::supervisor {
 namespace {
@@ -29,17 +30,12 @@ std::string config_path(const io::Root& root) {
 
 Result<config::ClusterConfig> check_config(const io::Root& root) {
   const auto path = config_path(root);
-  if (!io::file_exists(path))
-    return fail(ErrorKind::not_found,
-                "there is no {}: this node belongs to no cluster yet "
-                "(write the file, or make a cluster with 'pcs cluster setup')",
-                path);
+  if (!io::file_exists(path)) return fail(ErrorKind::not_found, msg::supervisor::config_missing(path));
   const auto text = io::read_file(path, 1U << 20);
   if (!text) return pass(text.error());
   auto config = config::parse_cluster_config(*text, path);
   if (!config) return pass(config.error());
-  if (config->nodes.empty())
-    return fail(ErrorKind::invalid, "{}: the nodelist is empty: name every node with its ring0_addr and nodeid", path);
+  if (config->nodes.empty()) return fail(ErrorKind::invalid, msg::supervisor::nodelist_empty(path));
   return config;
 }
 
@@ -47,17 +43,15 @@ Status check_key(const io::Root& root, const config::ClusterConfig& config) {
   const auto path = key_path(root, config);
   struct stat info{};
   if (::lstat(path.c_str(), &info) != 0)
-    return fail(ErrorKind::not_found, "{}: {}: make the key with 'relevo keygen' on one node and copy it to the others",
-                path, io::errno_text(errno));
-  if (!S_ISREG(info.st_mode)) return fail(ErrorKind::invalid, "{} is no plain file: put the key itself there", path);
+    return fail(ErrorKind::not_found, msg::supervisor::key_missing(path, io::errno_text(errno)));
+  if (!S_ISREG(info.st_mode)) return fail(ErrorKind::invalid, msg::supervisor::key_not_regular_file(path));
   if ((info.st_mode & 077) != 0)
-    return fail(ErrorKind::permission, "{} may be read by others than its owner (mode {:04o}): 'chmod 400 {}'", path,
-                info.st_mode & 07777, path);
+    return fail(ErrorKind::permission,
+                msg::supervisor::key_mode_too_open(path, fmt::format("{:04o}", info.st_mode & 07777)));
   if (info.st_uid != 0 && info.st_uid != ::geteuid())
-    return fail(ErrorKind::permission, "{} belongs to user {}: 'chown root {}'", path, info.st_uid, path);
+    return fail(ErrorKind::permission, msg::supervisor::key_wrong_owner(path, info.st_uid));
   if (info.st_size < 32 || info.st_size > 65536)
-    return fail(ErrorKind::invalid, "{} has {} bytes: a key has 32 to 4096; copy it again from a node that works", path,
-                info.st_size);
+    return fail(ErrorKind::invalid, msg::supervisor::key_wrong_size(path, info.st_size));
   return {};
 }
 

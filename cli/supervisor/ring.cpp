@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "common/io/loop.hpp"
+#include "common/message/codes/supervisor.hpp"
 #include "resmgr/cib/notices.hpp"
 #include "resmgr/client/client.hpp"
 
@@ -17,10 +18,10 @@ std::string text_in(const nlohmann::json& json, const char* key) {
 
 }  // namespace
 
-Result<std::string> converse(const io::Root& root, Duration limit, const char* late,
+Result<std::string> converse(const io::Root& root, Duration limit, const UserMessage& timeout_message,
                              const std::function<void(membership::Client&, const Answered&)>& ask) {
   io::Loop loop;
-  Result<std::string> answer = fail(ErrorKind::timeout, "{}", late);
+  Result<std::string> answer = fail(ErrorKind::timeout, timeout_message);
   auto client = membership::Client::connect(loop, root.membership_socket(), {});
   if (!client) return pass(client.error());
   ask(**client, [&](Result<std::string> result) {
@@ -34,11 +35,11 @@ Result<std::string> converse(const io::Root& root, Duration limit, const char* l
 }
 
 Result<nlohmann::json> ask_ring(const io::Root& root, Duration limit) {
-  const auto text = converse(root, limit, "the membership daemon did not answer in time",
+  const auto text = converse(root, limit, msg::supervisor::membership_timed_out(),
                              [](auto& client, const Answered& done) { client.report("status", done); });
   if (!text) return pass(text.error());
   auto json = nlohmann::json::parse(*text, nullptr, false);
-  if (!json.is_object()) return fail(unreadable_report);
+  if (!json.is_object()) return fail(msg::supervisor::membership_report_unreadable());
   return json;
 }
 
@@ -50,11 +51,11 @@ RingSummary summarize(const nlohmann::json& report) {
   summary.state = text_in(report, "state");
   if (const auto quorum = report.find("quorum"); quorum != report.end() && quorum->is_object()) {
     summary.quorate = quorum->value("quorate", false);
-    summary.quorum_reason = text_in(*quorum, "reason");
+    summary.quorum_reason = verbatim(text_in(*quorum, "reason"));
   }
   if (const auto troubles = report.find("troubles"); troubles != report.end() && troubles->is_array())
     for (const auto& trouble : *troubles)
-      if (trouble.is_string()) summary.troubles.push_back(trouble.get<std::string>());
+      if (trouble.is_string()) summary.troubles.push_back(verbatim(trouble.get<std::string>()));
   const auto nodes = report.find("nodes");
   if (nodes == report.end() || !nodes->is_array()) return summary;
   for (const auto& node : *nodes) {
@@ -80,7 +81,7 @@ bool resmgr_has_quorum(const io::Root& root) {
   return snapshot && snapshot->quorate && snapshot->synced;
 }
 
-std::vector<std::string> safe_mode_notices(const io::Root& root) {
+std::vector<UserMessage> safe_mode_notices(const io::Root& root) {
   auto client = resmgr::Client::connect(root.resmgr_socket(), std::chrono::seconds(3));
   const auto snapshot = client ? client->snapshot() : Result<resmgr::Snapshot>(pass(client.error()));
   if (!snapshot) return {};

@@ -13,11 +13,9 @@ namespace relevo::cli::supervisor {
 
 using Answered = std::function<void(Result<std::string>)>;
 /// Connects to the daemon, lets `ask` send one request, and waits until that has called back.
-/// Errors: not_connected; permission; timeout, in the words of `late`; what the daemon answers.
-Result<std::string> converse(const io::Root& root, Duration limit, const char* late,
+/// Errors: not_connected; permission; timeout, with `timeout_message`; what the daemon answers.
+Result<std::string> converse(const io::Root& root, Duration limit, const UserMessage& timeout_message,
                              const std::function<void(membership::Client&, const Answered&)>& ask);
-/// What is said of a report that is none.
-constexpr const char unreadable_report[] = "the membership daemon's report cannot be read";
 
 /// The daemon's own report, as it gives it to tools. Errors: not_connected, timeout.
 Result<nlohmann::json> ask_ring(const io::Root& root, Duration limit);
@@ -29,11 +27,11 @@ struct RingSummary {
   std::string ring;   ///< rep.seq
   std::string state;  ///< operational, gather ...
   bool quorate = false;
-  std::string quorum_reason;
+  UserMessage quorum_reason;
   std::vector<std::string> members;  ///< names
   std::vector<std::string> missing;  ///< configured and not in the ring
   bool has_joining_peer = false;     ///< a node that is reachable is not in the ring
-  std::vector<std::string> troubles; ///< what the daemon says of itself that somebody should look at
+  std::vector<UserMessage> troubles;  ///< what the daemon says of itself that somebody should look at
 };
 [[nodiscard]] RingSummary summarize(const nlohmann::json& report);
 
@@ -43,6 +41,6 @@ struct RingSummary {
 [[nodiscard]] bool resmgr_has_quorum(const io::Root& root);
 /// Returns the notices of all nodes if a resource manager is in safe mode. It does not run the scheduler, so it works
 /// on a configuration that crashes the other status commands.
-[[nodiscard]] std::vector<std::string> safe_mode_notices(const io::Root& root);
+[[nodiscard]] std::vector<UserMessage> safe_mode_notices(const io::Root& root);
 
 }  // namespace relevo::cli::supervisor

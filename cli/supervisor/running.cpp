@@ -14,6 +14,7 @@
 #include "common/io/fd.hpp"
 #include "common/io/file.hpp"
 #include "common/io/unix_path.hpp"
+#include "common/message/codes/general.hpp"
 
 namespace relevo::cli::supervisor {
 namespace {
@@ -63,18 +64,18 @@ Status write_running(const io::Root& root, const Running& running) {
       {"pid", running.supervisor.pid}, {"start", running.supervisor.start}, {"stopping", running.stopping}};
   for (std::size_t i = 0; i < daemon_names.size(); ++i) {
     const auto& daemon = running.daemons[i];
-    json[daemon_names[i]] = {{"pid", daemon.process.pid},   {"start", daemon.process.start},
-                             {"restarts", daemon.restarts}, {"quick_deaths", daemon.quick_deaths},
-                             {"hangs", daemon.hangs},       {"speaks", daemon.speaks},
-                             {"last_end", daemon.last_end}};
+    json[daemon_names[i]] = {
+        {"pid", daemon.process.pid},           {"start", daemon.process.start}, {"restarts", daemon.restarts},
+        {"quick_deaths", daemon.quick_deaths}, {"hangs", daemon.hangs},         {"speaks", daemon.speaks},
+        {"last_end", daemon.last_end.text()}};
   }
   const auto text = json.dump() + "\n";
   const auto temporary = supervisor_file(root) + ".new";
   io::Fd fd(::open(temporary.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0644));
   if (!fd.valid() || ::write(fd.get(), text.data(), text.size()) != static_cast<ssize_t>(text.size()))
-    return fail("{}: {}", temporary, io::errno_text(errno));
+    return fail(msg::general::context(temporary, io::errno_text(errno)));
   if (::rename(temporary.c_str(), supervisor_file(root).c_str()) != 0)
-    return fail("{}: {}", supervisor_file(root), io::errno_text(errno));
+    return fail(msg::general::context(supervisor_file(root), io::errno_text(errno)));
   return {};
 }
 
@@ -96,7 +97,7 @@ std::optional<Running> read_running(const io::Root& root) {
     daemon.hangs = static_cast<std::uint32_t>(number_in(*it, "hangs"));
     daemon.speaks = flag_in(*it, "speaks");
     if (const auto end = it->find("last_end"); end != it->end() && end->is_string())
-      daemon.last_end = end->get<std::string>();
+      daemon.last_end = verbatim(end->get<std::string>());
   }
   return running;
 }

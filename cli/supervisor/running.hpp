@@ -17,7 +17,7 @@ struct DaemonRecord {
   std::uint32_t quick_deaths = 0;  ///< in a row, each within 2 s of its start
   std::uint32_t hangs = 0;         ///< in a row: killed because it gave no sign of life
   bool speaks = false;             ///< it gives signs of life, so its silence means something
-  std::string last_end;            ///< how it ended last, for people
+  UserMessage last_end;            ///< how it last exited; the state file keeps only the English text
   bool operator==(const DaemonRecord&) const = default;
 };
 

@@ -15,6 +15,7 @@
 #include "common/base/text.hpp"
 #include "common/io/child.hpp"
 #include "common/io/installation.hpp"
+#include "common/message/codes/supervisor.hpp"
 
 namespace relevo::cli::supervisor {
 namespace {
@@ -36,7 +37,8 @@ bool wait_for_end(const io::Root& root, const std::function<bool()>& is_over) {
   const auto turns = (resmgr_stop_limit + membership_stop_limit + std::chrono::minutes(1)) / a_while;
   for (std::int64_t turn = 0; turn < turns; ++turn) {
     if (wait_until(is_over, a_while, std::chrono::milliseconds(20))) return true;
-    if (const auto names = left_here(root); !names.empty()) print_warning("still stopping: " + names);
+    if (const auto names = left_here(root); !names.empty())
+      print_warning(msg::supervisor::resources_still_stopping(names));
   }
   return false;
 }
@@ -50,22 +52,21 @@ bool units_are_down() {
 Status stop_units(const io::Root& root) {
   if (auto ordered = systemd_order("stop"); !ordered) return ordered;
   if (wait_for_end(root, units_are_down)) return {};
-  return fail(ErrorKind::timeout,
-              "the units were told to stop and still run: 'systemctl status relevo-resmgrd' says more");
+  return fail(ErrorKind::timeout, msg::supervisor::units_stop_timed_out());
 }
 
 Status stop(const io::Root& root) {
   if (systemd_manages(root) && !units_are_down()) return stop_units(root);
   const auto running = what_runs(root);
   if (!is_alive(running.supervisor)) {
-    if (!any_daemon(running)) return fail(ErrorKind::not_connected, "the cluster is not running on this node");
+    if (!any_daemon(running)) return fail(ErrorKind::not_connected, msg::supervisor::cluster_not_running());
     if (auto started = start_supervisor(root, true); !started) return started;
   } else if (!send_signal(running.supervisor, SIGTERM) && is_alive(running.supervisor)) {
-    return fail(ErrorKind::permission, "the cluster's processes cannot be stopped by this user: try again as root");
+    return fail(ErrorKind::permission, msg::supervisor::stop_not_permitted());
   }
   // Not the end of one process: a stand-in goes on with the stop when the supervisor is killed in the middle of it.
   if (wait_for_end(root, [&] { return !live_supervisor(root) && !any_daemon(what_runs(root)); })) return {};
-  return fail(ErrorKind::timeout, "the daemons were told to stop and still run: see the logs in {}", root.log_dir());
+  return fail(ErrorKind::timeout, msg::supervisor::daemons_stop_timed_out(root.log_dir()));
 }
 
 }  // namespace
@@ -79,12 +80,11 @@ int stop_main(const std::vector<std::string>& args) {
   options.flag("--if-running", "exit with 0 if the cluster is not running on this node", if_running);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   const auto root = io::find_root(prefix);
-  print_on_interrupt("\nThe node goes on stopping: 'relevo cluster status' shows when it is done\n");
+  print_on_interrupt(msg::supervisor::stop_continues());
   const auto stopped = stop(root);
   const bool was_not_running = !stopped && stopped.error().kind == ErrorKind::not_connected;
   if (!stopped && !(was_not_running && if_running)) return print_error(stopped.error());
-  if (const auto names = left_here(root); !names.empty())
-    print_warning("what was not stopped and may still run here: " + names);
+  if (const auto names = left_here(root); !names.empty()) print_warning(msg::supervisor::resources_not_stopped(names));
   print_line("The cluster is stopped on this node");
   return exit_ok;
 }

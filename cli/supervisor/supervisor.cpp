@@ -24,6 +24,8 @@
 #include "common/io/file.hpp"
 #include "common/io/heartbeat_timeout.hpp"
 #include "common/io/installation.hpp"
+#include "common/message/codes/general.hpp"
+#include "common/message/codes/supervisor.hpp"
 
 namespace relevo::cli::supervisor {
 namespace {
@@ -33,9 +35,9 @@ using Clock = std::chrono::steady_clock;
 /// As often as daemons give signs.
 constexpr std::chrono::milliseconds look_interval = std::chrono::milliseconds(longest_silence) / 4;
 
-std::string how_it_ended(int status) {
-  if (WIFSIGNALED(status)) return fmt::format("killed by signal {}", WTERMSIG(status));
-  return fmt::format("ended with exit code {}", WEXITSTATUS(status));
+UserMessage how_it_ended(int status) {
+  if (WIFSIGNALED(status)) return msg::supervisor::exit_by_signal(WTERMSIG(status));
+  return msg::supervisor::exit_with_code(WEXITSTATUS(status));
 }
 
 /// The resource manager exits with this code after its node was fenced.
@@ -54,7 +56,7 @@ class Supervisor {
     if (auto listening = NotifySocket::listen(supervisor_socket(root_)))
       notices_ = std::move(*listening);
     else
-      print_warning(fmt::format("{}: daemons that hang are not noticed", listening.error().message));
+      print_warning(msg::supervisor::hang_detection_unavailable(listening.error().reason));
     take_over();
     if (stop_at_once_ || running_.stopping) stop_all();
     while (true) {
@@ -99,13 +101,13 @@ class Supervisor {
       auto& record = running_.daemons[i];
       const auto pid = record.process.pid;
       if (pid == 0) {
-        if (before.daemons[i].process.pid != 0) record.last_end = "ended while nobody looked after it";
+        if (before.daemons[i].process.pid != 0) record.last_end = msg::supervisor::exit_unsupervised();
         continue;
       }
       slots_[i].end.reset(static_cast<int>(::syscall(SYS_pidfd_open, pid, 0)));
       slots_[i].started = Clock::now();
       if (record.speaks) slots_[i].silence.emplace(patience(record.hangs), look_interval);
-      print_warning(fmt::format("{} runs already (process {}) and is looked after from now on", daemon_names[i], pid));
+      print_warning(msg::supervisor::daemon_adopted(daemon_names[i], pid));
     }
   }
 
@@ -154,7 +156,7 @@ class Supervisor {
       ::execl(program.c_str(), daemon_names[i], nullptr);
     else
       ::execl(program.c_str(), daemon_names[i], "--root", root_.prefix.c_str(), nullptr);
-    print_error({fmt::format("{}: {}", program, io::errno_text(errno)), ErrorKind::failed});
+    print_error({msg::general::context(program, io::errno_text(errno)), ErrorKind::failed});
     ::_exit(127);
   }
 
@@ -247,10 +249,10 @@ class Supervisor {
   /// A new resource manager would rejoin the cluster and unfence the node, so none is started, not even for leftovers.
   /// advance_stop() then stops the membership daemon.
   void stop_after_fence() {
-    print_warning("this node was fenced, so its daemons are stopped. Reboot the node, or run 'pcs cluster start'");
+    print_warning(msg::supervisor::node_fenced());
     stopping_ = running_.stopping = true;
     for (auto& slot : slots_) slot.wanted = false;
-    on_death(resmgrd, "exited because the node was fenced", true);
+    on_death(resmgrd, msg::supervisor::exit_after_fencing(), true);
   }
 
   void look_for_the_dead() {
@@ -264,16 +266,16 @@ class Supervisor {
       else if (got == process.pid)
         on_death(i, how_it_ended(status), WIFEXITED(status) && is_final(i, WEXITSTATUS(status)));
       else if (got < 0 && !is_alive(process))  // no child of this supervisor: how it ended is not told
-        on_death(i, "ended", slots_[i].leaves);
+        on_death(i, msg::supervisor::exit_status_unknown(), slots_[i].leaves);
     }
     if (stand_in_ != 0 && ::waitpid(stand_in_, nullptr, WNOHANG) != 0) stand_in_ = 0;
   }
 
-  void on_death(std::size_t i, const std::string& how, bool is_wanted) {
+  void on_death(std::size_t i, const UserMessage& how, bool is_wanted) {
     auto& record = running_.daemons[i];
     auto& slot = slots_[i];
     record.process = {};
-    record.last_end = slot.killed ? "it hung and was killed" : how;
+    record.last_end = slot.killed ? msg::supervisor::exit_after_hang() : how;
     slot.silence.reset();
     slot.end.reset();
     const auto now = Clock::now();
@@ -286,7 +288,7 @@ class Supervisor {
     record.quick_deaths = now - slot.started < quick_death ? record.quick_deaths + 1 : 0;
     if (!slot.killed && now - slot.started > calm) record.hangs = 0;
     slot.due = now + restart_delay(record.quick_deaths);
-    print_warning(fmt::format("{}: {}; it is started again", daemon_names[i], record.last_end));
+    print_warning(msg::supervisor::daemon_restarting(daemon_names[i], record.last_end));
   }
 
   void look_for_the_hanging() {
@@ -294,8 +296,7 @@ class Supervisor {
     for (std::size_t i = 0; i < slots_.size(); ++i) {
       auto& slot = slots_[i];
       if (!slot.silence || !slot.silence->has_expired(now)) continue;
-      print_warning(
-          fmt::format("{} (process {}) hangs: it is killed", daemon_names[i], running_.daemons[i].process.pid));
+      print_warning(msg::supervisor::daemon_hung(daemon_names[i], running_.daemons[i].process.pid));
       kill(i);
     }
   }
@@ -320,14 +321,14 @@ class Supervisor {
     if (stopping_now_ == resmgrd && !alive(resmgrd) && !slots_[resmgrd].wanted && alive(membershipd))
       return begin_stop(membershipd);
     if (!late || !alive(stopping_now_) || slots_[stopping_now_].killed) return;
-    print_warning(fmt::format("{} did not stop in time and is killed", daemon_names[stopping_now_]));
+    print_warning(msg::supervisor::daemon_stop_timed_out(daemon_names[stopping_now_]));
     stops_left_ = 0;
     kill(stopping_now_);
   }
 
   void save() {
     if (running_ == saved_) return;
-    if (auto written = write_running(root_, running_); !written) print_warning(written.error().message);
+    if (auto written = write_running(root_, running_); !written) print_warning(written.error().reason);
     saved_ = running_;
   }
 
@@ -362,7 +363,7 @@ int supervise_main(const std::vector<std::string>& args) {
   options.value("--root", "DIR", "everything below this folder instead of /", prefix);
   options.flag("--stand-in", "wait until the supervisor that runs dies, and take over", stand_in);
   options.flag("--stop", "stop the daemons that an earlier supervisor left", stop);
-  if (const auto words = options.words(0, 0).parse(args); !words) return print_usage_error(words.error().message);
+  if (const auto words = options.words(0, 0).parse(args); !words) return print_usage_error(words.error().reason);
   const auto root = io::find_root(prefix);
   ::prctl(PR_SET_NAME, stand_in ? "relevo-standin" : "relevo-super");
   ::umask(022);
@@ -370,7 +371,7 @@ int supervise_main(const std::vector<std::string>& args) {
     if (auto made = io::make_directories(folder, 0755); !made) return print_error(made.error());
   const io::Fd lock(::open(supervisor_lock(root).c_str(), O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600));
   if (!lock.valid() || ::flock(lock.get(), stand_in ? LOCK_EX : LOCK_EX | LOCK_NB) != 0)
-    return print_error({"a supervisor runs here already", ErrorKind::exists});
+    return print_error({msg::supervisor::already_running(), ErrorKind::exists});
   if (stand_in && !io::file_exists(supervisor_file(root))) return exit_ok;  // it ended in order
   ::prctl(PR_SET_NAME, "relevo-super");
   return Supervisor(root, stop).run();

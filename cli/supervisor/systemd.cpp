@@ -6,6 +6,7 @@
 #include "cli/support/process.hpp"
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/supervisor.hpp"
 
 namespace relevo::cli::supervisor {
 namespace {
@@ -43,8 +44,8 @@ Unit unit_from(std::string_view lines) {
   unit.daemon.restarts = static_cast<std::uint32_t>(number("NRestarts"));
   if (const auto pid = number("MainPID"); pid != 0) unit.daemon.process.pid = static_cast<pid_t>(pid);
   if (const auto& result = facts["Result"]; !result.empty() && result != "success")
-    unit.daemon.last_end =
-        result == "exit-code" ? fmt::format("ended with exit code {}", number("ExecMainStatus")) : "ended by " + result;
+    unit.daemon.last_end = result == "exit-code" ? msg::supervisor::exit_with_code(number("ExecMainStatus"))
+                                                 : msg::supervisor::exit_with_unit_result(result);
   return unit;
 }
 
@@ -57,10 +58,10 @@ Result<Unit> systemd_unit(std::size_t daemon) {
   return unit;
 }
 
-std::string journal_tail(std::size_t daemon, std::size_t lines) {
+UserMessage journal_tail(std::size_t daemon, std::size_t lines) {
   const auto text = run_tool(
       "journalctl", {"--no-pager", "--output=cat", "--lines=" + std::to_string(lines), "--unit=" + unit_name(daemon)});
-  return text ? std::string(trim(*text)) : text.error().message;
+  return text ? verbatim(trim(*text)) : text.error().reason;
 }
 
 }  // namespace relevo::cli::supervisor

@@ -28,6 +28,6 @@ Result<Unit> systemd_unit(std::size_t daemon);
 /// From the lines of `systemctl show`.
 [[nodiscard]] Unit unit_from(std::string_view lines);
 /// The last lines of its journal, for errors.
-[[nodiscard]] std::string journal_tail(std::size_t daemon, std::size_t lines);
+[[nodiscard]] UserMessage journal_tail(std::size_t daemon, std::size_t lines);
 
 }  // namespace relevo::cli::supervisor

@@ -6,6 +6,7 @@
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/cli.hpp"
 
 namespace relevo::cli {
 namespace {
@@ -38,9 +39,9 @@ int run_command(const std::string& program, const CommandTable& table, const std
     if (!command.summary.empty()) known.push_back(command.name);
   }
   const auto near = did_you_mean(args[0], known);
-  return print_usage_error(fmt::format("'{}' is no command of {}", args[0], program),
-                           near ? fmt::format("did you mean '{} {}'?", program, *near)
-                                : fmt::format("'{} help' lists them: {}", program, join(known, ", ")));
+  return print_usage_error(
+      msg::cli::unknown_command(args[0], program),
+      near ? msg::cli::command_suggestion(program, *near) : msg::cli::command_list_hint(program, join(known, ", ")));
 }
 
 }  // namespace relevo::cli

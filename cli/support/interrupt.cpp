@@ -3,24 +3,27 @@
 
 #include <unistd.h>
 
+#include <array>
 #include <csignal>
 #include <cstring>
 
 namespace relevo::cli {
 namespace {
 
-const char* interrupt_message = "";
+/// The rendered message. It is an array because the handler may run after static strings have been destroyed.
+std::array<char, 512> interrupt_text{};
 
 extern "C" void print_and_reraise(int number) {
-  (void)!::write(STDERR_FILENO, interrupt_message, std::strlen(interrupt_message));
+  (void)!::write(STDERR_FILENO, interrupt_text.data(), std::strlen(interrupt_text.data()));
   ::signal(number, SIG_DFL);
   ::raise(number);
 }
 
 }  // namespace
 
-void print_on_interrupt(const char* text) {
-  interrupt_message = text;
+void print_on_interrupt(const UserMessage& message) {
+  const auto text = "\n" + message.text() + "\n";
+  interrupt_text[text.copy(interrupt_text.data(), interrupt_text.size() - 1)] = '\0';
   ::signal(SIGINT, print_and_reraise);
 }
 

@@ -1,9 +1,11 @@
 // Prints a message at Ctrl-C, for commands whose work continues in the background after they exit.
 #pragma once
 
+#include "common/message/message.hpp"
+
 namespace relevo::cli {
 
-/// Makes Ctrl-C print `text` to standard error before it terminates the process. `text` must stay valid until exit.
-void print_on_interrupt(const char* text);
+/// Makes Ctrl-C print `message` to standard error, on a line of its own, before it terminates the process.
+void print_on_interrupt(const UserMessage& message);
 
 }  // namespace relevo::cli

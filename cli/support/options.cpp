@@ -6,6 +6,8 @@
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/cli.hpp"
+#include "common/message/codes/general.hpp"
 
 namespace relevo::cli {
 
@@ -85,8 +87,7 @@ Status Options::store(const Option& option, const std::string& name, const std::
   }
   const auto number = parse_uint(value);
   if (!number || *number < option.low || *number > option.high)
-    return fail(ErrorKind::invalid, "{} must be a whole number from {} to {}, not '{}'", name, option.low, option.high,
-                value);
+    return fail(ErrorKind::invalid, msg::cli::number_out_of_range(name, option.low, option.high, value));
   *option.number = static_cast<std::uint32_t>(*number);
   return {};
 }
@@ -103,16 +104,17 @@ Status Options::take(const std::vector<std::string>& args, std::size_t& at) {
     std::vector<std::string> known;
     for (const auto& o : options_) known.insert(known.end(), o.names.begin(), o.names.end());
     const auto near = did_you_mean(name, known);
-    return fail(ErrorKind::invalid, "unknown option '{}'{}", name, near ? " (did you mean '" + *near + "'?)" : "");
+    return fail(ErrorKind::invalid,
+                msg::cli::unknown_option(name, near ? msg::general::did_you_mean(*near) : UserMessage()));
   }
   if (option->flag) {
-    if (equals != std::string::npos && !option->number) return fail(ErrorKind::invalid, "{} takes no value", name);
+    if (equals != std::string::npos && !option->number)
+      return fail(ErrorKind::invalid, msg::cli::flag_takes_no_value(name));
     *option->flag = true;
     return equals == std::string::npos ? Status{} : store(*option, name, word.substr(equals + 1));
   }
   if (equals != std::string::npos) return store(*option, name, word.substr(equals + 1));
-  if (at + 1 >= args.size())
-    return fail(ErrorKind::invalid, "{} needs a value: {} {}", name, name, option->placeholder);
+  if (at + 1 >= args.size()) return fail(ErrorKind::invalid, msg::cli::value_missing(name, option->placeholder));
   return store(*option, name, args[++at]);
 }
 
@@ -134,9 +136,8 @@ Result<std::vector<std::string>> Options::parse(const std::vector<std::string>& 
   }
   found.insert(found.end(), args.begin() + static_cast<std::ptrdiff_t>(at), args.end());
   if (help_wanted_) return found;
-  if (found.size() < least_) return fail(ErrorKind::invalid, "something is missing. Usage: {}", usage_);
-  if (found.size() > most_)
-    return fail(ErrorKind::invalid, "'{}' is one word too many. Usage: {}", found[most_], usage_);
+  if (found.size() < least_) return fail(ErrorKind::invalid, msg::cli::argument_missing(usage_));
+  if (found.size() > most_) return fail(ErrorKind::invalid, msg::cli::extra_argument(found[most_], usage_));
   return found;
 }
 
@@ -153,7 +154,7 @@ std::string Options::help() const {
 
 std::optional<int> Options::parse_or_end(const std::vector<std::string>& args, std::vector<std::string>& words) {
   auto parsed = parse(args);
-  if (!parsed) return print_usage_error(parsed.error().message);
+  if (!parsed) return print_usage_error(parsed.error().reason);
   if (help_wanted_) {
     print_line(help());
     return exit_ok;

@@ -7,6 +7,7 @@
 
 #include "cli/support/exit_codes.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/cli.hpp"
 
 namespace relevo::cli {
 namespace {
@@ -19,23 +20,23 @@ void put(std::FILE* stream, std::string_view word, std::string_view text) {
 
 }  // namespace
 
-int print_error(const Error& error, std::string_view hint) {
+int print_error(const Error& error, const UserMessage& hint) {
   put(stderr, "Error: ", error.message);
-  if (!hint.empty()) put(stderr, "Hint: ", hint);
+  if (!hint.empty()) put(stderr, "Hint: ", hint.text());
   return exit_code_of(error.kind);
 }
 
-int print_usage_error(std::string_view message, std::string_view hint) {
-  put(stderr, "Error: ", message);
-  if (!hint.empty()) put(stderr, "Hint: ", hint);
+int print_usage_error(const UserMessage& message, const UserMessage& hint) {
+  put(stderr, "Error: ", message.text());
+  if (!hint.empty()) put(stderr, "Hint: ", hint.text());
   return exit_usage;
 }
 
-std::string_view start_hint(const Error& error) {
-  return error.kind == ErrorKind::not_connected ? "relevo cluster start starts the cluster on this node" : "";
+UserMessage start_hint(const Error& error) {
+  return error.kind == ErrorKind::not_connected ? msg::cli::start_hint() : UserMessage();
 }
 
-void print_warning(std::string_view message) { put(stderr, "Warning: ", message); }
+void print_warning(const UserMessage& message) { put(stderr, "Warning: ", message.text()); }
 
 std::string ask(std::string_view question) {
   std::fwrite(question.data(), 1, question.size(), stdout);

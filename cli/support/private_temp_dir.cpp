@@ -7,6 +7,7 @@
 
 #include "cli/support/process.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/cli.hpp"
 
 namespace relevo::cli {
 
@@ -17,7 +18,7 @@ PrivateTempDir::~PrivateTempDir() {
   if (created_) std::filesystem::remove_all(path_, ignored);
 }
 
-Status PrivateTempDir::check() const { return created_ ? Status() : fail("cannot make a folder in /tmp"); }
+Status PrivateTempDir::check() const { return created_ ? Status() : fail(msg::cli::temporary_directory_failed()); }
 
 Result<std::string> PrivateTempDir::to_archive() const {
   // The archive gets its own directory, so that it is private too and does not include itself.

@@ -9,6 +9,8 @@
 #include "common/base/text.hpp"
 #include "common/io/child.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/cli.hpp"
+#include "common/message/codes/general.hpp"
 
 namespace relevo::cli {
 
@@ -38,7 +40,7 @@ Result<std::string> find_tool(const std::string& name) {
     for (auto& folder : split(path, ':')) folders.push_back(std::move(folder));
   for (const auto& folder : folders)
     if (auto file = folder + "/" + name; io::file_exists(file)) return file;
-  return fail(ErrorKind::not_found, "the program '{}' is not installed here", name);
+  return fail(ErrorKind::not_found, msg::cli::program_not_installed(name));
 }
 
 Result<std::string> run_tool(const std::string& name, const std::vector<std::string>& args, std::string_view input) {
@@ -55,10 +57,10 @@ Result<std::string> run_program(const std::string& file, const std::vector<std::
   spec.timeout = std::chrono::seconds(30);
   spec.output_limit = 4U << 20;
   auto result = io::run_and_wait(spec, input);
-  if (!result.started) return fail("{}: {}", name, result.error);
-  if (result.timed_out) return fail(ErrorKind::timeout, "{} {} did not end within 30 s", name, join(args, " "));
+  if (!result.started) return fail(msg::general::context(name, result.error));
+  if (result.timed_out) return fail(ErrorKind::timeout, msg::cli::program_timed_out(name, join(args, " ")));
   if (result.exit_code != 0)
-    return fail("{} {}: {}", name, join(args, " "), trim(result.err.empty() ? result.out : result.err));
+    return fail(msg::cli::program_failed(name, join(args, " "), trim(result.err.empty() ? result.out : result.err)));
   return std::move(result.out);
 }
 

@@ -10,6 +10,8 @@
 #include <csignal>
 #include <utility>
 
+#include "common/message/codes/cli.hpp"
+
 namespace relevo::cli::terminal {
 namespace {
 
@@ -31,7 +33,7 @@ Result<Wake> Wake::open(Duration interval) {
   wake.epoll_ = epoll_create1(EPOLL_CLOEXEC);
   wake.signals_ = signalfd(-1, &set, SFD_NONBLOCK | SFD_CLOEXEC);
   wake.timer_ = timerfd_create(CLOCK_MONOTONIC, TFD_NONBLOCK | TFD_CLOEXEC);
-  if (wake.epoll_ < 0 || wake.signals_ < 0 || wake.timer_ < 0) return fail("the live view cannot make its descriptors");
+  if (wake.epoll_ < 0 || wake.signals_ < 0 || wake.timer_ < 0) return fail(msg::cli::live_view_setup_failed());
   const auto seconds = std::chrono::duration_cast<std::chrono::seconds>(interval);
   itimerspec spec{};
   spec.it_interval.tv_sec = spec.it_value.tv_sec = seconds.count();

@@ -13,26 +13,28 @@
 #include "common/base/text.hpp"
 #include "common/io/loop.hpp"
 #include "common/io/root.hpp"
+#include "common/message/codes/cluster.hpp"
+#include "common/message/codes/supervisor.hpp"
 
 namespace relevo::cli::cluster {
 namespace {
 
 /// A rotation needs a write on every node; who waits longer than this learns no more here.
 constexpr Duration answer_limit = 60s;
-constexpr const char* late = "the membership daemon did not answer in time: it may still do what was asked";
 
 Result<nlohmann::json> ask_keys(const io::Root& root) {
-  const auto text = supervisor::converse(
-      root, 5s, late, [](auto& client, const supervisor::Answered& done) { client.report("keys", done); });
+  const auto text =
+      supervisor::converse(root, 5s, msg::cluster::key_request_timed_out(),
+                           [](auto& client, const supervisor::Answered& done) { client.report("keys", done); });
   if (!text) return pass(text.error());
   auto json = nlohmann::json::parse(*text, nullptr, false);
-  if (!json.is_object() || !json.contains("keys")) return fail(supervisor::unreadable_report);
+  if (!json.is_object() || !json.contains("keys")) return fail(msg::supervisor::membership_report_unreadable());
   return json;
 }
 
 Status tell(const io::Root& root, const std::string& command) {
-  const auto done =
-      supervisor::converse(root, answer_limit, late, [&](auto& client, const supervisor::Answered& answer) {
+  const auto done = supervisor::converse(
+      root, answer_limit, msg::cluster::key_request_timed_out(), [&](auto& client, const supervisor::Answered& answer) {
         client.control(command, [answer](const Status& status) {
           if (status) {
             answer("");
@@ -135,7 +137,7 @@ int retire_key(const std::vector<std::string>& args) {
   std::vector<std::string> words;
   if (const auto ended = options.words(1, 1).parse_or_end(args, words)) return *ended;
   const auto id = parse_uint(words.front());
-  if (!id || *id < 1 || *id > 255) return print_usage_error(fmt::format("'{}' is no key id: a number from 1 to 255", words.front()));
+  if (!id || *id < 1 || *id > 255) return print_usage_error(msg::cluster::invalid_key_id(words.front()));
   if (const auto done = tell(io::find_root(prefix), fmt::format("key-retire {}{}", *id, force ? " force" : "")); !done) return print_error(done.error());
   say("key {} is retired", *id);
   return exit_ok;

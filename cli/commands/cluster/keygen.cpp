@@ -16,6 +16,9 @@
 #include "common/io/file.hpp"
 #include "common/io/loop.hpp"
 #include "common/io/root.hpp"
+#include "common/message/codes/cli.hpp"
+#include "common/message/codes/cluster.hpp"
+#include "common/message/codes/general.hpp"
 #include "membership/seal/keyring.hpp"
 
 namespace relevo::cli::cluster {
@@ -27,7 +30,7 @@ Result<std::string> random_bytes(std::size_t size) {
   std::string key(size, '\0');
   for (std::size_t have = 0; have < size;) {
     const auto n = ::getrandom(key.data() + have, size - have, 0);
-    if (n < 0 && errno != EINTR) return fail("random bytes: {}", io::errno_text(errno));
+    if (n < 0 && errno != EINTR) return fail(msg::cli::random_bytes_failed(io::errno_text(errno)));
     if (n > 0) have += static_cast<std::size_t>(n);
   }
   return key;
@@ -36,12 +39,12 @@ Result<std::string> random_bytes(std::size_t size) {
 /// The same from a device or file of the caller's choice.
 Result<std::string> random_bytes(std::size_t size, const std::string& source) {
   const io::Fd fd(::open(source.c_str(), O_RDONLY | O_CLOEXEC));
-  if (!fd.valid()) return fail(ErrorKind::not_found, "{}: {}", source, io::errno_text(errno));
+  if (!fd.valid()) return fail(ErrorKind::not_found, msg::general::context(source, io::errno_text(errno)));
   std::string key(size, '\0');
   for (std::size_t have = 0; have < size;) {
     const auto n = ::read(fd.get(), key.data() + have, size - have);
-    if (n == 0) return fail(ErrorKind::invalid, "{}: has only {} of the {} bytes of a key", source, have, size);
-    if (n < 0 && errno != EINTR) return fail("{}: {}", source, io::errno_text(errno));
+    if (n == 0) return fail(ErrorKind::invalid, msg::cluster::random_source_too_short(source, have, size));
+    if (n < 0 && errno != EINTR) return fail(msg::general::context(source, io::errno_text(errno)));
     if (n > 0) have += static_cast<std::size_t>(n);
   }
   return key;
@@ -50,25 +53,21 @@ Result<std::string> random_bytes(std::size_t size, const std::string& source) {
 Status sync_folder(const std::string& path) {
   const auto folder = std::filesystem::path(path).parent_path().string();
   const io::Fd fd(::open(folder.empty() ? "." : folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-  if (!fd.valid() || ::fsync(fd.get()) != 0) return fail("{}: {}", folder, io::errno_text(errno));
+  if (!fd.valid() || ::fsync(fd.get()) != 0) return fail(msg::general::context(folder, io::errno_text(errno)));
   return {};
 }
 
 /// Creates the file or fails: a key that another process makes at the same moment is not overwritten either.
 Status write_new(const std::string& path, std::string_view key) {
   const io::Fd fd(::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW, key_mode));
-  if (!fd.valid() && errno == EEXIST)
-    return fail(ErrorKind::exists,
-                "{} exists already and was not touched: a new key cuts off every node that has the old one. "
-                "--force replaces it",
-                path);
-  if (!fd.valid()) return fail(ErrorKind::permission, "{}: {}", path, io::errno_text(errno));
+  if (!fd.valid() && errno == EEXIST) return fail(ErrorKind::exists, msg::cluster::key_exists(path));
+  if (!fd.valid()) return fail(ErrorKind::permission, msg::general::context(path, io::errno_text(errno)));
   const bool written = ::write(fd.get(), key.data(), key.size()) == static_cast<ssize_t>(key.size()) &&
                        ::fchmod(fd.get(), key_mode) == 0 && ::fsync(fd.get()) == 0;
   if (written) return sync_folder(path);
   const int error = errno;
   ::unlink(path.c_str());
-  return fail("{}: {}", path, io::errno_text(error));
+  return fail(msg::general::context(path, io::errno_text(error)));
 }
 
 /// A keyring of one active key. Its id is drawn too, so that the key of another cluster is told apart before decryption.
@@ -115,7 +114,7 @@ int keygen(const std::vector<std::string>& args) {
   options.flag("--force", "replace a key that exists", force);
   std::vector<std::string> words;
   if (const auto ended = options.words(0, 1).parse_or_end(args, words)) return *ended;
-  if (!words.empty() && !file.empty()) return print_usage_error("the file is named twice, by -k and as a word");
+  if (!words.empty() && !file.empty()) return print_usage_error(msg::cluster::key_file_given_twice());
   const auto path = !words.empty()  ? words.front()
                     : !file.empty() ? file
                                     : supervisor::usual_key_path(io::find_root(root));

@@ -16,6 +16,7 @@
 #include "cli/support/output.hpp"
 #include "common/io/file.hpp"
 #include "common/io/installation.hpp"
+#include "common/message/codes/cluster.hpp"
 
 namespace relevo::cli::cluster {
 namespace {
@@ -37,14 +38,13 @@ Status check_programs() {
   const auto& folder = io::installation().daemons;
   for (const auto* name : supervisor::daemon_names)
     if (!io::file_exists(folder + "/" + name))
-      return fail(ErrorKind::not_found, "{}/{} is missing: build or install it", folder, name);
+      return fail(ErrorKind::not_found, msg::cluster::daemon_not_installed(folder, name));
   return {};
 }
 
 Status check_all(const io::Root& root) {
   if (const auto running = supervisor::live_supervisor(root))
-    return fail(ErrorKind::exists, "the cluster runs on this node already (supervisor: process {})",
-                running->supervisor.pid);
+    return fail(ErrorKind::exists, msg::cluster::already_running(running->supervisor.pid));
   if (supervisor::systemd_manages(root)) {
     bool all_run = true, any_runs = false;
     for (std::size_t i = 0; i < supervisor::daemon_names.size(); ++i) {
@@ -53,18 +53,15 @@ Status check_all(const io::Root& root) {
       all_run = all_run && unit->active == "active";
       any_runs = any_runs || !unit->is_down();
     }
-    if (all_run) return fail(ErrorKind::exists, "the cluster runs on this node already (under systemd)");
+    if (all_run) return fail(ErrorKind::exists, msg::cluster::already_running_under_systemd());
     if (!any_runs && supervisor::any_daemon(supervisor::what_runs(root)))
-      return fail(ErrorKind::exists,
-                  "daemons run on this node that systemd does not know: 'relevo cluster stop' ends them");
+      return fail(ErrorKind::exists, msg::cluster::daemons_outside_systemd());
   }
   if (auto alone = supervisor::check_no_other_stack(); !alone) return alone;
   const auto config = supervisor::check_config(root);
   if (!config) return pass(config.error());
   if (auto key = supervisor::check_key(root, *config); !key)
-    return config::is_unfinished(*config)
-               ? fail(ErrorKind::not_found, "this host belongs to no cluster yet: 'pcs cluster setup' makes one")
-               : key;
+    return config::is_unfinished(*config) ? fail(ErrorKind::not_found, msg::cluster::not_configured()) : key;
   return check_programs();
 }
 
@@ -76,7 +73,7 @@ Result<bool> is_up(const io::Root& root) {
   const auto report = supervisor::ask_ring(root, 1s);
   if (!report) return false;
   const auto ring = supervisor::summarize(*report);
-  if (ring.state == "left" && !ring.troubles.empty()) return fail("this node cannot join the cluster: {}", ring.troubles.front());
+  if (ring.state == "left" && !ring.troubles.empty()) return fail(msg::cluster::join_failed(ring.troubles.front()));
   return ring.state == "operational" && supervisor::resmgr_answers(root);
 }
 
@@ -84,8 +81,8 @@ Result<bool> is_up(const io::Root& root) {
 Status given_up() {
   for (std::size_t i = 0; i < supervisor::daemon_names.size(); ++i)
     if (const auto unit = supervisor::systemd_unit(i); unit && unit->active == "failed")
-      return fail("{} does not stay up ({}). The end of its journal:\n{}", supervisor::daemon_names[i],
-                  unit->daemon.last_end, supervisor::journal_tail(i, 5));
+      return fail(msg::cluster::unit_keeps_failing(supervisor::daemon_names[i], unit->daemon.last_end,
+                                                   supervisor::journal_tail(i, 5)));
   return {};
 }
 
@@ -93,12 +90,12 @@ Status given_up() {
 Status hopeless(const io::Root& root, const LogSizes& before) {
   if (supervisor::systemd_manages(root)) return given_up();
   const auto running = supervisor::read_running(root);
-  if (!running) return fail("the supervisor is gone: see {}/supervisor.log", root.log_dir());
+  if (!running) return fail(msg::cluster::supervisor_exited(root.log_dir()));
   for (std::size_t i = 0; i < supervisor::daemon_names.size(); ++i)
     if (running->daemons[i].quick_deaths >= 4)
-      return fail("{} does not stay up ({}). The end of {}:\n{}", supervisor::daemon_names[i],
-                  running->daemons[i].last_end, supervisor::log_file(root, i),
-                  supervisor::log_tail(root, i, 5, before[i]));
+      return fail(msg::cluster::daemon_keeps_failing(supervisor::daemon_names[i], running->daemons[i].last_end,
+                                                     supervisor::log_file(root, i),
+                                                     supervisor::log_tail(root, i, 5, before[i])));
   return {};
 }
 
@@ -134,7 +131,7 @@ Status wait_until_up(const io::Root& root, std::chrono::seconds limit, const Log
   };
   const bool in_time =
       wait_until(settled, limit, std::chrono::milliseconds(supervisor::systemd_manages(root) ? 200 : 20));
-  if (interrupted != 0) return fail("interrupted: the daemons keep running; 'relevo cluster stop' ends them");
+  if (interrupted != 0) return fail(msg::cluster::start_interrupted());
   if (!trouble) {
     if (supervisor::systemd_manages(root))
       (void)supervisor::systemd_order("stop");
@@ -146,8 +143,7 @@ Status wait_until_up(const io::Root& root, std::chrono::seconds limit, const Log
     wait_until_joined(root);
     return {};
   }
-  return fail(ErrorKind::timeout,
-              "the daemons run, and the node is not up after {} s: 'relevo cluster status' says more", limit.count());
+  return fail(ErrorKind::timeout, msg::cluster::start_timed_out(limit.count()));
 }
 
 Status start(const StartOptions& wanted) {
@@ -156,7 +152,7 @@ Status start(const StartOptions& wanted) {
   LogSizes before{};
   for (std::size_t i = 0; i < before.size(); ++i) before[i] = supervisor::log_size(root, i);
   if (supervisor::any_daemon(supervisor::what_runs(root)) && !supervisor::systemd_manages(root))
-    print_warning("daemons of this node run without a supervisor: they are looked after again");
+    print_warning(msg::cluster::daemons_adopted());
   if (supervisor::systemd_manages(root)) supervisor::systemd_reset_failed();
   if (auto started =
           supervisor::systemd_manages(root) ? supervisor::systemd_order("start") : supervisor::start_supervisor(root);

@@ -13,6 +13,7 @@
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/cluster.hpp"
 
 namespace relevo::cli::cluster {
 namespace {
@@ -26,7 +27,7 @@ void print_daemon(const char* name, const supervisor::DaemonRecord& daemon) {
     say("  {:<20} runs (process {}{})", name, daemon.process.pid,
         daemon.restarts > 0 ? fmt::format(", restarted {} times", daemon.restarts) : "");
   else
-    say("  {:<20} does not run{}", name, daemon.last_end.empty() ? "" : " (" + daemon.last_end + ")");
+    say("  {:<20} does not run{}", name, daemon.last_end.empty() ? "" : " (" + daemon.last_end.text() + ")");
 }
 
 void print_ring(const supervisor::RingSummary& ring) {
@@ -34,7 +35,8 @@ void print_ring(const supervisor::RingSummary& ring) {
   say("  ring {} ({}), {} of {} nodes: {}", ring.ring, ring.state, ring.members.size(),
       ring.members.size() + ring.missing.size(), join(ring.members, ", "));
   if (!ring.missing.empty()) say("  not in the ring: {}", join(ring.missing, ", "));
-  say("  quorum: {}{}", ring.quorate ? "yes" : "no", ring.quorum_reason.empty() ? "" : " (" + ring.quorum_reason + ")");
+  say("  quorum: {}{}", ring.quorate ? "yes" : "no",
+      ring.quorum_reason.empty() ? "" : " (" + ring.quorum_reason.text() + ")");
 }
 
 /// What runs, by the word of whoever started it and of the kernel.
@@ -63,20 +65,18 @@ std::vector<std::string> outdated_daemons(const supervisor::Running& running) {
 }
 
 /// What somebody should mend, beside what the daemon says of its ring.
-std::vector<std::string> troubles_of(const supervisor::Running& running, bool under_systemd, bool ring_answers,
+std::vector<UserMessage> troubles_of(const supervisor::Running& running, bool under_systemd, bool ring_answers,
                                      bool manager_answers) {
-  std::vector<std::string> troubles;
+  std::vector<UserMessage> troubles;
   const auto hangs = [&](std::size_t i, bool answers) {
     if (is_alive(running.daemons[i].process) && !answers)
-      troubles.push_back(fmt::format(
-          "{} is running but does not respond{}", supervisor::daemon_names[i],
-          under_systemd ? fmt::format(". Run 'journalctl -u {}' to see its log", supervisor::daemon_names[i]) : ""));
+      troubles.push_back(under_systemd ? msg::cluster::unit_not_responding(supervisor::daemon_names[i])
+                                       : msg::cluster::daemon_not_responding(supervisor::daemon_names[i]));
   };
   hangs(supervisor::membershipd, ring_answers);
   hangs(supervisor::resmgrd, manager_answers);
   if (!under_systemd && supervisor::any_daemon(running) && !is_alive(running.supervisor))
-    troubles.emplace_back(
-        "the supervisor does not run: nobody restarts a daemon that dies; 'relevo cluster start' mends that");
+    troubles.push_back(msg::cluster::supervisor_not_running());
   return troubles;
 }
 
@@ -93,8 +93,8 @@ int print_status(const io::Root& root, bool as_json) {
         [&](const auto& config) { return supervisor::check_key(root, config); });
     // Only root can read the key, and that is no fault of the node.
     if (!checked && ::geteuid() == 0)
-      troubles.push_back(fmt::format("{} cannot start: {}", supervisor::daemon_names[supervisor::membershipd],
-                                     checked.error().message));
+      troubles.push_back(
+          msg::cluster::daemon_cannot_start(supervisor::daemon_names[supervisor::membershipd], checked.error().reason));
   }
   ring.troubles.insert(ring.troubles.end(), troubles.begin(), troubles.end());
   if (manager)
@@ -109,17 +109,17 @@ int print_status(const io::Root& root, bool as_json) {
                            {"ring", ring.ring},
                            {"state", ring.state},
                            {"quorate", ring.quorate},
-                           {"quorum_reason", ring.quorum_reason},
+                           {"quorum_reason", ring.quorum_reason.text()},
                            {"members", ring.members},
                            {"members_online", ring.members.size()},
                            {"missing", ring.missing},
-                           {"troubles", ring.troubles},
+                           {"troubles", texts_of(ring.troubles)},
                            {"updated", outdated},
                            {"supervisor_pid", process_json(running.supervisor)}};
     for (std::size_t i = 0; i < supervisor::daemon_names.size(); ++i)
       json["daemons"][supervisor::daemon_names[i]] = {{"pid", process_json(running.daemons[i].process)},
-                                          {"restarts", running.daemons[i].restarts},
-                                          {"last_end", running.daemons[i].last_end}};
+                                                      {"restarts", running.daemons[i].restarts},
+                                                      {"last_end", running.daemons[i].last_end.text()}};
     if (!report) json["why"] = report.error().message;
     print_json(json);
     return code;

@@ -4,6 +4,8 @@
 #include <algorithm>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/cli.hpp"
+#include "common/message/codes/general.hpp"
 
 namespace relevo::cli::tool {
 namespace {
@@ -15,14 +17,15 @@ Result<const Option*> find_long(const std::string& name, const std::vector<Optio
   for (const auto& option : options) {
     if (!option.name.starts_with(name)) continue;
     if (found != nullptr && found->key() != option.key())
-      return fail(ErrorKind::invalid, "option '--{}' may be --{} or --{}", name, found->name, option.name);
+      return fail(ErrorKind::invalid, msg::cli::ambiguous_option(name, found->name, option.name));
     found = &option;
   }
   if (found != nullptr) return found;
   std::vector<std::string> known;
   for (const auto& option : options) known.push_back(option.name);
   const auto near = did_you_mean(name, known);
-  return fail(ErrorKind::invalid, "unknown option '--{}'{}", name, near ? fmt::format(" (did you mean '--{}'?)", *near) : "");
+  return fail(ErrorKind::invalid,
+              msg::cli::unknown_option("--" + name, near ? msg::general::did_you_mean("--" + *near) : UserMessage()));
 }
 
 bool has_value_behind(const std::vector<std::string>& args, std::size_t at) {
@@ -53,7 +56,7 @@ Status Arguments::take_long(const std::vector<std::string>& args, std::size_t& a
   if (!option) return pass(option.error());
   const auto& known = **option;
   if (sign != std::string::npos && !known.has_value)
-    return fail(ErrorKind::invalid, "option '--{}' takes no value", known.name);
+    return fail(ErrorKind::invalid, msg::cli::option_takes_no_value(known.name));
   if (sign != std::string::npos) {
     add(known, word.substr(sign + 1));
     return {};
@@ -62,7 +65,8 @@ Status Arguments::take_long(const std::vector<std::string>& args, std::size_t& a
     add(known, "");
     return {};
   }
-  if (known.has_value && at + 1 >= args.size()) return fail(ErrorKind::invalid, "option '--{}' needs a value", known.name);
+  if (known.has_value && at + 1 >= args.size())
+    return fail(ErrorKind::invalid, msg::cli::option_needs_value("--" + known.name));
   add(known, known.has_value ? args[++at] : "");
   return {};
 }
@@ -73,7 +77,8 @@ Status Arguments::take_letters(const std::vector<std::string>& args, std::size_t
     const Option* known = nullptr;
     for (const auto& option : options)
       if (option.letter == word[i]) known = &option;
-    if (known == nullptr) return fail(ErrorKind::invalid, "unknown option '-{}'", word[i]);
+    if (known == nullptr)
+      return fail(ErrorKind::invalid, msg::cli::unknown_option(fmt::format("-{}", word[i]), UserMessage()));
     if (!known->has_value) {
       add(*known, "");
       continue;
@@ -83,7 +88,8 @@ Status Arguments::take_letters(const std::vector<std::string>& args, std::size_t
       add(*known, "");
       break;
     }
-    if (rest.empty() && at + 1 >= args.size()) return fail(ErrorKind::invalid, "option '-{}' needs a value", word[i]);
+    if (rest.empty() && at + 1 >= args.size())
+      return fail(ErrorKind::invalid, msg::cli::option_needs_value(fmt::format("-{}", word[i])));
     add(*known, rest.empty() ? args[++at] : rest);
     break;
   }

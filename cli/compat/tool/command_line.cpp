@@ -5,6 +5,8 @@
 
 #include <cstdio>
 
+#include "common/message/codes/cli.hpp"
+
 namespace relevo::cli::tool {
 
 std::optional<int> CommandLine::begin(const std::vector<std::string>& args, Arguments& arguments) const {
@@ -17,7 +19,7 @@ std::optional<int> CommandLine::begin(const std::vector<std::string>& args, Argu
 std::optional<int> CommandLine::parse(const std::vector<std::string>& args, Arguments& arguments) const {
   auto parsed = Arguments::parse(args, options());
   if (!parsed) {
-    (void)complain(parsed.error().message);
+    (void)complain(parsed.error().reason);
     return wrong_words;
   }
   arguments = std::move(*parsed);
@@ -36,10 +38,10 @@ int CommandLine::show_version() const {
 
 std::optional<int> CommandLine::refuse_words(const Arguments& arguments) const {
   if (arguments.words().empty()) return std::nullopt;
-  return complain("no argument is expected, but '" + arguments.words()[0] + "' was given");
+  return complain(msg::cli::no_argument_expected(arguments.words()[0]));
 }
 
-int CommandLine::complain(const std::string& what) const {
+int CommandLine::complain(const UserMessage& what) const {
   fmt::print(stderr, "{}: {}\n", program, what);
   return corosync_failed;
 }
@@ -50,7 +52,7 @@ std::unique_ptr<RingDaemon> CommandLine::connect(const Arguments& arguments, Dur
   const bool refused = daemon.error().kind == ErrorKind::permission;
   fmt::print(stderr, fmt::runtime(std::string(no_daemon) + "\n"), fmt::arg("code", refused ? 11 : 2),
              fmt::arg("name", refused ? "CS_ERR_ACCESS" : "CS_ERR_LIBRARY"));
-  (void)complain(daemon.error().message);
+  (void)complain(daemon.error().reason);
   return nullptr;
 }
 

@@ -37,7 +37,7 @@ struct CommandLine {
   /// For a program that takes options only: complains of the first word.
   [[nodiscard]] std::optional<int> refuse_words(const Arguments& arguments) const;
   /// `PROGRAM: WHAT` on standard error. Gives the code of Corosync's programs.
-  [[nodiscard]] int complain(const std::string& what) const;
+  [[nodiscard]] int complain(const UserMessage& what) const;
   /// The daemon of --root. Null when there is none; that was said then, first in the words of `no_daemon`.
   [[nodiscard]] std::unique_ptr<RingDaemon> connect(const Arguments& arguments, Duration limit = std::chrono::seconds(10)) const;
 };

@@ -6,6 +6,8 @@
 
 #include <algorithm>
 
+#include "common/message/codes/cli.hpp"
+
 namespace relevo::cli::tool {
 
 bool asks_version(const std::vector<std::string>& args, std::initializer_list<std::string_view> words) {
@@ -13,8 +15,7 @@ bool asks_version(const std::vector<std::string>& args, std::initializer_list<st
 }
 
 int report_version_only(const char* program) {
-  fmt::print(stderr, "{0}: this name only tells the version; the cluster is started with 'relevo cluster start'\n",
-             program);
+  fmt::print(stderr, "{}\n", msg::cli::version_only_program(program));
   return EX_USAGE;
 }
 

@@ -9,6 +9,8 @@
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/io/installation.hpp"
+#include "common/message/codec.hpp"
+#include "common/message/codes/hostd_client.hpp"
 #include "resmgr/client/line.hpp"
 #include "resmgr/client/protocol.hpp"
 
@@ -37,41 +39,39 @@ ErrorKind kind_of(std::uint64_t status) {
 
 }  // namespace
 
+UserMessage message_in(const nlohmann::json& object, const char* text_member, const UserMessage& fallback) {
+  const auto text = object.find(text_member);
+  if (text == object.end() || !text->is_string()) return fallback;
+  return message_from_json(object.value("typed", nlohmann::json()), text->get_ref<const std::string&>());
+}
+
 Result<nlohmann::json> request_hostd(const io::Root& root, const std::string& operation, const nlohmann::json& args,
                                      bool print_progress) {
   auto line = resmgr::Line::connect(root.hostd_socket());
   if (!line && line.error().kind == ErrorKind::not_connected) {
     if (!io::file_exists(io::installation().daemons + "/relevo-hostd"))
-      return fail(
-          ErrorKind::not_connected,
-          "relevo-hostd is not installed on this host, and it is what reaches the others: install the package of "
-          "this name");
+      return fail(ErrorKind::not_connected, msg::hostd_client::not_installed());
     // An invalid hostd.conf prevents the daemon from starting, so report that as the cause.
     if (const auto settings = read_settings(root); !settings)
-      return fail(ErrorKind::not_connected, "relevo-hostd does not run on this host: {}", settings.error().message);
-    return fail(ErrorKind::not_connected,
-                "relevo-hostd does not run on this host, and it is what reaches the others: 'systemctl start "
-                "relevo-hostd', or as root "
-                "'relevo-hostd &'");
+      return fail(ErrorKind::not_connected, msg::hostd_client::not_running_because(settings.error().reason));
+    return fail(ErrorKind::not_connected, msg::hostd_client::not_running());
   }
   if (!line && line.error().kind == ErrorKind::permission)
-    return fail(ErrorKind::permission, "only root may do that on this host");
+    return fail(ErrorKind::permission, msg::hostd_client::root_required());
   if (!line) return pass(line.error());
   if (auto sent =
           line->send(protocol::frame_request, resmgr::write_json({{"what", operation}, {"words", args}}), send_timeout);
       !sent)
     return pass(sent.error());
   if (print_progress && (operation == "all" || operation == "setup"))
-    print_on_interrupt(
-        "\nrelevo-hostd goes on with what it has begun: 'pcs cluster status --all' shows what comes of it\n");
+    print_on_interrupt(msg::hostd_client::request_continues());
   while (true) {
     const auto frame = line->receive(reply_timeout);
-    if (!frame) return in_context(frame.error(), "relevo-hostd ended before it answered; what it began may go on");
+    if (!frame) return in_context(frame.error(), msg::hostd_client::no_reply());
     const auto message = resmgr::read_json(frame->payload);
-    if (!message || !message->is_object())
-      return fail("relevo-hostd's answer cannot be read: it is of another version");
+    if (!message || !message->is_object()) return fail(msg::hostd_client::reply_unreadable());
     if (frame->type == protocol::frame_progress) {
-      const auto host_error = resmgr::text_of(*message, "trouble");
+      const auto host_error = message_in(*message, "trouble");
       if (print_progress && host_error.empty()) print_line(resmgr::text_of(*message, "line"));
       if (print_progress && !host_error.empty()) (void)print_errors({host_error, ErrorKind::failed});
       continue;
@@ -79,9 +79,9 @@ Result<nlohmann::json> request_hostd(const io::Root& root, const std::string& op
     auto answer = message->value("answer", nlohmann::json::object());
     const auto status = resmgr::number_of(*message, "status", 500);
     if (status == 200) return answer;
-    if (print_progress && resmgr::flag_of(answer, "told")) return fail(kind_of(status), "");
+    if (print_progress && resmgr::flag_of(answer, "told")) return fail(kind_of(status), UserMessage());
     const auto error = answer.is_object() ? answer.value("error", nlohmann::json::object()) : nlohmann::json::object();
-    return fail(kind_of(status), "{}", resmgr::text_of(error, "message", "relevo-hostd refuses"));
+    return fail(kind_of(status), message_in(error, "message", msg::hostd_client::request_refused()));
   }
 }
 
@@ -92,7 +92,7 @@ int run_on_hosts(const io::Root& root, const std::string& verb, const std::vecto
 
 int print_errors(const Error& error) {
   for (const auto& line : split(error.message, '\n'))
-    if (!line.empty()) (void)print_error({line, error.kind});
+    if (!line.empty()) (void)print_error({verbatim(line), error.kind});
   return exit_code_of(error.kind);
 }
 

@@ -1,4 +1,6 @@
 // The frame types on the local sockets of relevo-hostd. Each payload is a JSON object in UTF-8.
+//
+// An error may have the member "typed" beside its English text. common/message/codec.hpp defines its format.
 #pragma once
 
 #include <cstdint>

@@ -2,15 +2,16 @@
 // once, do not need the logging code.
 #include "cli/hostd/settings/settings.hpp"
 #include "common/log/log.hpp"
+#include "common/message/codes/hostd_client.hpp"
 
 namespace relevo::cli::hostd {
 
 const Settings& LiveSettings::current() {
   const auto read = read_settings(root_);
-  const auto error = read ? std::string() : read.error().message;
+  const auto error = read ? UserMessage() : read.error().reason;
   if (read) settings_ = *read;
   if (!error.empty() && error != last_error_)
-    log::write(Level::error, "{}; the previous settings stay in effect until the file is corrected", error);
+    log::write(Level::error, msg::hostd_client::previous_settings_kept(error));
   last_error_ = error;
   return settings_;
 }

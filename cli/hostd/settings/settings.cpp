@@ -7,6 +7,8 @@
 #include "common/base/text.hpp"
 #include "common/config/syntax.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/general.hpp"
+#include "common/message/codes/hostd_client.hpp"
 
 namespace relevo::cli::hostd {
 namespace {
@@ -21,35 +23,36 @@ bool parse_seconds(const std::string& value, seconds minimum, seconds maximum, s
 }
 
 struct Option {
-  const char *name, *expected;  ///< `expected` describes the accepted values, for error messages
+  const char* name;
+  MessageCode<0> expected;  ///< describes the accepted values, for error messages
   bool (*apply_option)(const std::string& value, Settings& settings);  ///< returns false if the value is invalid
 };
 
 constexpr std::array<Option, 5> options{{
-    {"port", "a number from 1 to 65535",
+    {"port", msg::hostd_client::expected_port,
      [](const std::string& value, Settings& settings) {
        const auto port = parse_uint(value);
        if (!port || *port == 0 || *port > 65535) return false;
        settings.port = static_cast<std::uint16_t>(*port);
        return true;
      }},
-    {"bind", "an IP address of this host, or 'all'",
+    {"bind", msg::hostd_client::expected_address,
      [](const std::string& value, Settings& settings) {
        settings.bind = parse_ip(value);
        return settings.bind || value == "all";
      }},
-    {"compat-pcsd", "'yes' or 'no'",
+    {"compat-pcsd", msg::hostd_client::expected_boolean,
      [](const std::string& value, Settings& settings) {
        const auto is_on = parse_bool(value);
        settings.compat_pcsd = is_on.value_or(false);
        return is_on.has_value();
      }},
     // The web UI reports user activity once a minute, so the minimum must be longer than that.
-    {"change-for", "a time from 2min to 24h",
+    {"change-for", msg::hostd_client::expected_change_time,
      [](const std::string& value, Settings& settings) {
        return parse_seconds(value, minutes(2), hours(24), settings.change_seconds);
      }},
-    {"watch-for", "a time from 5min to 720h",
+    {"watch-for", msg::hostd_client::expected_session_time,
      [](const std::string& value, Settings& settings) {
        return parse_seconds(value, minutes(5), hours(720), settings.session_seconds);
      }},
@@ -63,13 +66,15 @@ Status apply_option(const config::Entry& entry, std::string_view file, Settings&
     known.reserve(options.size());
     for (const auto& one : options) known.emplace_back(one.name);
     const auto suggestion = did_you_mean(entry.key, known);
-    return fail(ErrorKind::invalid, "{}: line {}: unknown word '{}'{}: {} are known", file, entry.line, entry.key,
-                suggestion ? fmt::format(" (did you mean '{}'?)", *suggestion) : "", join(known, ", "));
+    return fail(ErrorKind::invalid,
+                msg::hostd_client::unknown_setting(file, entry.line, entry.key,
+                                                   suggestion ? msg::general::did_you_mean(*suggestion) : UserMessage(),
+                                                   join(known, ", ")));
   }
   const std::string value(trim(std::string_view(entry.value).substr(0, entry.value.find(" #"))));
   if (option->apply_option(value, settings)) return {};
-  return fail(ErrorKind::invalid, "{}: line {}: '{}' is {}, not '{}'", file, entry.line, entry.key, option->expected,
-              value);
+  return fail(ErrorKind::invalid,
+              msg::hostd_client::invalid_setting(file, entry.line, entry.key, option->expected(), value));
 }
 
 }  // namespace
@@ -78,8 +83,8 @@ Result<Settings> parse_settings(std::string_view text, std::string_view file) {
   const auto read = config::parse_sections(text, file);
   if (!read) return pass(read.error());
   if (!read->sections.empty())
-    return fail(ErrorKind::invalid, "{}: line {}: '{}' begins a section, and this file has none", file,
-                read->sections.front().line, read->sections.front().name);
+    return fail(ErrorKind::invalid,
+                msg::hostd_client::section_not_allowed(file, read->sections.front().line, read->sections.front().name));
   Settings settings;
   for (const auto& entry : read->entries)
     if (auto applied = apply_option(entry, file, settings); !applied) return pass(applied.error());

@@ -38,7 +38,7 @@ class LiveSettings {
  private:
   io::Root root_;
   Settings settings_;
-  std::string last_error_;  ///< the last error, so that it is not logged again
+  UserMessage last_error_;  ///< the last error, so that it is not logged again
 };
 
 }  // namespace relevo::cli::hostd

@@ -1,0 +1,1 @@
+relevo_test(unit_hostd_client SOURCES test_client.cpp DEPS relevo_cli_hostd_client)
