@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/explain.hpp"
 #include "resmgr/explain/text.hpp"
 
 namespace relevo::explain {
@@ -71,13 +72,11 @@ class ActionExplainer {
     }
     if (all.empty() && !elsewhere) all = explain_unplanned(key, node, elsewhere);
     if (!all.empty()) return all;
-    if (elsewhere) return fail(ErrorKind::not_found, "nothing is planned as '{}' on {}, but elsewhere", key, node);
+    if (elsewhere) return fail(ErrorKind::not_found, msg::explain::action_on_other_node(key, node));
     std::vector<std::string> known;
     for (const auto& action : plan_.actions)
       if (action.task != Task::milestone) known.push_back(operation_key(plan_, action));
-    const auto near = did_you_mean(key, known);
-    return fail(ErrorKind::not_found, "nothing is planned as '{}'{}", key,
-                near ? fmt::format("; did you mean '{}'?", *near) : "");
+    return unknown_name_error(msg::explain::action_not_found(key), key, known);
   }
 
  private:
@@ -106,11 +105,11 @@ class ActionExplainer {
   [[nodiscard]] ActionExplanation explain_planned(ActionId id) const {
     const auto& action = plan_.actions[id];
     ActionExplanation explanation{
-        id, operation_key(plan_, action), node_name(action), "in the plan", reasons(action), {}, {}};
+        id, operation_key(plan_, action), node_name(action), msg::explain::action_planned(), reasons(action), {}, {}};
     if (!action.runnable) {
-      explanation.state = "required, but not carried out";
-      const auto why = text_of(plan_, blocked_because(plan_, action));
-      explanation.reasons.push_back({"blocked", why.empty() ? "something that it needs cannot be done" : why});
+      explanation.state = msg::explain::action_blocked();
+      const auto why = reason_message(plan_, blocked_because(plan_, action));
+      explanation.reasons.push_back({"blocked", why.empty() ? msg::explain::prerequisite_blocked() : why});
       return explanation;
     }
     std::set<ActionId> seen;
@@ -125,34 +124,33 @@ class ActionExplainer {
   [[nodiscard]] std::vector<ActionReason> reasons(const Action& action) const {
     std::vector<ActionReason> all;
     const auto node = node_name(action);
-    const auto why = text_of(plan_, action.because);
+    const auto why = reason_message(plan_, action.because);
     // The start of a stopped resource needs no further reason. Its prerequisites are listed as dependencies.
     if (!why.empty() && !is_plain_start(action)) all.push_back({"decided", why});
     if (action.task == Task::fence) {
-      all.push_back({"state", fmt::format("{} is unclean: what it does is not known", node)});
+      all.push_back({"state", msg::explain::fence_unclean_node(node)});
     } else if (action.task == Task::shutdown) {
-      all.push_back({"state", fmt::format("{} has asked to be shut down", node)});
+      all.push_back({"state", msg::explain::shutdown_requested(node)});
     }
     if (action.resource >= cluster_.instances.size()) return all;
     const auto& resource = plan_.resources[action.resource];
     switch (action.task) {
       case Task::probe:
-        all.push_back({"unknown", fmt::format("it is not known whether {} is active on {}", resource.instance, node)});
+        all.push_back({"unknown", msg::explain::probe_needed(resource.instance, node)});
         break;
       case Task::monitor:
-        all.push_back({"operation", fmt::format("operation {} of {} recurs on {} every {} ms", operation_id(action),
-                                                resource.instance, node, action.interval.count())});
+        all.push_back({"operation", msg::explain::recurring_operation(operation_id(action), resource.instance, node,
+                                                                      action.interval.count())});
         break;
       case Task::cancel:
-        all.push_back({"operation", fmt::format("it shall not recur on {} any more", node)});
+        all.push_back({"operation", msg::explain::recurring_operation_obsolete(node)});
         break;
       case Task::notify:
-        all.push_back({"notify", fmt::format("{} is told what happens to the other copies", resource.instance)});
+        all.push_back({"notify", msg::explain::clone_notification(resource.instance)});
         break;
       case Task::forget:
       case Task::clear_failures:
-        all.push_back(
-            {"record", fmt::format("what is recorded of {} on {} does not hold any more", resource.name, node)});
+        all.push_back({"record", msg::explain::history_obsolete(resource.name, node)});
         break;
       default:
         all.push_back({"state", state(action)});
@@ -173,21 +171,21 @@ class ActionExplainer {
     return "monitor";
   }
 
-  [[nodiscard]] std::string state(const Action& action) const {
+  [[nodiscard]] UserMessage state(const Action& action) const {
     const auto& name = plan_.resources[action.resource].instance;
     for (const auto& placement : plan_.placements) {
       if (placement.resource != action.resource) continue;
       if (placement.verdict == Verdict::start && placement.to != no_entry)
-        return fmt::format("{} shall be {} on {} and is not active", name,
-                           placement.promoted     ? "Promoted"
-                           : placement.promotable ? "Unpromoted"
-                                                  : "Started",
-                           plan_.nodes[placement.to].name);
+        return msg::explain::start_needed(name,
+                                          role_message(placement.promoted     ? Role::promoted
+                                                       : placement.promotable ? Role::unpromoted
+                                                                              : Role::started),
+                                          plan_.nodes[placement.to].name);
       if (placement.verdict == Verdict::recover && placement.to != no_entry)
-        return fmt::format("{} failed and is recovered on {}", name, plan_.nodes[placement.to].name);
-      return fmt::format("{}: {}", name, verdict_text(plan_, placement));
+        return msg::explain::recovery_needed(name, plan_.nodes[placement.to].name);
+      return msg::explain::resource_change(name, describe_change(plan_, placement));
     }
-    return name;
+    return verbatim(name);
   }
 
   // ---- dependencies
@@ -325,29 +323,29 @@ class ActionExplainer {
     const bool is_known = parsed.interval.count() == 0 ? is_one_shot : is_recurring;
     if (!is_known) return {};
     ActionExplanation explanation;
-    explanation.state = "not needed";
+    explanation.state = msg::explain::action_not_needed();
     if (place.current) {
       const auto role =
           place.current_role == Role::started && resource.clone.promotable ? Role::unpromoted : place.current_role;
       explanation.node = cluster_.nodes[*place.current].name;
       explanation.reasons.push_back(
-          {"not needed", fmt::format("{} is {} on {} already", instance.name, role_name(role), explanation.node)});
+          {"not needed", msg::explain::already_in_role(instance.name, role_message(role), explanation.node)});
       if (place.is_held()) explanation.reasons.push_back({"blocked", decided_by(at)});
       return explanation;
     }
     if (!is_start) return {};
     if (place.assigned) {
       explanation.node = cluster_.nodes[*place.assigned].name;
-      explanation.state = "required, but not carried out";
+      explanation.state = msg::explain::action_blocked();
     }
     for (const auto& placement : plan_.placements)
       if (placement.resource == at.value && place.assigned)
-        explanation.reasons.push_back({"blocked", text_of(plan_, placement.because)});
+        explanation.reasons.push_back({"blocked", reason_message(plan_, placement.because)});
     if (!place.assigned) explanation.reasons.push_back({"not needed", decided_by(at)});
     return explanation;
   }
 
-  [[nodiscard]] std::string decided_by(InstanceIndex at) const {
+  [[nodiscard]] UserMessage decided_by(InstanceIndex at) const {
     for (const auto& one : explain(cluster_, placement_, cluster_.instances[at].resource))
       if (one.instance == at) return one.decided_by;
     return {};
@@ -369,7 +367,7 @@ std::string text_of(const ActionExplanation& explanation) {
   auto to = std::back_inserter(out);
   const auto place = [](const std::string& node) { return node.empty() ? "" : " on " + node; };
   fmt::format_to(to, "{}{}: {}\n", explanation.key, place(explanation.node), explanation.state);
-  for (const auto& reason : explanation.reasons) fmt::format_to(to, "  {}: {}\n", reason.cause, reason.text);
+  for (const auto& reason : explanation.reasons) fmt::format_to(to, "  {}: {}\n", reason.cause, reason.message);
   for (const auto& [title, dependencies] :
        {std::pair("waits for", &explanation.waits_for), std::pair("before", &explanation.before)})
     for (const auto& one : *dependencies)

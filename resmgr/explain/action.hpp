@@ -20,14 +20,14 @@ struct Dependency {
 /// One reason why an action is planned, blocked or not needed.
 struct ActionReason {
   std::string_view cause;  ///< a category, such as `state` or `blocked`
-  std::string text;
+  UserMessage message;
 };
 
 /// The explanation of one action.
 struct ActionExplanation {
   scheduler::ActionId id = scheduler::no_entry;  ///< the index in the plan, or no_entry if it is not planned
   std::string key, node;
-  std::string_view state;  ///< `in the plan`, `not needed`, `required, but not carried out`
+  UserMessage state;  ///< `in the plan`, `not needed`, `required, but not carried out`
   std::vector<ActionReason> reasons;
   std::vector<Dependency> waits_for, before;  ///< the actions that it waits for, and those that wait for it
 };

@@ -2,12 +2,10 @@
 #include "resmgr/explain/explain.hpp"
 
 #include <algorithm>
-#include <iterator>
-
-#include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/explain.hpp"
+#include "common/message/codes/scheduler.hpp"
 #include "resmgr/explain/text.hpp"
 #include "resmgr/model/agent_result.hpp"
 #include "resmgr/scheduler/scheduler.hpp"
@@ -62,16 +60,16 @@ class ExplanationBuilder {
 
   void add_planned_actions(InstanceIndex at, Explanation& result) const {
     for (const auto& placement : plan_->placements)
-      if (placement.resource == at.value) result.verdict = verdict_text(*plan_, placement);
+      if (placement.resource == at.value) result.verdict = describe_change(*plan_, placement);
     for (const auto& action : plan_->actions)
       if (!action.runnable && action.resource == at.value && action.task != Task::milestone)
-        result.blocked_actions.push_back(fmt::format("{}{}", action_name(*plan_, action), blocker(action)));
+        result.blocked_actions.push_back(describe_blocked(action));
   }
 
-  /// Returns `: REASON` for an action that cannot run, or an empty string if no reason is known.
-  [[nodiscard]] std::string blocker(const Action& action) const {
-    const auto own = text_of(*plan_, blocked_because(*plan_, action));
-    return own.empty() ? "" : ": " + own;
+  /// Returns the name of an action that cannot run, with the reason if one is known.
+  [[nodiscard]] UserMessage describe_blocked(const Action& action) const {
+    const auto key = action_name(*plan_, action), why = reason_message(*plan_, blocked_because(*plan_, action));
+    return why.empty() ? key : msg::explain::blocked_action(key, why);
   }
 
   // ---- the deciding factor
@@ -82,7 +80,7 @@ class ExplanationBuilder {
     result.decision_details = result.decided_by;
     if (assignment.outcome != Outcome::best || result.nodes.empty() || !result.nodes.front().chosen) return;
     const auto& chosen = result.nodes.front();
-    result.decision_details = fmt::format("{}: {}", chosen.node, result.decided_by);
+    result.decision_details = msg::explain::chosen_node(chosen.node, result.decided_by);
     if (assignment.decided_by == Decision::only_node || assignment.decided_by == Decision::none) return;
     const auto next = std::find_if(result.nodes.begin() + 1, result.nodes.end(),
                                    [](const auto& one) { return one.unusable.empty() && one.score.value >= 0; });
@@ -91,59 +89,59 @@ class ExplanationBuilder {
         next != result.nodes.end() &&
         (assignment.decided_by == Decision::score ? next->score < chosen.score : next->score == chosen.score);
     if (scores_agree)
-      fmt::format_to(std::back_inserter(result.decision_details), " ({}; next: {} with {})", to_string(chosen.score),
-                     next->node, to_string(next->score));
+      result.decision_details = msg::explain::chosen_node_with_scores(
+          chosen.node, result.decided_by, to_string(chosen.score), next->node, to_string(next->score));
   }
 
-  [[nodiscard]] static std::string_view word(Decision decision) {
+  [[nodiscard]] static UserMessage criterion(Decision decision) {
     switch (decision) {
       case Decision::none:
       case Decision::only_node:
-        return "the only node that can run it";
+        return msg::explain::by_only_node();
       case Decision::score:
-        return "the highest score";
+        return msg::explain::by_score();
       case Decision::capacity:
-        return "equal scores, more free capacity";
+        return msg::explain::by_capacity();
       case Decision::load:
-        return "equal scores, fewer resources";
+        return msg::explain::by_load();
       case Decision::runs_there:
-        return "equal in everything else, and it runs there";
+        return msg::explain::by_current_node();
       case Decision::name:
-        return "equal in everything: the first by name";
+        return msg::explain::by_name();
     }
-    return "";
+    return {};
   }
 
-  [[nodiscard]] std::string decision(const Assignment& assignment) const {
+  [[nodiscard]] UserMessage decision(const Assignment& assignment) const {
     switch (assignment.outcome) {
       case Outcome::best:
-        return std::string(word(assignment.decided_by));
+        return criterion(assignment.decided_by);
       case Outcome::held_unmanaged:
-        return "it is not managed and stays where it is";
+        return msg::explain::resource_unmanaged();
       case Outcome::held_blocked:
-        return "a failure blocks it until it is cleaned up";
+        return msg::explain::resource_blocked();
       case Outcome::held_pending:
-        return "its node cannot be reached, and is not fenced now";
+        return msg::explain::node_unreachable();
       case Outcome::disabled:
-        return "it is disabled";
+        return msg::explain::resource_disabled();
       case Outcome::orphan:
-        return "it is not configured any more";
+        return msg::explain::resource_orphaned();
       case Outcome::surplus:
-        return "there are more copies than nodes for them, or than wanted";
+        return msg::explain::surplus_instance();
       case Outcome::no_quorum:
-        return "this part of the cluster has no quorum";
+        return msg::explain::no_quorum();
       case Outcome::failed:
-        return "it failed, and its configuration keeps it stopped after a failure";
+        return msg::explain::stopped_after_failure();
       case Outcome::no_node:
-        return "no node can run it";
+        return msg::explain::no_eligible_node();
       case Outcome::no_capacity:
-        return "no node that could run it has enough free capacity";
+        return msg::explain::no_capacity();
       case Outcome::primary_stopped:
-        return fmt::format("{} does not run, and it must be where that is", name(assignment.because_of));
+        return msg::explain::primary_stopped(name(assignment.because_of));
       case Outcome::member_stopped:
-        return fmt::format("{}, an earlier member of its group, is not running", name(assignment.because_of));
+        return msg::explain::group_member_stopped(name(assignment.because_of));
       case Outcome::undecided:
-        return "nothing asks for it";
+        return msg::explain::undecided();
     }
     return {};
   }
@@ -167,7 +165,7 @@ class ExplanationBuilder {
     std::vector<Reason> all;
     for (const auto& one : contributions(instance, node, score_kind)) {
       Reason reason{cause_name(one.because), one.score, constraint(one), {}, {}};
-      reason.text = reason_text(one, instance, reason.constraint);
+      reason.message = describe_contribution(one, instance, reason.constraint);
       reason.subject = one.because == ScoreCause::ticket ? ticket(one)
                        : reason.constraint.empty()       ? name(one.other)
                                                          : reason.constraint;
@@ -225,71 +223,85 @@ class ExplanationBuilder {
   }
 
   /// Describes a resource with its assigned nodes: `db, which is on n1` or `db, which has no node`.
-  [[nodiscard]] std::string describe_resource(std::optional<ResourceIndex> resource) const {
-    if (!resource) return "another resource";
+  [[nodiscard]] UserMessage describe_resource(std::optional<ResourceIndex> resource) const {
+    if (!resource) return msg::scheduler::another_resource();
     std::vector<std::string> nodes;
     for (const auto part : primitives_of(cluster_, *resource))
       for (const auto instance : cluster_.resources[part].instances)
         if (const auto wanted = placement_.assignments[instance].assigned;
             wanted && std::find(nodes.begin(), nodes.end(), name(*wanted)) == nodes.end())
           nodes.push_back(name(*wanted));
-    return nodes.empty() ? fmt::format("{}, which has no node", name(resource))
-                         : fmt::format("{}, which is on {}", name(resource), fmt::join(nodes, ", "));
+    return nodes.empty() ? msg::explain::resource_unassigned(name(resource))
+                         : msg::explain::resource_assigned(name(resource), join(nodes, ", "));
   }
 
-  [[nodiscard]] std::string reason_text(const Contribution& one, const Instance& instance,
-                                        const std::string& constraint) const {
-    const auto by = is_within_group(one) ? "within the group " : constraint.empty() ? "" : constraint + " ";
+  [[nodiscard]] UserMessage describe_contribution(const Contribution& one, const Instance& instance,
+                                                  const std::string& constraint) const {
     switch (one.because) {
       case ScoreCause::location:
-        return fmt::format("location constraint {}", constraint);
+        return msg::explain::score_location(constraint);
       case ScoreCause::not_opted_in:
-        return "no constraint names this node, and the cluster is opt-in (symmetric-cluster=false)";
+        return msg::explain::score_not_opted_in();
       case ScoreCause::exclusive_discovery:
-        return "exclusive resource-discovery on other nodes";
+        return msg::explain::score_exclusive_discovery();
       case ScoreCause::failures:
-        return "migration-threshold reached: it failed here as often as that allows";
+        return msg::explain::score_migration_threshold();
       case ScoreCause::cannot_run:
-        return "failed operation: its agent says that it cannot run here";
+        return msg::explain::score_cannot_run();
       case ScoreCause::ticket:
-        return fmt::format("ticket {} ({}), which is not granted", ticket(one), constraint);
+        return msg::explain::score_ticket(ticket(one), constraint);
       case ScoreCause::shutdown_lock:
-        return "shutdown lock: it waits for the node that was shut down";
+        return msg::explain::score_shutdown_lock();
       case ScoreCause::node_kind:
-        return "such resources do not run on this kind of node";
+        return msg::explain::score_node_type();
       case ScoreCause::primary:
-        return fmt::format("colocation {}with {}", by, describe_resource(one.other));
+        if (is_within_group(one)) return msg::explain::score_group_colocation(describe_resource(one.other));
+        if (constraint.empty()) return msg::explain::score_implicit_colocation(describe_resource(one.other));
+        return msg::explain::score_colocation(constraint, describe_resource(one.other));
       case ScoreCause::dependent:
-        return fmt::format("wish of a colocated resource {}with {}", by, describe_resource(one.other));
+        if (is_within_group(one)) return msg::explain::score_group_dependent(describe_resource(one.other));
+        if (constraint.empty()) return msg::explain::score_implicit_dependent(describe_resource(one.other));
+        return msg::explain::score_dependent(constraint, describe_resource(one.other));
       case ScoreCause::member:
-        return fmt::format("wish of {}, which is a part of it", name(one.other));
+        return msg::explain::score_member(name(one.other));
       case ScoreCause::parent:
-        return fmt::format("what holds for {} as a whole", name(one.other));
+        return msg::explain::score_parent(name(one.other));
       case ScoreCause::agent:
-        return fmt::format("promotion score {}", instance.name);
+        return msg::explain::score_promotion(instance.name);
       case ScoreCause::held:
       case ScoreCause::unavailable:
         return decision(placement_.assignments[cluster_.resources[instance.resource].instances[instance.number]]);
       case ScoreCause::occupied:
-        return "limit of the clone: another copy is here";
-      default:
-        return std::string(cause_name(one.because));
+        return msg::explain::score_node_occupied();
+      case ScoreCause::base_score:
+        return msg::explain::score_node_base();
+      case ScoreCause::health:
+        return msg::explain::score_node_health();
+      case ScoreCause::stickiness:
+        return msg::explain::score_stickiness();
+      case ScoreCause::no_agent_score:
+        return msg::explain::score_no_promotion_score();
+      case ScoreCause::promote_failed:
+        return msg::explain::score_promotion_failed();
     }
+    return {};
   }
 
   /// Describes the recorded failures of an instance. Operation status 2 and exit code 124 both mean a timeout.
-  [[nodiscard]] std::vector<std::string> failures(InstanceIndex at) const {
-    std::vector<std::string> all;
+  [[nodiscard]] std::vector<UserMessage> failures(InstanceIndex at) const {
+    std::vector<UserMessage> all;
     const auto& resource = cluster_.resources[cluster_.instances[at].resource];
     for (const auto index : resource.histories) {
       const auto& record = cluster_.histories[index];
       if (!record.failure || (record.instance && *record.instance != at)) continue;
       const auto& event = cluster_.entries[*record.failure];
       const auto reason = event.text("exit-reason");
-      all.push_back(
-          fmt::format("{} on {} said: {} ({}){}{}", event.operation, name(record.node),
-                      event.status == 2 || event.result == 124 ? "timed out" : model::agent_result(event.result),
-                      event.result, reason.empty() ? "" : ": ", reason));
+      const auto result = event.status == 2 || event.result == 124 ? msg::explain::timed_out()
+                                                                   : verbatim(model::agent_result(event.result));
+      all.push_back(reason.empty()
+                        ? msg::explain::operation_failed(event.operation, name(record.node), result, event.result)
+                        : msg::explain::operation_failed_with_reason(event.operation, name(record.node), result,
+                                                                     event.result, reason));
     }
     return all;
   }
@@ -331,9 +343,7 @@ Result<std::vector<Explanation>> explain(const SchedulerRun& scheduler_run, std:
           ExplanationBuilder(cluster, scheduler_run.placement, &scheduler_run.plan).build(InstanceIndex(i))};
   std::vector<std::string> known;
   for (const auto& one : cluster.resources) known.emplace_back(one.id);
-  const auto near = did_you_mean(resource, known);
-  return fail(ErrorKind::not_found, "there is no resource '{}'{}", resource,
-              near ? fmt::format("; did you mean '{}'?", *near) : "");
+  return unknown_name_error(msg::explain::resource_not_found(resource), resource, known);
 }
 
 std::vector<Explanation> explain(const ClusterState& cluster, const PlacementResult& placement,

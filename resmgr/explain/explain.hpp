@@ -21,7 +21,7 @@ struct Reason {
   scheduler::Score score;
   std::string constraint;  ///< the ID of the constraint, if a constraint is the cause
   std::string subject;     ///< the constraint, ticket or other resource that the contribution refers to
-  std::string text;        ///< for example `colocation web-with-db with db, which is on n1`
+  UserMessage message;     ///< for example `colocation web-with-db with db, which is on n1`
 };
 
 /// The score of one node for the resource.
@@ -29,7 +29,7 @@ struct NodeExplanation {
   std::string node;
   scheduler::Score score;
   std::vector<Reason> reasons;
-  std::string unusable;  ///< why the node can run no resources, such as `is in standby`; otherwise empty
+  UserMessage unusable;  ///< why the node can run no resources, such as `is in standby`; otherwise empty
   bool chosen = false, runs_here = false;
   /// The changes that would move the resource to this node. Empty for the chosen node, and if no search was made.
   std::optional<Remedy> remedy{};
@@ -39,13 +39,13 @@ struct NodeExplanation {
 struct Explanation {
   scheduler::InstanceIndex instance;
   std::string resource;          ///< the display name: `web`, `web:0`
-  std::string verdict;           ///< the planned change: `it stays on n1`, `it moves from n1 to n2`
-  std::string decided_by;        ///< the deciding factor: `the only node that can run it`
-  std::string decision_details;  ///< the same with node and scores: `n1: the highest score (150; next: n2 with 0)`
+  UserMessage verdict;           ///< the planned change: `it stays on n1`, `it moves from n1 to n2`
+  UserMessage decided_by;        ///< the deciding factor: `the only node that can run it`
+  UserMessage decision_details;  ///< the same with node and scores: `n1: the highest score (150; next: n2 with 0)`
   std::string_view role = "Stopped", next_role = "Stopped";
   scheduler::Outcome outcome = scheduler::Outcome::undecided;
-  std::vector<std::string> failures;  ///< with the exit reason: `monitor on n1 said: not running (7): process died`
-  std::vector<std::string> blocked_actions;     ///< blocked actions: `web_start_0 on n1: unrunnable db start`
+  std::vector<UserMessage> failures;  ///< with the exit reason: `monitor on n1 said: not running (7): process died`
+  std::vector<UserMessage> blocked_actions;     ///< blocked actions: `web_start_0 on n1: unrunnable db start`
   std::optional<scheduler::Score> promotion{};  ///< the promotion score on the chosen node
   std::vector<Reason> promotion_reasons;
   std::vector<NodeExplanation> nodes;  ///< the chosen node first, then usable nodes by descending score

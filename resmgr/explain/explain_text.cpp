@@ -13,15 +13,15 @@ constexpr std::size_t max_side_effects = 10;
 
 void put_reasons(std::string& out, const std::vector<Reason>& reasons) {
   auto to = std::back_inserter(out);
-  for (const auto& reason : reasons) fmt::format_to(to, "  {:>11}  {}\n", to_string(reason.score), reason.text);
+  for (const auto& reason : reasons) fmt::format_to(to, "  {:>11}  {}\n", to_string(reason.score), reason.message);
   if (reasons.empty()) fmt::format_to(to, "  {:>11}  nothing speaks for or against it\n", 0);
 }
 
 void put_remedy(std::string& out, const Remedy& remedy) {
-  const auto line = [&](std::string_view what, std::string_view text) {
+  const auto line = [&](std::string_view what, const auto& text) {
     fmt::format_to(std::back_inserter(out), "{:>15}: {}\n", what, text);
   };
-  for (std::size_t i = 0; i < remedy.steps.size(); ++i) line(i == 0 ? "to run here" : "and", remedy.steps[i].text);
+  for (std::size_t i = 0; i < remedy.steps.size(); ++i) line(i == 0 ? "to run here" : "and", remedy.steps[i].message);
   for (const auto& one : remedy.replaces) line("this replaces", one);
   for (std::size_t i = 0; i < remedy.side_effects.size(); ++i) {
     const auto& one = remedy.side_effects[i];

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/explain.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/explain/status_writer.hpp"
 
@@ -46,7 +47,7 @@ bool is_known(const cib::Document& document, std::string_view node) {
 
 Status inject_node_event(cib::Document& document, std::string_view node, NodeEvent event, WallTime now) {
   if (!is_known(document, node)) {
-    if (event != NodeEvent::up) return fail(ErrorKind::not_found, "there is no node '{}'", node);
+    if (event != NodeEvent::up) return fail(ErrorKind::not_found, msg::explain::node_not_found(node));
     auto added = child_of(document.configuration(), "nodes").append_child("node");
     xml::set_attribute(added, "id", node);
     xml::set_attribute(added, "uname", node);
@@ -91,7 +92,7 @@ void inject_quorum(cib::Document& document, bool quorate) {
 }
 
 Result<OperationSpec> parse_operation_spec(std::string_view text) {
-  const auto invalid_spec = [&] { return fail(ErrorKind::invalid, "Invalid operation spec: {}", text); };
+  const auto invalid_spec = [&] { return fail(ErrorKind::invalid, msg::explain::invalid_operation_spec(text)); };
   const auto equals = text.rfind('=');
   const auto at = text.rfind('@', equals);
   if (equals == std::string_view::npos || at == std::string_view::npos) return invalid_spec();
@@ -114,8 +115,8 @@ Result<OperationSpec> parse_operation_spec(std::string_view text) {
 
 Status inject_result(cib::Document& document, const OperationSpec& spec, WallTime now) {
   const auto primitive = find_primitive(document, spec.resource);
-  if (!primitive) return fail(ErrorKind::not_found, "Invalid resource name: {}", spec.resource);
-  if (!is_known(document, spec.node)) return fail(ErrorKind::not_found, "there is no node '{}'", spec.node);
+  if (!primitive) return fail(ErrorKind::not_found, msg::explain::invalid_resource_name(spec.resource));
+  if (!is_known(document, spec.node)) return fail(ErrorKind::not_found, msg::explain::node_not_found(spec.node));
   const auto agent = agent_of(document, primitive);
   StatusWriter writer(document.root(), now);
   OperationResult result{std::string(xml::attribute_or(primitive, "id")),

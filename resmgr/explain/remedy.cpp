@@ -7,8 +7,7 @@
 #include <optional>
 #include <set>
 
-#include <fmt/format.h>
-
+#include "common/message/codes/explain.hpp"
 #include "resmgr/explain/explain.hpp"
 #include "resmgr/explain/remedy_steps.hpp"
 #include "resmgr/explain/simulate.hpp"
@@ -18,8 +17,6 @@ namespace relevo::explain {
 namespace {
 
 using namespace scheduler;
-
-constexpr auto occupied_by_instance = "another instance is there, and one is as good as the other";
 
 /// Searches for remedies within a budget, and caches the result for each top-level resource and node.
 class RemedySearch {
@@ -52,27 +49,28 @@ class RemedySearch {
  private:
   using Steps = std::vector<Step>;
 
-  static Remedy blocked(std::string_view obstacle) {
+  static Remedy blocked(UserMessage obstacle) {
     Remedy remedy;
-    remedy.obstacles.emplace_back(obstacle);
+    remedy.obstacles.push_back(std::move(obstacle));
     return remedy;
   }
 
-  /// Returns an obstacle that no step can remove, or an empty string.
-  [[nodiscard]] std::string fixed_obstacle(InstanceIndex instance, NodeIndex node) const {
+  /// Returns an obstacle that no step can remove, or an empty message.
+  [[nodiscard]] UserMessage fixed_obstacle(InstanceIndex instance, NodeIndex node) const {
     const auto& row = cluster_.instances[instance];
-    if (cluster_.resources[row.resource].orphan) return "it is not configured any more";
+    if (cluster_.resources[row.resource].orphan) return msg::explain::resource_orphaned();
     const auto& assignment = current_.placement.assignments[instance];
-    if (assignment.outcome == Outcome::held_pending) return "its node cannot be reached, and is not fenced now";
+    if (assignment.outcome == Outcome::held_pending) return msg::explain::node_unreachable();
     for (const auto& one : current_.placement.score_log.contributions(row.resource, row.number, node))
       if (one.because == ScoreCause::node_kind && one.score.is_minus_infinity())
-        return fmt::format("such resources do not run on {}", cluster_.nodes[node].name);
-    if (row.lock && *row.lock != node)
-      return fmt::format("it waits for {}, which was shut down (shutdown-lock)", cluster_.nodes[*row.lock].name);
+        return msg::explain::obstacle_node_type(cluster_.nodes[node].name);
+    if (row.lock && *row.lock != node) return msg::explain::obstacle_shutdown_lock(cluster_.nodes[*row.lock].name);
     if (enclosing_clone(cluster_, row.resource))
       for (const auto other : cluster_.resources[row.resource].instances)
-        if (other != instance && current_.placement.assignments[other].assigned == node) return occupied_by_instance;
-    if (cluster_.nodes[node].shutdown) return fmt::format("{} is shutting down", cluster_.nodes[node].name);
+        if (other != instance && current_.placement.assignments[other].assigned == node)
+          return msg::explain::obstacle_other_instance();
+    if (cluster_.nodes[node].shutdown)
+      return msg::explain::node_unusable(cluster_.nodes[node].name, msg::explain::is_shutting_down());
     return {};
   }
 
@@ -227,25 +225,25 @@ class RemedySearch {
   }
 
   /// Describes what still keeps the resource off the node after all steps are applied.
-  [[nodiscard]] std::string obstacle(const Steps& steps, ResourceIndex primitive, NodeIndex node) const {
+  [[nodiscard]] UserMessage obstacle(const Steps& steps, ResourceIndex primitive, NodeIndex node) const {
     const auto document = apply_steps(steps);
-    const auto then = document ? run_scheduler(*document, current_.now, current_.is_saved) : fail("");
-    const auto explanation = then ? explain(*then, cluster_.resources[primitive].id) : fail("");
-    if (!explanation || explanation->empty()) return "nothing that could be changed in the configuration";
+    const auto then = document ? run_scheduler(*document, current_.now, current_.is_saved) : fail(UserMessage());
+    const auto explanation = then ? explain(*then, cluster_.resources[primitive].id) : fail(UserMessage());
+    if (!explanation || explanation->empty()) return msg::explain::obstacle_unknown();
     const auto& name = cluster_.nodes[node].name;
     for (const auto& one : explanation->front().nodes) {
       if (one.node != name) continue;
-      if (!one.unusable.empty()) return fmt::format("{} {}", name, one.unusable);
+      if (!one.unusable.empty()) return msg::explain::node_unusable(name, one.unusable);
       for (const auto& reason : one.reasons)
-        if (reason.score.is_minus_infinity()) return reason.text;
+        if (reason.score.is_minus_infinity()) return reason.message;
       if (one.chosen && !explanation->front().blocked_actions.empty())
-        return fmt::format("it cannot be started: {}", explanation->front().blocked_actions.front());
+        return msg::explain::obstacle_start_blocked(explanation->front().blocked_actions.front());
     }
     if (explanation->front().outcome != Outcome::best) return explanation->front().decided_by;
     const bool by_capacity =
         cluster_.options.strategy != Strategy::plain && !cluster_.resources[primitive].utilization.empty();
-    if (by_capacity) return fmt::format("{} has not enough free capacity", name);
-    return "what other resources need";
+    if (by_capacity) return msg::explain::obstacle_capacity(name);
+    return msg::explain::obstacle_other_resources();
   }
 
   const SchedulerRun& current_;
@@ -270,12 +268,12 @@ Result<Remedy> find_remedy(const cib::Document& document, LocalTime now, std::st
   const auto scheduler_run = run_scheduler(document, now);
   if (!scheduler_run) return pass(scheduler_run.error());
   const auto what = find_resource(scheduler_run->cluster, resource);
-  if (!what) return fail(ErrorKind::not_found, "there is no resource '{}'", resource);
+  if (!what) return fail(ErrorKind::not_found, msg::explain::resource_not_found(resource));
   const auto where = find_node(scheduler_run->cluster, node);
-  if (!where) return fail(ErrorKind::not_found, "there is no node '{}'", node);
+  if (!where) return fail(ErrorKind::not_found, msg::explain::node_not_found(node));
   const auto parts = primitives_of(scheduler_run->cluster, *what);
   if (parts.empty() || scheduler_run->cluster.resources[parts.front()].instances.empty())
-    return fail(ErrorKind::not_found, "nothing is in '{}'", resource);
+    return fail(ErrorKind::not_found, msg::explain::resource_empty(resource));
   return *RemedySearch(*scheduler_run).find(scheduler_run->cluster.resources[parts.front()].instances[0], *where);
 }
 

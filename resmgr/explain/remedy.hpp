@@ -13,7 +13,7 @@ namespace relevo::explain {
 /// One change, as a simulated event and as a command or instruction for the administrator.
 struct Step {
   SimulatedEvent event;
-  std::string text;  ///< `relevo constraint location web prefers n2=INFINITY`, `ticket T must be granted`
+  UserMessage message;  ///< `relevo constraint location web prefers n2=INFINITY`, `ticket T must be granted`
 };
 
 /// A resource whose position the remedy changes.
@@ -27,7 +27,7 @@ struct Remedy {
   std::vector<Step> steps;               ///< all of them are needed
   std::vector<std::string> replaces;     ///< the IDs of the constraints that the steps replace
   std::vector<SideEffect> side_effects;  ///< side effects on other resources
-  std::vector<std::string> obstacles;    ///< obstacles that no configuration change removes
+  std::vector<UserMessage> obstacles;    ///< obstacles that no configuration change removes
 };
 
 /// Searches for the remedy that moves a primitive, group or clone to `node`. Fails with not_found for an unknown

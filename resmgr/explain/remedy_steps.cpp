@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/explain.hpp"
 #include "common/xml/tree.hpp"
 
 namespace relevo::explain {
@@ -36,10 +37,10 @@ class CandidateCollector {
   }
 
  private:
-  void add(EventKind what, std::string subject, std::string text) {
+  void add(EventKind what, std::string subject, UserMessage message) {
     const auto is_same = [&](const Step& step) { return step.event.kind == what && step.event.subject == subject; };
     if (std::none_of(steps_.begin(), steps_.end(), is_same))
-      steps_.push_back({{what, std::move(subject)}, std::move(text)});
+      steps_.push_back({{what, std::move(subject)}, std::move(message)});
   }
 
   [[nodiscard]] bool is_colocated(ResourceIndex resource) const {
@@ -83,12 +84,12 @@ class CandidateCollector {
     for (const auto one : colocated_)
       if (one != colocated_.front()) {
         auto open = preference(cluster_.resources[one].id, node_name_, Score(0));
-        add(open.event.kind, open.event.subject, open.text);
+        add(open.event.kind, open.event.subject, open.message);
       }
   }
 
   void remove(std::string_view id) {
-    if (!id.empty()) add(EventKind::remove, std::string(id), fmt::format("relevo constraint delete {}", id));
+    if (!id.empty()) add(EventKind::remove, std::string(id), msg::explain::step_delete_constraint(id));
   }
 
   [[nodiscard]] bool is_on_node(ResourceIndex resource) const {
@@ -114,11 +115,11 @@ class CandidateCollector {
     const auto& row = cluster_.resources[top];
     const std::string id(row.id);
     if (row.element && has_meta_value(row, "target-role", true))
-      add(EventKind::enable, id, fmt::format("relevo resource enable {}", id));
+      add(EventKind::enable, id, msg::explain::step_enable(id));
     if (row.element && has_meta_value(row, "is-managed", false))
-      add(EventKind::manage, id, fmt::format("relevo resource manage {}", id));
+      add(EventKind::manage, id, msg::explain::step_manage(id));
     if (row.element && has_meta_value(row, "maintenance", true))
-      add(EventKind::meta, id + ":maintenance=false", fmt::format("relevo resource meta {} maintenance=false", id));
+      add(EventKind::meta, id + ":maintenance=false", msg::explain::step_end_resource_maintenance(id));
     for (const auto child : row.children) add_resource_steps(child);
     if (row.parent) return;
     const auto is_own = [&](ResourceIndex resource) { return top_of(cluster_, resource) == top; };
@@ -128,7 +129,7 @@ class CandidateCollector {
         std::any_of(cluster_.histories.begin(), cluster_.histories.end(), [&](const ResourceHistory& record) {
           return is_own(record.resource) && (record.failure || record.banned_here || record.banned_everywhere);
         });
-    if (has_failed && row.element) add(EventKind::cleanup, id, fmt::format("relevo resource cleanup {}", id));
+    if (has_failed && row.element) add(EventKind::cleanup, id, msg::explain::step_cleanup(id));
   }
 
   void add_tickets() {
@@ -136,22 +137,21 @@ class CandidateCollector {
       if (!is_colocated(constraint.resource)) continue;
       const auto& ticket = cluster_.tickets[constraint.ticket];
       const std::string id(ticket.id);
-      if (!ticket.granted) add(EventKind::grant, id, fmt::format("ticket {} must be granted", id));
-      if (ticket.standby) add(EventKind::activate, id, fmt::format("ticket {} must be taken out of standby", id));
+      if (!ticket.granted) add(EventKind::grant, id, msg::explain::step_grant_ticket(id));
+      if (ticket.standby) add(EventKind::activate, id, msg::explain::step_activate_ticket(id));
     }
   }
 
   void add_node() {
     const auto& node = cluster_.nodes[node_];
-    if (node.standby) add(EventKind::unstandby, node_name_, fmt::format("relevo node unstandby {}", node_name_));
+    if (node.standby) add(EventKind::unstandby, node_name_, msg::explain::step_unstandby(node_name_));
     if (node.maintenance)
-      add(EventKind::unmaintenance, node_name_, fmt::format("relevo node unmaintenance {}", node_name_));
-    if (!node.online)
-      add(EventKind::start, node_name_, fmt::format("{} must come up (relevo cluster start, there)", node_name_));
+      add(EventKind::unmaintenance, node_name_, msg::explain::step_end_node_maintenance(node_name_));
+    if (!node.online) add(EventKind::start, node_name_, msg::explain::step_start_node(node_name_));
   }
 
   void add_property(const std::string& name) {
-    add(EventKind::property, name + "=false", fmt::format("relevo property set {}=false", name));
+    add(EventKind::property, name + "=false", msg::explain::step_disable_property(name));
   }
 
   const SchedulerRun& scheduler_run_;
@@ -166,7 +166,7 @@ class CandidateCollector {
 
 Step preference(std::string_view resource, std::string_view node, Score score) {
   return {{EventKind::location, fmt::format("{}={}:{}", resource, node, to_string(score))},
-          fmt::format("relevo constraint location {} prefers {}={}", resource, node, to_string(score))};
+          msg::explain::step_prefer(resource, node, to_string(score))};
 }
 
 std::vector<Step> candidate_steps(const SchedulerRun& scheduler_run, ResourceIndex resource, NodeIndex node) {

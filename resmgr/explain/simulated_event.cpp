@@ -8,10 +8,12 @@
 #include <fmt/format.h>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/explain.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
 #include "resmgr/explain/inject.hpp"
 #include "resmgr/explain/status_writer.hpp"
+#include "resmgr/explain/text.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
 
 namespace relevo::explain {
@@ -43,14 +45,6 @@ constexpr std::array<EventOption, 20> words{{
     {EventKind::property, "property", "NAME=VALUE", "the cluster has that property"},
 }};
 
-/// Returns an error such as `there is no node 'n4'; did you mean 'n1'?`.
-tl::unexpected<Error> unknown_name_error(std::string_view kind, std::string_view name,
-                                         const std::vector<std::string>& known) {
-  const auto near = did_you_mean(name, known);
-  return fail(ErrorKind::not_found, "there is no {} '{}'{}", kind, name,
-              near ? fmt::format("; did you mean '{}'?", *near) : "");
-}
-
 pugi::xml_node configured_resource(const cib::Document& document, std::string_view id) {
   for (const auto* tag : {"primitive", "group", "clone", "master", "bundle"})
     if (const auto found = xml::find(document.section("resources"), tag, id)) return found;
@@ -62,7 +56,7 @@ class EventApplier {
  public:
   EventApplier(cib::Document& document, LocalTime now) : document_(document), now_(now) {}
 
-  Result<std::string> apply_one(EventKind kind, const std::string& subject) {
+  Result<UserMessage> apply_one(EventKind kind, const std::string& subject) {
     switch (kind) {
       case EventKind::fail:
         return fail_monitor(subject);
@@ -86,13 +80,13 @@ class EventApplier {
       case EventKind::location:
         return add_location(subject);
       case EventKind::disable:
-        return set_resource(subject, "target-role", "Stopped", "is disabled");
+        return set_resource(subject, "target-role", "Stopped", msg::explain::event_disable(subject));
       case EventKind::enable:
-        return set_resource(subject, "target-role", "", "is enabled");
+        return set_resource(subject, "target-role", "", msg::explain::event_enable(subject));
       case EventKind::unmanage:
-        return set_resource(subject, "is-managed", "false", "is not managed");
+        return set_resource(subject, "is-managed", "false", msg::explain::event_unmanage(subject));
       case EventKind::manage:
-        return set_resource(subject, "is-managed", "", "is managed");
+        return set_resource(subject, "is-managed", "", msg::explain::event_manage(subject));
       case EventKind::meta:
         return set_meta(subject);
       case EventKind::property:
@@ -100,16 +94,16 @@ class EventApplier {
     }
     const auto equals = subject.find('=');
     if (equals == std::string::npos || equals == 0)
-      return fail(ErrorKind::invalid, "'{}' is not a valid property setting. Use NAME=VALUE", subject);
+      return fail(ErrorKind::invalid, msg::explain::invalid_property_setting(subject));
     const auto name = subject.substr(0, equals), value = subject.substr(equals + 1);
     return description_or_error(apply(cib::edit::set_cluster_property(document_, name, value)),
-                                fmt::format("cluster property {} is {}", name, value));
+                                msg::explain::event_property(name, value));
   }
 
  private:
-  static Result<std::string> description_or_error(const Status& status, std::string sentence) {
+  static Result<UserMessage> description_or_error(const Status& status, UserMessage description) {
     if (!status) return pass(status.error());
-    return sentence;
+    return description;
   }
 
   Status apply(Operations operations) {
@@ -136,7 +130,7 @@ class EventApplier {
     const auto matches_name = [&](const std::string& one) { return one.starts_with(std::string(name) + "."); };
     if (std::count_if(known.begin(), known.end(), matches_name) == 1)
       return *std::find_if(known.begin(), known.end(), matches_name);
-    return unknown_name_error("node", name, known);
+    return unknown_name_error(msg::explain::node_not_found(name), name, known);
   }
 
   [[nodiscard]] Status check_resource(std::string_view id) const {
@@ -144,11 +138,11 @@ class EventApplier {
     std::vector<std::string> known;
     for (const auto& one : cluster().resources)
       if (!one.orphan && one.element) known.emplace_back(one.id);
-    return unknown_name_error("resource", id, known);
+    return unknown_name_error(msg::explain::resource_not_found(id), id, known);
   }
 
   /// Records a failed monitor with exit code 1. The interval is that of a configured monitor, or 10 s if there is none.
-  Result<std::string> fail_monitor(const std::string& subject) {
+  Result<UserMessage> fail_monitor(const std::string& subject) {
     const auto at = subject.rfind('@');
     const auto id = subject.substr(0, at);
     std::string where, name;
@@ -177,7 +171,7 @@ class EventApplier {
     StatusWriter record(document_.root(), now_.at);
     record.count_failure(where, result.resource, fmt::format("monitor_{}", result.interval.count()));
     record.write(where, result);
-    return fmt::format("the monitor of {} fails on {}", name, where);
+    return msg::explain::event_monitor_fails(name, where);
   }
 
   /// Returns the first active instance of the resource and its node. If `on` is set, only that node is considered.
@@ -193,7 +187,7 @@ class EventApplier {
     }
     if (instances.empty()) {
       const auto known = check_resource(id);
-      return known ? fail(ErrorKind::not_found, "{} has nothing that could fail", id) : pass(known.error());
+      return known ? fail(ErrorKind::not_found, msg::explain::cannot_fail_empty(id)) : pass(known.error());
     }
     const auto wanted = on.empty() ? Result<std::string>(on) : resolve_node(on);
     if (!wanted) return pass(wanted.error());
@@ -201,10 +195,11 @@ class EventApplier {
       for (const auto record : cluster.instances[copy].active)
         if (const auto where = cluster.histories[record].node; on.empty() || cluster.nodes[where].name == *wanted)
           return std::pair(copy, where);
-    return fail(ErrorKind::invalid, "{} is not active{}: it cannot fail", id, on.empty() ? "" : " on " + *wanted);
+    return fail(ErrorKind::invalid, on.empty() ? msg::explain::cannot_fail_inactive(id)
+                                               : msg::explain::cannot_fail_inactive_on_node(id, *wanted));
   }
 
-  Result<std::string> clean_up(const std::string& subject) {
+  Result<UserMessage> clean_up(const std::string& subject) {
     if (const auto known = check_resource(subject); !known) return pass(known.error());
     std::vector<std::string> names, nodes;
     {
@@ -221,10 +216,10 @@ class EventApplier {
         record.clear_failures(node, name);
         record.delete_failed_operations(node, name);
       }
-    return fmt::format("the failures of {} are cleaned up", subject);
+    return msg::explain::event_cleanup(subject);
   }
 
-  Result<std::string> set_node(EventKind kind, const std::string& subject) {
+  Result<UserMessage> set_node(EventKind kind, const std::string& subject) {
     const auto name = resolve_node(subject);
     if (!name) return pass(name.error());
     const bool is_standby = kind == EventKind::standby || kind == EventKind::unstandby;
@@ -240,59 +235,58 @@ class EventApplier {
     if (!id.empty())
       status = apply(on ? cib::edit::set_node_attribute(document_, id, attribute, "on")
                         : cib::edit::unset_node_attribute(document_, id, attribute));
-    return description_or_error(status,
-                                fmt::format("node {} is {} {}", *name, on ? "put in" : "taken out of", attribute));
+    const auto description = is_standby ? (on ? msg::explain::event_standby : msg::explain::event_unstandby)
+                                        : (on ? msg::explain::event_maintenance : msg::explain::event_unmaintenance);
+    return description_or_error(status, description(*name));
   }
 
-  Result<std::string> node_event(EventKind kind, const std::string& subject) {
+  Result<UserMessage> node_event(EventKind kind, const std::string& subject) {
     const auto name = resolve_node(subject);
     if (!name) return pass(name.error());
     if (kind == EventKind::stop) {
       // The attribute `shutdown` makes the scheduler move the resources away before the node leaves.
       StatusWriter(document_.root(), now_.at).set_transient(*name, "shutdown", std::to_string(now_.at.seconds));
-      return fmt::format("node {} is stopped in an orderly way", *name);
+      return msg::explain::event_node_stops(*name);
     }
     const bool is_start = kind == EventKind::start;
     return description_or_error(
         inject_node_event(document_, *name, is_start ? NodeEvent::up : NodeEvent::fail, now_.at),
-        fmt::format("node {} {}", *name, is_start ? "comes up" : "fails at once"));
+        is_start ? msg::explain::event_node_starts(*name) : msg::explain::event_node_fails(*name));
   }
 
-  Result<std::string> ticket_event(EventKind kind, const std::string& subject) {
+  Result<UserMessage> ticket_event(EventKind kind, const std::string& subject) {
     std::vector<std::string> known;
     for (const auto& constraint : document_.section("constraints").children("rsc_ticket"))
       known.emplace_back(xml::attribute_or(constraint, "ticket"));
     for (const auto& state : document_.section("status").child("tickets").children("ticket_state"))
       known.emplace_back(xml::attribute_or(state, "id"));
     if (std::find(known.begin(), known.end(), subject) == known.end())
-      return unknown_name_error("ticket", subject, known);
+      return unknown_name_error(msg::explain::ticket_not_found(subject), subject, known);
     inject_ticket_event(document_, subject,
                         kind == EventKind::grant    ? TicketEvent::grant
                         : kind == EventKind::revoke ? TicketEvent::revoke
                                                     : TicketEvent::activate);
-    return fmt::format("ticket {} is {}", subject,
-                       kind == EventKind::grant    ? "granted"
-                       : kind == EventKind::revoke ? "revoked"
-                                                   : "taken out of standby");
+    if (kind == EventKind::grant) return msg::explain::event_ticket_granted(subject);
+    return kind == EventKind::revoke ? msg::explain::event_ticket_revoked(subject)
+                                     : msg::explain::event_ticket_activated(subject);
   }
 
-  Result<std::string> remove_constraint(const std::string& id) {
+  Result<UserMessage> remove_constraint(const std::string& id) {
     auto constraints = document_.section("constraints");
     std::vector<std::string> known;
     for (auto one = xml::first_element(constraints); one; one = xml::next_element(one)) {
       known.emplace_back(xml::attribute_or(one, "id"));
       if (known.back() != id) continue;
       constraints.remove_child(one);
-      return fmt::format("constraint {} is deleted", id);
+      return msg::explain::event_constraint_deleted(id);
     }
-    return unknown_name_error("constraint", id, known);
+    return unknown_name_error(msg::explain::constraint_not_found(id), id, known);
   }
 
-  Result<std::string> add_location(const std::string& subject) {
+  Result<UserMessage> add_location(const std::string& subject) {
     const auto equals = subject.find('=');
     if (equals == std::string::npos || equals == 0)
-      return fail(ErrorKind::invalid, "'{}' is not a valid location. Use RESOURCE=NODE or RESOURCE=NODE:SCORE",
-                  subject);
+      return fail(ErrorKind::invalid, msg::explain::invalid_location(subject));
     const auto id = subject.substr(0, equals), target = subject.substr(equals + 1);
     if (const auto known = check_resource(id); !known) return pass(known.error());
     const auto colon = target.rfind(':');
@@ -300,9 +294,7 @@ class EventApplier {
     if (!name) return pass(name.error());
     const auto score = colon == std::string::npos ? std::optional(model::Score(model::Score::infinity))
                                                   : model::parse_score(target.substr(colon + 1));
-    if (!score)
-      return fail(ErrorKind::invalid, "'{}' is not a valid score. Use a number, INFINITY or -INFINITY",
-                  target.substr(colon + 1));
+    if (!score) return fail(ErrorKind::invalid, msg::explain::invalid_score(target.substr(colon + 1)));
     for (const auto& old : locations_for(document_, id, *name)) (void)remove_constraint(old);
     // The search for remedies calls this very often, so the XML is edited directly, without a copy or validation.
     const auto text = to_string(*score);
@@ -311,26 +303,27 @@ class EventApplier {
     xml::set_attribute(created, "rsc", id);
     xml::set_attribute(created, "node", *name);
     xml::set_attribute(created, "score", text);
-    return fmt::format("a location constraint gives {} a score of {} on {}", id, text, *name);
+    return msg::explain::event_location(id, text, *name);
   }
 
-  /// Sets a meta attribute, or removes it if `value` is empty. `words` completes the description of the event.
-  Result<std::string> set_resource(const std::string& id, const char* name, const char* value, const char* words) {
+  /// Sets a meta attribute, or removes it if `value` is empty. Returns `description` on success.
+  Result<UserMessage> set_resource(const std::string& id, const char* name, const char* value,
+                                   UserMessage description) {
     if (const auto known = check_resource(id); !known) return pass(known.error());
     return description_or_error(apply(*value != 0 ? cib::edit::set_meta_attribute(document_, id, name, value)
                                                   : cib::edit::unset_meta_attribute(document_, id, name)),
-                                fmt::format("resource {} {}", id, words));
+                                std::move(description));
   }
 
-  Result<std::string> set_meta(const std::string& subject) {
+  Result<UserMessage> set_meta(const std::string& subject) {
     const auto colon = subject.find(':'), equals = subject.find('=');
     if (colon == std::string::npos || equals == std::string::npos || colon == 0 || equals < colon + 2)
-      return fail(ErrorKind::invalid, "'{}' is not a valid meta attribute setting. Use RESOURCE:NAME=VALUE", subject);
+      return fail(ErrorKind::invalid, msg::explain::invalid_meta_setting(subject));
     const auto id = subject.substr(0, colon), name = subject.substr(colon + 1, equals - colon - 1),
                value = subject.substr(equals + 1);
     if (const auto known = check_resource(id); !known) return pass(known.error());
     return description_or_error(apply(cib::edit::set_meta_attribute(document_, id, name, value)),
-                                fmt::format("resource {} is given {}={}", id, name, value));
+                                msg::explain::event_meta_attribute(id, name, value));
   }
 
   cib::Document& document_;
@@ -352,7 +345,7 @@ std::vector<std::string> locations_for(const cib::Document& document, std::strin
   return ids;
 }
 
-Result<std::string> apply_event(cib::Document& document, const SimulatedEvent& event, LocalTime now) {
+Result<UserMessage> apply_event(cib::Document& document, const SimulatedEvent& event, LocalTime now) {
   return EventApplier(document, now).apply_one(event.kind, event.subject);
 }
 

@@ -58,7 +58,7 @@ struct SimulatedEvent {
 
 /// Applies the event to `document`, and returns a description such as `node n1 is put in standby`.
 /// Fails with not_found for an unknown name, suggesting a similar one, and with `invalid` for an unusable argument.
-Result<std::string> apply_event(cib::Document& document, const SimulatedEvent& event, LocalTime now);
+Result<UserMessage> apply_event(cib::Document& document, const SimulatedEvent& event, LocalTime now);
 
 /// Returns the IDs of the location constraints for this resource and node, which a new preference replaces.
 [[nodiscard]] std::vector<std::string> locations_for(const cib::Document& document, std::string_view resource,

@@ -1,7 +1,9 @@
-// The English text for roles, node states, score causes, verdicts and actions.
+// The names and messages for roles, node states, score causes, verdicts and actions.
 #include "resmgr/explain/text.hpp"
 
-#include <fmt/format.h>
+#include "common/base/text.hpp"
+#include "common/message/codes/explain.hpp"
+#include "common/message/codes/scheduler.hpp"
 
 namespace relevo::explain {
 
@@ -20,16 +22,29 @@ std::string_view role_name(Role role) {
   }
 }
 
-std::string_view unusable(const Node& node) {
-  if (node.unclean) return "is unclean and must be fenced first";
-  if (!node.online) return "is offline";
-  if (node.pending) return "is still joining";
-  if (node.shutdown) return "is shutting down";
-  if (node.standby_by_failure) return "is in standby because of a failure";
-  if (node.standby) return "is in standby";
-  if (node.maintenance) return "is in maintenance";
-  if (node.health.value < 0) return "is not healthy";
-  return "takes no resources";
+UserMessage role_message(Role role) {
+  switch (role) {
+    case Role::promoted:
+      return msg::scheduler::role_promoted();
+    case Role::unpromoted:
+      return msg::scheduler::role_unpromoted();
+    case Role::started:
+      return msg::scheduler::role_started();
+    default:
+      return msg::scheduler::role_stopped();
+  }
+}
+
+UserMessage unusable(const Node& node) {
+  if (node.unclean) return msg::explain::is_unclean();
+  if (!node.online) return msg::explain::is_offline();
+  if (node.pending) return msg::explain::is_joining();
+  if (node.shutdown) return msg::explain::is_shutting_down();
+  if (node.standby_by_failure) return msg::explain::is_in_standby_after_failure();
+  if (node.standby) return msg::explain::is_in_standby();
+  if (node.maintenance) return msg::explain::is_in_maintenance();
+  if (node.health.value < 0) return msg::explain::is_unhealthy();
+  return msg::explain::is_unavailable();
 }
 
 std::string_view cause_name(ScoreCause cause) {
@@ -80,66 +95,65 @@ std::string_view cause_name(ScoreCause cause) {
   return "";
 }
 
-std::string verdict_text(const Plan& plan, const Placement& placement) {
-  const auto node = [&](std::uint32_t at) { return at == no_entry ? std::string("no node") : plan.nodes[at].name; };
+UserMessage describe_change(const Plan& plan, const Placement& placement) {
+  const auto node = [&](std::uint32_t at) {
+    return at == no_entry ? msg::explain::no_node() : verbatim(plan.nodes[at].name);
+  };
   const auto from = node(placement.from), to = node(placement.to);
-  std::string text;
+  UserMessage change;
   switch (placement.verdict) {
     case Verdict::leave:
-      if (placement.from == no_entry) return "it stays stopped";
-      return fmt::format("it stays on {}{}", from,
-                         !placement.promotable    ? ""
-                         : placement.was_promoted ? " (Promoted)"
-                                                  : " (Unpromoted)");
+      if (placement.from == no_entry) return msg::explain::stays_stopped();
+      if (!placement.promotable) return msg::explain::stays(from);
+      return placement.was_promoted ? msg::explain::stays_promoted(from) : msg::explain::stays_unpromoted(from);
     case Verdict::start:
-      text = fmt::format("it starts on {}", to);
+      change = msg::explain::starts(to);
       break;
     case Verdict::stop:
-      text = fmt::format("it stops on {}", from);
+      change = msg::explain::stops(from);
       break;
     case Verdict::move:
-      text = fmt::format("it moves from {} to {}", from, to);
+      change = msg::explain::moves(from, to);
       break;
     case Verdict::migrate:
-      text = fmt::format("it is migrated from {} to {}", from, to);
+      change = msg::explain::migrates(from, to);
       break;
     case Verdict::restart:
-      text = fmt::format("it is restarted on {}", to);
+      change = msg::explain::restarts(to);
       break;
     case Verdict::recover:
-      text = fmt::format("it is recovered on {}", to);
+      change = msg::explain::recovers(to);
       break;
     case Verdict::reload:
-      text = fmt::format("it is reloaded on {}", to);
+      change = msg::explain::reloads(to);
       break;
     case Verdict::promote:
-      text = fmt::format("it is promoted on {}", to);
+      change = msg::explain::promotes(to);
       break;
     case Verdict::demote:
-      text = fmt::format("it is demoted on {}", to);
+      change = msg::explain::demotes(to);
       break;
     case Verdict::repromote:
-      text = fmt::format("it is demoted and promoted again on {}", to);
+      change = msg::explain::repromotes(to);
       break;
   }
   // The scores already explain a start or a move, so only the other changes and blocked ones get a reason.
   const bool needs_reason =
       placement.blocked || placement.verdict == Verdict::stop || placement.verdict == Verdict::restart;
-  const auto why = needs_reason ? text_of(plan, placement.because) : std::string();
-  if (!why.empty()) text += fmt::format(" (due to {})", why);
-  if (placement.blocked) text += ", as soon as that is possible";
-  return text;
+  const auto why = needs_reason ? reason_message(plan, placement.because) : UserMessage();
+  if (!why.empty()) change = msg::explain::change_with_reason(change, why);
+  return placement.blocked ? msg::explain::change_blocked(change) : change;
 }
 
-std::string action_name(const Plan& plan, const Action& action) {
+UserMessage action_name(const Plan& plan, const Action& action) {
   const auto key = operation_key(plan, action);
-  return action.node == no_entry ? key : fmt::format("{} on {}", key, plan.nodes[action.node].name);
+  return action.node == no_entry ? verbatim(key) : msg::explain::action_on_node(key, plan.nodes[action.node].name);
 }
 
 Because blocked_because(const Plan& plan, const Action& action) {
   const Action* at = &action;
   // An action comes after its dependencies in the plan, so this loop terminates.
-  while (text_of(plan, at->because).empty()) {
+  while (reason_message(plan, at->because).empty()) {
     const Action* before = nullptr;
     for (const auto id : at->after)
       if (!plan.actions[id].runnable) before = &plan.actions[id];
@@ -147,6 +161,12 @@ Because blocked_because(const Plan& plan, const Action& action) {
     at = before;
   }
   return at->because;
+}
+
+tl::unexpected<Error> unknown_name_error(const UserMessage& error, std::string_view name,
+                                         const std::vector<std::string>& known) {
+  const auto similar = did_you_mean(name, known);
+  return fail(ErrorKind::not_found, similar ? msg::explain::with_suggestion(error, *similar) : error);
 }
 
 }  // namespace relevo::explain

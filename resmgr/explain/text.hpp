@@ -3,7 +3,9 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
+#include "common/base/result.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
 #include "resmgr/scheduler/plan.hpp"
 #include "resmgr/scheduler/scores/score_log.hpp"
@@ -12,15 +14,21 @@ namespace relevo::explain {
 
 /// Returns `Started`, `Promoted`, `Unpromoted` or `Stopped`.
 [[nodiscard]] std::string_view role_name(scheduler::Role role);
+/// Returns role_name() as a message.
+[[nodiscard]] UserMessage role_message(scheduler::Role role);
 /// Returns why a node can run no resources, such as `is in standby`.
-[[nodiscard]] std::string_view unusable(const scheduler::Node& node);
+[[nodiscard]] UserMessage unusable(const scheduler::Node& node);
 /// Returns the category of a score contribution, such as `colocation`. Scripts may rely on these names.
 [[nodiscard]] std::string_view cause_name(scheduler::ScoreCause cause);
 /// Describes the planned change: `it moves from n1 to n2`, `it stops on n1 (due to node availability)`.
-[[nodiscard]] std::string verdict_text(const scheduler::Plan& plan, const scheduler::Placement& placement);
+[[nodiscard]] UserMessage describe_change(const scheduler::Plan& plan, const scheduler::Placement& placement);
 /// Returns the operation key and the node, such as `db_start_0 on n1`.
-[[nodiscard]] std::string action_name(const scheduler::Plan& plan, const scheduler::Action& action);
+[[nodiscard]] UserMessage action_name(const scheduler::Plan& plan, const scheduler::Action& action);
 /// Returns why an action cannot run: its own reason, or else the nearest reason along its unrunnable dependencies.
 [[nodiscard]] scheduler::Because blocked_because(const scheduler::Plan& plan, const scheduler::Action& action);
+
+/// Returns a not_found error for `name`. If `known` has a similar name, the error suggests it.
+[[nodiscard]] tl::unexpected<Error> unknown_name_error(const UserMessage& error, std::string_view name,
+                                                       const std::vector<std::string>& known);
 
 }  // namespace relevo::explain

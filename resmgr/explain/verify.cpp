@@ -4,8 +4,7 @@
 #include <algorithm>
 #include <set>
 
-#include <fmt/format.h>
-
+#include "common/message/codes/verify.hpp"
 #include "common/xml/parse.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/verify.hpp"
@@ -33,9 +32,9 @@ bool drop_unknown_references(std::string_view text, const pugi::xml_node& cib, F
     for (const auto* name : {"rsc", "with-rsc", "first", "then"}) {
       const auto id = xml::attribute(constraint, name);
       if (!id || known.contains(*id)) continue;
-      findings.push_back({Level::error, FindingCode::unknown_resource, std::string(xml::attribute_or(constraint, "id")),
-                          fmt::format("line {}: {}: {}=\"{}\" must name a resource, template or tag, but there is none",
-                                      xml::line_of(text, constraint), xml::path_of(constraint), name, *id)});
+      findings.push_back(
+          {Level::error, FindingCode::unknown_resource, std::string(xml::attribute_or(constraint, "id")),
+           msg::verify::unknown_reference(xml::line_of(text, constraint), xml::path_of(constraint), name, *id)});
       if (invalid.empty() || invalid.back() != constraint) invalid.push_back(constraint);
     }
   for (const auto& one : invalid) one.parent().remove_child(one);
@@ -71,20 +70,21 @@ std::string_view word(FindingCode code) {
 std::vector<Finding> verify(std::string_view text, LocalTime now, const std::optional<MembershipSettings>& membership) {
   Findings findings;
   const auto tree = xml::parse(text);
-  if (!tree) return {{Level::error, FindingCode::not_valid, "", tree.error().message}};
+  if (!tree) return {{Level::error, FindingCode::not_valid, "", tree.error().reason}};
   const bool has_removed = drop_unknown_references(text, (*tree)->child("cib"), findings);
   const auto document =
       has_removed ? cib::Document::parse(xml::print((*tree)->child("cib"))) : cib::Document::parse(text);
   if (!document) {
-    findings.push_back({Level::error, FindingCode::not_valid, "", document.error().message});
+    findings.push_back({Level::error, FindingCode::not_valid, "", document.error().reason});
     return findings;
   }
   for (auto& note : cib::verify(*document))
-    findings.push_back({note.level, FindingCode::suspicious, "", std::move(note.text)});
+    findings.push_back({note.level, FindingCode::suspicious, "", std::move(note.message)});
   for (auto& warning : safety_warnings(*document, membership))
     findings.push_back({Level::warning, FindingCode::unsafe, "", std::move(warning)});
   const auto cluster = scheduler::read_cluster_state(*document, now.at, now.utc_offset);
-  for (const auto& note : cluster.notes) findings.push_back({note.level, FindingCode::unreadable_value, "", note.text});
+  for (const auto& note : cluster.notes)
+    findings.push_back({note.level, FindingCode::unreadable_value, "", note.message});
   find_suspicious_options(*document, cluster, findings);
   find_contradictions(cluster, findings);
   find_order_loops(cluster, findings);

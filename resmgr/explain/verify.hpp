@@ -31,7 +31,7 @@ struct Finding {
   Level level = Level::warning;
   FindingCode code = FindingCode::suspicious;
   std::string subject;  ///< the ID of the affected element, if there is one
-  std::string text;
+  UserMessage message;
 };
 
 /// Returns the findings for the XML text `cib`, errors first. A correct configuration has none, with or without a

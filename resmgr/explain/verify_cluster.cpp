@@ -7,6 +7,8 @@
 #include <fmt/ranges.h>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/explain.hpp"
+#include "common/message/codes/verify.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/explain/explain.hpp"
 #include "resmgr/explain/inject.hpp"
@@ -47,13 +49,14 @@ cib::Document with_all_nodes_online(const cib::Document& document, LocalTime now
 }
 
 /// Lists what bans a resource from a node: `n1: location constraint l2, colocation c1 with B, which is on n2`.
-std::string ban_reasons(const NodeExplanation& node) {
-  std::vector<std::string_view> reasons;
+UserMessage ban_reasons(const NodeExplanation& node) {
+  std::vector<UserMessage> reasons;
   for (const auto& reason : node.reasons)
     if (reason.score.is_minus_infinity() && reason.cause != cause_name(ScoreCause::unavailable))
-      reasons.push_back(reason.text);
-  if (reasons.empty()) return fmt::format("{} {}", node.node, node.unusable.empty() ? "has no room" : node.unusable);
-  return fmt::format("{}: {}", node.node, fmt::join(reasons, ", "));
+      reasons.push_back(reason.message);
+  if (!reasons.empty()) return msg::verify::node_banned(node.node, join_messages(reasons, ", "));
+  return node.unusable.empty() ? msg::verify::node_without_capacity(node.node)
+                               : msg::explain::node_unusable(node.node, node.unusable);
 }
 
 }  // namespace
@@ -68,12 +71,11 @@ void find_unplaceable(const cib::Document& document, LocalTime now, Findings& fi
     const auto& assignment = placement.assignments[InstanceIndex(i)];
     if (instance.number != 0 || assignment.assigned || assignment.outcome != Outcome::no_node) continue;
     const auto name = cluster.resources[instance.resource].id;
-    std::vector<std::string> nodes;
+    std::vector<UserMessage> nodes;
     const auto explanations = explain(cluster, placement, instance.resource);
     for (const auto& node : explanations.front().nodes) nodes.push_back(ban_reasons(node));
-    findings.push_back(
-        {Level::warning, FindingCode::unplaceable, std::string(name),
-         fmt::format("resource \"{}\" can run nowhere, even with every node up: {}", name, fmt::join(nodes, "; "))});
+    findings.push_back({Level::warning, FindingCode::unplaceable, std::string(name),
+                        msg::verify::resource_unplaceable(name, join_messages(nodes, "; "))});
   }
 }
 
@@ -94,16 +96,16 @@ class ClusterStateCheck {
       if (action.task != Task::fence || action.because.why == Why::guest_unclean) continue;
       fenced.insert(action.node);
       const auto& node = plan.nodes[action.node].name;
-      const auto why = text_of(plan, action.because);
-      add(node, fmt::format("node {} will be fenced{}{}", node, why.empty() ? "" : ": ", why));
+      const auto why = reason_message(plan, action.because);
+      add(node, why.empty() ? msg::verify::node_will_be_fenced(node)
+                            : msg::verify::node_will_be_fenced_with_reason(node, why));
     }
     if (!cluster_.options.fencing) return;
     for (std::uint32_t n = 0; n < cluster_.nodes.size(); ++n) {
       const auto& node = cluster_.nodes[NodeIndex(n)];
       if (!node.unclean || fenced.contains(n) || node.kind == NodeKind::guest || node.kind == NodeKind::bundle)
         continue;
-      add(node.name,
-          fmt::format("node {} is unclean and cannot be fenced now: what it ran may still run there", node.name));
+      add(node.name, msg::verify::unclean_node_not_fenced(node.name));
     }
   }
 
@@ -113,8 +115,8 @@ class ClusterStateCheck {
   }
 
  private:
-  void add(std::string_view subject, std::string text) {
-    findings_.push_back({Level::warning, FindingCode::planning, std::string(subject), std::move(text)});
+  void add(std::string_view subject, UserMessage message) {
+    findings_.push_back({Level::warning, FindingCode::planning, std::string(subject), std::move(message)});
   }
 
   /// Reports a running resource that is not configured (an orphan), or that has more instances than configured.
@@ -131,14 +133,14 @@ class ClusterStateCheck {
     std::vector<std::string_view> names;
     names.reserve(nodes.size());
     for (const auto& [name, count] : nodes) names.push_back(name);
-    const auto where = fmt::format("{} runs on {}", resource.id, fmt::join(names, ", "));
+    const auto where = fmt::to_string(fmt::join(names, ", "));
     if (resource.orphan)
-      add(resource.id, where + " and is not configured" +
-                           (cluster_.options.stop_orphans ? "" : ": stop it by hand (stop-orphan-resources=false)"));
+      add(resource.id, cluster_.options.stop_orphans ? msg::verify::orphan_running(resource.id, where)
+                                                     : msg::verify::orphan_not_stopped(resource.id, where));
     // Two instances of an anonymous clone on one node cannot be distinguished, so that always counts as too many.
     else if (enclosing_clone(cluster_, index) && resource.part == BundlePart::none &&
              (all > resource.clone.max || (max_per_node > 1 && !resource.clone.unique)))
-      add(resource.id, where + " with more copies than are configured");
+      add(resource.id, msg::verify::too_many_instances(resource.id, where));
   }
 
   void check_node_state(const pugi::xml_node& state) {
@@ -146,16 +148,12 @@ class ClusterStateCheck {
     if (name.empty()) return;
     const auto at = find_node(cluster_, name);
     const bool is_remote = parse_bool(xml::attribute_or(state, "remote_node")).value_or(false);
-    if (!at || (is_remote && !cluster_.nodes[*at].connection))
-      return add(name, fmt::format("the state of node {} is ignored: it is not in the configuration", name));
+    if (!at || (is_remote && !cluster_.nodes[*at].connection)) return add(name, msg::verify::unknown_node_state(name));
     // With fencing enabled, such a node is unclean, and check_fencing() has already reported it.
     const bool is_member = parse_bool(xml::attribute_or(state, "in_ccm")).value_or(false);
     const bool lost_process =
         is_member && xml::attribute_or(state, "crmd") != "online" && xml::attribute_or(state, "expected") == "member";
-    if (!is_remote && lost_process && !cluster_.options.fencing)
-      add(name, fmt::format("node {} has lost its cluster process, and fencing is disabled: what it ran may still run "
-                            "there",
-                            name));
+    if (!is_remote && lost_process && !cluster_.options.fencing) add(name, msg::verify::cluster_process_lost(name));
   }
 
   const ClusterState& cluster_;
@@ -169,12 +167,12 @@ void find_disruptive_actions(const cib::Document& document, LocalTime now, const
   PlanOptions plan_options;
   plan_options.utc_offset = now.utc_offset;
   const auto plan = scheduler::plan(document, now.at, plan_options);
-  if (!plan) return findings.push_back({Level::error, FindingCode::not_valid, "", plan.error().message});
+  if (!plan) return findings.push_back({Level::error, FindingCode::not_valid, "", plan.error().reason});
   ClusterStateCheck check(cluster, findings);
   check.check_fencing(*plan);
   check.check_stale_status(document);
   for (const auto& warning : plan->warnings) {
-    const auto is_known = [&](const Finding& one) { return one.text == warning; };
+    const auto is_known = [&](const Finding& one) { return one.message == warning; };
     if (std::none_of(findings.begin(), findings.end(), is_known))
       findings.push_back({Level::warning, FindingCode::suspicious, "", warning});
   }

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "common/message/codes/verify.hpp"
 #include "resmgr/explain/verify_parts.hpp"
 
 namespace relevo::explain {
@@ -26,11 +27,8 @@ void find_contradictions(const ClusterState& cluster, Findings& findings) {
       if (same && a.node_attribute == b.node_attribute &&
           ((a.score.is_plus_infinity() && b.score.is_minus_infinity()) ||
            (a.score.is_minus_infinity() && b.score.is_plus_infinity())))
-        findings.push_back(
-            {Level::warning, FindingCode::contradiction, std::string(a.id),
-             fmt::format("rsc_colocation \"{}\" and \"{}\" contradict each other: one wants {} and {} on one node, the "
-                         "other on different ones",
-                         a.id, b.id, name(a.dependent), name(a.primary))});
+        findings.push_back({Level::warning, FindingCode::contradiction, std::string(a.id),
+                            msg::verify::colocation_conflict(a.id, b.id, name(a.dependent), name(a.primary))});
     }
   // For each resource and node: the first constraint with INFINITY, and the first with -INFINITY.
   std::map<std::pair<ResourceIndex, NodeIndex>, std::pair<std::string_view, std::string_view>> mandatory;
@@ -43,10 +41,9 @@ void find_contradictions(const ClusterState& cluster, Findings& findings) {
     }
   for (const auto& [where, ids] : mandatory)
     if (!ids.first.empty() && !ids.second.empty())
-      findings.push_back({Level::warning, FindingCode::contradiction, std::string(ids.first),
-                          fmt::format("rsc_location \"{}\" and \"{}\" contradict each other: one gives {} INFINITY on "
-                                      "{}, the other -INFINITY; -INFINITY wins",
-                                      ids.first, ids.second, name(where.first), cluster.nodes[where.second].name)});
+      findings.push_back(
+          {Level::warning, FindingCode::contradiction, std::string(ids.first),
+           msg::verify::location_conflict(ids.first, ids.second, name(where.first), cluster.nodes[where.second].name)});
 }
 
 // ---- ordering cycles
@@ -136,31 +133,32 @@ class OrderGraph {
     }
   }
 
-  [[nodiscard]] std::string vertex_name(std::uint32_t at) const {
-    return fmt::format("{} of {}", at % phase_count < promote_begins ? "start" : "promotion",
-                       cluster_.resources[ResourceIndex(at / phase_count)].id);
+  [[nodiscard]] UserMessage vertex_name(std::uint32_t at) const {
+    const auto resource = cluster_.resources[ResourceIndex(at / phase_count)].id;
+    return at % phase_count < promote_begins ? msg::verify::cycle_start(resource)
+                                             : msg::verify::cycle_promotion(resource);
   }
 
   /// Reports the cycle that consists of `path` from the vertex `back_to` onward.
   void report_cycle(const std::vector<std::pair<std::uint32_t, std::size_t>>& path, std::uint32_t back_to,
                     Findings& findings) {
     const auto begin = std::find_if(path.begin(), path.end(), [&](const auto& step) { return step.first == back_to; });
-    std::string cycle_text;
+    std::vector<UserMessage> cycle;
     std::set<std::string_view> constraints;
     // Implicit orderings, such as those within a group, can lie between two constraints. Only their ends are shown.
-    std::string last;
+    UserMessage last;
     for (auto step = begin; step != path.end(); ++step) {
       const auto& link = links_[step->first][step->second - 1];
       if (link.constraint.empty()) continue;
       constraints.insert(link.constraint);
-      if (vertex_name(step->first) != last) cycle_text += (cycle_text.empty() ? "" : " -> ") + vertex_name(step->first);
+      if (vertex_name(step->first) != last) cycle.push_back(vertex_name(step->first));
       last = vertex_name(link.to);
-      cycle_text += fmt::format(" -> {} (\"{}\")", last, link.constraint);
+      cycle.push_back(msg::verify::cycle_step(last, link.constraint));
     }
     if (constraints.empty()) return;
-    findings.push_back({Level::warning, FindingCode::order_loop, std::string(*constraints.begin()),
-                        fmt::format("rsc_order \"{}\": they wait for each other in a circle: {}",
-                                    fmt::join(constraints, "\", \""), cycle_text)});
+    findings.push_back(
+        {Level::warning, FindingCode::order_loop, std::string(*constraints.begin()),
+         msg::verify::order_cycle(fmt::to_string(fmt::join(constraints, "\", \"")), join_messages(cycle, " -> "))});
   }
 
   const ClusterState& cluster_;

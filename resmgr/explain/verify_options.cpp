@@ -2,9 +2,8 @@
 // Sources for the deprecations: Pacemaker Explained 2.1, and the warnings of crm_verify(8).
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "common/base/text.hpp"
+#include "common/message/codes/verify.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/explain/verify_parts.hpp"
 #include "resmgr/scheduler/input/attribute_sets.hpp"
@@ -21,17 +20,14 @@ class OptionCheck {
 
   void check_constraint(const pugi::xml_node& constraint) {
     const auto id = xml::attribute_or(constraint, "id");
-    const auto report_invalid = [&](std::string_view name, std::string_view value, std::string_view expected) {
-      add(Level::error, id, fmt::format("{}: {}=\"{}\" must be {}; the default is used", id, name, value, expected));
-    };
     if (const auto kind = xml::attribute(constraint, "kind"); kind && !equals_ignoring_case(*kind, "Mandatory") &&
                                                               !equals_ignoring_case(*kind, "Optional") &&
                                                               !equals_ignoring_case(*kind, "Serialize"))
-      report_invalid("kind", *kind, "Mandatory, Optional or Serialize");
+      add(Level::error, id, msg::verify::invalid_order_kind(id, *kind));
     if (const auto influence = xml::attribute(constraint, "influence"); influence && !parse_bool(*influence))
-      report_invalid("influence", *influence, "true or false");
+      add(Level::error, id, msg::verify::invalid_influence(id, *influence));
     if (std::string_view(constraint.name()) == "rsc_order" && constraint.attribute("require-all"))
-      deprecated(id, "require-all of an order constraint", "clone-min of the clone");
+      add(Level::warning, id, msg::verify::require_all_deprecated(id));
   }
 
   void check_resource(const Resource& resource) {
@@ -42,7 +38,7 @@ class OptionCheck {
           check_meta(resource, xml::attribute_or(pair, "name"), xml::attribute_or(pair, "value"));
     // `ordered` is the effective value, which the group may have inherited.
     if (resource.kind == ResourceKind::group && !resource.ordered)
-      deprecated(resource.id, "the meta attribute 'ordered' of groups", "a resource set");
+      add(Level::warning, resource.id, msg::verify::group_ordered_deprecated(resource.id));
     for (const auto at : resource.operations) check_operation(resource, cluster_.operations[at]);
   }
 
@@ -50,42 +46,35 @@ class OptionCheck {
     for (const auto set : document.section("crm_config").children("cluster_property_set"))
       for (const auto pair : set.children("nvpair"))
         if (xml::attribute_or(pair, "name") == "stonith-action" && xml::attribute_or(pair, "value") == "poweroff")
-          deprecated("stonith-action", "stonith-action=poweroff", "off");
+          add(Level::warning, "stonith-action", msg::verify::poweroff_deprecated());
   }
 
  private:
-  void add(Level level, std::string_view subject, std::string text) {
-    findings_.push_back({level, FindingCode::planning, std::string(subject), std::move(text)});
-  }
-  void deprecated(std::string_view subject, std::string_view what, std::string_view instead) {
-    add(Level::warning, subject, fmt::format("{}: {} is deprecated: use {}", subject, what, instead));
+  void add(Level level, std::string_view subject, UserMessage message) {
+    findings_.push_back({level, FindingCode::planning, std::string(subject), std::move(message)});
   }
 
   void check_meta(const Resource& resource, std::string_view name, std::string_view value) {
-    if (name == "restart-type") deprecated(resource.id, "restart-type", "an order constraint");
+    if (name == "restart-type") add(Level::warning, resource.id, msg::verify::restart_type_deprecated(resource.id));
     const bool wants_fencing = name == "requires" && (value == "fencing" || value == "unfencing");
     if (wants_fencing && !cluster_.options.fencing)
-      add(Level::warning, resource.id, fmt::format("{} requires {}, but fencing is disabled", resource.id, value));
+      add(Level::warning, resource.id, msg::verify::requires_disabled_fencing(resource.id, value));
     if (name != "globally-unique" || !parse_bool(value).value_or(false)) return;
     for (const auto part : resource.children)
       for (const auto inner : primitives_of(cluster_, part))
         if (cluster_.resources[inner].agent_class == "lsb")
           add(Level::warning, resource.id,
-              fmt::format("{}: globally-unique is ignored: lsb resources such as {} can only be anonymous clones",
-                          resource.id, cluster_.resources[inner].id));
+              msg::verify::globally_unique_ignored(resource.id, cluster_.resources[inner].id));
   }
 
   void check_operation(const Resource& resource, const Operation& operation) {
     if (operation.task == AgentTask::stop && xml::attribute_or(operation.element, "on-fail") == "stop")
-      add(Level::error, resource.id,
-          fmt::format("{}: on-fail=stop is not allowed for its stop operation; the default is used", resource.id));
+      add(Level::error, resource.id, msg::verify::invalid_stop_on_fail(resource.id));
     const bool has_failed =
         std::any_of(cluster_.fail_counts.begin(), cluster_.fail_counts.end(),
                     [&](const FailCount& one) { return cluster_.resources[one.resource].id == resource.id; });
     if (operation.blocks && has_failed && resource.options.failure_timeout.count() > 0)
-      add(Level::warning, resource.id,
-          fmt::format("{}: failure-timeout is ignored, because on-fail=block keeps failures until they are cleaned up",
-                      resource.id));
+      add(Level::warning, resource.id, msg::verify::failure_timeout_ignored(resource.id));
   }
 
   const ClusterState& cluster_;
@@ -99,9 +88,7 @@ void check_unfencing(const ClusterState& cluster, scheduler::ResourceIndex index
   if (resource.type != "fence_scsi" && resource.type != "fence_mpath") return;
   if (scheduler::value_of(scheduler::meta_attributes(cluster, index), "provides") == "unfencing") return;
   findings.push_back({Level::warning, FindingCode::unsafe, std::string(resource.id),
-                      fmt::format("{0}: {1} needs unfencing, but provides=unfencing is not set. Run 'pcs resource meta "
-                                  "{0} provides=unfencing'",
-                                  resource.id, resource.type)});
+                      msg::verify::unfencing_not_set(resource.id, resource.type)});
 }
 
 }  // namespace

@@ -4,10 +4,9 @@
 #include <algorithm>
 #include <array>
 
-#include <fmt/format.h>
-
 #include "common/base/failure_grace.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/verify.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/model/cluster_options.hpp"
@@ -63,39 +62,26 @@ std::vector<std::string> legacy_vip_properties(const cib::Document& document) {
   return names;
 }
 
-std::optional<std::string> legacy_vip_warning(const cib::Document& document) {
+std::optional<UserMessage> legacy_vip_warning(const cib::Document& document) {
   const auto names = legacy_vip_properties(document);
   if (names.empty()) return std::nullopt;
-  return fmt::format(
-      "an earlier release of 'relevo vip' or of the keepalived import changed these properties for all resources: {}. "
-      "A service may not fail over, or may run without quorum. Run 'relevo vip repair'",
-      join(names, ", "));
+  return msg::verify::legacy_vip_properties(join(names, ", "));
 }
 
-std::vector<std::string> safety_warnings(const cib::Document& document,
+std::vector<UserMessage> safety_warnings(const cib::Document& document,
                                          const std::optional<MembershipSettings>& membership) {
-  std::vector<std::string> warnings;
+  std::vector<UserMessage> warnings;
   const auto legacy = legacy_vip_warning(document);
   const auto votes = membership ? membership->votes : member_node_count(document);
   if (votes >= 3 && cib::text_option(document, "no-quorum-policy") == "ignore")
     warnings.push_back(
-        fmt::format("no-quorum-policy=ignore is unsafe with {} votes: an isolated node keeps its resources running and "
-                    "can fence the majority. Run '{}'",
-                    votes, legacy ? "relevo vip repair" : "pcs property set no-quorum-policy=stop"));
+        msg::verify::quorum_ignored(votes, legacy ? "relevo vip repair" : "pcs property set no-quorum-policy=stop"));
   if (membership && membership->failure_grace < default_failure_grace && cib::bool_option(document, "stonith-enabled"))
     warnings.push_back(
-        fmt::format("fencing is enabled with fast timers: a healthy node is fenced if it pauses for {} ms. Set 'token' "
-                    "to at least {} in the totem section of cluster.conf",
-                    to_ms(membership->failure_grace), to_ms(default_failure_grace)));
-  if (cib::bool_option(document, "enable-acl"))
-    warnings.push_back(
-        fmt::format("enable-acl is true, but Relevo does not enforce ACLs: every member of the group haclient has root "
-                    "access on all nodes"));
+        msg::verify::fencing_with_fast_timers(to_ms(membership->failure_grace), to_ms(default_failure_grace)));
+  if (cib::bool_option(document, "enable-acl")) warnings.push_back(msg::verify::acl_not_enforced());
   for (const auto& name : controller_properties_with_rule(document))
-    warnings.push_back(
-        fmt::format("{} is in a property set with a rule, where it affects only the scheduler. Set it with 'pcs "
-                    "property set' instead",
-                    name));
+    warnings.push_back(msg::verify::property_with_rule(name));
   if (legacy) warnings.push_back(*legacy);
   return warnings;
 }

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "common/base/time.hpp"
+#include "common/message/message.hpp"
 #include "resmgr/cib/document.hpp"
 
 namespace relevo::explain {
@@ -19,13 +20,13 @@ struct MembershipSettings {
 
 /// Returns one warning for each unsafe combination, with the command or setting that corrects it.
 /// Without `membership`, as for a CIB file, each node counts as one vote and the timers are not checked.
-[[nodiscard]] std::vector<std::string> safety_warnings(const cib::Document& document,
+[[nodiscard]] std::vector<UserMessage> safety_warnings(const cib::Document& document,
                                                        const std::optional<MembershipSettings>& membership);
 
 /// Returns the names of the cluster properties that `relevo vip` or the keepalived import of an earlier release set,
 /// and that still have that value. The result is empty for any other cluster.
 [[nodiscard]] std::vector<std::string> legacy_vip_properties(const cib::Document& document);
 /// Returns the warning about those properties, if there are any.
-[[nodiscard]] std::optional<std::string> legacy_vip_warning(const cib::Document& document);
+[[nodiscard]] std::optional<UserMessage> legacy_vip_warning(const cib::Document& document);
 
 }  // namespace relevo::explain

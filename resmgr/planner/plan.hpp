@@ -10,6 +10,8 @@
 #include <vector>
 
 #include "common/base/time.hpp"
+#include "common/message/message.hpp"
+#include "resmgr/scheduler/plan.hpp"
 
 namespace relevo::planner {
 
@@ -18,12 +20,12 @@ using ActionId = std::uint32_t;  ///< An index into Plan::actions.
 /// The outcome for a primitive or a clone instance: one line of the transition summary.
 struct Placement {
   std::string resource;
-  std::string from;       ///< The current node, or empty.
-  std::string to;         ///< The assigned node, or empty.
-  std::string verdict;    ///< The word in crm_simulate's summary, such as Start, Move or Promote. Otherwise Leave.
-  std::string reason;     ///< The reason as a short phrase. It can be empty.
-  bool blocked = false;   ///< The change is wanted but is not executed in this plan.
-  std::string details{};  ///< The text in the summary's parentheses: `n1 -> n2`, `Unpromoted -> Promoted n1`.
+  std::string from;  ///< The current node, or empty.
+  std::string to;    ///< The assigned node, or empty.
+  scheduler::Verdict verdict = scheduler::Verdict::leave;
+  UserMessage reason;                  ///< The reason as a short phrase. It can be empty.
+  bool blocked = false;                ///< The change is wanted but is not executed in this plan.
+  UserMessage details{};               ///< The nodes and roles: `n1 -> n2`, `Unpromoted -> Promoted n1`.
   std::vector<std::string> parents{};  ///< The groups, clones and bundles that contain it, innermost first.
 };
 
@@ -51,7 +53,7 @@ struct Action {
   bool runnable = true;                           ///< If false, the action is shown but not executed.
   int priority = 0;             ///< INFINITY for post-notifications and the milestones before them. Otherwise 0.
   std::vector<ActionId> after;  ///< The actions that this one waits for.
-  std::string reason;           ///< Why the action is in the plan, or why it is not runnable.
+  UserMessage reason;           ///< Why the action is in the plan, or why it is not runnable.
   /// For a start outside a clone: why this node was chosen. See model::placement_reasons.
   std::string placement_reason{};
 };
@@ -70,7 +72,7 @@ struct Plan {
   std::vector<Placement> placements;  ///< One per instance, including those that do not change.
   std::vector<Action> actions;        ///< Sorted so that each action follows those in its `after`.
   ExecutionLimits limits;
-  std::vector<std::string> warnings;
+  std::vector<UserMessage> warnings;
   std::optional<WallTime> recheck_at;  ///< When the plan may change without any change to the CIB.
 };
 

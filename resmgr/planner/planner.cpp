@@ -7,9 +7,8 @@
 #include <optional>
 #include <utility>
 
-#include <fmt/format.h>
-
 #include "common/base/text.hpp"
+#include "common/message/codes/planner.hpp"
 #include "resmgr/fencer/fencer.hpp"
 #include "resmgr/model/score.hpp"
 #include "resmgr/planner/placement_reasons.hpp"
@@ -78,10 +77,10 @@ Action action_of(const scheduler::Plan& plan, const scheduler::Action& from, Act
   to.runnable = from.runnable;
   to.priority = from.urgent ? model::Score::infinity : 0;
   to.after = from.after;
-  to.reason = scheduler::text_of(plan, from.because);
+  to.reason = scheduler::reason_message(plan, from.because);
   if (from.via != scheduler::no_entry && from.via != from.node && to.kind != ActionKind::pseudo) {
     to.runnable = false;
-    to.reason = "connections to remote nodes are not supported yet";
+    to.reason = msg::planner::remote_nodes_unsupported();
   }
   return to;
 }
@@ -93,11 +92,11 @@ Placement placement_of(const scheduler::Plan& plan, const scheduler::Placement& 
   to.parents = resource.inside;
   to.from = node_name(plan, from.from);
   to.to = node_name(plan, from.to);
-  to.verdict = from.verdict == scheduler::Verdict::leave ? "Leave" : std::string(scheduler::word(from.verdict));
+  to.verdict = from.verdict;
   to.blocked = from.blocked;
   if (from.verdict != scheduler::Verdict::leave) {
-    to.reason = scheduler::text_of(plan, from.because);
-    to.details = scheduler::details(plan, from);
+    to.reason = scheduler::reason_message(plan, from.because);
+    to.details = scheduler::details_message(plan, from);
   }
   return to;
 }
@@ -110,9 +109,7 @@ std::optional<FencingBlocker> fencing_blocker(const cib::Document& document, con
   const auto fence_action = fence.meta.find("stonith_action");
   const bool is_unfencing = fence_action != fence.meta.end() && fence_action->second == "on";
   if (is_unfencing || fencer::can_fence(document, fence.node)) return std::nullopt;
-  return FencingBlocker{
-      "no fence device reaches it",
-      fmt::format("Create one: pcs stonith create. If it is surely off, say so: pcs stonith confirm {}", fence.node)};
+  return FencingBlocker{msg::planner::no_fence_device(), msg::planner::create_fence_device(fence.node)};
 }
 
 /// Marks a fence action as not runnable during the node's guard time, or if there is an obstacle. An obstacle also adds
@@ -122,23 +119,25 @@ void block_fencing(const cib::Document& document, const PlanOptions& options, Pl
     if (action.kind != ActionKind::fence || !action.runnable) continue;
     if (options.guarded_nodes.contains(action.node)) {
       action.runnable = false;
-      action.reason = "it may come back by itself";
+      action.reason = msg::planner::node_may_return();
       continue;
     }
     const auto blocker = fencing_blocker(document, action, options);
     if (!blocker) continue;
     action.runnable = false;
     action.reason = blocker->why;
-    plan.warnings.push_back(
-        fmt::format("{} should be fenced, and what may run there is started nowhere else before: {}{}{}", action.node,
-                    blocker->why, blocker->advice.empty() ? "" : ". ", blocker->advice));
+    plan.warnings.push_back(blocker->advice.empty() ? msg::planner::fencing_blocked(action.node, blocker->why)
+                                                    : msg::planner::fencing_blocked_with_advice(
+                                                          action.node, blocker->why, blocker->advice));
   }
 }
 
-std::string name_of(const Action& action) {
-  if (action.kind == ActionKind::fence) return "the fence of " + action.node;
-  return fmt::format("{}{}{}{}{}", action.task, action.resource.empty() ? "" : " of ", action.resource,
-                     action.node.empty() ? "" : " on ", action.node);
+UserMessage name_of(const Action& action) {
+  if (action.kind == ActionKind::fence) return msg::planner::fence_action(action.node);
+  if (action.resource.empty())
+    return action.node.empty() ? verbatim(action.task) : msg::planner::node_action(action.task, action.node);
+  return action.node.empty() ? msg::planner::resource_action(action.task, action.resource)
+                             : msg::planner::resource_action_on_node(action.task, action.resource, action.node);
 }
 
 /// Marks each action that waits for a non-runnable action as not runnable. The actions are sorted, so one pass is
@@ -151,7 +150,7 @@ void block_dependents(Plan& plan) {
     if (blocked == action.after.end()) continue;
     const Action& other = plan.actions[*blocked];
     action.runnable = false;
-    action.reason = fmt::format("waits for {}: {}", name_of(other), other.reason);
+    action.reason = msg::planner::waits_for(name_of(other), other.reason);
   }
 }
 

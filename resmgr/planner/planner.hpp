@@ -16,8 +16,8 @@ namespace relevo::planner {
 
 /// Why a node cannot be fenced now.
 struct FencingBlocker {
-  std::string why;
-  std::string advice{};  ///< A sentence that tells the administrator what to do. It can be empty.
+  UserMessage why;
+  UserMessage advice{};  ///< A sentence that tells the administrator what to do. It can be empty.
 };
 
 /// Inputs that are not part of the CIB.

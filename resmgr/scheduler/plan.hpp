@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "common/base/time.hpp"
+#include "common/message/message.hpp"
 
 namespace relevo::scheduler {
 
@@ -163,7 +164,7 @@ struct Plan {
   std::vector<Placement> placements;   ///< in the order of the configuration, `leave` included
   std::vector<Action> actions;         ///< each behind those that it waits for
   Pace pace;
-  std::vector<std::string> warnings;
+  std::vector<UserMessage> warnings;
   std::optional<WallTime> recheck_at;  ///< when the answer may change by itself
 };
 
@@ -175,11 +176,23 @@ struct Plan {
 [[nodiscard]] std::string operation_key(const Plan& plan, const Action& action);
 /// What the agent gets: instance attributes by their names, everything else as `CRM_meta_NAME`.
 [[nodiscard]] Attributes attributes_of(const Plan& plan, const Action& action);
+
+// The next three functions return the fixed output format of crm_simulate, which does not depend on the catalogue.
+
 /// `Start`, `Move`, `Re-promote` ...: the first word of a line in a summary.
 [[nodiscard]] std::string_view word(Verdict verdict);
 /// What stands between the brackets of a summary's line: `n1 -> n2`, `Unpromoted -> Promoted n1`.
 [[nodiscard]] std::string details(const Plan& plan, const Placement& placement);
 /// One clause without a capital: `due to node availability` without its `due to`; empty when there is nothing to say.
 [[nodiscard]] std::string text_of(const Plan& plan, const Because& because);
+
+// The next three functions return messages for the log, `relevo explain` and the web UI.
+
+/// Returns word() as a message.
+[[nodiscard]] UserMessage verdict_message(Verdict verdict);
+/// Returns details() as a message.
+[[nodiscard]] UserMessage details_message(const Plan& plan, const Placement& placement);
+/// Returns text_of() as a message. It is empty if there is no reason.
+[[nodiscard]] UserMessage reason_message(const Plan& plan, const Because& because);
 
 }  // namespace relevo::scheduler

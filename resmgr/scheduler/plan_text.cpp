@@ -1,10 +1,11 @@
 // Formats the parts of a plan on demand: operation names and keys, agent attributes, summary lines and reasons.
-// The formats follow the output of Pacemaker's crm_simulate.
+// The strings follow the output of Pacemaker's crm_simulate. Summary lines and reasons also exist as messages.
 #include <algorithm>
 #include <iterator>
 
 #include <fmt/format.h>
 
+#include "common/message/codes/scheduler.hpp"
 #include "resmgr/scheduler/plan.hpp"
 
 namespace relevo::scheduler {
@@ -13,10 +14,6 @@ namespace {
 const std::string& node_name(const Plan& plan, std::uint32_t node) {
   static const std::string no_node;
   return node < plan.nodes.size() ? plan.nodes[node].name : no_node;
-}
-
-std::string resource_name(const Plan& plan, std::uint32_t resource) {
-  return resource < plan.resources.size() ? plan.resources[resource].instance : "another resource";
 }
 
 /// Returns the fence action, such as `reboot`, `off` or `on`.
@@ -41,6 +38,175 @@ std::string_view action_word(Task task) {
          : task == Task::demote    ? "demote"
          : task == Task::milestone ? "running"
                                    : "start";
+}
+
+// Each case below has a message code and the fixed text of crm_simulate. The template parameter `Output` selects one
+// of the two.
+
+/// Builds the fixed text of crm_simulate.
+struct FixedOutput {
+  using Text = std::string;
+  static Text name(const std::string& value) { return value; }
+  template <class... Args>
+  static Text make(MessageId /*code*/, fmt::format_string<const Args&...> format, const Args&... args) {
+    return fmt::format(format, args...);
+  }
+};
+
+/// Builds a message.
+struct MessageOutput {
+  using Text = UserMessage;
+  static Text name(const std::string& value) { return verbatim(value); }
+  template <std::size_t N, class... Args>
+  static Text make(MessageCode<N> code, std::string_view /*format*/, const Args&... args) {
+    return code(args...);
+  }
+};
+
+struct VerdictName {
+  MessageCode<0> code;
+  std::string_view text;
+};
+
+const VerdictName& verdict_name(Verdict verdict) {
+  static constexpr VerdictName names[] = {
+      {msg::scheduler::verdict_leave, "Leave"},
+      {msg::scheduler::verdict_start, "Start"},
+      {msg::scheduler::verdict_stop, "Stop"},
+      {msg::scheduler::verdict_move, "Move"},
+      {msg::scheduler::verdict_migrate, "Migrate"},
+      {msg::scheduler::verdict_restart, "Restart"},
+      {msg::scheduler::verdict_recover, "Recover"},
+      {msg::scheduler::verdict_reload, "Reload"},
+      {msg::scheduler::verdict_promote, "Promote"},
+      {msg::scheduler::verdict_demote, "Demote"},
+      {msg::scheduler::verdict_repromote, "Re-promote"},
+  };
+  static_assert(std::size(names) == static_cast<std::size_t>(Verdict::repromote) + 1);
+  return names[static_cast<std::size_t>(verdict)];
+}
+
+template <class Output>
+typename Output::Text describe_role(bool active, bool promoted) {
+  if (!active) return Output::make(msg::scheduler::role_stopped, "Stopped");
+  return promoted ? Output::make(msg::scheduler::role_promoted, "Promoted")
+                  : Output::make(msg::scheduler::role_unpromoted, "Unpromoted");
+}
+
+template <class Output>
+typename Output::Text describe_details(const Plan& plan, const Placement& placement) {
+  const std::string &from = node_name(plan, placement.from), &to = node_name(plan, placement.to);
+  const bool moves = !from.empty() && !to.empty() && from != to;
+  const bool stops = to.empty() || (moves && placement.verdict == Verdict::stop);
+  if (!placement.promotable) {
+    if (moves && !stops) return Output::make(msg::scheduler::details_move, "{} -> {}", from, to);
+    return Output::make(msg::scheduler::details_node, "{}", stops ? from : to);
+  }
+  const auto was = describe_role<Output>(!from.empty(), placement.was_promoted);
+  if (stops) return Output::make(msg::scheduler::details_role, "{} {}", was, from);
+  const auto is = describe_role<Output>(true, placement.promoted);
+  if (moves && was == is) return Output::make(msg::scheduler::details_role_move, "{} {} -> {}", was, from, to);
+  if (moves) return Output::make(msg::scheduler::details_role_change_move, "{} {} -> {} {}", was, from, is, to);
+  if (was == is || (from.empty() && !placement.promoted))
+    return Output::make(msg::scheduler::details_role, "{} {}", is, to);
+  return Output::make(msg::scheduler::details_role_change, "{} -> {} {}", was, is, to);
+}
+
+template <class Output>
+typename Output::Text describe_reason(const Plan& plan, const Because& because) {
+  const auto resource = [&] {
+    return because.subject < plan.resources.size() ? Output::name(plan.resources[because.subject].instance)
+                                                   : Output::make(msg::scheduler::another_resource, "another resource");
+  };
+  const auto node = [&] { return node_name(plan, because.subject); };
+  switch (because.why) {
+    case Why::none:
+    case Why::wanted:
+      return {};
+    case Why::no_place:
+      return Output::make(msg::scheduler::node_availability, "node availability");
+    case Why::better_place:
+      return Output::make(msg::scheduler::other_node_preferred, "another node being preferred");
+    case Why::definition_changed:
+      return Output::make(msg::scheduler::definition_changed, "resource definition change");
+    case Why::device_changed:
+      return Output::make(msg::scheduler::device_parameters_changed, "Device parameters changed");
+    case Why::failed:
+      if (because.node == no_entry || because.task == Task::milestone)
+        return Output::make(msg::scheduler::resource_failure, "its failure");
+      return Output::make(msg::scheduler::operation_failure, "its failed {} on {}", operation_name(because.task),
+                          node_name(plan, because.node));
+    case Why::needs_restart:
+      return Output::make(msg::scheduler::required_action, "required {} {}", resource(), action_word(because.task));
+    case Why::needs_missing:
+      return Output::make(msg::scheduler::unrunnable_action, "unrunnable {} {}", resource(), action_word(because.task));
+    case Why::node_lost:
+      return Output::make(msg::scheduler::node_lost, "the loss of {}", node());
+    case Why::node_standby:
+      return Output::make(msg::scheduler::node_standby, "{} being in standby", node());
+    case Why::node_leaves:
+      return Output::make(msg::scheduler::node_shutdown, "{} shutting down", node());
+    case Why::no_quorum:
+      return Output::make(msg::scheduler::no_quorum, "no quorum");
+    case Why::no_fence_device:
+      return Output::make(msg::scheduler::no_fence_device, "the lack of a fence device");
+    case Why::quorum_freeze:
+      return Output::make(msg::scheduler::quorum_freeze, "quorum freeze");
+    case Why::together_with:
+      return Output::make(msg::scheduler::colocation, "colocation with {}", resource());
+    case Why::active_twice:
+      return Output::make(msg::scheduler::multiple_active, "being multiply active");
+    case Why::unmanaged:
+      return Output::make(msg::scheduler::unmanaged, "being unmanaged");
+    case Why::maintenance:
+      return Output::make(msg::scheduler::maintenance, "maintenance");
+    case Why::guarded:
+      return Output::make(msg::scheduler::guard_time, "guard time after losing {}", node());
+    case Why::locked:
+      return Output::make(msg::scheduler::shutdown_lock, "its shutdown lock on {}", node());
+    case Why::unknown_state:
+      return because.subject == no_entry
+                 ? Output::make(msg::scheduler::unknown_state_on_joining_node, "its unknown state on a joining node")
+                 : Output::make(msg::scheduler::unknown_state, "its unknown state on {}", node());
+    case Why::removed:
+      return Output::make(msg::scheduler::resource_removed, "its removal from the configuration");
+    case Why::expired_failure:
+      return Output::make(msg::scheduler::failure_expired, "an expired failure");
+    case Why::cannot_stop:
+      return Output::make(msg::scheduler::cannot_stop, "{}, which cannot be stopped", resource());
+    case Why::cannot_fence:
+      return Output::make(msg::scheduler::cannot_fence, "{}, which cannot be fenced", node());
+    case Why::peer_gone:
+      return Output::make(msg::scheduler::peer_left, "peer is no longer part of the cluster");
+    case Why::process_gone:
+      return Output::make(msg::scheduler::peer_process_lost, "peer process is no longer available");
+    case Why::join_refused:
+      return Output::make(msg::scheduler::peer_join_refused, "peer failed Pacemaker membership criteria");
+    case Why::never_seen:
+      return because.subject == no_entry
+                 ? Output::make(msg::scheduler::peer_never_seen, "peer has not been seen by the cluster")
+                 : Output::make(msg::scheduler::peer_join_timeout,
+                                "peer pending timed out on joining the process group");
+    case Why::asked_to_terminate:
+      return Output::make(msg::scheduler::termination_requested, "termination was requested");
+    case Why::quorum_panic:
+      return Output::make(msg::scheduler::cluster_without_quorum, "cluster does not have quorum");
+    case Why::active_there:
+      return Output::make(msg::scheduler::resource_may_be_active, "{} is thought to be active there", resource());
+    case Why::failed_there:
+      return Output::make(msg::scheduler::resource_failed_on_target, "{} failed there", resource());
+    case Why::ticket_lost:
+      return Output::make(msg::scheduler::ticket_lost, "deadman ticket was lost");
+    case Why::connection_lost:
+      return Output::make(msg::scheduler::remote_connection_lost, "remote connection is unrecoverable");
+    case Why::guest_unclean:
+      return Output::make(msg::scheduler::guest_unclean, "guest is unclean");
+    case Why::unfencing:
+      return Output::make(msg::scheduler::unfencing_required, "required by {} monitor", resource());
+    case Why::loop:
+      return Output::make(msg::scheduler::ordering_cycle, "a loop of orders");
+  }
+  return {};
 }
 
 }  // namespace
@@ -112,115 +278,22 @@ Attributes attributes_of(const Plan& plan, const Action& action) {
   return all;
 }
 
-std::string_view word(Verdict verdict) {
-  constexpr std::string_view names[] = {"Leave",   "Start",  "Stop",    "Move",   "Migrate",   "Restart",
-                                        "Recover", "Reload", "Promote", "Demote", "Re-promote"};
-  static_assert(std::size(names) == static_cast<std::size_t>(Verdict::repromote) + 1);
-  return names[static_cast<std::size_t>(verdict)];
-}
+std::string_view word(Verdict verdict) { return verdict_name(verdict).text; }
 
 std::string details(const Plan& plan, const Placement& placement) {
-  const std::string &from = node_name(plan, placement.from), &to = node_name(plan, placement.to);
-  const auto role = [](bool active, bool promoted) {
-    return !active ? "Stopped" : promoted ? "Promoted" : "Unpromoted";
-  };
-  const std::string_view was = role(!from.empty(), placement.was_promoted), is = role(!to.empty(), placement.promoted);
-  const bool moves = !from.empty() && !to.empty() && from != to;
-  if (moves && placement.verdict == Verdict::stop) return placement.promotable ? fmt::format("{} {}", was, from) : from;
-  if (!placement.promotable) return moves ? fmt::format("{} -> {}", from, to) : to.empty() ? from : to;
-  if (moves && was == is) return fmt::format("{} {} -> {}", was, from, to);
-  if (moves) return fmt::format("{} {} -> {} {}", was, from, is, to);
-  if (to.empty()) return fmt::format("{} {}", was, from);
-  if (was == is || (from.empty() && !placement.promoted)) return fmt::format("{} {}", is, to);
-  return fmt::format("{} -> {} {}", was, is, to);
+  return describe_details<FixedOutput>(plan, placement);
 }
 
-std::string text_of(const Plan& plan, const Because& because) {
-  const auto resource = [&] { return resource_name(plan, because.subject); };
-  const auto node = [&] { return node_name(plan, because.subject); };
-  switch (because.why) {
-    case Why::none:
-    case Why::wanted:
-      return "";
-    case Why::no_place:
-      return "node availability";
-    case Why::better_place:
-      return "another node being preferred";
-    case Why::definition_changed:
-      return "resource definition change";
-    case Why::device_changed:
-      return "Device parameters changed";
-    case Why::failed:
-      if (because.node == no_entry || because.task == Task::milestone) return "its failure";
-      return fmt::format("its failed {} on {}", operation_name(because.task), node_name(plan, because.node));
-    case Why::needs_restart:
-      return fmt::format("required {} {}", resource(), action_word(because.task));
-    case Why::needs_missing:
-      return fmt::format("unrunnable {} {}", resource(), action_word(because.task));
-    case Why::node_lost:
-      return fmt::format("the loss of {}", node());
-    case Why::node_standby:
-      return fmt::format("{} being in standby", node());
-    case Why::node_leaves:
-      return fmt::format("{} shutting down", node());
-    case Why::no_quorum:
-      return "no quorum";
-    case Why::no_fence_device:
-      return "the lack of a fence device";
-    case Why::quorum_freeze:
-      return "quorum freeze";
-    case Why::together_with:
-      return fmt::format("colocation with {}", resource());
-    case Why::active_twice:
-      return "being multiply active";
-    case Why::unmanaged:
-      return "being unmanaged";
-    case Why::maintenance:
-      return "maintenance";
-    case Why::guarded:
-      return fmt::format("guard time after losing {}", node());
-    case Why::locked:
-      return fmt::format("its shutdown lock on {}", node());
-    case Why::unknown_state:
-      return because.subject == no_entry ? "its unknown state on a joining node"
-                                         : fmt::format("its unknown state on {}", node());
-    case Why::removed:
-      return "its removal from the configuration";
-    case Why::expired_failure:
-      return "an expired failure";
-    case Why::cannot_stop:
-      return fmt::format("{}, which cannot be stopped", resource());
-    case Why::cannot_fence:
-      return fmt::format("{}, which cannot be fenced", node());
-    case Why::peer_gone:
-      return "peer is no longer part of the cluster";
-    case Why::process_gone:
-      return "peer process is no longer available";
-    case Why::join_refused:
-      return "peer failed Pacemaker membership criteria";
-    case Why::never_seen:
-      return because.subject == no_entry ? "peer has not been seen by the cluster"
-                                         : "peer pending timed out on joining the process group";
-    case Why::asked_to_terminate:
-      return "termination was requested";
-    case Why::quorum_panic:
-      return "cluster does not have quorum";
-    case Why::active_there:
-      return fmt::format("{} is thought to be active there", resource());
-    case Why::failed_there:
-      return fmt::format("{} failed there", resource());
-    case Why::ticket_lost:
-      return "deadman ticket was lost";
-    case Why::connection_lost:
-      return "remote connection is unrecoverable";
-    case Why::guest_unclean:
-      return "guest is unclean";
-    case Why::unfencing:
-      return fmt::format("required by {} monitor", resource());
-    case Why::loop:
-      return "a loop of orders";
-  }
-  return "";
+std::string text_of(const Plan& plan, const Because& because) { return describe_reason<FixedOutput>(plan, because); }
+
+UserMessage verdict_message(Verdict verdict) { return verdict_name(verdict).code(); }
+
+UserMessage details_message(const Plan& plan, const Placement& placement) {
+  return describe_details<MessageOutput>(plan, placement);
+}
+
+UserMessage reason_message(const Plan& plan, const Because& because) {
+  return describe_reason<MessageOutput>(plan, because);
 }
 
 }  // namespace relevo::scheduler

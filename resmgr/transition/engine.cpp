@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "common/message/codes/planner.hpp"
+
 namespace relevo::transition {
 namespace {
 
@@ -345,16 +347,16 @@ std::vector<Firing> Engine::in_flight() const {
   return all;
 }
 
-std::vector<std::string> Engine::waiting() const {
-  std::vector<std::string> all;
-  for (const auto& [serial, flight] : flights_) {
-    const Action& action = flight.firing.action;
-    all.push_back(action.task + (action.resource.empty() ? "" : " of " + action.resource) + " on " + action.node);
-  }
+std::vector<UserMessage> Engine::waiting() const {
+  std::vector<UserMessage> all;
+  const auto add = [&all](const Action& action) {
+    all.push_back(action.resource.empty()
+                      ? msg::planner::node_action(action.task, action.node)
+                      : msg::planner::resource_action_on_node(action.task, action.resource, action.node));
+  };
+  for (const auto& [serial, flight] : flights_) add(flight.firing.action);
   for (const Step& step : steps_)
-    if (step.progress == Progress::waiting && !is_pseudo(step.action))
-      all.push_back(step.action.task + (step.action.resource.empty() ? "" : " of " + step.action.resource) + " on " +
-                    step.action.node);
+    if (step.progress == Progress::waiting && !is_pseudo(step.action)) add(step.action);
   return all;
 }
 

@@ -87,8 +87,8 @@ class Engine {
   [[nodiscard]] State state() const;
   [[nodiscard]] std::optional<Instant> next_deadline() const;
   [[nodiscard]] std::vector<Firing> in_flight() const;
-  /// How many of the plan's actions still wait; what `wait_idle` tells when its time is up.
-  [[nodiscard]] std::vector<std::string> waiting() const;
+  /// Returns the names of the actions that are in flight or still waiting.
+  [[nodiscard]] std::vector<UserMessage> waiting() const;
 
  private:
   /// `ahead`: it has succeeded, but something that the plan wants before it has not. That happens to adopted work.

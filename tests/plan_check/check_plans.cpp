@@ -71,10 +71,10 @@ Result<std::vector<Case>> read_cases(const std::vector<fs::path>& folders) {
     std::ostringstream text;
     text << std::ifstream(path).rdbuf();
     auto document = cib::Document::parse(text.str());
-    if (!document) return fail("cannot read {}: {}", path.string(), document.error().message);
+    if (!document) return in_context(document.error(), "cannot read " + path.string());
     cases.push_back({path.stem().string(), std::move(*document)});
   }
-  if (cases.empty()) return fail("the folders contain no .xml file");
+  if (cases.empty()) return fail(verbatim("the folders contain no .xml file"));
   return cases;
 }
 

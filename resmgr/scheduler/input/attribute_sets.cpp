@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/scheduler.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/model/rule_limits.hpp"
 #include "resmgr/rules/compare.hpp"
@@ -118,15 +119,15 @@ pugi::xml_node AttributeSets::resolve(const pugi::xml_node& element) {
 std::optional<WallTime> AttributeSets::date(std::string_view text, std::string_view element_id) {
   const auto read = rules::parse_date(text, utc_offset_);
   if (read) return *read;
-  if (notes_) notes_->push_back(note(Level::warning, "{}: '{}' is not a valid date", element_id, text));
+  if (notes_) notes_->push_back({Level::warning, msg::scheduler::invalid_date(element_id, text)});
   return std::nullopt;
 }
 
 bool AttributeSets::evaluate_date_expression(const pugi::xml_node& element) {
   const auto result = rules::evaluate_date(element, utc_offset_, now_);
   if (!result) {
-    auto text = note(Level::warning, "{}: taken as false", result.error().message);
-    if (notes_ && std::find(notes_->begin(), notes_->end(), text) == notes_->end()) notes_->push_back(std::move(text));
+    Note note{Level::warning, msg::scheduler::invalid_date_expression(result.error().reason)};
+    if (notes_ && std::find(notes_->begin(), notes_->end(), note) == notes_->end()) notes_->push_back(std::move(note));
     return false;
   }
   if (result->changes_at) may_change_at(*result->changes_at);
@@ -137,9 +138,8 @@ bool AttributeSets::is_true(const pugi::xml_node& rule, const RuleContext& conte
   std::size_t visited = 0;
   const bool result = evaluate(rule, context, 0, visited);
   if (visited <= model::max_rule_elements) return result;
-  auto text = note(Level::warning, "{}: the rule is too large or includes itself, so it is false",
-                   xml::attribute_or(resolve(rule), "id"));
-  if (notes_ && std::find(notes_->begin(), notes_->end(), text) == notes_->end()) notes_->push_back(std::move(text));
+  Note note{Level::warning, msg::scheduler::rule_too_large(xml::attribute_or(resolve(rule), "id"))};
+  if (notes_ && std::find(notes_->begin(), notes_->end(), note) == notes_->end()) notes_->push_back(std::move(note));
   return false;
 }
 

@@ -7,6 +7,7 @@
 
 #include "common/base/assert.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/scheduler.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/model/cluster_options.hpp"
 #include "resmgr/scheduler/input/read_context.hpp"
@@ -49,7 +50,7 @@ void read_options(ReadContext& in) {
   in.sets.collect({in.configuration.child("crm_config")}, "cluster_property_set", {}, options.attributes);
   for (const auto& [name, value] : options.attributes)
     if (const auto* option = model::find_option(model::cluster_options(), name))
-      if (const auto ok = model::check_configured(*option, value); !ok) in.warn("{}", ok.error().message);
+      if (const auto ok = model::check_configured(*option, value); !ok) in.warn(ok.error().reason);
   options.fencing = options.is_on("stonith-enabled");
   options.pacemaker_3 = has_pacemaker_3_schema(in.root);
   // Pacemaker 3 changed some defaults. A CIB with its schema gets the new ones.
@@ -121,7 +122,7 @@ void read_value(ReadContext& in, const std::vector<Attribute>& from, std::string
                 std::string_view element_id) {
   const auto text = value_of(from, name);
   const auto value = text ? parse_as(*text, into) : std::optional(into);
-  if (!value) in.warn("{}: {}=\"{}\" cannot be read, it is left out", element_id, name, *text);
+  if (!value) in.warn(msg::scheduler::invalid_option(element_id, name, *text));
   into = value.value_or(into);
 }
 template void read_value(ReadContext&, const std::vector<Attribute>&, std::string_view, bool&, std::string_view);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/scheduler.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/model/pattern.hpp"
 #include "resmgr/scheduler/input/read_context.hpp"
@@ -103,7 +104,7 @@ std::vector<ResourceIndex> ConstraintReader::resolve_id(std::string_view id, std
     }
     return all;
   }
-  in_.warn("{}: there is no resource '{}'", constraint, id);
+  in_.warn(msg::scheduler::unknown_resource(constraint, id));
   return all;
 }
 
@@ -131,7 +132,7 @@ Score ConstraintReader::score_of(const pugi::xml_node& element, std::string_view
   const auto text = xml::attribute(element, "score");
   if (!text) return fallback;
   if (const auto score = model::parse_score(*text)) return *score;
-  in_.warn("{}: score=\"{}\" is no score, 0 is taken", id, *text);
+  in_.warn(msg::scheduler::invalid_score(id, *text));
   return Score(0);
 }
 
@@ -139,7 +140,7 @@ std::optional<Role> ConstraintReader::role_of(const pugi::xml_node& element, con
   const auto text = xml::attribute(element, name);
   if (!text) return std::nullopt;
   const auto role = parse_role(*text);
-  if (!role) in_.warn("{}: {}=\"{}\" is no role, it is left out", id, name, *text);
+  if (!role) in_.warn(msg::scheduler::invalid_role(id, name, *text));
   return role;
 }
 
@@ -229,7 +230,7 @@ void ConstraintReader::read_location(const pugi::xml_node& constraint) {
   const auto expression = model::Pattern::compile(pattern);
   if (!expression) {
     constexpr std::size_t shown_bytes = 60;
-    in_.warn("{}: rsc-pattern=\"{}\" is no regular expression, it is left out", id, pattern.substr(0, shown_bytes));
+    in_.warn(msg::scheduler::invalid_resource_pattern(id, pattern.substr(0, shown_bytes)));
     return;
   }
   // A pattern matches only configured top-level resources, not group members or the child of a clone.

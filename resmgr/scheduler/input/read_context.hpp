@@ -36,10 +36,7 @@ struct ReadContext {
 
   /// Stores a generated string, and returns a view that stays valid for the lifetime of the ClusterState.
   std::string_view store_string(std::string text) { return cluster.strings.emplace_back(std::move(text)); }
-  template <class... Args>
-  void warn(fmt::format_string<Args...> format, Args&&... args) {
-    cluster.notes.push_back(note(Level::warning, format, std::forward<Args>(args)...));
-  }
+  void warn(UserMessage message) { cluster.notes.push_back({Level::warning, std::move(message)}); }
 };
 
 /// Marks a node as unclean. Placement decides later whether it can be fenced.

@@ -5,6 +5,7 @@
 
 #include "common/base/address.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/scheduler.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/model/meta_attributes.hpp"
 #include "resmgr/model/start_alone.hpp"
@@ -50,8 +51,7 @@ Requires read_requires(ReadContext& in, const Resource& resource, const std::vec
     return Requires::nothing;
   if (text == "quorum" || !fencing || resource.is_fence_device()) return Requires::quorum;
   if (text == "unfencing") return Requires::unfencing;
-  if (!text.empty() && text != "fencing")
-    in.warn("{}: requires=\"{}\" is not known, fencing is taken", resource.id, text);
+  if (!text.empty() && text != "fencing") in.warn(msg::scheduler::unknown_requires(resource.id, text));
   return Requires::fencing;
 }
 
@@ -75,7 +75,7 @@ ResourceOptions read_options_of(ReadContext& in, const Resource& resource, const
   options.stickiness = std::max(Score(0), options.stickiness);
   if (const auto role = value_of(meta, "target-role")) {
     options.target_role = parse_role(*role);
-    if (!options.target_role) in.warn("{}: target-role=\"{}\" is no role, it is left out", id, *role);
+    if (!options.target_role) in.warn(msg::scheduler::invalid_role(id, "target-role", *role));
   }
   read_value(in, meta, "maintenance", options.maintenance, id);
   options.maintenance |= in.cluster.options.maintenance;
@@ -90,7 +90,7 @@ ResourceOptions read_options_of(ReadContext& in, const Resource& resource, const
   if (const auto text = value_of(meta, "multiple-active")) {
     const auto response = parse_multiple_active(*text);
     options.multiple_active = response.value_or(options.multiple_active);
-    if (!response) in.warn("{}: multiple-active=\"{}\" is not known, it is left out", id, *text);
+    if (!response) in.warn(msg::scheduler::unknown_option_value(id, "multiple-active", *text));
   }
   read_value(in, meta, "migration-threshold", options.migration_threshold, id);
   if (options.migration_threshold < Score(0)) options.migration_threshold = Score(Score::infinity);
@@ -114,7 +114,7 @@ CloneOptions read_clone_options(ReadContext& in, const Resource& clone, const st
   if (!clone_options.unique) clone_options.node_max = 1;
   read_value(in, meta, "clone-max", clone_options.max, id);
   if (clone_options.unique && clone_options.max != clone_max_unset && clone_options.max > max_instances) {
-    in.warn("{}: clone-max is above the limit of {} instances, so the limit applies", id, max_instances);
+    in.warn(msg::scheduler::clone_max_limited(id, max_instances));
     clone_options.max = max_instances;
   }
   read_value(in, meta, "promotable", clone_options.promotable, id);
@@ -222,7 +222,7 @@ void read_operation(ReadContext& in, const Resource& resource, const pugi::xml_n
   if (const auto origin = value_of(all, "interval-origin")) op.interval_origin = in.sets.date(*origin, op.id);
   const auto on_fail = value_of(all, "on-fail");
   const auto configured = on_fail ? parse_on_fail(*on_fail) : std::nullopt;
-  if (on_fail && !configured) in.warn("{}: on-fail=\"{}\" is not known, it is left out", op.id, *on_fail);
+  if (on_fail && !configured) in.warn(msg::scheduler::unknown_option_value(op.id, "on-fail", *on_fail));
   op.on_fail = effective_on_fail(in.cluster, resource, op, configured);
   op.blocks = configured == OnFail::block;
   into.push_back(op);
@@ -265,7 +265,7 @@ ResourceIndex add_row(ReadContext& in, const pugi::xml_node& element, ResourceKi
     if (found != in.templates.end())
       row.template_element = found->second;
     else
-      in.warn("{}: there is no template '{}'", row.id, *name);
+      in.warn(msg::scheduler::unknown_template(row.id, *name));
   }
   const auto& agent = row.template_element && !xml::attribute(element, "type") ? row.template_element : element;
   row.agent_class = xml::attribute_or(agent, "class");
@@ -407,7 +407,7 @@ void read_bundle(ReadContext& in, ResourceIndex at, const std::vector<Attribute>
     // The resource inside uses the capacity of the container's host. A bundle node has none of its own.
     if (!content.empty()) table[added].utilization = std::exchange(table[content[0]].utilization, {});
   } else {
-    in.warn("{}: a bundle without docker or podman cannot run", table[at].id);
+    in.warn(msg::scheduler::bundle_without_container(table[at].id));
   }
   if (!content.empty()) add_part(in, at, BundlePart::connection, "");
   table[at].children.count = table.next().value - table[at].children.first;
@@ -460,8 +460,7 @@ void add_guest_connections(ReadContext& in) {
     };
     if (in.resources.contains(name) || in.parts.contains(name) ||
         in.configuration.child("nodes").find_child(is_member)) {
-      in.warn("{}: remote-node=\"{}\" is the name of a resource or cluster node too, so it makes no node", machine.id,
-              name);
+      in.warn(msg::scheduler::guest_name_conflict(machine.id, name));
       continue;
     }
     Resource row;
@@ -512,8 +511,7 @@ void apply_clone_defaults(ReadContext& in) {
     if (!takes_no_parameters || in.cluster.resources[top].kind != ResourceKind::clone ||
         !in.cluster.resources[top].clone.unique)
       continue;
-    in.warn("{}: copies of {} cannot differ, since {} is of class {}; globally-unique is left out",
-            in.cluster.resources[top].id, resource.id, resource.id, resource.agent_class);
+    in.warn(msg::scheduler::globally_unique_ignored(in.cluster.resources[top].id, resource.id, resource.agent_class));
     for (std::optional at = r; at; at = in.cluster.resources[*at].parent)
       in.cluster.resources[*at].clone.unique = false;
     for (const auto p : primitives_of(in.cluster, top)) in.cluster.resources[p].clone.unique = false;

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/scheduler.hpp"
 #include "resmgr/scheduler/input/attribute_sets.hpp"
 #include "resmgr/scheduler/input/history_queries.hpp"
 #include "resmgr/scheduler/ordering/build_plan.hpp"
@@ -19,7 +20,7 @@ namespace {
 /// If no action is ready, there is a cycle, and its weakest dependency is dropped.
 class TopologicalSort {
  public:
-  TopologicalSort(const ActionGraph& graph, const Plan& plan, std::vector<std::string>& warnings)
+  TopologicalSort(const ActionGraph& graph, const Plan& plan, std::vector<UserMessage>& warnings)
       : graph_(graph), plan_(plan), warnings_(warnings) {}
   /// Returns the action IDs in sorted order.
   std::vector<ActionId> run();
@@ -34,7 +35,7 @@ class TopologicalSort {
 
   const ActionGraph& graph_;
   const Plan& plan_;
-  std::vector<std::string>& warnings_;
+  std::vector<UserMessage>& warnings_;
   /// By action: the index of its first outgoing dependency in `dependencies`, and the number of its unsorted
   /// prerequisites.
   std::vector<std::uint32_t> starts_, in_degree_;
@@ -132,13 +133,10 @@ void TopologicalSort::drop(std::uint32_t weakest) {
       graph_.actions[dependencies[weakest].first].task == Task::fence)
     return;
   const std::string first = name_of(dependencies[weakest].first), then = name_of(dependencies[weakest].then);
-  std::string text = first.empty() || then.empty() || first == then
-                         ? "orders contradict each other, one is left out: see the order constraints"
-                         : fmt::format(
-                               "orders contradict each other, '{}' does not wait for '{}': remove one of the order "
-                               "constraints between them",
-                               then, first);
-  if (std::find(warnings_.begin(), warnings_.end(), text) == warnings_.end()) warnings_.push_back(std::move(text));
+  auto warning = first.empty() || then.empty() || first == then ? msg::scheduler::order_conflict()
+                                                                : msg::scheduler::order_conflict_between(then, first);
+  if (std::find(warnings_.begin(), warnings_.end(), warning) == warnings_.end())
+    warnings_.push_back(std::move(warning));
 }
 
 std::string TopologicalSort::name_of(ActionId id) const {
@@ -443,13 +441,10 @@ void add_placements(const SchedulingContext& ctx, Plan& plan) {
 
 /// Adds warnings about conditions that need an administrator.
 void add_warnings(const SchedulingContext& ctx, Plan& plan) {
-  const auto add_warning = [&plan](std::string text) { plan.warnings.push_back(std::move(text)); };
   if (ctx.cluster.options.fencing && !ctx.cluster.can_fence)
-    add_warning(
-        "no resource starts: fencing is enabled and there is no fence device. Create one, or set "
-        "stonith-enabled=false");
+    plan.warnings.push_back(msg::scheduler::starts_need_fence_device());
   if (!ctx.cluster.quorum && ctx.cluster.options.no_quorum != QuorumPolicy::ignore)
-    add_warning("no resource starts: this part of the cluster has no quorum. Start the missing nodes");
+    plan.warnings.push_back(msg::scheduler::starts_need_quorum());
   for (const InstanceIndex i : ctx.cluster.instances.indexes()) {
     const Instance& instance = ctx.cluster.instances[i];
     if (ctx.diffs[i].because.why != Why::active_twice &&
@@ -458,7 +453,7 @@ void add_warnings(const SchedulingContext& ctx, Plan& plan) {
     std::string nodes;
     for (const HistoryIndex r : instance.active)
       nodes.append(nodes.empty() ? "" : ", ").append(ctx.cluster.nodes[ctx.cluster.histories[r].node].name);
-    add_warning(fmt::format("{} might be active on {} nodes: {}", instance.name, instance.active.size(), nodes));
+    plan.warnings.push_back(msg::scheduler::active_on_multiple_nodes(instance.name, instance.active.size(), nodes));
   }
 }
 
@@ -492,7 +487,7 @@ Plan make_plan(const SchedulingContext& ctx, ActionGraph graph) {
   add_warnings(ctx, plan);
   for (const Notes* notes : {&ctx.cluster.notes, &ctx.placement.notes})
     for (const Note& note : *notes)
-      if (note.level >= Level::warning) plan.warnings.push_back(note.text);
+      if (note.level >= Level::warning) plan.warnings.push_back(note.message);
   const ClusterOptions& options = ctx.cluster.options;
   plan.pace = {options.number("batch-limit"),          options.number("node-action-limit"),
                options.number("migration-limit"),      options.duration("cluster-delay"),

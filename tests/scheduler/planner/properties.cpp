@@ -71,7 +71,7 @@ TEST_CASE("scheduler: what runs somewhere else is stopped there before it is sta
     INFO("seed " << seed);
     const planner::Plan plan = plan_of(document_of(seed));
     for (const auto& placement : plan.placements) {
-      if (placement.verdict != "Move") continue;
+      if (placement.verdict != scheduler::Verdict::move) continue;
       const auto of_it = [&](const char* task, const std::string& node) {
         return std::find_if(plan.actions.begin(), plan.actions.end(), [&](const auto& a) {
           return a.resource == placement.resource && a.task == task && a.node == node;

@@ -12,8 +12,8 @@ namespace relevo::test {
 namespace {
 
 std::string placement_line(const planner::Placement& p) {
-  return fmt::format("  * {} {} ( {} ){}{}\n", p.verdict, p.resource, p.details,
-                     p.reason.empty() ? "" : "  due to " + p.reason, p.blocked ? " (blocked)" : "");
+  return fmt::format("  * {} {} ( {} ){}{}\n", word(p.verdict), p.resource, p.details,
+                     p.reason.empty() ? "" : "  due to " + p.reason.text(), p.blocked ? " (blocked)" : "");
 }
 
 std::string operation_key(const planner::Action& action) {
@@ -31,7 +31,7 @@ std::string action_line(const planner::Action& action) {
   std::vector<std::string> ids;
   for (const auto id : action.after) ids.push_back(std::to_string(id));
   if (!ids.empty()) line += " after " + join(ids, ",");
-  return action.reason.empty() ? line + "\n" : line + ": " + action.reason + "\n";
+  return action.reason.empty() ? line + "\n" : line + ": " + action.reason.text() + "\n";
 }
 
 }  // namespace
@@ -47,10 +47,10 @@ void write_text(const std::string& path, const std::string& text) { std::ofstrea
 
 std::string plan_text(const planner::Plan& plan) {
   std::string text = "Warnings:\n";
-  for (const auto& warning : plan.warnings) text += warning + "\n";
+  for (const auto& warning : plan.warnings) text += warning.text() + "\n";
   text += "Summary:\n";
   for (const auto& placement : plan.placements)
-    if (placement.verdict != "Leave") text += placement_line(placement);
+    if (placement.verdict != scheduler::Verdict::leave) text += placement_line(placement);
   text += "Actions:\n";
   for (const auto& action : plan.actions) text += action_line(action);
   return text;

@@ -37,9 +37,9 @@ TEST_CASE("action: a start waits for what is ordered before it, and names the co
   REQUIRE(told->size() == 1);
   const auto& start = told->front();
   CHECK(start.key == "web_start_0");
-  CHECK(start.state == "in the plan");
+  CHECK(start.state.text() == "in the plan");
   REQUIRE(start.reasons.size() == 1);
-  CHECK(start.reasons[0].text == "web shall be Started on n1 and is not active");
+  CHECK(start.reasons[0].message.text() == "web shall be Started on n1 and is not active");
   const auto* db = find(start.waits_for, "db_start_0");
   REQUIRE(db != nullptr);
   CHECK(db->constraint == "db-then-web");
@@ -63,8 +63,8 @@ TEST_CASE("action: what is not needed says why", "[advice]") {
   const auto document = at_rest(small_cib(dummy("web")));
   const auto told = ask(document, "web_start");
   REQUIRE(told.has_value());
-  CHECK(told->front().state == "not needed");
-  CHECK(told->front().reasons[0].text == "web is Started on n1 already");
+  CHECK(told->front().state.text() == "not needed");
+  CHECK(told->front().reasons[0].message.text() == "web is Started on n1 already");
 }
 
 TEST_CASE("action: what cannot be done names what is missing", "[advice]") {
@@ -72,9 +72,9 @@ TEST_CASE("action: what cannot be done names what is missing", "[advice]") {
   REQUIRE(apply_event(document, {EventKind::disable, "db"}, here).has_value());
   const auto told = ask(document, "web_start");
   REQUIRE(told.has_value());
-  CHECK(told->front().state == "required, but not carried out");
+  CHECK(told->front().state.text() == "required, but not carried out");
   CHECK(told->front().reasons.back().cause == "blocked");
-  CHECK(told->front().reasons.back().text.find("db") != std::string::npos);
+  CHECK(told->front().reasons.back().message.text().find("db") != std::string::npos);
 }
 
 TEST_CASE("action: a group stands for its members, an unknown key names the near one", "[advice]") {

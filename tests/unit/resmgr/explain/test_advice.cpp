@@ -72,7 +72,7 @@ TEST_CASE("verify: a sound configuration without a status has no findings", "[ad
   CHECK(exit_code(verify(text, here)) == 78);  // an empty status section leaves the state of the nodes unknown
   text.replace(text.find("<status"), text.find("</cib>") - text.find("<status"), "");
   const auto findings = verify(text, here);
-  for (const auto& one : findings) UNSCOPED_INFO(one.text);
+  for (const auto& one : findings) UNSCOPED_INFO(one.message.text());
   CHECK(findings.empty());
   CHECK(exit_code(findings) == 0);
 }
@@ -94,7 +94,7 @@ TEST_CASE("verify: orders in a circle are told with the way round, groups includ
   const auto findings = verify(document.text(), here);
   const auto* found = find(findings, FindingCode::order_loop);
   REQUIRE(found != nullptr);
-  CHECK(found->text.find(
+  CHECK(found->message.text().find(
             "rsc_order \"o1\", \"o2\": they wait for each other in a circle: start of b -> start of c (\"o1\")") !=
         std::string::npos);
   const auto fine = small_cib(dummy("a") + dummy("b"), R"(<rsc_order id="o1" first="a" then="b"/>)");
@@ -119,7 +119,7 @@ TEST_CASE("verify: a resource without any node is told with what forbids each", 
   const auto* homeless = find(findings, FindingCode::unplaceable);
   REQUIRE(homeless != nullptr);
   CHECK(homeless->subject == "b");
-  CHECK(homeless->text.find("n1: location constraint l1") != std::string::npos);
+  CHECK(homeless->message.text().find("n1: location constraint l1") != std::string::npos);
 }
 
 TEST_CASE("verify: what is wrong in one place does not hide the rest", "[advice]") {
@@ -142,7 +142,7 @@ TEST_CASE("verify: a node that will be fenced, and one that cannot be, are worth
   const auto* found = find(findings, FindingCode::planning);
   REQUIRE(found != nullptr);
   CHECK(found->subject == "n2");
-  CHECK(found->text.find("node n2 will be fenced") == 0);
+  CHECK(found->message.text().find("node n2 will be fenced") == 0);
   CHECK(exit_code(findings) == 78);
   inject_quorum(document, false);
   CHECK(exit_code(verify(document.text(), here)) == 78);

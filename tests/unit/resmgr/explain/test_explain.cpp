@@ -35,7 +35,7 @@ Remedy remedy(const cib::Document& document, std::string_view resource, std::str
 
 std::vector<std::string> commands(const Remedy& remedy) {
   std::vector<std::string> all;
-  for (const auto& step : remedy.steps) all.push_back(step.text);
+  for (const auto& step : remedy.steps) all.push_back(step.message.text());
   return all;
 }
 
@@ -47,14 +47,14 @@ TEST_CASE("explain: contributions add up to the score and name their constraint"
   const auto told = ask(at_rest(small_cib(dummy("db") + dummy("web"), web_with_db)), "web");
   REQUIRE(told.size() == 1);
   const auto& web = told.front();
-  CHECK(web.verdict == "it stays on n1");
-  CHECK(web.decision_details == "n1: the only node that can run it");
+  CHECK(web.verdict.text() == "it stays on n1");
+  CHECK(web.decision_details.text() == "n1: the only node that can run it");
   REQUIRE(web.nodes.size() == 2);
   CHECK(web.nodes[0].chosen);
   CHECK(web.nodes[1].score.is_minus_infinity());
   REQUIRE_FALSE(web.nodes[1].reasons.empty());
   CHECK(web.nodes[1].reasons[0].constraint == "web-with-db");
-  CHECK(web.nodes[1].reasons[0].text == "colocation web-with-db with db, which is on n1");
+  CHECK(web.nodes[1].reasons[0].message.text() == "colocation web-with-db with db, which is on n1");
   CHECK(text_of(web) ==
         "web: it stays on n1\n"
         "  decided by: n1: the only node that can run it\n"
@@ -66,7 +66,7 @@ TEST_CASE("explain: contributions add up to the score and name their constraint"
 
 TEST_CASE("explain: the best score is told with the next one", "[advice]") {
   const auto told = ask(at_rest(small_cib(dummy("a"), R"(<rsc_location id="l" rsc="a" node="n2" score="50"/>)")), "a");
-  CHECK(told.front().decision_details == "n2: the highest score (50; next: n1 with 0)");
+  CHECK(told.front().decision_details.text() == "n2: the highest score (50; next: n1 with 0)");
 }
 
 TEST_CASE("explain: a mistyped name is answered with the near one", "[advice]") {
@@ -84,7 +84,7 @@ TEST_CASE("explain: a member of a group goes with the one before it, and no cons
   const auto& elsewhere = told[1].nodes[1];
   REQUIRE_FALSE(elsewhere.reasons.empty());
   CHECK(elsewhere.reasons[0].constraint.empty());
-  CHECK(elsewhere.reasons[0].text == "colocation within the group with a, which is on n1");
+  CHECK(elsewhere.reasons[0].message.text() == "colocation within the group with a, which is on n1");
 }
 
 TEST_CASE("explain: what a bundle implies names no constraint of others", "[advice]") {
@@ -106,15 +106,15 @@ TEST_CASE("explain: a failure is told in the agent's own words", "[advice]") {
       at_rest(small_cib(dummy("a", R"(<operations><op id="m" name="monitor" interval="10s"/></operations>)")));
   REQUIRE(inject_result(document, *parse_operation_spec("a_monitor_10000@n1=7"), now).has_value());
   const auto told = ask(document, "a");
-  CHECK(told.front().verdict == "it is recovered on n1");
-  CHECK(told.front().failures == Texts{"monitor on n1 said: not running (7): Simulated action result"});
+  CHECK(told.front().verdict.text() == "it is recovered on n1");
+  CHECK(texts_of(told.front().failures) == Texts{"monitor on n1 said: not running (7): Simulated action result"});
 }
 
 TEST_CASE("explain: a node that takes nothing says why", "[advice]") {
   auto document = at_rest(small_cib(dummy("a")));
   REQUIRE(apply_event(document, {EventKind::standby, "n2"}, here).has_value());
   const auto told = ask(document, "a");
-  CHECK(told.front().nodes[1].unusable == "is in standby");
+  CHECK(told.front().nodes[1].unusable.text() == "is in standby");
 }
 
 TEST_CASE("remedy: one preference is enough where the leader can come along", "[advice]") {
@@ -166,5 +166,5 @@ TEST_CASE("remedy: a disabled resource is enabled, and a node that is down must 
 TEST_CASE("remedy: where a copy of the same clone is, no command brings another one", "[advice]") {
   const auto found = remedy(at_rest(small_cib(R"(<clone id="c">)" + dummy("a") + "</clone>")), "a", "n2");
   CHECK_FALSE(found.works);
-  CHECK(found.obstacles == Texts{"another instance is there, and one is as good as the other"});
+  CHECK(texts_of(found.obstacles) == Texts{"another instance is there, and one is as good as the other"});
 }

@@ -19,14 +19,14 @@ TEST_CASE("safety: no-quorum-policy=ignore is reported from three votes on", "[a
   const auto document = with_property("no-quorum-policy", "ignore");
   CHECK(explain::safety_warnings(document, std::nullopt).empty());
   CHECK(explain::safety_warnings(document, {{2, 3s}}).empty());
-  CHECK_THAT(explain::safety_warnings(document, {{3, 3s}}).at(0), Catch::Contains("unsafe with 3 votes"));
+  CHECK_THAT(explain::safety_warnings(document, {{3, 3s}}).at(0).text(), Catch::Contains("unsafe with 3 votes"));
   CHECK(explain::safety_warnings(with_property("no-quorum-policy", "stop"), {{3, 3s}}).empty());
   const auto three = cib::sample::after(document, {{cib::Verb::create, "nodes", R"(<node id="3" uname="n3"/>)"}});
   CHECK(explain::safety_warnings(three, std::nullopt).size() == 1);
 }
 
 TEST_CASE("safety: fast timers are reported only with fencing", "[advice]") {
-  CHECK_THAT(explain::safety_warnings(with_property("stonith-enabled", "true"), {{3, 20ms}}).at(0),
+  CHECK_THAT(explain::safety_warnings(with_property("stonith-enabled", "true"), {{3, 20ms}}).at(0).text(),
              Catch::Contains("pauses for 20 ms"));
   CHECK(explain::safety_warnings(with_property("stonith-enabled", "false"), {{3, 20ms}}).empty());
 }
@@ -39,7 +39,7 @@ TEST_CASE("safety: a storage fence device without unfencing is a warning that ke
     std::erase_if(findings, [](const auto& one) { return one.code != explain::FindingCode::unsafe; });
     return findings;
   };
-  CHECK_THAT(unsafe_findings().at(0).text, Catch::Contains("provides=unfencing"));
+  CHECK_THAT(unsafe_findings().at(0).message.text(), Catch::Contains("provides=unfencing"));
   CHECK(explain::exit_code(unsafe_findings()) == 0);
   document = cib::sample::after(document, cib::edit::set_meta_attribute(document, "disk", "provides", "unfencing"));
   CHECK(unsafe_findings().empty());
@@ -50,7 +50,8 @@ TEST_CASE("safety: a warning stands while enable-acl is true", "[advice]") {
       R"(<cib epoch="1" num_updates="0" admin_epoch="0" validate-with="pacemaker-3.9"><configuration><crm_config>
          <cluster_property_set id="o"><nvpair id="a" name="enable-acl" value="true"/></cluster_property_set>
          </crm_config><nodes/><resources/><constraints/></configuration><status/></cib>)");
-  CHECK_THAT(explain::safety_warnings(document.value(), std::nullopt).at(0), Catch::Contains("does not enforce ACLs"));
+  CHECK_THAT(explain::safety_warnings(document.value(), std::nullopt).at(0).text(),
+             Catch::Contains("does not enforce ACLs"));
 }
 
 TEST_CASE("safety: a quorum or fencing property under a rule is reported", "[advice]") {
@@ -61,5 +62,5 @@ TEST_CASE("safety: a quorum or fencing property under a rule is reported", "[adv
          </cluster_property_set></crm_config><nodes/><resources/><constraints/></configuration><status/></cib>)");
   const auto warnings = explain::safety_warnings(document.value(), std::nullopt);
   REQUIRE(warnings.size() == 1);
-  CHECK_THAT(warnings[0], Catch::StartsWith("fencing-enabled is in a property set with a rule"));
+  CHECK_THAT(warnings[0].text(), Catch::StartsWith("fencing-enabled is in a property set with a rule"));
 }

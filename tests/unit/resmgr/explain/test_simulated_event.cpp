@@ -33,7 +33,7 @@ std::string after(const cib::Document& start, std::initializer_list<SimulatedEve
 std::string told(const cib::Document& start, const SimulatedEvent& one) {
   auto document = start.clone();
   const auto done = apply_event(document, one, here);
-  return done ? *done : "Error: " + done.error().message;
+  return done ? done->text() : "Error: " + done.error().message;
 }
 
 }  // namespace

@@ -136,7 +136,7 @@ TEST_CASE("plan: what may run on a lost node waits for its fence", "[scheduler]"
   };
   const auto is_told = [](const planner::Plan& plan, std::string_view why) {
     return std::any_of(plan.warnings.begin(), plan.warnings.end(), [&](const auto& w) {
-      return w.starts_with("n1 should be fenced") && w.find(why) != std::string::npos;
+      return w.text().starts_with("n1 should be fenced") && w.text().find(why) != std::string::npos;
     });
   };
   SECTION("which a device carries out") {
@@ -162,7 +162,7 @@ TEST_CASE("plan: what may run on a lost node waits for its fence", "[scheduler]"
   }
   SECTION("which the caller knows a reason against") {
     planner::PlanOptions options;
-    options.fencing_blockers["n1"] = {"n3 is too old"};
+    options.fencing_blockers["n1"] = {verbatim("n3 is too old")};
     const auto plan = plan_of(cib("n1"), options);
     CHECK(is_held(plan));
     CHECK(is_told(plan, "n3 is too old"));

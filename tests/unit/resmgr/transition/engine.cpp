@@ -90,7 +90,7 @@ TEST_CASE("engine: a failure keeps what waits for it from being fired, and nothi
   CHECK(told(engine.fire(start)) == "start web on b");
   CHECK(ok(engine, "web", "start", "b") == Verdict::expected);
   CHECK(engine.state() == State::stuck);
-  CHECK(engine.waiting() == std::vector<std::string>{"start of vip on b"});
+  CHECK(texts_of(engine.waiting()) == std::vector<std::string>{"start of vip on b"});
 }
 
 TEST_CASE("engine: a probe succeeds with the code that is expected of it", "[transition]") {

@@ -6,6 +6,7 @@
 #include <map>
 #include <string>
 
+#include "common/message/codes/scheduler.hpp"
 #include "resmgr/cib/document.hpp"
 #include "resmgr/model/digest.hpp"
 #include "resmgr/scheduler/scheduler.hpp"
@@ -564,4 +565,49 @@ TEST_CASE("plan: a monitor for a role that a resource never has does not run") {
   CHECK(names("Started", false) == Names{"A monitor n1"});
   CHECK(names("Unpromoted", false).empty());
   CHECK(names("Unpromoted", true) == Names{"A cancel n1"});
+}
+
+TEST_CASE("plan: each reason of crm_simulate has a message with its own code") {
+  Plan plan;
+  plan.nodes.push_back({"n1", "1"});
+  plan.resources.push_back({"A", "A:0", "", "", "", {}, {}});
+  std::map<std::string, Why> codes;
+  for (int i = 0; i <= static_cast<int>(Why::loop); ++i) {
+    const Because because{static_cast<Why>(i), Task::start, 0, no_entry, 0};
+    const auto message = reason_message(plan, because);
+    const auto fixed = text_of(plan, because);
+    INFO(fixed);
+    CHECK(message.empty() == fixed.empty());
+    if (message.empty()) continue;
+    CHECK(codes.emplace(message.code(), because.why).second);
+    CHECK((message.argument("node").text() == "n1") == (fixed.find("n1") != std::string::npos));
+    CHECK((message.argument("resource").text() == "A:0") == (fixed.find("A:0") != std::string::npos));
+  }
+}
+
+TEST_CASE("plan: the details of a summary line exist as fixed text and as a message") {
+  Plan plan;
+  plan.nodes = {{"n1", "1"}, {"n2", "2"}};
+  const auto check = [&](const Placement& placement, const std::string& fixed, const UserMessage& message) {
+    CHECK(details(plan, placement) == fixed);
+    CHECK(details_message(plan, placement) == message);
+  };
+  namespace codes = msg::scheduler;
+  const auto promoted = codes::role_promoted(), unpromoted = codes::role_unpromoted();
+  check({.to = 1, .verdict = Verdict::start}, "n2", codes::details_node("n2"));
+  check({.from = 0, .verdict = Verdict::stop}, "n1", codes::details_node("n1"));
+  check({.from = 0, .to = 1, .verdict = Verdict::stop}, "n1", codes::details_node("n1"));
+  check({.from = 0, .to = 1, .verdict = Verdict::move}, "n1 -> n2", codes::details_move("n1", "n2"));
+  check({.to = 1, .promotable = true, .verdict = Verdict::start}, "Unpromoted n2",
+        codes::details_role(unpromoted, "n2"));
+  check({.from = 0, .promotable = true, .was_promoted = true, .verdict = Verdict::stop}, "Promoted n1",
+        codes::details_role(promoted, "n1"));
+  check({.from = 0, .to = 1, .promotable = true, .verdict = Verdict::move}, "Unpromoted n1 -> n2",
+        codes::details_role_move(unpromoted, "n1", "n2"));
+  check({.from = 0, .to = 0, .promotable = true, .promoted = true, .verdict = Verdict::promote},
+        "Unpromoted -> Promoted n1", codes::details_role_change(unpromoted, promoted, "n1"));
+  check({.from = 0, .to = 1, .promotable = true, .promoted = true, .verdict = Verdict::promote},
+        "Unpromoted n1 -> Promoted n2", codes::details_role_change_move(unpromoted, "n1", promoted, "n2"));
+  CHECK(word(Verdict::repromote) == "Re-promote");
+  CHECK(verdict_message(Verdict::repromote).is(codes::verdict_repromote));
 }

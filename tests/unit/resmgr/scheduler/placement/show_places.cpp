@@ -60,7 +60,7 @@ void show(const ClusterState& facts, const PlacementResult& places) {
     fmt::print("because\t{}\t{}\t{}\t{}\t{}\t{}\n", facts.resources[c.resource].id, facts.nodes[c.node].name,
                static_cast<int>(c.kind), static_cast<int>(c.because), model::to_string(c.score),
                c.other ? facts.resources[*c.other].id : "");
-  for (const auto& note : facts.notes) fmt::print("note\t{}\n", note.text);
+  for (const auto& note : facts.notes) fmt::print("note\t{}\n", note.message);
 }
 
 int show_file(const char* path, int repeat) {

@@ -253,5 +253,5 @@ TEST_CASE("facts: a value that cannot be read is told with the id of its element
   REQUIRE(document);
   const auto facts = relevo::scheduler::read_cluster_state(*document, {1});
   REQUIRE(facts.notes.size() == 1);
-  CHECK(facts.notes[0].text.find("A: resource-stickiness=\"much\"") == 0);
+  CHECK(facts.notes[0].message.text().find("A: resource-stickiness=\"much\"") == 0);
 }
