@@ -5,11 +5,12 @@
 
 #include "common/base/text.hpp"
 #include "common/config/options.hpp"
+#include "common/message/codes/config.hpp"
 
 namespace relevo::config {
 namespace {
 
-std::string section_label(std::string_view path) { return path.empty() ? std::string("the file") : std::string(path); }
+UserMessage section_label(std::string_view path) { return path.empty() ? msg::config::top_level() : verbatim(path); }
 
 class Checker {
  public:
@@ -21,8 +22,7 @@ class Checker {
     for (const auto& child : section.sections) {
       const auto child_path = path.empty() ? child.name : path + "." + child.name;
       if (is_old_section(child_path)) {
-        out_.notes.push_back(note(Level::info, "{}: line {}: section '{}' has no effect: only Corosync 1 used it",
-                                  file_, child.line, child.name));
+        out_.notes.push_back({Level::info, msg::config::obsolete_section(file_, child.line, child.name)});
       } else if (auto ok = is_known_section(child_path) ? check(child, child_path) : unknown_section(child, path);
                  !ok) {
         return ok;
@@ -35,7 +35,7 @@ class Checker {
   Status check_entry(const Entry& entry, const Section& section, const std::string& path) {
     const auto* row = find_option(path, entry.key);
     if (path.empty() && row == nullptr)
-      return fail(ErrorKind::invalid, "{}: line {}: '{}' stands outside of any section", file_, entry.line, entry.key);
+      return fail(ErrorKind::invalid, msg::config::key_outside_section(file_, entry.line, entry.key));
     if (row == nullptr) return unknown_key(entry, path);
     if (auto ok = check_value(*row, entry, file_); !ok) return ok;
     // pcs writes these lines into every configuration. They ask for encryption and timestamps, which are always on.
@@ -43,8 +43,7 @@ class Checker {
         (entry.key == "crypto_cipher" || entry.key == "crypto_hash") && entry.value != "none";
     const bool asks_for_timestamps = entry.key == "timestamp" && entry.value != "off";
     if (row->use == Use::accepted && !asks_for_encryption && !asks_for_timestamps)
-      out_.notes.push_back(
-          note(Level::info, "{}: line {}: '{}' has no effect: {}", file_, entry.line, entry.key, row->why));
+      out_.notes.push_back({Level::info, msg::config::key_ignored(file_, entry.line, entry.key, row->why)});
     if (path == "uidgid") return add_access_entry(entry);
     if (path != "nodelist.node") out_.raw[raw_prefix(section, path) + entry.key] = entry.value;
     return {};
@@ -73,15 +72,12 @@ class Checker {
       if (row.section == path) known.emplace_back(row.key);
     }
     if (const auto near = did_you_mean(entry.key, known))
-      return fail(ErrorKind::invalid, "{}: line {}: unknown key '{}' in {} (did you mean '{}'?)", file_, entry.line,
-                  entry.key, path, *near);
+      return fail(ErrorKind::invalid, msg::config::key_misspelled(file_, entry.line, entry.key, path, *near));
     for (const auto& row : option_table()) {
       if (row.key == entry.key && row.use != Use::accepted && !row.section.empty())
-        return fail(ErrorKind::invalid, "{}: line {}: '{}' does not belong in {} but in {}: move the line there", file_,
-                    entry.line, entry.key, path, row.section);
+        return fail(ErrorKind::invalid, msg::config::key_misplaced(file_, entry.line, entry.key, path, row.section));
     }
-    out_.notes.push_back(note(Level::warning, "{}: line {}: '{}' has no effect: there is no such option in {}", file_,
-                              entry.line, entry.key, path));
+    out_.notes.push_back({Level::warning, msg::config::unknown_key(file_, entry.line, entry.key, path)});
     return {};
   }
 
@@ -89,28 +85,21 @@ class Checker {
   Status unknown_section(const Section& child, const std::string& path) {
     const auto where = section_label(path);
     if (path == "resources")
-      return fail(ErrorKind::unsupported,
-                  "{}: line {}: section '{}' in resources: the membership daemon watches no resources: remove it",
-                  file_, child.line, child.name);
+      return fail(ErrorKind::unsupported, msg::config::resource_monitoring_unsupported(file_, child.line, child.name));
     if (path.empty() && child.name == "nozzle")
-      return fail(ErrorKind::unsupported, "{}: line {}: section '{}' in {} is not supported by this version: remove it",
-                  file_, child.line, child.name, where);
+      return fail(ErrorKind::unsupported, msg::config::section_unsupported(file_, child.line, child.name, where));
     std::vector<std::string> known;
     for (const auto section : known_sections()) {
       const auto dot = section.rfind('.');
       known.emplace_back(section.substr(dot == std::string_view::npos ? 0 : dot + 1));
       if (known.back() != child.name) continue;
       const auto expected_parent = section_label(section.substr(0, dot == std::string_view::npos ? 0 : dot));
-      return fail(
-          ErrorKind::invalid,
-          "{}: line {}: section '{}' stands in {} and belongs in {}: is a '}}' missing before it, or one too many?",
-          file_, child.line, child.name, where, expected_parent);
+      return fail(ErrorKind::invalid,
+                  msg::config::section_misplaced(file_, child.line, child.name, where, expected_parent));
     }
     if (const auto near = did_you_mean(child.name, known))
-      return fail(ErrorKind::invalid, "{}: line {}: unknown section '{}' in {} (did you mean '{}'?)", file_, child.line,
-                  child.name, where, *near);
-    out_.notes.push_back(note(Level::warning, "{}: line {}: section '{}' has no effect: there is no such section in {}",
-                              file_, child.line, child.name, where));
+      return fail(ErrorKind::invalid, msg::config::section_misspelled(file_, child.line, child.name, where, *near));
+    out_.notes.push_back({Level::warning, msg::config::unknown_section(file_, child.line, child.name, where)});
     return {};
   }
 

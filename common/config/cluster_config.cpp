@@ -10,6 +10,7 @@
 #include "common/config/raw_values.hpp"
 #include "common/config/syntax.hpp"
 #include "common/config/timers.hpp"
+#include "common/message/codes/config.hpp"
 
 namespace relevo::config {
 namespace {
@@ -46,8 +47,7 @@ Status fill_mtu(ClusterConfig& config, std::string_view file) {
   const auto mtu = knet != 0 ? knet : number_of(config, "totem.netmtu", 0);
   if (mtu == 0 || mtu > found_out_above) return {};  // 65536 is what knet writes for "as large as it goes"
   if (mtu < smallest)
-    return fail(ErrorKind::invalid, "{}: {} {} is too small: use 0 (found out) or {} and more", file,
-                knet != 0 ? "knet_mtu" : "netmtu", mtu, smallest);
+    return fail(ErrorKind::invalid, msg::config::mtu_too_small(file, knet != 0 ? "knet_mtu" : "netmtu", mtu, smallest));
   config.totem.mtu = static_cast<std::uint32_t>(mtu - headers);
   return {};
 }
@@ -68,8 +68,7 @@ Status fill_totem(ClusterConfig& config, std::string_view file) {
   const auto transport = word_of(config, "totem.transport");
   t.ip_version = ip_version_of(word_of(config, "totem.ip_version"));
   if (transport == "udp" || transport == "udpu")
-    config.notes.push_back(
-        note(Level::info, "{}: transport {}: accepted; relevo's links are always encrypted unicast UDP", file, transport));
+    config.notes.push_back({Level::info, msg::config::transport_ignored(file, transport)});
   return fill_mtu(config, file);
 }
 
@@ -81,8 +80,7 @@ Result<ClusterConfig> parse_cluster_config(std::string_view text, std::string_vi
   ClusterConfig config;
   merge_repeated(*root, file, config.notes);
   if (auto ok = check_sections(*root, config, file); !ok) return pass(ok.error());
-  if (!config.raw.contains("totem.version"))
-    return fail(ErrorKind::invalid, "{}: the totem section needs 'version: 2'", file);
+  if (!config.raw.contains("totem.version")) return fail(ErrorKind::invalid, msg::config::version_missing(file));
   if (auto ok = fill_nodes(*root, config, file); !ok) return pass(ok.error());
   if (auto ok = fill_totem(config, file); !ok) return pass(ok.error());
   if (auto ok = fill_timers(config, file); !ok) return pass(ok.error());

@@ -6,6 +6,7 @@
 
 #include "common/base/text.hpp"
 #include "common/config/raw_values.hpp"
+#include "common/message/codes/config.hpp"
 
 namespace relevo::config {
 namespace {
@@ -27,9 +28,10 @@ void fill_pace(ClusterConfig& config, std::size_t number, LinkConfig& link, std:
   } else {
     link.heartbeat = std::max<Duration>(1ms, std::chrono::milliseconds(timeout / 4));
   }
-  config.notes.push_back(note(Level::info, "{}: link {}: heartbeats every {} ms and a timeout of {} ms, so that one lost packet cuts no node off",
-                              file, number, to_ms(link.heartbeat != Duration{} ? link.heartbeat : config.totem.heartbeat),
-                              to_ms(link.timeout != Duration{} ? link.timeout : config.totem.link_timeout)));
+  config.notes.push_back(
+      {Level::info, msg::config::link_timers_adjusted(
+                        file, number, to_ms(link.heartbeat != Duration{} ? link.heartbeat : config.totem.heartbeat),
+                        to_ms(link.timeout != Duration{} ? link.timeout : config.totem.link_timeout))});
 }
 
 Status check_ports(const ClusterConfig& config, std::string_view file) {
@@ -38,8 +40,7 @@ Status check_ports(const ClusterConfig& config, std::string_view file) {
     for (std::size_t i = 0; i < node.addresses.size(); ++i) {
       const auto port = port_of_link(config, i);
       if (!seen.insert({node.addresses[i], port}).second)
-        return fail(ErrorKind::invalid, "{}: node {} has two links with the address {} and the port {}: give one another mcastport",
-                    file, node.id, node.addresses[i], port);
+        return fail(ErrorKind::invalid, msg::config::duplicate_link_port(file, node.id, node.addresses[i], port));
     }
   }
   return {};
@@ -61,7 +62,7 @@ Status fill_links(ClusterConfig& config, std::string_view file) {
     const auto first = config.raw.lower_bound(prefix);
     if (first == config.raw.end() || !first->first.starts_with(prefix)) continue;
     if (i >= links.size()) {
-      config.notes.push_back(note(Level::warning, "{}: the interface section of link {} has no effect: no node has a ring{}_addr", file, i, i));
+      config.notes.push_back({Level::warning, msg::config::interface_section_unused(file, i)});
       continue;
     }
     // 0 is knet's word for its default, 1.

@@ -5,6 +5,8 @@
 #include <iterator>
 #include <utility>
 
+#include "common/message/codes/config.hpp"
+
 namespace relevo::config {
 namespace {
 
@@ -22,9 +24,7 @@ void merge_sections(Section& section, std::string_view file, Notes& notes) {
       kept.push_back(std::move(child));
       continue;
     }
-    notes.push_back(note(Level::warning,
-                         "{}: line {}: a second '{}' section: its lines are taken as if they stood in that of line {}",
-                         file, child.line, child.name, first->line));
+    notes.push_back({Level::warning, msg::config::duplicate_section(file, child.line, child.name, first->line)});
     std::move(child.entries.begin(), child.entries.end(), std::back_inserter(first->entries));
     std::move(child.sections.begin(), child.sections.end(), std::back_inserter(first->sections));
   }
@@ -35,8 +35,7 @@ void merge_entries(Section& section, std::string_view file, Notes& notes) {
   std::vector<Entry> kept;
   for (auto& entry : section.entries) {
     if (entry.value.empty()) {
-      notes.push_back(note(Level::warning, "{}: line {}: '{}' has no value: it is read as if it were not there", file,
-                           entry.line, entry.key));
+      notes.push_back({Level::warning, msg::config::empty_value(file, entry.line, entry.key)});
       continue;
     }
     const auto same = std::find_if(kept.begin(), kept.end(), [&](const Entry& e) { return e.key == entry.key; });
@@ -45,8 +44,7 @@ void merge_entries(Section& section, std::string_view file, Notes& notes) {
       kept.push_back(std::move(entry));
       continue;
     }
-    notes.push_back(note(Level::warning, "{}: line {}: '{}' stands in line {}, too: the last one counts, '{}'", file,
-                         entry.line, entry.key, same->line, entry.value));
+    notes.push_back({Level::warning, msg::config::duplicate_key(file, entry.line, entry.key, same->line, entry.value)});
     *same = std::move(entry);
   }
   section.entries = std::move(kept);

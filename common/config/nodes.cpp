@@ -9,6 +9,7 @@
 #include "common/base/address.hpp"
 #include "common/base/text.hpp"
 #include "common/config/raw_values.hpp"
+#include "common/message/codes/config.hpp"
 
 namespace relevo::config {
 namespace {
@@ -39,18 +40,19 @@ std::map<std::size_t, std::size_t> new_numbers(const Section& root) {
 }
 
 /// How to close a gap in the link numbers, in the words of this file. `pcs cluster link remove` leaves such gaps.
-std::string way_out(const Section& root) {
+UserMessage way_out(const Section& root) {
   const auto numbers = new_numbers(root);
-  if (numbers.empty()) return "other nodes have one, and every node needs an address for each link";
-  std::vector<std::string> steps;
-  for (const auto& [was, is] : numbers) steps.push_back(fmt::format("ring{}_addr instead of ring{}_addr", is, was));
+  if (numbers.empty()) return msg::config::advice_add_link_address();
+  std::vector<UserMessage> steps;
+  for (const auto& [was, is] : numbers) steps.push_back(msg::config::renumber_address(is, was));
   for (const auto& interface : inside(root, "totem"))
     for (const auto& entry : interface.entries) {
       if (entry.key != "linknumber" && entry.key != "ringnumber") continue;
       const auto found = numbers.find(static_cast<std::size_t>(parse_int(entry.value).value_or(0)));
-      if (found != numbers.end()) steps.push_back(fmt::format("'{}: {}' in line {}", entry.key, found->second, entry.line));
+      if (found != numbers.end())
+        steps.push_back(msg::config::renumber_interface(entry.key, found->second, entry.line));
     }
-  return fmt::format("links are numbered without a gap: on every node write {}", join(steps, ", "));
+  return msg::config::advice_renumber_links(join_messages(steps, ", "));
 }
 
 /// Corosync takes it from the IPv4 address where multicast or unicast of its own is the transport. Source:
@@ -93,40 +95,33 @@ Result<NodeConfig> read_node(const Section& section, const Section& root, const 
   }
   if (node.id.value == 0 && addresses.contains(0)) node.id = id_of_address(config, addresses.at(0));
   if (node.id.value == 0)
-    return fail(
-        ErrorKind::invalid,
-        "{}: line {}: this node has no 'nodeid': write a line 'nodeid: {}' into its section, on every node the same",
-        file, section.line, free_id(root));
+    return fail(ErrorKind::invalid, msg::config::node_id_missing(file, section.line, free_id(root)));
   for (const auto& [link, address] : addresses) {
     if (link != node.addresses.size())
-      return fail(ErrorKind::invalid, "{}: line {}: node {} has ring{}_addr but no ring{}_addr: {}", file, section.line,
-                  node.id, link, node.addresses.size(), way_out(root));
+      return fail(ErrorKind::invalid, msg::config::link_number_gap(file, section.line, node.id, link,
+                                                                   node.addresses.size(), way_out(root)));
     if (lacks_interface(address))
-      return fail(
-          ErrorKind::invalid,
-          "{}: line {}: node {}: ring{}_addr {} is a link-local address: write its interface behind it, as in {}%eth0",
-          file, section.line, node.id, link, address, address);
+      return fail(ErrorKind::invalid,
+                  msg::config::link_local_without_interface(file, section.line, node.id, link, address));
     node.addresses.push_back(address);
   }
   if (node.addresses.empty())
-    return fail(ErrorKind::invalid, "{}: line {}: node {} has no 'ring0_addr'", file, section.line, node.id);
+    return fail(ErrorKind::invalid, msg::config::node_address_missing(file, section.line, node.id));
   return node;
 }
 
 Status check_against(const NodeConfig& node, const std::vector<NodeConfig>& others, std::string_view file,
                      std::size_t line) {
   for (const auto& other : others) {
-    if (other.id == node.id)
-      return fail(ErrorKind::invalid, "{}: line {}: nodeid {} is used twice", file, line, node.id);
+    if (other.id == node.id) return fail(ErrorKind::invalid, msg::config::duplicate_node_id(file, line, node.id));
     if (other.addresses.size() != node.addresses.size())
-      return fail(ErrorKind::invalid, "{}: line {}: node {} has {} addresses, node {} has {}: every node needs the same number",
-                  file, line, node.id, node.addresses.size(), other.id, other.addresses.size());
+      return fail(ErrorKind::invalid, msg::config::address_count_differs(file, line, node.id, node.addresses.size(),
+                                                                         other.id, other.addresses.size()));
     for (const auto& address : node.addresses)
       if (std::find(other.addresses.begin(), other.addresses.end(), address) != other.addresses.end())
-        return fail(ErrorKind::invalid, "{}: line {}: address {} belongs to node {} and node {}", file, line, address,
-                    other.id, node.id);
+        return fail(ErrorKind::invalid, msg::config::duplicate_address(file, line, address, other.id, node.id));
     if (other.name == node.name)
-      return fail(ErrorKind::invalid, "{}: line {}: node name '{}' is used twice", file, line, node.name);
+      return fail(ErrorKind::invalid, msg::config::duplicate_node_name(file, line, node.name));
   }
   return {};
 }
@@ -141,12 +136,9 @@ void record_raw(ClusterConfig& config, const NodeConfig& node, std::size_t place
 }
 
 /// Commands and constraints from Pacemaker's time know such nodes by their host names, which no file tells us.
-void note_nameless(const std::vector<std::string>& nameless, ClusterConfig& config, std::string_view file) {
+void note_nameless(const std::vector<UserMessage>& nameless, ClusterConfig& config, std::string_view file) {
   if (nameless.empty()) return;
-  config.notes.push_back(note(Level::warning,
-                              "{}: nodes without a name are called by their address here ({}); Pacemaker called them by "
-                              "their host names: write a line 'name: HOSTNAME' into the section of each",
-                              file, join(nameless, ", ")));
+  config.notes.push_back({Level::warning, msg::config::unnamed_nodes(file, join_messages(nameless, ", "))});
 }
 
 /// Corosync found the others by multicast, or had them in its interface sections.
@@ -156,10 +148,8 @@ tl::unexpected<Error> no_nodes(const Section& root, std::string_view file) {
     for (const auto& member : interface.sections)
       for (const auto& entry : member.entries)
         if (entry.key == "memberaddr") members.push_back(entry.value);
-  return fail(ErrorKind::invalid,
-              "{}: no nodes: add a nodelist section with a node section for each host{}, with the lines nodeid, name "
-              "and ring0_addr",
-              file, members.empty() ? "" : fmt::format(" ({})", join(members, ", ")));
+  return fail(ErrorKind::invalid, members.empty() ? msg::config::no_nodes(file)
+                                                  : msg::config::no_nodes_but_members(file, join(members, ", ")));
 }
 
 }  // namespace
@@ -176,13 +166,13 @@ bool is_unfinished(const ClusterConfig& config) {
 }
 
 Status fill_nodes(const Section& root, ClusterConfig& config, std::string_view file) {
-  std::vector<std::string> nameless;
+  std::vector<UserMessage> nameless;
   for (const auto& section : inside(root, "nodelist")) {
     auto node = read_node(section, root, config, file);
     if (!node) return pass(node.error());
     if (node->name.empty()) {
       node->name = node->addresses.front();
-      if (parse_ip(node->name)) nameless.push_back(fmt::format("node {}: {}", node->id, node->name));
+      if (parse_ip(node->name)) nameless.push_back(msg::config::unnamed_node(node->id, node->name));
     }
     if (auto ok = check_against(*node, config.nodes, file, section.line); !ok) return ok;
     record_raw(config, *node, config.nodes.size());
@@ -190,7 +180,7 @@ Status fill_nodes(const Section& root, ClusterConfig& config, std::string_view f
   }
   if (config.nodes.empty()) return no_nodes(root, file);
   if (config.nodes.size() > max_nodes)
-    return fail(ErrorKind::unsupported, "{}: {} nodes: at most {} are supported", file, config.nodes.size(), max_nodes);
+    return fail(ErrorKind::unsupported, msg::config::too_many_nodes(file, config.nodes.size(), max_nodes));
   std::sort(config.nodes.begin(), config.nodes.end(), [](const auto& a, const auto& b) { return a.id < b.id; });
   config.links = config.nodes.front().addresses.size();
   note_nameless(nameless, config, file);

@@ -6,6 +6,8 @@
 #include <cstdint>
 #include <optional>
 
+#include "common/message/codes/config.hpp"
+
 namespace relevo::config {
 namespace {
 
@@ -43,10 +45,7 @@ Result<std::string> from_utf16(std::string_view bytes, Order order, std::string_
     const auto first = static_cast<std::uint8_t>(bytes[i]), second = static_cast<std::uint8_t>(bytes[i + 1]);
     return static_cast<char32_t>(order == Order::little ? first | second << 8 : first << 8 | second);
   };
-  const auto broken = [&] {
-    return fail(ErrorKind::invalid, "{}: this is UTF-16 that ends in the middle of a character: save it as UTF-8",
-                file);
-  };
+  const auto broken = [&] { return fail(ErrorKind::invalid, msg::config::utf16_truncated(file)); };
   if (bytes.size() % 2 != 0) return broken();
   std::string out;
   for (std::size_t i = 0; i < bytes.size(); i += 2) {
@@ -95,7 +94,7 @@ bool is_continuation_byte(char c) { return (static_cast<std::uint8_t>(c) & 0xc0)
 Result<std::string> normalize_text(std::string_view bytes, std::string_view file) {
   using namespace std::string_view_literals;
   if (bytes.starts_with("\xff\xfe\0\0"sv) || bytes.starts_with("\0\0\xfe\xff"sv))
-    return fail(ErrorKind::invalid, "{}: this is UTF-32: save it as UTF-8", file);
+    return fail(ErrorKind::invalid, msg::config::utf32_unsupported(file));
   std::string decoded;
   if (const auto order = utf16_order(bytes)) {
     auto text = from_utf16(bytes, *order, file);

@@ -5,22 +5,27 @@
 
 #include "common/base/text.hpp"
 #include "common/config/option_rows.hpp"
+#include "common/message/codes/config.hpp"
 
 namespace relevo::config {
 namespace {
 
-std::string allowed(const OptionRow& row) {
+UserMessage allowed(const OptionRow& row) {
   switch (row.kind) {
-    case Kind::boolean: return "yes or no";
-    case Kind::text: return "any text";
+    case Kind::boolean:
+      return msg::config::allowed_boolean();
+    case Kind::text:
+      return msg::config::allowed_text();
     case Kind::word:
-      return "one word";
-    case Kind::choice: return join(split(row.choices, '|'), ", ");
+      return msg::config::allowed_word();
+    case Kind::choice:
+      return verbatim(join(split(row.choices, '|'), ", "));
     case Kind::number: break;
-    case Kind::milliseconds: return fmt::format("a whole number of milliseconds from {} to {}", row.low, row.high);
+    case Kind::milliseconds:
+      return msg::config::allowed_milliseconds(row.low, row.high);
   }
-  if (row.low == row.high) return fmt::format("{}", row.low);
-  return fmt::format("a whole number from {} to {}", row.low, row.high);
+  if (row.low == row.high) return message_argument(row.low);
+  return msg::config::allowed_number(row.low, row.high);
 }
 
 bool fits(const OptionRow& row, std::string_view value) {
@@ -58,13 +63,12 @@ const OptionRow* find_option(std::string_view section, std::string_view key) {
 
 Status check_value(const OptionRow& row, const Entry& entry, std::string_view file) {
   if (row.use == Use::refused)
-    return fail(ErrorKind::unsupported, "{}: line {}: '{}' in {} cannot be used: {}", file, entry.line, row.key,
-                row.section, row.why);
-  if (!fits(row, entry.value))
-    return fail(ErrorKind::invalid, "{}: line {}: '{}' is not a value for '{}' in {}: allowed is {}{}{}{}", file,
-                entry.line, entry.value.substr(0, 60), row.key, row.section, allowed(row), row.why.empty() ? "" : "; ",
-                row.why, entry.value.find('#') == std::string::npos ? "" : "; a remark needs a line of its own");
-  return {};
+    return fail(ErrorKind::unsupported, msg::config::key_unsupported(file, entry.line, row.key, row.section, row.why));
+  if (fits(row, entry.value)) return {};
+  const auto invalid =
+      msg::config::invalid_value(file, entry.line, entry.value.substr(0, 60), row.key, row.section, allowed(row));
+  const auto hint = entry.value.find('#') == std::string::npos ? UserMessage() : msg::config::comment_needs_own_line();
+  return fail(ErrorKind::invalid, join_messages({invalid, row.why, hint}, "; "));
 }
 
 const OptionRow* find_raw_option(std::string_view raw_key) {

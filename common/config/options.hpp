@@ -41,7 +41,7 @@ struct OptionRow {
   Use use;
   std::int64_t low, high;
   std::string_view choices;
-  std::string_view why;  ///< for accepted and refused, and what is said about a value that is not taken
+  UserMessage why;  ///< for accepted and refused, and what is said about a value that is not taken
   Change change = Change::running;
 };
 

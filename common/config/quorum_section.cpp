@@ -3,6 +3,7 @@
 
 #include "common/base/text.hpp"
 #include "common/config/raw_values.hpp"
+#include "common/message/codes/config.hpp"
 
 namespace relevo::config {
 namespace {
@@ -12,7 +13,7 @@ Status check_tie_breaker(const ClusterConfig& config, const std::string& word, s
   const auto id = parse_uint(word);
   for (const auto& node : config.nodes)
     if (id && node.id.value == *id) return {};
-  return fail(ErrorKind::invalid, "{}: tie_breaker of the device: '{}' is neither lowest nor highest nor the id of a node", file, word);
+  return fail(ErrorKind::invalid, msg::config::invalid_tie_breaker(file, word));
 }
 
 Status fill_device(ClusterConfig& config, std::string_view file) {
@@ -20,11 +21,10 @@ Status fill_device(ClusterConfig& config, std::string_view file) {
   const auto first = config.raw.lower_bound("quorum.device.");
   if (first == config.raw.end() || !first->first.starts_with("quorum.device.")) return {};
   if (!has_value(config, "quorum.device.model"))
-    return fail(ErrorKind::invalid, "{}: the device section of quorum needs 'model: net'", file);
+    return fail(ErrorKind::invalid, msg::config::device_model_missing(file));
   d.configured = true;
   d.host = word_of(config, "quorum.device.net.host");
-  if (d.host.empty())
-    return fail(ErrorKind::invalid, "{}: the device needs 'net {{ host: ... }}': where relevo-arbiter runs", file);
+  if (d.host.empty()) return fail(ErrorKind::invalid, msg::config::device_host_missing(file));
   d.port = static_cast<std::uint16_t>(number_of(config, "quorum.device.net.port", d.port));
   if (const auto algorithm = word_of(config, "quorum.device.net.algorithm"); !algorithm.empty()) d.algorithm = algorithm;
   if (const auto breaker = word_of(config, "quorum.device.net.tie_breaker"); !breaker.empty()) d.tie_breaker = breaker;
@@ -33,27 +33,23 @@ Status fill_device(ClusterConfig& config, std::string_view file) {
   d.timeout = std::chrono::milliseconds(number_of(config, "quorum.device.timeout", to_ms(d.timeout)));
   d.sync_timeout = std::chrono::milliseconds(number_of(config, "quorum.device.sync_timeout", to_ms(d.sync_timeout)));
   if (d.sync_timeout < d.timeout)
-    return fail(ErrorKind::invalid, "{}: sync_timeout of the device ({} ms) is shorter than its timeout ({} ms)", file,
-                to_ms(d.sync_timeout), to_ms(d.timeout));
-  if (config.totem.cluster_name.empty())
-    return fail(ErrorKind::invalid, "{}: a device needs cluster_name in totem: by it the arbiter tells clusters apart", file);
+    return fail(ErrorKind::invalid,
+                msg::config::device_sync_timeout_too_short(file, to_ms(d.sync_timeout), to_ms(d.timeout)));
+  if (config.totem.cluster_name.empty()) return fail(ErrorKind::invalid, msg::config::device_needs_cluster_name(file));
   return check_tie_breaker(config, d.tie_breaker, file);
 }
 
 Status check_together(ClusterConfig& config, std::string_view file) {
   auto& q = config.quorum;
   if (q.two_node && config.nodes.size() > 2) {
-    config.notes.push_back(note(Level::warning, "{}: two_node is ignored: the cluster has {} nodes", file, config.nodes.size()));
+    config.notes.push_back({Level::warning, msg::config::two_node_ignored(file, config.nodes.size())});
     q.two_node = false;
   }
-  if (q.two_node && q.device.configured)
-    return fail(ErrorKind::invalid, "{}: two_node and a quorum device exclude each other: with the arbiter, remove two_node", file);
+  if (q.two_node && q.device.configured) return fail(ErrorKind::invalid, msg::config::two_node_with_device(file));
   if (q.last_man_standing && q.device.configured)
-    return fail(ErrorKind::invalid, "{}: last_man_standing and a quorum device exclude each other: use the device's algorithm lms", file);
+    return fail(ErrorKind::invalid, msg::config::last_man_standing_with_device(file));
   if (q.two_node && q.auto_tie_breaker) {
-    config.notes.push_back(
-        note(Level::warning,
-             "{}: two_node is ignored, as Corosync does: auto_tie_breaker says which half goes on alone", file));
+    config.notes.push_back({Level::warning, msg::config::two_node_with_tie_breaker(file)});
     q.two_node = false;
   }
   return {};
@@ -64,10 +60,8 @@ Status check_together(ClusterConfig& config, std::string_view file) {
 void note_no_provider(ClusterConfig& config, std::string_view file) {
   const auto& q = config.quorum;
   const bool pair = config.nodes.size() == 2 && !q.two_node && !q.auto_tie_breaker && !q.device.configured;
-  config.notes.push_back(note(
-      Level::warning,
-      "{}: no quorum provider: votes are counted as with 'quorum {{ provider: corosync_votequorum }}'{}", file,
-      pair ? ", so of these two nodes none goes on alone: write that section, with 'two_node: 1' or an arbiter" : ""));
+  config.notes.push_back(
+      {Level::warning, pair ? msg::config::no_quorum_provider_two_nodes(file) : msg::config::no_quorum_provider(file)});
 }
 
 }  // namespace

@@ -6,6 +6,7 @@
 #include "common/base/text.hpp"
 #include "common/config/cluster_config.hpp"
 #include "common/config/normalize_text.hpp"
+#include "common/message/codes/config.hpp"
 
 namespace relevo::config {
 namespace {
@@ -22,8 +23,7 @@ class Parser {
       if (auto done = take_line(next_line()); !done) return pass(done.error());
     }
     if (open_.size() > 1)
-      return fail(ErrorKind::invalid, "{}: line {}: section '{}' is never closed: add a '}}'", file_, open_.back()->line,
-                  open_.back()->name);
+      return fail(ErrorKind::invalid, msg::config::section_not_closed(file_, open_.back()->line, open_.back()->name));
     return root;
   }
 
@@ -38,35 +38,34 @@ class Parser {
   Status take_line(std::string_view line) {
     if (line.empty() || line.front() == '#') return {};
     if (std::any_of(line.begin(), line.end(), [](char c) { return static_cast<unsigned char>(c) < 0x20 && c != '\t'; }))
-      return fail(ErrorKind::invalid, "{}: line {}: control character in the line", file_, line_);
+      return fail(ErrorKind::invalid, msg::config::control_character(file_, line_));
     if (line == "}") return close();
     if (line.back() == '{') return open(trim(line.substr(0, line.size() - 1)));
     const auto colon = line.find(':');
     if (colon == std::string_view::npos)
-      return fail(ErrorKind::invalid, "{}: line {}: '{}' is neither 'key: value' nor 'section {{' nor '}}'", file_, line_,
-                  line.substr(0, 60));
+      return fail(ErrorKind::invalid, msg::config::syntax_error(file_, line_, line.substr(0, 60)));
     return entry(trim(line.substr(0, colon)), trim(line.substr(colon + 1)));
   }
 
   Status open(std::string_view name) {
     if (name.empty() || name.find_first_of(" \t:{}") != std::string_view::npos)
-      return fail(ErrorKind::invalid, "{}: line {}: a section needs one word before '{{'", file_, line_);
+      return fail(ErrorKind::invalid, msg::config::invalid_section_name(file_, line_));
     if (open_.size() > max_config_depth)
-      return fail(ErrorKind::invalid, "{}: line {}: sections are nested deeper than {}", file_, line_, max_config_depth);
+      return fail(ErrorKind::invalid, msg::config::nested_too_deeply(file_, line_, max_config_depth));
     // Only the innermost open section grows, so the addresses of those around it stay.
     open_.push_back(&open_.back()->sections.emplace_back(Section{std::string(name), line_, {}, {}}));
     return {};
   }
 
   Status close() {
-    if (open_.size() == 1) return fail(ErrorKind::invalid, "{}: line {}: '}}' closes nothing", file_, line_);
+    if (open_.size() == 1) return fail(ErrorKind::invalid, msg::config::unmatched_brace(file_, line_));
     open_.pop_back();
     return {};
   }
 
   Status entry(std::string_view key, std::string_view value) {
     if (key.empty() || key.find_first_of(" \t{}") != std::string_view::npos)
-      return fail(ErrorKind::invalid, "{}: line {}: '{}' is not a key", file_, line_, key.substr(0, 60));
+      return fail(ErrorKind::invalid, msg::config::invalid_key(file_, line_, key.substr(0, 60)));
     open_.back()->entries.push_back({std::string(key), std::string(value), line_});
     return {};
   }
@@ -80,7 +79,7 @@ class Parser {
 
 Result<Section> parse_sections(std::string_view text, std::string_view file) {
   if (text.size() > max_config_size)
-    return fail(ErrorKind::invalid, "{}: larger than {} bytes", file, max_config_size);
+    return fail(ErrorKind::invalid, msg::config::file_too_large(file, max_config_size));
   const auto plain = normalize_text(text, file);
   if (!plain) return pass(plain.error());
   return Parser(*plain, file).run();

@@ -5,6 +5,7 @@
 
 #include "common/base/text.hpp"
 #include "common/config/raw_values.hpp"
+#include "common/message/codes/config.hpp"
 
 namespace relevo::config {
 namespace {
@@ -64,21 +65,14 @@ Status fill_heartbeat(ClusterConfig& config, const ProfileTimers& base, std::int
   if (waits_as_long_as_token(config, base)) {
     timeout = std::max(timeout, token * 9 / 10);
     config.totem.ask_hosts = false;  // a virtual machine that stands still answers no echo either
-    config.notes.push_back(
-        note(Level::notice,
-             "{}: token is {} ms, so a node that says nothing counts as dead after {} ms; for a sooner "
-             "failover leave token out, or write link_timeout",
-             file, token, timeout));
+    config.notes.push_back({Level::notice, msg::config::long_token(file, token, timeout)});
   } else if (!waits && token <= timeout) {
     timeout = token * 4 / 5;
     if (!beats) heartbeat = std::min(heartbeat, std::max<std::int64_t>(timeout / 2, 1));
-    config.notes.push_back(note(Level::notice, "{}: token is {} ms, so link_timeout is {} ms and heartbeats go every {} ms: the links notice a dead node first",
-                                file, token, timeout, heartbeat));
+    config.notes.push_back({Level::notice, msg::config::short_token(file, token, timeout, heartbeat)});
   }
   if (timeout < 2 * heartbeat)
-    return fail(ErrorKind::invalid,
-                "{}: link_timeout ({} ms) is shorter than two heartbeats ({} ms each): one that is late would cut a node off",
-                file, timeout, heartbeat);
+    return fail(ErrorKind::invalid, msg::config::link_timeout_too_short(file, timeout, heartbeat));
   config.totem.heartbeat = to_duration(heartbeat);
   config.totem.link_timeout = to_duration(timeout);
   return {};
@@ -125,20 +119,14 @@ Status fill_timers(ClusterConfig& config, std::string_view file) {
   const auto hold = number_of(config, "totem.hold", hold_of(config, base, token));
   const auto join = number_of(config, "totem.join", std::min(base.join, std::max<std::int64_t>(token / 6, 1)));
   const auto consensus = number_of(config, "totem.consensus", token * 12 / 10);
-  if (consensus < join)
-    return fail(ErrorKind::invalid, "{}: consensus ({} ms) is shorter than join ({} ms): make it at least 1.2 * token", file,
-                consensus, join);
+  if (consensus < join) return fail(ErrorKind::invalid, msg::config::consensus_below_join(file, consensus, join));
   if (retransmit >= token)
-    return fail(ErrorKind::invalid, "{}: token_retransmit ({} ms) is not shorter than token ({} ms)", file, retransmit, token);
-  if (2 * hold > token)
-    return fail(ErrorKind::invalid, "{}: hold ({} ms) is longer than half of token ({} ms)", file, hold, token);
+    return fail(ErrorKind::invalid, msg::config::token_retransmit_too_long(file, retransmit, token));
+  if (2 * hold > token) return fail(ErrorKind::invalid, msg::config::hold_too_long(file, hold, token));
   if (token <= to_ms(t.link_timeout))
-    return fail(ErrorKind::invalid,
-                "{}: token ({} ms) is not longer than link_timeout ({} ms): the links are to notice a dead node first", file,
-                token, to_ms(t.link_timeout));
+    return fail(ErrorKind::invalid, msg::config::token_too_short(file, token, to_ms(t.link_timeout)));
   if (consensus < token * 12 / 10)
-    config.notes.push_back(note(Level::warning, "{}: consensus ({} ms) is shorter than 1.2 * token ({} ms): a slow node may be left out",
-                                file, consensus, token * 12 / 10));
+    config.notes.push_back({Level::warning, msg::config::consensus_too_short(file, consensus, token * 12 / 10)});
   t.token = to_duration(token);
   t.token_retransmit = to_duration(retransmit);
   t.hold = to_duration(hold);

@@ -33,7 +33,7 @@ struct Child::Impl : std::enable_shared_from_this<Child::Impl> {
     const auto input = spec.input.empty() ? Result<Fd>(Fd()) : input_file(spec.input);
     auto spawned = input ? spawn(spec, input->get()) : Result<Spawned>(pass(input.error()));
     if (!spawned) {
-      result.error = spawned.error().message;
+      result.error = spawned.error().reason;
       result.error_kind = spawned.error().kind;
       loop.post([self = shared_from_this()] { self->finish(); });
       return;

@@ -33,7 +33,7 @@ struct ChildResult {
   /// knows).
   ErrorKind error_kind = ErrorKind::failed;
   std::string out, err;
-  std::string error;
+  UserMessage error;
   Duration run_time{0};
 };
 

@@ -8,6 +8,7 @@
 #include <cerrno>
 
 #include "common/io/connection_impl.hpp"
+#include "common/message/codes/io.hpp"
 
 namespace relevo::io {
 
@@ -18,18 +19,18 @@ void Connection::Impl::shut() {
   out.clear();
 }
 
-void Connection::Impl::fail_with(const std::string& reason) {
+void Connection::Impl::fail_with(const UserMessage& reason) {
   if (open) shut();
   report(reason);
 }
 
-void Connection::Impl::fail_later(std::string reason) {
+void Connection::Impl::fail_later(UserMessage reason) {
   if (!open) return;
   shut();
   loop.post([self = shared_from_this(), reason = std::move(reason)] { self->report(reason); });
 }
 
-void Connection::Impl::report(const std::string& reason) {
+void Connection::Impl::report(const UserMessage& reason) {
   const auto tell = std::exchange(on_closed, nullptr);
   if (tell && owned && !draining) tell(reason);
 }
@@ -62,13 +63,13 @@ Result<std::unique_ptr<Connection>> adopt(Loop& loop, Fd socket) {
   ucred who{};
   socklen_t size = sizeof who;
   if (::getsockopt(socket.get(), SOL_SOCKET, SO_PEERCRED, &who, &size) != 0) {
-    return fail("the peer of a local socket is not known: {}", errno_text(errno));
+    return fail(msg::io::peer_credentials_failed(errno_text(errno)));
   }
   widen(socket.get());
   auto impl = std::make_shared<Connection::Impl>(loop);
   boost::system::error_code error;
   impl->socket.assign(socket.get(), error);
-  if (error) return fail("cannot watch a local socket: {}", error.message());
+  if (error) return fail(msg::io::watch_socket_failed(error.message()));
   (void)socket.release();
   impl->credentials = PeerCredentials{who.pid, who.uid, who.gid, groups_of(impl->socket.native_handle())};
   return std::make_unique<Connection>(std::move(impl));
@@ -84,7 +85,7 @@ Connection::~Connection() {
 }
 
 void Connection::start(std::function<void(const Frame&)> on_frame,
-                       std::function<void(const std::string& reason)> on_closed) {
+                       std::function<void(const UserMessage& reason)> on_closed) {
   impl_->on_frame = std::move(on_frame);
   impl_->on_closed = std::move(on_closed);
   impl_->started = true;

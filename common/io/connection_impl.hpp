@@ -26,7 +26,7 @@ struct Connection::Impl : std::enable_shared_from_this<Connection::Impl> {
   boost::asio::posix::stream_descriptor socket;
   PeerCredentials credentials;
   std::function<void(const Frame&)> on_frame;
-  std::function<void(const std::string&)> on_closed;
+  std::function<void(const UserMessage&)> on_closed;
   bool open = true;      // frames may still be delivered and sent
   bool owned = true;     // the Connection object lives
   bool draining = false;  // close() was called: only the queue is still written
@@ -80,10 +80,10 @@ struct Connection::Impl : std::enable_shared_from_this<Connection::Impl> {
   // connection.cpp
   void shut();
   /// Ends the connection from a handler of the loop. Its handlers are gone afterwards, and with them what they hold.
-  void fail_with(const std::string& reason);
+  void fail_with(const UserMessage& reason);
   /// The same from inside a call of the owner, who must not be called back there.
-  void fail_later(std::string reason);
-  void report(const std::string& reason);
+  void fail_later(UserMessage reason);
+  void report(const UserMessage& reason);
 };
 
 }  // namespace relevo::io

@@ -4,6 +4,7 @@
 #include <cstring>
 
 #include "common/io/connection_impl.hpp"
+#include "common/message/codes/io.hpp"
 
 namespace relevo::io {
 namespace {
@@ -32,8 +33,8 @@ void Connection::Impl::read() {
     const auto n = receive();
     if (n < 0 && errno == EINTR) continue;
     if (n < 0 && errno == EAGAIN) break;
-    if (n < 0) return fail_with(errno_text(errno));
-    if (n == 0) return fail_with(begin == end ? "closed by the other side" : "closed in the middle of a frame");
+    if (n < 0) return fail_with(verbatim(errno_text(errno)));
+    if (n == 0) return fail_with(begin == end ? msg::io::closed_by_peer() : msg::io::closed_mid_message());
     end += static_cast<std::size_t>(n);
     const bool all = take_frames(until);
     if (!open) return;
@@ -68,7 +69,7 @@ bool Connection::Impl::take_frames(Instant until) {
     const std::size_t length = header.u32();
     const auto type = header.u16();
     if (length > longest) {
-      fail_with(fmt::format("a frame of {} bytes is longer than the {} allowed", length, longest));
+      fail_with(msg::io::received_message_too_large(length, longest));
       return true;
     }
     wanted = header_size + length;

@@ -3,6 +3,7 @@
 #include <cstring>
 
 #include "common/io/connection_impl.hpp"
+#include "common/message/codes/io.hpp"
 
 namespace relevo::io {
 namespace {
@@ -13,13 +14,13 @@ constexpr std::size_t enough = 256U << 10;      // so much does not wait for the
 
 void Connection::Impl::send(std::uint16_t type, BytesView payload, int descriptor) {
   if (!open || draining || unheard) return;
-  if (payload.size() > max_frame) return fail_later(fmt::format("a frame of {} bytes cannot be sent", payload.size()));
+  if (payload.size() > max_frame) return fail_later(msg::io::sent_message_too_large(payload.size()));
   std::array<std::uint8_t, header_size> header{};
   for (std::size_t i = 0; i < 4; ++i) header[i] = static_cast<std::uint8_t>(payload.size() >> (8 * i));
   header[4] = static_cast<std::uint8_t>(type);
   header[5] = static_cast<std::uint8_t>(type >> 8);
   if (out.bytes() + header_size + payload.size() > max_queued) {
-    return fail_later(fmt::format("the other side does not read: {} bytes are waiting for it", out.bytes()));
+    return fail_later(msg::io::peer_not_reading(out.bytes()));
   }
   std::size_t sent = 0;
   const bool at_once = out.empty() && (payload.size() > small_frame || descriptor >= 0);
@@ -38,7 +39,7 @@ bool Connection::Impl::send_now(std::array<std::uint8_t, header_size>& header, B
   const auto n = send_pieces(pieces, descriptor);
   if (n >= 0) sent = static_cast<std::size_t>(n);
   if (n >= 0 || errno == EAGAIN || errno == EINTR) return true;
-  if (const int error = errno; !reads_on(error)) fail_later(errno_text(error));
+  if (const int error = errno; !reads_on(error)) fail_later(verbatim(errno_text(error)));
   return false;
 }
 
@@ -71,7 +72,7 @@ void Connection::Impl::flush_later() {
 }
 
 void Connection::Impl::flush() {
-  if (const int error = push(); error != 0 && !reads_on(error)) fail_later(errno_text(error));
+  if (const int error = push(); error != 0 && !reads_on(error)) fail_later(verbatim(errno_text(error)));
 }
 
 int Connection::Impl::push() {
@@ -109,7 +110,7 @@ void Connection::Impl::wait_write() {
 
 void Connection::Impl::write() {
   if (const int error = push(); error != 0) {
-    if (!reads_on(error)) fail_with(errno_text(error));
+    if (!reads_on(error)) fail_with(verbatim(errno_text(error)));
     return;
   }
   if (draining && out.empty()) shut();

@@ -13,6 +13,7 @@
 
 #include "common/base/bytes.hpp"
 #include "common/io/sockaddr.hpp"
+#include "common/message/codes/io.hpp"
 
 namespace relevo::io {
 
@@ -58,12 +59,13 @@ BytesView message_in(BytesView packet, bool v6) {
 Result<EchoSocket> EchoSocket::open(const Address& local) {
   const bool v6 = local.family == Address::Family::v6;
   Fd fd(::socket(v6 ? AF_INET6 : AF_INET, SOCK_RAW | SOCK_NONBLOCK | SOCK_CLOEXEC, v6 ? int{IPPROTO_ICMPV6} : int{IPPROTO_ICMP}));
-  if (!fd.valid()) return fail("no ICMP socket: {}", errno_text(errno));
+  if (!fd.valid()) return fail(msg::io::icmp_socket_failed(errno_text(errno)));
   see_replies_only(fd.get(), v6);
   auto here = local;
   here.port = 0;
   const auto name = to_sockaddr(here);
-  if (::bind(fd.get(), name.get(), name.length) != 0) return fail("no ICMP from {}: {}", ip_text(local), errno_text(errno));
+  if (::bind(fd.get(), name.get(), name.length) != 0)
+    return fail(msg::io::icmp_bind_failed(ip_text(local), errno_text(errno)));
   return EchoSocket(std::move(fd), local, static_cast<std::uint16_t>(::getpid()));
 }
 

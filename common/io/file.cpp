@@ -11,6 +11,7 @@
 #include <cstring>
 
 #include "common/io/fd.hpp"
+#include "common/message/codes/io.hpp"
 
 namespace relevo::io {
 namespace {
@@ -26,8 +27,8 @@ ErrorKind kind_of(int error) {
   }
 }
 
-tl::unexpected<Error> path_error(const std::string& path, std::string_view what, int error) {
-  return fail(kind_of(error), "{}: {}: {}", path, what, errno_text(error));
+tl::unexpected<Error> path_error(const std::string& path, MessageCode<2> failure, int error) {
+  return fail(kind_of(error), failure(path, errno_text(error)));
 }
 
 std::string folder_of(const std::string& path) {
@@ -59,7 +60,7 @@ int fill_durably(const std::string& temp, std::string_view content, mode_t mode)
 /// Without this a new name may be gone after a power cut although the content is on disk.
 Status sync_name(const std::string& path) {
   const Fd folder(::open(folder_of(path).c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-  if (!folder.valid() || ::fsync(folder.get()) != 0) return path_error(path, "cannot make durable", errno);
+  if (!folder.valid() || ::fsync(folder.get()) != 0) return path_error(path, msg::io::sync_failed, errno);
   return {};
 }
 
@@ -72,17 +73,17 @@ std::string errno_text(int error) {
 
 Result<std::string> read_file(const std::string& path, std::size_t limit) {
   const Fd fd(::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK));
-  if (!fd.valid()) return path_error(path, "cannot open", errno);
+  if (!fd.valid()) return path_error(path, msg::io::open_failed, errno);
   struct stat status {};
-  if (::fstat(fd.get(), &status) != 0) return path_error(path, "cannot read", errno);
-  if (S_ISDIR(status.st_mode)) return fail(ErrorKind::invalid, "{}: is a directory", path);
+  if (::fstat(fd.get(), &status) != 0) return path_error(path, msg::io::read_failed, errno);
+  if (S_ISDIR(status.st_mode)) return fail(ErrorKind::invalid, msg::io::is_directory(path));
   // Not to wait was for the opening; what comes through a pipe is waited for.
   if (S_ISFIFO(status.st_mode)) ::fcntl(fd.get(), F_SETFL, 0);
   constexpr std::size_t piece = 16384;
   std::size_t expected = piece;
   if (S_ISREG(status.st_mode) && status.st_size > 0) {  // files of the kernel have none
     if (static_cast<std::uint64_t>(status.st_size) > limit) {
-      return fail(ErrorKind::invalid, "{}: has {} bytes, more than the {} allowed", path, status.st_size, limit);
+      return fail(ErrorKind::invalid, msg::io::file_too_large(path, status.st_size, limit));
     }
     expected = static_cast<std::size_t>(status.st_size) + 1;  // so that its end is met without room for more
   }
@@ -91,9 +92,9 @@ Result<std::string> read_file(const std::string& path, std::size_t limit) {
     if (size == content.size()) content.resize(size + piece);
     const auto n = ::read(fd.get(), content.data() + size, content.size() - size);
     if (n < 0 && errno == EINTR) continue;
-    if (n < 0) return path_error(path, "cannot read", errno);
+    if (n < 0) return path_error(path, msg::io::read_failed, errno);
     size += static_cast<std::size_t>(n);
-    if (size > limit) return fail(ErrorKind::invalid, "{}: longer than the {} bytes allowed", path, limit);
+    if (size > limit) return fail(ErrorKind::invalid, msg::io::input_too_large(path, limit));
     if (n > 0) continue;
     content.resize(size);
     return content;
@@ -107,7 +108,7 @@ Status write_file_durably(const std::string& path, std::string_view content, mod
   ::unlink(temp.c_str());
   if (const int error = fill_durably(temp, content, mode); error != 0) {
     ::unlink(temp.c_str());
-    return path_error(path, "cannot write", error);
+    return path_error(path, msg::io::write_failed, error);
   }
   auto renamed = rename_durably(temp, path);
   if (!renamed) ::unlink(temp.c_str());
@@ -115,13 +116,13 @@ Status write_file_durably(const std::string& path, std::string_view content, mod
 }
 
 Status rename_durably(const std::string& from, const std::string& to) {
-  if (::rename(from.c_str(), to.c_str()) != 0) return path_error(to, "cannot replace", errno);
+  if (::rename(from.c_str(), to.c_str()) != 0) return path_error(to, msg::io::replace_failed, errno);
   return sync_name(to);
 }
 
 Status make_durable(const std::string& path) {
   const Fd fd(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
-  if (!fd.valid() || ::fsync(fd.get()) != 0) return path_error(path, "cannot make durable", errno);
+  if (!fd.valid() || ::fsync(fd.get()) != 0) return path_error(path, msg::io::sync_failed, errno);
   return sync_name(path);
 }
 
@@ -131,8 +132,8 @@ Status overwrite_durably(const std::string& path, std::string_view content, mode
   const bool fits = fd.valid() && ::fstat(fd.get(), &status) == 0 && S_ISREG(status.st_mode) &&
                     static_cast<std::uint64_t>(status.st_size) == content.size();
   if (!fits) return write_file_durably(path, content, mode);
-  if (const int error = write_all(fd.get(), content); error != 0) return path_error(path, "cannot write", error);
-  if (::fdatasync(fd.get()) != 0) return path_error(path, "cannot make durable", errno);
+  if (const int error = write_all(fd.get(), content); error != 0) return path_error(path, msg::io::write_failed, error);
+  if (::fdatasync(fd.get()) != 0) return path_error(path, msg::io::sync_failed, errno);
   return {};
 }
 
@@ -144,7 +145,7 @@ Status make_directories(const std::string& path, mode_t mode) {
     const int error = errno;
     struct stat status {};
     if (::stat(part.c_str(), &status) == 0 && S_ISDIR(status.st_mode)) continue;
-    return path_error(part, "cannot make the directory", error);
+    return path_error(part, msg::io::create_directory_failed, error);
   }
   return {};
 }

@@ -11,6 +11,7 @@
 
 #include "common/base/address.hpp"
 #include "common/base/time.hpp"
+#include "common/message/message.hpp"
 
 namespace relevo::io {
 
@@ -70,7 +71,7 @@ struct HttpLimits {
   /// Returns a lower body limit for a request, based on its headers. For example, it can restrict anonymous clients.
   std::function<std::size_t(const HttpRequest&)> body_limit_for;
   /// Builds the response to a rejected request. By default, the reason is sent as plain text.
-  std::function<HttpResponse(unsigned status, const std::string& why)> error_response;
+  std::function<HttpResponse(unsigned status, const UserMessage& why)> error_response;
 };
 
 /// The HTTP service to pass to TlsServer::serve_web(). Callers of make_http_service() must link relevo_common_io_http.

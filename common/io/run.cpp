@@ -63,7 +63,7 @@ ChildResult run_and_wait(const ChildSpec& spec, std::string_view input) {
   auto file = input_file(input);
   auto child = file ? spawn(spec, file->get()) : Result<Spawned>(pass(file.error()));
   if (!child) {
-    result.error = child.error().message;
+    result.error = child.error().reason;
     result.error_kind = child.error().kind;
     return result;
   }

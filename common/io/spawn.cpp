@@ -11,6 +11,8 @@
 #include <cerrno>
 #include <csignal>
 
+#include "common/message/codes/io.hpp"
+
 namespace relevo::io {
 namespace {
 
@@ -57,11 +59,11 @@ void move_up(Fd& fd) {
 
 Result<Pipe> make_pipe() {
   int ends[2];
-  if (::pipe2(ends, O_CLOEXEC) != 0) return fail("no pipe: {}", errno_text(errno));
+  if (::pipe2(ends, O_CLOEXEC) != 0) return fail(msg::io::create_pipe_failed(errno_text(errno)));
   Pipe pipe{Fd(ends[0]), Fd(ends[1])};
   move_up(pipe.read);
   move_up(pipe.write);
-  if (!pipe.read.valid() || !pipe.write.valid()) return fail("no pipe: {}", errno_text(errno));
+  if (!pipe.read.valid() || !pipe.write.valid()) return fail(msg::io::create_pipe_failed(errno_text(errno)));
   // Only our end is non-blocking: the flag lives on the open file, and agents expect a blocking one.
   ::fcntl(pipe.read.get(), F_SETFL, O_NONBLOCK);
   return pipe;
@@ -83,15 +85,15 @@ void set_descriptors(posix_spawn_file_actions_t& actions, int input, int out, in
 
 Result<Fd> input_file(std::string_view input) {
   Fd fd(::memfd_create("input", MFD_CLOEXEC));
-  if (!fd.valid()) return fail("no memory file: {}", errno_text(errno));
+  if (!fd.valid()) return fail(msg::io::create_memory_file_failed(errno_text(errno)));
   std::size_t at = 0;
   while (at < input.size()) {
     const auto n = ::write(fd.get(), input.data() + at, input.size() - at);
     if (n < 0 && errno == EINTR) continue;
-    if (n <= 0) return fail("cannot pass the input: {}", errno_text(errno));
+    if (n <= 0) return fail(msg::io::pass_input_failed(errno_text(errno)));
     at += static_cast<std::size_t>(n);
   }
-  if (::lseek(fd.get(), 0, SEEK_SET) != 0) return fail("cannot pass the input: {}", errno_text(errno));
+  if (::lseek(fd.get(), 0, SEEK_SET) != 0) return fail(msg::io::pass_input_failed(errno_text(errno)));
   return fd;
 }
 
@@ -115,14 +117,14 @@ Result<Spawned> spawn(const ChildSpec& spec, int input) {
                       : error == EACCES || error == EPERM ? ErrorKind::permission
                       : error == ENOEXEC                  ? ErrorKind::unsupported
                                                           : ErrorKind::failed;
-    return fail(kind, "cannot run {}: {}", spec.program, errno_text(error));
+    return fail(kind, msg::io::run_failed(spec.program, errno_text(error)));
   }
   child.pidfd.reset(static_cast<int>(::syscall(SYS_pidfd_open, child.pid, 0)));
   if (!child.pidfd.valid()) {
     const int why = errno;
     signal_group(child.pid, SIGKILL);
     ::waitpid(child.pid, nullptr, 0);
-    return fail("cannot watch {}: {}", spec.program, errno_text(why));
+    return fail(msg::io::watch_process_failed(spec.program, errno_text(why)));
   }
   child.out = std::move(out->read);
   child.err = std::move(err->read);
@@ -160,7 +162,7 @@ void reap(const Spawned& child, ChildResult& result) {
     got = ::waitpid(child.pid, &status, 0);
   } while (got < 0 && errno == EINTR);
   if (got != child.pid) {
-    result.error = fmt::format("the end of process {} was not seen: {}", child.pid, errno_text(errno));
+    result.error = msg::io::wait_failed(child.pid, errno_text(errno));
   } else if (WIFEXITED(status)) {
     result.exit_code = WEXITSTATUS(status);
   } else if (WIFSIGNALED(status)) {

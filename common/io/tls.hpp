@@ -39,7 +39,7 @@ class TlsConnection {
   struct Handlers {
     std::function<void(const TlsBinding&)> on_ready;          ///< the handshake is done, once
     std::function<void(BytesView)> on_frame;                  ///< the bytes live until it returns
-    std::function<void(const std::string& reason)> on_closed; ///< at most once, and nothing after it
+    std::function<void(const UserMessage& reason)> on_closed;  ///< at most once, and nothing after it
   };
   /// Begins the handshake.
   void start(Handlers handlers);

@@ -17,6 +17,7 @@
 #include "common/io/fd.hpp"
 #include "common/io/sockaddr.hpp"
 #include "common/io/udp_sender.hpp"
+#include "common/message/codes/io.hpp"
 
 namespace relevo::io {
 namespace asio = boost::asio;
@@ -240,24 +241,23 @@ UdpSocket::~UdpSocket() {
 
 Result<std::unique_ptr<UdpSocket>> UdpSocket::bind(Loop& loop, const Address& local) {
   const bool v6 = local.family == Address::Family::v6;
-  if (!v6 && local.family != Address::Family::v4) return fail(ErrorKind::invalid, "no address to bind a UDP socket to");
+  if (!v6 && local.family != Address::Family::v4) return fail(ErrorKind::invalid, msg::io::udp_no_address());
   Fd fd(::socket(v6 ? AF_INET6 : AF_INET, SOCK_DGRAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
-  if (!fd.valid()) return fail("no UDP socket for {}: {}", to_string(local), errno_text(errno));
+  if (!fd.valid()) return fail(msg::io::udp_socket_failed(to_string(local), errno_text(errno)));
   set_options(fd.get(), v6);
   const auto name = to_sockaddr(local);
   if (::bind(fd.get(), name.get(), name.length) != 0) {
     const int error = errno;
-    if (error == EADDRNOTAVAIL)
-      return fail(ErrorKind::try_again, "cannot use UDP address {}: this host does not have it (yet)",
-                  to_string(local));
-    return fail(error == EADDRINUSE ? ErrorKind::exists : ErrorKind::failed, "cannot use UDP address {}: {}{}",
-                to_string(local), errno_text(error), error == EADDRINUSE ? " (is another daemon running?)" : "");
+    if (error == EADDRNOTAVAIL) return fail(ErrorKind::try_again, msg::io::udp_address_not_local(to_string(local)));
+    if (error == EADDRINUSE)
+      return fail(ErrorKind::exists, msg::io::udp_address_in_use(to_string(local), errno_text(error)));
+    return fail(msg::io::udp_bind_failed(to_string(local), errno_text(error)));
   }
   std::unique_ptr<UdpSocket> socket(new UdpSocket);
   socket->impl_ = std::make_shared<Impl>(loop.context());
   boost::system::error_code error;
   socket->impl_->descriptor.assign(fd.get(), error);
-  if (error) return fail("cannot watch the UDP socket of {}: {}", to_string(local), error.message());
+  if (error) return fail(msg::io::udp_watch_failed(to_string(local), error.message()));
   (void)fd.release();
   return socket;
 }

@@ -13,6 +13,8 @@
 #include "common/io/fd.hpp"
 #include "common/io/unix_path.hpp"
 #include "common/io/unix_socket.hpp"
+#include "common/message/codes/general.hpp"
+#include "common/message/codes/io.hpp"
 
 namespace relevo::io {
 namespace asio = boost::asio;
@@ -23,15 +25,16 @@ Result<UnixPath> unix_path(const std::string& path) {
   std::string name = path;
   if (name.size() >= sizeof out.address.sun_path) {
     const auto slash = path.rfind('/');
-    if (slash == std::string::npos) return fail(ErrorKind::invalid, "{}: too long for a socket", path);
+    if (slash == std::string::npos) return fail(ErrorKind::invalid, msg::io::socket_path_too_long(path));
     const auto folder = path.substr(0, slash == 0 ? 1 : slash);
     out.folder.reset(::open(folder.c_str(), O_PATH | O_DIRECTORY | O_CLOEXEC));
     if (!out.folder.valid()) {
       const auto kind = errno == EACCES ? ErrorKind::permission : ErrorKind::not_connected;
-      return fail(kind, "{}: {}", folder, errno_text(errno));
+      return fail(kind, msg::general::context(folder, errno_text(errno)));
     }
     name = fmt::format("/proc/self/fd/{}/{}", out.folder.get(), path.substr(slash + 1));
-    if (name.size() >= sizeof out.address.sun_path) return fail(ErrorKind::invalid, "{}: too long for a socket", path);
+    if (name.size() >= sizeof out.address.sun_path)
+      return fail(ErrorKind::invalid, msg::io::socket_path_too_long(path));
   }
   std::memcpy(out.address.sun_path, name.c_str(), name.size() + 1);
   return out;
@@ -43,10 +46,10 @@ namespace {
 Result<Fd> lock_path(const std::string& path) {
   const std::string name = path + ".lock";
   Fd fd(::open(name.c_str(), O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600));
-  if (!fd.valid()) return fail("{}: {}", name, errno_text(errno));
+  if (!fd.valid()) return fail(msg::general::context(name, errno_text(errno)));
   if (::flock(fd.get(), LOCK_EX | LOCK_NB) != 0) {
-    if (errno == EWOULDBLOCK) return fail(ErrorKind::exists, "{}: another process listens there already", path);
-    return fail("{}: {}", name, errno_text(errno));
+    if (errno == EWOULDBLOCK) return fail(ErrorKind::exists, msg::io::socket_in_use(path));
+    return fail(msg::general::context(name, errno_text(errno)));
   }
   return fd;
 }
@@ -56,11 +59,11 @@ Result<Fd> listen_at(const std::string& path, mode_t mode) {
   const auto address = unix_path(path);
   if (!address) return pass(address.error());
   Fd fd(::socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
-  if (!fd.valid()) return fail("no local socket: {}", errno_text(errno));
+  if (!fd.valid()) return fail(msg::io::create_socket_failed(errno_text(errno)));
   ::unlink(path.c_str());
   if (::bind(fd.get(), address->get(), sizeof(sockaddr_un)) != 0 || ::chmod(path.c_str(), mode) != 0 ||
       ::listen(fd.get(), 64) != 0) {
-    return fail("{}: {}", path, errno_text(errno));
+    return fail(msg::general::context(path, errno_text(errno)));
   }
   return fd;
 }
@@ -128,7 +131,7 @@ Result<std::unique_ptr<UnixServer>> UnixServer::listen(Loop& loop, const std::st
   server->impl_->on_client = std::move(on_client);
   boost::system::error_code error;
   server->impl_->socket.assign(fd->get(), error);
-  if (error) return fail("{}: {}", path, error.message());
+  if (error) return fail(msg::general::context(path, error.message()));
   (void)fd->release();
   server->impl_->wait();
   return server;
@@ -138,12 +141,13 @@ Result<std::unique_ptr<Connection>> connect_unix(Loop& loop, const std::string& 
   const auto address = unix_path(path);
   if (!address) return pass(address.error());
   Fd fd(::socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
-  if (!fd.valid()) return fail("no local socket: {}", errno_text(errno));
+  if (!fd.valid()) return fail(msg::io::create_socket_failed(errno_text(errno)));
   if (::connect(fd.get(), address->get(), sizeof(sockaddr_un)) != 0) {
     const int error = errno;
-    if (error == EACCES || error == EPERM) return fail(ErrorKind::permission, "{}: {}", path, errno_text(error));
-    if (error == EAGAIN) return fail(ErrorKind::not_connected, "{}: the daemon does not answer", path);
-    return fail(ErrorKind::not_connected, "{}: nobody listens there ({})", path, errno_text(error));
+    if (error == EACCES || error == EPERM)
+      return fail(ErrorKind::permission, msg::general::context(path, errno_text(error)));
+    if (error == EAGAIN) return fail(ErrorKind::not_connected, msg::io::daemon_not_responding(path));
+    return fail(ErrorKind::not_connected, msg::io::not_listening(path, errno_text(error)));
   }
   return adopt(loop, std::move(fd));
 }

@@ -39,7 +39,7 @@ class Connection {
  public:
   ~Connection();
   /// Starts reading. `on_closed(reason)` is called once, also for errors; never after the object is destroyed.
-  void start(std::function<void(const Frame&)> on_frame, std::function<void(const std::string& reason)> on_closed);
+  void start(std::function<void(const Frame&)> on_frame, std::function<void(const UserMessage& reason)> on_closed);
   /// Longer frames than that end the connection; max_frame unless called. Before start().
   void limit_frames(std::size_t longest);
   /// Small frames leave together at the end of the loop's turn; destroying the connection sends what still waits.

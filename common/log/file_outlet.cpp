@@ -2,7 +2,6 @@
 #include "common/log/file_outlet.hpp"
 
 #include <fcntl.h>
-#include <fmt/format.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -17,6 +16,8 @@
 #include <thread>
 #include <utility>
 
+#include "common/message/codes/io.hpp"
+
 namespace relevo::log {
 namespace {
 
@@ -25,7 +26,7 @@ Result<int> open_to_append(const std::string& path) {
   std::error_code ignored;  // opening tells what is wrong
   std::filesystem::create_directories(std::filesystem::path(path).parent_path(), ignored);
   const int fd = ::open(path.c_str(), O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0666);
-  if (fd < 0) return fail("log file {}: {}", path, std::strerror(errno));
+  if (fd < 0) return fail(msg::io::log_file_failed(path, std::strerror(errno)));
   return fd;
 }
 
@@ -68,7 +69,7 @@ struct FileOutlet::State {
     const auto lines = static_cast<std::uint64_t>(std::count(text.begin(), text.end(), '\n'));
     is_writing = true;
     lock.unlock();
-    if (lost != 0) text += fmt::format("{} log lines were dropped: the disk did not take them\n", lost);
+    if (lost != 0) text += msg::io::log_lines_dropped_by_disk(lost).text() + "\n";
     const bool written = write_all(fd, text);
     lock.lock();
     is_writing = false;

@@ -27,7 +27,8 @@ constexpr std::size_t black_box_text = 2048;  // a longer note is cut in there
 
 struct Entry {
   std::chrono::system_clock::time_point when{};
-  Note note;
+  Level level = Level::info;
+  std::string text;
 };
 
 /// spdlog has no notice: it is an info that the journal shows as notice, and both pass at the same level.
@@ -186,13 +187,14 @@ void finish() {
   if (file) file->settle(last_words);
 }
 
-void write(Level level, std::string_view raw) {
-  const auto text = escape_log_line(raw);
+void write(Level level, const UserMessage& message) {
+  const auto text = escape_log_line(message.text());
   auto& s = state();
   const std::lock_guard lock(s.mutex);
   auto& entry = s.ring[s.next++ % black_box_size];
   entry.when = std::chrono::system_clock::now();
-  entry.note = Note{level, text.substr(0, black_box_text)};
+  entry.level = level;
+  entry.text = text.substr(0, black_box_text);
   if (level < s.level) return;
   if (s.logger) {
     writing = level;
@@ -206,7 +208,7 @@ void write(Level level, std::string_view raw) {
   }
 }
 
-void write(const Note& note) { write(note.level, std::string_view(note.text)); }
+void write(const Note& note) { write(note.level, note.message); }
 
 void write(const Notes& notes) {
   for (const auto& n : notes) write(n);
@@ -220,7 +222,7 @@ std::string black_box() {
   const std::size_t first = s.next > black_box_size ? s.next - black_box_size : 0;
   for (std::size_t i = first; i < s.next; ++i) {
     const auto& entry = s.ring[i % black_box_size];
-    out += fmt::format("{} {}: {}\n", time_text(entry.when), to_string(entry.note.level), entry.note.text);
+    out += fmt::format("{} {}: {}\n", time_text(entry.when), to_string(entry.level), entry.text);
   }
   return out;
 }

@@ -13,6 +13,8 @@
 #include <cerrno>
 #include <ctime>
 
+#include "common/message/codes/io.hpp"
+
 namespace relevo::log {
 namespace {
 
@@ -26,7 +28,7 @@ bool put(int fd, std::string_view line) {
   return is_writable(fd) && ::write(fd, line.data(), line.size()) == static_cast<ssize_t>(line.size());
 }
 
-std::string lost_text(std::uint64_t dropped) { return fmt::format("{} log lines were dropped: nobody took them", dropped); }
+std::string lost_text(std::uint64_t dropped) { return msg::io::log_lines_dropped_by_receiver(dropped).text(); }
 
 }  // namespace
 

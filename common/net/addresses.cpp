@@ -5,6 +5,7 @@
 
 #include <cerrno>
 
+#include "common/message/codes/net.hpp"
 #include "common/net/netlink.hpp"
 
 namespace relevo::net {
@@ -75,14 +76,14 @@ ErrorKind kind_of(int error) {
 }
 
 Status change(std::uint16_t type, std::uint16_t flags, const InterfaceAddress& address,
-              const std::string& interface_name, std::string_view what) {
+              const std::string& interface_name, MessageCode<4> failure) {
   auto netlink = Netlink::open();
   if (!netlink) return pass(netlink.error());
   Request request(type, flags);
   fill(request, address, type == RTM_NEWADDR);
   if (auto done = netlink->change(request); !done) {
-    return fail(kind_of(netlink->last_errno()), "{} {}/{} on {}: {}", what, ip_text(address.ip), address.prefix,
-                interface_name, done.error().message);
+    return fail(kind_of(netlink->last_errno()),
+                failure(ip_text(address.ip), address.prefix, interface_name, done.error().reason));
   }
   return {};
 }
@@ -99,20 +100,20 @@ Result<std::vector<InterfaceAddress>> addresses() {
     if (message->nlmsg_type != RTM_NEWADDR) return;
     if (auto address = read_address(message)) list.push_back(std::move(*address));
   });
-  if (!done) return in_context(done.error(), "listing the addresses");
+  if (!done) return in_context(done.error(), msg::net::list_addresses_failed());
   return list;
 }
 
 Status add_address(const InterfaceAddress& address, const std::string& interface_name) {
-  return change(RTM_NEWADDR, NLM_F_CREATE | NLM_F_EXCL, address, interface_name, "adding address");
+  return change(RTM_NEWADDR, NLM_F_CREATE | NLM_F_EXCL, address, interface_name, msg::net::add_address_failed);
 }
 
 Status extend_address(const InterfaceAddress& address, const std::string& interface_name) {
-  return change(RTM_NEWADDR, NLM_F_REPLACE, address, interface_name, "renewing address");
+  return change(RTM_NEWADDR, NLM_F_REPLACE, address, interface_name, msg::net::renew_address_failed);
 }
 
 Status remove_address(const InterfaceAddress& address, const std::string& interface_name) {
-  return change(RTM_DELADDR, 0, address, interface_name, "removing address");
+  return change(RTM_DELADDR, 0, address, interface_name, msg::net::remove_address_failed);
 }
 
 bool in_network(const Address& address, const Address& network, std::uint8_t prefix) {

@@ -13,6 +13,7 @@
 #include <array>
 #include <cerrno>
 
+#include "common/message/codes/net.hpp"
 #include "common/net/netlink.hpp"
 
 namespace relevo::net {
@@ -40,8 +41,8 @@ struct PacketSocket {
 };
 
 tl::unexpected<Error> arp_probe_error(int error, const Link& link, const Address& ip) {
-  return fail(error == EPERM ? ErrorKind::permission : ErrorKind::failed, "asking for {} on {}: {}", ip_text(ip),
-              link.name, errno_text(error));
+  return fail(error == EPERM ? ErrorKind::permission : ErrorKind::failed,
+              msg::net::arp_probe_failed(ip_text(ip), link.name, errno_text(error)));
 }
 
 std::string mac_text(const std::array<std::uint8_t, mac_size>& mac) {

@@ -3,6 +3,7 @@
 
 #include <vector>
 
+#include "common/message/codes/net.hpp"
 #include "common/net/addresses.hpp"
 #include "common/net/netlink.hpp"
 
@@ -33,7 +34,7 @@ Result<std::vector<Subnet>> connected_routes() {
     if (!to || !through || attributes[RTA_GATEWAY] != nullptr) return;
     list.push_back({*to, info->rtm_dst_len, static_cast<int>(*through), attributes.u32(RTA_PRIORITY)});
   });
-  if (!done) return in_context(done.error(), "listing the routes");
+  if (!done) return in_context(done.error(), msg::net::list_routes_failed());
   return list;
 }
 
@@ -73,7 +74,7 @@ Result<Link> link_of(int index) {
   for (auto& link : *list) {
     if (link.index == index) return std::move(link);
   }
-  return fail(ErrorKind::not_found, "interface number {} is gone", index);
+  return fail(ErrorKind::not_found, msg::net::interface_index_missing(index));
 }
 
 }  // namespace
@@ -95,11 +96,9 @@ Result<Place> find_interface(const Address& ip, const std::string& interface_nam
   if (match == nullptr) {
     if (link && prefix) return Place{*link, *prefix, {}};
     if (link) {
-      return fail(ErrorKind::not_found, "{} has no network that contains {}: give cidr_netmask", link->name,
-                  ip_text(ip));
+      return fail(ErrorKind::not_found, msg::net::no_network_on_interface(link->name, ip_text(ip)));
     }
-    return fail(ErrorKind::not_found,
-                "no interface of this node has a network that contains {}: give nic and cidr_netmask", ip_text(ip));
+    return fail(ErrorKind::not_found, msg::net::no_network(ip_text(ip)));
   }
   if (!link) {
     auto found = link_of(match->interface);

@@ -14,6 +14,7 @@
 #include <utility>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/general.hpp"
 #include "common/net/netlink.hpp"
 
 namespace relevo::net {
@@ -70,7 +71,7 @@ Status write_lease(const std::string& folder, const std::string& resource, const
   const auto line =
       fmt::format("{} {} {} {}\n", ip_text(record.ip), record.prefix, record.interface_name, record.lease.count());
   const int fd = ::open(temporary.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600);
-  if (fd < 0) return fail("{}: {}", temporary, errno_text(errno));
+  if (fd < 0) return fail(msg::general::context(temporary, errno_text(errno)));
   const auto written = ::write(fd, line.data(), line.size());
   ::close(fd);
   const int replaced = lock_record(path, true);
@@ -80,7 +81,7 @@ Status write_lease(const std::string& folder, const std::string& resource, const
   if (replaced >= 0) ::close(replaced);
   if (!done) {
     ::unlink(temporary.c_str());
-    return fail("{}: {}", path, errno_text(error));
+    return fail(msg::general::context(path, errno_text(error)));
   }
   return {};
 }

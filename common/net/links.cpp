@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <cerrno>
 
+#include "common/message/codes/net.hpp"
 #include "common/net/netlink.hpp"
 
 namespace relevo::net {
@@ -84,7 +85,7 @@ Result<std::vector<Link>> links() {
   auto done = netlink->query(request, [&](const nlmsghdr* message) {
     if (message->nlmsg_type == RTM_NEWLINK) list.push_back(read_link(message));
   });
-  if (!done) return in_context(done.error(), "listing the interfaces");
+  if (!done) return in_context(done.error(), msg::net::list_interfaces_failed());
   std::sort(list.begin(), list.end(), [](const Link& a, const Link& b) { return a.index < b.index; });
   return list;
 }
@@ -96,7 +97,7 @@ Result<Link> find_link(std::string_view name) {
     const auto& others = link.alt_names;
     if (link.name == name || std::find(others.begin(), others.end(), name) != others.end()) return std::move(link);
   }
-  return fail(ErrorKind::not_found, "interface {} does not exist", name);
+  return fail(ErrorKind::not_found, msg::net::interface_missing(name));
 }
 
 Status set_link_up(const Link& link) {
@@ -110,7 +111,7 @@ Status set_link_up(const Link& link) {
   info->ifi_change = IFF_UP;
   if (auto done = netlink->change(request); !done) {
     return fail(netlink->last_errno() == EPERM ? ErrorKind::permission : ErrorKind::failed,
-                "bringing interface {} up: {}", link.name, done.error().message);
+                msg::net::interface_up_failed(link.name, done.error().reason));
   }
   return {};
 }

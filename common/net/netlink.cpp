@@ -7,6 +7,8 @@
 #include <cstring>
 #include <vector>
 
+#include "common/message/codes/net.hpp"
+
 namespace relevo::net {
 
 std::string errno_text(int error) {
@@ -109,9 +111,9 @@ std::optional<Address> Attributes::ip(std::size_t type) const {
 
 Result<Netlink> Netlink::open() {
   auto* socket = mnl_socket_open2(NETLINK_ROUTE, SOCK_CLOEXEC);
-  if (socket == nullptr) return fail("netlink: {}", errno_text(errno));
+  if (socket == nullptr) return fail(msg::net::netlink_open_failed(errno_text(errno)));
   Netlink netlink(socket);
-  if (mnl_socket_bind(socket, 0, MNL_SOCKET_AUTOPID) < 0) return fail("netlink: {}", errno_text(errno));
+  if (mnl_socket_bind(socket, 0, MNL_SOCKET_AUTOPID) < 0) return fail(msg::net::netlink_open_failed(errno_text(errno)));
   return netlink;
 }
 
@@ -127,7 +129,7 @@ Status Netlink::query(Request& request, const std::function<void(const nlmsghdr*
   last_errno_ = 0;
   const auto failed = [this](int error) {
     last_errno_ = error;
-    return fail("{}", errno_text(error));
+    return fail(verbatim(errno_text(error)));
   };
   for (int listing = 0; listing < most_listings; ++listing) {
     Answer answer;
@@ -147,7 +149,7 @@ Status Netlink::query(Request& request, const std::function<void(const nlmsghdr*
     return {};
   }
   last_errno_ = EINTR;
-  return fail("the kernel's list changed each time while it was read");
+  return fail(msg::net::netlink_dump_interrupted());
 }
 
 }  // namespace relevo::net

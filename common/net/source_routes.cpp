@@ -13,6 +13,7 @@
 #include <cerrno>
 #include <cstddef>
 
+#include "common/message/codes/net.hpp"
 #include "common/net/netlink.hpp"
 
 namespace relevo::net {
@@ -134,7 +135,7 @@ Result<std::vector<SourceRoute>> source_routes() {
   request.extra<rtmsg>()->rtm_family = AF_INET;
   std::vector<SourceRoute> routes;
   const auto done = netlink->query(request, [&](const nlmsghdr* message) { collect_source_route(message, routes); });
-  if (!done) return in_context(done.error(), "listing the routes");
+  if (!done) return in_context(done.error(), msg::net::list_routes_failed());
   // A narrower scope has a higher number.
   std::ranges::stable_sort(routes, std::greater(),
                            [](const SourceRoute& route) { return route_of(header_of(route.message)).rtm_scope; });

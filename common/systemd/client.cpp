@@ -16,6 +16,7 @@
 
 #include "common/io/fd.hpp"
 #include "common/io/readable.hpp"
+#include "common/message/codes/io.hpp"
 
 namespace relevo::systemd {
 namespace {
@@ -45,7 +46,7 @@ CallError connection_error(int error) {
   // Only root may use the socket, and no retry changes that.
   const bool is_permanent = error == EACCES || error == EPERM;
   return {is_permanent ? CallError::Kind::refused : CallError::Kind::disconnected,
-          fmt::format("cannot communicate with systemd: {}", io::errno_text(error))};
+          msg::io::systemd_unreachable(io::errno_text(error))};
 }
 
 CallError error_of(const sd_bus_error& error) {
@@ -56,7 +57,7 @@ CallError error_of(const sd_bus_error& error) {
   else if (is_named("org.freedesktop.systemd1.NoSuchUnit") || is_named("org.freedesktop.systemd1.UnitMasked") ||
            is_named(SD_BUS_ERROR_UNKNOWN_OBJECT) || is_named(SD_BUS_ERROR_INVALID_ARGS))
     kind = CallError::Kind::no_such_unit;
-  return {kind, error.message != nullptr ? error.message : error.name};
+  return {kind, verbatim(error.message != nullptr ? error.message : error.name)};
 }
 
 // Each function below reads one variant. It returns false if the variant has another type, and then reads nothing.
@@ -122,14 +123,14 @@ tl::expected<UnitState, CallError> read_unit_state(sd_bus_message* message) {
     status = sd_bus_message_exit_container(message);
   }
   if (status < 0 || unit.id.empty() || unit.active_state.empty())
-    return tl::unexpected(CallError{CallError::Kind::refused, "systemd sent an incomplete unit state"});
+    return tl::unexpected(CallError{CallError::Kind::refused, msg::io::systemd_incomplete_state()});
   return unit;
 }
 
 tl::expected<std::string, CallError> read_job_path(sd_bus_message* message) {
   const char* path = nullptr;
   if (sd_bus_message_read(message, "o", &path) > 0) return path;
-  return tl::unexpected(CallError{CallError::Kind::refused, "systemd sent no job in its reply"});
+  return tl::unexpected(CallError{CallError::Kind::refused, msg::io::systemd_job_missing()});
 }
 
 }  // namespace

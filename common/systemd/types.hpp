@@ -6,6 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "common/message/message.hpp"
+
 namespace relevo::systemd {
 
 /// The properties of a unit that Relevo reads. A property that the unit's type lacks keeps its default.
@@ -32,7 +34,7 @@ struct CallError {
     refused,
   };
   Kind kind = Kind::refused;
-  std::string message;
+  UserMessage message;
 };
 
 }  // namespace relevo::systemd

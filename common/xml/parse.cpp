@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "common/message/codes/general.hpp"
 #include "common/xml/scanner.hpp"
 
 namespace relevo::xml {
@@ -18,7 +19,7 @@ Result<std::unique_ptr<pugi::xml_document>> parse(std::string_view text, const L
   const pugi::xml_parse_result result = load(*document);
   if (!result) {
     const auto at = static_cast<std::size_t>(std::max<std::ptrdiff_t>(result.offset, 0));
-    return fail(ErrorKind::invalid, "line {}: {}", line_at(text, at), result.description());
+    return fail(ErrorKind::invalid, msg::general::line(line_at(text, at), result.description()));
   }
   return document;
 }

@@ -6,6 +6,9 @@
 #include <charconv>
 #include <cstring>
 
+#include "common/message/codes/general.hpp"
+#include "common/message/codes/xml.hpp"
+
 namespace relevo::xml {
 namespace {
 
@@ -30,11 +33,15 @@ bool is_valid_reference(std::string_view word) {
 
 }  // namespace
 
+tl::unexpected<Error> Scanner::wrong(std::size_t at, const UserMessage& cause) const {
+  return fail(ErrorKind::invalid, msg::general::line(line_at(text_, at), cause));
+}
+
 Status Scanner::run() {
   if (text_.size() > limits_.max_bytes)
-    return fail(ErrorKind::invalid, "the text has {} bytes, more than the {} allowed", text_.size(), limits_.max_bytes);
+    return fail(ErrorKind::invalid, msg::xml::too_large(text_.size(), limits_.max_bytes));
   if (const auto bad = first_bad_character(text_); bad != std::string_view::npos)
-    return wrong(bad, "byte 0x{:02x} is no valid UTF-8 or a control character", static_cast<std::uint8_t>(text_[bad]));
+    return wrong(bad, msg::xml::invalid_byte(fmt::format("0x{:02x}", static_cast<std::uint8_t>(text_[bad]))));
   skip("\xef\xbb\xbf");
   if (auto ok = declaration(); !ok) return ok;
   while (pos_ < text_.size())
@@ -43,8 +50,8 @@ Status Scanner::run() {
 }
 
 Status Scanner::end_of_input() {
-  if (!open_.empty()) return wrong(text_.size(), "the text ends inside <{}>", open_.back());
-  if (!had_root_) return wrong(text_.size(), "there is no element");
+  if (!open_.empty()) return wrong(text_.size(), msg::xml::unexpected_end(open_.back()));
+  if (!had_root_) return wrong(text_.size(), msg::xml::no_root_element());
   return {};
 }
 
@@ -66,13 +73,13 @@ std::string_view Scanner::name() {
 Status Scanner::declaration() {
   if (!rest().starts_with("<?xml") || rest().size() < 6 || !is_space(rest()[5])) return {};
   const auto end = rest().find("?>");
-  if (end == std::string_view::npos) return wrong(pos_, "the XML declaration does not end");
+  if (end == std::string_view::npos) return wrong(pos_, msg::xml::declaration_unterminated());
   const auto words = rest().substr(0, end);
   const auto encoding = words.find("encoding");
   if (encoding != std::string_view::npos && words.find("UTF-8", encoding) == std::string_view::npos &&
       words.find("utf-8", encoding) == std::string_view::npos)
-    return wrong(pos_, "the encoding must be UTF-8");
-  if (words.find('<', 1) != std::string_view::npos) return wrong(pos_, "the XML declaration does not end");
+    return wrong(pos_, msg::xml::encoding_not_utf8());
+  if (words.find('<', 1) != std::string_view::npos) return wrong(pos_, msg::xml::declaration_unterminated());
   pos_ += end + 2;
   return {};
 }
@@ -86,32 +93,31 @@ Status Scanner::markup() {
   if (skip("<!--")) return comment();
   if (skip("<![CDATA[")) return cdata();
   if (skip("<!DOCTYPE")) return doctype();
-  if (rest().starts_with("<?")) return wrong(pos_, "processing instructions are not allowed");
-  return wrong(pos_, "declarations are not allowed");
+  if (rest().starts_with("<?")) return wrong(pos_, msg::xml::processing_instruction());
+  return wrong(pos_, msg::xml::markup_declaration());
 }
 
 Status Scanner::comment() {
   const auto end = rest().find("--");
-  if (end == std::string_view::npos) return wrong(pos_, "the comment does not end");
-  if (!rest().substr(end).starts_with("-->")) return wrong(pos_, "'--' inside a comment");
+  if (end == std::string_view::npos) return wrong(pos_, msg::xml::comment_unterminated());
+  if (!rest().substr(end).starts_with("-->")) return wrong(pos_, msg::xml::double_hyphen_in_comment());
   pos_ += end + 3;
   return {};
 }
 
 Status Scanner::cdata() {
-  if (open_.empty()) return wrong(pos_, "CDATA outside the root element");
+  if (open_.empty()) return wrong(pos_, msg::xml::cdata_outside_root());
   const auto end = rest().find("]]>");
-  if (end == std::string_view::npos) return wrong(pos_, "the CDATA section does not end");
+  if (end == std::string_view::npos) return wrong(pos_, msg::xml::cdata_unterminated());
   pos_ += end + 3;
   return {};
 }
 
 Status Scanner::doctype() {
-  if (!limits_.doctype) return wrong(pos_, "a document type is not allowed");
-  if (had_root_) return wrong(pos_, "the document type must stand before the root element");
+  if (!limits_.doctype) return wrong(pos_, msg::xml::doctype_not_allowed());
+  if (had_root_) return wrong(pos_, msg::xml::doctype_after_root());
   const auto end = rest().find_first_of("[<>");
-  if (end == std::string_view::npos || rest()[end] != '>')
-    return wrong(pos_, "a document type with declarations of its own is not allowed");
+  if (end == std::string_view::npos || rest()[end] != '>') return wrong(pos_, msg::xml::doctype_internal_subset());
   pos_ += end + 1;
   return {};
 }
@@ -120,10 +126,10 @@ Status Scanner::text() {
   const auto start = pos_;
   skip_space();
   if (pos_ == text_.size() || text_[pos_] == '<') return {};
-  if (open_.empty()) return wrong(start, "text outside the root element");
+  if (open_.empty()) return wrong(start, msg::xml::text_outside_root());
   const auto end = std::min(text_.find('<', pos_), text_.size());
   const auto part = text_.substr(pos_, end - pos_);
-  if (part.find("]]>") != std::string_view::npos) return wrong(pos_, "']]>' in text");
+  if (part.find("]]>") != std::string_view::npos) return wrong(pos_, msg::xml::cdata_end_in_text());
   if (auto ok = references(part, pos_); !ok) return ok;
   pos_ = end;
   return {};
@@ -133,8 +139,7 @@ Status Scanner::references(std::string_view value, std::size_t at) {
   for (auto i = value.find('&'); i != std::string_view::npos; i = value.find('&', i + 1)) {
     const auto end = value.find(';', i);
     const auto word = end == std::string_view::npos ? std::string_view{} : value.substr(i + 1, end - i - 1);
-    if (!is_valid_reference(word))
-      return wrong(at + i, "'&' must begin one of &amp; &lt; &gt; &quot; &apos; or a valid character reference");
+    if (!is_valid_reference(word)) return wrong(at + i, msg::xml::invalid_reference());
   }
   return {};
 }
@@ -142,10 +147,9 @@ Status Scanner::references(std::string_view value, std::size_t at) {
 Status Scanner::open_tag() {
   const auto start = pos_++;
   const auto element = name();
-  if (element.empty()) return wrong(start, "'<' must be followed by an element's name");
-  if (open_.empty() && had_root_) return wrong(start, "a second root element <{}>", element);
-  if (open_.size() >= limits_.max_depth)
-    return wrong(start, "<{}> is nested deeper than the {} levels allowed", element, limits_.max_depth);
+  if (element.empty()) return wrong(start, msg::xml::element_name_missing());
+  if (open_.empty() && had_root_) return wrong(start, msg::xml::second_root_element(element));
+  if (open_.size() >= limits_.max_depth) return wrong(start, msg::xml::nested_too_deeply(element, limits_.max_depth));
   had_root_ = true;
   if (attributes_.size() == open_.size()) attributes_.emplace_back();
   for (std::size_t number = skip_usual(attributes_[open_.size()]);; ++number) {
@@ -153,10 +157,10 @@ Status Scanner::open_tag() {
     skip_space();
     if (peek() == '/' && skip("/>")) return {};
     if (peek() == '>') break;
-    if (pos_ == text_.size()) return wrong(start, "<{}> does not end", element);
-    if (pos_ == before) return wrong(pos_, "white space is missing between the attributes of <{}>", element);
+    if (pos_ == text_.size()) return wrong(start, msg::xml::start_tag_unterminated(element));
+    if (pos_ == before) return wrong(pos_, msg::xml::attribute_space_missing(element));
     if (number >= limits_.max_attributes)
-      return wrong(pos_, "<{}> has more than the {} attributes allowed", element, limits_.max_attributes);
+      return wrong(pos_, msg::xml::too_many_attributes(element, limits_.max_attributes));
     pos_ = before;
     if (auto ok = attribute(number); !ok) return ok;
   }
@@ -188,15 +192,15 @@ Status Scanner::attribute(std::size_t number) {
   auto& known = attributes_[open_.size()];
   known.resize(number);
   const auto name = this->name();
-  if (name.empty()) return wrong(start, "an attribute's name, '/>' or '>' is missing");
+  if (name.empty()) return wrong(start, msg::xml::attribute_name_missing());
   if (std::any_of(known.begin(), known.end(), [&](const Attribute& other) { return other.name == name; }))
-    return wrong(start, "attribute '{}' stands twice", name);
+    return wrong(start, msg::xml::duplicate_attribute(name));
   skip_space();
-  if (peek() != '=') return wrong(pos_, "attribute '{}' has no value", name);
+  if (peek() != '=') return wrong(pos_, msg::xml::attribute_value_missing(name));
   ++pos_;
   skip_space();
   const char quote = peek();
-  if (quote != '"' && quote != '\'') return wrong(pos_, "the value of attribute '{}' must be quoted", name);
+  if (quote != '"' && quote != '\'') return wrong(pos_, msg::xml::attribute_value_unquoted(name));
   ++pos_;
   known.push_back({name, text_.substr(begin, pos_ - begin)});
   return value(name, quote);
@@ -204,8 +208,8 @@ Status Scanner::attribute(std::size_t number) {
 
 Status Scanner::value(std::string_view name, char quote) {
   const auto end = text_.find(quote, pos_);
-  if (end == std::string_view::npos) return wrong(pos_, "the value of attribute '{}' does not end", name);
-  if (next('<', less_) < end) return wrong(pos_, "'<' in the value of attribute '{}'", name);
+  if (end == std::string_view::npos) return wrong(pos_, msg::xml::attribute_value_unterminated(name));
+  if (next('<', less_) < end) return wrong(pos_, msg::xml::less_than_in_attribute(name));
   if (next('&', ampersand_) < end)
     if (auto ok = references(text_.substr(pos_, end - pos_), pos_); !ok) return ok;
   pos_ = end + 1;
@@ -216,9 +220,9 @@ Status Scanner::close_tag() {
   const auto start = pos_;
   const auto element = name();
   skip_space();
-  if (!skip(">")) return wrong(start, "</{} does not end with '>'", element);
-  if (open_.empty()) return wrong(start, "</{}> closes nothing", element);
-  if (element != open_.back()) return wrong(start, "</{}> where </{}> must stand", element, open_.back());
+  if (!skip(">")) return wrong(start, msg::xml::end_tag_unterminated(element));
+  if (open_.empty()) return wrong(start, msg::xml::end_tag_unmatched(element));
+  if (element != open_.back()) return wrong(start, msg::xml::end_tag_mismatch(element, open_.back()));
   open_.pop_back();
   return {};
 }

@@ -45,10 +45,8 @@ class Scanner {
     while (pos_ < text_.size() && is_space(text_[pos_])) ++pos_;
   }
 
-  template <class... Args>
-  [[nodiscard]] tl::unexpected<Error> wrong(std::size_t at, fmt::format_string<Args...> format, Args&&... args) const {
-    return fail(ErrorKind::invalid, "line {}: {}", line_at(text_, at), fmt::format(format, std::forward<Args>(args)...));
-  }
+  /// Returns an error for the line that contains the offset `at`.
+  [[nodiscard]] tl::unexpected<Error> wrong(std::size_t at, const UserMessage& cause) const;
 
   std::string_view text_;
   Limits limits_;

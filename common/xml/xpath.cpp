@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <string>
 
+#include "common/message/codes/xml.hpp"
 #include "common/xml/chars.hpp"
 
 namespace relevo::xml {
@@ -24,13 +25,13 @@ class Checker {
   Status run() {
     while (pos_ < text_.size())
       if (auto ok = token(); !ok) return ok;
-    if (brackets_ != 0) return refuse("a '[' is not closed");
+    if (brackets_ != 0) return refuse(msg::xml::xpath_bracket_not_closed());
     return {};
   }
 
  private:
-  [[nodiscard]] static tl::unexpected<Error> refuse(std::string_view why) {
-    return fail(ErrorKind::invalid, "this XPath is not allowed: {}", why);
+  [[nodiscard]] static tl::unexpected<Error> refuse(const UserMessage& why) {
+    return fail(ErrorKind::invalid, msg::xml::xpath_not_allowed(why));
   }
   [[nodiscard]] bool sees(std::string_view word) const { return text_.substr(pos_).starts_with(word); }
 
@@ -40,13 +41,13 @@ class Checker {
     if (c == '"' || c == '\'') return literal(c);
     if (sees("//")) return descend(2);
     if (c == '/') return slash();
-    if (sees("..")) return brackets_ > 0 ? refuse("'..' inside a predicate") : Status(take(2, true));
+    if (sees("..")) return brackets_ > 0 ? refuse(msg::xml::xpath_parent_in_predicate()) : Status(take(2, true));
     if (c == '[' || c == ']') return bracket(c);
     if (c == '.' || c == '*' || c == ')' || is_digit(c)) return take(1, true);
     if (is_one_of(std::string_view(&c, 1), {"@", "(", "=", "<", ">", "|", ","})) return take(1, false);
     if (sees("!=")) return take(2, false);
     if (is_name_start(c) && c != ':') return word();
-    return refuse(fmt::format("'{}' has no meaning here", c));
+    return refuse(msg::xml::xpath_unexpected_character(c));
   }
 
   Status take(std::size_t n, bool after_step) {
@@ -57,26 +58,26 @@ class Checker {
 
   Status literal(char quote) {
     const auto end = text_.find(quote, pos_ + 1);
-    if (end == std::string_view::npos) return refuse("a quoted text does not end");
+    if (end == std::string_view::npos) return refuse(msg::xml::xpath_string_unterminated());
     return take(end + 1 - pos_, true);
   }
 
   /// A path that begins at the root for every node that a predicate looks at would make the cost a product.
   Status slash() {
-    if (brackets_ > 0 && !after_step_) return refuse("a path from the root inside a predicate");
+    if (brackets_ > 0 && !after_step_) return refuse(msg::xml::xpath_absolute_path_in_predicate());
     return take(1, false);
   }
 
   Status descend(std::size_t n) {
-    if (brackets_ > 0) return refuse("a search through all descendants inside a predicate");
-    if (++descents_ > max_descents) return refuse("too many searches through all descendants");
+    if (brackets_ > 0) return refuse(msg::xml::xpath_descendant_in_predicate());
+    if (++descents_ > max_descents) return refuse(msg::xml::xpath_too_many_descendant_steps());
     return take(n, false);
   }
 
   Status bracket(char c) {
     brackets_ += c == '[' ? 1 : -1;
-    if (brackets_ < 0) return refuse("a ']' without its '['");
-    if (brackets_ > max_brackets) return refuse("predicates are nested too deeply");
+    if (brackets_ < 0) return refuse(msg::xml::xpath_bracket_unmatched());
+    if (brackets_ > max_brackets) return refuse(msg::xml::xpath_nested_too_deeply());
     return take(1, c == ']');
   }
 
@@ -88,7 +89,7 @@ class Checker {
     while (next < text_.size() && is_space(text_[next])) ++next;
     if (text_.substr(next).starts_with("::")) return axis(name, next);
     if (next < text_.size() && text_[next] == '(' && !is_function(name))
-      return refuse(fmt::format("the function '{}'", name));
+      return refuse(msg::xml::xpath_function_unsupported(name));
     after_step_ = !is_one_of(name, {"and", "or"});
     return {};
   }
@@ -98,7 +99,7 @@ class Checker {
     if (is_one_of(name, {"child", "attribute", "self"})) return take(2, false);
     if (is_one_of(name, {"descendant", "descendant-or-self"})) return descend(2);
     if (is_one_of(name, {"parent", "ancestor", "ancestor-or-self"}) && brackets_ == 0) return take(2, false);
-    return refuse(fmt::format("the axis '{}'", name));
+    return refuse(msg::xml::xpath_axis_unsupported(name));
   }
 
   static bool is_function(std::string_view name) {
@@ -115,11 +116,11 @@ class Checker {
 }  // namespace
 
 Status check_xpath(std::string_view expression) {
-  if (expression.empty()) return fail(ErrorKind::invalid, "an XPath must not be empty");
+  if (expression.empty()) return fail(ErrorKind::invalid, msg::xml::xpath_empty());
   if (expression.size() > max_xpath_bytes)
-    return fail(ErrorKind::invalid, "an XPath may have at most {} bytes, this one has {}", max_xpath_bytes, expression.size());
+    return fail(ErrorKind::invalid, msg::xml::xpath_too_long(max_xpath_bytes, expression.size()));
   if (first_bad_character(expression) != std::string_view::npos)
-    return fail(ErrorKind::invalid, "the XPath is no valid UTF-8 or has control characters");
+    return fail(ErrorKind::invalid, msg::xml::xpath_invalid_bytes());
   return Checker(expression).run();
 }
 
@@ -134,7 +135,7 @@ Result<std::vector<pugi::xml_node>> select(const pugi::xml_node& top, std::strin
       if (node.type() == pugi::node_element && (nodes.empty() || nodes.back() != node)) nodes.push_back(node);
     }
   } catch (const pugi::xpath_exception& e) {
-    return fail(ErrorKind::invalid, "XPath '{}': {} (at character {})", expression, e.what(), e.result().offset + 1);
+    return fail(ErrorKind::invalid, msg::xml::xpath_syntax_error(expression, e.what(), e.result().offset + 1));
   }
   return nodes;
 }
@@ -142,7 +143,7 @@ Result<std::vector<pugi::xml_node>> select(const pugi::xml_node& top, std::strin
 Result<std::string> xpath_literal(std::string_view value) {
   const bool single = value.find('\'') != std::string_view::npos;
   if (single && value.find('"') != std::string_view::npos)
-    return fail(ErrorKind::invalid, "\"{}\" holds both kinds of quotes", value);
+    return fail(ErrorKind::invalid, msg::xml::xpath_mixed_quotes(value));
   const char quote = single ? '"' : '\'';
   return quote + std::string(value) + quote;
 }

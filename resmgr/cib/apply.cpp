@@ -6,6 +6,8 @@
 #include <chrono>
 #include <tuple>
 
+#include "common/message/codes/cib.hpp"
+#include "common/message/codes/general.hpp"
 #include "common/xml/chars.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/operation.hpp"
@@ -21,11 +23,15 @@ std::string_view verb_name(Verb verb) {
   return at < names.size() ? names[at] : "unknown";
 }
 
-std::string context(const Change& change, std::size_t at) {
-  const auto& operation = change.operations[at];
-  const auto where = operation.target.empty() ? "" : fmt::format(" in '{}'", operation.target);
-  if (change.operations.size() == 1) return fmt::format("{}{}", verb_name(operation.verb), where);
-  return fmt::format("operation {} of {}, {}{}", at + 1, change.operations.size(), verb_name(operation.verb), where);
+/// Returns `cause` together with the operation that failed. `at` is the index of that operation.
+UserMessage operation_failure(const Change& change, std::size_t at, const UserMessage& cause) {
+  const auto verb = verb_name(change.operations[at].verb);
+  const auto& target = change.operations[at].target;
+  const auto count = change.operations.size();
+  if (count == 1)
+    return target.empty() ? msg::general::context(verb, cause) : msg::cib::operation_failed(verb, target, cause);
+  return target.empty() ? msg::cib::nth_operation_without_target_failed(at + 1, count, verb, cause)
+                        : msg::cib::nth_operation_failed(at + 1, count, verb, target, cause);
 }
 
 /// As ctime() writes it, but UTC: every node must write the same.
@@ -72,14 +78,14 @@ Status check_names(const Change& change) {
   constexpr std::size_t longest = 256;
   for (const auto* name : {&change.origin, &change.client, &change.user})
     if (name->size() > longest || xml::first_bad_character(*name) != std::string_view::npos)
-      return fail(ErrorKind::invalid, "the origin, client and user of a change must be text of at most {} bytes", longest);
+      return fail(ErrorKind::invalid, msg::cib::invalid_change_author(longest));
   return {};
 }
 
 Status check_age(const Version& now, const Version& before) {
   if (std::tie(now.admin_epoch, now.epoch) >= std::tie(before.admin_epoch, before.epoch)) return {};
-  return fail(ErrorKind::invalid, "the version {}.{} is older than the cluster's {}.{}", now.admin_epoch, now.epoch,
-              before.admin_epoch, before.epoch);
+  return fail(ErrorKind::invalid,
+              msg::cib::version_too_old(now.admin_epoch, now.epoch, before.admin_epoch, before.epoch));
 }
 
 }  // namespace
@@ -90,7 +96,8 @@ Result<Applied> apply(const Document& document, const Change& change, std::strin
   const auto before = document.version();
   Work work{result.document.root()};
   for (std::size_t i = 0; i < change.operations.size(); ++i)
-    if (auto ok = perform(work, change.operations[i]); !ok) return in_context(ok.error(), context(change, i));
+    if (auto ok = perform(work, change.operations[i]); !ok)
+      return fail(ok.error().kind, operation_failure(change, i, ok.error().reason));
   result.changed = work.changed;
   result.configuration_changed = work.configuration_changed;
   if (!result.changed) return result;

@@ -1,6 +1,7 @@
 // The choices between attributes and children that a table of names cannot say; see validate.hpp.
 #include <array>
 
+#include "common/message/codes/cib.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/validate.hpp"
 
@@ -10,121 +11,128 @@ namespace {
 bool has(const pugi::xml_node& node, const char* name) { return !node.attribute(name).empty(); }
 bool holds(const pugi::xml_node& node, const char* name) { return !node.child(name).empty(); }
 
-std::string id_or_reference(const pugi::xml_node& node) {
-  return has(node, "id") != has(node, "id-ref") ? "" : "it needs either 'id' or 'id-ref'";
+UserMessage id_or_reference(const pugi::xml_node& node) {
+  return has(node, "id") != has(node, "id-ref") ? UserMessage() : msg::cib::needs_either_attribute("id", "id-ref");
 }
 
-std::string pair(const pugi::xml_node& node) {
+UserMessage pair(const pugi::xml_node& node) {
   if (auto why = id_or_reference(node); !why.empty()) return why;
-  return has(node, "id") && xml::attribute_or(node, "name").empty() ? "attribute 'name' is missing" : "";
+  return has(node, "id") && xml::attribute_or(node, "name").empty() ? msg::cib::attribute_missing("name")
+                                                                    : UserMessage();
 }
 
-std::string primitive(const pugi::xml_node& node) {
+UserMessage primitive(const pugi::xml_node& node) {
   if (has(node, "template"))
-    return has(node, "class") || has(node, "type") || has(node, "provider")
-               ? "'template' excludes 'class', 'provider' and 'type'" : "";
-  if (!has(node, "class") || !has(node, "type")) return "it needs 'class' and 'type', or 'template'";
-  if (xml::attribute_or(node, "class") == "ocf" && !has(node, "provider"))
-    return "class 'ocf' needs 'provider', such as 'heartbeat'";
-  return "";
+    return has(node, "class") || has(node, "type") || has(node, "provider") ? msg::cib::template_with_agent()
+                                                                            : UserMessage();
+  if (!has(node, "class") || !has(node, "type")) return msg::cib::agent_missing();
+  if (xml::attribute_or(node, "class") == "ocf" && !has(node, "provider")) return msg::cib::provider_missing();
+  return {};
 }
 
-std::string rsc_template(const pugi::xml_node& node) {
-  return xml::attribute_or(node, "class") == "ocf" && !has(node, "provider")
-             ? "class 'ocf' needs 'provider', such as 'heartbeat'" : "";
+UserMessage rsc_template(const pugi::xml_node& node) {
+  return xml::attribute_or(node, "class") == "ocf" && !has(node, "provider") ? msg::cib::provider_missing()
+                                                                             : UserMessage();
 }
 
-std::string clone(const pugi::xml_node& node) {
-  return holds(node, "primitive") != holds(node, "group") ? "" : "it needs exactly one <primitive> or <group>";
+UserMessage clone(const pugi::xml_node& node) {
+  return holds(node, "primitive") != holds(node, "group") ? UserMessage() : msg::cib::clone_needs_one_child();
 }
 
-std::string bundle(const pugi::xml_node& node) {
+UserMessage bundle(const pugi::xml_node& node) {
   const int containers = holds(node, "docker") + holds(node, "podman") + holds(node, "rkt");
-  return containers == 1 ? "" : "it needs exactly one of <docker>, <podman>, <rkt>";
+  return containers == 1 ? UserMessage() : msg::cib::bundle_needs_one_container();
 }
 
-std::string port_mapping(const pugi::xml_node& node) {
-  return has(node, "port") != has(node, "range") ? "" : "it needs either 'port' or 'range'";
+UserMessage port_mapping(const pugi::xml_node& node) {
+  return has(node, "port") != has(node, "range") ? UserMessage() : msg::cib::needs_either_attribute("port", "range");
 }
 
-std::string storage_mapping(const pugi::xml_node& node) {
-  return has(node, "source-dir") != has(node, "source-dir-root") ? "" : "it needs either 'source-dir' or 'source-dir-root'";
+UserMessage storage_mapping(const pugi::xml_node& node) {
+  return has(node, "source-dir") != has(node, "source-dir-root")
+             ? UserMessage()
+             : msg::cib::needs_either_attribute("source-dir", "source-dir-root");
 }
 
-std::string operation(const pugi::xml_node& node) {
+UserMessage operation(const pugi::xml_node& node) {
   if (auto why = id_or_reference(node); !why.empty()) return why;
-  if (!has(node, "id")) return "";
-  if (!has(node, "name")) return "attribute 'name' is missing";
-  if (!has(node, "interval")) return "attribute 'interval' is missing";
-  return has(node, "start-delay") && has(node, "interval-origin") ? "'start-delay' excludes 'interval-origin'" : "";
+  if (!has(node, "id")) return {};
+  if (!has(node, "name")) return msg::cib::attribute_missing("name");
+  if (!has(node, "interval")) return msg::cib::attribute_missing("interval");
+  return has(node, "start-delay") && has(node, "interval-origin")
+             ? msg::cib::attributes_exclusive("start-delay", "interval-origin")
+             : UserMessage();
 }
 
-std::string location(const pugi::xml_node& node) {
+UserMessage location(const pugi::xml_node& node) {
   if (has(node, "rsc") + has(node, "rsc-pattern") + holds(node, "resource_set") != 1)
-    return "it needs exactly one of 'rsc', 'rsc-pattern' and <resource_set>";
-  if (holds(node, "rule")) return has(node, "node") ? "a <rule> excludes 'node'" : "";
-  if (!has(node, "node")) return "it needs 'node' and 'score', or a <rule>";
-  return has(node, "score") || has(node, "score-attribute") ? "" : "attribute 'score' is missing";
+    return msg::cib::location_needs_one_resource();
+  if (holds(node, "rule")) return has(node, "node") ? msg::cib::location_rule_with_node() : UserMessage();
+  if (!has(node, "node")) return msg::cib::location_needs_node_or_rule();
+  return has(node, "score") || has(node, "score-attribute") ? UserMessage() : msg::cib::attribute_missing("score");
 }
 
 /// A pair of attributes, or resource sets.
-std::string pair_or_sets(const pugi::xml_node& node, const char* one, const char* two) {
+UserMessage pair_or_sets(const pugi::xml_node& node, const char* one, const char* two) {
   if (holds(node, "resource_set"))
-    return has(node, one) || has(node, two) ? fmt::format("<resource_set> excludes '{}' and '{}'", one, two) : "";
-  return has(node, one) && has(node, two) ? "" : fmt::format("it needs '{}' and '{}', or <resource_set>", one, two);
+    return has(node, one) || has(node, two) ? msg::cib::set_with_resources(one, two) : UserMessage();
+  return has(node, one) && has(node, two) ? UserMessage() : msg::cib::needs_resources_or_set(one, two);
 }
 
-std::string colocation(const pugi::xml_node& node) { return pair_or_sets(node, "rsc", "with-rsc"); }
+UserMessage colocation(const pugi::xml_node& node) { return pair_or_sets(node, "rsc", "with-rsc"); }
 
-std::string order(const pugi::xml_node& node) {
-  if (has(node, "kind") && has(node, "score")) return "'kind' excludes 'score'";
+UserMessage order(const pugi::xml_node& node) {
+  if (has(node, "kind") && has(node, "score")) return msg::cib::attributes_exclusive("kind", "score");
   return pair_or_sets(node, "first", "then");
 }
 
-std::string ticket(const pugi::xml_node& node) {
-  return has(node, "rsc") != holds(node, "resource_set") ? "" : "it needs either 'rsc' or <resource_set>";
+UserMessage ticket(const pugi::xml_node& node) {
+  return has(node, "rsc") != holds(node, "resource_set") ? UserMessage() : msg::cib::ticket_needs_resource_or_set();
 }
 
-std::string resource_set(const pugi::xml_node& node) {
+UserMessage resource_set(const pugi::xml_node& node) {
   if (auto why = id_or_reference(node); !why.empty()) return why;
-  return has(node, "id") && !holds(node, "resource_ref") ? "<resource_ref> is missing in it" : "";
+  return has(node, "id") && !holds(node, "resource_ref") ? msg::cib::child_missing("resource_ref") : UserMessage();
 }
 
-std::string rule(const pugi::xml_node& node) {
+UserMessage rule(const pugi::xml_node& node) {
   if (auto why = id_or_reference(node); !why.empty()) return why;
-  if (has(node, "score") && has(node, "score-attribute")) return "'score' excludes 'score-attribute'";
-  return has(node, "id") && !xml::first_element(node) ? "it needs an expression or a <rule>" : "";
+  if (has(node, "score") && has(node, "score-attribute"))
+    return msg::cib::attributes_exclusive("score", "score-attribute");
+  return has(node, "id") && !xml::first_element(node) ? msg::cib::rule_empty() : UserMessage();
 }
 
-std::string expression(const pugi::xml_node& node) {
+UserMessage expression(const pugi::xml_node& node) {
   const auto op = xml::attribute_or(node, "operation");
   const bool unary = op == "defined" || op == "not_defined";
-  return unary || has(node, "value") ? "" : fmt::format("operation '{}' needs 'value'", op);
+  return unary || has(node, "value") ? UserMessage() : msg::cib::operation_needs_attribute(op, "value");
 }
 
-std::string date_expression(const pugi::xml_node& node) {
+UserMessage date_expression(const pugi::xml_node& node) {
   const auto op = xml::attribute_or(node, "operation", "in_range");
-  if (op == "gt") return has(node, "start") ? "" : "operation 'gt' needs 'start'";
-  if (op == "lt") return has(node, "end") ? "" : "operation 'lt' needs 'end'";
-  if (op == "date_spec") return holds(node, "date_spec") ? "" : "operation 'date_spec' needs <date_spec>";
-  return has(node, "start") || has(node, "end") ? "" : "operation 'in_range' needs 'start' or 'end'";
+  if (op == "gt") return has(node, "start") ? UserMessage() : msg::cib::operation_needs_attribute("gt", "start");
+  if (op == "lt") return has(node, "end") ? UserMessage() : msg::cib::operation_needs_attribute("lt", "end");
+  if (op == "date_spec") return holds(node, "date_spec") ? UserMessage() : msg::cib::date_spec_missing();
+  return has(node, "start") || has(node, "end") ? UserMessage() : msg::cib::date_range_missing();
 }
 
-std::string fencing_level(const pugi::xml_node& node) {
+UserMessage fencing_level(const pugi::xml_node& node) {
   if (xml::attribute_or(node, "index").find_first_not_of('0') == std::string_view::npos)
-    return "the levels begin with 1";
+    return msg::cib::fencing_level_zero();
   const bool by_attribute = has(node, "target-attribute");
-  if (by_attribute != has(node, "target-value")) return "'target-attribute' and 'target-value' belong together";
+  if (by_attribute != has(node, "target-value")) return msg::cib::fencing_target_incomplete();
   return has(node, "target") + has(node, "target-pattern") + by_attribute == 1
-             ? "" : "it needs exactly one of 'target', 'target-pattern', and 'target-attribute' with 'target-value'";
+             ? UserMessage()
+             : msg::cib::fencing_level_needs_one_target();
 }
 
-std::string permission(const pugi::xml_node& node) {
+UserMessage permission(const pugi::xml_node& node) {
   return has(node, "xpath") + has(node, "reference") + has(node, "object-type") == 1
-             ? "" : "it needs exactly one of 'xpath', 'reference' and 'object-type'";
+             ? UserMessage()
+             : msg::cib::permission_needs_one_target();
 }
 
-using Check = std::string (*)(const pugi::xml_node&);
+using Check = UserMessage (*)(const pugi::xml_node&);
 constexpr std::array<std::pair<std::string_view, Check>, 19> checks{{
     {"nvset", id_or_reference}, {"nvpair", pair}, {"primitive", primitive}, {"template", rsc_template},
     {"clone", clone}, {"bundle", bundle}, {"port-mapping", port_mapping}, {"storage-mapping", storage_mapping},
@@ -134,10 +142,10 @@ constexpr std::array<std::pair<std::string_view, Check>, 19> checks{{
 
 }  // namespace
 
-std::string choice_fault(std::string_view type, const pugi::xml_node& node) {
+UserMessage choice_fault(std::string_view type, const pugi::xml_node& node) {
   for (const auto& [name, check] : checks)
     if (type == name) return check(node);
-  return "";
+  return {};
 }
 
 }  // namespace relevo::cib

@@ -1,4 +1,5 @@
 // Changes as bytes for the ordered multicast; see apply.hpp. Total: any bytes give a change or an error.
+#include "common/message/codes/cib.hpp"
 #include "resmgr/cib/apply.hpp"
 
 namespace relevo::cib {
@@ -45,9 +46,9 @@ Bytes encode(const Change& change) {
 Result<Change> decode_change(BytesView bytes) {
   Reader in(bytes);
   if (const auto seen = in.u8(); in.ok() && seen != format)
-    return fail(ErrorKind::unsupported, "a CIB change of format {}, this version reads {}", seen, format);
+    return fail(ErrorKind::unsupported, msg::cib::change_format_unsupported(seen, format));
   const std::size_t count = in.count(in.u32(), smallest_operation);
-  if (count > max_operations) return fail(ErrorKind::invalid, "a CIB change of {} operations", count);
+  if (count > max_operations) return fail(ErrorKind::invalid, msg::cib::change_too_many_operations(count));
   Change change;
   bool known = true;
   for (std::size_t i = 0; i < count && in.ok(); ++i) change.operations.push_back(read_operation(in, known));
@@ -55,8 +56,8 @@ Result<Change> decode_change(BytesView bytes) {
   change.client = in.text();
   change.user = in.text();
   change.at.seconds = in.i64();
-  if (in.done() && !known) return fail(ErrorKind::unsupported, "a CIB change with an operation of a newer release");
-  if (!in.done()) return fail(ErrorKind::invalid, "a CIB change that cannot be read");
+  if (in.done() && !known) return fail(ErrorKind::unsupported, msg::cib::change_operation_unsupported());
+  if (!in.done()) return fail(ErrorKind::invalid, msg::cib::change_malformed());
   return change;
 }
 

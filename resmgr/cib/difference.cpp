@@ -4,6 +4,7 @@
 #include <optional>
 #include <set>
 
+#include "common/message/codes/cib.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/patch.hpp"
 
@@ -132,7 +133,7 @@ class Comparison {
 
 Result<std::string> difference(const pugi::xml_node& from, const pugi::xml_node& to, bool versions) {
   if (std::string_view(from.name()) != to.name())
-    return fail(ErrorKind::invalid, "<{}> and <{}> cannot be compared", from.name(), to.name());
+    return fail(ErrorKind::invalid, msg::cib::roots_differ(from.name(), to.name()));
   Comparison comparison(versions);
   comparison.compare(from, to);
   return comparison.text(from, to);

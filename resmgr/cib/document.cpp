@@ -9,6 +9,7 @@
 
 #include "common/base/bytes.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/general.hpp"
 #include "common/xml/parse.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/sections.hpp"
@@ -57,10 +58,10 @@ Result<Document> Document::checked(std::unique_ptr<pugi::xml_document> tree,
                                    const std::function<std::size_t(const pugi::xml_node&)>& line_of) {
   const auto root = xml::first_element(*tree);
   if (auto ok = check_document(root); !ok) {
-    auto error = to_error(ok.error());
+    const auto error = to_error(ok.error());
     if (const auto line = line_of(ok.error().node); line != 0)
-      error.message = fmt::format("line {}: {}", line, error.message);
-    return pass(std::move(error));
+      return fail(error.kind, msg::general::line(line, error.reason));
+    return pass(error);
   }
   complete(root);
   Document document;

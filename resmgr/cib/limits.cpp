@@ -5,6 +5,7 @@
 #include <iterator>
 #include <set>
 
+#include "common/message/codes/cib.hpp"
 #include "common/xml/parse.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/model/pattern.hpp"
@@ -16,7 +17,7 @@ namespace {
 
 struct LimitViolation {
   std::string key;  ///< stays the same while the faulty element is kept, even if it is moved
-  std::string message;
+  UserMessage message;
 };
 
 bool is_rule(const pugi::xml_node& element) { return std::string_view(element.name()) == "rule"; }
@@ -29,17 +30,15 @@ class RuleWalk {
 
   Status visit(const pugi::xml_node& element) {
     if (elements_++ > model::max_rule_elements)
-      return fail(ErrorKind::invalid, "it has more than {} expressions and nested rules; split it into several rules",
-                  model::max_rule_elements);
+      return fail(ErrorKind::invalid, msg::cib::rule_too_large(model::max_rule_elements));
     if (!is_rule(element)) return {};
     const auto reference = xml::attribute(element, "id-ref");
     const auto rule = reference ? ids_.find(*reference) : element;
-    if (!rule) return fail(ErrorKind::invalid, "id-ref '{}' does not name a rule", reference.value_or(""));
+    if (!rule) return fail(ErrorKind::invalid, msg::cib::rule_reference_not_found(reference.value_or("")));
     if (std::find(path_.begin(), path_.end(), rule) != path_.end())
-      return fail(ErrorKind::invalid, "rule '{}' includes itself through id-ref; remove the reference",
-                  xml::attribute_or(rule, "id"));
+      return fail(ErrorKind::invalid, msg::cib::rule_includes_itself(xml::attribute_or(rule, "id")));
     if (path_.size() == model::max_rule_depth)
-      return fail(ErrorKind::invalid, "it has more than {} levels of nested rules; simplify it", model::max_rule_depth);
+      return fail(ErrorKind::invalid, msg::cib::rule_nested_too_deeply(model::max_rule_depth));
     path_.push_back(rule);
     auto result = visit_children(rule);
     // The scheduler ignores the children of a reference, but they add to the depth of the XML.
@@ -81,7 +80,7 @@ class ViolationFinder {
     const auto ok = RuleWalk(ids_).visit(rule);
     if (ok) return;
     const auto id = xml::attribute_or(rule, "id", xml::attribute_or(rule, "id-ref"));
-    found_.push_back({fmt::format("rule {}", id), fmt::format("rule '{}' is not valid: {}", id, ok.error().message)});
+    found_.push_back({fmt::format("rule {}", id), msg::cib::invalid_rule(id, ok.error().reason)});
   }
 
   void check_pattern(const pugi::xml_node& element, std::string_view attribute) {
@@ -91,8 +90,7 @@ class ViolationFinder {
     if (compiled) return;
     const auto id = xml::attribute_or(element, "id");
     found_.push_back(
-        {fmt::format("pattern {} {}", id, text),
-         fmt::format("the {} of '{}' is not a valid regular expression: {}", attribute, id, compiled.error().message)});
+        {fmt::format("pattern {} {}", id, text), msg::cib::invalid_pattern(attribute, id, compiled.error().reason)});
   }
 
   /// Status elements accept any attribute. Repeated changes could add more than the XML parser reads back.
@@ -100,7 +98,7 @@ class ViolationFinder {
     constexpr auto limit = xml::Limits{}.max_attributes;
     if (static_cast<std::size_t>(std::distance(element.attributes_begin(), element.attributes_end())) <= limit) return;
     const auto path = xml::path_of(element);
-    found_.push_back({path, fmt::format("{} has more than {} attributes; remove some of them", path, limit)});
+    found_.push_back({path, msg::cib::too_many_attributes(path, limit)});
   }
 
   rules::RuleIds ids_;
@@ -114,7 +112,7 @@ Status check_no_new_violation(const Document& before, const Document& after) {
   for (auto& violation : ViolationFinder(before).take()) existing.insert(std::move(violation.key));
   for (auto& violation : violations) {
     const auto known = existing.find(violation.key);
-    if (known == existing.end()) return pass({std::move(violation.message), ErrorKind::invalid});
+    if (known == existing.end()) return fail(ErrorKind::invalid, std::move(violation.message));
     existing.erase(known);
   }
   return {};
@@ -128,8 +126,8 @@ bool may_contain_rule_or_pattern(const Operation& operation) {
 
 }  // namespace
 
-std::vector<std::string> limit_violations(const Document& document) {
-  std::vector<std::string> messages;
+std::vector<UserMessage> limit_violations(const Document& document) {
+  std::vector<UserMessage> messages;
   for (auto& violation : ViolationFinder(document).take()) messages.push_back(std::move(violation.message));
   return messages;
 }

@@ -5,7 +5,6 @@
 // still open, so that it can be corrected. The node that receives a request checks it before the change is sent.
 #pragma once
 
-#include <string>
 #include <vector>
 
 #include "resmgr/cib/apply.hpp"
@@ -13,7 +12,7 @@
 namespace relevo::cib {
 
 /// Returns one message for each pattern or rule of the document that is invalid or exceeds a limit.
-[[nodiscard]] std::vector<std::string> limit_violations(const Document& document);
+[[nodiscard]] std::vector<UserMessage> limit_violations(const Document& document);
 
 /// Like apply(), but also refuses a change that adds a violation. Violations that `document` already has may remain.
 Result<Applied> apply_within_limits(const Document& document, const Change& change);

@@ -2,7 +2,6 @@
 // node can show it, and it disappears when the node leaves.
 #pragma once
 
-#include <string>
 #include <string_view>
 #include <vector>
 
@@ -24,13 +23,11 @@ inline constexpr std::string_view safe_mode_notice = "relevo-safe-mode";
 
 /// Set by the DC while its plan repeats without progress. Its value names the action that is repeated.
 inline constexpr std::string_view repeating_plan_notice = "relevo-repeating-plan";
-/// Returns the warning about a repeated action, for the log and the status.
-[[nodiscard]] std::string repeating_plan_text(std::string_view action);
 
 /// Returns whether any node has set that notice.
 [[nodiscard]] bool has_notice(const Document& cib, std::string_view notice);
 
 /// Returns one message for each notice that is set, in the order of the nodes.
-[[nodiscard]] std::vector<std::string> notices(const Document& cib);
+[[nodiscard]] std::vector<UserMessage> notices(const Document& cib);
 
 }  // namespace relevo::cib

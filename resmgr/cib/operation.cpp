@@ -2,6 +2,7 @@
 #include "resmgr/cib/operation.hpp"
 
 #include "common/base/text.hpp"
+#include "common/message/codes/cib.hpp"
 #include "common/xml/tree.hpp"
 #include "common/xml/xpath.hpp"
 #include "resmgr/cib/sections.hpp"
@@ -29,8 +30,7 @@ Result<Operation> with_target(const Operation& operation) {
   if (!part) return pass(part.error());
   whole.target = home_of(part->name());
   if (!whole.target.empty()) return whole;
-  if (operation.verb == Verb::create)
-    return fail(ErrorKind::invalid, "it is not clear where <{}> belongs: name the section or the parent element", part->name());
+  if (operation.verb == Verb::create) return fail(ErrorKind::invalid, msg::cib::target_required(part->name()));
   whole.target = "cib";
   return whole;
 }
@@ -45,7 +45,10 @@ Status merge_root(Work& work, const pugi::xml_node& part) {
   }
   for (auto inner = xml::first_element(part); inner; inner = xml::next_element(inner)) {
     auto into = xml::child(work.root, inner.name());
-    if (!into) return fail(ErrorKind::invalid, "<{}> is not allowed in <cib>; allowed: configuration, status", inner.name());
+    if (!into)
+      return fail(ErrorKind::invalid,
+                  msg::cib::child_not_allowed(inner.name(), "cib",
+                                              msg::cib::allowed_names("configuration, status", UserMessage())));
     if (!merge(into, inner)) continue;
     if (auto ok = touched(work, into); !ok) return ok;
   }
@@ -71,11 +74,11 @@ pugi::xml_node holder_of_id(const pugi::xml_node& top, std::string_view id, cons
 Status add(Work& work, pugi::xml_node parent, const pugi::xml_node& part) {
   const auto id = xml::attribute(part, "id");
   if (id && xml::child(parent, part.name(), id))
-    return fail(ErrorKind::exists, "{}/{}[@id='{}'] exists already", xml::path_of(parent), part.name(), *id);
+    return fail(ErrorKind::exists, msg::cib::element_exists(xml::path_of(parent), part.name(), *id));
   const auto fresh = parent.append_copy(part);
   if (id && has_unique_id(fresh))
     if (const auto other = holder_of_id(xml::child(work.root, "configuration"), *id, fresh))
-      return fail(ErrorKind::exists, "the id '{}' stands already on {}", *id, xml::path_of(other));
+      return fail(ErrorKind::exists, msg::cib::duplicate_id(*id, xml::path_of(other)));
   return touched(work, fresh);
 }
 
@@ -101,14 +104,14 @@ Status modify(Work& work, const Operation& operation) {
   if (is_root(found)) return merge_root(work, *part);
   if (found) return merge(found, *part) ? touched(work, found) : Status{};
   if (operation.allow_create) return touched(work, target->append_copy(*part));
-  return fail(ErrorKind::not_found, "there is no <{}> with the id '{}' in {}", part->name(),
-              xml::attribute_or(*part, "id"), xml::path_of(*target));
+  return fail(ErrorKind::not_found,
+              msg::cib::id_not_found(part->name(), xml::attribute_or(*part, "id"), xml::path_of(*target)));
 }
 
 /// The configuration comes from the xml; the status stays: it is what the cluster itself has seen, not what someone wrote.
 Status replace_root(Work& work, const pugi::xml_node& part) {
   auto configuration = xml::child(part, "configuration");
-  if (!configuration) return fail(ErrorKind::invalid, "a whole <cib> without <configuration>");
+  if (!configuration) return fail(ErrorKind::invalid, msg::cib::replacement_lacks_configuration());
   for (const auto* name : {"admin_epoch", "epoch", "validate-with"})
     if (const auto value = xml::attribute(part, name); value && xml::set_attribute(work.root, name, *value))
       work.changed = work.configuration_changed = true;
@@ -128,13 +131,14 @@ Status replace(Work& work, const Operation& operation) {
   if (!target) return pass(target.error());
   const bool by_path = operation.target.starts_with('/');
   const auto old = by_path ? *target : xml::find(*target, part->name(), xml::attribute(*part, "id"));
-  if (is_root(old) && std::string_view(part->name()) != "cib") return fail(ErrorKind::invalid, "<cib> can be replaced only by <cib>");
+  if (is_root(old) && std::string_view(part->name()) != "cib")
+    return fail(ErrorKind::invalid, msg::cib::root_replacement_invalid());
   if (is_root(old)) return replace_root(work, *part);
   const bool is_new_section = std::string_view(target->name()) == "configuration" && is_configuration_section(part->name());
   if (!old && (operation.allow_create || is_new_section)) return touched(work, target->append_copy(*part));
   if (!old)
-    return fail(ErrorKind::not_found, "there is no <{}> with the id '{}' in {}", part->name(),
-                xml::attribute_or(*part, "id"), xml::path_of(*target));
+    return fail(ErrorKind::not_found,
+                msg::cib::id_not_found(part->name(), xml::attribute_or(*part, "id"), xml::path_of(*target)));
   if (xml::equal(old, *part)) return {};
   auto parent = old.parent();
   const auto fresh = parent.insert_copy_before(*part, old);
@@ -146,7 +150,7 @@ Status replace(Work& work, const Operation& operation) {
 Status take_away(Work& work, pugi::xml_node node) {
   if (is_root(node) || node.parent() == work.root) {
     if (std::string_view(node.name()) != "status")
-      return fail(ErrorKind::invalid, "{} cannot be removed; to empty the configuration, erase it", xml::path_of(node));
+      return fail(ErrorKind::invalid, msg::cib::element_not_removable(xml::path_of(node)));
   }
   const bool is_section = node.parent() == work.root || node.parent().parent() == work.root;
   const bool stays = is_section && is_required_section(node.name());
@@ -175,9 +179,9 @@ Status remove_by_xpath(Work& work, const Operation& operation) {
   auto hits = xml::select(work.root.root(), operation.target);
   if (!hits) return pass(hits.error());
   if (hits->empty())
-    return operation.if_exists ? Status{} : fail(ErrorKind::not_found, "nothing matches {}", operation.target);
+    return operation.if_exists ? Status{} : fail(ErrorKind::not_found, msg::cib::no_match(operation.target));
   if (hits->size() > 1 && !operation.all_matches)
-    return fail(ErrorKind::invalid, "{} elements match {}, but only one may", hits->size(), operation.target);
+    return fail(ErrorKind::invalid, msg::cib::multiple_matches(hits->size(), operation.target));
   for (auto hit = hits->rbegin(); hit != hits->rend(); ++hit)  // what stands inside another goes first
     if (auto ok = take_away(work, *hit); !ok) return ok;
   return {};
@@ -195,7 +199,7 @@ Status remove(Work& work, const Operation& operation) {
   const auto found = id ? xml::find(*target, part->name(), id) : find_like(*target, *part);
   if (found) return take_away(work, found);
   if (operation.if_exists) return {};
-  return fail(ErrorKind::not_found, "there is no such <{}> in {}", part->name(), xml::path_of(*target));
+  return fail(ErrorKind::not_found, msg::cib::element_not_found(part->name(), xml::path_of(*target)));
 }
 
 Status erase(Work& work) {
@@ -222,7 +226,7 @@ Status perform(Work& work, const Operation& asked) {
     case Verb::erase: return erase(work);
     case Verb::bump: work.changed = work.configuration_changed = true; return {};
   }
-  return fail(ErrorKind::invalid, "unknown operation {}", static_cast<int>(operation->verb));
+  return fail(ErrorKind::invalid, msg::cib::unknown_operation(static_cast<int>(operation->verb)));
 }
 
 }  // namespace relevo::cib

@@ -5,6 +5,7 @@
 #include <tuple>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/cib.hpp"
 #include "common/xml/tree.hpp"
 #include "common/xml/xpath.hpp"
 
@@ -27,7 +28,7 @@ class PatchApplier {
   /// patch.
   Status run(const pugi::xml_node& patch) {
     if (std::string_view(patch.name()) != "diff" || xml::attribute_or(patch, "format") != "2")
-      return fail(ErrorKind::invalid, "a patch is <diff format=\"2\">, as crm_diff makes it");
+      return fail(ErrorKind::invalid, msg::cib::patch_format_unsupported());
     for (const auto* stage : {"delete", "modify", "create", "move"}) {
       for (const auto& change : patch.children("change"))
         if (xml::attribute_or(change, "operation") == stage)
@@ -65,7 +66,7 @@ class PatchApplier {
   Result<pugi::xml_node> find_element(std::string_view path) {
     auto found = xml::select(root_.root(), path);
     if (!found) return pass(found.error());
-    if (found->empty()) return fail(ErrorKind::not_found, "there is no {}", path);
+    if (found->empty()) return fail(ErrorKind::not_found, msg::cib::patch_path_not_found(path));
     return found->front();
   }
 
@@ -75,7 +76,7 @@ class PatchApplier {
     if (!node && node.error().kind == ErrorKind::not_found && stage == "delete") return {};
     if (!node) return pass(node.error());
     if (*node == root_ && (stage == "delete" || stage == "move"))
-      return fail(ErrorKind::invalid, "{} cannot be taken from where it is", path);
+      return fail(ErrorKind::invalid, msg::cib::patch_removes_root(path));
     if (stage == "delete") {
       const auto next = xml::next_element(*node);
       for (auto& gap : gaps_)
@@ -89,7 +90,7 @@ class PatchApplier {
     const auto position = parse_uint(xml::attribute_or(change, "position")).value_or(SIZE_MAX);
     const bool moves = stage == "move";
     const auto content = moves ? *node : xml::first_element(change);
-    if (!content) return fail(ErrorKind::invalid, "the patch creates nothing in {}", path);
+    if (!content) return fail(ErrorKind::invalid, msg::cib::patch_content_missing(path));
     batch_for(moves ? node->parent() : *node).insertions.push_back({position, content, moves});
     return {};
   }
@@ -211,10 +212,8 @@ Status check_source_version(const Document& document, const pugi::xml_node& patc
   const auto number = [&](const char* name) { return parse_uint(xml::attribute_or(source, name)).value_or(0); };
   const auto current = document.version();
   if (std::tuple(number("admin_epoch"), number("epoch")) == std::tuple(current.admin_epoch, current.epoch)) return {};
-  return fail(
-      ErrorKind::invalid,
-      "the patch is for the configuration {}.{}, the present one is {}.{}; crm_diff --no-version makes one for any",
-      number("admin_epoch"), number("epoch"), current.admin_epoch, current.epoch);
+  return fail(ErrorKind::invalid, msg::cib::patch_version_mismatch(number("admin_epoch"), number("epoch"),
+                                                                   current.admin_epoch, current.epoch));
 }
 
 }  // namespace

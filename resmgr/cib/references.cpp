@@ -1,4 +1,5 @@
 // Ids must be unique and references must point at something of the right kind; see validate.hpp.
+#include "common/message/codes/cib.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/validate.hpp"
 
@@ -19,11 +20,11 @@ bool fits(ValueKind kind, std::string_view element) {
   return true;
 }
 
-std::string_view what(ValueKind kind) {
-  if (kind == ValueKind::resource) return "a resource, template or tag";
-  if (kind == ValueKind::rsc_template) return "a template";
-  if (kind == ValueKind::acl_role) return "an acl_role";
-  return "an element";
+UserMessage what(ValueKind kind) {
+  if (kind == ValueKind::resource) return msg::cib::expected_resource();
+  if (kind == ValueKind::rsc_template) return msg::cib::expected_template();
+  if (kind == ValueKind::acl_role) return msg::cib::expected_acl_role();
+  return msg::cib::expected_element();
 }
 
 }  // namespace
@@ -31,8 +32,7 @@ std::string_view what(ValueKind kind) {
 Verdict IdTable::add(const pugi::xml_node& node, std::string_view id) {
   const auto [at, is_new] = ids_.emplace(id, node);
   if (is_new) return {};
-  return tl::unexpected<Fault>(
-      Fault{node, fmt::format("the id '{}' stands already on {}", id, xml::path_of(at->second))});
+  return tl::unexpected<Fault>(Fault{node, msg::cib::duplicate_id(id, xml::path_of(at->second))});
 }
 
 Verdict IdTable::resolve() const {
@@ -41,10 +41,9 @@ Verdict IdTable::resolve() const {
     const auto found = ids_.find(id);
     if (found != ids_.end() && fits(rule->kind, found->second.name())) continue;
     const auto reason = found == ids_.end()
-                            ? std::string("but there is none")
-                            : fmt::format("but that is <{}>", found->second.name());
-    return tl::unexpected<Fault>(
-        Fault{node, fmt::format("{}=\"{}\" must name {}, {}", rule->name, id, what(rule->kind), reason)});
+                            ? msg::cib::reference_not_found(rule->name, id, what(rule->kind))
+                            : msg::cib::reference_wrong_kind(rule->name, id, what(rule->kind), found->second.name());
+    return tl::unexpected<Fault>(Fault{node, reason});
   }
   return {};
 }

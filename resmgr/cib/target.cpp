@@ -1,4 +1,6 @@
 // Finds what an operation works on and what it brings along; see operation.hpp.
+#include "common/message/codes/cib.hpp"
+#include "common/message/codes/general.hpp"
 #include "common/xml/parse.hpp"
 #include "common/xml/tree.hpp"
 #include "common/xml/xpath.hpp"
@@ -16,8 +18,8 @@ constexpr std::string_view all_sections =
 Result<pugi::xml_node> by_xpath(const Work& work, const std::string& xpath) {
   auto hits = xml::select(work.root.root(), xpath);
   if (!hits) return pass(hits.error());
-  if (hits->empty()) return fail(ErrorKind::not_found, "nothing matches {}", xpath);
-  if (hits->size() > 1) return fail(ErrorKind::invalid, "{} elements match {}, but only one may", hits->size(), xpath);
+  if (hits->empty()) return fail(ErrorKind::not_found, msg::cib::no_match(xpath));
+  if (hits->size() > 1) return fail(ErrorKind::invalid, msg::cib::multiple_matches(hits->size(), xpath));
   return hits->front();
 }
 
@@ -29,7 +31,7 @@ bool is_section(std::string_view name) {
 Status refuse_text(const pugi::xml_node& node) {
   for (auto part = node.first_child(); part; part = part.next_sibling()) {
     if (part.type() != pugi::node_element)
-      return fail(ErrorKind::invalid, "{}: text is not allowed in it", xml::path_of(node));
+      return fail(ErrorKind::invalid, msg::general::context(xml::path_of(node), msg::cib::text_not_allowed()));
     if (auto ok = refuse_text(part); !ok) return ok;
   }
   return {};
@@ -48,16 +50,16 @@ pugi::xml_node counterpart(const pugi::xml_node& parent, const pugi::xml_node& p
 Result<pugi::xml_node> one_target(const Work& work, const Operation& operation, bool create_missing) {
   if (operation.target.starts_with('/')) return by_xpath(work, operation.target);
   if (!is_section(operation.target))
-    return fail(ErrorKind::invalid, "there is no section '{}'; there are: {}", operation.target, all_sections);
+    return fail(ErrorKind::invalid, msg::cib::unknown_section(operation.target, all_sections));
   if (create_missing) return ensure_section(work.root, operation.target);
   const auto found = find_section(work.root, operation.target);
-  if (!found) return fail(ErrorKind::not_found, "the section '{}' is not there", operation.target);
+  if (!found) return fail(ErrorKind::not_found, msg::cib::section_missing(operation.target));
   return found;
 }
 
 Result<pugi::xml_node> input(const Operation& operation, std::unique_ptr<pugi::xml_document>& holder) {
   auto tree = xml::parse(operation.xml);
-  if (!tree) return in_context(tree.error(), "the XML of the change");
+  if (!tree) return in_context(tree.error(), msg::cib::change_xml());
   holder = std::move(*tree);
   const auto top = xml::first_element(*holder);
   if (auto ok = refuse_text(top); !ok) return pass(ok.error());
@@ -65,7 +67,7 @@ Result<pugi::xml_node> input(const Operation& operation, std::unique_ptr<pugi::x
   const bool wraps = (name == "cib" && wanted != "cib") || (name == "configuration" && is_configuration_section(wanted));
   if (!wraps || !is_section(wanted)) return top;
   const auto part = name == "cib" ? find_section(top, wanted) : xml::child(top, wanted);
-  if (!part) return fail(ErrorKind::invalid, "the XML of the change is a whole <{}> without <{}>", name, wanted);
+  if (!part) return fail(ErrorKind::invalid, msg::cib::change_lacks_section(name, wanted));
   return part;
 }
 
@@ -76,7 +78,7 @@ Status touched(Work& work, const pugi::xml_node& node) {
     return {};
   }
   const auto* type = type_at(node);
-  if (type == nullptr) return tl::unexpected<Error>(to_error({node, "such an element is not allowed there"}));
+  if (type == nullptr) return tl::unexpected<Error>(to_error({node, msg::cib::element_not_allowed()}));
   if (auto ok = check_element(node, *type, nullptr); !ok) return tl::unexpected<Error>(to_error(ok.error()));
   return {};
 }

@@ -5,6 +5,8 @@
 
 #include "common/base/assert.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/cib.hpp"
+#include "common/message/codes/general.hpp"
 #include "common/xml/chars.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/document.hpp"
@@ -16,9 +18,8 @@ namespace {
 /// Far above any version or port, and far from where adding one wraps around.
 constexpr std::uint64_t max_natural = 1'000'000'000'000'000;
 
-template <class... Args>
-tl::unexpected<Fault> fault(const pugi::xml_node& node, fmt::format_string<Args...> format, Args&&... args) {
-  return tl::unexpected<Fault>(Fault{node, fmt::format(format, std::forward<Args>(args)...)});
+tl::unexpected<Fault> fault(const pugi::xml_node& node, UserMessage message) {
+  return tl::unexpected<Fault>(Fault{node, std::move(message)});
 }
 
 template <class Rules>
@@ -29,10 +30,10 @@ std::vector<std::string> names_of(const Rules& rules) {
 }
 
 /// What stands after "not allowed": the allowed names, and the near one when it was a slip of the pen.
-std::string allowed(std::string_view word, const std::vector<std::string>& names) {
-  if (names.empty()) return "nothing is allowed there";
+UserMessage allowed(std::string_view word, const std::vector<std::string>& names) {
+  if (names.empty()) return msg::cib::nothing_allowed();
   const auto near = did_you_mean(word, names);
-  return fmt::format("allowed: {}{}", join(names, ", "), near ? fmt::format(" (did you mean '{}'?)", *near) : "");
+  return msg::cib::allowed_names(join(names, ", "), near ? msg::general::did_you_mean(*near) : UserMessage());
 }
 
 bool is_schema_name(std::string_view value) {
@@ -47,21 +48,27 @@ bool is_schema_name(std::string_view value) {
 }
 
 /// What the value must be; empty when it is that.
-std::string value_fault(const AttributeRule& rule, std::string_view value) {
+UserMessage value_fault(const AttributeRule& rule, std::string_view value) {
   switch (rule.kind) {
-    case ValueKind::word: return value.empty() ? "must not be empty" : "";
+    case ValueKind::word:
+      return value.empty() ? msg::cib::must_not_be_empty() : UserMessage();
     case ValueKind::id:
-      return xml::is_ncname(value) ? "" : "must be an id: letters, digits, '.', '-' and '_', not beginning with a digit";
+      return xml::is_ncname(value) ? UserMessage() : msg::cib::must_be_id();
     case ValueKind::natural:
-      return parse_uint(value).value_or(max_natural + 1) <= max_natural ? "" : fmt::format("must be a whole number from 0 to {}", max_natural);
-    case ValueKind::score: return model::parse_score(value) ? "" : "must be a whole number, INFINITY or -INFINITY";
-    case ValueKind::boolean: return parse_bool(value) ? "" : "must be true or false";
-    case ValueKind::schema: return is_schema_name(value) ? "" : "must be 'pacemaker-X.Y' or 'none'";
+      return parse_uint(value).value_or(max_natural + 1) <= max_natural ? UserMessage()
+                                                                        : msg::cib::must_be_natural(max_natural);
+    case ValueKind::score:
+      return model::parse_score(value) ? UserMessage() : msg::cib::must_be_score();
+    case ValueKind::boolean:
+      return parse_bool(value) ? UserMessage() : msg::cib::must_be_boolean();
+    case ValueKind::schema:
+      return is_schema_name(value) ? UserMessage() : msg::cib::must_be_schema();
     case ValueKind::choice:
       for (const auto& choice : rule.choices)
-        if (value == choice) return "";
-      return "must be one of: " + join(rule.choices, ", ");
-    default: return "";
+        if (value == choice) return {};
+      return msg::cib::must_be_one_of(join(rule.choices, ", "));
+    default:
+      return {};
   }
 }
 
@@ -75,18 +82,17 @@ Verdict check_attributes(const pugi::xml_node& node, const ElementType& type, Id
     const auto* rule = type.attribute(a.name());
     if (rule == nullptr && type.any_attribute) continue;
     if (rule == nullptr)
-      return fault(node, "attribute '{}' is not allowed here; {}", a.name(), allowed(a.name(), names_of(type.attributes)));
+      return fault(node, msg::cib::attribute_not_allowed(a.name(), allowed(a.name(), names_of(type.attributes))));
     const bool any_word = rule->kind == ValueKind::choice && ids != nullptr && !ids->known_words();
-    if (const auto why = any_word ? "" : value_fault(*rule, a.value()); !why.empty())
-      return fault(node, "{}=\"{}\" {}", a.name(), a.value(), why);
+    if (const auto why = any_word ? UserMessage() : value_fault(*rule, a.value()); !why.empty())
+      return fault(node, msg::cib::invalid_attribute_value(a.name(), a.value(), why));
     if (ids == nullptr) continue;
     if (rule->kind == ValueKind::id)
       if (auto ok = ids->add(node, a.value()); !ok) return ok;
     if (is_reference(rule->kind)) ids->refer(node, *rule);
   }
   for (const auto& rule : type.attributes)
-    if (rule.required && !xml::attribute(node, rule.name))
-      return fault(node, "attribute '{}' is missing", rule.name);
+    if (rule.required && !xml::attribute(node, rule.name)) return fault(node, msg::cib::attribute_missing(rule.name));
   return {};
 }
 
@@ -97,8 +103,8 @@ Verdict check_counts(const pugi::xml_node& node, const ElementType& type, const 
   for (std::size_t i = 0; i < type.children.size(); ++i) {
     const auto& rule = type.children[i];
     const auto count = seen[i];
-    if (count < rule.least) return fault(node, "<{}> is missing in it", rule.name);
-    if (rule.most != 0 && count > rule.most) return fault(node, "<{}> may stand in it only once", rule.name);
+    if (count < rule.least) return fault(node, msg::cib::child_missing(rule.name));
+    if (rule.most != 0 && count > rule.most) return fault(node, msg::cib::child_repeated(rule.name));
   }
   return {};
 }
@@ -108,11 +114,11 @@ Verdict check_children(const pugi::xml_node& node, const ElementType& type, IdTa
   Counts seen{};
   RELEVO_ASSERT(type.children.size() <= seen.size(), "schema type '{}'", type.name);
   for (auto child = node.first_child(); child; child = child.next_sibling()) {
-    if (child.type() != pugi::node_element) return fault(node, "text is not allowed in it");
+    if (child.type() != pugi::node_element) return fault(node, msg::cib::text_not_allowed());
     const auto* rule = type.child(child.name());
     if (rule == nullptr)
-      return fault(child, "<{}> is not allowed in <{}>; {}", child.name(), node.name(),
-                   allowed(child.name(), names_of(type.children)));
+      return fault(child, msg::cib::child_not_allowed(child.name(), node.name(),
+                                                      allowed(child.name(), names_of(type.children))));
     ++seen[static_cast<std::size_t>(rule - type.children.data())];
     if (auto ok = check_element(child, *rule->rules, ids); !ok) return ok;
   }
@@ -122,7 +128,7 @@ Verdict check_children(const pugi::xml_node& node, const ElementType& type, IdTa
 }  // namespace
 
 Error to_error(const Fault& fault) {
-  return Error{fmt::format("{}: {}", xml::path_of(fault.node), fault.message), ErrorKind::invalid};
+  return Error{msg::general::context(xml::path_of(fault.node), fault.message), ErrorKind::invalid};
 }
 
 Verdict check_element(const pugi::xml_node& node, const ElementType& type, IdTable* ids) {
@@ -138,7 +144,7 @@ Verdict check_element(const pugi::xml_node& node, const ElementType& type, IdTab
 Verdict check_root_attributes(const pugi::xml_node& root) { return check_attributes(root, type_named("cib"), nullptr); }
 
 Verdict check_document(const pugi::xml_node& root) {
-  if (std::string_view(root.name()) != "cib") return fault(root, "the root element must be <cib>");
+  if (std::string_view(root.name()) != "cib") return fault(root, msg::cib::root_not_cib());
   const auto& type = type_named("cib");
   if (auto ok = check_root_attributes(root); !ok) return ok;
   Counts seen{};
@@ -146,7 +152,8 @@ Verdict check_document(const pugi::xml_node& root) {
   for (auto child = xml::first_element(root); child; child = xml::next_element(child)) {
     const auto* rule = type.child(child.name());
     if (rule == nullptr)
-      return fault(child, "<{}> is not allowed in <cib>; {}", child.name(), allowed(child.name(), names_of(type.children)));
+      return fault(child,
+                   msg::cib::child_not_allowed(child.name(), "cib", allowed(child.name(), names_of(type.children))));
     ++seen[static_cast<std::size_t>(rule - type.children.data())];
     auto* table = rule->name == "status" ? nullptr : &ids;
     if (auto ok = check_element(child, *rule->rules, table); !ok) return ok;

@@ -16,7 +16,7 @@ namespace relevo::cib {
 /// What is wrong and where; a path or a line is made of it only when someone is told.
 struct Fault {
   pugi::xml_node node;
-  std::string message;
+  UserMessage message;
 };
 using Verdict = tl::expected<void, Fault>;
 
@@ -45,7 +45,7 @@ class IdTable {
 Verdict check_element(const pugi::xml_node& node, const ElementType& type, IdTable* ids);
 
 /// The choices that the table cannot say, such as "class and type, or template". Nothing = fine.
-[[nodiscard]] std::string choice_fault(std::string_view type, const pugi::xml_node& node);
+[[nodiscard]] UserMessage choice_fault(std::string_view type, const pugi::xml_node& node);
 
 /// Only the attributes of `<cib>`.
 Verdict check_root_attributes(const pugi::xml_node& root);

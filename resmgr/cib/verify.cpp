@@ -5,6 +5,8 @@
 #include <set>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/cib.hpp"
+#include "common/message/codes/general.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/limits.hpp"
 #include "resmgr/cib/properties.hpp"
@@ -22,8 +24,7 @@ void each_element(const pugi::xml_node& top, const Visit& visit) {
 
 void check_fencing(const Document& document, Notes& notes) {
   if (!bool_option(document, "stonith-enabled")) {
-    notes.push_back(note(Level::warning, "fencing is disabled: nodes that were never seen are not fenced, and a node that "
-                                         "hangs may run its resources at the same time as the node that takes them over"));
+    notes.push_back({Level::warning, msg::cib::fencing_disabled()});
     return;
   }
   bool has_device = bool_option(document, "have-watchdog");
@@ -31,8 +32,7 @@ void check_fencing(const Document& document, Notes& notes) {
     if (xml::attribute_or(node, "class") == "stonith") has_device = true;
   });
   if (has_device) return;
-  notes.push_back(note(Level::error, "Resource start-up disabled since no STONITH resources have been defined: configure a "
-                                     "fencing device, or set stonith-enabled=false where no data can be damaged"));
+  notes.push_back({Level::error, msg::cib::no_fence_device()});
 }
 
 void check_options(const Document& document, Notes& notes) {
@@ -40,7 +40,7 @@ void check_options(const Document& document, Notes& notes) {
     for (const auto& pair : set.children("nvpair"))
       if (const auto* option = model::find_option(model::cluster_options(), xml::attribute_or(pair, "name")))
         if (const auto ok = model::check_configured(*option, xml::attribute_or(pair, "value")); !ok)
-          notes.push_back(note(Level::error, "{}: {}", xml::path_of(pair), ok.error().message));
+          notes.push_back({Level::error, msg::general::context(xml::path_of(pair), ok.error().reason)});
 }
 
 /// Two operations of one name and interval cannot be told apart.
@@ -51,17 +51,16 @@ void check_operations(const Document& document, Notes& notes) {
     for (auto op = xml::child(operations, "op"); op; op = op.next_sibling("op")) {
       for (const auto* name : {"interval", "timeout", "start-delay"})
         if (const auto text = xml::attribute(op, name); text && !parse_duration(*text))
-          notes.push_back(note(Level::error, "{}: {}=\"{}\" must be a time such as 20s or 3min", xml::path_of(op), name, *text));
+          notes.push_back({Level::error, msg::cib::invalid_operation_time(xml::path_of(op), name, *text)});
       if (!xml::attribute(op, "name")) continue;
       const auto interval = parse_duration(xml::attribute_or(op, "interval")).value_or(std::chrono::milliseconds(0));
       const auto [at, is_new] =
           seen.emplace(std::pair(std::string(xml::attribute_or(op, "name")), interval.count()), xml::attribute_or(op, "id"));
       if (is_new) continue;
       if (interval.count() > 0)
-        notes.push_back(note(Level::error, "{}: the operation '{}' has the same name and interval; give one another interval",
-                             xml::path_of(op), at->second));
+        notes.push_back({Level::error, msg::cib::duplicate_recurring_operation(xml::path_of(op), at->second)});
       else
-        notes.push_back(note(Level::warning, "{}: the operation '{}' has the same name; only one of them counts", xml::path_of(op), at->second));
+        notes.push_back({Level::warning, msg::cib::duplicate_operation(xml::path_of(op), at->second)});
     }
   });
 }
@@ -78,7 +77,7 @@ void check_nodes(const Document& document, Notes& notes) {
   for (auto item = xml::child(constraints, "rsc_location"); item; item = item.next_sibling("rsc_location")) {
     const auto name = xml::attribute(item, "node");
     const bool is_known = !name || std::any_of(known.begin(), known.end(), [&](auto k) { return equals_ignoring_case(k, *name); });
-    if (!is_known) notes.push_back(note(Level::warning, "{}: there is no node '{}'", xml::path_of(item), *name));
+    if (!is_known) notes.push_back({Level::warning, msg::cib::unknown_node(xml::path_of(item), *name)});
   }
 }
 
@@ -87,7 +86,7 @@ void check_rules(const Document& document, Notes& notes) {
   const rules::RuleIds ids(document.root());
   each_element(document.configuration(), [&](const pugi::xml_node& node) {
     if (std::string_view(node.name()) != "rule" || std::string_view(node.parent().name()) == "rule") return;
-    for (auto& sentence : rules::unreadable(node, ids)) notes.push_back(Note{Level::error, std::move(sentence)});
+    for (auto& message : rules::unreadable(node, ids)) notes.push_back(Note{Level::error, std::move(message)});
   });
 }
 

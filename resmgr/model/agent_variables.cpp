@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/model.hpp"
 
 namespace relevo::model {
 namespace {
@@ -75,8 +76,7 @@ void parse_agent_variables(std::string_view text, std::string_view path, AgentVa
       // `export NAME` follows an assignment in files that a shell reads, and it adds nothing here.
       const bool is_bare_export = equals == std::string_view::npos && name != content && is_variable_name(name);
       if (!content.empty() && content[0] != '#' && content[0] != ';' && !is_bare_export)
-        variables.warnings.push_back(fmt::format(
-            "{}: line {} is ignored: it must have the form NAME=VALUE, with all quotes closed", path, line_number));
+        variables.warnings.push_back(msg::model::environment_line_ignored(path, line_number));
     }
     if (!text.empty()) text.remove_prefix(1);
     line_number += static_cast<std::size_t>(std::ranges::count(start.substr(0, start.size() - text.size()), '\n'));
@@ -91,7 +91,7 @@ AgentVariables read_agent_variables(const std::string& root,
     if (const auto text = read_file(path))
       parse_agent_variables(*text, path, variables);
     else if (text.error().kind != ErrorKind::not_found)
-      variables.warnings.push_back(text.error().message + ". Agents run without the variables of this file");
+      variables.warnings.push_back(msg::model::environment_file_unreadable(text.error().reason));
   }
   return variables;
 }

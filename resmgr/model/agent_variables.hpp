@@ -17,7 +17,7 @@ using Environment = std::map<std::string, std::string>;
 /// The result of reading the environment files.
 struct AgentVariables {
   Environment values;
-  std::vector<std::string> warnings;  ///< about ignored lines and unreadable files; they never contain a value
+  std::vector<UserMessage> warnings;  ///< about ignored lines and unreadable files; they never contain a value
 };
 
 /// Parses `[export] NAME=VALUE` lines into `variables`. Quotes, backslashes and comments work as in a shell, and

@@ -5,6 +5,8 @@
 
 #include "common/base/assert.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/general.hpp"
+#include "common/message/codes/model.hpp"
 
 namespace relevo::model {
 namespace {
@@ -13,23 +15,22 @@ using enum OptionType;
 
 std::string quoted(const std::vector<std::string>& words) { return "'" + join(words, "', '") + "'"; }
 
-/// Describes the allowed values, for an error message.
-std::string allowed(const ClusterOption& option) {
+/// Describes the allowed values, for an error message. A choice has a message of its own.
+UserMessage allowed(const ClusterOption& option) {
   switch (option.type) {
     case boolean:
-      return "a pacemaker boolean value: '0', '1', 'false', 'n', 'no', 'off', 'on', 'true', 'y', 'yes'";
+      return msg::model::allowed_boolean();
     case integer:
-      return "an integer";
+      return msg::model::allowed_integer();
     case score:
-      return "an integer or INFINITY or -INFINITY";
+      return msg::model::allowed_score();
     case duration:
-      return "time interval (e.g. 1, 2s, 3m, 4h, PT1H)";
+      return msg::model::allowed_duration();
     case choice:
-      return quoted(split(option.choices, '|'));
     case text:
       break;
   }
-  return "any text";
+  return msg::model::allowed_text();
 }
 
 bool is_valid_value(const ClusterOption& option, const std::string& value) {
@@ -191,13 +192,16 @@ std::chrono::milliseconds duration_of(std::string_view name, std::optional<std::
 
 Status check_value(const ClusterOption& option, const std::string& value) {
   if (is_valid_value(option, value)) return {};
-  return fail(ErrorKind::invalid, "'{}' is not a valid {} value, use {}", value, option.name, allowed(option));
+  if (option.type == choice)
+    return fail(ErrorKind::invalid,
+                msg::model::invalid_choice(value, option.name, join(split(option.choices, '|'), "', '")));
+  return fail(ErrorKind::invalid, msg::model::invalid_value(value, option.name, allowed(option)));
 }
 
 Status check_configured(const ClusterOption& option, std::string_view value) {
   const auto ok = check_value(option, option.type == choice ? to_lower(trim(value)) : std::string(trim(value)));
   if (ok) return {};
-  return fail(ErrorKind::invalid, "{}; the default '{}' is taken", ok.error().message, option.default_value);
+  return fail(ErrorKind::invalid, msg::model::default_used(ok.error().reason, option.default_value));
 }
 
 const ClusterOption* find_option(const std::vector<ClusterOption>& table, std::string_view name) {
@@ -216,8 +220,9 @@ Status check_option(const std::string& name, const std::string& value) {
   if (const auto* option = find_option(cluster_options(), name)) return check_value(*option, value);
   const auto names = names_of(cluster_options());
   const auto suggestion = did_you_mean(name, names);
-  return fail(ErrorKind::invalid, "invalid cluster property option '{}'{}, allowed options are: {}", name,
-              suggestion ? fmt::format(" (did you mean '{}'?)", *suggestion) : "", quoted(names));
+  return fail(ErrorKind::invalid,
+              msg::model::unknown_cluster_property(
+                  name, suggestion ? msg::general::did_you_mean(*suggestion) : UserMessage(), quoted(names)));
 }
 
 }  // namespace relevo::model

@@ -2,6 +2,7 @@
 #include "resmgr/model/meta_attributes.hpp"
 
 #include "common/base/text.hpp"
+#include "common/message/codes/model.hpp"
 
 namespace relevo::model {
 
@@ -46,14 +47,14 @@ const std::vector<ClusterOption>& meta_attributes() {
   return table;
 }
 
-std::string meta_attribute_warning(const std::string& name, const std::string& value) {
+UserMessage meta_attribute_warning(const std::string& name, const std::string& value) {
   if (value.empty()) return {};  // an empty value removes the attribute
   if (const auto* attribute = find_option(meta_attributes(), name)) {
     const auto ok = check_value(*attribute, value);
-    return ok ? std::string() : ok.error().message;
+    return ok ? UserMessage() : ok.error().reason;
   }
   const auto suggestion = did_you_mean(name, names_of(meta_attributes()));
-  return suggestion ? fmt::format("'{}' is not a known meta attribute (did you mean '{}'?)", name, *suggestion) : "";
+  return suggestion ? msg::model::unknown_meta_attribute(name, *suggestion) : UserMessage();
 }
 
 }  // namespace relevo::model

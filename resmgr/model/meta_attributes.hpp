@@ -11,8 +11,8 @@ namespace relevo::model {
 /// Returns all known meta attributes, sorted by name.
 /// Names and defaults follow Pacemaker Explained, "Resource Meta-Attributes" and "Clone Options".
 [[nodiscard]] const std::vector<ClusterOption>& meta_attributes();
-/// Returns a warning about an invalid value or a probably misspelled name, or an empty string.
+/// Returns a warning about an invalid value or a probably misspelled name, or an empty message.
 /// Other unknown names are accepted, because administrators may define their own meta attributes.
-[[nodiscard]] std::string meta_attribute_warning(const std::string& name, const std::string& value);
+[[nodiscard]] UserMessage meta_attribute_warning(const std::string& name, const std::string& value);
 
 }  // namespace relevo::model

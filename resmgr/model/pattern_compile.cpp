@@ -3,6 +3,7 @@
 #include <array>
 #include <utility>
 
+#include "common/message/codes/model.hpp"
 #include "resmgr/model/pattern.hpp"
 
 namespace relevo::model {
@@ -47,8 +48,7 @@ std::optional<ByteSet> named_class(std::string_view name) {
 }
 
 tl::unexpected<Error> too_large() {
-  return fail(ErrorKind::invalid, "it expands to more than {} elements; use fewer or smaller repetition counts",
-              max_pattern_elements);
+  return fail(ErrorKind::invalid, msg::model::pattern_too_large(max_pattern_elements));
 }
 
 }  // namespace
@@ -117,8 +117,7 @@ class Pattern::Compiler {
     Code code;
     // A closing parenthesis without an opening one is an ordinary character.
     while (!rest_.empty() && !rest_.starts_with('|') && (depth == 0 || !rest_.starts_with(')'))) {
-      if (at_repetition())
-        return fail(ErrorKind::invalid, "'{0}' has nothing to repeat; write '.{0}' or '\\{0}'", rest_.front());
+      if (at_repetition()) return fail(ErrorKind::invalid, msg::model::pattern_nothing_to_repeat(rest_.front()));
       auto part = atom(depth);
       const bool is_anchor = part && part->size() == 1 && part->front().opcode == Opcode::anchor;
       while (part && !is_anchor && at_repetition()) part = repetition(*part);
@@ -150,21 +149,20 @@ class Pattern::Compiler {
 
   Result<Code> group(std::size_t depth) {
     if (depth > max_pattern_nesting)
-      return fail(ErrorKind::invalid, "it has more than {} levels of parentheses", max_pattern_nesting);
+      return fail(ErrorKind::invalid, msg::model::pattern_nested_too_deeply(max_pattern_nesting));
     const int number = ++groups_;
     auto code = alternatives(depth);
     if (!code) return code;
-    if (!take(")")) return fail(ErrorKind::invalid, "a closing ')' is missing");
+    if (!take(")")) return fail(ErrorKind::invalid, msg::model::pattern_parenthesis_missing());
     code->insert(code->begin(), {Opcode::save, 2 * number});
     code->push_back({Opcode::save, 2 * number + 1});
     return code;
   }
 
   Result<Code> escape() {
-    if (rest_.empty()) return fail(ErrorKind::invalid, "it ends with a backslash");
+    if (rest_.empty()) return fail(ErrorKind::invalid, msg::model::pattern_trailing_backslash());
     const char byte = take_byte();
-    if (byte >= '1' && byte <= '9')
-      return fail(ErrorKind::invalid, "back-references such as \\{} are not supported", byte);
+    if (byte >= '1' && byte <= '9') return fail(ErrorKind::invalid, msg::model::pattern_back_reference(byte));
     if (std::string_view("bB<>`'").find(byte) != std::string_view::npos) return Code{{Opcode::anchor, byte}};
     ByteSet set = single_byte(byte);
     if (byte == 'w' || byte == 'W') set = named_class("alnum").value_or(ByteSet()) | single_byte('_');
@@ -176,15 +174,15 @@ class Pattern::Compiler {
     for (const char kind : {':', '.', '='}) {
       if (!take(std::string{'[', kind})) continue;
       const auto end = rest_.find(std::string{kind, ']'});
-      if (end == std::string_view::npos) return fail(ErrorKind::invalid, "a closing ']' is missing");
+      if (end == std::string_view::npos) return fail(ErrorKind::invalid, msg::model::pattern_bracket_missing());
       const auto name = rest_.substr(0, end);
       rest_.remove_prefix(end + 2);
       if (kind != ':' && name.size() == 1)
         return BracketItem{single_byte(name[0]), kind == '.' ? std::optional(name[0]) : std::nullopt};
       if (const auto set = named_class(name); set && kind == ':') return BracketItem{*set, std::nullopt};
-      return fail(ErrorKind::invalid, "'{}' is not a character class", name);
+      return fail(ErrorKind::invalid, msg::model::pattern_unknown_class(name));
     }
-    if (rest_.empty()) return fail(ErrorKind::invalid, "a closing ']' is missing");
+    if (rest_.empty()) return fail(ErrorKind::invalid, msg::model::pattern_bracket_missing());
     const char byte = take_byte();
     return BracketItem{single_byte(byte), byte};
   }
@@ -202,7 +200,7 @@ class Pattern::Compiler {
       if (!last) return pass(last.error());
       const auto range = first->byte && last->byte ? byte_range(*first->byte, *last->byte) : ByteSet();
       if (range.none() || (rest_.starts_with('-') && !rest_.starts_with("-]")))
-        return fail(ErrorKind::invalid, "a range between '[' and ']' is not valid");
+        return fail(ErrorKind::invalid, msg::model::pattern_invalid_range());
       set |= range;
     } while (!take("]"));
     return consume(negated ? ~set : set);
@@ -226,9 +224,9 @@ class Pattern::Compiler {
     const bool is_range = take(",");
     const Count read{least.value_or(0), is_range ? number() : least};
     if (std::max(read.least, read.most.value_or(0)) > max_pattern_repetition)
-      return fail(ErrorKind::invalid, "a repetition count is greater than {}", max_pattern_repetition);
+      return fail(ErrorKind::invalid, msg::model::pattern_repetition_too_large(max_pattern_repetition));
     if (!take("}") || (!least && !is_range) || read.most.value_or(read.least) < read.least)
-      return fail(ErrorKind::invalid, "a repetition count is not valid; write it like {{2}} or {{2,5}}");
+      return fail(ErrorKind::invalid, msg::model::pattern_invalid_repetition());
     return read;
   }
 
@@ -262,7 +260,7 @@ class Pattern::Compiler {
 
 Result<Pattern> Pattern::compile(std::string_view text) {
   if (text.size() > max_pattern_bytes)
-    return fail(ErrorKind::invalid, "it is {} bytes long, and the limit is {}", text.size(), max_pattern_bytes);
+    return fail(ErrorKind::invalid, msg::model::pattern_too_long(text.size(), max_pattern_bytes));
   return Compiler(text).run();
 }
 

@@ -3,32 +3,31 @@
 
 #include <algorithm>
 
+#include "common/message/codes/model.hpp"
 #include "common/xml/chars.hpp"
 
 namespace relevo::model {
 namespace {
 
-Status check(std::string_view what, std::string_view text, std::size_t max_bytes) {
-  if (text.size() > max_bytes)
-    return fail(ErrorKind::invalid, "{} has {} bytes, more than the {} allowed", what, text.size(), max_bytes);
+Status check(const UserMessage& what, std::string_view text, std::size_t max_bytes) {
+  if (text.size() > max_bytes) return fail(ErrorKind::invalid, msg::model::text_too_long(what, text.size(), max_bytes));
   const auto bad = xml::first_bad_character(text);
   if (bad == std::string_view::npos) return {};
-  return fail(ErrorKind::invalid, "{} may not hold byte 0x{:02x} (at {}): it is a control character or no UTF-8", what,
-              static_cast<unsigned char>(text[bad]), bad);
+  return fail(ErrorKind::invalid,
+              msg::model::text_invalid_byte(what, fmt::format("0x{:02x}", static_cast<unsigned char>(text[bad])), bad));
 }
 
 }  // namespace
 
-Status check_name(std::string_view what, std::string_view name) {
-  if (name.empty()) return fail(ErrorKind::invalid, "{} is empty", what);
+Status check_name(const UserMessage& what, std::string_view name) {
+  if (name.empty()) return fail(ErrorKind::invalid, msg::model::text_empty(what));
   const auto control_char =
       std::find_if(name.begin(), name.end(), [](char c) { return c == '\n' || c == '\r' || c == '\t' || c == 0x7f; });
-  if (control_char != name.end())
-    return fail(ErrorKind::invalid, "{} may not hold tabs, line breaks or other control characters", what);
+  if (control_char != name.end()) return fail(ErrorKind::invalid, msg::model::text_control_character(what));
   return check(what, name, max_name_bytes);
 }
 
-Status check_value(std::string_view what, std::string_view value) { return check(what, value, max_value_bytes); }
+Status check_value(const UserMessage& what, std::string_view value) { return check(what, value, max_value_bytes); }
 
 std::string replace_invalid_bytes(std::string text) {
   std::size_t from = 0;

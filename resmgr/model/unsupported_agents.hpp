@@ -2,17 +2,18 @@
 // resources and `relevo migrate check` share this list.
 #pragma once
 
-#include <string>
 #include <string_view>
+
+#include "common/message/message.hpp"
 
 namespace relevo::model {
 
-/// Returns why no resource with this agent can work, or an empty string. `provider` is empty except for class `ocf`.
-[[nodiscard]] std::string why_agent_is_unsupported(std::string_view klass, std::string_view provider,
+/// Returns why no resource with this agent can work, or an empty message. `provider` is empty except for class `ocf`.
+[[nodiscard]] UserMessage why_agent_is_unsupported(std::string_view klass, std::string_view provider,
                                                    std::string_view type);
 
-/// Returns why a resource with this instance attribute cannot work, or an empty string.
-[[nodiscard]] std::string why_parameter_is_unsupported(std::string_view type, std::string_view name,
+/// Returns why a resource with this instance attribute cannot work, or an empty message.
+[[nodiscard]] UserMessage why_parameter_is_unsupported(std::string_view type, std::string_view name,
                                                        std::string_view value);
 
 /// Returns whether the value is the placeholder that Pacemaker's `cibsecret` leaves in the CIB.

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/rules.hpp"
 
 namespace relevo::rules {
 namespace {
@@ -140,7 +141,7 @@ year_month_day civil(std::int64_t day) { return year_month_day(sys_days(days(day
 
 Result<WallTime> parse_date(std::string_view text, std::chrono::seconds utc_offset) {
   if (const auto date = read(trim(text), utc_offset)) return *date;
-  return fail(ErrorKind::invalid, "'{}' is not a valid date; write it as 2026-11-21 or 2026-11-21T12:30:00Z", text);
+  return fail(ErrorKind::invalid, msg::rules::invalid_date(text));
 }
 
 Calendar calendar(WallTime at, std::chrono::seconds utc_offset) {

@@ -4,6 +4,7 @@
 #include <array>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/rules.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/rules/compare.hpp"
 #include "resmgr/rules/date.hpp"
@@ -11,7 +12,9 @@
 namespace relevo::rules {
 namespace {
 
-tl::unexpected<Error> at(const pugi::xml_node& node, Error error) { return in_context(std::move(error), xml::path_of(node)); }
+tl::unexpected<Error> at(const pugi::xml_node& node, const Error& error) {
+  return in_context(error, xml::path_of(node));
+}
 
 Result<std::optional<WallTime>> bound(const pugi::xml_node& node, const char* name, std::chrono::seconds utc_offset) {
   const auto text = xml::attribute(node, name);
@@ -32,7 +35,7 @@ Result<Span> read_span(const pugi::xml_node& node) {
     if (!text) continue;
     const auto number = parse_int(*text);
     if (!number || *number < 0 || *number > most)
-      return at(node, Error{fmt::format("{}=\"{}\" must be a whole number from 0 to {}", name, *text, most), ErrorKind::invalid});
+      return at(node, Error{msg::rules::invalid_duration_field(name, *text, most), ErrorKind::invalid});
     *value = *number;
   }
   return span;
@@ -84,8 +87,7 @@ Result<Answer> matches_spec(const pugi::xml_node& spec, std::chrono::seconds utc
     const auto text = xml::attribute(spec, name);
     if (!text) continue;
     const auto inside = in_range(*text, value);
-    if (!inside)
-      return at(spec, Error{fmt::format("{}=\"{}\" must be a number or a range such as 9-17", name, *text), ErrorKind::invalid});
+    if (!inside) return at(spec, Error{msg::rules::invalid_range(name, *text), ErrorKind::invalid});
     holds = holds && *inside;
   }
   return Answer{holds, next_boundary(spec, c, now)};
@@ -104,7 +106,7 @@ Result<Answer> evaluate_date(const pugi::xml_node& node, std::chrono::seconds ut
     return now > **start ? Answer{true, std::nullopt} : Answer{false, next(**start)};
   if (operation == "lt" && *end) return now < **end ? Answer{true, *end} : Answer{false, std::nullopt};
   if (operation == "in_range") return in_bounds(node, *start, *end, utc_offset, now);
-  return at(node, Error{fmt::format("operation '{}' needs another bound", operation), ErrorKind::invalid});
+  return at(node, Error{msg::rules::date_bound_missing(operation), ErrorKind::invalid});
 }
 
 }  // namespace relevo::rules

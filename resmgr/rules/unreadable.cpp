@@ -3,16 +3,15 @@
 
 #include <set>
 
-#include <fmt/format.h>
-
 #include "common/base/text.hpp"
+#include "common/message/codes/rules.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/rules/date_expression.hpp"
 
 namespace relevo::rules {
 namespace {
 
-using Sentences = std::vector<std::string>;
+using Messages = std::vector<UserMessage>;
 
 /// Rules that a circle is looked for in. Nobody writes a longer one, and who checks thousands of rules shall not wait for it.
 constexpr std::size_t most_followed = 1'000;
@@ -42,23 +41,25 @@ bool leads_to_itself(const pugi::xml_node& rule, const RuleIds& ids) {
   return false;
 }
 
-void look_at_reference(const pugi::xml_node& rule, const RuleIds& ids, Sentences& out) {
-  if (!referred(rule, ids)) out.push_back(fmt::format("{}: there is no rule with the id '{}'", xml::path_of(rule), xml::attribute_or(rule, "id-ref")));
-  if (leads_to_itself(rule, ids)) out.push_back(fmt::format("{}: rules refer to each other in a circle", xml::path_of(rule)));
+void look_at_reference(const pugi::xml_node& rule, const RuleIds& ids, Messages& out) {
+  if (!referred(rule, ids))
+    out.push_back(msg::rules::reference_not_found(xml::path_of(rule), xml::attribute_or(rule, "id-ref")));
+  if (leads_to_itself(rule, ids)) out.push_back(msg::rules::circular_reference(xml::path_of(rule)));
 }
 
-void look_at(const pugi::xml_node& part, const RuleIds& ids, Sentences& out) {
+void look_at(const pugi::xml_node& part, const RuleIds& ids, Messages& out) {
   const std::string_view name = part.name();
   if (name == "date_expression") {
     // A date that can be read at one time can be read at any
-    if (const auto answer = evaluate_date(part, {}, {}); !answer) out.push_back(answer.error().message);
+    if (const auto answer = evaluate_date(part, {}, {}); !answer) out.push_back(answer.error().reason);
   } else if (name == "op_expression") {
     const auto interval = xml::attribute(part, "interval");
-    if (interval && !parse_duration(*interval)) out.push_back(fmt::format("{}: interval=\"{}\" is not a duration such as 10s", xml::path_of(part), *interval));
+    if (interval && !parse_duration(*interval))
+      out.push_back(msg::rules::invalid_interval(xml::path_of(part), *interval));
   } else if (name == "rule") {
-    for (auto& sentence : unreadable(part, ids)) out.push_back(std::move(sentence));
+    for (auto& message : unreadable(part, ids)) out.push_back(std::move(message));
   } else if (name != "expression" && name != "rsc_expression") {
-    out.push_back(fmt::format("{}: <{}> is no part of a rule", xml::path_of(part), name));
+    out.push_back(msg::rules::element_not_allowed(xml::path_of(part), name));
   }
 }
 
@@ -80,8 +81,8 @@ pugi::xml_node RuleIds::find(std::string_view id) const {
   return found == rules_.end() ? pugi::xml_node() : found->second;
 }
 
-Sentences unreadable(const pugi::xml_node& rule, const RuleIds& ids) {
-  Sentences out;
+Messages unreadable(const pugi::xml_node& rule, const RuleIds& ids) {
+  Messages out;
   if (xml::attribute(rule, "id-ref")) look_at_reference(rule, ids, out);
   for (auto part = xml::first_element(rule); part; part = xml::next_element(part)) look_at(part, ids, out);
   return out;

@@ -8,6 +8,7 @@
 #include <optional>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/io.hpp"
 
 namespace relevo::io {
 namespace {
@@ -17,12 +18,12 @@ namespace http = boost::beast::http;
 /// Checks the size limits and rejects folded header lines, which Beast would silently join.
 std::optional<HttpRefusal> check_text(std::string_view head, const HttpLimits& limits) {
   if (head.find("\r\n ") != std::string_view::npos || head.find("\r\n\t") != std::string_view::npos)
-    return HttpRefusal{400, "folded headers"};
+    return HttpRefusal{400, msg::io::http_folded_headers()};
   const auto line = head.find('\r');
-  if (line > limits.line) return HttpRefusal{414, "the address is too long"};
-  if (head.size() - line > limits.headers) return HttpRefusal{431, "the headers are too long"};
+  if (line > limits.line) return HttpRefusal{414, msg::io::http_url_too_long()};
+  if (head.size() - line > limits.headers) return HttpRefusal{431, msg::io::http_headers_too_long()};
   if (static_cast<std::size_t>(std::count(head.begin(), head.end(), '\n')) > limits.header_count + 2)
-    return HttpRefusal{431, "too many headers"};
+    return HttpRefusal{431, msg::io::http_too_many_headers()};
   return std::nullopt;
 }
 
@@ -46,12 +47,13 @@ std::optional<HttpRefusal> take_headers(const http::fields& fields, HttpRequest&
     else if (!must_be_single(name))
       same->second += ", " + value;  // RFC 9110, section 5.3
     else
-      return HttpRefusal{400, "a header stands twice"};
+      return HttpRefusal{400, msg::io::http_duplicate_header()};
   }
-  if (fields.count(http::field::transfer_encoding) != 0) return HttpRefusal{411, "a request says its length"};
-  if (fields.count(http::field::content_encoding) != 0) return HttpRefusal{400, "compressed requests are not read"};
+  if (fields.count(http::field::transfer_encoding) != 0) return HttpRefusal{411, msg::io::http_length_required()};
+  if (fields.count(http::field::content_encoding) != 0)
+    return HttpRefusal{400, msg::io::http_compression_unsupported()};
   if (to_lower(request.header("content-type")).starts_with("multipart/"))
-    return HttpRefusal{400, "requests in several parts are not read"};
+    return HttpRefusal{400, msg::io::http_multipart_unsupported()};
   return std::nullopt;
 }
 
@@ -65,7 +67,7 @@ std::variant<HttpHead, HttpRefusal> read_head(std::string_view head, const HttpL
   parser.skip(true);
   boost::system::error_code error;
   parser.put(boost::asio::buffer(head.data(), head.size()), error);
-  if (error || !parser.is_header_done()) return HttpRefusal{400, "this is no HTTP"};
+  if (error || !parser.is_header_done()) return HttpRefusal{400, msg::io::http_malformed()};
   const auto& message = parser.get();
   HttpHead out;
   out.request.method = std::string(message.method_string());
@@ -75,7 +77,7 @@ std::variant<HttpHead, HttpRefusal> read_head(std::string_view head, const HttpL
   out.expects_continue = to_lower(out.request.header("expect")) == "100-continue";
   if (const auto length = out.request.header("content-length"); !length.empty()) {
     const auto number = parse_uint(length);
-    if (!number) return HttpRefusal{400, "no length"};
+    if (!number) return HttpRefusal{400, msg::io::http_invalid_length()};
     out.length = *number;
   }
   return out;

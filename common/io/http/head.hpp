@@ -19,7 +19,7 @@ struct HttpHead {
 /// The status code and the reason with which a request is rejected.
 struct HttpRefusal {
   unsigned status = 400;
-  const char* why = "";
+  UserMessage why;
 };
 
 /// Parses `head`, which must include the empty line at its end.

@@ -13,6 +13,7 @@
 
 #include "common/io/http/head.hpp"
 #include "common/io/tls/web.hpp"
+#include "common/message/codes/io.hpp"
 
 namespace relevo::io {
 namespace asio = boost::asio;
@@ -125,7 +126,7 @@ class Session : public std::enable_shared_from_this<Session> {
       if (end == std::string::npos) {
         if (is_idle_) set_timeout(service_->limits.head_time);
         is_idle_ = false;
-        if (is_buffer_full()) refuse({431, "the headers are too long"});
+        if (is_buffer_full()) refuse({431, msg::io::http_headers_too_long()});
         return;
       }
       if (const auto refusal = take_head(in_.substr(0, end + head_end.size()))) return refuse(*refusal);
@@ -151,7 +152,7 @@ class Session : public std::enable_shared_from_this<Session> {
     const auto max_body = service_->limits.body_limit_for
                               ? std::min(service_->limits.body_limit_for(found.request), service_->limits.body)
                               : service_->limits.body;
-    if (found.length > max_body) return HttpRefusal{413, "the request is too long"};
+    if (found.length > max_body) return HttpRefusal{413, msg::io::http_body_too_large()};
     is_head_ = found.request.method == "HEAD";
     is_last_request_ = found.close_connection;
     length_ = static_cast<std::size_t>(found.length);
@@ -224,7 +225,7 @@ struct HttpExchange::Impl {
     if (begun)
       locked->end();
     else
-      locked->refuse({500, "this host cannot answer that now"});
+      locked->refuse({500, msg::io::http_no_response()});
   }
 };
 

@@ -14,6 +14,7 @@
 #include <string_view>
 
 #include "common/base/address.hpp"
+#include "common/message/codes/io.hpp"
 
 namespace relevo::io {
 namespace {
@@ -65,7 +66,7 @@ Result<Certificate> make_certificate(const std::vector<std::string>& names, int 
   const X509Certificate created(X509_new());
   std::uint32_t number = 0;
   if (!key || !created || RAND_bytes(reinterpret_cast<unsigned char*>(&number), sizeof number) != 1)
-    return fail("TLS: no key could be made");
+    return fail(msg::io::generate_key_failed());
   auto* c = created.get();
   auto* subject = X509_get_subject_name(c);
   const auto* name = reinterpret_cast<const unsigned char*>(own_subject);
@@ -80,7 +81,7 @@ Result<Certificate> make_certificate(const std::vector<std::string>& names, int 
   const Bio certificate_text(BIO_new(BIO_s_mem())), key_text(BIO_new(BIO_s_mem()));
   if (!good || PEM_write_bio_X509(certificate_text.get(), c) != 1 ||
       PEM_write_bio_PKCS8PrivateKey(key_text.get(), key.get(), nullptr, nullptr, 0, nullptr, nullptr) != 1)
-    return fail("TLS: no certificate could be made");
+    return fail(msg::io::generate_certificate_failed());
   return Certificate{bio_text(certificate_text.get()), bio_text(key_text.get())};
 }
 
@@ -89,7 +90,7 @@ Result<CertificateInfo> read_certificate(const std::string& certificate) {
   const X509Certificate read(text ? PEM_read_bio_X509(text.get(), nullptr, nullptr, nullptr) : nullptr);
   tm end{};
   if (!read || ASN1_TIME_to_tm(X509_get0_notAfter(read.get()), &end) != 1)
-    return fail(ErrorKind::invalid, "this is no certificate");
+    return fail(ErrorKind::invalid, msg::io::invalid_certificate());
   const auto* subject = X509_get_subject_name(read.get());
   std::array<char, 64> name{};
   const bool is_ours = X509_NAME_entry_count(subject) == 1 &&

@@ -13,6 +13,7 @@
 #include "common/io/sockaddr.hpp"
 #include "common/io/tls/tls_context.hpp"
 #include "common/io/tls/tls_impl.hpp"
+#include "common/message/codes/io.hpp"
 
 namespace relevo::io {
 namespace asio = boost::asio;
@@ -42,7 +43,7 @@ struct TlsConnection::Impl : std::enable_shared_from_this<TlsConnection::Impl> {
   Address remote;
   bool ready = false, dead = false, closing = false, writing = false, reading_frame = false;
 
-  void fail_with(const std::string& reason) {
+  void fail_with(const UserMessage& reason) {
     if (dead) return;
     shut();
     const auto told = std::move(handlers.on_closed);
@@ -55,14 +56,14 @@ struct TlsConnection::Impl : std::enable_shared_from_this<TlsConnection::Impl> {
     Code ignored;
     stream.next_layer().close(ignored);
   }
-  void limit_time(Duration time, const char* what) {
-    timer.after(time, [weak = weak_from_this(), what] {
-      if (const auto self = weak.lock()) self->fail_with(what);
+  void limit_time(Duration time, const UserMessage& reason) {
+    timer.after(time, [weak = weak_from_this(), reason] {
+      if (const auto self = weak.lock()) self->fail_with(reason);
     });
   }
 
   void begin() {
-    limit_time(limits.handshake, "the handshake took too long");
+    limit_time(limits.handshake, msg::io::tls_handshake_timeout());
     if (server) return handshake();
     if (const auto address = parse_ip(host, port)) return connect({*address});
     auto found = std::make_shared<std::vector<Address>>();
@@ -74,7 +75,7 @@ struct TlsConnection::Impl : std::enable_shared_from_this<TlsConnection::Impl> {
         [weak = weak_from_this(), found] {
           const auto self = weak.lock();
           if (!self || self->dead) return;
-          if (found->empty()) return self->fail_with(fmt::format("no address for '{}'", self->host));
+          if (found->empty()) return self->fail_with(msg::io::resolve_failed(self->host));
           self->connect(*found);
         },
         Loop::Helping::names);
@@ -100,7 +101,7 @@ struct TlsConnection::Impl : std::enable_shared_from_this<TlsConnection::Impl> {
     stream.next_layer().async_connect(to_endpoint(to), [self = shared_from_this(), rest = std::move(addresses)](const Code& error) {
       if (self->dead) return;
       if (error && !rest.empty()) return self->connect(rest);
-      if (error) return self->fail_with(error.message());
+      if (error) return self->fail_with(verbatim(error.message()));
       self->handshake();
     });
   }
@@ -115,18 +116,18 @@ struct TlsConnection::Impl : std::enable_shared_from_this<TlsConnection::Impl> {
   }
   void on_handshake(const Code& error) {
     if (dead) return;
-    if (error) return fail_with("no TLS: " + error.message());
+    if (error) return fail_with(msg::io::tls_handshake_failed(error.message()));
     const bool speaks_frames = chosen_protocol(stream.native_handle()) == frames_protocol;
     if (server && door && !speaks_frames) {
       timer.cancel();
       door->serve(loop, {std::move(stream), context, remote, std::move(place)});
-      return fail_with("");
+      return fail_with({});
     }
-    if (limits.only_relevo && !speaks_frames) return fail_with("no relevo-hostd answers there");
+    if (limits.only_relevo && !speaks_frames) return fail_with(msg::io::tls_peer_not_relevo());
     TlsBinding binding{};
     constexpr char label[] = "EXPORTER-relevo-binding";
     if (SSL_export_keying_material(stream.native_handle(), binding.data(), binding.size(), label, sizeof label - 1, nullptr, 0, 0) != 1)
-      return fail_with("no TLS: nothing to bind to");
+      return fail_with(msg::io::tls_export_failed());
     timer.cancel();
     ready = true;
     read();
@@ -137,7 +138,8 @@ struct TlsConnection::Impl : std::enable_shared_from_this<TlsConnection::Impl> {
   void read() {
     stream.async_read_some(asio::buffer(chunk), [self = shared_from_this()](const Code& error, std::size_t n) {
       if (self->dead) return;
-      if (error) return self->fail_with(error == asio::error::eof ? "the other end closed it" : error.message());
+      if (error)
+        return self->fail_with(error == asio::error::eof ? msg::io::tls_closed_by_peer() : verbatim(error.message()));
       self->on_bytes(BytesView(self->chunk).first(n));
       if (!self->dead) self->read();
     });
@@ -148,7 +150,7 @@ struct TlsConnection::Impl : std::enable_shared_from_this<TlsConnection::Impl> {
     while (!dead && !closing && in.size() - used >= 4) {
       Reader head(BytesView(in).subspan(used, 4));
       const std::size_t size = head.u32();
-      if (size > limits.max_frame) return fail_with("a frame is too long");
+      if (size > limits.max_frame) return fail_with(msg::io::tls_message_too_large());
       if (in.size() - used - 4 < size) break;
       // A copy: the handler may end this connection.
       const Bytes frame(in.begin() + static_cast<std::ptrdiff_t>(used + 4), in.begin() + static_cast<std::ptrdiff_t>(used + 4 + size));
@@ -163,7 +165,7 @@ struct TlsConnection::Impl : std::enable_shared_from_this<TlsConnection::Impl> {
     if (used != 0 || in.empty()) reading_frame = false, timer.cancel();
     if (!in.empty() && !reading_frame) {
       reading_frame = true;
-      limit_time(limits.frame, "a frame took too long");
+      limit_time(limits.frame, msg::io::tls_message_timeout());
     }
   }
 
@@ -176,7 +178,7 @@ struct TlsConnection::Impl : std::enable_shared_from_this<TlsConnection::Impl> {
     if (queued > limits.max_queued) {
       // Not from inside the caller's step.
       return loop.post([weak = weak_from_this()] {
-        if (const auto self = weak.lock()) self->fail_with("it does not read what is sent to it");
+        if (const auto self = weak.lock()) self->fail_with(msg::io::tls_peer_not_reading());
       });
     }
     write();
@@ -191,7 +193,7 @@ struct TlsConnection::Impl : std::enable_shared_from_this<TlsConnection::Impl> {
     asio::async_write(stream, asio::buffer(out.front()), [self = shared_from_this()](const Code& error, std::size_t) {
       self->writing = false;
       if (self->dead) return;
-      if (error) return self->fail_with(error.message());
+      if (error) return self->fail_with(verbatim(error.message()));
       self->queued -= self->out.front().size();
       self->out.pop_front();
       self->write();
@@ -217,7 +219,7 @@ void TlsConnection::close() {
   impl_->handlers = {};
   impl_->closing = true;
   if (!impl_->ready) return impl_->shut();
-  impl_->limit_time(impl_->limits.handshake, "");
+  impl_->limit_time(impl_->limits.handshake, {});
   impl_->write();
 }
 Address TlsConnection::peer() const { return impl_->remote; }

@@ -6,6 +6,8 @@
 
 #include <boost/asio/buffer.hpp>
 
+#include "common/message/codes/io.hpp"
+
 namespace relevo::io {
 namespace ssl = boost::asio::ssl;
 namespace {
@@ -32,11 +34,11 @@ Status use_certificate(ssl::context& context, const Certificate& certificate) {
   boost::system::error_code error;
   context.use_certificate_chain(boost::asio::buffer(certificate.certificate), error);
   if (!error) context.use_private_key(boost::asio::buffer(certificate.key), ssl::context::pem, error);
-  if (error) return fail("the certificate cannot be used: {}", error.message());
+  if (error) return fail(msg::io::certificate_unusable(error.message()));
   // OpenSSL compares a key only with a certificate of the same type, so it accepts an RSA key for an EC certificate.
   if (SSL_CTX_check_private_key(context.native_handle()) != 1) {
     ERR_clear_error();
-    return fail("the certificate cannot be used: the key does not match the certificate");
+    return fail(msg::io::certificate_key_mismatch());
   }
   return {};
 }
@@ -50,7 +52,7 @@ Status try_handshake(ssl::context& context) {
   const Connection client(SSL_new((*client_context)->native_handle()), SSL_free);
   BIO *server_end = nullptr, *client_end = nullptr;
   if (!server || !client || BIO_new_bio_pair(&server_end, 0, &client_end, 0) != 1)
-    return fail("TLS: OpenSSL cannot start");
+    return fail(msg::io::openssl_init_failed());
   SSL_set_bio(server.get(), server_end, server_end);
   SSL_set_bio(client.get(), client_end, client_end);
   constexpr int max_rounds = 16;  // a long chain needs several, because the buffers are small
@@ -60,7 +62,7 @@ Status try_handshake(ssl::context& context) {
     is_done = SSL_accept(server.get()) == 1 && is_connected;
   }
   ERR_clear_error();
-  return is_done ? Status{} : fail("the certificate cannot be used: a TLS 1.3 handshake with it fails");
+  return is_done ? Status{} : fail(msg::io::certificate_handshake_failed());
 }
 
 }  // namespace
@@ -78,7 +80,7 @@ std::string_view chosen_protocol(const SSL* connection) {
 
 Result<std::shared_ptr<ssl::context>> make_tls_context(bool server, const Certificate* server_cert) {
   auto* raw = SSL_CTX_new(server ? TLS_server_method() : TLS_client_method());
-  if (raw == nullptr) return fail("TLS: OpenSSL cannot start");
+  if (raw == nullptr) return fail(msg::io::openssl_init_failed());
   auto context = std::make_shared<ssl::context>(raw);
   SSL_CTX_set_min_proto_version(raw, TLS1_3_VERSION);
   SSL_CTX_set_max_proto_version(raw, TLS1_3_VERSION);

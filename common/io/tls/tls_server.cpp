@@ -5,6 +5,7 @@
 
 #include "common/io/tls/tls_context.hpp"
 #include "common/io/tls/tls_impl.hpp"
+#include "common/message/codes/io.hpp"
 
 namespace relevo::io {
 using tcp = boost::asio::ip::tcp;
@@ -117,7 +118,7 @@ Result<std::unique_ptr<TlsServer>> TlsServer::listen(Loop& loop, const Address& 
   } else {
     error = open(to_endpoint(local), false);
   }
-  if (error) return fail("cannot listen on port {}: {}", local.port, error.message());
+  if (error) return fail(msg::io::listen_failed(local.port, error.message()));
   impl.accept();
   return server;
 }

@@ -12,7 +12,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   const std::string text(reinterpret_cast<const char*>(data), size);
   const auto read = read_head(text + "\r\n\r\n", {});
   if (const auto* refusal = std::get_if<HttpRefusal>(&read)) {
-    if (refusal->status < 400 || refusal->status > 499 || *refusal->why == '\0') std::abort();
+    if (refusal->status < 400 || refusal->status > 499 || refusal->why.empty()) std::abort();
     return 0;
   }
   const auto& head = std::get<HttpHead>(read);

@@ -43,8 +43,9 @@ TEST_CASE("config: the tutorial's file is read as it stands", "[config]") {
 TEST_CASE("config: transport udp is accepted and a note says that relevo encrypts always", "[config]") {
   const auto config = parse_cluster_config(tutorial, "cluster.conf");
   REQUIRE(config);
-  const auto said = std::any_of(config->notes.begin(), config->notes.end(),
-                                [](const Note& n) { return n.text.find("always encrypted") != std::string::npos; });
+  const auto said = std::any_of(config->notes.begin(), config->notes.end(), [](const Note& n) {
+    return n.message.text().find("always encrypted") != std::string::npos;
+  });
   CHECK(said);
 }
 
@@ -78,8 +79,10 @@ TEST_CASE("config: one note names the nodes that have an IP address for want of 
   REQUIRE(config);
   CHECK(config->nodes[0].name == "10.0.0.1");
   REQUIRE(config->notes.size() == 1);
-  CHECK(config->notes[0] == Note{Level::warning, "f: nodes without a name are called by their address here (node 2: 10.0.0.2, node 1: 10.0.0.1); "
-                                                 "Pacemaker called them by their host names: write a line 'name: HOSTNAME' into the section of each"});
+  CHECK(config->notes[0].level == Level::warning);
+  CHECK(config->notes[0].message.text() ==
+        "f: nodes without a name are called by their address here (node 2: 10.0.0.2, node 1: 10.0.0.1); "
+        "Pacemaker called them by their host names: write a line 'name: HOSTNAME' into the section of each");
 }
 
 TEST_CASE("config: a gap in the link numbers is refused with what to write instead", "[config]") {

@@ -33,7 +33,7 @@ std::string refusal(const std::string& text) {
 std::string warnings(const config::ClusterConfig& config) {
   std::string out;
   for (const auto& note : config.notes)
-    if (note.level >= Level::warning) out += note.text + "\n";
+    if (note.level >= Level::warning) out += note.message.text() + "\n";
   return out;
 }
 
@@ -160,7 +160,8 @@ TEST_CASE("field: a long token says how long a silent node may still be alive", 
   CHECK(t.token_retransmit == 400ms);
   CHECK(t.hold == 3s);
   CHECK_FALSE(t.ask_hosts);
-  CHECK_THAT(parse("token: 30000\n", 2)->notes.front().text, Catch::Contains("counts as dead after 27000 ms"));
+  CHECK_THAT(parse("token: 30000\n", 2)->notes.front().message.text(),
+             Catch::Contains("counts as dead after 27000 ms"));
   const auto own = totem_of("token: 30000\nlink_timeout: 400\n", 2);
   CHECK(own.link_timeout == 400ms);
   CHECK(own.failure_grace.total == 30s);

@@ -52,7 +52,8 @@ TEST_CASE("options: what is refused or has no effect says why", "[config]") {
     CHECK((row.use == config::Use::used || !row.why.empty()));
   }
   CHECK_THAT(error_of("key: secret\n", 2), Catch::Contains("keyfile"));
-  CHECK_THAT(parse("interface {\nknet_transport: sctp\n}\n", 2)->notes.front().text, Catch::Contains("links are UDP"));
+  CHECK_THAT(parse("interface {\nknet_transport: sctp\n}\n", 2)->notes.front().message.text(),
+             Catch::Contains("links are UDP"));
   CHECK_THAT(error_of("", 2, 1, "resources {\nwatchdog_device: /dev/watchdog\n}\n"), Catch::Contains("no watchdog"));
   CHECK_THAT(error_of("", 2, 1, "resources {\nsystem {\nmemory_used {\nmax: 80\n}\n}\n}\n"), Catch::Contains("watches no resources"));
 }
@@ -73,8 +74,11 @@ TEST_CASE("options: what only Corosync 1 used is taken unread, with a note", "[c
   INFO((config ? std::string{} : config.error().message));
   REQUIRE(config);
   REQUIRE(config->notes.size() == 6);
-  CHECK(config->notes[0].text == "cluster.conf: line 17: 'compatibility' has no effect: only Corosync 1 used it");
-  CHECK(config->notes[2] == Note{Level::info, "cluster.conf: line 21: section 'service' has no effect: only Corosync 1 used it"});
+  CHECK(config->notes[0].message.text() ==
+        "cluster.conf: line 17: 'compatibility' has no effect: only Corosync 1 used it");
+  CHECK(config->notes[2].level == Level::info);
+  CHECK(config->notes[2].message.text() ==
+        "cluster.conf: line 21: section 'service' has no effect: only Corosync 1 used it");
   CHECK(config->raw.at("compatibility") == "whitetank");
 }
 

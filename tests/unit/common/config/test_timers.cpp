@@ -96,7 +96,7 @@ TEST_CASE("links: ping options that leave no room for a lost packet are mended, 
   CHECK(config->totem.links[0].heartbeat == 200ms);
   CHECK(config->totem.links[0].timeout == 800ms);
   REQUIRE_FALSE(config->notes.empty());
-  CHECK_THAT(config->notes.back().text, Catch::Contains("link 0"));
+  CHECK_THAT(config->notes.back().message.text(), Catch::Contains("link 0"));
   const auto interval = totem_of("interface {\nlinknumber: 0\nknet_ping_interval: 400\n}\n", 2);
   CHECK(interval.links[0].timeout == 1600ms);
 }
@@ -131,7 +131,7 @@ TEST_CASE("timers: a short token of an old corosync.conf makes the links' times 
   }
   const auto notes = parse("token: 250\n", 2)->notes;
   REQUIRE(notes.size() == 1);
-  CHECK_THAT(notes[0].text, Catch::Contains("link_timeout is 200 ms and heartbeats go every 100 ms"));
+  CHECK_THAT(notes[0].message.text(), Catch::Contains("link_timeout is 200 ms and heartbeats go every 100 ms"));
   CHECK(parse("token: 1000\n", 2)->notes.empty());
   CHECK(totem_of("token: 2000\nprofile: wan\n", 2).heartbeat == 300ms);
   CHECK_THAT(error_of("token: 140\nheartbeat_interval: 60\n", 2), Catch::Contains("shorter than two heartbeats"));

@@ -66,7 +66,7 @@ TEST_CASE("child: a program that cannot be run is told apart from one that faile
   spec.program = "/nonexistent/agent";
   const auto missing = run(spec);
   CHECK_FALSE(missing.started);
-  CHECK(missing.error.find("/nonexistent/agent") != std::string::npos);
+  CHECK(missing.error.text().find("/nonexistent/agent") != std::string::npos);
   const Scratch dir;
   REQUIRE(io::write_file_durably(dir / "agent", "#!/bin/sh\n", 0644));
   spec.program = dir / "agent";
@@ -186,5 +186,5 @@ TEST_CASE("run_and_wait: the time-out kills, a missing program is an error", "[i
   CHECK(result.signal == SIGKILL);
   CHECK(result.run_time < 3s);
   spec.program = "/nonexistent/tool";
-  CHECK(io::run_and_wait(spec).error.find("/nonexistent/tool") != std::string::npos);
+  CHECK(io::run_and_wait(spec).error.text().find("/nonexistent/tool") != std::string::npos);
 }

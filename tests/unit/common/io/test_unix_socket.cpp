@@ -20,8 +20,9 @@ struct Server {
   explicit Server(io::Loop& loop, const std::string& path) {
     auto made = io::UnixServer::listen(loop, path, 0660, [this](std::unique_ptr<io::Connection> c) {
       clients.push_back(std::move(c));
-      clients.back()->start([this](const io::Frame& f) { frames.emplace_back(f.type, std::string(as_text(f.payload))); },
-                            [this](const std::string& why) { closed.push_back(why); });
+      clients.back()->start(
+          [this](const io::Frame& f) { frames.emplace_back(f.type, std::string(as_text(f.payload))); },
+          [this](const UserMessage& why) { closed.push_back(why.text()); });
     });
     REQUIRE(made);
     server = std::move(*made);
@@ -55,7 +56,7 @@ TEST_CASE("unix socket: frames of every size arrive whole and in order, both way
   auto client = io::connect_unix(loop, dir / "s");
   REQUIRE(client);
   std::vector<std::size_t> answers;
-  (*client)->start([&](const io::Frame& f) { answers.push_back(f.payload.size()); }, [](const std::string&) {});
+  (*client)->start([&](const io::Frame& f) { answers.push_back(f.payload.size()); }, [](const UserMessage&) {});
   const std::vector<std::size_t> sizes = {0, 1, 65529, 65530, 65531, 65536, 1U << 20, 5U << 20, 3, 200'000};
   for (std::size_t i = 0; i < sizes.size(); ++i) {
     (*client)->send(static_cast<std::uint16_t>(i + 1000), as_bytes(std::string(sizes[i], static_cast<char>('a' + i))));
@@ -132,7 +133,7 @@ TEST_CASE("unix socket: what the other side said before it closed is read, altho
     REQUIRE(run_until(loop, [&] { return ended; }));
     std::vector<std::string> seen;
     (*client)->start([&](const io::Frame& f) { seen.emplace_back(as_text(f.payload).substr(0, 7)); },
-                     [&](const std::string& why) { seen.push_back(why); });
+                     [&](const UserMessage& why) { seen.push_back(why.text()); });
     for (int i = 0; i < 3; ++i) (*client)->send(7, Bytes(size));
     CHECK(run_until(loop, [&] { return seen.size() == 3; }));
     CHECK(seen == std::vector<std::string>{"xxxxxxx", "not you", "closed by the other side"});
@@ -150,7 +151,7 @@ TEST_CASE("unix socket: who does not read now is told at once that writing fails
   REQUIRE(run_until(loop, [&] { return ended; }));
   std::string closed;
   (*client)->pause_reading(true);
-  (*client)->start([](const io::Frame&) {}, [&](const std::string& why) { closed = why; });
+  (*client)->start([](const io::Frame&) {}, [&](const UserMessage& why) { closed = why.text(); });
   (*client)->send(7, {});
   CHECK(run_until(loop, [&] { return !closed.empty(); }));
   CHECK(closed == "Broken pipe");
@@ -179,7 +180,7 @@ TEST_CASE("unix socket: while reading is paused the sender's queue grows, afterw
   Server server(loop, dir / "s");
   auto client = io::connect_unix(loop, dir / "s");
   REQUIRE(client);
-  (*client)->start([](const io::Frame&) {}, [](const std::string&) {});
+  (*client)->start([](const io::Frame&) {}, [](const UserMessage&) {});
   REQUIRE(run_until(loop, [&] { return server.clients.size() == 1; }));
   server.clients[0]->pause_reading(true);
   for (int i = 0; i < 40; ++i) (*client)->send(static_cast<std::uint16_t>(i), Bytes(100'000));
@@ -201,7 +202,7 @@ TEST_CASE("unix socket: close sends what is queued first and calls nobody", "[io
   auto client = io::connect_unix(loop, dir / "s");
   REQUIRE(client);
   bool told = false;
-  (*client)->start([](const io::Frame&) {}, [&](const std::string&) { told = true; });
+  (*client)->start([](const io::Frame&) {}, [&](const UserMessage&) { told = true; });
   (*client)->send(1, Bytes(4U << 20, 'z'));
   (*client)->close();
   client->reset();
@@ -224,14 +225,14 @@ TEST_CASE("unix socket: handlers may destroy the connection", "[io]") {
           ++frames;
           connection.reset();
         },
-        [&](const std::string&) { frames += 100; });
+        [&](const UserMessage&) { frames += 100; });
   });
   auto client = io::connect_unix(loop, dir / "s");
   REQUIRE(client);
   std::string reason;
   (*client)->start([](const io::Frame&) {},
-                   [&](const std::string& why) {
-                     reason = why;
+                   [&](const UserMessage& why) {
+                     reason = why.text();
                      client->reset();
                    });
   (*client)->send(1, {});
@@ -276,7 +277,7 @@ TEST_CASE("unix socket: a path longer than the kernel's 107 bytes works", "[io]"
   Server server(loop, folder + "/s");
   const auto client = io::connect_unix(loop, folder + "/s");
   REQUIRE(client);
-  (*client)->start([](const io::Frame&) {}, [](const std::string&) {});
+  (*client)->start([](const io::Frame&) {}, [](const UserMessage&) {});
   (*client)->send(3, as_bytes("hello"));
   CHECK(run_until(loop, [&] { return server.frames.size() == 1; }));
 }
@@ -301,7 +302,7 @@ TEST_CASE("unix socket: who connects without end, or asks for much with short fr
     if (++taken == 1) loop.post([&] { taken_before_others = taken; });
     for (const auto until = loop.now() + 2ms; loop.now() < until;) continue;
   };
-  connections[0]->start(work, [](const std::string&) {});
+  connections[0]->start(work, [](const UserMessage&) {});
   for (int i = 0; i < 5; ++i) write_raw(clients[0], {0, 0, 0, 0, 1, 0});
   REQUIRE(run_until(loop, [&] { return taken == 5; }));  // also those that were read together with the first
   CHECK(taken_before_others == 1);
@@ -314,10 +315,12 @@ TEST_CASE("unix socket: frames left over from a turn come when reading goes on, 
   const auto fd = raw_client(dir / "s");
   REQUIRE(run_until(loop, [&] { return server.clients.size() == 1; }));
   std::size_t taken = 0;
-  server.clients[0]->start([&](const io::Frame&) {
-    for (const auto until = loop.now() + 2ms; loop.now() < until;) continue;
-    if (++taken == 2) server.clients[0]->pause_reading(true);
-  }, [](const std::string&) {});
+  server.clients[0]->start(
+      [&](const io::Frame&) {
+        for (const auto until = loop.now() + 2ms; loop.now() < until;) continue;
+        if (++taken == 2) server.clients[0]->pause_reading(true);
+      },
+      [](const UserMessage&) {});
   for (int i = 0; i < 4; ++i) write_raw(fd, {0, 0, 0, 0, 1, 0});
   run_until(loop, [] { return false; }, 30ms);
   CHECK(taken == 2);
@@ -333,7 +336,7 @@ TEST_CASE("unix socket: a frame longer than this server takes ends the connectio
   auto server = io::UnixServer::listen(loop, dir / "s", 0660, [&](std::unique_ptr<io::Connection> c) {
     connection = std::move(c);
     connection->limit_frames(1000);
-    connection->start([](const io::Frame&) {}, [&](const std::string& why) { closed = why; });
+    connection->start([](const io::Frame&) {}, [&](const UserMessage& why) { closed = why.text(); });
   });
   REQUIRE(server);
   const auto fd = raw_client(dir / "s");
@@ -373,7 +376,7 @@ TEST_CASE("unix socket: a descriptor comes with its frame, once", "[io]") {
           came.push_back(fd.valid());
           if (fd.valid()) got = std::move(fd);
         },
-        [](const std::string&) {});
+        [](const UserMessage&) {});
   });
   REQUIRE(server);
   auto client = io::connect_unix(loop, dir / "s").value();

@@ -20,9 +20,9 @@ TEST_CASE("log: the file gets what the level asks for, the black box gets all", 
   config.logfile = dir / "log";
   config.level = Level::notice;
   REQUIRE(log::init(config));
-  log::write(Level::notice, "seen {} times", 3);
-  log::write(Level::info, "too quiet");
-  log::write(Notes{note(Level::error, "braces {{}} and percent %s stay")});
+  log::write(Level::notice, verbatim("seen 3 times"));
+  log::write(Level::info, verbatim("too quiet"));
+  log::write(Notes{{Level::error, verbatim("braces {} and percent %s stay")}});
   log::finish();
   const auto text = io::read_file(dir / "log").value();
   CHECK(text.find("tester[") != std::string::npos);
@@ -43,11 +43,11 @@ TEST_CASE("log: the journal gets each line once, with its priority", "[log]") {
   log::LogConfig config;
   config.to_syslog = true;
   REQUIRE(log::init(config));
-  log::write(Level::warning, "a link is down");
-  log::write(Level::notice, "two\nlines");
+  log::write(Level::warning, verbatim("a link is down"));
+  log::write(Level::notice, verbatim("two\nlines"));
   ::setenv("JOURNAL_STREAM", "1:1", 1);  // of somebody else
   REQUIRE(log::init(config));
-  log::write(Level::error, "plain");
+  log::write(Level::error, verbatim("plain"));
   ::dup2(stderr_before, STDERR_FILENO);
   ::close(stderr_before);
   ::unsetenv("JOURNAL_STREAM");
@@ -66,7 +66,7 @@ TEST_CASE("log: the black box keeps the last 512 notes, oldest first", "[log]") 
   log::LogConfig config;
   config.to_stderr = false;
   REQUIRE(log::init(config));
-  for (int i = 0; i < 600; ++i) log::write(Level::trace, "note-{}-", i);
+  for (int i = 0; i < 600; ++i) log::write(debug_note(Level::trace, "note-{}-", i));
   const auto box = log::black_box();
   CHECK(std::count(box.begin(), box.end(), '\n') == 512);
   CHECK(box.find("note-87-") == std::string::npos);
@@ -81,7 +81,7 @@ TEST_CASE("log: a log file that cannot be opened is an error that names it, and 
   const auto opened = log::init(config);
   REQUIRE_FALSE(opened);
   CHECK(opened.error().message.find("/proc/nonexistent/log") != std::string::npos);
-  log::write(Level::error, "still here");
+  log::write(Level::error, verbatim("still here"));
   CHECK(log::black_box().find("still here") != std::string::npos);
 }
 

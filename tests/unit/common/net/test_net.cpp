@@ -7,6 +7,7 @@
 #include <cstdlib>
 #include <fstream>
 
+#include "common/message/codes/net.hpp"
 #include "common/net/addresses.hpp"
 #include "common/net/find_interface.hpp"
 #include "common/net/lease.hpp"
@@ -61,11 +62,13 @@ TEST_CASE("net: the loopback interface is listed and found, an unknown one is na
   REQUIRE_FALSE(none);
   CHECK(none.error().kind == ErrorKind::not_found);
   CHECK(none.error().message == "interface nowhere0 does not exist");
+  CHECK(none.error().reason == msg::net::interface_missing("nowhere0"));
 }
 
 TEST_CASE("net: an address that belongs nowhere asks for what is missing", "[net]") {
   const auto place = find_interface(*parse_ip("203.0.113.77"), "lo", {});
   REQUIRE_FALSE(place);
   CHECK(place.error().message == "lo has no network that contains 203.0.113.77: give cidr_netmask");
+  CHECK(place.error().reason == msg::net::no_network_on_interface("lo", "203.0.113.77"));
   CHECK(find_interface(*parse_ip("203.0.113.77"), "lo", 32));
 }

@@ -1,4 +1,6 @@
 // Operations on a document: what they change, what they refuse, and the version that results.
+#include "common/message/codes/cib.hpp"
+#include "common/message/codes/general.hpp"
 #include "tests/unit/resmgr/cib/sample.hpp"
 
 using namespace relevo;
@@ -231,4 +233,22 @@ TEST_CASE("cib: the same change gives the same bytes on every node", "[cib]") {
   const auto start = document();
   const auto wanted = change({{Verb::create, "resources", other}, {Verb::create, "constraints", location}});
   CHECK(apply(start, wanted)->document.text() == apply(*Document::parse(start.text()), wanted)->document.text());
+}
+
+TEST_CASE("cib: an error names the failed operation and nests its cause", "[cib]") {
+  const auto reason_of = [](const std::vector<Operation>& operations) {
+    const auto applied = run(document(), operations);
+    REQUIRE_FALSE(applied);
+    return applied.error().reason;
+  };
+  const Operation bump{Verb::bump, "", ""};
+  const Operation with_target{Verb::remove, "/cib/missing", ""};
+  const Operation without_target{Verb::create, "", "<unknown/>"};
+  const auto no_match = msg::cib::no_match("/cib/missing");
+  const auto target_required = msg::cib::target_required("unknown");
+  CHECK(reason_of({with_target}) == msg::cib::operation_failed("remove", "/cib/missing", no_match));
+  CHECK(reason_of({without_target}) == msg::general::context("create", target_required));
+  CHECK(reason_of({with_target, bump}) == msg::cib::nth_operation_failed(1, 2, "remove", "/cib/missing", no_match));
+  CHECK(reason_of({bump, without_target}) ==
+        msg::cib::nth_operation_without_target_failed(2, 2, "create", target_required));
 }

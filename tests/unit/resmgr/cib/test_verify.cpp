@@ -15,7 +15,8 @@ std::vector<std::string> notes_of(const std::string& resources, const std::strin
   document = sample::after(document, edit::set_cluster_property(document, option, value));
   std::vector<std::string> texts;
   for (const auto& note : verify(document))
-    if (note.level == Level::error || note.text.find("fencing is disabled") == std::string::npos) texts.push_back(note.text);
+    if (note.level == Level::error || note.message.text().find("fencing is disabled") == std::string::npos)
+      texts.push_back(note.message.text());
   return texts;
 }
 }  // namespace
@@ -24,7 +25,8 @@ TEST_CASE("verify: fencing without a device is an error, without fencing a warni
   const auto start = sample::document();
   REQUIRE(verify(start).size() == 1);
   CHECK(verify(start)[0].level == Level::error);
-  CHECK(verify(start)[0].text.starts_with("Resource start-up disabled since no STONITH resources have been defined"));
+  CHECK(verify(start)[0].message.text().starts_with(
+      "Resource start-up disabled since no STONITH resources have been defined"));
   const auto off = sample::after(start, edit::set_cluster_property(start, "stonith-enabled", "false"));
   REQUIRE(verify(off).size() == 1);
   CHECK(verify(off)[0].level == Level::warning);

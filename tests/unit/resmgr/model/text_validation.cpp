@@ -1,6 +1,7 @@
 // Tests for the validation of names and values. Accepted text must survive a round trip through XML.
 #include <catch2/catch.hpp>
 
+#include "common/message/codes/model.hpp"
 #include "common/xml/parse.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/model/text_validation.hpp"
@@ -11,7 +12,7 @@ TEST_CASE("text rule: what is taken comes back from a document as it was", "[mod
   std::string all;
   for (int c = 1; c < 256; ++c) {
     const std::string text{'a', static_cast<char>(c), 'z'};
-    if (!model::check_value("it", text)) continue;
+    if (!model::check_value(msg::model::attribute_value(), text)) continue;
     pugi::xml_document tree;
     auto root = tree.append_child("x");
     xml::set_attribute(root, "value", text);
@@ -26,14 +27,14 @@ TEST_CASE("text rule: what is taken comes back from a document as it was", "[mod
 TEST_CASE("text rule: control characters, bytes that are no UTF-8 and endless texts are refused with a sentence",
           "[model]") {
   for (const auto* bad : {"ok\a", "\x1b[0m", "\xff", "cut\xc3", "\xed\xa0\x80"}) {
-    CHECK_FALSE(model::check_value("the value", bad).has_value());
-    CHECK_FALSE(model::check_name("the name", bad).has_value());
+    CHECK_FALSE(model::check_value(msg::model::attribute_value(), bad).has_value());
+    CHECK_FALSE(model::check_name(msg::model::attribute_name(), bad).has_value());
   }
-  CHECK(model::check_value("the value", "two\nlines\tand a tab").has_value());
-  CHECK_FALSE(model::check_name("the name", "two\nlines").has_value());
-  CHECK_FALSE(model::check_name("the name", "").has_value());
-  CHECK(model::check_name("the name", std::string(model::max_name_bytes, 'n')).has_value());
-  const auto refused = model::check_name("the attribute's name", std::string(model::max_name_bytes + 1, 'n'));
+  CHECK(model::check_value(msg::model::attribute_value(), "two\nlines\tand a tab").has_value());
+  CHECK_FALSE(model::check_name(msg::model::attribute_name(), "two\nlines").has_value());
+  CHECK_FALSE(model::check_name(msg::model::attribute_name(), "").has_value());
+  CHECK(model::check_name(msg::model::attribute_name(), std::string(model::max_name_bytes, 'n')).has_value());
+  const auto refused = model::check_name(msg::model::attribute_name(), std::string(model::max_name_bytes + 1, 'n'));
   REQUIRE_FALSE(refused.has_value());
   CHECK(refused.error().message == "the attribute's name has 4097 bytes, more than the 4096 allowed");
 }

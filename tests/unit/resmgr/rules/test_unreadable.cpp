@@ -17,7 +17,7 @@ using Sentences = std::vector<std::string>;
 Sentences told(std::string_view rule) {
   const auto tree = xml::parse(rule);
   REQUIRE(tree);
-  return unreadable(xml::first_element(**tree), RuleIds(**tree));
+  return texts_of(unreadable(xml::first_element(**tree), RuleIds(**tree)));
 }
 
 }  // namespace
@@ -43,7 +43,7 @@ TEST_CASE("rules: an id-ref that leads nowhere or back is told, another one is n
       "<rule id-ref='a'/><rule id-ref='b'/><rule id='c'><rule id-ref='c'/></rule></c>");
   const RuleIds ids(**tree);
   std::vector<Sentences> all;
-  for (const auto& rule : xml::first_element(**tree).children()) all.push_back(unreadable(rule, ids));
+  for (const auto& rule : xml::first_element(**tree).children()) all.push_back(texts_of(unreadable(rule, ids)));
   CHECK(all[0].empty());
   CHECK(all[1].empty());
   REQUIRE(all[2].size() == 1);
