@@ -30,6 +30,10 @@ struct Error {
   Error() = default;
   explicit Error(UserMessage why);
   Error(UserMessage why, ErrorKind error_kind);
+#ifndef RELEVO_INTERNAL
+  /// For programs that use the client library, and have no catalogue.
+  Error(const std::string& text, ErrorKind error_kind = ErrorKind::failed) : Error(verbatim(text), error_kind) {}
+#endif
 
   UserMessage reason;
   /// The English text of `reason`, for printing. Never search it or assign to it.
@@ -45,6 +49,18 @@ using Status = Result<void>;
 [[nodiscard]] tl::unexpected<Error> fail(UserMessage reason);
 /// The same with a kind.
 [[nodiscard]] tl::unexpected<Error> fail(ErrorKind kind, UserMessage reason);
+
+#ifndef RELEVO_INTERNAL
+/// For programs that use the client library, and have no catalogue.
+template <class... Args>
+[[nodiscard]] tl::unexpected<Error> fail(ErrorKind kind, fmt::format_string<Args...> format, Args&&... args) {
+  return fail(kind, verbatim(fmt::format(format, std::forward<Args>(args)...)));
+}
+template <class... Args>
+[[nodiscard]] tl::unexpected<Error> fail(fmt::format_string<Args...> format, Args&&... args) {
+  return fail(verbatim(fmt::format(format, std::forward<Args>(args)...)));
+}
+#endif
 
 /// Passes an error up with its context in front: `loading cluster.conf: line 7: ...`.
 [[nodiscard]] tl::unexpected<Error> in_context(const Error& error, const UserMessage& context);

@@ -46,6 +46,7 @@ find_program(MOLD_PROGRAM mold)
 if(MOLD_PROGRAM AND NOT RELEVO_FUZZ)
   add_link_options(-fuse-ld=mold)
 endif()
+add_compile_definitions(RELEVO_INTERNAL)  # hides what common/base/result.hpp offers only to users of the client library
 set(RELEVO_GENERATED ${CMAKE_BINARY_DIR}/generated)
 include_directories(${CMAKE_SOURCE_DIR} ${RELEVO_GENERATED})
 

@@ -139,7 +139,7 @@ def clang_tidy_checks(build: Path, files: list[str]) -> Iterator[Check]:
         if unchecked and (wanted := sorted(with_includes(filter(os.path.isfile, sources)) & unchecked)):
             yield check(wanted, flags)
     for name in sorted(unchecked):
-        yield check([name], ["-std=c++20", f"-I{os.getcwd()}"])
+        yield check([name], ["-std=c++20", f"-I{os.getcwd()}", f"-I{build.resolve()}/generated"])
 
 
 def is_shell_script(path: str) -> bool:
