@@ -6,6 +6,7 @@
 
 #include "cli/import/keepalived/services.hpp"
 #include "cli/import/keepalived/timers.hpp"
+#include "common/message/codes/keepalived.hpp"
 
 namespace relevo::cli::keepalived {
 namespace {
@@ -33,14 +34,14 @@ FailuresByNode healthy_baseline(const Service& service) {
 }
 
 /// Describes the event that make_fail() simulates, such as `chk_http fails on node1`.
-std::string event_of(const WeightedCheck& weighted, const std::string& node_name) {
-  if (weighted.check.kind == CheckKind::file)
-    return fmt::format("{} says 1 on {}", describe(weighted.check), node_name);
-  const bool is_interface = weighted.check.kind == CheckKind::interface;
-  const char* what = weighted.weight.reverse ? (is_interface ? "is up" : "succeeds")
-                     : is_interface          ? "is down"
-                                             : "fails";
-  return fmt::format("{} {} on {}", describe(weighted.check), what, node_name);
+UserMessage event_of(const WeightedCheck& weighted, const std::string& node_name) {
+  const auto check = describe(weighted.check);
+  if (weighted.check.kind == CheckKind::file) return msg::keepalived::event_file_value(check, node_name);
+  if (weighted.check.kind == CheckKind::interface)
+    return weighted.weight.reverse ? msg::keepalived::event_interface_up(check, node_name)
+                                   : msg::keepalived::event_interface_down(check, node_name);
+  return weighted.weight.reverse ? msg::keepalived::event_check_succeeds(check, node_name)
+                                 : msg::keepalived::event_check_fails(check, node_name);
 }
 
 /// Returns the highest priority among the eligible nodes other than `holder`, or nothing if there is no such node.
@@ -125,16 +126,15 @@ std::vector<IneffectiveCheck> ineffective_checks(const Service& service, bool ch
 
 /// Returns advice on how to make the check cause a failover.
 /// The suggested weight is the smallest multiple of 10 that puts the holder below the node with the next priority.
-std::string failover_advice(const Service& service, const IneffectiveCheck& ineffective) {
+UserMessage failover_advice(const Service& service, const IneffectiveCheck& ineffective) {
   const auto& holder = service.candidates[ineffective.holder];
-  if (holder.base_priority == 255)
-    return "priority 255 ignores all weights: write 254 or less, or take --checks-decide";
+  if (holder.base_priority == 255) return msg::keepalived::advice_lower_priority();
   int next = 0;
   for (const auto& other : service.candidates)
     if (other.base_priority < holder.base_priority) next = std::max(next, other.base_priority);
   const int weight = ((holder.base_priority - next) / 10 + 1) * 10;
-  return weight > 250 || next == 0 ? "To move it: --checks-decide"
-                                   : fmt::format("To move it: weight -{} on all servers, or --checks-decide", weight);
+  return weight > 250 || next == 0 ? msg::keepalived::advice_checks_decide()
+                                   : msg::keepalived::advice_set_weight(weight);
 }
 
 /// Adds one warning for each check whose failure does not cause a failover.
@@ -143,15 +143,16 @@ void warn_ineffective_checks(const Service& service, bool checks_decide, Finding
   for (const auto& ineffective : ineffective_checks(service, checks_decide))
     by_check[ineffective.weighted->check].push_back(ineffective);
   for (const auto& [check, all] : by_check) {
-    std::string also;
+    std::vector<UserMessage> other_nodes;
     for (std::size_t i = 1; i < all.size(); ++i)
-      also += fmt::format(", and on {} ({} against {})", service.candidates[all[i].holder].node_name,
-                          all[i].remaining_priority, all[i].rival_priority);
+      other_nodes.push_back(msg::keepalived::no_failover_on_other_node(
+          service.candidates[all[i].holder].node_name, all[i].remaining_priority, all[i].rival_priority));
     const auto& first = all.front();
     findings.add(Kind::warning, first.weighted->at,
-                 fmt::format("{}: when {}, the address stays there ({} against {}){}. {}", service.name,
-                             event_of(*first.weighted, service.candidates[first.holder].node_name),
-                             first.remaining_priority, first.rival_priority, also, failover_advice(service, first)));
+                 msg::keepalived::check_causes_no_failover(
+                     service.name, event_of(*first.weighted, service.candidates[first.holder].node_name),
+                     first.remaining_priority, first.rival_priority, join_messages(other_nodes, ""),
+                     failover_advice(service, first)));
   }
 }
 
@@ -167,41 +168,29 @@ void warn_mismatched_settings(const Service& service, Findings& findings) {
       what = "advert_int";
     if (first.is_unicast != other.is_unicast) what = "unicast_peer";
     if (what.empty()) continue;
-    findings.add(
-        Kind::warning, other.at,
-        fmt::format("{}: {} differs between {} and {}, so these two never understood each other and both held "
-                    "the address. Now one does",
-                    service.name, what, service.candidates.front().node_name, service.candidates[i].node_name));
+    findings.add(Kind::warning, other.at,
+                 msg::keepalived::setting_differs(service.name, what, service.candidates.front().node_name,
+                                                  service.candidates[i].node_name));
   }
 }
 
 /// Adds a note if the service's advert_int makes the import shorten the heartbeat interval.
 void note_heartbeat_interval(const Service& service, Findings& findings) {
   if (const auto interval = wanted_heartbeat_interval({service}))
-    findings.add(
-        Kind::note, service.instances.front().front()->at,
-        fmt::format("{}: to match this advert_int, the nodes send heartbeats every {} ms instead of every 200 ms "
-                    "('profile: fast' in cluster.conf)",
-                    service.name, interval->count()));
+    findings.add(Kind::note, service.instances.front().front()->at,
+                 msg::keepalived::heartbeat_interval_shortened(service.name, interval->count()));
 }
 
 /// Reports a service without addresses, duplicate addresses, and addresses that only some files contain.
 void check_addresses(const Service& service, Findings& findings) {
   if (service.addresses.empty())
-    findings.add(
-        Kind::note, service.at,
-        fmt::format("{} has no address, only scripts: they are called as before. For addresses of a cloud there are "
-                    "agents that move them, too: awsvip, aliyun-vpc-move-ip, gcp-vpc-move-vip",
-                    service.name));
+    findings.add(Kind::note, service.at, msg::keepalived::service_without_address(service.name));
   std::vector<std::set<std::string>> own(service.instances.size());
   for (std::size_t i = 0; i < own.size(); ++i)
     for (const auto* instance : service.instances[i])
       for (const auto& address : instance->addresses)
         if (!own[i].insert(address.identity()).second)
-          findings.add(Kind::warning, address.at,
-                       fmt::format("{}: {} is configured twice on the same interface. It is imported once, and the "
-                                   "instances that contain it move together",
-                                   service.name, address.ip));
+          findings.add(Kind::warning, address.at, msg::keepalived::duplicate_address(service.name, address.ip));
   for (const auto& address : service.addresses) {
     std::string without;
     for (std::size_t i = 0; i < own.size(); ++i)
@@ -209,8 +198,7 @@ void check_addresses(const Service& service, Findings& findings) {
         without += (without.empty() ? "" : ", ") + service.candidates[i].node_name;
     if (!without.empty())
       findings.add(Kind::warning, address.at,
-                   fmt::format("{}: {} is not in the file of {}. Now it moves there, too", service.name,
-                               address.identity(), without));
+                   msg::keepalived::address_missing_from_files(service.name, address.identity(), without));
   }
 }
 
@@ -233,7 +221,7 @@ std::vector<FailoverScenario> failover_scenarios(const Service& service, bool ch
     if (is_weighted_file(weighted) || !done.insert(weighted.check).second) continue;
     const auto& failure = simulator.simulate(weighted);
     const bool stays = failure.next == holder && failure.rival_priority;
-    out.push_back({event_of(weighted, all[*holder].node_name), name(failure.next), name(holder),
+    out.push_back({event_of(weighted, all[*holder].node_name).text(), name(failure.next), name(holder),
                    stays ? fmt::format("{} against {}", failure.priority, *failure.rival_priority) : ""});
   }
   return out;

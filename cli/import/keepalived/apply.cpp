@@ -20,6 +20,8 @@
 #include "cli/support/output.hpp"
 #include "cli/support/process.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/general.hpp"
+#include "common/message/codes/keepalived.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/vip/checks.hpp"
 #include "resmgr/edit/vip/priorities.hpp"
@@ -86,29 +88,15 @@ Status check_take_over(const ImportPlan& plan, const Reports& reports) {
   for (const auto& server : plan.node_files)
     if (const auto& balancing = server.configuration.load_balancing;
         balancing && server.configuration.balancing_config.empty())
-      return fail(ErrorKind::invalid,
-                  "{}: keepalived also balances load, which would end with it. Nothing was changed. Have it do that "
-                  "alone: on each server, last on the one with the address, write DAEMON_ARGS=\"--check\" into "
-                  "/etc/default/keepalived and type 'systemctl restart keepalived'. Then import without --take-over",
-                  to_string(*balancing));
+      return fail(ErrorKind::invalid, msg::keepalived::takeover_stops_load_balancing(to_string(*balancing)));
   for (const auto& server : plan.node_files) {
     if (!reports.contains(node_of(plan, server.name)))
-      return fail(ErrorKind::invalid,
-                  "{} is offline, so keepalived cannot be stopped there. Nothing was changed. Run 'relevo cluster "
-                  "start' on that node, and repeat the import",
-                  server.name);
+      return fail(ErrorKind::invalid, msg::keepalived::takeover_node_offline(server.name));
     if (const auto& missing = server.configuration.missing_include)
-      return fail(ErrorKind::invalid,
-                  "{}: the included file is missing, so its addresses would be lost. Nothing was changed. Copy the "
-                  "file to this host, or remove the include",
-                  to_string(*missing));
+      return fail(ErrorKind::invalid, msg::keepalived::takeover_include_missing(to_string(*missing)));
   }
   for (const auto& [server, report] : reports)
-    if (has_broken_program(report))
-      return fail(ErrorKind::invalid,
-                  "a check or script cannot run on {} (see above). Fix it or remove it from the file. Nothing was "
-                  "changed, and keepalived keeps running",
-                  server);
+    if (has_broken_program(report)) return fail(ErrorKind::invalid, msg::keepalived::takeover_program_broken(server));
   return {};
 }
 
@@ -158,7 +146,7 @@ Status wait_for_scores(session::Session& session, const ImportPlan& plan, const 
     waited += missing.empty() ? 1 : 0;
     pause_for(poll_interval);
   }
-  return missing.empty() ? Status{} : fail("no server may have {}: its checks fail", missing);
+  return missing.empty() ? Status{} : fail(msg::keepalived::no_eligible_node(missing));
 }
 
 /// Waits for the scores and then stops keepalived on all nodes. On success, no node holds the addresses.
@@ -168,10 +156,8 @@ Status stop_keepalived_or_revert(session::Session& session, const cib::Document&
   if (const auto ready = wait_for_scores(session, plan, reports, ImportScope::checks_without_notify); !ready) {
     if (const auto undone = undo_import(session, original, plan); !undone)
       return fail(ready.error().kind,
-                  "{}. keepalived is still running, but the import could not be rolled back: {}. Correct the cause and "
-                  "repeat the import",
-                  ready.error().message, undone.error().message);
-    return fail(ready.error().kind, "{}. Nothing was taken over, and keepalived goes on", ready.error().message);
+                  msg::keepalived::takeover_cancelled_undo_failed(ready.error().reason, undone.error().reason));
+    return fail(ready.error().kind, msg::keepalived::takeover_cancelled(ready.error().reason));
   }
   if (const auto stopped = preflight.stop_keepalived(); !stopped)
     return pass(roll_back(session, original, plan, preflight, reports, stopped.error()));
@@ -182,7 +168,7 @@ Status stop_keepalived_or_revert(session::Session& session, const cib::Document&
 Status verify_take_over(session::Session& session, const ImportPlan& plan, const std::vector<std::string>& resources) {
   if (auto started = verify_started(session, resources); !started) return started;
   const auto servers = nodes_missing_load_balancer(session, plan);
-  return servers.empty() ? Status{} : fail("load balancing has not started on {}", join(servers, ", "));
+  return servers.empty() ? Status{} : fail(msg::keepalived::load_balancing_not_started(join(servers, ", ")));
 }
 
 /// Returns a new address of the plan at which another host already responds, with the responder in parentheses.
@@ -221,7 +207,7 @@ int finish_import(const ImportPlan& plan, const ImportOptions& settings, bool ch
 /// and an error is only a warning.
 bool apply_heartbeat_interval(const ImportPlan& plan) {
   const auto done = set_heartbeat_interval(wanted_heartbeat_interval(plan.services));
-  if (!done) print_warning("the heartbeat interval was not changed: " + done.error().message);
+  if (!done) print_warning(msg::keepalived::heartbeat_interval_unchanged(done.error().reason));
   return done.value_or(false);
 }
 
@@ -241,12 +227,8 @@ int apply_import(session::Session& session, ImportPlan plan, const ImportOptions
   }
 
   if (!session.snapshot().quorate && edit::node_names(session.document()).size() > 1)
-    return fail_import(
-        {fmt::format("too few servers are there for a change ({}): nothing was changed. Start another one, "
-                     "then import again",
-                     session.snapshot().quorum_reason),
-         ErrorKind::invalid},
-        plan, settings);
+    return fail_import({msg::keepalived::no_quorum(session.snapshot().quorum_reason), ErrorKind::invalid}, plan,
+                       settings);
   const bool is_first = !edit::id_exists(session.document(), vip_score::import_tracker);
   const bool is_new = has_new_address(session.document(), plan);
   std::vector<std::string> stopped;  // the nodes on which keepalived was running
@@ -267,27 +249,21 @@ int apply_import(session::Session& session, ImportPlan plan, const ImportOptions
     plan = apply_preflight_results(std::move(plan), *reports, new_findings);
     if (!settings.as_json)
       for (const auto& finding : new_findings) {
-        const auto text = to_string(finding.at) + ": " + escape_control_characters(finding.text);
-        finding.kind == Finding::Kind::note ? print_line(text) : print_warning(text);
+        const auto escape = [](std::string_view text) { return escape_control_characters(std::string(text)); };
+        const auto line = msg::general::context(to_string(finding.at), finding.message.map_verbatim(escape));
+        finding.kind == Finding::Kind::note ? print_line(line.text()) : print_warning(line);
       }
     if (const auto forbidden = forbidden_program(plan, *reports); !forbidden.empty())
-      return fail_import({forbidden + ": nothing was changed", ErrorKind::invalid}, plan, settings);
+      return fail_import({msg::keepalived::nothing_changed(forbidden), ErrorKind::invalid}, plan, settings);
     stopped = nodes_running_keepalived(plan, *reports);
     if (!stopped.empty() && !settings.take_over) {
       const auto where = join(stopped, ", ");
       if (settings.as_json) print_json(plan_json(plan, false));
-      return print_error({fmt::format("keepalived still runs on {}, and two would manage one address: nothing was "
-                                      "changed",
-                                      where)},
-                         "add --take-over to stop keepalived there and take over its addresses");
+      return print_error(Error(msg::keepalived::still_running(where)), msg::keepalived::hint_take_over());
     }
     if (const auto taken = stopped.empty() ? address_in_use(session, plan) : ""; !taken.empty()) {
       if (settings.as_json) print_json(plan_json(plan, false));
-      return print_error({fmt::format("{} answers on this network, and is on none of these servers: nothing was "
-                                      "changed",
-                                      taken)},
-                         "where servers share it already, type the import on one of them. Where keepalived has it on a "
-                         "server that has not joined yet, take --take-over and the files of all servers");
+      return print_error(Error(msg::keepalived::address_in_use(taken)), msg::keepalived::hint_address_in_use());
     }
     if (!stopped.empty()) {
       if (const auto allowed = check_take_over(plan, *reports); !allowed)
@@ -319,10 +295,7 @@ int apply_import(session::Session& session, ImportPlan plan, const ImportOptions
   const auto not_started =
       wait_until_stable(session, wanted.resources, is_new && nopreempt ? nopreempt_polls : default_polls);
   for (const auto& id : settings.take_over ? std::vector<std::string>() : not_started)
-    print_warning(
-        fmt::format("{} is not yet active on any node. A required health check is slow or fails on every node. Run the "
-                    "commands above manually",
-                    id));
+    print_warning(msg::keepalived::resource_not_yet_active(id));
   // An IPv6 address takes about one second longer to start than the other members of its group.
   constexpr Duration start_timeout = std::chrono::seconds(10);
   (void)session.client().wait_idle(start_timeout);
@@ -337,7 +310,7 @@ int apply_import(session::Session& session, ImportPlan plan, const ImportOptions
       (void)commit_import(session, std::move(last.operations));
   if (session.refresh())
     for (const auto& server : nodes_missing_load_balancer(session, plan))
-      print_warning(fmt::format("keepalived balances no load on {}: 'pcs status' says why", server));
+      print_warning(msg::keepalived::load_balancing_inactive(server));
   vip::warn_if_fencing_blocks(session);
   (void)apply_heartbeat_interval(plan);
   if (!stopped.empty() && !settings.as_json)

@@ -6,6 +6,7 @@
 
 #include "common/base/address.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/keepalived.hpp"
 
 namespace relevo::cli::keepalived {
 namespace {
@@ -18,9 +19,7 @@ std::string unquoted_number(Findings& findings, const Statement& statement) {
   const auto& word = statement.word(1);
   if (word.size() < 3 || word.front() != '\'' || word.back() != '\'') return word;
   auto inside = word.substr(1, word.size() - 2);
-  if (parse_int(inside))
-    findings.add(Kind::warning, statement.at,
-                 fmt::format("to keepalived {} is no number, because of its quotes: {} counts now", word, inside));
+  if (parse_int(inside)) findings.add(Kind::warning, statement.at, msg::keepalived::quoted_number(word, inside));
   return inside;
 }
 
@@ -28,9 +27,7 @@ std::string unquoted_number(Findings& findings, const Statement& statement) {
 /// The `?` with which syntax.cpp replaces a template placeholder also counts.
 bool report_undefined_variable(Findings& findings, const Statement& statement, std::string_view word) {
   if (word.find('$') == std::string_view::npos && word != "?") return false;
-  findings.add(
-      Kind::error, statement.at,
-      fmt::format("{} {}: a template was not filled in here: give the file that it makes", statement.word(0), word));
+  findings.add(Kind::error, statement.at, msg::keepalived::unexpanded_value(statement.word(0), word));
   return true;
 }
 
@@ -55,17 +52,10 @@ std::string script_command(Findings& findings, Statement line) {
   const auto own = line.words.begin() + std::min<std::ptrdiff_t>(2, std::ssize(line.words));
   const auto end = std::find_first_of(own, line.words.end(), other.begin(), other.end());
   if (end != line.words.end())
-    findings.add(
-        Kind::warning, line.at,
-        fmt::format("'{}' never counted: keepalived passes over what stands behind a script. Give each its own "
-                    "line",
-                    join({end, line.words.end()}, " ")));
+    findings.add(Kind::warning, line.at, msg::keepalived::settings_after_script(join({end, line.words.end()}, " ")));
   line.words.erase(end, line.words.end());
   if (line.words.size() > 2)
-    findings.add(Kind::warning, line.at,
-                 fmt::format("keepalived called {} without arguments, because they stand outside of quotes. It gets "
-                             "them now",
-                             line.word(1)));
+    findings.add(Kind::warning, line.at, msg::keepalived::unquoted_script_arguments(line.word(1)));
   return joined_arguments(line);
 }
 
@@ -95,9 +85,7 @@ int results_for_delay(Microseconds time, Microseconds interval) {
 Microseconds read_positive_time(Findings& findings, const Statement& line, Microseconds fallback) {
   const auto time = read_time(findings, line, fallback);
   if (time > Microseconds(0)) return time;
-  findings.add(Kind::warning, line.at,
-               fmt::format("{} must be greater than 0, so this line is ignored. Set a positive number of seconds",
-                           line.word(0)));
+  findings.add(Kind::warning, line.at, msg::keepalived::time_not_positive(line.word(0)));
   return fallback;
 }
 
@@ -152,8 +140,7 @@ int read_number(Findings& findings, const Statement& statement, int low, int hig
   const auto number = parse_int(word);
   if (number && *number >= low && *number <= high) return static_cast<int>(*number);
   findings.add(Kind::warning, statement.at,
-               fmt::format("{} {}: no number from {} to {}, so {} counts, as with keepalived", statement.word(0), word,
-                           low, high, fallback));
+               msg::keepalived::invalid_number(statement.word(0), word, low, high, fallback));
   return fallback;
 }
 
@@ -161,8 +148,7 @@ Microseconds read_time(Findings& findings, const Statement& statement, Microseco
   const auto word = unquoted_number(findings, statement);
   if (report_undefined_variable(findings, statement, word)) return fallback;
   if (const auto time = read_seconds(word)) return *time;
-  findings.add(Kind::warning, statement.at,
-               fmt::format("{} {}: no time in seconds, so this line is left out", statement.word(0), word));
+  findings.add(Kind::warning, statement.at, msg::keepalived::invalid_time(statement.word(0), word));
   return fallback;
 }
 
@@ -171,8 +157,7 @@ std::string read_user(Findings& findings, const Statement& statement, std::size_
   // Dropping a name would run the script as root.
   for (const auto& name : {user, group})
     if (name.find_first_of(" \t:") != std::string::npos)
-      findings.add(Kind::error, statement.at,
-                   fmt::format("'{}' cannot be used as a user or group name: it contains a space or a colon", name));
+      findings.add(Kind::error, statement.at, msg::keepalived::invalid_user_name(name));
   return group.empty() ? user : user + ":" + group;
 }
 
@@ -183,7 +168,7 @@ Weight read_weight(Findings& findings, const Statement& statement, std::size_t f
   if (number && *number >= -254 && *number <= 254)
     weight.points = static_cast<int>(*number);
   else if (!report_undefined_variable(findings, statement, word))
-    findings.add(Kind::warning, statement.at, fmt::format("weight {}: no number from -254 to 254, so 0 counts", word));
+    findings.add(Kind::warning, statement.at, msg::keepalived::invalid_weight(word));
   weight.reverse = statement.word(from + 2) == "reverse";
   return weight;
 }
@@ -217,14 +202,14 @@ Check read_check(Findings& findings, const Statement& block, CheckKind kind) {
     else if (word == "init_file")
       check.initial_value = initial_file_value(line);
     else if (kind != CheckKind::process || !read_process_line(findings, line, check))
-      warn_unknown_keyword(findings, line, "in a check");
+      warn_unknown_keyword(findings, line, msg::keepalived::in_check());
   }
   // Words after the process name are arguments, so the command line must be compared instead of the name.
   // param_match without arguments requires a process that has no arguments. Both cases need an exact match.
   const bool has_arguments = check.command.find(' ') != std::string::npos;
   if (kind == CheckKind::process && has_arguments == (check.processes.match == "name")) check.processes.match = "exact";
   if (check.command.empty())
-    findings.add(Kind::warning, block.at, fmt::format("{} does not say what to look at", check.id.name));
+    findings.add(Kind::warning, block.at, msg::keepalived::check_without_target(check.id.name));
   return check;
 }
 
@@ -247,9 +232,7 @@ void read_check_references(Findings& findings, const Statement& block, CheckKind
       references.push_back(std::move(reference));
       continue;
     }
-    findings.add(
-        Kind::warning, line.at,
-        fmt::format("'{}' behind {}: one name a line, or weight and a number; left out", line.word(1), line.word(0)));
+    findings.add(Kind::warning, line.at, msg::keepalived::text_after_check_name(line.word(1), line.word(0)));
     references.push_back(std::move(reference));
   }
 }
@@ -264,15 +247,12 @@ bool read_notify(Findings& findings, const Statement& statement, std::vector<Not
   // The second argument is a user name. Shell characters in it indicate a command line that was not quoted.
   const auto is_shell = [](char c) { return std::string_view(";&|<>/").find(c) != std::string_view::npos; };
   if (std::any_of(script.user.begin(), script.user.end(), is_shell)) {
-    findings.add(Kind::warning, statement.at,
-                 fmt::format("keepalived never ran this: it takes '{}' for the name of a user. Put the whole command "
-                             "into double quotes, or both into one script",
-                             script.user));
+    findings.add(Kind::warning, statement.at, msg::keepalived::unquoted_notify_command(script.user));
     return true;
   }
   script.user = read_user(findings, statement, 2);
   if (script.command.empty())
-    findings.add(Kind::warning, statement.at, fmt::format("{} names no script", word));
+    findings.add(Kind::warning, statement.at, msg::keepalived::notify_without_script(word));
   else
     scripts.push_back(std::move(script));
   return true;
@@ -308,15 +288,14 @@ void read_routes(Findings& findings, const Statement& block, std::vector<Route>&
     if (route.gateway == "inet" || route.gateway == "inet6") route.destination.clear();
     if (route.destination.empty() || (route.gateway.empty() && route.interface.empty()))
       findings.add(Kind::warning, line.at,
-                   fmt::format("this route is not carried over: set it in {}", block.word(0) == "static_routes"
-                                                                                   ? "the server's network settings"
-                                                                                   : "a script for the new holder"));
+                   block.word(0) == "static_routes" ? msg::keepalived::static_route_not_imported()
+                                                    : msg::keepalived::virtual_route_not_imported());
     else
       routes.push_back(std::move(route));
     if (!other.empty() && !routes.empty() && routes.back().at == line.at)
-      findings.add(Kind::warning, line.at, fmt::format("the route is carried over without '{}'", other));
+      findings.add(Kind::warning, line.at, msg::keepalived::route_option_ignored(other));
   }
-  if (!routes.empty()) findings.add(Kind::note, block.at, "routes need the package resource-agents on each server");
+  if (!routes.empty()) findings.add(Kind::note, block.at, msg::keepalived::routes_need_resource_agents());
 }
 
 void read_addresses(Findings& findings, const Statement& block, std::vector<VirtualAddress>& addresses) {
@@ -330,7 +309,7 @@ void read_addresses(Findings& findings, const Statement& block, std::vector<Virt
         slash == std::string::npos ? std::optional<std::int64_t>(max_prefix) : parse_int(word.substr(slash + 1));
     if (report_undefined_variable(findings, line, word)) continue;
     if (!ip || !prefix || *prefix < 0 || *prefix > max_prefix) {
-      findings.add(Kind::error, line.at, fmt::format("'{}' is not an IP address", word));
+      findings.add(Kind::error, line.at, msg::keepalived::invalid_address(word));
       continue;
     }
     VirtualAddress address;
@@ -357,12 +336,9 @@ void read_addresses(Findings& findings, const Statement& block, std::vector<Virt
         ignored.push_back(line.words[i]);
     }
     if (!ignored.empty())
-      findings.add(Kind::warning, line.at,
-                   fmt::format("{} is imported without '{}', which Relevo does not support", word, join(ignored, " ")));
+      findings.add(Kind::warning, line.at, msg::keepalived::address_options_ignored(word, join(ignored, " ")));
     if (!address.label.empty() && address.label.find(':') == std::string::npos && address.label != address.interface)
-      findings.add(
-          Kind::note, line.at,
-          fmt::format("the label {} is not imported: a label must have the form INTERFACE:NAME", address.label));
+      findings.add(Kind::note, line.at, msg::keepalived::invalid_label(address.label));
     addresses.push_back(std::move(address));
   }
 }

@@ -15,7 +15,7 @@ namespace relevo::cli::keepalived {
 enum class KeywordSupport {
   unknown,    ///< not a keepalived keyword in this context; causes a warning
   no_effect,  ///< configures keepalived itself or VRRP; one note lists all such keywords of a file
-  differs,    ///< changes behavior; causes a note with the text from keyword_note()
+  differs,    ///< changes behavior; causes a note with the message from keyword_note()
 };
 /// Classifies a keyword in `global_defs`.
 [[nodiscard]] KeywordSupport classify_global_keyword(std::string_view word);
@@ -23,11 +23,11 @@ enum class KeywordSupport {
 [[nodiscard]] KeywordSupport classify_top_level_keyword(std::string_view word);
 /// Classifies a keyword in a `vrrp_instance` or `vrrp_sync_group`.
 [[nodiscard]] KeywordSupport classify_instance_keyword(std::string_view word);
-/// Returns the text that explains how Relevo differs for this keyword, or an empty string if there is none.
-[[nodiscard]] std::string_view keyword_note(std::string_view word);
+/// Returns the note that explains how Relevo differs for this keyword, or an empty message if there is none.
+[[nodiscard]] UserMessage keyword_note(std::string_view word);
 /// Adds a warning that an unknown keyword is ignored, and suggests a similar keyword if there is one.
 /// `where` describes the context, such as "in global_defs".
-void warn_unknown_keyword(Findings& findings, const Statement& statement, std::string_view where);
+void warn_unknown_keyword(Findings& findings, const Statement& statement, const UserMessage& where);
 
 /// Parses a number of seconds with an optional fraction, such as `3` or `0.5`.
 [[nodiscard]] std::optional<Microseconds> read_seconds(std::string_view text);

@@ -9,6 +9,8 @@
 #include "cli/import/keepalived/blocks.hpp"
 #include "cli/import/keepalived/interfaces.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/general.hpp"
+#include "common/message/codes/keepalived.hpp"
 
 namespace relevo::cli::keepalived {
 namespace {
@@ -34,11 +36,11 @@ class ConfigurationBuilder {
   void add_sync_group(const Statement& block);
   void finish_instance(Instance& instance);
   void record_undefined_checks(const std::vector<CheckReference>& tracked);
-  void add_finding(Kind kind, const SourceLocation& at, std::string text) {
-    out_.findings.add(kind, at, std::move(text));
+  void add_finding(Kind kind, const SourceLocation& at, UserMessage message) {
+    out_.findings.add(kind, at, std::move(message));
   }
   /// Reports a keyword that the import does not convert. Returns false if the keyword is unknown.
-  bool report_keyword(KeywordSupport support, const Statement& line, std::string_view where);
+  bool report_keyword(KeywordSupport support, const Statement& line, const UserMessage& where);
 
   /// Settings of the current instance that can be evaluated only when its whole block has been read.
   struct Pending {
@@ -57,12 +59,9 @@ class ConfigurationBuilder {
   std::vector<CheckReference> forward_references_;  ///< references to checks that were not defined yet
 };
 
-bool ConfigurationBuilder::report_keyword(KeywordSupport support, const Statement& line, std::string_view where) {
+bool ConfigurationBuilder::report_keyword(KeywordSupport support, const Statement& line, const UserMessage& where) {
   if (line.word(0) == "net_namespace") {
-    add_finding(
-        Kind::error, line.at,
-        "net_namespace is not supported: the addresses and checks would be in the host's own network namespace. Remove "
-        "this line if that is acceptable");
+    add_finding(Kind::error, line.at, msg::keepalived::net_namespace_unsupported());
     return true;
   }
   if (support == KeywordSupport::no_effect &&
@@ -71,7 +70,7 @@ bool ConfigurationBuilder::report_keyword(KeywordSupport support, const Statemen
     if (without_effect_.size() < max_listed_keywords) without_effect_.push_back(line.word(0));
   }
   if (support == KeywordSupport::differs)
-    add_finding(Kind::note, line.at, fmt::format("{}: {}", line.word(0), keyword_note(line.word(0))));
+    add_finding(Kind::note, line.at, msg::general::context(line.word(0), keyword_note(line.word(0))));
   if (support == KeywordSupport::unknown) warn_unknown_keyword(out_.findings, line, where);
   return support != KeywordSupport::unknown;
 }
@@ -90,8 +89,8 @@ void ConfigurationBuilder::add_statement(const Statement& statement) {
   }
   if (word == "static_routes") return read_routes(out_.findings, statement, out_.routes);
   if (word == "interface_up_down_delays") return read_interface_delays(out_.findings, statement, out_.interface_delays);
-  if (word == "bfd_instance") return add_finding(Kind::note, statement.at, std::string(keyword_note("track_bfd")));
-  if (!word.empty()) report_keyword(classify_top_level_keyword(word), statement, "outside of a block");
+  if (word == "bfd_instance") return add_finding(Kind::note, statement.at, keyword_note("track_bfd"));
+  if (!word.empty()) report_keyword(classify_top_level_keyword(word), statement, msg::keepalived::outside_block());
 }
 
 void ConfigurationBuilder::add_globals(const Statement& block) {
@@ -114,7 +113,7 @@ void ConfigurationBuilder::add_globals(const Statement& block) {
     else if (word == "enable_script_security")
       out_.script_security = line.at;
     else if (!read_notification_setting(line, out_) && !word.empty())
-      report_keyword(classify_global_keyword(word), line, "in global_defs");
+      report_keyword(classify_global_keyword(word), line, msg::keepalived::in_global_defs());
   }
 }
 
@@ -124,21 +123,12 @@ void ConfigurationBuilder::add_check_definition(const Statement& block, CheckKin
   const auto has = [&command](const char* text) { return command.find(text) != std::string::npos; };
   if (kind == CheckKind::script && !command.starts_with("</") &&
       (has(" | ") || has(" > ") || has("&&") || has("||") || has("$(") || has("; ")))
-    add_finding(
-        Kind::note, check.at,
-        fmt::format("{}: keepalived calls the program without a shell, so '|', '>' and the like were words for it. A "
-                    "shell runs this line now",
-                    check.id.name));
+    add_finding(Kind::note, check.at, msg::keepalived::check_runs_in_shell(check.id.name));
   if (kind == CheckKind::script && command.starts_with("</dev/tcp/"))
-    add_finding(
-        Kind::note, check.at,
-        fmt::format(
-            "{}: where sh is dash, as on Debian and Ubuntu, this port was closed for keepalived at all times. It "
-            "is asked now",
-            check.id.name));
+    add_finding(Kind::note, check.at, msg::keepalived::tcp_check_needs_bash(check.id.name));
   const auto id = check.id;
   if (!out_.checks.emplace(id, std::move(check)).second)
-    add_finding(Kind::warning, block.at, fmt::format("there is a check {} already: the first counts", id.name));
+    add_finding(Kind::warning, block.at, msg::keepalived::duplicate_check(id.name));
 }
 
 void ConfigurationBuilder::add_instance_line(Instance& instance, const Statement& line) {
@@ -149,9 +139,7 @@ void ConfigurationBuilder::add_instance_line(Instance& instance, const Statement
   } else if (word == "interface") {
     instance.interface = line.word(1);
     if (instance.interface.find_first_of("$<>?/ ") != std::string::npos)
-      add_finding(Kind::error, line.at,
-                  fmt::format("'{}' is not a valid interface name. Check for an unexpanded template variable",
-                              instance.interface));
+      add_finding(Kind::error, line.at, msg::keepalived::invalid_interface_name(instance.interface));
   } else if (word == "virtual_router_id") {
     instance.router_id = read_number(findings, line, 1, 255, 0);
   } else if (word == "priority") {
@@ -167,7 +155,7 @@ void ConfigurationBuilder::add_instance_line(Instance& instance, const Statement
     pending_.nopreempt.reset();
   } else if (word == "use_vmac" || word == "use_ipvlan") {
     instance.virtual_interface = virtual_interface_name(line);
-    report_keyword(KeywordSupport::differs, line, "");
+    report_keyword(KeywordSupport::differs, line, {});
   } else if (word == "preempt_delay") {
     instance.preempt_delay = read_time(findings, line, Microseconds(0));
     pending_.preempt_delay = line.at;
@@ -192,7 +180,7 @@ void ConfigurationBuilder::add_instance_line(Instance& instance, const Statement
   } else if (const auto kind = tracked_kind(word)) {
     read_check_references(findings, line, *kind, instance.tracked);
   } else if (!read_notify(findings, line, instance.scripts) && !word.empty()) {
-    report_keyword(classify_instance_keyword(word), line, "in an instance");
+    report_keyword(classify_instance_keyword(word), line, msg::keepalived::in_instance());
   }
   if (word != "authentication") return;
   // keepalived uses only the first eight characters of the password.
@@ -205,16 +193,9 @@ void ConfigurationBuilder::finish_instance(Instance& instance) {
   if (!pending_.has_priority) instance.priority = pending_.is_master ? 255 : 100;
   instance.nopreempt = pending_.nopreempt.has_value() && !pending_.is_master;
   if (pending_.is_master && pending_.nopreempt)
-    add_finding(
-        Kind::warning, *pending_.nopreempt,
-        "nopreempt never counted, because of 'state MASTER': the address returns to the better server, as before. If "
-        "it "
-        "is to stay, write 'state BACKUP'; if not, delete this line");
+    add_finding(Kind::warning, *pending_.nopreempt, msg::keepalived::nopreempt_ignored());
   if (pending_.is_master && pending_.preempt_delay) {
-    add_finding(
-        Kind::warning, *pending_.preempt_delay,
-        "preempt_delay never counted, because of 'state MASTER': the address returns at once, as before. Delete this "
-        "line, or write 'state BACKUP'");
+    add_finding(Kind::warning, *pending_.preempt_delay, msg::keepalived::preempt_delay_ignored());
     instance.preempt_delay = Microseconds(0);
   }
   const bool has_v6 = std::any_of(instance.addresses.begin(), instance.addresses.end(),
@@ -242,19 +223,15 @@ void ConfigurationBuilder::record_undefined_checks(const std::vector<CheckRefere
 void ConfigurationBuilder::add_instance(const Statement& block) {
   if (out_.instances.size() == max_instances) {
     if (!out_.findings.has_errors())
-      add_finding(Kind::error, block.at,
-                  fmt::format("more than {} instances in the files of one server", max_instances));
+      add_finding(Kind::error, block.at, msg::keepalived::too_many_instances(max_instances));
     return;
   }
   Instance instance;
   instance.name = block.word(1);
   instance.at = block.at;
-  if (instance.name.empty()) return add_finding(Kind::error, block.at, "this instance has no name");
+  if (instance.name.empty()) return add_finding(Kind::error, block.at, msg::keepalived::instance_without_name());
   if (!names_.insert(instance.name).second)
-    return add_finding(
-        Kind::error, block.at,
-        fmt::format("there is an instance {} already: keepalived leaves the second out. Give it another name",
-                    instance.name));
+    return add_finding(Kind::error, block.at, msg::keepalived::duplicate_instance(instance.name));
   instance.garp_count = out_.garp_count;
   instance.garp_refresh_count = out_.garp_refresh_count;
   instance.sends_mail = out_.sends_mail;
@@ -281,7 +258,7 @@ void ConfigurationBuilder::add_sync_group(const Statement& block) {
     } else if (word == "smtp_alert") {
       group.sends_mail = flag_value(line);
     } else if (!read_notify(out_.findings, line, group.scripts) && !word.empty()) {
-      report_keyword(classify_instance_keyword(word), line, "in a sync group");
+      report_keyword(classify_instance_keyword(word), line, msg::keepalived::in_sync_group());
     }
   }
   record_undefined_checks(group.tracked);
@@ -291,39 +268,28 @@ void ConfigurationBuilder::add_sync_group(const Statement& block) {
 Configuration ConfigurationBuilder::finish() {
   replace_virtual_interfaces(out_);
   if (!without_effect_.empty())
-    add_finding(
-        Kind::note, first_without_effect_,
-        "these keywords configure keepalived itself or the VRRP protocol, and have no effect on the virtual IPs: " +
-            join(without_effect_, ", "));
+    add_finding(Kind::note, first_without_effect_,
+                msg::keepalived::keywords_without_effect(join(without_effect_, ", ")));
   for (const auto& reference : forward_references_) {
     const auto found = out_.checks.find(reference.check);
     if (found == out_.checks.end())
-      add_finding(Kind::warning, reference.at,
-                  fmt::format("there is no check {}: left out, as with keepalived", reference.check.name));
+      add_finding(Kind::warning, reference.at, msg::keepalived::check_undefined(reference.check.name));
     else if (reference.check.kind == CheckKind::script)
-      add_finding(
-          Kind::warning, reference.at,
-          fmt::format("{} never ran: keepalived ignored it, because it stands below the instance that uses it ({}). It "
-                      "counts now",
-                      reference.check.name, to_string(found->second.at)));
+      add_finding(Kind::warning, reference.at,
+                  msg::keepalived::check_defined_after_use(reference.check.name, to_string(found->second.at)));
   }
   for (auto& group : out_.groups) {
     std::erase_if(group.members, [&](const std::string& name) {
       if (!names_.contains(name))
-        add_finding(Kind::warning, group.at, fmt::format("sync group {}: there is no instance {}", group.name, name));
+        add_finding(Kind::warning, group.at, msg::keepalived::sync_group_member_missing(group.name, name));
       return !names_.contains(name);
     });
-    if (group.members.empty())
-      add_finding(
-          Kind::warning, group.at,
-          fmt::format("sync group {} has no members, so nothing moves together. They are written group {{ NAME ... }}",
-                      group.name));
+    if (group.members.empty()) add_finding(Kind::warning, group.at, msg::keepalived::sync_group_empty(group.name));
   }
   const auto sends = [](const auto& one) { return one.sends_mail; };
   if (!out_.mail.to.empty() && std::none_of(out_.instances.begin(), out_.instances.end(), sends) &&
       std::none_of(out_.groups.begin(), out_.groups.end(), sends))
-    add_finding(Kind::note, *out_.mail.at,
-                "no mail is sent, as with keepalived: write smtp_alert into each instance that it should be about");
+    add_finding(Kind::note, *out_.mail.at, msg::keepalived::mail_not_enabled());
   return std::move(out_);
 }
 
@@ -337,20 +303,15 @@ Configuration read_configuration(const std::string& file, ParsedConfig text) {
   out.balancing_config = load_balancing_config(text.statements);
   if (out.load_balancing)
     out.findings.add(Kind::note, *out.load_balancing,
-                     out.instances.empty()
-                         ? "load balancing (virtual_server) stays with keepalived: it goes on as it is"
-                     : out.balancing_config.empty()
-                         ? "load balancing (virtual_server) stays with keepalived. Started with --check it does that "
-                           "alone, and this file can stay as it is: on Debian write DAEMON_ARGS=\"--check\" into "
-                           "/etc/default/keepalived"
-                         : "load balancing (virtual_server) stays with keepalived. It is started with that part alone "
-                           "where the cluster runs, also after a reboot; import again when you have changed it");
+                     out.instances.empty()          ? msg::keepalived::load_balancing_unchanged()
+                     : out.balancing_config.empty() ? msg::keepalived::load_balancing_not_imported()
+                                                    : msg::keepalived::load_balancing_run_by_cluster());
   // A line with a syntax error has no reliable values, so drop the other findings about that line.
   std::set<SourceLocation> unreadable;
   for (const auto& finding : text.findings.list())
     if (finding.kind == Finding::Kind::error) unreadable.insert(finding.at);
   for (const auto& finding : out.findings.list())
-    if (!unreadable.contains(finding.at)) text.findings.add(finding.kind, finding.at, finding.text);
+    if (!unreadable.contains(finding.at)) text.findings.add(finding.kind, finding.at, finding.message);
   out.findings = std::move(text.findings);
   return out;
 }

@@ -7,6 +7,7 @@
 #include <charconv>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/keepalived.hpp"
 
 namespace relevo::cli::keepalived {
 namespace {
@@ -85,18 +86,18 @@ Status fill_sequence(Repetition& repetition, const std::vector<std::string>& arg
   std::vector<std::int64_t> numbers;
   for (std::size_t i = 1; i < arguments.size(); ++i) {
     const auto number = sequence_number(arguments[i]);
-    if (!number) return fail(ErrorKind::invalid, "'{}' is no number for a sequence", arguments[i]);
+    if (!number) return fail(ErrorKind::invalid, msg::keepalived::invalid_sequence_number(arguments[i]));
     numbers.push_back(*number);
   }
-  if (numbers.empty() || numbers.size() > 3)
-    return fail(ErrorKind::invalid, "a sequence is written ~SEQ(name, start, step, end)");
+  if (numbers.empty() || numbers.size() > 3) return fail(ErrorKind::invalid, msg::keepalived::invalid_sequence());
   const auto end = numbers.back();
   const auto start = numbers.size() > 1 ? numbers[0] : (end < 0 ? -1 : 1);
   const auto step = numbers.size() > 2 ? numbers[1] : (end < start ? -1 : 1);
-  if (step == 0) return fail(ErrorKind::invalid, "a sequence with the step 0 never ends");
+  if (step == 0) return fail(ErrorKind::invalid, msg::keepalived::sequence_step_zero());
   repetition.names = {arguments[0]};
   for (auto at = start; step > 0 ? at <= end : at >= end; at += step) {
-    if (repetition.iterations.size() == max_iterations) return fail(ErrorKind::invalid, "the sequence is too long");
+    if (repetition.iterations.size() == max_iterations)
+      return fail(ErrorKind::invalid, msg::keepalived::sequence_too_long());
     repetition.iterations.push_back({is_hex ? fmt::format("{:x}", at) : fmt::format("{}", at)});
   }
   return {};
@@ -126,7 +127,7 @@ Result<std::string> Definitions::expand(std::string line) const {
   for (auto at = line.find('$'); at != std::string::npos; at = line.find('$', at)) {
     const auto found = parse_reference(line, at);
     if (found && (found->name == "_RANDOM" || found->name == "_ENV"))
-      return fail(ErrorKind::invalid, "${{{}}} is known only to a running keepalived: write the value", found->name);
+      return fail(ErrorKind::invalid, msg::keepalived::runtime_variable(found->name));
     const auto value = found ? values_.find(found->name) : values_.end();
     if (value == values_.end()) {
       ++at;
@@ -136,7 +137,7 @@ Result<std::string> Definitions::expand(std::string line) const {
     line.replace(at, found->end - at, text);
     // The inserted value is scanned again, so a recursive definition would expand forever without these limits.
     if (++replacements > max_replacements || line.size() > max_line_length)
-      return fail(ErrorKind::invalid, "the names in this line stand for each other, or for too much text");
+      return fail(ErrorKind::invalid, msg::keepalived::variable_expansion_limit());
   }
   return line;
 }
@@ -145,7 +146,7 @@ Result<std::optional<Repetition>> read_repetition(std::string_view line) {
   const bool is_list = line.starts_with("~LST("), is_hex = line.starts_with("~SEQx(");
   if (!is_list && !is_hex && !line.starts_with("~SEQ(")) return std::nullopt;
   const auto open = line.find('('), close = line.find(')');
-  if (close == std::string_view::npos) return fail(ErrorKind::invalid, "the list has no closing ')'");
+  if (close == std::string_view::npos) return fail(ErrorKind::invalid, msg::keepalived::unclosed_list());
   const auto arguments = arguments_of(line.substr(open + 1, close - open - 1));
   Repetition repetition;
   repetition.rest = std::string(trim(line.substr(close + 1)));
@@ -157,7 +158,7 @@ Result<std::optional<Repetition>> read_repetition(std::string_view line) {
   for (std::size_t i = 1; i < arguments.size(); ++i) {
     auto values = tuple_of(arguments[i]);
     if (values.size() != repetition.names.size())
-      return fail(ErrorKind::invalid, "'{}' has another number of values than there are names", arguments[i]);
+      return fail(ErrorKind::invalid, msg::keepalived::list_value_count(arguments[i]));
     repetition.iterations.push_back(std::move(values));
   }
   return repetition;

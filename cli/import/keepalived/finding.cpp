@@ -19,20 +19,22 @@ std::string escape_control_characters(std::string text) {
   return text;
 }
 
-void Findings::add(Finding::Kind kind, const SourceLocation& at, std::string text) {
+void Findings::add(Finding::Kind kind, const SourceLocation& at, UserMessage message) {
   const bool is_first_error = kind == Finding::Kind::error && !has_errors_;
   has_errors_ = has_errors_ || kind == Finding::Kind::error;
-  if (all_.size() < max_findings || is_first_error) all_.push_back({kind, at, std::move(text)});
+  if (all_.size() < max_findings || is_first_error) all_.push_back({kind, at, std::move(message)});
 }
 
 void Findings::add(const Findings& others) {
-  for (const auto& finding : others.all_) add(finding.kind, finding.at, finding.text);
+  for (const auto& finding : others.all_) add(finding.kind, finding.at, finding.message);
 }
 
 std::vector<Finding> Findings::list() const {
   auto sorted = all_;
   std::sort(sorted.begin(), sorted.end(), [](const Finding& a, const Finding& b) {
-    return std::tie(a.at, a.kind, a.text) < std::tie(b.at, b.kind, b.text);
+    if (a.at != b.at || a.kind != b.kind) return std::tie(a.at, a.kind) < std::tie(b.at, b.kind);
+    // Findings of the same severity about one line are listed alphabetically.
+    return a.message.text() < b.message.text();
   });
   sorted.erase(std::unique(sorted.begin(), sorted.end()), sorted.end());
   return sorted;

@@ -6,6 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "common/message/message.hpp"
+
 namespace relevo::cli::keepalived {
 
 /// A source location.
@@ -29,15 +31,15 @@ struct Finding {
   };
   Kind kind = Kind::note;
   SourceLocation at;
-  std::string text;
-  auto operator<=>(const Finding&) const = default;
+  UserMessage message;
+  bool operator==(const Finding&) const = default;
 };
 
 /// A list of findings with a size limit, so that a large invalid file does not flood the output.
 /// Once the list holds `max_findings` findings, it accepts only the first error.
 class Findings {
  public:
-  void add(Finding::Kind kind, const SourceLocation& at, std::string text);
+  void add(Finding::Kind kind, const SourceLocation& at, UserMessage message);
   void add(const Findings& others);
   /// Returns the findings sorted by location, without duplicates.
   [[nodiscard]] std::vector<Finding> list() const;

@@ -27,6 +27,7 @@
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/io/root.hpp"
+#include "common/message/codes/keepalived.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/vip/priorities.hpp"
 #include "resmgr/model/vip_score.hpp"
@@ -36,11 +37,13 @@ namespace {
 
 namespace fs = std::filesystem;
 
+constexpr std::string_view example_command = "relevo import keepalived nodo1=FILE nodo2=FILE --plan";
+
 /// Reads a configuration file. Accepts only regular files, because reading a pipe or a device might never finish.
 Result<SourceFile> read_source(const std::string& path) {
   std::error_code problem;
-  if (!fs::exists(path, problem)) return fail(ErrorKind::not_found, "there is no file {}", path);
-  if (!fs::is_regular_file(path, problem)) return fail(ErrorKind::invalid, "{} is no plain file", path);
+  if (!fs::exists(path, problem)) return fail(ErrorKind::not_found, msg::keepalived::file_missing(path));
+  if (!fs::is_regular_file(path, problem)) return fail(ErrorKind::invalid, msg::keepalived::not_regular_file(path));
   auto text = io::read_file(path, max_file_size);
   if (!text) return pass(text.error());
   return SourceFile{path, std::move(*text)};
@@ -118,7 +121,7 @@ Status assign_node_names(std::vector<NodeFile>& servers, bool is_this_host) {
   else if (are_different(whole))
     assign(whole);
   else
-    return fail(ErrorKind::invalid, "two of the files are for the same server: say whose each is, as in nodo1=FILE");
+    return fail(ErrorKind::invalid, msg::keepalived::ambiguous_node_names());
   return {};
 }
 
@@ -137,17 +140,15 @@ std::vector<Host> hosts_of(const session::Session& session) {
 
 /// Creates a one-node cluster on this host, on the network of the first virtual IP that is in a local subnet.
 Status create_first_node(const ImportPlan& plan) {
-  if (::geteuid() != 0) return fail(ErrorKind::permission, "only root may do that here");
+  if (::geteuid() != 0) return fail(ErrorKind::permission, msg::keepalived::root_required());
   const auto host = this_host();
   const bool has_local_file =
       std::any_of(plan.node_files.begin(), plan.node_files.end(),
                   [&host](const NodeFile& server) { return server.name.substr(0, server.name.find('.')) == host; });
   if (!has_local_file)
     return fail(ErrorKind::invalid,
-                "none of these files is for this server: say whose each is, by the name that 'hostname' prints there: "
-                "relevo import keepalived {}={} ...",
-                host, plan.node_files.front().configuration.file);
-  Status created = fail(ErrorKind::not_found, "there is no address in these files");
+                msg::keepalived::no_file_for_local_host(host, plan.node_files.front().configuration.file));
+  Status created = fail(ErrorKind::not_found, msg::keepalived::no_addresses());
   // not_found means that no local subnet contains the address, so the next address is tried.
   for (const auto& service : plan.services)
     for (const auto& address : service.addresses)
@@ -229,9 +230,7 @@ int import_keepalived(const std::vector<std::string>& args) {
   options.flag("--take-over", "stop keepalived where it still runs, and take over its addresses", settings.take_over);
   options.value("-f,--file", "CIB", "change this file instead of the cluster", settings.target.file);
   if (const auto early_exit = options.words(0, 64).parse_or_end(args, words)) return *early_exit;
-  if (words.empty())
-    return print_usage_error("name the keepalived.conf of each server",
-                             "relevo import keepalived nodo1=FILE nodo2=FILE --plan");
+  if (words.empty()) return print_usage_error(msg::keepalived::files_required(), verbatim(example_command));
 
   std::vector<NodeFile> servers;
   for (const auto& word : words) {
@@ -247,7 +246,7 @@ int import_keepalived(const std::vector<std::string>& args) {
   const bool has_nodes = session && !edit::node_names(session->document()).empty();
   const auto named = has_nodes ? match_files_to_nodes(servers, hosts_of(*session), session->snapshot().local_node)
                                : assign_node_names(servers, words.size() == 1);
-  if (!named) return print_usage_error(named.error().message);
+  if (!named) return print_usage_error(named.error().reason);
 
   auto plan =
       make_plan(std::move(servers), settings.checks_decide, session && session->live() && has_imported_timers());
@@ -255,7 +254,7 @@ int import_keepalived(const std::vector<std::string>& args) {
     for (const auto& line : plan_lines(plan)) print_line(line);
   if (plan.findings.has_errors()) {
     if (settings.as_json) print_json(plan_json(plan, false));
-    return print_error({"these files cannot be taken over before the errors are mended"});
+    return print_error(Error(msg::keepalived::files_have_errors()));
   }
   if (plan.services.empty()) return finish_import(plan, settings, false, "There is no address to take over.");
   if (settings.dry_run) return finish_import(plan, settings, false, "Nothing was changed.");
@@ -266,19 +265,17 @@ int import_keepalived(const std::vector<std::string>& args) {
     // The node names were only guessed so far. Match the files to the new cluster and build the plan again.
     if (const auto matched = match_files_to_nodes(plan.node_files, hosts_of(*session), session->snapshot().local_node);
         !matched)
-      return print_usage_error(matched.error().message);
+      return print_usage_error(matched.error().reason);
     plan = make_plan(std::move(plan.node_files), settings.checks_decide);
   }
   if (!session && session.error().kind == ErrorKind::permission && ::geteuid() != 0)
-    return print_error({"only root may do that here", ErrorKind::permission});
+    return print_error({msg::keepalived::root_required(), ErrorKind::permission});
   if (!session) return print_error(session.error());
   // A user might run the import on each node with only that node's file. Each run would make the other nodes
   // ineligible for the addresses, so refuse it.
   if (const auto others = nodes_without_file(*session, plan); words.size() == 1 && !others.empty())
-    return print_error(
-        {fmt::format("{} shares these addresses, too, and would not any more: nothing was changed", others[0]),
-         ErrorKind::invalid},
-        "give the files of all servers in one import, on one of them");
+    return print_error({msg::keepalived::node_without_file(others[0]), ErrorKind::invalid},
+                       msg::keepalived::hint_import_all_files());
   const int code = apply_and_invite(*session, std::move(plan), settings);
   // If the import failed and the new cluster is empty, destroy it so that this host can still join another cluster.
   if (is_new && code != exit_ok && session->refresh() && edit::resource_ids(session->document()).empty())
@@ -294,18 +291,15 @@ Configuration read_node_config(const std::string& path, const std::string& host)
     auto text = parse_config(*file, host, read_included_files);
     // A failed copy leaves an empty file. Importing it would remove every address from that node.
     if (text.statements.empty() && !text.findings.has_errors())
-      text.findings.add(Finding::Kind::error, {path, 0},
-                        "the file is empty or contains no configuration. Copy it again, or leave this server out");
+      text.findings.add(Finding::Kind::error, {path, 0}, msg::keepalived::file_empty());
     if (host.substr(0, host.find('.')) != this_host())
       for (const auto& location : text.absolute_includes)
-        text.findings.add(Finding::Kind::warning, location,
-                          "this include has an absolute path, so it is read on this host. If the file differs on the "
-                          "other server, copy that version here and include it by a relative path");
+        text.findings.add(Finding::Kind::warning, location, msg::keepalived::absolute_include());
     return read_configuration(path, std::move(text));
   }
   Configuration out;
   out.file = path;
-  out.findings.add(Finding::Kind::error, {path, 0}, file.error().message);
+  out.findings.add(Finding::Kind::error, {path, 0}, file.error().reason);
   return out;
 }
 
@@ -313,8 +307,7 @@ int import_main(const std::vector<std::string>& args) {
   const bool wants_help = args.size() == 1 && (args[0] == "--help" || args[0] == "-h");
   if (!args.empty() && args[0] == "keepalived") return import_keepalived({args.begin() + 1, args.end()});
   if (wants_help) return import_keepalived({"--help"});
-  return print_usage_error("import needs the word keepalived and the files of your servers",
-                           "relevo import keepalived nodo1=FILE nodo2=FILE --plan");
+  return print_usage_error(msg::keepalived::source_format_required(), verbatim(example_command));
 }
 
 }  // namespace relevo::cli::keepalived

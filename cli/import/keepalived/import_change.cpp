@@ -10,6 +10,7 @@
 #include "cli/import/keepalived/balancing.hpp"
 #include "cli/import/keepalived/routes.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/keepalived.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
 #include "resmgr/edit/lookup.hpp"
@@ -102,11 +103,8 @@ std::set<std::string> ImportChangeBuilder::imported_before() const {
 /// created.
 void ImportChangeBuilder::check_conflicts(const Service& service, const std::set<std::string>& before) {
   const auto id = sanitize_id(service.name);
-  if (!instances_.insert(id).second)
-    out_.conflicts.push_back(fmt::format("two instances would be called {}: give one of them another name", id));
-  if (!before.contains(id) && edit::id_exists(document_, id))
-    out_.conflicts.push_back(
-        fmt::format("there is something called {} already, and no import made it: give the instance another name", id));
+  if (!instances_.insert(id).second) out_.conflicts.push_back(msg::keepalived::duplicate_resource_id(id));
+  if (!before.contains(id) && edit::id_exists(document_, id)) out_.conflicts.push_back(msg::keepalived::id_in_use(id));
   for (const auto& resource : edit::resource_ids(document_)) {
     const auto found = edit::find_resource(document_, resource);
     if (!found || found->name() != std::string_view("primitive")) continue;
@@ -123,8 +121,7 @@ void ImportChangeBuilder::check_conflicts(const Service& service, const std::set
             if (resource == sanitize_id("address-" + address.ip))
               replaced_.push_back(resource);
             else
-              out_.conflicts.push_back(
-                  fmt::format("{0} is shared already: 'relevo vip remove {0}' ends that", address.ip));
+              out_.conflicts.push_back(msg::keepalived::address_already_configured(address.ip));
           }
   }
 }

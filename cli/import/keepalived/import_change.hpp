@@ -17,7 +17,7 @@ namespace relevo::cli::keepalived {
 /// The CIB change that implements a plan.
 struct ImportChange {
   std::vector<cib::Operation> operations;  ///< empty if the CIB already matches the plan
-  std::vector<std::string> conflicts;      ///< conflicts; if there is any, nothing may be applied
+  std::vector<UserMessage> conflicts;      ///< conflicts; if there is any, nothing may be applied
   std::vector<std::string> resources;      ///< the ID of each service's primitive or group
 };
 

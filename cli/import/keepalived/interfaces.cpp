@@ -10,6 +10,7 @@
 #include <set>
 
 #include "common/base/address.hpp"
+#include "common/message/codes/keepalived.hpp"
 
 namespace relevo::cli::keepalived {
 namespace {
@@ -43,9 +44,7 @@ void warn_about_command(Findings& findings, const ParentInterfaces& parents, con
       continue;
     }
     if (const auto parent = parents.find(word); parent != parents.end())
-      findings.add(Finding::Kind::warning, at,
-                   fmt::format("this command uses the interface {}, which exists only while keepalived runs. Use {}",
-                               word, parent->second));
+      findings.add(Finding::Kind::warning, at, msg::keepalived::command_uses_virtual_interface(word, parent->second));
     word.clear();
   }
 }
@@ -92,9 +91,7 @@ void replace_virtual_interfaces(Configuration& configuration) {
   const auto replace = [&](std::string& interface, const SourceLocation& at) {
     const auto parent = parents.find(interface);
     if (parent == parents.end()) return;
-    findings.add(Finding::Kind::note, at,
-                 fmt::format("the interface {} exists only while keepalived runs, so its parent {} is used instead",
-                             interface, parent->second));
+    findings.add(Finding::Kind::note, at, msg::keepalived::virtual_interface_replaced(interface, parent->second));
     interface = parent->second;
   };
   const auto replace_in = [&](auto& owner) {

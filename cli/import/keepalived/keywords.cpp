@@ -5,32 +5,30 @@
 #include <map>
 
 #include "cli/import/keepalived/blocks.hpp"
+#include "common/message/codes/keepalived.hpp"
 #include "resmgr/edit/lookup.hpp"
 
 namespace relevo::cli::keepalived {
 namespace {
 
-/// Returns the keywords for which Relevo behaves differently, each with the text of its note.
-const std::map<std::string_view, std::string_view, std::less<>>& keyword_notes() {
-  static constexpr std::string_view mac_note =
-      "the address now uses the node's own MAC address. A failover announces the new one to the network";
-  static constexpr std::string_view accept_note =
-      "the address answers now: with this word keepalived drops its packets";
-  static constexpr std::string_view status_note = "programs ask 'relevo vip --json' for the state now";
-  static constexpr std::string_view no_priority_events = "priority changes are not reported to scripts or FIFOs";
-  static constexpr std::string_view arp_timing =
-      "this timing is not imported. Gratuitous ARP packets are sent in one series when an address starts";
-  static const std::map<std::string_view, std::string_view, std::less<>> all = {
-      {"vrrp_startup_delay", "the delay is not imported. An address can start as soon as the node has joined"},
+/// Returns the keywords for which Relevo behaves differently, each with its note.
+const std::map<std::string_view, UserMessage, std::less<>>& keyword_notes() {
+  static const auto mac_note = msg::keepalived::virtual_mac_not_used();
+  static const auto accept_note = msg::keepalived::packets_accepted();
+  static const auto status_note = msg::keepalived::status_interface_not_imported();
+  static const auto no_priority_events = msg::keepalived::priority_changes_not_reported();
+  static const auto arp_timing = msg::keepalived::arp_timing_not_imported();
+  static const std::map<std::string_view, UserMessage, std::less<>> all = {
+      {"vrrp_startup_delay", msg::keepalived::startup_delay_not_imported()},
       {"notify_priority_changes", no_priority_events},
       {"vrrp_notify_priority_changes", no_priority_events},
-      {"no_email_faults", "mail is also sent when an instance enters the fault state"},
+      {"no_email_faults", msg::keepalived::fault_mail_sent()},
       {"garp_master_delay", arp_timing},
       {"vrrp_garp_master_delay", arp_timing},
       {"garp_group", arp_timing},
-      {"track_group", "static addresses and routes are not tracked"},
-      {"lvs_sync_daemon_interface", "IPVS connections are not synchronized between the nodes"},
-      {"promote_secondaries", "set the sysctl net.ipv4.conf.INTERFACE.promote_secondaries instead"},
+      {"track_group", msg::keepalived::track_group_not_imported()},
+      {"lvs_sync_daemon_interface", msg::keepalived::ipvs_not_synchronized()},
+      {"promote_secondaries", msg::keepalived::use_promote_secondaries_sysctl()},
       {"enable_traps", status_note},
       {"use_vmac_addr", mac_note},
       {"enable_snmp_vrrp", status_note},
@@ -44,16 +42,15 @@ const std::map<std::string_view, std::string_view, std::less<>>& keyword_notes()
       {"no_accept", accept_note},
       {"strict_mode", accept_note},
       {"vrrp_strict", accept_note},
-      {"static_rules", "rules are not carried over: call 'ip rule' when the server starts"},
-      {"static_ipaddress", "fixed addresses are not carried over: they belong to the server's network settings"},
-      {"track_bfd", "BFD is not supported: its sessions are not looked at"},
-      {"notify_master_rx_lower_pri",
-       "this script is not called: when two servers had the address and one gives way, notify_master is called again"},
-      {"notify_deleted", "this script is not called"},
-      {"startup_script", "this script is not called"},
-      {"shutdown_script", "this script is not called"},
-      {"track_src_ip", "whether the server has lost its own address is not looked at"},
-      {"vrf", "addresses are set outside of this VRF: choose an interface that is part of it"},
+      {"static_rules", msg::keepalived::static_rules_not_imported()},
+      {"static_ipaddress", msg::keepalived::static_addresses_not_imported()},
+      {"track_bfd", msg::keepalived::bfd_unsupported()},
+      {"notify_master_rx_lower_pri", msg::keepalived::lower_priority_script_not_called()},
+      {"notify_deleted", msg::keepalived::script_not_called()},
+      {"startup_script", msg::keepalived::script_not_called()},
+      {"shutdown_script", msg::keepalived::script_not_called()},
+      {"track_src_ip", msg::keepalived::source_address_not_tracked()},
+      {"vrf", msg::keepalived::vrf_not_imported()},
   };
   return all;
 }
@@ -207,17 +204,18 @@ KeywordSupport classify_instance_keyword(std::string_view word) {
   return has_word(ignored_in_instance, word) ? KeywordSupport::no_effect : KeywordSupport::unknown;
 }
 
-std::string_view keyword_note(std::string_view word) {
+UserMessage keyword_note(std::string_view word) {
   const auto found = keyword_notes().find(word);
-  return found == keyword_notes().end() ? std::string_view() : found->second;
+  return found == keyword_notes().end() ? UserMessage() : found->second;
 }
 
-void warn_unknown_keyword(Findings& findings, const Statement& statement, std::string_view where) {
+void warn_unknown_keyword(Findings& findings, const Statement& statement, const UserMessage& where) {
   if (statement.words.empty()) return;
+  const auto& keyword = statement.words[0];
+  const auto suggestion = edit::suggestion_suffix(keyword, supported_keywords());
   findings.add(Finding::Kind::warning, statement.at,
-               fmt::format("'{}' is not a keepalived keyword {}{}: {}", statement.words[0], where,
-                           edit::suggestion_suffix(statement.words[0], supported_keywords()),
-                           statement.has_block ? "the whole block is left out" : "left out"));
+               statement.has_block ? msg::keepalived::unknown_block(keyword, where, suggestion)
+                                   : msg::keepalived::unknown_keyword(keyword, where, suggestion));
 }
 
 }  // namespace relevo::cli::keepalived

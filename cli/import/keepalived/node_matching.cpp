@@ -5,6 +5,7 @@
 #include <set>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/keepalived.hpp"
 
 namespace relevo::cli::keepalived {
 namespace {
@@ -58,8 +59,7 @@ Status match_files_to_nodes(std::vector<NodeFile>& node_files, const std::vector
   for (std::size_t i = 0; i < node_files.size(); ++i)
     example_arguments.push_back(
         fmt::format("{}={}", i < names.size() ? names[i] : "SERVER", node_files[i].configuration.file));
-  const auto help = fmt::format("The servers are {}. Say whose each file is: relevo import keepalived {}",
-                                join(names, ", "), join(example_arguments, " "));
+  const auto help = msg::keepalived::hint_specify_nodes(join(names, ", "), join(example_arguments, " "));
   std::set<std::string> taken;
   for (auto& node_file : node_files) {
     auto matched = matching_node(node_file, hosts);
@@ -71,9 +71,11 @@ Status match_files_to_nodes(std::vector<NodeFile>& node_files, const std::vector
       matched = has_domain ? node_file.name : node_file.name + hosts.front().name.substr(dot);
     }
     if (matched.empty() && !node_file.name.empty())
-      return fail(ErrorKind::invalid, "there is no server {} here. {}", node_file.name, help);
-    if (matched.empty()) return fail(ErrorKind::invalid, "whose file is {}? {}", node_file.configuration.file, help);
-    if (!taken.insert(matched).second) return fail(ErrorKind::invalid, "two files are for {}. {}", matched, help);
+      return fail(ErrorKind::invalid, msg::keepalived::unknown_node(node_file.name, help));
+    if (matched.empty())
+      return fail(ErrorKind::invalid, msg::keepalived::file_matches_no_node(node_file.configuration.file, help));
+    if (!taken.insert(matched).second)
+      return fail(ErrorKind::invalid, msg::keepalived::two_files_for_node(matched, help));
     node_file.name = node_file.node = matched;
     for (const auto& host : hosts)
       if (host.name == matched && !host.addresses.empty())

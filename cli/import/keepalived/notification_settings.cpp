@@ -2,6 +2,7 @@
 // Source: keepalived.conf(5), "Global definitions", "Interface up/down transition delays", "VRRP instance(s)".
 #include "cli/import/keepalived/blocks.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/keepalived.hpp"
 
 namespace relevo::cli::keepalived {
 
@@ -28,9 +29,7 @@ bool read_notification_setting(const Statement& statement, Configuration& config
     configuration.fifos[word.substr(0, word.size() - std::string_view("_script").size())].reader = statement.word(1);
     if (!statement.word(2).empty())
       configuration.findings.add(Finding::Kind::warning, statement.at,
-                                 fmt::format("{}: the user {} is not imported. The script runs as keepalived_script if "
-                                             "that user exists, and otherwise as root",
-                                             word, statement.word(2)));
+                                 msg::keepalived::fifo_user_not_imported(word, statement.word(2)));
   } else {
     return false;
   }
@@ -40,12 +39,7 @@ bool read_notification_setting(const Statement& statement, Configuration& config
 void warn_about_rules(Findings& findings, const Statement& block) {
   for (const auto& line : block.block)
     if (!line.words.empty())
-      findings.add(
-          Finding::Kind::warning, line.at,
-          fmt::format(
-              "rules are not carried over: put 'ip rule add {0}' into the notify_master script, and 'ip rule del "
-              "{0}' into those for notify_backup, notify_fault and notify_stop",
-              join(line.words, " ")));
+      findings.add(Finding::Kind::warning, line.at, msg::keepalived::virtual_rule_not_imported(join(line.words, " ")));
 }
 
 void read_interface_delays(Findings& findings, const Statement& block, std::map<std::string, InterfaceDelays>& delays) {
@@ -55,8 +49,7 @@ void read_interface_delays(Findings& findings, const Statement& block, std::map<
     if (down)
       delays[line.word(0)] = {*down, up.value_or(*down)};
     else
-      findings.add(Finding::Kind::warning, line.at,
-                   fmt::format("{}: no time in seconds, so this line is left out", line.word(0)));
+      findings.add(Finding::Kind::warning, line.at, msg::keepalived::invalid_interface_delay(line.word(0)));
   }
 }
 

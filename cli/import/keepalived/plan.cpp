@@ -11,6 +11,7 @@
 #include "cli/import/keepalived/routes.hpp"
 #include "cli/import/keepalived/timers.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/keepalived.hpp"
 
 namespace relevo::cli::keepalived {
 namespace {
@@ -99,7 +100,7 @@ void add_service(std::vector<std::string>& lines, const ImportPlan& plan, const 
   std::set<std::string> routes;
   for (const auto& instances : service.instances)
     for (const auto* instance : instances)
-      for (const auto& route : instance->routes) routes.insert(route_text(route));
+      for (const auto& route : instance->routes) routes.insert(describe(route).text());
   for (const auto& route : routes) lines.push_back("  route " + route);
   const bool nopreempt = service.candidates.front().nopreempt;
   lines.push_back(fmt::format("  priorities: {}; {}", join(servers, ", "),
@@ -134,7 +135,7 @@ void add_static_routes(std::vector<std::string>& lines, const ImportPlan& plan) 
   std::map<std::string, std::string> servers;
   for (const auto& node_file : plan.node_files)
     for (const auto& route : node_file.configuration.routes) {
-      auto& names = servers[route_text(route)];
+      auto& names = servers[describe(route).text()];
       names += (names.empty() ? "" : ", ") + node_file.name;
     }
   for (const auto& [route, names] : servers) lines.push_back(fmt::format("route {}: always on {}", route, names));
@@ -158,16 +159,13 @@ ImportPlan make_plan(std::vector<NodeFile> servers, bool checks_decide, bool had
   plan.services = find_services(plan.node_files);
   for (const auto& node_file : plan.node_files)
     if (node_file.configuration.instances.empty() && !plan.services.empty())
-      plan.findings.add(
-          Finding::Kind::warning, {node_file.configuration.file, 0},
-          fmt::format("the file has no vrrp_instance, so {} cannot hold any address. Check that the file is complete",
-                      node_file.name));
+      plan.findings.add(Finding::Kind::warning, {node_file.configuration.file, 0},
+                        msg::keepalived::file_without_instance(node_file.name));
   plan.findings.add(analyze_services(plan.services, checks_decide));
   plan.findings.add(route_conflicts(plan));
   if (had_fast_timers && !plan.services.empty() && !wanted_heartbeat_interval(plan.services))
     plan.findings.add(Finding::Kind::note, plan.services.front().instances.front().front()->at,
-                      "no advert_int is below 0.3 s any more, so the heartbeat interval returns to its default "
-                      "again ('profile: fast' goes from cluster.conf)");
+                      msg::keepalived::heartbeat_interval_reset());
   return plan;
 }
 
@@ -177,7 +175,7 @@ std::vector<std::string> plan_lines(const ImportPlan& plan) {
   if (!plan.services.empty()) add_static_routes(lines, plan);
   const auto findings = plan.findings.list();
   for (const auto& finding : findings)
-    lines.push_back(fmt::format("{}: {}: {}", to_string(finding.at), severity_name(finding.kind), finding.text));
+    lines.push_back(fmt::format("{}: {}: {}", to_string(finding.at), severity_name(finding.kind), finding.message));
   if (!findings.empty()) lines.emplace_back();
   for (auto& line : lines) line = escape_control_characters(std::move(line));
   return lines;
@@ -208,7 +206,7 @@ nlohmann::json plan_json(const ImportPlan& plan, bool changed) {
     findings.push_back({{"kind", severity_name(finding.kind)},
                         {"file", finding.at.file},
                         {"line", finding.at.line},
-                        {"text", finding.text}});
+                        {"text", finding.message.text()}});
   return {{"format", 1},
           {"changed", changed},
           {"refused", plan.findings.has_errors()},

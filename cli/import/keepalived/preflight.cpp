@@ -12,6 +12,7 @@
 #include "cli/support/process.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
+#include "common/message/codes/keepalived.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/vip/priorities.hpp"
@@ -136,8 +137,8 @@ Result<Reports> Preflight::collect_reports() {
     if (unreported.empty() && !out.empty()) return out;
     pause_for(poll_interval);
   }
-  if (was_interrupted != 0) return fail("interrupted: nothing was changed");
-  return fail(ErrorKind::timeout, "{} does not say how its checks and scripts are: nothing was changed", unreported);
+  if (was_interrupted != 0) return fail(msg::keepalived::interrupted());
+  return fail(ErrorKind::timeout, msg::keepalived::preflight_timeout(unreported));
 }
 
 Result<Reports> Preflight::restart_keepalived(const std::vector<std::string>& nodes) {
@@ -156,7 +157,7 @@ Status Preflight::stop_keepalived() {
   if (const auto done = session_.client().wait_idle(stop_timeout); !done) return done;
   if (const auto read = session_.refresh(); !read) return read;
   const auto left = session::nodes_of(session_, preflight_id(request_id_, true) + "-clone");
-  return left.empty() ? Status{} : fail("keepalived does not end on {}", join(left, ", "));
+  return left.empty() ? Status{} : fail(msg::keepalived::stop_failed(join(left, ", ")));
 }
 
 }  // namespace relevo::cli::keepalived

@@ -41,8 +41,8 @@ using Reports = std::map<std::string, PreflightReport>;
 /// first passes. The resulting findings are added both to the plan and to `new_findings`.
 [[nodiscard]] ImportPlan apply_preflight_results(ImportPlan plan, const Reports& reports,
                                                  std::vector<Finding>& new_findings);
-/// Returns an error message if enable_script_security forbids a check or script, and otherwise an empty string.
-[[nodiscard]] std::string forbidden_program(const ImportPlan& plan, const Reports& reports);
+/// Returns an error message if enable_script_security forbids a check or script, and otherwise an empty message.
+[[nodiscard]] UserMessage forbidden_program(const ImportPlan& plan, const Reports& reports);
 /// Returns whether a check or script cannot run, because its program is missing or not executable, or because its
 /// user or group does not exist.
 [[nodiscard]] bool has_broken_program(const PreflightReport& report);

@@ -6,6 +6,7 @@
 #include "cli/import/keepalived/import_change.hpp"
 #include "cli/import/keepalived/preflight.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/keepalived.hpp"
 
 namespace relevo::cli::keepalived {
 namespace {
@@ -13,15 +14,15 @@ namespace {
 using Warnings = std::vector<Finding>;
 
 /// Returns the message for a result code in a preflight report.
-std::string problem_text(const std::string& result) {
-  if (result == "missing") return "its program is not there";
-  if (result == "barred") return "its program may not be executed: chmod +x";
-  if (result == "no-user") return "the user or group that should run it does not exist";
-  return result == "slow" ? "it takes longer than its timeout" : "it fails now";
+UserMessage problem_message(const std::string& result) {
+  if (result == "missing") return msg::keepalived::program_missing();
+  if (result == "barred") return msg::keepalived::program_not_executable();
+  if (result == "no-user") return msg::keepalived::program_user_missing();
+  return result == "slow" ? msg::keepalived::program_timed_out() : msg::keepalived::program_fails();
 }
 
-void warn(Warnings& new_findings, const SourceLocation& at, std::string text) {
-  new_findings.push_back({Finding::Kind::warning, at, std::move(text)});
+void warn(Warnings& new_findings, const SourceLocation& at, UserMessage message) {
+  new_findings.push_back({Finding::Kind::warning, at, std::move(message)});
 }
 
 /// Replaces each interface that the node lacks by the interface that is on the subnet of the address, if there is one.
@@ -42,11 +43,8 @@ void replace_missing_interfaces(NodeFile& node_file, const PreflightReport& repo
         if (reference.check.kind == CheckKind::interface) replace(reference.check.name);
     }
     warn(new_findings, at,
-         other.empty()
-             ? fmt::format("{} has no interface {}, and none on the network of the address: it cannot have it",
-                           node_file.name, old)
-             : fmt::format("{} has no interface {}: {} is taken, whose network has the address", node_file.name, old,
-                           other));
+         other.empty() ? msg::keepalived::interface_missing(node_file.name, old)
+                       : msg::keepalived::interface_replaced(node_file.name, old, other));
   }
 }
 
@@ -54,11 +52,7 @@ void replace_missing_interfaces(NodeFile& node_file, const PreflightReport& repo
 void warn_if_insecure(const NodeFile& node_file, const PreflightReport& report, const std::string& name,
                       const SourceLocation& at, Warnings& new_findings) {
   if (const auto path = report.problems.find("open:" + name); path != report.problems.end())
-    warn(
-        new_findings, at,
-        fmt::format("root runs this on {0}, and others may change {1}: 'chown root {1}; chmod go-w {1}' there, or name "
-                    "another user in the file",
-                    node_file.name, path->second));
+    warn(new_findings, at, msg::keepalived::program_writable(node_file.name, path->second));
 }
 
 /// Adds warnings for the notify scripts that cannot run on the node or that other users can modify.
@@ -70,7 +64,7 @@ void warn_about_scripts(const ImportPlan& plan, const NodeFile& node_file, const
       warn_if_insecure(node_file, report, name, script.at, new_findings);
       if (const auto problem = report.problems.find("script:" + name); problem != report.problems.end())
         warn(new_findings, script.at,
-             fmt::format("{} on {}: {}", script.command, node_file.name, problem_text(problem->second)));
+             msg::keepalived::program_problem(script.command, node_file.name, problem_message(problem->second)));
     }
   };
   for (const auto& service : plan.services)
@@ -111,14 +105,14 @@ bool has_broken_program(const PreflightReport& report) {
   });
 }
 
-std::string forbidden_program(const ImportPlan& plan, const Reports& reports) {
+UserMessage forbidden_program(const ImportPlan& plan, const Reports& reports) {
   for (const auto& node_file : plan.node_files)
     if (const auto report = reports.find(node_of(plan, node_file.name));
         report != reports.end() && node_file.configuration.script_security)
       for (const auto& [what, path] : report->second.problems)
         if (what.starts_with("open:"))
-          return fmt::format("others than root may change {} on {}, and enable_script_security ({}) forbids to run it",
-                             path, node_file.name, to_string(*node_file.configuration.script_security));
+          return msg::keepalived::program_forbidden(path, node_file.name,
+                                                    to_string(*node_file.configuration.script_security));
   return {};
 }
 
@@ -136,18 +130,16 @@ ImportPlan apply_preflight_results(ImportPlan plan, const Reports& reports, Warn
       // A reversed or unused check may fail without a warning. A check that cannot run always gets one.
       if (!passes && (wanted.contains(id) || problem->second != "fails"))
         warn(new_findings, check.at,
-             fmt::format("{} on {}: {}", id.name, node_file.name, problem_text(problem->second)));
+             msg::keepalived::program_problem(id.name, node_file.name, problem_message(problem->second)));
     }
     warn_about_scripts(plan, node_file, report->second, new_findings);
     if (report->second.is_enabled_at_boot && !report->second.runs_keepalived)
-      warn(new_findings, {node_file.configuration.file, 0},
-           fmt::format("keepalived starts on {} at the next boot: 'systemctl disable keepalived' there",
-                       node_file.name));
+      warn(new_findings, {node_file.configuration.file, 0}, msg::keepalived::enabled_at_boot(node_file.name));
   }
   for (const auto& [id, where] : passing)
     if (wanted.contains(id) && id.kind != CheckKind::file)
       new_findings.push_back({Finding::Kind::note, check_location(plan.node_files, id),
-                              fmt::format("{} was tested and passed on {}", id.name, join(where, ", "))});
+                              msg::keepalived::check_passed(id.name, join(where, ", "))});
   auto node_files = std::move(plan.node_files);
   for (auto& node_file : node_files) {
     const auto report = reports.find(node_file.node.empty() ? node_file.name : node_file.node);
@@ -159,15 +151,11 @@ ImportPlan apply_preflight_results(ImportPlan plan, const Reports& reports, Warn
   }
   for (const auto& [id, where] : failing)
     if (mandatory.contains(id) && !passing.contains(id))
-      warn(
-          new_findings, check_location(node_files, id),
-          fmt::format("{} fails on every server, and would take the address from all of them. It counts on a server as "
-                      "soon as it has been well there once",
-                      id.name));
+      warn(new_findings, check_location(node_files, id), msg::keepalived::check_fails_on_all_nodes(id.name));
   // The services were derived from the configurations before these changes, so build the plan again.
   auto out = make_plan(std::move(node_files), plan.checks_decide, plan.had_fast_timers);
   out.join_commands = std::move(plan.join_commands);
-  for (const auto& finding : new_findings) out.findings.add(finding.kind, finding.at, finding.text);
+  for (const auto& finding : new_findings) out.findings.add(finding.kind, finding.at, finding.message);
   return out;
 }
 

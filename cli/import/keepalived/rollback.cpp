@@ -1,14 +1,13 @@
 // Verifies that the imported resources have started, and rolls a failed takeover back to keepalived.
 #include "cli/import/keepalived/rollback.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 
 #include "cli/import/keepalived/import_change.hpp"
 #include "cli/support/process.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
+#include "common/message/codes/keepalived.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/status/cluster_view.hpp"
 
@@ -23,9 +22,10 @@ Status check_started(const status::ClusterView& cluster, const std::string& id) 
   if (std::ranges::any_of(cluster.resources, is_started)) return {};
   for (const auto& failure : cluster.failed)
     if (failure.resource == id)
-      return fail("the {} of {} failed on {}{}{}", failure.task, id, failure.node,
-                  failure.exit_reason.empty() ? "" : ": ", failure.exit_reason);
-  return fail("{} has not started on any node", id);
+      return fail(failure.exit_reason.empty() ? msg::keepalived::operation_failed(failure.task, id, failure.node)
+                                              : msg::keepalived::operation_failed_with_reason(
+                                                    failure.task, id, failure.node, failure.exit_reason));
+  return fail(msg::keepalived::resource_not_started(id));
 }
 
 Status check_all_started(session::Session& session, const std::vector<std::string>& resources) {
@@ -34,7 +34,7 @@ Status check_all_started(session::Session& session, const std::vector<std::strin
   if (!cluster) return pass(cluster.error());
   for (const auto& id : resources) {
     const auto resource = edit::find_resource(session.document(), id);
-    if (!resource) return fail("{} is no longer configured", id);
+    if (!resource) return fail(msg::keepalived::resource_removed(id));
     for (const auto& primitive : edit::primitives_in(*resource))
       if (auto started = check_started(*cluster, edit::vip::id_of(primitive)); !started) return started;
   }
@@ -69,36 +69,34 @@ Status undo_import(session::Session& session, const cib::Document& original, con
   return session.commit(undo_operations(session.document(), original, plan), commit_options);
 }
 
+UserMessage without_final_period(const UserMessage& cause) {
+  if (cause.is(msg::keepalived::operation_failed_with_reason))
+    return cause.with_argument("reason", without_final_period(cause.argument("reason")));
+  if (!cause.code().empty()) return cause;
+  auto text = cause.text();
+  if (text.ends_with('.')) text.pop_back();
+  return verbatim(text);
+}
+
 Error roll_back(session::Session& session, const cib::Document& original, const ImportPlan& plan, Preflight& preflight,
                 const Reports& before, const Error& cause) {
   std::vector<std::string> nodes;
   for (const auto& [node, report] : before)
     if (report.runs_keepalived) nodes.push_back(node);
-  auto reason = cause.message;
-  if (reason.ends_with('.')) reason.pop_back();
-  const auto error = [&reason](const std::string& result) {
-    return Error{fmt::format("the take-over failed: {}. {}", reason, result), ErrorKind::failed};
+  const auto reason = without_final_period(cause.reason);
+  const auto error = [&reason](const UserMessage& result) {
+    return Error{msg::keepalived::takeover_failed(reason, result), ErrorKind::failed};
   };
   // keepalived must not start while the cluster may still hold an address that this import added.
   if (const auto removed = undo_and_wait(session, original, plan); !removed)
-    return error(fmt::format(
-        "The import could not be rolled back: {}. Run 'relevo vip remove ADDRESS' for each new address, and "
-        "then 'systemctl enable --now keepalived' on {}",
-        removed.error().message, join(nodes, ", ")));
+    return error(msg::keepalived::rollback_failed(removed.error().reason, join(nodes, ", ")));
   const auto after = preflight.restart_keepalived(nodes);
   auto stopped = nodes;
   std::erase_if(stopped, [&after](const std::string& node) {
     return after && after->contains(node) && after->at(node).runs_keepalived;
   });
-  if (!stopped.empty())
-    return error(
-        fmt::format("The import was rolled back, but keepalived did not start again. Run 'systemctl enable "
-                    "--now keepalived' on {}",
-                    join(stopped, ", ")));
-  return error(
-      fmt::format("The import was rolled back, and keepalived runs again on {}. Correct the cause and repeat "
-                  "the import",
-                  join(nodes, ", ")));
+  if (!stopped.empty()) return error(msg::keepalived::rollback_restart_failed(join(stopped, ", ")));
+  return error(msg::keepalived::rolled_back(join(nodes, ", ")));
 }
 
 }  // namespace relevo::cli::keepalived

@@ -16,6 +16,9 @@ Status verify_started(session::Session& session, const std::vector<std::string>&
 /// Reverts the changes that the import of `plan` has made to the CIB. `original` is the CIB before the import.
 Status undo_import(session::Session& session, const cib::Document& original, const ImportPlan& plan);
 
+/// Returns `cause` without the final period of another program's text, so that a further sentence can follow it.
+[[nodiscard]] UserMessage without_final_period(const UserMessage& cause);
+
 /// Reverts the import, and starts keepalived again on each node on which it ran according to `before`.
 /// Returns `cause`, extended by the result and by what the administrator must do next.
 [[nodiscard]] Error roll_back(session::Session& session, const cib::Document& original, const ImportPlan& plan,

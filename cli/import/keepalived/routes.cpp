@@ -8,6 +8,7 @@
 #include <tuple>
 
 #include "cli/import/keepalived/import_change.hpp"
+#include "common/message/codes/keepalived.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/vip/elements.hpp"
 #include "resmgr/edit/vip/quorum_settings.hpp"
@@ -72,9 +73,7 @@ void warn_of_replaced_routes(const std::vector<Route>& routes, Findings& finding
   for (const auto& route : routes)
     if (const auto& kept = *last.at(route_key(route)); parameters_of(kept) != parameters_of(route))
       findings.add(Finding::Kind::warning, route.at,
-                   fmt::format("the route {} is not imported, because the route at {} has the same destination and "
-                               "table. Remove one of them, or move it to another table",
-                               route_text(route), to_string(kept.at)));
+                   msg::keepalived::route_replaced(describe(route), to_string(kept.at)));
 }
 
 /// Creates or updates the Route primitive `id` in a group or clone.
@@ -170,9 +169,9 @@ Findings route_conflicts(const ImportPlan& plan) {
   return findings;
 }
 
-std::string route_text(const Route& route) {
-  return route.destination + (route.gateway.empty() ? "" : " via " + route.gateway) +
-         (route.interface.empty() ? "" : " on " + route.interface);
+UserMessage describe(const Route& route) {
+  const auto words = route.destination + (route.gateway.empty() ? "" : " via " + route.gateway);
+  return route.interface.empty() ? verbatim(words) : msg::keepalived::route_on_interface(words, route.interface);
 }
 
 }  // namespace relevo::cli::keepalived

@@ -28,7 +28,7 @@ void set_static_routes(edit::Draft& draft, const ImportPlan& plan);
 /// address family. The Route agent sets no metric, so the kernel would reject the second route.
 [[nodiscard]] Findings route_conflicts(const ImportPlan& plan);
 
-/// Formats a route for messages, such as `10.8.0.0/16 via 172.31.0.1 on eth0`.
-[[nodiscard]] std::string route_text(const Route& route);
+/// Describes a route, such as `10.8.0.0/16 via 172.31.0.1 on eth0`.
+[[nodiscard]] UserMessage describe(const Route& route);
 
 }  // namespace relevo::cli::keepalived

@@ -6,6 +6,8 @@
 #include <map>
 #include <set>
 
+#include "common/message/codes/keepalived.hpp"
+
 namespace relevo::cli::keepalived {
 namespace {
 
@@ -194,18 +196,18 @@ class ServiceBuilder {
 
 }  // namespace
 
-std::string describe(const CheckId& check) {
+UserMessage describe(const CheckId& check) {
   switch (check.kind) {
     case CheckKind::process:
-      return fmt::format("process check {}", check.name);
+      return msg::keepalived::process_check(check.name);
     case CheckKind::file:
-      return fmt::format("file check {}", check.name);
+      return msg::keepalived::file_check(check.name);
     case CheckKind::interface:
-      return fmt::format("interface {}", check.name);
+      return msg::keepalived::interface_check(check.name);
     case CheckKind::script:
       break;
   }
-  return check.name;
+  return verbatim(check.name);
 }
 
 const VirtualAddress& address_on(const Service& service, std::size_t candidate, const VirtualAddress& address) {

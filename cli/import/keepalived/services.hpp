@@ -51,6 +51,6 @@ struct FailoverScenario {
 [[nodiscard]] Findings analyze_services(const std::vector<Service>& services, bool checks_decide);
 
 /// Returns the name of a check for messages: `chk_http`, `process check nginx`, `file check x` or `interface eth1`.
-[[nodiscard]] std::string describe(const CheckId& check);
+[[nodiscard]] UserMessage describe(const CheckId& check);
 
 }  // namespace relevo::cli::keepalived

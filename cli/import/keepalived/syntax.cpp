@@ -7,6 +7,7 @@
 
 #include "cli/import/keepalived/definitions.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/keepalived.hpp"
 
 namespace relevo::cli::keepalived {
 namespace {
@@ -17,7 +18,6 @@ constexpr int max_include_depth = 16;
 constexpr std::size_t max_files = 2000;
 constexpr std::size_t max_text_size = 32U << 20;  ///< in bytes, after the expansion of variables and sequences
 constexpr int max_expansion_depth = 16;           ///< the maximum nesting depth of line expansions
-constexpr const char* placeholder_message = "a template was not filled in here: give the file that it makes";
 
 bool is_blank(char c) { return c == ' ' || c == '\t' || c == '\r' || c == '\f' || c == '\v'; }
 
@@ -95,7 +95,7 @@ class Reader {
   void read_included(const Statement& statement);
   bool is_for_this_host(std::string_view& line, const SourceLocation& at);
   bool count_text(std::size_t more, const SourceLocation& at);
-  void error(const SourceLocation& at, std::string text) { out_.findings.add(Kind::error, at, std::move(text)); }
+  void error(const SourceLocation& at, UserMessage message) { out_.findings.add(Kind::error, at, std::move(message)); }
 
   std::string host_;
   const Include& include_;
@@ -112,11 +112,11 @@ class Reader {
 };
 
 void Reader::read_file(const SourceFile& file, int depth) {
-  if (file.text.size() > max_file_size) return error({file.path, 0}, "the file is larger than the limit of 1 MiB");
-  if (file.text.find('\0') != std::string::npos) return error({file.path, 0}, "the file is not a text file");
+  if (file.text.size() > max_file_size) return error({file.path, 0}, msg::keepalived::file_too_large());
+  if (file.text.find('\0') != std::string::npos) return error({file.path, 0}, msg::keepalived::not_text_file());
   // With CR line endings, the file would be parsed as a single line. A leading comment would then hide all of it.
   if (file.text.find('\n') == std::string::npos && trim(file.text).find('\r') != std::string_view::npos)
-    return error({file.path, 0}, "its lines end with a carriage return alone: tr '\\r' '\\n' mends that");
+    return error({file.path, 0}, msg::keepalived::cr_line_endings());
   include_depth_ = depth;
   // Set keepalived's predefined variables.
   const auto slash = file.path.rfind('/');
@@ -134,7 +134,7 @@ void Reader::read_file(const SourceFile& file, int depth) {
     text.remove_prefix(std::min(end + 1, text.size()));
     if (logical_line.empty()) at.line = number;
     if (raw.starts_with("<<<<<<< ") || raw.starts_with(">>>>>>> ") || trim(raw) == "=======") {
-      error({file.path, number}, "the mark of a merge that was not finished: choose one of the two versions");
+      error({file.path, number}, msg::keepalived::merge_conflict_marker());
       continue;
     }
     auto line = trim(without_comment(raw));
@@ -159,7 +159,7 @@ bool Reader::is_for_this_host(std::string_view& line, const SourceLocation& at) 
   const auto end = std::min(line.find_first_of(" \t\n", begin), line.size());
   const auto name = line.substr(begin, end - begin);
   if (host_.empty()) {
-    error(at, fmt::format("this line is only for some servers: say whose file it is, as in {}={}", name, at.file));
+    error(at, msg::keepalived::conditional_line_needs_node(name, at.file));
     return false;
   }
   line = trim(line.substr(end));
@@ -172,7 +172,7 @@ bool Reader::count_text(std::size_t more, const SourceLocation& at) {
   text_read_ += more + 16;
   if (!is_over_limit_ && text_read_ > max_text_size) {
     is_over_limit_ = true;
-    error(at, "this line stands for too much text: reading ends here");
+    error(at, msg::keepalived::expanded_text_too_large());
   }
   return !is_over_limit_;
 }
@@ -181,11 +181,11 @@ bool Reader::count_text(std::size_t more, const SourceLocation& at) {
 void Reader::read_line(std::string_view line, const SourceLocation& at, int depth) {
   line = trim(line);
   if (!count_text(line.size(), at) || line.empty()) return;
-  if (depth > max_expansion_depth) return error(at, "the names in this line stand for each other");
+  if (depth > max_expansion_depth) return error(at, msg::keepalived::recursive_variables());
   if (line[0] == '@' && !is_for_this_host(line, at)) return;
   if (variables_.try_define(line)) return;
   const auto repetition = read_repetition(line);
-  if (!repetition) return error(at, repetition.error().message);
+  if (!repetition) return error(at, repetition.error().reason);
   if (*repetition) {
     for (const auto& values : (*repetition)->iterations) {
       for (std::size_t i = 0; i < values.size(); ++i) variables_.set((*repetition)->names[i], values[i]);
@@ -199,11 +199,11 @@ void Reader::read_line(std::string_view line, const SourceLocation& at, int dept
     return;
   }
   auto text = variables_.expand(std::string(line));
-  if (!text) return error(at, text.error().message);
+  if (!text) return error(at, text.error().reason);
   if (!count_text(text->size(), at)) return;
   // The expansion can produce a new condition or repetition, which must be evaluated in turn.
   if (*text != line && (text->starts_with('@') || text->starts_with('~'))) return read_line(*text, at, depth + 1);
-  if (mask_placeholders(*text)) error(at, placeholder_message);
+  if (mask_placeholders(*text)) error(at, msg::keepalived::unexpanded_template());
   for (const auto& one : split(*text, '\n')) tokenize(one, at);
 }
 
@@ -212,7 +212,7 @@ void Reader::tokenize(const std::string& line, const SourceLocation& at) {
   std::string word;
   bool quoted = false, has_word = false, had_quotes = false;
   const auto end_word = [&] {
-    if (has_word && !had_quotes && has_angle_placeholder(word)) error(at, placeholder_message);
+    if (has_word && !had_quotes && has_angle_placeholder(word)) error(at, msg::keepalived::unexpanded_template());
     if (has_word) words_.push_back(std::move(word));
     word.clear();
     has_word = had_quotes = false;
@@ -239,7 +239,7 @@ void Reader::tokenize(const std::string& line, const SourceLocation& at) {
       has_word = true;
     }
   }
-  if (quoted) out_.findings.add(Kind::warning, at, "the quotes are not closed: taken up to the end of the line");
+  if (quoted) out_.findings.add(Kind::warning, at, msg::keepalived::unclosed_quote());
   end_word();
   end_statement(at);
 }
@@ -248,7 +248,7 @@ void Reader::end_statement(const SourceLocation& at) {
   if (words_.empty() || is_over_limit_) return;
   if (++statements_ > max_statements) {
     is_over_limit_ = true;
-    return error(at, "more lines than any keepalived.conf has: reading ends here");
+    return error(at, msg::keepalived::too_many_statements());
   }
   Statement statement;
   statement.words = std::move(words_);
@@ -265,12 +265,12 @@ void Reader::open_block(const SourceLocation& at) {
   auto& block = open_.back()->block;
   // The brace can be on the line after its keyword. It then belongs to the previous statement.
   if (!is_new && (block.empty() || block.back().has_block)) {
-    out_.findings.add(Kind::warning, at, "a '{' without a word before it: this block is left out");
+    out_.findings.add(Kind::warning, at, msg::keepalived::block_without_keyword());
     block.push_back({{}, {}, false, at});
   }
   if (open_.size() > max_block_depth || block.empty()) {
     is_over_limit_ = true;
-    return error(at, "blocks within blocks, deeper than keepalived has any: reading ends here");
+    return error(at, msg::keepalived::blocks_nested_too_deeply());
   }
   block.back().has_block = true;
   open_.push_back(&block.back());
@@ -281,34 +281,33 @@ void Reader::close_block(const SourceLocation& at) {
   if (open_.size() > 1)
     open_.pop_back();
   else
-    out_.findings.add(Kind::warning, at, "a '}' that closes nothing: left out");
+    out_.findings.add(Kind::warning, at, msg::keepalived::unmatched_closing_brace());
 }
 
 /// Parses the files that an include statement names, at the position of that statement.
 void Reader::read_included(const Statement& statement) {
   const auto depth = include_depth_ + 1;
-  if (statement.words.size() < 2) return error(statement.at, "include needs the name of a file");
+  if (statement.words.size() < 2) return error(statement.at, msg::keepalived::include_needs_file());
   if (depth > max_include_depth || ++files_ > max_files) {
     is_over_limit_ = true;
-    return error(statement.at, "files that include each other: reading ends here");
+    return error(statement.at, msg::keepalived::include_limit_exceeded());
   }
   const auto files = include_(statement.words[1], statement.at.file);
-  if (!files) return error(statement.at, files.error().message);
+  if (!files) return error(statement.at, files.error().reason);
   const auto &keyword = statement.words[0], &name = statement.words[1];
   if (statement.words.size() > 2)
     out_.findings.add(Kind::warning, statement.at,
-                      fmt::format("{} takes one file name, so '{}' is ignored", keyword, statement.words[2]));
+                      msg::keepalived::include_extra_argument(keyword, statement.words[2]));
   if (name.starts_with('/') && !files->empty()) out_.absolute_includes.push_back(statement.at);
   if (files->empty()) {
     const bool has_wildcard = name.find_first_of("*?[") != std::string::npos;
     const bool is_required = keyword == "includea" || keyword == (has_wildcard ? "includew" : "includem");
-    out_.findings.add(is_required ? Kind::error : Kind::warning, statement.at,
-                      fmt::format("there is no file {}", name));
+    out_.findings.add(is_required ? Kind::error : Kind::warning, statement.at, msg::keepalived::file_missing(name));
     if (!has_wildcard && !out_.missing_include) out_.missing_include = statement.at;
   }
   for (const auto& file : *files) {
     if (trim(file.text).empty())
-      out_.findings.add(Kind::warning, statement.at, fmt::format("the included file {} is empty", file.path));
+      out_.findings.add(Kind::warning, statement.at, msg::keepalived::included_file_empty(file.path));
     read_file(file, depth);
   }
   // Restore the state of the including file, which read_file() has overwritten.
@@ -318,7 +317,7 @@ void Reader::read_included(const Statement& statement) {
 }
 
 ParsedConfig Reader::finish() {
-  if (open_.size() > 1 && !is_over_limit_) error(open_.back()->at, "the block that begins here is not closed");
+  if (open_.size() > 1 && !is_over_limit_) error(open_.back()->at, msg::keepalived::unclosed_block());
   out_.statements = std::move(root_.block);
   return std::move(out_);
 }

@@ -7,6 +7,7 @@
 #include "cli/support/private_temp_dir.hpp"
 #include "cli/support/process.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/migrate.hpp"
 
 namespace relevo::cli::migrate {
 namespace {
@@ -33,7 +34,7 @@ Status back_up(const std::string& file) {
   namespace fs = std::filesystem;
   std::error_code error;
   if (fs::exists(fs::symlink_status(file, error)))
-    return fail(ErrorKind::exists, "{} is there already: name another file", file);
+    return fail(ErrorKind::exists, msg::migrate::backup_file_exists(file));
   std::vector<std::string> arguments = {"--create", "--bzip2", "--directory", "/", "--file"};
   const PrivateTempDir folder;
   if (auto made = folder.check(); !made) return made;
@@ -41,8 +42,7 @@ Status back_up(const std::string& file) {
   const auto option_count = arguments.size();
   for (const auto& path : backup_paths)
     if (fs::exists(fs::symlink_status("/" + path, error))) arguments.push_back(path);
-  if (arguments.size() == option_count)
-    return fail(ErrorKind::not_found, "there is nothing of Corosync and Pacemaker on this node");
+  if (arguments.size() == option_count) return fail(ErrorKind::not_found, msg::migrate::nothing_to_back_up());
   if (const auto packed = run_tool("tar", arguments); !packed) return pass(packed.error());
   // The archive contains the cluster key, so it is built in a private directory and copied with mode 0600.
   const auto content = io::read_file(archive, max_backup_size);

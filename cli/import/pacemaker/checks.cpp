@@ -8,6 +8,8 @@
 
 #include "cli/import/pacemaker/placement.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/general.hpp"
+#include "common/message/codes/migrate.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/properties.hpp"
@@ -50,20 +52,17 @@ void check_dummy_resources(const cib::Document& cib, Findings& out) {
     if (!(edit::agent_of(primitive) == edit::Agent{"ocf", "pacemaker", "Dummy"})) continue;
     if (has_pair(primitive, "instance_attributes", "state")) continue;
     const auto id = id_of(primitive);
-    out.push_back({Severity::fail, fmt::format("{}: the other ocf:pacemaker:Dummy would not find it running", id),
-                   fmt::format("pcs resource update {0} state=/run/resource-agents/Dummy-{0}.state", id)});
+    out.push_back({Severity::fail, msg::migrate::dummy_state_file_differs(id),
+                   verbatim(fmt::format("pcs resource update {0} state=/run/resource-agents/Dummy-{0}.state", id))});
   }
 }
 
 void check_fencing(const std::map<std::string, std::string>& options, Findings& out) {
   const auto fencing = options.find(options.contains("fencing-enabled") ? "fencing-enabled" : "stonith-enabled");
   if (fencing == options.end() || parse_bool(fencing->second).value_or(true))
-    out.push_back(
-        {Severity::fail,
-         "stonith-enabled is true: a node that is late during the move might be taken for lost and switched off",
-         "pcs property set stonith-enabled=false, and true again when all nodes have moved"});
+    out.push_back({Severity::fail, msg::migrate::fencing_enabled(), msg::migrate::remedy_disable_fencing()});
   else
-    out.push_back({Severity::pass, "no fencing is asked for"});
+    out.push_back({Severity::pass, msg::migrate::fencing_disabled()});
 }
 
 void check_properties(const std::map<std::string, std::string>& options, Findings& out) {
@@ -73,43 +72,36 @@ void check_properties(const std::map<std::string, std::string>& options, Finding
     return found != options.end() && parse_bool(found->second).value_or(false);
   };
   if (is_true("enable-acl"))
-    out.push_back({Severity::warn,
-                   "enable-acl: access lists are kept and not enforced: who may talk to the cluster may "
-                   "do everything",
-                   "keep only people in the group haclient who may do everything"});
+    out.push_back({Severity::warn, msg::migrate::acls_not_enforced(), msg::migrate::remedy_restrict_haclient()});
   const auto uses_watchdog = [&](const char* name) {
     const auto found = options.find(name);
     return found != options.end() && parse_duration(found->second) != std::chrono::milliseconds(0);
   };
   if (is_true("have-watchdog") || uses_watchdog("stonith-watchdog-timeout") ||
       uses_watchdog("fencing-watchdog-timeout"))
-    out.push_back({Severity::fail,
-                   "the cluster uses watchdog fencing (SBD), which works only with Corosync and Pacemaker",
-                   "configure another fence device and disable SBD, or stay with Pacemaker"});
+    out.push_back({Severity::fail, msg::migrate::watchdog_fencing_unsupported(), msg::migrate::remedy_replace_sbd()});
   if (is_true("maintenance-mode"))
-    out.push_back({Severity::warn, "maintenance-mode is on, and will be on afterwards",
-                   "pcs property set maintenance-mode=false, now or then"});
+    out.push_back({Severity::warn, msg::migrate::maintenance_mode_on(), msg::migrate::remedy_end_maintenance()});
 }
 
 /// Reports unsupported agents and parameters. Checks every element below `top`, because primitives inherit values from
 /// templates, defaults, groups and clones.
 void check_unsupported(const pugi::xml_node& top, const cib::Document& cib, Findings& out) {
-  const auto add = [&](const std::string& why, const char* remedy) {
-    if (!why.empty()) out.push_back({Severity::fail, fmt::format("{}: {}", id_of(top), why), remedy});
+  const auto add = [&](const UserMessage& why, const UserMessage& remedy) {
+    if (!why.empty()) out.push_back({Severity::fail, msg::general::context(id_of(top), why), remedy});
   };
   const auto agent = edit::agent_of(top);
   if (!agent.type.empty() && agent.type != "remote")  // check_resource() reports remote nodes
     add(model::why_agent_is_unsupported(agent.standard, agent.provider, agent.type),
-        "delete the resource and what depends on it, or stay with Pacemaker");
+        msg::migrate::remedy_delete_resource());
   const auto base = xml::child(cib.section("resources"), "template", xml::attribute_or(top, "template"));
   const auto type = base ? edit::agent_of(base).type : agent.type;
   for (const auto& set : top.children("instance_attributes"))
     for (const auto& pair : set.children("nvpair")) {
       const auto value = xml::attribute_or(pair, "value");
       add(model::why_parameter_is_unsupported(type, xml::attribute_or(pair, "name"), value),
-          model::is_cibsecret_placeholder(value)
-              ? "move the value into the CIB with 'cibsecret unstash'"
-              : "delete the resource and what depends on it, or stay with Pacemaker");
+          model::is_cibsecret_placeholder(value) ? msg::migrate::remedy_unstash_secret()
+                                                 : msg::migrate::remedy_delete_resource());
     }
   for (auto child = xml::first_element(top); child; child = xml::next_element(child))
     check_unsupported(child, cib, out);
@@ -121,15 +113,14 @@ void check_resource(const pugi::xml_node& primitive, Findings& out) {
   // A primitive without a standard takes it from its template.
   const std::set<std::string> known = {"ocf", "systemd", "lsb", "service", ""};
   if (agent.standard == "stonith")
-    out.push_back({Severity::warn, fmt::format("{}: the fence device is not used before fencing is on again", id),
-                   "pcs property set stonith-enabled=true, when all nodes have moved"});
+    out.push_back({Severity::warn, msg::migrate::fence_device_unused(id), msg::migrate::remedy_enable_fencing()});
   else if (!known.contains(agent.standard))
-    out.push_back({Severity::fail, fmt::format("{}: Relevo does not know agents of the kind '{}'", id, agent.standard),
-                   fmt::format("give {} another agent, or delete it", id)});
+    out.push_back({Severity::fail, msg::migrate::agent_standard_unsupported(id, agent.standard),
+                   msg::migrate::remedy_change_agent(id)});
   if ((agent.provider == "pacemaker" && agent.type == "remote") ||
       has_pair(primitive, "meta_attributes", "remote-node"))
-    out.push_back({Severity::fail, fmt::format("{}: this version of Relevo reaches no remote nodes", id),
-                   "make the host a node of its own, or stay with Pacemaker"});
+    out.push_back(
+        {Severity::fail, msg::migrate::remote_nodes_unsupported(id), msg::migrate::remedy_convert_remote_node()});
 }
 
 }  // namespace
@@ -152,30 +143,26 @@ Findings check_cib(const cib::Document& cib) {
   check_unsupported(cib.section("resources"), cib, out);
   check_dummy_resources(cib, out);
   for (const auto& id : ids_in(cib.section("resources"), "bundle"))
-    out.push_back({Severity::fail, fmt::format("{}: this version of Relevo starts no bundles", id),
-                   "run its container as a service of systemd, or stay with Pacemaker"});
+    out.push_back({Severity::fail, msg::migrate::bundles_unsupported(id), msg::migrate::remedy_replace_bundle()});
   for (const auto& id : ids_in(cib.section("constraints"), "rsc_ticket"))
-    out.push_back({Severity::warn, fmt::format("{}: there is no booth that grants the ticket", id),
-                   "grant and revoke it with 'crm_ticket'"});
+    out.push_back({Severity::warn, msg::migrate::booth_unsupported(id), msg::migrate::remedy_grant_ticket()});
   return out;
 }
 
 Findings check_corosync_conf(const config::ClusterConfig& config, const std::string& path, const cib::Document& cib) {
   Findings out;
   if (config::is_unfinished(config))
-    out.push_back({Severity::fail, fmt::format("{}: all addresses are loopback ones: no other node can join", path),
-                   "write the nodes' real addresses into it"});
+    out.push_back(
+        {Severity::fail, msg::migrate::only_loopback_addresses(path), msg::migrate::remedy_set_node_addresses()});
   for (const auto& node : config.nodes) {
     const auto known = xml::child(cib.section("nodes"), "node", fmt::format("{}", node.id));
     const auto name = xml::attribute_or(known, "uname", node.name);
     if (name != node.name)
-      out.push_back(
-          {Severity::fail,
-           fmt::format("{}: Pacemaker calls node {} '{}', and here it is '{}'", path, node.id, name, node.name),
-           fmt::format("write 'name: {}' into that node's section, on every node, then 'corosync-cfgtool -R'", name)});
+      out.push_back({Severity::fail, msg::migrate::node_name_differs(path, node.id, name, node.name),
+                     msg::migrate::remedy_set_node_name(name)});
   }
   for (const auto& note : config.notes)
-    out.push_back({note.level >= Level::warning ? Severity::warn : Severity::pass, note.text});
+    out.push_back({note.level >= Level::warning ? Severity::warn : Severity::pass, note.message});
   return out;
 }
 
@@ -187,11 +174,10 @@ Findings check_agents(const cib::Document& cib, const HasAgent& has_agent) {
         !has_agent(agent.standard, agent.provider, agent.type))
       missing.insert(edit::to_string(agent));
   }
-  if (missing.empty()) return {{Severity::pass, "the agents of all resources are installed on this node"}};
+  if (missing.empty()) return {{Severity::pass, msg::migrate::agents_installed()}};
   Findings out;
   for (const auto& agent : missing)
-    out.push_back({Severity::warn, fmt::format("{} is not installed on this node", agent),
-                   "install it, or keep its resources away from here"});
+    out.push_back({Severity::warn, msg::migrate::agent_missing(agent), msg::migrate::remedy_install_agent()});
   return out;
 }
 
@@ -199,8 +185,8 @@ Findings check_host(const std::set<std::string>& processes, std::string_view mou
   Findings out;
   for (const auto* daemon : {"dlm_controld", "lvmlockd", "clvmd", "cmirrord", "ocfs2_controld", "sbd", "pmxcfs"})
     if (processes.contains(daemon))
-      out.push_back({Severity::fail, fmt::format("{} runs on this node, and cannot work without Corosync", daemon),
-                     "stop and disable it on every node, or stay with Pacemaker"});
+      out.push_back(
+          {Severity::fail, msg::migrate::daemon_needs_corosync(daemon), msg::migrate::remedy_disable_daemon()});
   for (const auto& line : split(mounts, '\n')) {
     const auto fields = words(line);
     // OCFS2 can also use its own cluster stack, o2cb. It then has a disk heartbeat, and does not need Corosync.
@@ -208,8 +194,8 @@ Findings check_host(const std::set<std::string>& processes, std::string_view mou
         (fields[2] == "ocfs2" && fields[3].find("cluster_stack=pcmk") == std::string::npos))
       continue;
     if (const auto why = model::why_parameter_is_unsupported("Filesystem", "fstype", fields[2]); !why.empty())
-      out.push_back({Severity::fail, fmt::format("{} is mounted: {}", fields[1], why),
-                     "unmount it on every node, or stay with Pacemaker"});
+      out.push_back(
+          {Severity::fail, msg::migrate::file_system_unsupported(fields[1], why), msg::migrate::remedy_unmount()});
   }
   return out;
 }
@@ -224,8 +210,7 @@ Findings check_defaults_file(const std::string& path, std::string_view text) {
       continue;
     // Relevo passes the variables in this file to agents, as Pacemaker does. It ignores Pacemaker's own settings.
     if (path.ends_with("/pacemaker") && !setting.starts_with("PCMK_")) continue;
-    out.push_back({Severity::warn, fmt::format("{}: '{}' has no effect on Relevo", path, setting),
-                   "nothing, unless you rely on it"});
+    out.push_back({Severity::warn, msg::migrate::setting_ignored(path, setting), msg::migrate::remedy_none()});
   }
   return out;
 }
@@ -234,28 +219,24 @@ Findings check_rollback(const cib::Document& cib, const config::ClusterConfig& c
   Findings out;
   for (const auto& primitive : all_primitives(cib))
     if (const auto agent = edit::agent_of(primitive); agent.provider == "relevo")
-      out.push_back({Severity::fail,
-                     fmt::format("{}: Pacemaker has no agent {}", id_of(primitive), edit::to_string(agent)),
-                     fmt::format("pcs resource delete {}", id_of(primitive))});
+      out.push_back({Severity::fail, msg::migrate::agent_missing_in_pacemaker(id_of(primitive), edit::to_string(agent)),
+                     verbatim("pcs resource delete " + id_of(primitive))});
   check_dummy_resources(cib, out);
   if (config.quorum.device.configured)
-    out.push_back({Severity::fail, "quorum.device: corosync-qdevice does not talk with relevo-arbiter",
-                   "relevo quorum device remove"});
+    out.push_back(
+        {Severity::fail, msg::migrate::quorum_device_incompatible(), verbatim("relevo quorum device remove")});
   if (key.starts_with("relevo-keyring"))
-    out.push_back({Severity::fail,
-                   "the cluster's key was rotated, and Corosync does not read what /etc/corosync/authkey "
-                   "is now",
-                   "'corosync-keygen' on one node, and its /etc/corosync/authkey on every node"});
-  if (out.empty()) out.push_back({Severity::pass, "there is nothing that Corosync or Pacemaker does not know"});
+    out.push_back({Severity::fail, msg::migrate::key_rotated(), msg::migrate::remedy_generate_key()});
+  if (out.empty()) out.push_back({Severity::pass, msg::migrate::rollback_supported()});
   return out;
 }
 
 Findings check_placement(const cib::Document& cib, LocalTime now) {
   Findings out;
   for (const auto& change : disruptive_actions(cib, now))
-    out.push_back({Severity::warn, fmt::format("Relevo would not leave things as they are: {}", change),
-                   "'relevo simulate' and 'relevo explain' tell why; until it is settled, maintenance mode stays on"});
-  if (out.empty()) out.push_back({Severity::pass, "Relevo would leave every resource where it is"});
+    out.push_back(
+        {Severity::warn, msg::migrate::placement_would_change(change), msg::migrate::remedy_explain_placement()});
+  if (out.empty()) out.push_back({Severity::pass, msg::migrate::placement_unchanged()});
   return out;
 }
 

@@ -10,6 +10,7 @@
 
 #include "common/base/local_time.hpp"
 #include "common/config/cluster_config.hpp"
+#include "common/message/message.hpp"
 #include "resmgr/cib/document.hpp"
 
 namespace relevo::cli::migrate {
@@ -20,8 +21,8 @@ enum class Severity { pass, warn, fail };
 /// The result of one check.
 struct Finding {
   Severity severity = Severity::pass;
-  std::string text;
-  std::string remedy{};  ///< what to do, usually a command; can be empty
+  UserMessage message;
+  UserMessage remedy{};  ///< what to do, usually a command; can be empty
 };
 using Findings = std::vector<Finding>;
 

@@ -5,6 +5,7 @@
 
 #include "cli/support/output.hpp"
 #include "cli/support/process.hpp"
+#include "common/message/codes/migrate.hpp"
 
 namespace relevo::cli::migrate {
 namespace {
@@ -28,17 +29,17 @@ InterruptibleWait::~InterruptibleWait() { set_signal_handlers({SIGINT, SIGTERM, 
 
 void InterruptibleWait::ignore_hangup() { set_signal_handlers({SIGHUP, SIGPIPE}, SIG_IGN); }
 
-Status InterruptibleWait::wait(std::chrono::seconds limit, const std::function<Result<std::string>()>& missing) {
+Status InterruptibleWait::wait(std::chrono::seconds limit, const std::function<Result<UserMessage>()>& missing) {
   const auto begin = std::chrono::steady_clock::now();
-  std::string last_printed;
+  UserMessage last_printed;
   while (true) {
     const auto now = missing();
     if (!now) return pass(now.error());
     if (now->empty()) return {};
-    if (was_interrupted != 0) return fail("interrupted, still waiting: {}", *now);
+    if (was_interrupted != 0) return fail(msg::migrate::wait_interrupted(*now));
     const auto time = std::chrono::steady_clock::now() - begin;
-    if (time > limit) return fail(ErrorKind::timeout, "given up after {} s: {}", limit.count(), *now);
-    if (time > progress_delay && *now != last_printed) print_line("Waiting: " + *now);
+    if (time > limit) return fail(ErrorKind::timeout, msg::migrate::wait_timed_out(limit.count(), *now));
+    if (time > progress_delay && *now != last_printed) say("Waiting: {}", *now);
     if (time > progress_delay) last_printed = *now;
     pause_for(wait_poll_interval);
   }

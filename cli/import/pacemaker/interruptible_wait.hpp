@@ -3,7 +3,6 @@
 
 #include <chrono>
 #include <functional>
-#include <string>
 
 #include "common/base/result.hpp"
 
@@ -20,9 +19,9 @@ class InterruptibleWait {
 
   /// Ignores SIGHUP and SIGPIPE from now on, so that a lost terminal does not leave the migration unfinished.
   void ignore_hangup();
-  /// Polls `missing` until it returns an empty string. After 3 s, prints what is still missing whenever that changes.
-  /// Errors: those of `missing`; a timeout or an interruption, with the last text of `missing`.
-  Status wait(std::chrono::seconds limit, const std::function<Result<std::string>()>& missing);
+  /// Polls `missing` until it returns an empty message. After 3 s, prints what is still missing whenever that changes.
+  /// Errors: those of `missing`; a timeout or an interruption, with the last message of `missing`.
+  Status wait(std::chrono::seconds limit, const std::function<Result<UserMessage>()>& missing);
 };
 
 }  // namespace relevo::cli::migrate

@@ -13,6 +13,7 @@
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/migrate.hpp"
 
 namespace relevo::cli::migrate {
 namespace {
@@ -20,12 +21,12 @@ namespace {
 using Words = std::vector<std::string>;
 
 void print(const Finding& finding) {
-  say("{}  {}", severity_name(finding.severity), finding.text);
+  say("{}  {}", severity_name(finding.severity), finding.message);
   if (!finding.remedy.empty()) say("      {}", finding.remedy);
 }
 
 Status require_root() {
-  return ::geteuid() == 0 ? Status() : fail(ErrorKind::permission, "only root may do that: try again as root");
+  return ::geteuid() == 0 ? Status() : fail(ErrorKind::permission, msg::migrate::root_required());
 }
 
 int check(const Words& args) {
@@ -42,8 +43,9 @@ int check(const Words& args) {
   if (as_json) {
     auto list = nlohmann::json::array();
     for (const auto& finding : findings)
-      list.push_back(
-          {{"grade", to_lower(severity_name(finding.severity))}, {"text", finding.text}, {"remedy", finding.remedy}});
+      list.push_back({{"grade", to_lower(severity_name(finding.severity))},
+                      {"text", finding.message.text()},
+                      {"remedy", finding.remedy.text()}});
     print_json({{"grade", to_lower(severity_name(static_cast<Severity>(code)))}, {"findings", std::move(list)}});
     return code;
   }
@@ -89,8 +91,7 @@ int run_switch(const Words& args, bool is_rollback) {
     const auto findings = is_rollback ? preflight_rollback() : preflight_migration();
     for (const auto& finding : findings)
       if (finding.severity != Severity::pass) print(finding);
-    if (exit_code(findings) == 2)
-      return print_error({"something has to be mended first (see above): nothing was changed", ErrorKind::invalid});
+    if (exit_code(findings) == 2) return print_error({msg::migrate::checks_failed(), ErrorKind::invalid});
   }
   if (const auto switched = switch_stack(direction, settings); !switched)
     return print_error(switched.error().error, switched.error().advice);

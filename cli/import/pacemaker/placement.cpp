@@ -3,9 +3,8 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "common/base/text.hpp"
+#include "common/message/codes/migrate.hpp"
 #include "resmgr/explain/simulate.hpp"
 #include "resmgr/explain/simulated_event.hpp"
 #include "resmgr/planner/planner.hpp"
@@ -34,9 +33,9 @@ std::set<std::string> online_nodes(const cib::Document& document, LocalTime time
   return out;
 }
 
-std::vector<std::string> location_changes(const cib::Document& before, const cib::Document& now, LocalTime time) {
+std::vector<UserMessage> location_changes(const cib::Document& before, const cib::Document& now, LocalTime time) {
   const auto found = relevo::explain::positions(now, time);
-  std::vector<std::string> out;
+  std::vector<UserMessage> out;
   for (const auto& previous : relevo::explain::positions(before, time)) {
     const auto current =
         std::find_if(found.begin(), found.end(), [&](const auto& one) { return one.resource == previous.resource; });
@@ -44,27 +43,33 @@ std::vector<std::string> location_changes(const cib::Document& before, const cib
     const auto old_locations = locations_in(previous.state),
                new_locations = locations_in(current == found.end() ? "" : current->state);
     if (std::includes(new_locations.begin(), new_locations.end(), old_locations.begin(), old_locations.end())) continue;
-    out.push_back(fmt::format("{} was {} and is {}", previous.resource, previous.state,
-                              current == found.end() ? "not there" : current->state));
+    out.push_back(current == found.end()
+                      ? msg::migrate::resource_disappeared(previous.resource, previous.state)
+                      : msg::migrate::resource_state_changed(previous.resource, previous.state, current->state));
   }
   return out;
 }
 
-std::vector<std::string> disruptive_actions(const cib::Document& document, LocalTime time) {
+std::vector<UserMessage> disruptive_actions(const cib::Document& document, LocalTime time) {
   auto managed = document.clone();
   using relevo::explain::EventKind;
   if (const auto off = relevo::explain::apply_event(managed, {EventKind::property, "maintenance-mode=false"}, time);
       !off)
-    return {off.error().message};
+    return {off.error().reason};
   planner::PlanOptions options;
   options.utc_offset = time.utc_offset;
   const auto plan = planner::plan(managed, time.at, options);
-  if (!plan) return {plan.error().message};
-  std::vector<std::string> out;
-  for (const auto& placement : plan->placements)
-    if (!placement.from.empty() && !placement.blocked && placement.verdict != "Leave" && placement.verdict != "Promote")
-      out.push_back(fmt::format("{}: {} {}{}", placement.resource, placement.verdict, placement.details,
-                                placement.reason.empty() ? "" : " (" + placement.reason + ")"));
+  if (!plan) return {plan.error().reason};
+  std::vector<UserMessage> out;
+  for (const auto& placement : plan->placements) {
+    if (placement.from.empty() || placement.blocked || placement.verdict == scheduler::Verdict::leave ||
+        placement.verdict == scheduler::Verdict::promote)
+      continue;
+    const auto action = scheduler::verdict_message(placement.verdict);
+    out.push_back(placement.reason.empty() ? msg::migrate::planned_action(placement.resource, action, placement.details)
+                                           : msg::migrate::planned_action_with_reason(
+                                                 placement.resource, action, placement.details, placement.reason));
+  }
   return out;
 }
 

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "common/base/local_time.hpp"
+#include "common/message/message.hpp"
 #include "resmgr/cib/document.hpp"
 
 namespace relevo::cli::migrate {
@@ -13,10 +14,10 @@ namespace relevo::cli::migrate {
 /// Returns the names of the nodes that are online and not pending.
 [[nodiscard]] std::set<std::string> online_nodes(const cib::Document& document, LocalTime time);
 /// Describes each resource that no longer runs where it did before: `web was Started node1 and is Stopped`.
-[[nodiscard]] std::vector<std::string> location_changes(const cib::Document& before, const cib::Document& now,
+[[nodiscard]] std::vector<UserMessage> location_changes(const cib::Document& before, const cib::Document& now,
                                                         LocalTime time);
 /// Describes what Relevo would stop, move or restart if maintenance mode ended now. Starts and promotions are omitted,
 /// because they interrupt no service.
-[[nodiscard]] std::vector<std::string> disruptive_actions(const cib::Document& document, LocalTime time);
+[[nodiscard]] std::vector<UserMessage> disruptive_actions(const cib::Document& document, LocalTime time);
 
 }  // namespace relevo::cli::migrate

@@ -14,6 +14,7 @@
 #include "common/io/echo.hpp"
 #include "common/io/file.hpp"
 #include "common/io/local_time.hpp"
+#include "common/message/codes/migrate.hpp"
 #include "resmgr/metadata/catalogue.hpp"
 
 namespace relevo::cli::migrate {
@@ -31,27 +32,24 @@ struct PreflightInput {
 std::optional<PreflightInput> read_preflight_input(const Stack& from, const Stack& to, Findings& out) {
   for (const auto* stack : {&from, &to})
     if (const auto installed = check_installed(*stack); !installed)
-      out.push_back({Severity::fail, installed.error().message});
+      out.push_back({Severity::fail, installed.error().reason});
   const io::Root root;
   if (io::file_exists(root.cluster_conf()))
-    out.push_back({Severity::fail,
-                   fmt::format("{} is there: Relevo reads it and not {}, and Corosync does not know it",
-                               root.cluster_conf(), root.corosync_conf()),
-                   fmt::format("where it says what {} says, move it away on every node", root.corosync_conf())});
+    out.push_back({Severity::fail, msg::migrate::cluster_conf_exists(root.cluster_conf(), root.corosync_conf()),
+                   msg::migrate::remedy_remove_cluster_conf(root.corosync_conf())});
   if (exit_code(out) != 0) return std::nullopt;
   auto config = supervisor::check_config(root);
-  if (!config) out.push_back({Severity::fail, config.error().message});
+  if (!config) out.push_back({Severity::fail, config.error().reason});
   if (config)
     if (const auto key = supervisor::check_key(root, *config); !key)
-      out.push_back({Severity::fail, key.error().message});
+      out.push_back({Severity::fail, key.error().reason});
   if (!is_active(from.manager_unit)) {
-    out.push_back({Severity::fail,
-                   fmt::format("{} does not run on this node: what runs in the cluster cannot be seen", from.name),
-                   fmt::format("'systemctl start {}', or type this on a node where it runs", from.manager_unit)});
+    out.push_back({Severity::fail, msg::migrate::stack_not_running(from.name),
+                   msg::migrate::remedy_start_stack(from.manager_unit)});
     return std::nullopt;
   }
   auto cib = read_cib(from);
-  if (!cib) out.push_back({Severity::fail, "the cluster's configuration: " + cib.error().message});
+  if (!cib) out.push_back({Severity::fail, msg::migrate::cib_unreadable(cib.error().reason)});
   if (!config || !cib) return std::nullopt;
   return PreflightInput{std::move(*config), std::move(*cib)};
 }
@@ -61,9 +59,8 @@ Findings check_members(const std::set<std::string>& online, const config::Cluste
   for (const auto& node : config.nodes)
     if (!online.contains(node.name))
       out.push_back(
-          {Severity::warn, fmt::format("{} is not in the cluster", node.name),
-           fmt::format("start it; where it is switched off, add '--without {}' to what you type", node.name)});
-  if (out.empty()) out.push_back({Severity::pass, fmt::format("all {} nodes are in the cluster", config.nodes.size())});
+          {Severity::warn, msg::migrate::node_offline(node.name), msg::migrate::remedy_start_node(node.name)});
+  if (out.empty()) out.push_back({Severity::pass, msg::migrate::all_nodes_online(config.nodes.size())});
   return out;
 }
 
@@ -74,7 +71,8 @@ Findings check_ping(const Stack& from, const std::set<std::string>& online, cons
   const auto own = std::find_if(config.nodes.begin(), config.nodes.end(),
                                 [&](const auto& node) { return self && node.name == trim(*self); });
   const auto local = own == config.nodes.end() ? std::nullopt : parse_ip(own->addresses.front());
-  auto socket = local ? io::EchoSocket::open(*local) : Result<io::EchoSocket>(fail("no address"));
+  if (!local) return {};
+  auto socket = io::EchoSocket::open(*local);
   if (!socket) return {};
   std::map<Address, std::string> unanswered;
   for (const auto& node : config.nodes)
@@ -90,9 +88,8 @@ Findings check_ping(const Stack& from, const std::set<std::string>& online, cons
       std::chrono::seconds(1));
   Findings out;
   for (const auto& [address, name] : unanswered)
-    out.push_back({Severity::warn,
-                   fmt::format("{} ({}) answers no ping: its death would be noticed later", name, ip_text(address)),
-                   "let ICMP echo pass between the nodes"});
+    out.push_back(
+        {Severity::warn, msg::migrate::no_ping_reply(name, ip_text(address)), msg::migrate::remedy_allow_icmp()});
   return out;
 }
 
@@ -133,7 +130,7 @@ Findings preflight_rollback() {
   if (!input) return out;
   add(out, check_members(online_nodes(input->cib, io::local_now()), input->config));
   if (const auto valid = run_stack_tool(pacemaker_stack(), "corosync", {"-t"}); !valid)
-    out.push_back({Severity::fail, "Corosync does not take corosync.conf as it is: " + valid.error().message});
+    out.push_back({Severity::fail, msg::migrate::corosync_conf_rejected(valid.error().reason)});
   const auto key = io::read_file(io::Root{}.corosync_authkey());
   add(out, check_rollback(input->cib, input->config, key.value_or("")));
   return out;

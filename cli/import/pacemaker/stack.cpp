@@ -14,6 +14,8 @@
 #include "common/io/file.hpp"
 #include "common/io/installation.hpp"
 #include "common/io/root.hpp"
+#include "common/message/codes/general.hpp"
+#include "common/message/codes/migrate.hpp"
 
 namespace relevo::cli::migrate {
 namespace {
@@ -29,8 +31,9 @@ std::string property_of(const std::string& unit, const std::string& property) {
 Status chown_to_hacluster(const std::string& path) {
   const auto* user = ::getpwnam("hacluster");
   const auto* group = ::getgrnam("haclient");
-  if (user == nullptr || group == nullptr) return fail("there is no user hacluster: is Pacemaker installed?");
-  if (::chown(path.c_str(), user->pw_uid, group->gr_gid) != 0) return fail("{}: {}", path, io::errno_text(errno));
+  if (user == nullptr || group == nullptr) return fail(msg::migrate::hacluster_missing());
+  if (::chown(path.c_str(), user->pw_uid, group->gr_gid) != 0)
+    return fail(msg::general::context(path, io::errno_text(errno)));
   return {};
 }
 
@@ -49,18 +52,16 @@ const Stack& relevo_stack() {
 }
 
 Status check_installed(const Stack& stack) {
-  if (!io::file_exists("/run/systemd/system"))
-    return fail(ErrorKind::unsupported, "systemd does not run here, and it is what starts and stops both clusters");
+  if (!io::file_exists("/run/systemd/system")) return fail(ErrorKind::unsupported, msg::migrate::systemd_required());
   const bool is_relevo = &stack == &relevo_stack();
   std::error_code error;
   const auto program = fs::canonical(stack.tool_directory + "/crm_attribute", error).string();
   // With relevo-compat installed, the path of Pacemaker's tool is a link to Relevo.
   if (!is_relevo && (error || program == fs::canonical(io::installation().tool, error)))
-    return fail(ErrorKind::not_found,
-                "Pacemaker is not installed on this host: 'apt install corosync pacemaker' brings it");
+    return fail(ErrorKind::not_found, msg::migrate::pacemaker_not_installed());
   for (const auto& unit : {stack.membership_unit, stack.manager_unit})
     if (property_of(unit, "LoadState") != "loaded")
-      return fail(ErrorKind::not_found, "systemd does not know {}: install {} on this host first", unit, stack.name);
+      return fail(ErrorKind::not_found, msg::migrate::unit_missing(unit, stack.name));
   return {};
 }
 
@@ -83,7 +84,7 @@ Status write_cib(const Stack& stack, const cib::Document& document) {
   // Both stacks treat a CIB without a signature file as a manual import, and accept it.
   std::error_code error;
   fs::remove(stack.cib + ".sig", error);
-  if (error) return fail(ErrorKind::permission, "{}.sig: {}", stack.cib, error.message());
+  if (error) return fail(ErrorKind::permission, msg::general::context(stack.cib + ".sig", error.message()));
   if (!is_relevo) return chown_to_hacluster(stack.cib);
   // The operation state that Relevo saved when it last ran on this node is outdated.
   fs::remove(io::Root{}.state_dir() + "/executor-state", error);

@@ -14,6 +14,8 @@
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/io/local_time.hpp"
+#include "common/message/codes/general.hpp"
+#include "common/message/codes/migrate.hpp"
 #include "resmgr/edit/properties.hpp"
 #include "resmgr/explain/inject.hpp"
 
@@ -52,7 +54,7 @@ Status write_token() {
   std::error_code error;
   const auto file = std::filesystem::canonical(path, error);
   const auto mode = std::filesystem::status(file, error).permissions() & std::filesystem::perms::all;
-  if (error) return fail("{}: {}", path, error.message());
+  if (error) return fail(msg::general::context(path, error.message()));
   auto written = io::write_file_durably(file, *edited, static_cast<mode_t>(mode));
   if (written) say("Added 'token: 3000' to {}, so that failure detection takes as long as with Corosync", path);
   return written;
@@ -85,14 +87,14 @@ class StackSwitcher {
   Status leave_maintenance();
   void warn_of_differences();
   /// Compares the resource locations with those in `saved`, the text of the CIB from before the migration.
-  [[nodiscard]] Result<std::vector<std::string>> compare(const std::string& saved, const cib::Document& now,
+  [[nodiscard]] Result<std::vector<UserMessage>> compare(const std::string& saved, const cib::Document& now,
                                                          LocalTime time) const;
 
-  // The conditions for InterruptibleWait::wait(). Each returns what is still missing, or an empty string.
-  Result<std::string> pending_readiness();
-  Result<std::string> pending_members();
-  Result<std::string> pending_resources();
-  [[nodiscard]] std::string missing_nodes_message(const std::set<std::string>& present) const;
+  // The conditions for InterruptibleWait::wait(). Each returns what is still missing, or an empty message.
+  Result<UserMessage> pending_readiness();
+  Result<UserMessage> pending_members();
+  Result<UserMessage> pending_resources();
+  [[nodiscard]] UserMessage missing_nodes_message(const std::set<std::string>& present) const;
   [[nodiscard]] std::vector<std::string> missing_nodes(const std::set<std::string>& present) const;
 
   const Direction& direction_;
@@ -114,17 +116,16 @@ std::vector<std::string> StackSwitcher::missing_nodes(const std::set<std::string
   return out;
 }
 
-std::string StackSwitcher::missing_nodes_message(const std::set<std::string>& present) const {
+UserMessage StackSwitcher::missing_nodes_message(const std::set<std::string>& present) const {
   const auto others = missing_nodes(present);
   if (others.empty()) return {};
-  if (present.empty()) return direction_.to.name + " is starting";
-  return fmt::format("{0} has not come over. Type '{1}' there; where it is switched off, '{1} --without {0}' here",
-                     others.front(), direction_.command);
+  if (present.empty()) return msg::migrate::stack_starting(direction_.to.name);
+  return msg::migrate::node_not_migrated(others.front(), direction_.command);
 }
 
 /// The condition for wait_until_all_ready(). Parses attrd_updater lines such as `name="relevo-migrate" host="node1"
 /// value="1"`.
-Result<std::string> StackSwitcher::pending_readiness() {
+Result<UserMessage> StackSwitcher::pending_readiness() {
   const auto output = run_stack_tool(direction_.from, "attrd_updater", {"--name", marker, "--query", "--all"});
   std::set<std::string> ready;
   for (const auto& line : split(output.value_or(""), '\n'))
@@ -132,9 +133,11 @@ Result<std::string> StackSwitcher::pending_readiness() {
       if (line.find(fmt::format("host=\"{}\" value=\"1\"", node.name)) != std::string::npos) ready.insert(node.name);
   const auto others = missing_nodes(ready);
   const auto document = read_cib(direction_.from);
-  if (others.empty() || (document && is_in_progress(*document))) return std::string();
-  if (ready.empty()) return direction_.from.name + " has not spread the word yet";
-  return fmt::format("type '{}' on {}, too. Until then nothing changes", direction_.command, join(others, " and "));
+  if (others.empty() || (document && is_in_progress(*document))) return UserMessage();
+  if (ready.empty()) return msg::migrate::readiness_not_distributed(direction_.from.name);
+  auto nodes = verbatim(others.front());
+  for (std::size_t i = 1; i < others.size(); ++i) nodes = msg::migrate::node_and_node(nodes, others[i]);
+  return msg::migrate::nodes_not_ready(direction_.command, nodes);
 }
 
 Status StackSwitcher::wait_until_all_ready() {
@@ -161,15 +164,15 @@ Status StackSwitcher::enter_maintenance() {
     for (const auto* name : {marker, maintenance})
       if (const auto set = run_stack_tool(direction_.from, "crm_attribute", {"--name", name, "--update", "true"}); !set)
         return pass(set.error());
-  auto settled = waiter_.wait(daemon_timeout, [this]() -> Result<std::string> {
+  auto settled = waiter_.wait(daemon_timeout, [this]() -> Result<UserMessage> {
     const auto waited = run_stack_tool(direction_.from, "crm_resource", {"--wait", "--timeout=20"});
-    return waited ? std::string() : "something is still being started or stopped: " + waited.error().message;
+    return waited ? UserMessage() : msg::migrate::operations_pending(waited.error().reason);
   });
   if (!settled) return settled;
   document = read_cib(direction_.from);
   if (!document) return pass(document.error());
   if (!is_on(edit::properties(*document), maintenance))
-    return fail(ErrorKind::try_again, "maintenance mode was turned off during the migration");
+    return fail(ErrorKind::try_again, msg::migrate::maintenance_turned_off());
   if (auto made = io::make_directories(io::Root{}.state_dir(), 0755); !made) return made;
   if (auto saved = io::write_file_durably(saved_cib_path_, document->text(), 0600); !saved) return saved;
   return write_cib(direction_.to, *document);
@@ -197,13 +200,13 @@ Status StackSwitcher::stop_old_stack() {
   if (const auto requested = run_tool("systemctl", {"--no-block", "stop", from.manager_unit, from.membership_unit});
       !requested)
     return pass(requested.error());
-  return waiter_.wait(daemon_timeout, [&]() -> Result<std::string> {
-    return is_stack_running(from) ? from.name + " is stopping" : "";
+  return waiter_.wait(daemon_timeout, [&]() -> Result<UserMessage> {
+    return is_stack_running(from) ? msg::migrate::stack_stopping(from.name) : UserMessage();
   });
 }
 
 /// The condition for start_new_stack(): all nodes are members of the new stack.
-Result<std::string> StackSwitcher::pending_members() {
+Result<UserMessage> StackSwitcher::pending_members() {
   const auto members = run_stack_tool(direction_.to, "corosync-cmapctl", {"runtime.members."});
   std::set<std::string> present;
   for (const auto& line : split(members.value_or(""), '\n'))
@@ -211,8 +214,7 @@ Result<std::string> StackSwitcher::pending_members() {
       if (line.starts_with(fmt::format("runtime.members.{}.status ", node.id)) && line.ends_with("joined"))
         present.insert(node.name);
   if (!members && !is_active(direction_.to.membership_unit))
-    return fail("{} does not stay up: 'journalctl -u {}' says why", direction_.to.membership_unit,
-                direction_.to.membership_unit);
+    return fail(msg::migrate::unit_stopped(direction_.to.membership_unit));
   return missing_nodes_message(present);
 }
 
@@ -235,7 +237,7 @@ Status StackSwitcher::start_new_stack() {
   return requested ? Status() : pass(requested.error());
 }
 
-Result<std::vector<std::string>> StackSwitcher::compare(const std::string& saved, const cib::Document& now,
+Result<std::vector<UserMessage>> StackSwitcher::compare(const std::string& saved, const cib::Document& now,
                                                         LocalTime time) const {
   auto before = cib::Document::parse(saved);
   if (!before) return pass(before.error());
@@ -248,23 +250,20 @@ Result<std::vector<std::string>> StackSwitcher::compare(const std::string& saved
 
 /// The condition for wait_for_resources(): all nodes are online, and ending maintenance mode would not disturb any
 /// resource.
-Result<std::string> StackSwitcher::pending_resources() {
+Result<UserMessage> StackSwitcher::pending_resources() {
   const auto now = read_cib(direction_.to);
-  if (!now) return direction_.to.name + " is starting";
+  if (!now) return msg::migrate::stack_starting(direction_.to.name);
   const auto time = io::local_now();
   if (auto missing = missing_nodes_message(online_nodes(*now, time)); !missing.empty()) return missing;
   // Without the marker, another node has finished this check, or this migration did not enable maintenance mode.
-  if (!edit::properties(*now).contains(marker)) return std::string();
+  if (!edit::properties(*now).contains(marker)) return UserMessage();
   const auto text = io::read_file(saved_cib_path_);
-  if (!text)
-    return fmt::format("this node does not know how things were: type '{}' on one that was there when it began",
-                       direction_.command);
+  if (!text) return msg::migrate::saved_cib_missing(direction_.command);
   const auto moved = compare(*text, *now, time);
   if (!moved) return pass(moved.error());
   const auto problems = moved->empty() ? disruptive_actions(*now, time) : *moved;
-  return problems.empty()
-             ? std::string()
-             : fmt::format("{} has not found everything as it was: {}", direction_.to.name, join(problems, "; "));
+  return problems.empty() ? UserMessage()
+                          : msg::migrate::resources_differ(direction_.to.name, join_messages(problems, "; "));
 }
 
 Status StackSwitcher::wait_for_resources() {
@@ -273,15 +272,15 @@ Status StackSwitcher::wait_for_resources() {
 
 /// Ends maintenance mode if the migration enabled it. Any node can do this, and another may have done it already.
 Status StackSwitcher::leave_maintenance() {
-  return waiter_.wait(daemon_timeout, [this]() -> Result<std::string> {
+  return waiter_.wait(daemon_timeout, [this]() -> Result<UserMessage> {
     const auto now = read_cib(direction_.to);
-    if (!now) return now.error().message;
+    if (!now) return now.error().reason;
     const auto options = edit::properties(*now);
-    if (!options.contains(marker)) return std::string();
+    if (!options.contains(marker)) return UserMessage();
     // Delete the marker last, so that an interrupted run still ends maintenance mode when it is resumed.
     const auto* next = options.contains(maintenance) ? maintenance : marker;
     const auto done = run_stack_tool(direction_.to, "crm_attribute", {"--name", next, "--delete"});
-    return done ? "maintenance mode is ending" : done.error().message;
+    return done ? msg::migrate::maintenance_ending() : done.error().reason;
   });
 }
 
@@ -290,18 +289,14 @@ Status StackSwitcher::leave_maintenance() {
 void StackSwitcher::warn_of_differences() {
   const auto text = io::read_file(saved_cib_path_);
   if (!text || !is_in_maintenance(direction_.to)) return;
-  const auto same = waiter_.wait(probe_timeout, [&]() -> Result<std::string> {
+  const auto same = waiter_.wait(probe_timeout, [&]() -> Result<UserMessage> {
     const auto now = read_cib(direction_.to);
-    if (!now) return now.error().message;
+    if (!now) return now.error().reason;
     const auto moved = compare(*text, *now, io::local_now());
     if (!moved) return pass(moved.error());
-    return join(*moved, "; ");
+    return join_messages(*moved, "; ");
   });
-  if (!same)
-    print_warning(
-        fmt::format("could not confirm that all resources are on their previous nodes ({}). Check them with "
-                    "'crm_mon -1' before you end maintenance mode",
-                    same.error().message));
+  if (!same) print_warning(msg::migrate::locations_unconfirmed(same.error().reason));
 }
 
 Status StackSwitcher::run() {
@@ -337,22 +332,19 @@ bool is_in_maintenance(const Stack& stack) {
 }
 
 MigrationResult switch_stack(const Direction& direction, const MigrationOptions& settings) {
-  const auto stop = [](Error error, std::string next = {}) {
+  const auto stop = [](Error error, UserMessage next = {}) {
     return tl::unexpected<MigrationError>(MigrationError{std::move(error), std::move(next)});
   };
   const auto config = supervisor::check_config(io::Root{});
   if (!config) return stop(config.error());
   for (const auto& name : settings.powered_off_nodes)
     if (std::none_of(config->nodes.begin(), config->nodes.end(), [&](const auto& node) { return node.name == name; }))
-      return stop({fmt::format("there is no node '{}': nothing was changed", name), ErrorKind::invalid});
+      return stop({msg::migrate::unknown_node(name), ErrorKind::invalid});
   StackSwitcher switcher(direction, settings, config->nodes);
   const auto moved = switcher.run();
   if (moved) return {};
   if (!switcher.has_begun()) return stop(moved.error());
-  return stop(
-      moved.error(),
-      fmt::format("services keep running, but they are not monitored. Run '{}' again to continue, or '{}' to roll back",
-                  direction.command, direction.reverse_command));
+  return stop(moved.error(), msg::migrate::hint_resume_or_roll_back(direction.command, direction.reverse_command));
 }
 
 }  // namespace relevo::cli::migrate

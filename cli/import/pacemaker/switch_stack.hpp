@@ -27,7 +27,7 @@ struct MigrationOptions {
 /// The reason why a migration stopped.
 struct MigrationError {
   Error error;
-  std::string advice;  ///< the resulting state and what to do next; empty if nothing has changed
+  UserMessage advice;  ///< the resulting state and what to do next; empty if nothing has changed
 };
 using MigrationResult = tl::expected<void, MigrationError>;
 

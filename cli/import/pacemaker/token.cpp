@@ -5,6 +5,7 @@
 
 #include "common/base/text.hpp"
 #include "common/config/syntax.hpp"
+#include "common/message/codes/migrate.hpp"
 
 namespace relevo::cli::migrate {
 
@@ -20,7 +21,7 @@ Result<std::string> with_explicit_token(const std::string& text, std::string_vie
     if (sets_timer) return text;
     opening_line = section.line;
   }
-  if (opening_line == 0) return fail(ErrorKind::invalid, "{} has no totem section", file);
+  if (opening_line == 0) return fail(ErrorKind::invalid, msg::migrate::totem_section_missing(file));
   auto lines = split(text, '\n');
   lines.insert(lines.begin() + static_cast<std::ptrdiff_t>(opening_line), "    token: 3000");
   return join(lines, "\n");

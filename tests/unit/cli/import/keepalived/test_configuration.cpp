@@ -18,7 +18,7 @@ Configuration values(const std::string& text) {
 std::string said(const Findings& findings, std::size_t line) {
   std::string out;
   for (const auto& finding : findings.list())
-    if (finding.at.line == line) out += finding.text + "\n";
+    if (finding.at.line == line) out += finding.message.text() + "\n";
   return out;
 }
 

@@ -108,7 +108,8 @@ TEST_CASE("keepalived: keywords that keepalived does not know are named with the
     INFO(file << ":" << line);
     const auto findings = read_node_config(folder + "/" + file + ".conf", "a").findings.list();
     CHECK(std::any_of(findings.begin(), findings.end(), [wanted = line](const Finding& finding) {
-      return finding.at.line == wanted && finding.text.find("is not a keepalived keyword") != std::string::npos;
+      return finding.at.line == wanted &&
+             finding.message.text().find("is not a keepalived keyword") != std::string::npos;
     }));
   }
 }

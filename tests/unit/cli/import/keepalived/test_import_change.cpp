@@ -5,8 +5,10 @@
 #include "cli/import/keepalived/import_change.hpp"
 #include "cli/import/keepalived/node_matching.hpp"
 #include "cli/import/keepalived/preflight.hpp"
+#include "cli/import/keepalived/rollback.hpp"
 #include "cli/import/keepalived/timers.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/keepalived.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/pairs.hpp"
@@ -310,8 +312,9 @@ TEST_CASE("keepalived: a quick advert_int makes the servers quick, unless somebo
   for (const auto& text : {usual, own, chosen}) CHECK(with_heartbeat_interval(text, std::nullopt).value() == text);
   const auto told = [](const ImportPlan& after) {
     const auto list = after.findings.list();
-    return std::any_of(list.begin(), list.end(),
-                       [](const Finding& one) { return one.text.find("returns to its default") != std::string::npos; });
+    return std::any_of(list.begin(), list.end(), [](const Finding& one) {
+      return one.message.text().find("returns to its default") != std::string::npos;
+    });
   };
   CHECK(told(make_plan(plan("").node_files, false, true)));
   CHECK_FALSE(told(make_plan(plan("").node_files, false, false)));
@@ -351,7 +354,7 @@ TEST_CASE("keepalived: what no import made is left alone", "[keepalived]") {
   const auto refused = build_import_change(document, imported({{"nodo1", file_with(3)}}));
   CHECK(refused.operations.empty());
   REQUIRE(refused.conflicts.size() == 1);
-  CHECK(refused.conflicts[0].starts_with("there is something called VI_1 already"));
+  CHECK(refused.conflicts[0].text().starts_with("there is something called VI_1 already"));
 }
 
 TEST_CASE("keepalived: an address that was shared by hand before is taken over, not doubled", "[keepalived]") {
@@ -409,11 +412,12 @@ TEST_CASE("keepalived: a plan is fitted to what the servers say of themselves", 
   const auto open = read_report(" open:c=/opt/c");
   CHECK(forbidden_program(imported({{"a", text}}), {{"a", open}}).empty());
   CHECK(forbidden_program(imported({{"a", "global_defs {\nenable_script_security\n}\n" + text}}), {{"a", open}})
+            .text()
             .starts_with("others than root may change /opt/c on a, and enable_script_security (a:2)"));
   const auto one_fails =
       apply_preflight_results(imported({{"a", text}, {"b", text}}), {{"a", report}, {"b", {}}}, news);
   REQUIRE(news.size() == 3);
-  CHECK((news[1].kind == Finding::Kind::note && news[1].text == "c was tested and passed on b"));
+  CHECK((news[1].kind == Finding::Kind::note && news[1].message.text() == "c was tested and passed on b"));
   CHECK(edit::value_or(tracker_parameters(one_fails, "a"), "instance-V") ==
         "priority=100 checks=interface-eth0:0,c:0 addresses=10.0.0.1");
   CHECK(edit::value_or(tracker_parameters(one_fails, "b"), "instance-V") ==
@@ -462,7 +466,7 @@ TEST_CASE("keepalived: IPv4 and IPv6 default routes are separate resources", "[k
   const auto conflicts = [](const ImportPlan& plan) {
     int count = 0;
     for (const auto& finding : plan.findings.list())
-      if (finding.text.find("same destination and table") != std::string::npos) ++count;
+      if (finding.message.text().find("same destination and table") != std::string::npos) ++count;
     return count;
   };
   const std::string v4 = "default via 10.0.0.9\n", v6 = "default via fe80::1 dev eth0\n";
@@ -489,6 +493,16 @@ TEST_CASE("keepalived: the warning about a failing check names the file that def
   (void)apply_preflight_results(std::move(plan), {{"a", PreflightReport{}}, {"b", read_report(" check:c=fails")}},
                                 news);
   REQUIRE_FALSE(news.empty());
-  CHECK(news.back().text.starts_with("c fails on every"));
+  CHECK(news.back().message.text().starts_with("c fails on every"));
   CHECK(to_string(news.back().at) == "b:1");
+}
+
+TEST_CASE("keepalived: the rollback error drops the final period of an agent's exit reason", "[keepalived]") {
+  const auto failure = [](const char* reason) {
+    return msg::keepalived::operation_failed_with_reason("start", "VI_1", "node1", reason);
+  };
+  CHECK(without_final_period(failure("No such device.")) == failure("No such device"));
+  CHECK(without_final_period(failure("No such device")) == failure("No such device"));
+  CHECK(without_final_period(verbatim("Timed out.")) == verbatim("Timed out"));
+  CHECK(without_final_period(msg::keepalived::interrupted()) == msg::keepalived::interrupted());
 }

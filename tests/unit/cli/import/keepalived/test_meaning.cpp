@@ -50,7 +50,7 @@ std::string findings_for_files(const std::map<std::string, std::string>& files) 
   std::filesystem::remove_all(folder);
   auto text = fmt::format("{} instances", configuration.instances.size());
   for (const auto& finding : configuration.findings.list())
-    text += fmt::format("; {}{}", finding.kind == Finding::Kind::error ? "error: " : "", finding.text);
+    text += fmt::format("; {}{}", finding.kind == Finding::Kind::error ? "error: " : "", finding.message);
   return text;
 }
 

@@ -33,7 +33,7 @@ std::string outline(const std::vector<Statement>& statements) {
 
 std::string first_error(const ParsedConfig& text) {
   for (const auto& finding : text.findings.list())
-    if (finding.kind == Finding::Kind::error) return to_string(finding.at) + " " + finding.text;
+    if (finding.kind == Finding::Kind::error) return to_string(finding.at) + " " + finding.message.text();
   return "";
 }
 
@@ -84,7 +84,7 @@ TEST_CASE("keepalived: included files stand where they are named", "[keepalived]
   CHECK(to_string(text.statements.at(0).at) == "dir/x:2");
   CHECK(first_error(read("include x", "n1", {{"x", "include x\ninclude x"}})).find("include each other") !=
         std::string::npos);
-  CHECK(read("include gone").findings.list().at(0).text == "there is no file gone");
+  CHECK(read("include gone").findings.list().at(0).message.text() == "there is no file gone");
 }
 
 TEST_CASE("keepalived: what a template left behind is an error with its line", "[keepalived]") {
@@ -107,4 +107,14 @@ TEST_CASE("keepalived: limits are kept and unclosed blocks told", "[keepalived]"
   for (int i = 0; i < 100'000; ++i) deep += "a{";
   CHECK(first_error(read(deep)).find("reading ends here") != std::string::npos);
   CHECK(outline(read("}\n{ x }\na").statements) == "{x};a");
+}
+
+TEST_CASE("keepalived: findings are listed by line, severity and text, without duplicates", "[keepalived]") {
+  Findings findings;
+  for (const auto* text : {"b", "a", "b"}) findings.add(Finding::Kind::warning, {"f", 2}, verbatim(text));
+  findings.add(Finding::Kind::error, {"f", 2}, verbatim("c"));
+  findings.add(Finding::Kind::note, {"f", 1}, verbatim("d"));
+  std::string order;
+  for (const auto& finding : findings.list()) order += finding.message.text();
+  CHECK(order == "dcab");
 }

@@ -49,7 +49,7 @@ const std::string no_fencing = option("stonith-enabled", "false");
 
 bool has(const Findings& findings, Severity grade, const std::string& part) {
   return std::any_of(findings.begin(), findings.end(), [&](const Finding& finding) {
-    return finding.severity == grade && finding.text.find(part) != std::string::npos;
+    return finding.severity == grade && finding.message.text().find(part) != std::string::npos;
   });
 }
 
@@ -101,7 +101,7 @@ TEST_CASE("migrate: only variables that are set are named", "[migrate]") {
   const auto found = check_defaults_file("/etc/default/pacemaker",
                                          "# PCMK_debug=no\nVALGRIND_OPTS=x\n\nPCMK_logfile=/x\n PCMK_node=\n");
   REQUIRE(found.size() == 1);
-  CHECK(found[0].text.find("PCMK_logfile=/x") != std::string::npos);
+  CHECK(found[0].message.text().find("PCMK_logfile=/x") != std::string::npos);
 }
 
 TEST_CASE("migrate: an agent that is not there is named once", "[migrate]") {
@@ -136,7 +136,7 @@ TEST_CASE("migrate: a service that is elsewhere, or would be, is a difference", 
   CHECK(location_changes(before, cluster(no_fencing, {}, "nodo2"), now).size() == 1);
   CHECK(location_changes(before, cluster(no_fencing, {}, ""), now).size() == 1);
   CHECK(location_changes(cluster(no_fencing, {}, ""), before, now).empty());
-  CHECK(disruptive_actions(cluster(no_fencing + option("maintenance-mode", "true")), now) ==
+  CHECK(texts_of(disruptive_actions(cluster(no_fencing + option("maintenance-mode", "true")), now)) ==
         std::vector<std::string>());
   CHECK(disruptive_actions(cluster(no_fencing, {}, ""), now).empty());
   const auto standing = cluster(no_fencing + option("stop-all-resources", "true") + option("maintenance-mode", "true"));
