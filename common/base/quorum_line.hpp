@@ -7,6 +7,7 @@
 #include <string>
 
 #include "common/base/view.hpp"
+#include "common/message/codes/quorum.hpp"
 
 namespace relevo {
 
@@ -15,8 +16,11 @@ inline std::string quorum_line(const QuorumView& view) {
   std::vector<std::uint32_t> members;
   members.reserve(view.members.size());
   for (const auto node : view.members) members.push_back(node.value);
-  return fmt::format("ring {} of node{} {}; {}", to_string(view.ring), members.size() == 1 ? "" : "s",
-                     fmt::join(members, ", "), view.reason);
+  const auto ring = to_string(view.ring);
+  const auto nodes = fmt::format("{}", fmt::join(members, ", "));
+  const auto line = members.size() == 1 ? msg::quorum::status_one_node(ring, nodes, view.reason)
+                                        : msg::quorum::status_nodes(ring, nodes, view.reason);
+  return line.text();
 }
 
 }  // namespace relevo

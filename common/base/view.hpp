@@ -2,9 +2,11 @@
 #pragma once
 
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "common/base/ids.hpp"
+#include "common/message/message.hpp"
 
 namespace relevo {
 
@@ -42,7 +44,15 @@ struct QuorumView {
   RingId ring;
   std::vector<NodeId> members;
   std::vector<std::uint32_t> votes;  ///< one a member, same order
-  std::string reason;                ///< one sentence for people
+  std::string reason;                ///< one sentence for people, in English
+  /// The same sentence as a code with arguments. It is verbatim(reason) if the daemon does not send a known code.
+  UserMessage typed_reason{};
+
+  /// Sets `typed_reason`, and sets `reason` to its English text.
+  void set_reason(UserMessage message) {
+    reason = message.text();
+    typed_reason = std::move(message);
+  }
   bool operator==(const QuorumView&) const = default;
 };
 

@@ -1,6 +1,8 @@
 // The messages of the membership socket from bytes. Total: any input gives a value or an error, and no allocation is
 // larger than the input justifies. What a newer release adds behind the fields known here is left alone.
 #include "common/ipc/membership.hpp"
+#include "common/message/codec.hpp"
+#include "common/message/codes/membership.hpp"
 
 namespace relevo::ipc {
 namespace {
@@ -35,11 +37,9 @@ std::vector<GroupMember> members(Reader& r) {
 
 /// An error of a kind that this version does not know is a plain failure: its words still say what happened.
 Error error(Reader& r) {
-  Error e;
   const auto kind = r.u8();
-  if (kind <= static_cast<std::uint8_t>(ErrorKind::try_again)) e.kind = static_cast<ErrorKind>(kind);
-  e.message = r.text();
-  return e;
+  const bool is_known = kind <= static_cast<std::uint8_t>(ErrorKind::try_again);
+  return {verbatim(r.text()), is_known ? static_cast<ErrorKind>(kind) : ErrorKind::failed};
 }
 
 /// Numbers of groups::Reason. One that this version does not know is a plain coming or going.
@@ -50,7 +50,7 @@ std::uint8_t known_reason(std::uint8_t reason, std::uint8_t otherwise) {
 
 template <class T>
 Result<T> finished(const Reader& r, T value, std::string_view what) {
-  if (!r.ok()) return fail(ErrorKind::invalid, "a malformed {} on the membership socket", what);
+  if (!r.ok()) return fail(ErrorKind::invalid, msg::membership::frame_malformed(what));
   return value;
 }
 
@@ -85,8 +85,7 @@ Result<Welcome> decode_welcome(BytesView in) {
   Reader r(in);
   const auto protocol = r.u16();
   if (r.ok() && protocol != membership_protocol) {
-    return fail(ErrorKind::unsupported, "the membership daemon speaks protocol {}, this program {}: they are of different versions",
-                protocol, membership_protocol);
+    return fail(ErrorKind::unsupported, msg::membership::protocol_mismatch(protocol, membership_protocol));
   }
   Welcome v;
   v.local = NodeId(r.u32());
@@ -114,7 +113,7 @@ Result<Configuration> decode_configuration(BytesView in) {
   return finished(r, std::move(v), "configuration");
 }
 
-Result<QuorumView> decode_quorum_view(BytesView in) {
+Result<QuorumView> decode_typed_quorum_view(BytesView in, const QuorumReason& typed) {
   Reader r(in);
   QuorumView v;
   v.quorate = r.boolean();
@@ -139,7 +138,17 @@ Result<QuorumView> decode_quorum_view(BytesView in) {
   const auto n = r.count(r.u32(), 4);
   for (std::size_t i = 0; i < n; ++i) v.votes.push_back(r.u32());
   v.reason = r.text();
+  v.typed_reason = decode_message(typed.encoded, v.reason);
   return finished(r, std::move(v), "quorum view");
+}
+
+Result<QuorumView> decode_quorum_view(BytesView in) { return decode_typed_quorum_view(in, {}); }
+
+Result<QuorumReason> decode_quorum_reason(BytesView in) {
+  Reader r(in);
+  QuorumReason v;
+  v.encoded = r.text();
+  return finished(r, std::move(v), "quorum reason");
 }
 
 Result<GroupView> decode_group_view(BytesView in) {
@@ -159,7 +168,8 @@ Result<GroupView> decode_group_view(BytesView in) {
   v.join_reason = known_reason(r.u8(), join);
   const auto pids = r.count(r.u32(), 4);
   for (std::size_t i = 0; i < pids; ++i) v.pids.push_back(r.u32());
-  if (r.ok() && v.pids.size() != v.members.size()) return fail(ErrorKind::invalid, "a group view has {} members and {} process ids", v.members.size(), v.pids.size());
+  if (r.ok() && v.pids.size() != v.members.size())
+    return fail(ErrorKind::invalid, msg::membership::group_view_inconsistent(v.members.size(), v.pids.size()));
   return finished(r, std::move(v), "group view");
 }
 

@@ -107,6 +107,12 @@ Bytes encode(const QuorumView& v) {
   return w.take();
 }
 
+Bytes encode(const QuorumReason& v) {
+  Writer w;
+  w.text(v.encoded);
+  return w.take();
+}
+
 Bytes encode(const GroupView& v) {
   Writer w;
   w.text(v.group);

@@ -45,6 +45,7 @@ enum class MembershipFrame : std::uint16_t {
   answer = 71,
   flushed = 72,
   goodbye = 73,
+  quorum_reason = 74,
 };
 
 // ---- requests -------------------------------------------------------------------------------------------------
@@ -117,9 +118,15 @@ struct Rejected {
   std::uint64_t tag = 0;
   Error error;
 };
+/// The typed reason of the quorum view in the next frame. It has its own frame because clients of release 6fc7e33
+/// reject a longer quorum frame, but every release ignores an unknown frame type.
+struct QuorumReason {
+  std::string encoded;  ///< the result of encode_message()
+  bool operator==(const QuorumReason&) const = default;
+};
 /// Why the daemon ends the connection: the last frame of it.
 struct Goodbye {
-  std::string reason;
+  std::string reason;  ///< in English
   bool operator==(const Goodbye&) const = default;
 };
 /// To a report or control request.
@@ -155,6 +162,7 @@ constexpr Duration told_interval = std::chrono::milliseconds(800);
 [[nodiscard]] Bytes encode(const Welcome& v);
 [[nodiscard]] Bytes encode(const Configuration& v);
 [[nodiscard]] Bytes encode(const QuorumView& v);
+[[nodiscard]] Bytes encode(const QuorumReason& v);
 [[nodiscard]] Bytes encode(const GroupView& v);
 [[nodiscard]] Bytes encode(const GroupMessage& v);
 [[nodiscard]] Bytes encode(const Rejected& v);
@@ -166,7 +174,11 @@ Result<MulticastRequest> decode_multicast_request(BytesView in);
 Result<NumberedRequest> decode_numbered_request(BytesView in);
 Result<Welcome> decode_welcome(BytesView in);
 Result<Configuration> decode_configuration(BytesView in);
+/// Decodes a view that no QuorumReason preceded. Its typed reason is the verbatim text.
 Result<QuorumView> decode_quorum_view(BytesView in);
+/// `typed` is the frame that preceded the view. The typed reason is verbatim if `typed` is empty or not understood.
+Result<QuorumView> decode_typed_quorum_view(BytesView in, const QuorumReason& typed);
+Result<QuorumReason> decode_quorum_reason(BytesView in);
 Result<GroupView> decode_group_view(BytesView in);
 Result<GroupMessage> decode_group_message(BytesView in);
 Result<Rejected> decode_rejected(BytesView in);

@@ -5,6 +5,8 @@
 #include <tuple>
 #include <vector>
 
+#include "common/message/codes/arbiter.hpp"
+
 namespace relevo::arbiter {
 namespace {
 
@@ -15,21 +17,21 @@ struct Partition {
   bool holds = false;
 };
 
-/// What does not fit together; null when all does.
-const char* conflict(const Seats& seats) {
+/// Returns the first inconsistency between the reports, if there is one.
+std::optional<MessageCode<0>> conflict(const Seats& seats) {
   const auto& first = seats.begin()->second;
   for (const auto& [node, seat] : seats) {
-    if (seat.settings != first.settings) return "the nodes have different settings for the arbiter";
-    if (seat.report.configured != first.report.configured) return "the nodes have different node lists";
-    if (seat.report.members.count(node) == 0) return "a node reports a ring without itself";
+    if (seat.settings != first.settings) return msg::arbiter::settings_differ;
+    if (seat.report.configured != first.report.configured) return msg::arbiter::node_lists_differ;
+    if (seat.report.members.count(node) == 0) return msg::arbiter::membership_without_reporter;
     for (const auto member : seat.report.members) {
       const auto other = seats.find(member);
       if (other == seats.end()) continue;
-      if (other->second.report.ring != seat.report.ring) return "a new ring is forming";
-      if (other->second.report.members != seat.report.members) return "two nodes report one ring with different members";
+      if (other->second.report.ring != seat.report.ring) return msg::arbiter::membership_forming;
+      if (other->second.report.members != seat.report.members) return msg::arbiter::members_differ;
     }
   }
-  return nullptr;
+  return std::nullopt;
 }
 
 std::vector<Partition> partitions(const Seats& seats) {
@@ -69,8 +71,8 @@ Seats up_to_date(Seats seats, std::uint64_t known) {
 }
 
 Choice choose(const Seats& seats, const std::optional<Granted>& last) {
-  if (seats.empty()) return {true, "no node is connected", {}};
-  if (const auto* why = conflict(seats)) return {false, why, {}};
+  if (seats.empty()) return {true, msg::arbiter::no_nodes, {}};
+  if (const auto why = conflict(seats)) return {false, *why, {}};
   const auto& settings = seats.begin()->second.settings;
   const auto& configured = seats.begin()->second.report.configured;
   const auto size = configured.size();
@@ -78,21 +80,22 @@ Choice choose(const Seats& seats, const std::optional<Granted>& last) {
   if (settings.algorithm == Algorithm::ffsplit) {
     // More than half needs no choice; less than half never gets the vote; of two halves one does.
     for (const auto& p : found)
-      if (2 * common(p.members, configured) > size) return {true, "majority", Granted{p.ring, p.members}};
+      if (2 * common(p.members, configured) > size) return {true, msg::arbiter::majority, Granted{p.ring, p.members}};
     std::erase_if(found, [&](const Partition& p) { return 2 * common(p.members, configured) != size; });
   }
-  if (found.empty()) return {true, "no partition is large enough", {}};
+  if (found.empty()) return {true, msg::arbiter::partitions_too_small, {}};
   // Who has the vote keeps it as long as its ring lasts: a better one is no reason to stop what runs.
   if (last)
     for (const auto& p : found)
-      if (p.ring == last->ring) return {true, "it has the vote", Granted{p.ring, p.members}};
+      if (p.ring == last->ring) return {true, msg::arbiter::keeps_vote, Granted{p.ring, p.members}};
   const auto tie = tie_node(settings.tie_breaker, configured);
   // First of all where something may run: nodes that were just started, and will join in a moment, are no reason to stop it.
   const auto worth = [&](const Partition& p) {
     return std::tuple(p.holds, p.connected, p.members.size(), last ? common(p.members, last->members) : 0, p.members.count(tie), p.ring);
   };
   const auto best = std::max_element(found.begin(), found.end(), [&](const Partition& a, const Partition& b) { return worth(a) < worth(b); });
-  return {true, found.size() == 1 ? "the only one" : "the better one", Granted{best->ring, best->members}};
+  return {true, found.size() == 1 ? msg::arbiter::only_partition : msg::arbiter::preferred_partition,
+          Granted{best->ring, best->members}};
 }
 
 }  // namespace relevo::arbiter

@@ -26,7 +26,7 @@ struct Granted {
 
 struct Choice {
   bool stable = false;            ///< the reports fit together; else nothing is decided
-  const char* why = "";           ///< when not stable: what does not fit; else what decided
+  MessageCode<0> why{};           ///< when not stable: what does not fit; else what decided
   std::optional<Granted> winner;  ///< of a stable choice: none when no partition deserves it
 };
 

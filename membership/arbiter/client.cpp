@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "common/message/codes/arbiter.hpp"
+
 namespace relevo::arbiter {
 namespace {
 constexpr Duration first_wait = 250ms, longest_wait = 2s;
@@ -31,8 +33,8 @@ void Client::begin(Instant now, ClientOutput& out) {
 }
 
 /// The vote stays good for the rest of its lease: a connection that is made anew in time changes nothing.
-void Client::end(const std::string& why, Instant now, ClientOutput& out) {
-  if (state_ == State::up) out.notes.push_back(note(Level::warning, "the arbiter is lost: {}", why));
+void Client::end(const UserMessage& why, Instant now, ClientOutput& out) {
+  if (state_ == State::up) out.notes.push_back({Level::warning, msg::arbiter::connection_lost(why)});
   if (state_ != State::idle) out.actions.push_back(Disconnect{});
   wait_ = std::clamp(wait_ * 2, first_wait, longest_wait);
   state_ = State::idle;
@@ -61,16 +63,16 @@ ClientOutput Client::on_frame(BytesView bytes, Instant now) {
   if (state_ != State::proving && state_ != State::up) return out;
   const auto message = decode(bytes);
   if (!message) {
-    end("it sent what is no message", now, out);
+    end(msg::arbiter::malformed_message(), now, out);
   } else if (const auto* refused = std::get_if<Refused>(&*message)) {
     // Said once, not at each attempt.
-    if (refused->why != last_refusal_) out.notes.push_back(note(Level::error, "the arbiter refuses this node: {}", refused->why));
+    if (refused->why != last_refusal_) out.notes.push_back({Level::error, msg::arbiter::refuses_node(refused->why)});
     last_refusal_ = refused->why;
-    end("it refuses this node", now, out);
+    end(msg::arbiter::refused(), now, out);
   } else if (const auto* welcome = std::get_if<Welcome>(&*message); welcome != nullptr && state_ == State::proving) {
     on_welcome(*welcome, now, out);
   } else if (state_ != State::up) {
-    end("it has not proven itself", now, out);
+    end(msg::arbiter::not_authenticated(), now, out);
   } else if (const auto* vote = std::get_if<Vote>(&*message)) {
     on_vote(*vote, out);
   } else if (const auto* pong = std::get_if<Pong>(&*message)) {
@@ -81,7 +83,7 @@ ClientOutput Client::on_frame(BytesView bytes, Instant now) {
       good_ = now < *good_until_;
     }
   } else {
-    end("it sent what only nodes send", now, out);
+    end(msg::arbiter::unexpected_arbiter_message(), now, out);
   }
   return out;
 }
@@ -89,15 +91,15 @@ ClientOutput Client::on_frame(BytesView bytes, Instant now) {
 void Client::on_welcome(const Welcome& welcome, Instant now, ClientOutput& out) {
   const bool proven = is_equal(welcome.proof, prove(options_.token, binding_, Side::arbiter, hello_));
   if (!proven || welcome.version == 0 || welcome.version > protocol || welcome.lease < 100ms) {
-    if (last_refusal_ != "proof") out.notes.push_back(note(Level::error, "what answers in the arbiter's place does not know the cluster's token"));
+    if (last_refusal_ != "proof") out.notes.push_back({Level::error, msg::arbiter::wrong_token()});
     last_refusal_ = "proof";
-    return end("it could not prove itself", now, out);
+    return end(msg::arbiter::authentication_failed(), now, out);
   }
   state_ = State::up;
   wait_ = {};
   last_refusal_.clear();
   lease_ = std::min(welcome.lease, options_.longest_lease);
-  out.notes.push_back(note(Level::notice, "the arbiter is connected, a vote is good for {} ms", to_ms(lease_)));
+  out.notes.push_back({Level::notice, msg::arbiter::connected(to_ms(lease_))});
   ping(now, out);
   send_report(out);
 }
@@ -153,7 +155,7 @@ void Client::send_report(ClientOutput& out) {
   send(*report_, out);
 }
 
-ClientOutput Client::on_lost(const std::string& why, Instant now) {
+ClientOutput Client::on_lost(const UserMessage& why, Instant now) {
   ClientOutput out;
   if (state_ != State::idle) {
     end(why, now, out);
@@ -169,7 +171,7 @@ void Client::look_at_lease(Instant now, ClientOutput& out) {
   if (good_) return;
   carried_ = false;
   if (!yes_) return;
-  if (was) out.notes.push_back(note(Level::warning, "the arbiter's vote is over: nothing was heard of it in time"));
+  if (was) out.notes.push_back({Level::warning, msg::arbiter::vote_expired()});
   // On a connection that lives the arbiter still counts this node as a holder, so an answer makes the vote good again.
   if (state_ != State::up) yes_.reset();
 }
@@ -181,9 +183,9 @@ ClientOutput Client::on_tick(Instant now) {
   if (state_ == State::idle) {
     begin(now, out);
   } else if (state_ != State::up) {
-    end("it does not answer", now, out);
+    end(msg::arbiter::connect_timeout(), now, out);
   } else if (!unanswered_.empty() && now - unanswered_.front().second >= lease_) {
-    end("it does not answer any more", now, out);
+    end(msg::arbiter::ping_timeout(), now, out);
   } else {
     ping(now, out);
   }

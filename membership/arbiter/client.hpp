@@ -44,7 +44,7 @@ class Client {
   [[nodiscard]] ClientOutput start(Instant now);
   [[nodiscard]] ClientOutput on_connected(const Binding& binding, Instant now);
   [[nodiscard]] ClientOutput on_frame(BytesView bytes, Instant now);
-  [[nodiscard]] ClientOutput on_lost(const std::string& why, Instant now);
+  [[nodiscard]] ClientOutput on_lost(const UserMessage& why, Instant now);
   [[nodiscard]] ClientOutput on_tick(Instant now);
   /// The node is on this ring now; votes for another one are void from here on.
   [[nodiscard]] ClientOutput report(Report report, Instant now);
@@ -65,7 +65,7 @@ class Client {
  private:
   enum class State { idle, connecting, proving, up };
   void begin(Instant now, ClientOutput& out);
-  void end(const std::string& why, Instant now, ClientOutput& out);
+  void end(const UserMessage& why, Instant now, ClientOutput& out);
   void on_welcome(const Welcome& welcome, Instant now, ClientOutput& out);
   void on_vote(const Vote& vote, ClientOutput& out);
   void send(const Message& message, ClientOutput& out) const;

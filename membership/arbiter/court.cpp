@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/message/codes/arbiter.hpp"
+
 namespace relevo::arbiter {
 
 Court::Court(Duration lease, std::optional<Record> record, bool readable, Instant now)
@@ -127,19 +129,18 @@ CourtOutput Court::decide(Instant now) {
   expire(now);
   const auto counting = up_to_date(seats_, record_.version);
   const auto choice = choose(counting, record_.granted);
-  state_ = counting.empty() && !seats_.empty() ? "only nodes with an older configuration are connected" : choice.why;
+  state_ = counting.empty() && !seats_.empty() ? msg::arbiter::only_outdated_nodes : choice.why;
   // While a ring forms nothing is taken from anybody: who lost the old ring has lost its vote by that.
   if (!choice.stable || seats_.empty()) return out;
   if (is_quarantined(counting)) {
-    state_ = readable_ ? "waiting after the start: an earlier vote may still be held"
-                       : "the record of the last vote cannot be read: waiting for all nodes to say where they are";
+    state_ = readable_ ? msg::arbiter::waiting_after_start : msg::arbiter::waiting_for_all_nodes;
     return out;
   }
   for (const auto& [node, seat] : seats_)
     if (!choice.winner || seat.report.ring != choice.winner->ring) tell(node, seat.report.ring, false, out);
   if (!choice.winner) return out;
   if (others_hold(choice.winner->ring)) {
-    state_ = "waiting until the last partition has given the vote back";
+    state_ = msg::arbiter::waiting_for_release;
     return out;
   }
   give(*choice.winner, counting.begin()->second.report.version, out);
@@ -148,7 +149,8 @@ CourtOutput Court::decide(Instant now) {
 
 void Court::give(const Granted& winner, std::uint64_t version, CourtOutput& out) {
   const bool moves = record_.granted != winner;
-  if (moves) out.notes.push_back(note(Level::notice, "the vote goes to ring {} of {} nodes: {}", winner.ring, winner.members.size(), state_));
+  if (moves)
+    out.notes.push_back({Level::notice, msg::arbiter::vote_granted(winner.ring, winner.members.size(), state())});
   if (moves || record_.version != version || lease_changed_) {
     lease_changed_ = false;
     record_.granted = winner;

@@ -12,6 +12,7 @@
 
 #include "common/base/note.hpp"
 #include "common/base/time.hpp"
+#include "common/message/codes/arbiter.hpp"
 #include "membership/arbiter/choose.hpp"
 
 namespace relevo::arbiter {
@@ -68,7 +69,7 @@ class Court {
 
   // ---- for status and tests ----
   [[nodiscard]] const Seats& seats() const { return seats_; }
-  [[nodiscard]] const char* state() const { return state_; }
+  [[nodiscard]] UserMessage state() const { return state_(); }
   [[nodiscard]] const std::optional<Granted>& granted() const { return record_.granted; }
   /// Nodes that may act on the vote now, with the ring for which.
   [[nodiscard]] std::map<NodeId, RingId> holders() const;
@@ -107,7 +108,8 @@ class Court {
   std::map<NodeId, Instant> pinged_;   ///< connected: when last
   std::map<NodeId, Hold> holds_;
   std::map<NodeId, Told> told_;
-  const char* state_ = "no node is connected";
+  /// Only the code is stored, because decide() runs at every tick.
+  MessageCode<0> state_ = msg::arbiter::no_nodes;
 };
 
 }  // namespace relevo::arbiter

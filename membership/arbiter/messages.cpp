@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/arbiter.hpp"
 
 namespace relevo::arbiter {
 namespace {
@@ -161,15 +162,14 @@ const char* name(Algorithm algorithm) { return algorithm == Algorithm::lms ? "lm
 Result<Algorithm> parse_algorithm(std::string_view text) {
   if (text == "ffsplit") return Algorithm::ffsplit;
   if (text == "lms") return Algorithm::lms;
-  return fail(ErrorKind::invalid, "quorum.device.net.algorithm: ffsplit or lms, not '{}'", text);
+  return fail(ErrorKind::invalid, msg::arbiter::invalid_algorithm(text));
 }
 
 Result<TieBreaker> parse_tie_breaker(std::string_view text) {
   if (text.empty() || text == "lowest") return TieBreaker{};
   if (text == "highest") return TieBreaker{TieBreaker::Kind::highest, {}};
   const auto id = parse_uint(text);
-  if (!id || *id == 0 || *id > 0xffffffffU)
-    return fail(ErrorKind::invalid, "quorum.device.net.tie_breaker: lowest, highest or a node id, not '{}'", text);
+  if (!id || *id == 0 || *id > 0xffffffffU) return fail(ErrorKind::invalid, msg::arbiter::invalid_tie_breaker(text));
   return TieBreaker{TieBreaker::Kind::node, NodeId{static_cast<std::uint32_t>(*id)}};
 }
 

@@ -68,7 +68,7 @@ struct Welcome {
 };
 /// The arbiter's other answer; the connection ends.
 struct Refused {
-  std::string why;
+  std::string why;  ///< in English
   bool operator==(const Refused&) const = default;
 };
 /// Where the node is now. Sent after the Welcome and whenever it changes.

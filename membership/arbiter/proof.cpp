@@ -4,6 +4,7 @@
 #include <sodium.h>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/arbiter.hpp"
 
 namespace relevo::arbiter {
 
@@ -21,7 +22,7 @@ Result<Token> parse_token(std::string_view text, std::string_view file) {
     good = high >= 0 && low >= 0;
     if (good) token[i] = static_cast<std::uint8_t>(high * 16 + low);
   }
-  if (!good) return fail(ErrorKind::invalid, "{}: a token has 64 lower-case hexadecimal digits; 'relevo-arbiter add-cluster' makes one", file);
+  if (!good) return fail(ErrorKind::invalid, msg::arbiter::token_malformed(file));
   return token;
 }
 

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <iterator>
 
+#include "common/message/codes/arbiter.hpp"
+
 namespace relevo::arbiter {
 
 void Server::add_cluster(const std::string& name, ClusterFiles files, Instant now) {
@@ -19,7 +21,7 @@ void Server::remove_cluster(const std::string& name, Instant now, ServerOutput& 
   const auto cluster = clusters_.find(name);
   if (cluster == clusters_.end()) return;
   const auto nodes = cluster->second.nodes;
-  for (const auto& [node, id] : nodes) drop(id, "the cluster is no longer one of this arbiter's", now, out);
+  for (const auto& [node, id] : nodes) drop(id, msg::arbiter::cluster_removed(), now, out);
   clusters_.erase(name);
 }
 
@@ -39,14 +41,14 @@ ServerOutput Server::on_frame(ConnectionId id, BytesView bytes, Instant now) {
   auto message = decode(bytes);
   const bool proven = !it->second.cluster.empty();
   if (!message || (!proven && bytes.size() > max_frame_before)) {
-    drop(id, "it sent what is no message", now, out);
+    drop(id, msg::arbiter::malformed_message(), now, out);
   } else if (proven) {
     it->second.heard = now;
     on_message(id, it->second, std::move(*message), now, out);
   } else if (const auto* hello = std::get_if<Hello>(&*message)) {
     on_hello(id, it->second, *hello, now, out);
   } else {
-    drop(id, "its first message was no greeting", now, out);
+    drop(id, msg::arbiter::hello_expected(), now, out);
   }
   return out;
 }
@@ -57,9 +59,8 @@ void Server::on_hello(ConnectionId id, Connection& connection, const Hello& hell
   Token token{};
   if (cluster != clusters_.end()) token = cluster->second.token;
   const bool proven = is_equal(hello.proof, prove(token, connection.binding, Side::node, hello));
-  if (cluster == clusters_.end() || !proven)
-    return refuse(id, fmt::format("cluster '{}' with this token is not known here", hello.cluster), out);
-  if (hello.version < 1) return refuse(id, "protocol version 0 does not exist", out);
+  if (cluster == clusters_.end() || !proven) return refuse(id, msg::arbiter::unknown_cluster(hello.cluster), out);
+  if (hello.version < 1) return refuse(id, msg::arbiter::invalid_protocol(), out);
   connection.cluster = hello.cluster;
   connection.node = hello.node;
   connection.settings = hello.settings;
@@ -69,12 +70,12 @@ void Server::on_hello(ConnectionId id, Connection& connection, const Hello& hell
     // Half open, or a second host with the same number: the newest counts.
     const auto old = before->second;
     connections_.erase(old);
-    out.closes.push_back({old, "the node has come on a newer connection"});
+    out.closes.push_back({old, msg::arbiter::node_reconnected()});
   }
   nodes[hello.node] = id;
   out.frames.push_back({id, encode(Welcome{std::min(hello.version, protocol), lease_,
                                            prove(token, connection.binding, Side::arbiter, hello)})});
-  out.notes.push_back(note(Level::info, "cluster {}: node {} is connected from {}", hello.cluster, hello.node, connection.address));
+  out.notes.push_back({Level::info, msg::arbiter::node_connected(hello.cluster, hello.node, connection.address)});
   take(hello.cluster, cluster->second, cluster->second.court.on_connected(hello.node, now), out);
 }
 
@@ -91,7 +92,7 @@ void Server::on_message(ConnectionId id, Connection& connection, Message message
   } else if (const auto* taken = std::get_if<VoteTaken>(&message)) {
     take(it->first, cluster, cluster.court.on_taken(connection.node, taken->number, now), out);
   } else {
-    drop(id, "it sent what only the arbiter sends, or greeted twice", now, out);
+    drop(id, msg::arbiter::unexpected_node_message(), now, out);
   }
 }
 
@@ -99,20 +100,20 @@ void Server::take(const std::string& name, Cluster& cluster, CourtOutput output,
   for (const auto& send : output.sends)
     if (const auto to = cluster.nodes.find(send.node); to != cluster.nodes.end()) out.frames.push_back({to->second, encode(send.vote)});
   if (output.store) out.stores.push_back({name, output.store->number, encode(*output.store)});
-  for (auto& n : output.notes) out.notes.push_back(note(n.level, "cluster {}: {}", name, n.text));
+  for (auto& n : output.notes) out.notes.push_back({n.level, msg::arbiter::cluster_context(name, n.message)});
 }
 
-void Server::refuse(ConnectionId id, const std::string& why, ServerOutput& out) {
-  out.frames.push_back({id, encode(Refused{why})});
-  out.notes.push_back(note(Level::warning, "{} was refused: {}", connections_[id].address, why));
+void Server::refuse(ConnectionId id, const UserMessage& why, ServerOutput& out) {
+  out.frames.push_back({id, encode(Refused{why.text()})});
+  out.notes.push_back({Level::warning, msg::arbiter::connection_refused(connections_[id].address, why)});
   out.closes.push_back({id, why});
   connections_.erase(id);
 }
 
-void Server::drop(ConnectionId id, const std::string& why, Instant now, ServerOutput& out) {
+void Server::drop(ConnectionId id, const UserMessage& why, Instant now, ServerOutput& out) {
   const auto it = connections_.find(id);
   if (it == connections_.end()) return;
-  out.notes.push_back(note(Level::warning, "the connection of {} is ended: {}", it->second.address, why));
+  out.notes.push_back({Level::warning, msg::arbiter::connection_closed(it->second.address, why)});
   out.closes.push_back({id, why});
   forget(id, now, out);
 }
@@ -142,14 +143,14 @@ ServerOutput Server::on_stored(const std::string& name, std::uint64_t number, In
   return out;
 }
 
-ServerOutput Server::on_store_failed(const std::string& name, const std::string& why, Instant now) {
+ServerOutput Server::on_store_failed(const std::string& name, const UserMessage& why, Instant now) {
   ServerOutput out;
   const auto it = clusters_.find(name);
   if (it == clusters_.end()) return out;
-  out.notes.push_back(note(Level::error, "cluster {}: no vote is given, it cannot be recorded: {}", name, why));
+  out.notes.push_back({Level::error, msg::arbiter::vote_withheld(name, why)});
   it->second.court.on_unstorable();
   const auto nodes = it->second.nodes;
-  for (const auto& [node, id] : nodes) drop(id, "the vote cannot be recorded", now, out);
+  for (const auto& [node, id] : nodes) drop(id, msg::arbiter::vote_not_recorded(), now, out);
   return out;
 }
 
@@ -158,7 +159,7 @@ ServerOutput Server::on_tick(Instant now) {
   std::vector<ConnectionId> silent;
   for (const auto& [id, connection] : connections_)
     if (!connection.cluster.empty() && now - connection.heard > lease_ + margin_of(lease_)) silent.push_back(id);
-  for (const auto id : silent) drop(id, "nothing was heard of it", now, out);
+  for (const auto id : silent) drop(id, msg::arbiter::node_timeout(), now, out);
   for (auto& [name, cluster] : clusters_) take(name, cluster, cluster.court.on_tick(now), out);
   return out;
 }

@@ -23,7 +23,7 @@ struct FrameOut {
 /// A connection to end once what was sent before has left.
 struct CloseOut {
   ConnectionId connection = 0;
-  std::string why;
+  UserMessage why;
 };
 /// To make durable; then call Server::on_stored with both.
 struct StoreOut {
@@ -56,7 +56,7 @@ struct NodeStatus {
 };
 struct ClusterStatus {
   std::string name;
-  std::string state;
+  UserMessage state;
   std::optional<Granted> granted;
   std::vector<NodeStatus> nodes;
 };
@@ -78,7 +78,7 @@ class Server {
   [[nodiscard]] ServerOutput on_closed(ConnectionId connection, Instant now);
   [[nodiscard]] ServerOutput on_stored(const std::string& cluster, std::uint64_t number, Instant now);
   /// The disk did not take it: the cluster's nodes are sent away and begin anew, so that nobody waits in vain.
-  [[nodiscard]] ServerOutput on_store_failed(const std::string& cluster, const std::string& why, Instant now);
+  [[nodiscard]] ServerOutput on_store_failed(const std::string& cluster, const UserMessage& why, Instant now);
   [[nodiscard]] ServerOutput on_tick(Instant now);
   [[nodiscard]] std::optional<Instant> next_deadline() const;
 
@@ -102,8 +102,8 @@ class Server {
   };
   void on_hello(ConnectionId id, Connection& connection, const Hello& hello, Instant now, ServerOutput& out);
   void on_message(ConnectionId id, Connection& connection, Message message, Instant now, ServerOutput& out);
-  void drop(ConnectionId id, const std::string& why, Instant now, ServerOutput& out);
-  void refuse(ConnectionId id, const std::string& why, ServerOutput& out);
+  void drop(ConnectionId id, const UserMessage& why, Instant now, ServerOutput& out);
+  void refuse(ConnectionId id, const UserMessage& why, ServerOutput& out);
   void forget(ConnectionId id, Instant now, ServerOutput& out);
   void take(const std::string& name, Cluster& cluster, CourtOutput output, ServerOutput& out);
 

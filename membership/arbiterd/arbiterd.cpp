@@ -8,6 +8,7 @@
 
 #include "common/io/file.hpp"
 #include "common/log/log.hpp"
+#include "common/message/codes/arbiter.hpp"
 
 namespace relevo::arbiterd {
 
@@ -54,12 +55,10 @@ void Arbiter::reload() {
   for (const auto& name : names) {
     auto files = load_cluster(settings_.paths, name);
     if (!files) {
-      log::write(Level::error, files.error().message);
+      log::write(Level::error, files.error().reason);
       continue;
     }
-    if (!files->readable)
-      log::write(Level::error, fmt::format("{}: the record of the last vote cannot be read: no vote until all nodes of the cluster are connected",
-                                           settings_.paths.record(name)));
+    if (!files->readable) log::write(Level::error, msg::arbiter::record_unreadable(settings_.paths.record(name)));
     core_.add_cluster(name, std::move(*files), now);
   }
   perform(std::move(out));
@@ -74,12 +73,12 @@ void Arbiter::on_client(std::unique_ptr<io::TlsConnection> connection) {
   peer->connection = std::move(connection);
   peer->patience = std::make_unique<io::Timer>(loop_);
   peer->patience->after(10s, [this, id] {
-    if (!core_.is_proven(id)) on_closed(id, "it did not greet in time");
+    if (!core_.is_proven(id)) on_closed(id, msg::arbiter::hello_timeout());
   });
   io::TlsConnection::Handlers handlers;
   handlers.on_ready = [this, id, raw](const io::TlsBinding& binding) { core_.on_connection(id, binding, to_string(raw->peer())); };
   handlers.on_frame = [this, id](BytesView frame) { on_frame(id, frame); };
-  handlers.on_closed = [this, id](const std::string& reason) { on_closed(id, reason); };
+  handlers.on_closed = [this, id](const UserMessage& reason) { on_closed(id, reason); };
   raw->start(std::move(handlers));
 }
 
@@ -91,7 +90,7 @@ void Arbiter::make_room() {
     if (core_.is_proven(id)) continue;
     if (++strangers == 1) oldest = id;
   }
-  if (strangers >= settings_.max_strangers) on_closed(oldest, "too many connections have not greeted");
+  if (strangers >= settings_.max_strangers) on_closed(oldest, msg::arbiter::too_many_unauthenticated());
 }
 
 void Arbiter::on_frame(arbiter::ConnectionId id, BytesView frame) {
@@ -112,8 +111,8 @@ void Arbiter::on_frame(arbiter::ConnectionId id, BytesView frame) {
   arm();
 }
 
-void Arbiter::on_closed(arbiter::ConnectionId id, const std::string& reason) {
-  log::write(Level::debug, fmt::format("connection {}: {}", id, reason));
+void Arbiter::on_closed(arbiter::ConnectionId id, const UserMessage& reason) {
+  log::write(debug_note(Level::debug, "connection {}: {}", id, reason));
   drop(id);
   perform(core_.on_closed(id, loop_.now()));
   arm();
@@ -146,7 +145,7 @@ void Arbiter::store(const arbiter::StoreOut& what) {
                 [this, what, result] {
                   const auto now = loop_.now();
                   perform(*result ? core_.on_stored(what.cluster, what.number, now)
-                                  : core_.on_store_failed(what.cluster, result->error().message, now));
+                                  : core_.on_store_failed(what.cluster, result->error().reason, now));
                   arm();
                 });
 }
@@ -170,7 +169,7 @@ void Arbiter::on_local(std::unique_ptr<io::Connection> connection) {
         if (frame.type != status_request) return forget();
         raw->send(status_answer, as_bytes(status_json(core_.status())));
       },
-      [forget](const std::string&) { forget(); });
+      [forget](const UserMessage&) { forget(); });
 }
 
 }  // namespace relevo::arbiterd

@@ -39,7 +39,7 @@ class Arbiter {
   void on_client(std::unique_ptr<io::TlsConnection> connection);
   void on_local(std::unique_ptr<io::Connection> connection);
   void on_frame(arbiter::ConnectionId id, BytesView frame);
-  void on_closed(arbiter::ConnectionId id, const std::string& reason);
+  void on_closed(arbiter::ConnectionId id, const UserMessage& reason);
   void drop(arbiter::ConnectionId id);
   void make_room();
   void perform(arbiter::ServerOutput output);

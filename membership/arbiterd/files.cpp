@@ -11,6 +11,8 @@
 
 #include "common/io/fd.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/arbiter.hpp"
+#include "common/message/codes/general.hpp"
 
 namespace relevo::arbiterd {
 namespace {
@@ -20,10 +22,11 @@ constexpr std::string_view suffix = ".token";
 Status check_secret(const std::string& path) {
   struct stat status {};
   if (::lstat(path.c_str(), &status) != 0) {
-    return fail(errno == ENOENT ? ErrorKind::not_found : ErrorKind::permission, "{}: {}", path, io::errno_text(errno));
+    return fail(errno == ENOENT ? ErrorKind::not_found : ErrorKind::permission,
+                msg::general::context(path, io::errno_text(errno)));
   }
-  if (!S_ISREG(status.st_mode)) return fail(ErrorKind::permission, "{}: the token must be a file, not a link or a folder", path);
-  if ((status.st_mode & 077) != 0) return fail(ErrorKind::permission, "{}: others can read the token: chmod 0600 it", path);
+  if (!S_ISREG(status.st_mode)) return fail(ErrorKind::permission, msg::arbiter::token_not_regular(path));
+  if ((status.st_mode & 077) != 0) return fail(ErrorKind::permission, msg::arbiter::token_readable_by_others(path));
   return {};
 }
 
@@ -64,9 +67,9 @@ Result<arbiter::ClusterFiles> load_cluster(const Paths& paths, const std::string
 
 Status add_cluster(const Paths& paths, const std::string& cluster) {
   if (!arbiter::is_cluster_name(cluster))
-    return fail(ErrorKind::invalid, "'{}' is no name for a cluster: letters, digits, '.', '_' and '-', at most {}", cluster, arbiter::max_name);
+    return fail(ErrorKind::invalid, msg::arbiter::invalid_cluster_name(cluster, arbiter::max_name));
   const auto path = paths.token(cluster);
-  if (io::file_exists(path)) return fail(ErrorKind::exists, "{} is there already: remove-cluster makes place for a new token", path);
+  if (io::file_exists(path)) return fail(ErrorKind::exists, msg::arbiter::token_exists(path));
   if (auto made = io::make_directories(paths.root.config_dir()); !made) return made;
   if (auto made = io::make_directories(paths.tokens(), 0700); !made) return made;
   arbiter::Token token{};
@@ -78,12 +81,13 @@ Status add_cluster(const Paths& paths, const std::string& cluster) {
     return {};
   const auto reason = io::errno_text(errno);
   ::unlink(path.c_str());
-  return fail(ErrorKind::permission, "{}: cannot be given to the owner of its folder: {}", path, reason);
+  return fail(ErrorKind::permission, msg::arbiter::token_chown_failed(path, reason));
 }
 
 Status remove_cluster(const Paths& paths, const std::string& cluster) {
   const auto path = arbiter::is_cluster_name(cluster) ? paths.token(cluster) : std::string();
-  if (path.empty() || ::unlink(path.c_str()) != 0) return fail(ErrorKind::not_found, "cluster '{}' has no token here", cluster);
+  if (path.empty() || ::unlink(path.c_str()) != 0)
+    return fail(ErrorKind::not_found, msg::arbiter::cluster_without_token(cluster));
   // The record stays: the votes it tells of may still be held.
   return {};
 }

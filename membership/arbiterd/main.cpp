@@ -8,6 +8,8 @@
 #include "common/io/file.hpp"
 #include "common/io/notify.hpp"
 #include "common/log/log.hpp"
+#include "common/message/codes/arbiter.hpp"
+#include "common/message/codes/membership.hpp"
 #include "membership/arbiterd/arbiterd.hpp"
 
 namespace {
@@ -15,7 +17,7 @@ namespace {
 using namespace relevo;
 
 int log_failure(const Error& error) {
-  log::write(Level::error, error.message);
+  log::write(Level::error, error.reason);
   return 1;
 }
 
@@ -30,7 +32,7 @@ int run(arbiterd::Settings settings, bool debug) {
   if (!arbiter) return log_failure(arbiter.error());
   loop.on_signals({SIGTERM, SIGINT}, [&](int) { loop.stop(); });
   loop.on_signals({SIGHUP}, [&](int) { (*arbiter)->reload(); });
-  log::write(Level::notice, fmt::format("waiting for clusters on port {}", (*arbiter)->port()));
+  log::write(Level::notice, msg::arbiter::listening((*arbiter)->port()));
   io::ServiceNotifier manager(loop);
   manager.ready();
   loop.run();
@@ -42,21 +44,23 @@ int status(const arbiterd::Paths& paths, bool json) {
   io::Loop loop;
   auto connection = io::connect_unix(loop, io::file_exists(paths.socket()) ? paths.socket() : paths.former_socket());
   if (!connection) {
-    fmt::print(stderr, "relevo-arbiter does not run here: {}\n", connection.error().message);
+    fmt::print(stderr, "{}\n", msg::arbiter::not_running(connection.error().reason));
     return 1;
   }
   int exit = 1;
-  (*connection)->start(
-      [&](const io::Frame& frame) {
-        const auto text = json ? Result<std::string>(std::string(as_text(frame.payload)) + "\n") : arbiterd::status_text(as_text(frame.payload));
-        fmt::print(text ? stdout : stderr, "{}", text ? *text : text.error().message + "\n");
-        exit = text ? 0 : 1;
-        loop.stop();
-      },
-      [&](const std::string& reason) {
-        fmt::print(stderr, "relevo-arbiter did not answer: {}\n", reason);
-        loop.stop();
-      });
+  (*connection)
+      ->start(
+          [&](const io::Frame& frame) {
+            const auto text = json ? Result<std::string>(std::string(as_text(frame.payload)) + "\n")
+                                   : arbiterd::status_text(as_text(frame.payload));
+            fmt::print(text ? stdout : stderr, "{}", text ? *text : text.error().message + "\n");
+            exit = text ? 0 : 1;
+            loop.stop();
+          },
+          [&](const UserMessage& reason) {
+            fmt::print(stderr, "{}\n", msg::arbiter::no_status_reply(reason));
+            loop.stop();
+          });
   (*connection)->send(arbiterd::status_request, {});
   loop.run();
   return exit;
@@ -100,7 +104,7 @@ int main(int argc, char** argv) {
   auto* shows = app.add_subcommand("status", "clusters, nodes and votes of the running arbiter");
   shows->add_flag("--json", json, "as JSON");
   CLI11_PARSE(app, argc, argv);
-  if (sodium_init() < 0) return log_failure(Error{"libsodium cannot start", ErrorKind::failed});
+  if (sodium_init() < 0) return log_failure(Error{msg::membership::sodium_failed(), ErrorKind::failed});
   arbiterd::Settings settings;
   settings.paths.root = io::find_root(root);
   if (*adds) return add(settings.paths, cluster);
@@ -110,7 +114,7 @@ int main(int argc, char** argv) {
   settings.lease = std::chrono::milliseconds(lease_ms);
   if (!listen.empty()) {
     const auto address = parse_ip(listen, port);
-    if (!address) return log_failure(Error{"--listen: '" + listen + "' is not an IP address", ErrorKind::invalid});
+    if (!address) return log_failure(Error{msg::arbiter::invalid_listen_address(listen), ErrorKind::invalid});
     settings.listen = *address;
   }
   return run(std::move(settings), debug);

@@ -1,6 +1,7 @@
 // The arbiter's report: as JSON over the local socket, and as text for people.
 #include <nlohmann/json.hpp>
 
+#include "common/message/codes/arbiter.hpp"
 #include "membership/arbiterd/arbiterd.hpp"
 
 namespace relevo::arbiterd {
@@ -66,7 +67,7 @@ std::string status_json(const std::vector<arbiter::ClusterStatus>& clusters) {
       out["algorithm"] = arbiter::name(c.nodes.front().settings.algorithm);
       out["tie_breaker"] = arbiter::to_string(c.nodes.front().settings.tie_breaker);
     }
-    out["state"] = c.state;
+    out["state"] = c.state.text();
     if (c.granted) {
       out["granted_ring"] = to_string(c.granted->ring);
       out["granted_members"] = ids(c.granted->members);
@@ -85,7 +86,7 @@ Result<std::string> status_text(std::string_view json) {
     for (const auto& c : report.at("clusters")) out += (out.empty() ? "" : "\n") + cluster_text(c);
     return out.empty() ? std::string("No cluster has a token here.\n") : out;
   } catch (const Json::exception& e) {
-    return fail(ErrorKind::invalid, "the report of relevo-arbiter cannot be read: {}", e.what());
+    return fail(ErrorKind::invalid, msg::arbiter::status_malformed(e.what()));
   }
 }
 

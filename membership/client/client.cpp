@@ -9,6 +9,7 @@
 #include "common/io/heartbeat_timeout.hpp"
 #include "common/io/unix_socket.hpp"
 #include "common/ipc/membership.hpp"
+#include "common/message/codes/membership.hpp"
 #include "membership/client/convert.hpp"
 #include "membership/client/listing.hpp"
 
@@ -26,7 +27,7 @@ constexpr std::size_t queue_low = queue_limit / 2;
 /// kernel lease of an address, so that nobody starts elsewhere what is there yet.
 constexpr Duration own_silence = std::chrono::seconds(5), own_sign_interval = std::chrono::seconds(1);
 
-Error not_connected() { return Error{"the connection to relevo-membershipd is gone", ErrorKind::not_connected}; }
+Error not_connected() { return Error{msg::membership::connection_gone(), ErrorKind::not_connected}; }
 
 }  // namespace
 
@@ -42,6 +43,7 @@ struct Client::Impl : std::enable_shared_from_this<Client::Impl> {
   std::optional<Welcome> welcome;
   std::optional<Configuration> configuration;
   std::optional<QuorumView> quorum;
+  ipc::QuorumReason next_reason;  // for the next quorum view; an older daemon sends none
   std::map<std::uint32_t, std::function<void()>> pings, flushes;
   std::map<std::uint32_t, std::function<void(Result<std::string>)>> answers;
   bool watches = false;                // keep_watch was called
@@ -100,14 +102,14 @@ struct Client::Impl : std::enable_shared_from_this<Client::Impl> {
       silence->on_heartbeat(now - ipc::sign_missing(limit));  // that is when the alarm was moved last
       give_sign();
     }
-    if (silence->has_expired(now)) return lost("it hangs: its socket is open and it says nothing");
+    if (silence->has_expired(now)) return lost(msg::membership::daemon_hangs());
     life->set(now + limit / 4);
   }
 
   void on_frame(const io::Frame& frame) {
     if (silence) silence->on_heartbeat();
     const auto handled = dispatch(static_cast<Type>(frame.type), frame.payload);
-    if (!handled && owned) lost(handled.error().message);
+    if (!handled && owned) lost(handled.error().reason);
   }
 
   /// Decodes and, when that went well, hands over. A handler may destroy the Client: nothing of it is used after.
@@ -124,8 +126,13 @@ struct Client::Impl : std::enable_shared_from_this<Client::Impl> {
         return hand_over(ipc::decode_welcome(in), [this](auto v) { tell(handlers.on_welcome, welcome.emplace(from_ipc(std::move(v)))); });
       case Type::configuration:
         return hand_over(ipc::decode_configuration(in), [this](auto v) { tell(handlers.on_configuration, configuration.emplace(std::move(v))); });
+      case Type::quorum_reason:
+        // The view has the English text too, so a malformed frame must not end the connection.
+        next_reason = ipc::decode_quorum_reason(in).value_or(ipc::QuorumReason{});
+        return {};
       case Type::quorum:
-        return hand_over(ipc::decode_quorum_view(in), [this](auto v) { tell(handlers.on_quorum, quorum.emplace(std::move(v))); });
+        return hand_over(ipc::decode_typed_quorum_view(in, std::exchange(next_reason, {})),
+                         [this](auto v) { tell(handlers.on_quorum, quorum.emplace(std::move(v))); });
       case Type::group_view:
         return hand_over(ipc::decode_group_view(in), [this](auto v) { tell(handlers.on_group, from_ipc(std::move(v))); });
       case Type::group_message:
@@ -140,7 +147,7 @@ struct Client::Impl : std::enable_shared_from_this<Client::Impl> {
         return hand_over(ipc::decode_numbered_request(in), [this](const auto& v) { answer_one(flushes, v.number); });
       case Type::goodbye:
         refused = !welcome;
-        return hand_over(ipc::decode_goodbye(in), [this](const auto& v) { lost(v.reason); });
+        return hand_over(ipc::decode_goodbye(in), [this](const auto& v) { lost(verbatim(v.reason)); });
       case Type::answer:
         return hand_over(ipc::decode_answer(in), [this](auto v) { on_answer(std::move(v)); });
       default: return {};  // a newer daemon may say more than this program understands
@@ -168,8 +175,9 @@ struct Client::Impl : std::enable_shared_from_this<Client::Impl> {
     loop->post([weak = weak_from_this(), group] {
       const auto self = weak.lock();
       if (!self || !self->owned) return;
-      self->tell(self->handlers.on_rejected, group,
-                 Error{fmt::format("a group's name has 1 to {} bytes, not {}", ipc::max_group_name, group.size()), ErrorKind::invalid});
+      self->tell(
+          self->handlers.on_rejected, group,
+          Error{msg::membership::client_invalid_group_name(ipc::max_group_name, group.size()), ErrorKind::invalid});
     });
   }
 
@@ -186,15 +194,15 @@ struct Client::Impl : std::enable_shared_from_this<Client::Impl> {
   }
 
   /// The end of the connection, told once: first to those who wait for an answer, then to the owner.
-  void lost(const std::string& reason) {
+  void lost(const UserMessage& reason) {
     const auto kind = refused ? ErrorKind::permission : ErrorKind::not_connected;
     connection.reset();
     pings.clear();
     flushes.clear();
     for (auto& [number, answer] : std::exchange(answers, {})) {
-      if (owned) tell(answer, pass(Error{"relevo-membershipd: " + reason, kind}));
+      if (owned) tell(answer, in_context(Error{reason, kind}, "relevo-membershipd"));
     }
-    if (owned) tell(std::exchange(handlers.on_lost, nullptr), reason);
+    if (owned) tell(std::exchange(handlers.on_lost, nullptr), reason.text());
   }
 };
 
@@ -209,7 +217,7 @@ Client::~Client() {
 Result<std::unique_ptr<Client>> Client::connect(io::Loop& loop, const std::string& socket_path, Handlers handlers) {
   auto connection = io::connect_unix(loop, socket_path);
   if (!connection && connection.error().kind == ErrorKind::permission)
-    return fail(ErrorKind::permission, "relevo-membershipd: {}: only root may ask it, and whom uidgid names in the configuration", connection.error().message);
+    return fail(ErrorKind::permission, msg::membership::permission_denied(connection.error().reason));
   if (!connection) return in_context(connection.error(), "relevo-membershipd");
   auto impl = std::make_shared<Impl>();
   impl->loop = &loop;
@@ -221,7 +229,7 @@ Result<std::unique_ptr<Client>> Client::connect(io::Loop& loop, const std::strin
       [weak](const io::Frame& frame) {
         if (const auto self = weak.lock()) self->on_frame(frame);
       },
-      [weak](const std::string& reason) {
+      [weak](const UserMessage& reason) {
         if (const auto self = weak.lock()) self->lost(reason);
       });
   return std::make_unique<Client>(std::move(impl));
@@ -233,15 +241,14 @@ void Client::leave(const std::string& group) { impl_->ask_group(Type::leave, gro
 Status Client::multicast(const std::string& group, groups::Guarantee guarantee, BytesView payload) {
   if (!impl_->connection) return pass(not_connected());
   if (payload.size() > ipc::max_multicast) {
-    return fail(ErrorKind::invalid, "a message of {} bytes is longer than the {} allowed", payload.size(),
-                ipc::max_multicast);
+    return fail(ErrorKind::invalid, msg::membership::client_message_too_long(payload.size(), ipc::max_multicast));
   }
   if (group.empty() || group.size() > ipc::max_group_name) {
-    return fail(ErrorKind::invalid, "a group's name has 1 to {} bytes, not {}", ipc::max_group_name, group.size());
+    return fail(ErrorKind::invalid, msg::membership::client_invalid_group_name(ipc::max_group_name, group.size()));
   }
   if (impl_->connection->queued() >= queue_limit) {
     impl_->wait_for_room();
-    return fail(ErrorKind::try_again, "relevo-membershipd takes no more messages for the moment");
+    return fail(ErrorKind::try_again, msg::membership::daemon_busy());
   }
   const bool safe = guarantee == groups::Guarantee::safe;
   impl_->send(Type::multicast, ipc::encode(ipc::MulticastRequest{group, safe, impl_->next_tag++, payload}));

@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/membership.hpp"
 
 namespace relevo::membership {
 namespace {
@@ -25,7 +26,7 @@ Result<std::string> from_hex(std::string_view text) {
   std::string out;
   for (std::size_t i = 0; i + 1 < text.size(); i += 2) {
     const int high = digit(text[i]), low = digit(text[i + 1]);
-    if (high < 0 || low < 0) return fail(ErrorKind::invalid, "a group's name is not in hexadecimal: {}", text);
+    if (high < 0 || low < 0) return fail(ErrorKind::invalid, msg::membership::group_name_not_hex(text));
     out += static_cast<char>(high * 16 + low);
   }
   return out;
@@ -65,7 +66,7 @@ Result<std::vector<GroupInfo>> read_groups(std::string_view json) {
     }
     return out;
   } catch (const Json::exception& e) {
-    return fail(ErrorKind::invalid, "the list of groups cannot be read: {}", e.what());
+    return fail(ErrorKind::invalid, msg::membership::group_list_malformed(e.what()));
   }
 }
 

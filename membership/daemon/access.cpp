@@ -13,6 +13,7 @@
 #include "common/base/text.hpp"
 #include "common/config/syntax.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/membership.hpp"
 
 namespace relevo::membership {
 namespace {
@@ -32,16 +33,17 @@ void read_file_of(const std::string& path, config::AccessConfig& out, Notes& not
   constexpr std::size_t longest = 64U << 10;
   const auto text = io::read_file(path, longest);
   const auto parsed = text ? config::parse_sections(*text, path) : Result<config::Section>(pass(text.error()));
-  if (!parsed) return notes.push_back(note(Level::warning, "{}: it grants nothing", parsed.error().message));
+  if (!parsed) return notes.push_back({Level::warning, msg::membership::uidgid_file_ignored(parsed.error().reason)});
   for (const auto& section : parsed->sections) {
     if (section.name != "uidgid") {
-      notes.push_back(note(Level::warning, "{}: line {}: '{}': only uidgid sections stand here", path, section.line, section.name));
+      notes.push_back({Level::warning, msg::membership::uidgid_unknown_section(path, section.line, section.name)});
       continue;
     }
     for (const auto& entry : section.entries) {
       if (entry.key == "uid") out.users.push_back(entry.value);
       else if (entry.key == "gid") out.groups.push_back(entry.value);
-      else notes.push_back(note(Level::warning, "{}: line {}: '{}': only uid and gid stand here", path, entry.line, entry.key));
+      else
+        notes.push_back({Level::warning, msg::membership::uidgid_unknown_key(path, entry.line, entry.key)});
     }
   }
 }
@@ -64,7 +66,7 @@ void Access::take_user(const std::string& name, Notes& notes) {
   } else if (const auto* user = ::getpwnam(name.c_str()); user != nullptr) {
     users_.insert(user->pw_uid);
   } else {
-    notes.push_back(note(Level::warning, "uidgid: this host has no user '{}'", name));
+    notes.push_back({Level::warning, msg::membership::uidgid_unknown_user(name)});
   }
 }
 
@@ -74,19 +76,16 @@ void Access::take_group(const std::string& name, Notes& notes) {
   } else if (const auto* group = ::getgrnam(name.c_str()); group != nullptr) {
     groups_.insert(group->gr_gid);
   } else {
-    notes.push_back(note(Level::warning, "uidgid: this host has no group '{}'", name));
+    notes.push_back({Level::warning, msg::membership::uidgid_unknown_group(name)});
   }
 }
 
-std::string Access::refusal(const io::PeerCredentials& peer, std::size_t open) const {
+UserMessage Access::refusal(const io::PeerCredentials& peer, std::size_t open) const {
   if (peer.uid == 0 || peer.uid == ::geteuid()) return {};
   const bool known = users_.contains(peer.uid) || groups_.contains(peer.gid) ||
                      std::any_of(peer.groups.begin(), peer.groups.end(), [&](gid_t g) { return groups_.contains(g); });
-  if (!known)
-    return fmt::format("user {} may not use the membership daemon: name it, or a group of it, in a uidgid section or in uidgid.d",
-                       peer.uid);
-  if (open >= max_sessions_of_user)
-    return fmt::format("user {} has {} connections already, as many as one user can have", peer.uid, open);
+  if (!known) return msg::membership::user_denied(peer.uid);
+  if (open >= max_sessions_of_user) return msg::membership::user_connection_limit(peer.uid, open);
   return {};
 }
 

@@ -24,7 +24,7 @@ class Access {
   static Access load(const config::AccessConfig& configured, const io::Root& root, Notes& notes);
 
   /// Why this peer is turned away; empty = it may come in. `open` is how many connections its user has by now.
-  [[nodiscard]] std::string refusal(const io::PeerCredentials& peer, std::size_t open) const;
+  [[nodiscard]] UserMessage refusal(const io::PeerCredentials& peer, std::size_t open) const;
   /// The mode of the socket file: others may open it only where somebody is named.
   [[nodiscard]] mode_t socket_mode() const { return users_.empty() && groups_.empty() ? 0660 : 0666; }
 

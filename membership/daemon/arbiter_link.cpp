@@ -5,6 +5,8 @@
 
 #include "common/io/file.hpp"
 #include "common/log/log.hpp"
+#include "common/message/codes/arbiter.hpp"
+#include "common/message/codes/general.hpp"
 
 namespace relevo::membership {
 namespace {
@@ -14,12 +16,11 @@ constexpr Duration token_retry = 10s;
 Result<arbiter::Token> read_token(const std::string& path) {
   struct stat status {};
   if (::lstat(path.c_str(), &status) == 0 && (!S_ISREG(status.st_mode) || (status.st_mode & 077) != 0))
-    return fail(ErrorKind::permission, "{}: the arbiter's token must be a file that only its owner can read: chmod 0600 it", path);
+    return fail(ErrorKind::permission, msg::arbiter::node_token_insecure(path));
   const auto text = io::read_file(path, 4096);
   if (!text) {
     if (text.error().kind == ErrorKind::not_found)
-      return fail(ErrorKind::not_found,
-                  "{}: the arbiter's token is missing: run 'relevo-arbiter add-cluster' on its host and copy the file to every node", path);
+      return fail(ErrorKind::not_found, msg::arbiter::node_token_missing(path));
     return pass(text.error());
   }
   return arbiter::parse_token(*text, path);
@@ -37,7 +38,7 @@ void ArbiterLink::configure(const config::DeviceConfig& device) {
   device_ = device;
   if (!device.configured) {
     told_.clear();
-    trouble_.clear();
+    trouble_ = {};
     retry_.cancel();
     return;
   }
@@ -51,10 +52,10 @@ void ArbiterLink::give_token(Duration wait) {
     const auto token = read_token(token_path_);
     if (token) {
       token_ = *token;
-      trouble_.clear();
+      trouble_ = {};
       return step_(stack::ArbiterToken{*token});
     }
-    trouble_ = token.error().message;
+    trouble_ = token.error().reason;
     log::write(Level::error, trouble_);
     give_token(token_retry);
     // With other settings than the rest of the cluster this node would keep the arbiter from deciding anything.
@@ -80,22 +81,22 @@ void ArbiterLink::connect() {
   limits.max_frame = arbiter::max_frame;
   auto made = io::connect_tls(loop_, device_.host, device_.port, limits);
   if (!made) {
-    loop_.post([this, why = made.error().message] { lose(why); });
+    loop_.post([this, why = made.error().reason] { lose(why); });
     return;
   }
   connection_ = std::move(*made);
   io::TlsConnection::Handlers handlers;
   handlers.on_ready = [this](const io::TlsBinding& binding) {
-    trouble_.clear();
+    trouble_ = {};
     step_(stack::ArbiterConnected{binding});
   };
   handlers.on_frame = [this](BytesView bytes) { step_(stack::ArbiterFrame{bytes}); };
-  handlers.on_closed = [this](const std::string& reason) { lose(reason); };
+  handlers.on_closed = [this](const UserMessage& reason) { lose(reason); };
   connection_->start(std::move(handlers));
 }
 
-void ArbiterLink::lose(const std::string& why) {
-  trouble_ = fmt::format("{}:{}: {}", device_.host, device_.port, why);
+void ArbiterLink::lose(const UserMessage& why) {
+  trouble_ = msg::general::context(fmt::format("{}:{}", device_.host, device_.port), why);
   step_(stack::ArbiterLost{why});
 }
 

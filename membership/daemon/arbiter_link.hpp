@@ -23,13 +23,13 @@ class ArbiterLink {
   void configure(const config::DeviceConfig& device);
   void perform(const std::vector<stack::ArbiterAction>& actions);
   /// Why there is no connection, as far as the link knows: its token, or the way there. Empty once it is connected.
-  [[nodiscard]] const std::string& trouble() const { return trouble_; }
+  [[nodiscard]] const UserMessage& trouble() const { return trouble_; }
   [[nodiscard]] bool has_token() const { return token_.has_value(); }
 
  private:
   void connect();
   void disconnect();
-  void lose(const std::string& why);
+  void lose(const UserMessage& why);
   /// After `wait`, and again and again until it can be read; until then the one that was read last must do.
   void give_token(Duration wait);
 
@@ -39,7 +39,7 @@ class ArbiterLink {
   config::DeviceConfig device_;
   std::optional<arbiter::Token> token_;
   std::string told_;  ///< what the core was told last: another is another client
-  std::string trouble_;
+  UserMessage trouble_;
   std::shared_ptr<io::TlsConnection> connection_;
   io::Timer retry_;
 };

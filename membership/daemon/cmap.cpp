@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/membership.hpp"
 
 namespace relevo::membership {
 namespace {
@@ -109,13 +110,13 @@ void put_quorum(Cmap& map, const stack::Status& status, const config::ClusterCon
 }
 
 /// Absent until somebody asked this node for a change. Numbers of the status: CS_OK, CS_ERR_INVALID_PARAM.
-void put_reload(Cmap& map, const stack::Status& status, const std::optional<std::string>& last) {
+void put_reload(Cmap& map, const stack::Status& status, const std::optional<UserMessage>& last) {
   const bool under_way = status.configuration.under_way.has_value();
   if (!under_way && !last) return;
   map["config.reload_in_progress"] = map["config.totemconfig_reload_in_progress"] = flag(under_way);
   if (!last) return;
   map["config.reload_status"] = {"i32", last->empty() ? "1" : "7"};
-  if (!last->empty()) map["config.reload_error_message"] = {"str", *last};
+  if (!last->empty()) map["config.reload_error_message"] = {"str", last->text()};
 }
 
 /// What was ordered while running and stands in no file.
@@ -174,7 +175,7 @@ Cmap since_cleared(Cmap now, const Cmap& cleared) {
 Result<Cmap> clear_part(Cmap cleared, const Cmap& now, const std::string& part) {
   static const std::vector<std::string> parts = {"knet", "totem", "ipc", "schedmiss", "all"};
   if (std::find(parts.begin(), parts.end(), part) == parts.end())
-    return fail(ErrorKind::invalid, "statistics have the parts knet, totem, ipc, schedmiss and all, not '{}'", part);
+    return fail(ErrorKind::invalid, msg::membership::unknown_statistics(part));
   for (const auto& [key, value] : now)
     if (value.counter && is_in(key, part)) cleared[key] = value;
   std::erase_if(cleared, [&](const auto& entry) { return !now.contains(entry.first); });

@@ -36,7 +36,7 @@ class Joins {
 /// What the daemon remembers for the map and the core does not.
 struct Memory {
   Joins joins;
-  std::optional<std::string> last_reload;  ///< this and the others: as Daemon has them
+  std::optional<UserMessage> last_reload;  ///< this and the others: as Daemon has them
   std::string debug;
   config::AccessConfig admitted;
 };

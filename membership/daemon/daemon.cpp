@@ -7,6 +7,7 @@
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/log/log.hpp"
+#include "common/message/codes/membership.hpp"
 #include "membership/daemon/report.hpp"
 
 namespace relevo::membership {
@@ -62,7 +63,7 @@ Status Daemon::open_sockets() {
   for (std::size_t i = 0; i < local.size(); ++i) {
     const LinkId link(static_cast<std::uint8_t>(i));
     auto socket = io::UdpSocket::bind(loop_, local[i]);
-    if (!socket) return in_context(socket.error(), fmt::format("link {}", link));
+    if (!socket) return in_context(socket.error(), msg::membership::link(link));
     sockets_[link] = listen_on(link, std::move(*socket));
   }
   return {};
@@ -87,13 +88,13 @@ Status Daemon::start() {
   const auto stored = store_.load(notes);
   // Without a stored number the clock gives one beyond any that an earlier life of this node can have reached.
   const auto floor = static_cast<std::uint64_t>(std::max<std::int64_t>(loop_.wall().seconds, 1)) * 1000;
-  if (stored == 0) notes.push_back(note(Level::notice, "no ring number on disk: it starts after {:x}", floor));
+  if (stored == 0) notes.push_back({Level::notice, msg::membership::no_stored_ring_number(fmt::format("{:x}", floor))});
   log::write(notes);
   if (auto refused = step(stack::Start{stored, floor}))
-    return fail(refused->kind, "{} (in {}; when that cannot be, remove the ringid files there)", refused->message, setup_.root.state_dir());
+    return fail(refused->kind, msg::membership::ring_number_unusable(refused->reason, setup_.root.state_dir()));
   started_ = true;
   arbiter_.configure(setup_.config.quorum.device);
-  if (failed_) return fail("the number of the first ring cannot be stored in {}", setup_.root.state_dir());
+  if (failed_) return fail(msg::membership::first_ring_not_stored(setup_.root.state_dir()));
   after_steps();
   keep_names();
   return {};
@@ -132,7 +133,7 @@ void Daemon::act(stack::Output output) {
   arbiter_.perform(output.arbiter);
   if (output.asked_to_leave) {
     // Not now: a step is being performed, and what it says must reach the others first.
-    loop_.post([this, by = *output.asked_to_leave] { stop(fmt::format("asked to by node {}", by)); });
+    loop_.post([this, by = *output.asked_to_leave] { stop(msg::membership::requested_by_node(by)); });
   }
 }
 
@@ -202,13 +203,13 @@ void Daemon::on_alarm() {
 
 bool Daemon::has_ring() const { return !stopping_ && stack_->has_ring(); }
 
-void Daemon::stop(const std::string& why) {
+void Daemon::stop(const UserMessage& why) {
   if (stopping_) return;
   if (gate_.is_closed() && !failed_) {
     stop_when_written_ = why;
     return;
   }
-  log::write(Level::notice, "leaving the ring: {}", why);
+  log::write(Level::notice, msg::membership::stopping(why));
   step(stack::Leave{});
   outbox_.flush(sockets_);
   stopping_ = true;
@@ -224,7 +225,7 @@ Result<std::string> Daemon::report(const std::string& what) const {
   if (what == "cmap-stats") return cmap_report(since_cleared(statistics_map(stack_->status(), shell_facts()), cleared_));
   if (what == "status") return status_report(stack_->status(), setup_.config, shell_facts());
   if (what == "blackbox") return blackbox_report(log::black_box());
-  return fail(ErrorKind::invalid, "no report is called '{}': use status, groups, keys, cmap, cmap-stats or blackbox", what);
+  return fail(ErrorKind::invalid, msg::membership::unknown_report(what));
 }
 
 /// A node that has left the cluster for good cannot do what takes a ring; without this it would say yes, or nothing.
@@ -233,7 +234,7 @@ bool Daemon::refuse_aside(const std::string& command, const Reply& reply) const 
   if (aside_.empty() || parts.empty()) return false;
   for (const auto* own : {"shutdown", "reopen-logs", "clear-statistics", "debug"})
     if (parts[0] == own) return false;
-  reply(fail(ErrorKind::not_connected, "this node is not in the cluster: {}; start relevo-membershipd anew", aside_));
+  reply(fail(ErrorKind::not_connected, msg::membership::restart_needed(aside_)));
   return true;
 }
 
@@ -257,26 +258,23 @@ Result<std::string> Daemon::control_now(const std::string& command) {
   if (parts.size() == 3 && (parts[0] == "admit" || parts[0] == "dismiss")) return set_access(parts[0] == "admit", parts[1], parts[2]);
   if (parts.size() == 2 && parts[0] == "leave-node") {
     const auto id = parse_uint(parts[1]);
-    if (!id || *id == 0 || *id > UINT32_MAX) return fail(ErrorKind::invalid, "leave-node: a node id, not '{}'", parts[1]);
+    if (!id || *id == 0 || *id > UINT32_MAX)
+      return fail(ErrorKind::invalid, msg::membership::invalid_leave_node(parts[1]));
     return decide(stack::AskToLeave{NodeId(static_cast<std::uint32_t>(*id))});
   }
   if (parts == std::vector<std::string>{"cancel-wait-for-all"}) return decide(stack::CancelWaitForAll{});
   if (parts == std::vector<std::string>{"shutdown"}) {
-    loop_.post([this] { stop("asked to by a local program"); });
+    loop_.post([this] { stop(msg::membership::requested_by_client()); });
     return "";
   }
   if (parts.size() == 2 && parts[0] == "expected-votes") {
     const auto votes = parse_uint(parts[1]);
     if (!votes || *votes == 0 || *votes > 65535) {
-      return fail(ErrorKind::invalid, "expected-votes: a number from 1 to 65535, not '{}'", parts[1]);
+      return fail(ErrorKind::invalid, msg::membership::invalid_expected_votes(parts[1]));
     }
     return decide(stack::SetExpectedVotes{static_cast<std::uint32_t>(*votes)});
   }
-  return fail(ErrorKind::invalid,
-              "no command is called '{}': use reload, reopen-logs, shutdown, expected-votes NUMBER, node-votes ID NUMBER, "
-              "cancel-wait-for-all, leave-node ID, key-rotate, key-retire ID, debug on|off|trace, admit|dismiss uid|gid NUMBER or "
-              "clear-statistics knet|totem|ipc|schedmiss|all",
-              command);
+  return fail(ErrorKind::invalid, msg::membership::unknown_command(command));
 }
 
 }  // namespace relevo::membership

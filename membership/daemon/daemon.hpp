@@ -36,7 +36,7 @@ class Daemon {
   /// The first step: from now on packets leave. Errors: the ring number cannot be stored.
   Status start();
   /// Leaves the ring, tells the others, ends the loop.
-  void stop(const std::string& why);
+  void stop(const UserMessage& why);
   /// Reads the configuration again and asks the whole cluster to run by it: all nodes or none. `reply` is called once,
   /// now or later, with what came of it.
   void reload(Reply reply);
@@ -82,7 +82,7 @@ class Daemon {
   struct Candidate {
     std::string text;
     config::ClusterConfig config;
-    std::vector<std::string> changed;
+    std::vector<UserMessage> changed;
   };
   [[nodiscard]] Result<Candidate> compared(std::string text) const;
   void propose(Candidate wanted, Reply reply);
@@ -101,8 +101,8 @@ class Daemon {
   void on_applied(const stack::Applied& applied);
   void write_file(std::function<void()> done);
   void mend_file(const Reply& reply);
-  void answer(const reload::Id& id, Result<std::string> words);
-  void stand_aside(const std::string& words);
+  void answer(const reload::Id& id, const Result<UserMessage>& words);
+  void stand_aside(const UserMessage& words);
   // name_cache.cpp
   void keep_names();
   void look_for_names();
@@ -138,11 +138,11 @@ class Daemon {
   std::optional<reload::Id> kept_for_;  ///< the newest attempt: its text is kept beside the file, or will be
   std::map<reload::Id, Reply> replies_; ///< to those who asked for a change here
   std::vector<std::string> restart_;    ///< of the configuration looked at last: keys that need a new start
-  std::string file_trouble_;            ///< why the configuration in force is not in its file
+  UserMessage file_trouble_;            ///< why the configuration in force is not in its file
   std::string left_in_file_;            ///< what stands there instead
   unsigned writing_ = 0;                ///< writes of that file that are under way
-  std::optional<std::string> stop_when_written_;  ///< why: what this node says last must not be kept back
-  std::string aside_;                   ///< why this node left the cluster and does not come back
+  std::optional<UserMessage> stop_when_written_;            ///< why: what this node says last must not be kept back
+  UserMessage aside_;                                       ///< why this node left the cluster and does not come back
   std::map<LinkId, std::optional<io::EchoSocket>> echoes_;  ///< made when first wanted; none: not possible here
   Outbox outbox_;
   bool in_turn_ = false;      ///< after_steps() comes, and sends what waits
@@ -160,7 +160,7 @@ class Daemon {
   Joins joins_;
   std::string debug_;              ///< the operator's word for logging.debug until the next reload; empty = as the file says
   config::AccessConfig admitted_;  ///< who may use the socket until the next start, besides those of the file
-  std::optional<std::string> last_reload_;  ///< why the last one asked for here changed nothing; empty = it did
+  std::optional<UserMessage> last_reload_;      ///< why the last one asked for here changed nothing; empty = it did
   std::map<std::uint64_t, Reply> key_replies_;  ///< to those who asked for another key here
   std::uint64_t key_requests_ = 0;
   bool started_ = false;

@@ -2,6 +2,7 @@
 #include <utility>
 
 #include "common/log/log.hpp"
+#include "common/message/codes/membership.hpp"
 #include "membership/daemon/daemon.hpp"
 
 namespace relevo::membership {
@@ -23,7 +24,8 @@ bool Daemon::must_wait(stack::Output& output) {
   sessions_->stand_still(true);
   // The others go on without this node after `token`, and local programs would not hear of it in time.
   const auto limit = setup_.config.totem.token * 3 / 4;
-  disk_limit_.after(limit, [this, limit] { give_up({fmt::format("not written within {} ms", to_ms(limit)), ErrorKind::timeout}); });
+  disk_limit_.after(limit,
+                    [this, limit] { give_up({msg::membership::write_timeout(to_ms(limit)), ErrorKind::timeout}); });
   store_.store_later(*seq, [this](const Status& written) { on_durable(written); });
   return true;
 }
@@ -46,7 +48,7 @@ void Daemon::on_durable(const Status& written) {
 /// Nothing that follows from the number may leave: a ring whose number is not on disk could come back after a restart. The ring
 /// has moved inside the core already, so the only safe way on is a new start.
 void Daemon::give_up(const Error& error) {
-  log::write(Level::error, "the ring number cannot be stored, so this node leaves: {}", error.message);
+  log::write(Level::error, msg::membership::leaving_ring_not_stored(error.reason));
   failed_ = true;
   loop_.stop();
 }

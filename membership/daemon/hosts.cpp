@@ -1,5 +1,6 @@
 // Echo requests to the hosts of peers that are silent, and their answers. What follows from them is the links' matter.
 #include "common/log/log.hpp"
+#include "common/message/codes/membership.hpp"
 #include "membership/daemon/daemon.hpp"
 
 namespace relevo::membership {
@@ -11,7 +12,7 @@ void Daemon::ask_hosts(const std::vector<links::AskHost>& hosts) {
     const bool has_moved = known != echoes_.end() && known->second && known->second->local() != local;
     if (known == echoes_.end() || has_moved) {
       auto socket = io::EchoSocket::open(local);
-      if (!socket) log::write(Level::info, "link {}: a dead host is noticed by its heartbeats alone: {}", host.link, socket.error().message);
+      if (!socket) log::write(Level::info, msg::membership::echo_unavailable(host.link, socket.error().reason));
       echoes_[host.link] = socket ? std::optional(std::move(*socket)) : std::nullopt;
     }
     if (auto& socket = echoes_[host.link]) socket->ask(host.to);

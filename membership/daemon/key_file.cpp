@@ -11,6 +11,7 @@
 
 #include "common/io/fd.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/keys.hpp"
 #include "membership/seal/authkey.hpp"
 
 namespace relevo::membership {
@@ -18,12 +19,10 @@ namespace {
 
 tl::unexpected<Error> no_key(const std::string& path, int error) {
   if (error == ENOENT) {
-    return fail(ErrorKind::not_found,
-                "{}: the key of the cluster is missing. On one node run 'relevo keygen', then copy the file to every node",
-                path);
+    return fail(ErrorKind::not_found, msg::keys::file_missing(path));
   }
-  if (error == ELOOP) return fail(ErrorKind::permission, "{}: the key must be a file, not a link", path);
-  return fail(ErrorKind::permission, "{}: the key cannot be read: {}", path, io::errno_text(error));
+  if (error == ELOOP) return fail(ErrorKind::permission, msg::keys::file_is_link(path));
+  return fail(ErrorKind::permission, msg::keys::file_unreadable(path, io::errno_text(error)));
 }
 
 }  // namespace

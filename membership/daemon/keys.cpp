@@ -3,6 +3,7 @@
 
 #include "common/base/text.hpp"
 #include "common/log/log.hpp"
+#include "common/message/codes/keys.hpp"
 #include "membership/daemon/daemon.hpp"
 #include "membership/daemon/key_file.hpp"
 
@@ -21,7 +22,7 @@ void Daemon::perform_keys(const stack::Output& output) {
   }
   for (const auto& answer : output.key_answers) {
     const auto reply = key_replies_.extract(answer.request);
-    if (!reply.empty()) reply.mapped()(answer.result);
+    if (!reply.empty()) reply.mapped()(reply_text(answer.result));
   }
 }
 
@@ -38,7 +39,7 @@ bool Daemon::control_keys(const std::string& command, const Reply& reply) {
   } else {
     const auto id = parts.size() == 2 && parts[0] == "key-retire" ? parse_uint(parts[1]) : std::nullopt;
     if (!id || *id < 1 || *id > 255) {
-      reply(fail(ErrorKind::invalid, "{}: a key id from 1 to 255, and perhaps force", parts[0]));
+      reply(fail(ErrorKind::invalid, msg::keys::invalid_command(parts[0])));
       return true;
     }
     key_replies_[request] = reply;
@@ -54,7 +55,7 @@ std::string Daemon::keys_report() const {
   nlohmann::ordered_json out;
   out["file"] = setup_.key_path;
   out["state"] = status.keys.state;
-  if (!status.keys.problem.empty()) out["problem"] = status.keys.problem;
+  if (!status.keys.problem.empty()) out["problem"] = status.keys.problem.text();
   if (status.keys.asked_by) out["asked_by"] = status.keys.asked_by->value;
   out["nodes"] = nlohmann::ordered_json::array();
   for (const auto& node : setup_.config.nodes) out["nodes"].push_back({{"id", node.id.value}, {"name", node.name}});

@@ -9,6 +9,7 @@
 
 #include "common/base/text.hpp"
 #include "common/io/sockaddr.hpp"
+#include "common/message/codes/membership.hpp"
 
 namespace relevo::membership {
 namespace {
@@ -38,8 +39,8 @@ Result<Address> resolve(const std::string& name, IpVersion version) {
   const int error = ::getaddrinfo(name.c_str(), nullptr, &hints, &found);
   if (error != 0 || found == nullptr) {
     const bool may_pass = error == EAI_AGAIN || error == EAI_SYSTEM;
-    return fail(may_pass ? ErrorKind::try_again : ErrorKind::not_found, "the name '{}' does not resolve: {}", name,
-                ::gai_strerror(error));
+    return fail(may_pass ? ErrorKind::try_again : ErrorKind::not_found,
+                msg::membership::name_unresolved(name, ::gai_strerror(error)));
   }
   Address best;
   int best_wish = 0;
@@ -50,7 +51,7 @@ Result<Address> resolve(const std::string& name, IpVersion version) {
     best_wish = wish(address.family, version);
   }
   ::freeaddrinfo(found);
-  if (best_wish == 0) return fail(ErrorKind::not_found, "the name '{}' has no address of the kind that ip_version asks for", name);
+  if (best_wish == 0) return fail(ErrorKind::not_found, msg::membership::name_wrong_family(name));
   best.port = 0;
   return best;
 }
@@ -62,8 +63,8 @@ Status check_families(const config::ClusterConfig& config, const NodeAddresses& 
     const auto& list = addresses.at(node.id);
     for (std::size_t link = 0; link < list.size(); ++link)
       if (list[link].family != first[link].family)
-        return fail(ErrorKind::invalid, "nodelist: ring{}_addr of node {} and of node {}: one is IPv4, the other IPv6", link,
-                    config.nodes.front().id, node.id);
+        return fail(ErrorKind::invalid,
+                    msg::membership::mixed_address_families(link, config.nodes.front().id, node.id));
   }
   return {};
 }
@@ -107,7 +108,7 @@ Result<NodeAddresses> resolve_nodes(const config::ClusterConfig& config, const N
   bool is_silent = false;
   const auto find = [&](const std::string& name) -> Result<Address> {
     const auto last = known.find(name);
-    auto found = is_silent && last != known.end() ? fail(ErrorKind::try_again, "not asked for")
+    auto found = is_silent && last != known.end() ? fail(ErrorKind::try_again, msg::membership::lookup_skipped())
                                                   : resolve(name, config.totem.ip_version);
     if (found || last == known.end()) return found;
     is_silent = found.error().kind == ErrorKind::try_again;
@@ -119,7 +120,7 @@ Result<NodeAddresses> resolve_nodes(const config::ClusterConfig& config, const N
     for (std::size_t link = 0; link < node.addresses.size(); ++link) {
       auto address = find(node.addresses[link]);
       if (!address) {
-        return in_context(address.error(), fmt::format("nodelist: node {} ({}): ring{}_addr", node.id, node.name, link));
+        return in_context(address.error(), msg::membership::node_address(node.id, node.name, link));
       }
       address->port = config::port_of_link(config, link);
       list.push_back(*address);
@@ -144,9 +145,7 @@ Result<NodeId> find_local_node(const config::ClusterConfig& config, const NodeAd
   }
   std::vector<std::string> names;
   for (const auto& node : config.nodes) names.push_back(node.name);
-  return fail(ErrorKind::not_found,
-              "this host is not in the node list: no node is called '{}' and none has an address of this host (nodes: {})",
-              host.name, join(names, ", "));
+  return fail(ErrorKind::not_found, msg::membership::host_not_listed(host.name, join(names, ", ")));
 }
 
 }  // namespace relevo::membership

@@ -12,6 +12,7 @@
 #include "common/io/loop.hpp"
 #include "common/io/notify.hpp"
 #include "common/log/log.hpp"
+#include "common/message/codes/membership.hpp"
 #include "membership/daemon/daemon.hpp"
 #include "membership/daemon/key_file.hpp"
 #include "membership/daemon/priority.hpp"
@@ -34,31 +35,32 @@ class SystemRandom : public stack::Random {
 };
 
 int log_failure(const Error& error) {
-  log::write(Level::error, error.message);
+  log::write(Level::error, error.reason);
   return error.kind == ErrorKind::try_again ? exit_try_again : exit_refused;
 }
 
 /// A log file that cannot be opened is no reason not to run: the cluster matters more.
 void start_log(const membership::Setup& setup) {
-  if (auto opened = log::init(membership::log_config(setup)); !opened) log::write(Level::warning, opened.error().message);
+  if (auto opened = log::init(membership::log_config(setup)); !opened)
+    log::write(Level::warning, opened.error().reason);
 }
 
 /// All that a start looks at before it opens a socket, and what the file says without effect.
 int test(const membership::CommandLine& line) {
-  if (sodium_init() < 0) return log_failure(Error{"libsodium cannot start", ErrorKind::failed});
+  if (sodium_init() < 0) return log_failure(Error{msg::membership::sodium_failed(), ErrorKind::failed});
   const auto setup = membership::prepare(line);
   if (!setup) return log_failure(setup.error());
   SystemRandom random;
   const auto stack = stack::Stack::create({setup->self, setup->config, setup->addresses, setup->key, setup->config_text}, random);
   if (!stack) return log_failure(in_context(stack.error(), setup->config_path).value());
-  for (const auto& note : setup->config.notes) fmt::print("{}: {}\n", log::to_string(note.level), note.text);
+  for (const auto& note : setup->config.notes) fmt::print("{}: {}\n", log::to_string(note.level), note.message);
   fmt::print("{}: good; this host is node {}\n", setup->config_path, setup->self);
   return 0;
 }
 
 int run(const membership::CommandLine& line, bool debug) {
   membership::protect_memory();
-  if (sodium_init() < 0) return log_failure(Error{"libsodium cannot start", ErrorKind::failed});
+  if (sodium_init() < 0) return log_failure(Error{msg::membership::sodium_failed(), ErrorKind::failed});
   auto setup = membership::prepare(line);
   if (!setup) return log_failure(setup.error());
   setup->debug = debug;
@@ -72,9 +74,8 @@ int run(const membership::CommandLine& line, bool debug) {
   SystemRandom random;
   auto daemon = membership::Daemon::create(loop, std::move(*setup), random);
   if (!daemon) return log_failure(daemon.error());
-  loop.on_signals({SIGTERM, SIGINT}, [&](int signal) {
-    (*daemon)->stop(signal == SIGTERM ? "SIGTERM" : "SIGINT");
-  });
+  loop.on_signals({SIGTERM, SIGINT},
+                  [&](int signal) { (*daemon)->stop(verbatim(signal == SIGTERM ? "SIGTERM" : "SIGINT")); });
   loop.on_signals({SIGHUP}, [&](int) { (*daemon)->reload([](const Result<std::string>&) {}); });  // the log has it
   io::ServiceNotifier manager(loop);
   (*daemon)->on_quorum([&](const QuorumView& quorum) { manager.status(quorum_line(quorum)); });

@@ -7,6 +7,7 @@
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/log/log.hpp"
+#include "common/message/codes/membership.hpp"
 #include "membership/daemon/daemon.hpp"
 
 namespace relevo::membership {
@@ -76,12 +77,12 @@ void Daemon::look_for_names() {
 /// Replaces the cached addresses with the resolved ones.
 void Daemon::names_are_back(NodeAddresses found) {
   setup_.remembered.clear();
-  log::write(Level::notice, "the names of the node list resolve again");
+  log::write(Level::notice, msg::membership::names_resolve_again());
   const auto moved = moved_hosts(setup_.addresses, found);
   for (const auto& line : moved) log::write(Level::notice, line);
   if (found.at(setup_.self) != setup_.addresses.at(setup_.self)) {
     // The daemon listens on an address that the other nodes no longer use for this node, so it must restart.
-    log::write(Level::error, "this node itself is elsewhere: it has to start anew");
+    log::write(Level::error, msg::membership::own_address_changed());
     failed_ = true;
     return loop_.stop();
   }

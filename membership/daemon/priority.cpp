@@ -11,6 +11,7 @@
 #include <cerrno>
 
 #include "common/io/fd.hpp"
+#include "common/message/codes/membership.hpp"
 
 namespace relevo::membership {
 
@@ -22,17 +23,18 @@ Notes raise_priority(const config::SystemConfig& wanted) {
   const int error = errno;
   constexpr int best_nice = -20;
   const bool is_nice = setpriority(PRIO_PROCESS, 0, best_nice) == 0;
-  return {note(is_nice ? Level::info : Level::warning, "no real-time scheduling ({}): on a busy host this node may be late{}",
-               io::errno_text(error), is_nice ? "; it runs with the best ordinary priority" : "")};
+  const auto cause = io::errno_text(error);
+  if (is_nice) return {Note{Level::info, msg::membership::no_realtime_high_priority(cause)}};
+  return {Note{Level::warning, msg::membership::no_realtime(cause)}};
 }
 
 Notes lock_memory() {
   rlimit limit{};
   const bool unbounded = ::geteuid() == 0 || (::getrlimit(RLIMIT_MEMLOCK, &limit) == 0 && limit.rlim_cur == RLIM_INFINITY);
   // With a bound, memory asked for later would be refused: worse than a page that comes back from disk.
-  if (!unbounded) return {note(Level::info, "memory is not locked: it may be only within a bound (RLIMIT_MEMLOCK)")};
+  if (!unbounded) return {Note{Level::info, msg::membership::memory_lock_limited()}};
   if (::mlockall(MCL_CURRENT | MCL_FUTURE | MCL_ONFAULT) == 0) return {};
-  return {note(Level::info, "memory is not locked: {}", io::errno_text(errno))};
+  return {Note{Level::info, msg::membership::memory_lock_failed(io::errno_text(errno))}};
 }
 
 void keep_freed_memory() {
@@ -48,7 +50,7 @@ Notes raise_file_limit() {
   if (::getrlimit(RLIMIT_NOFILE, &limit) != 0 || limit.rlim_cur >= wanted) return {};
   limit.rlim_cur = std::min(wanted, limit.rlim_max);
   if (::setrlimit(RLIMIT_NOFILE, &limit) == 0 && limit.rlim_cur >= wanted) return {};
-  return {note(Level::warning, "only {} files may be open at once: many local programs may have to wait", limit.rlim_cur)};
+  return {Note{Level::warning, msg::membership::file_limit_low(limit.rlim_cur)}};
 }
 
 }  // namespace relevo::membership

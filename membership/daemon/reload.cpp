@@ -5,6 +5,8 @@
 #include "common/config/normalize_text.hpp"
 #include "common/io/file.hpp"
 #include "common/log/log.hpp"
+#include "common/message/codes/membership.hpp"
+#include "common/message/codes/reload.hpp"
 #include "membership/daemon/config_file.hpp"
 #include "membership/daemon/daemon.hpp"
 #include "membership/reload/edit.hpp"
@@ -13,7 +15,7 @@
 namespace relevo::membership {
 
 namespace {
-Error being_written() { return {"the configuration in force is being written to its file: try again", ErrorKind::try_again}; }
+Error being_written() { return {msg::reload::file_being_written(), ErrorKind::try_again}; }
 }  // namespace
 
 stack::SettingsPtr Daemon::settings() const {
@@ -22,7 +24,7 @@ stack::SettingsPtr Daemon::settings() const {
 
 Reply Daemon::remembered(Reply reply) {
   return [this, reply = std::move(reply)](Result<std::string> words) {
-    last_reload_ = words ? std::string{} : words.error().message;
+    last_reload_ = words ? UserMessage{} : words.error().reason;
     reply(std::move(words));
   };
 }
@@ -41,8 +43,7 @@ Result<Daemon::Candidate> Daemon::compared(std::string written) const {
 
 void Daemon::reload(Reply reply) {
   reply = remembered(std::move(reply));
-  if (!aside_.empty())
-    return refuse({fmt::format("this node is not in the cluster: {}; start relevo-membershipd anew", aside_), ErrorKind::not_connected}, reply);
+  if (!aside_.empty()) return refuse({msg::membership::restart_needed(aside_), ErrorKind::not_connected}, reply);
   if (writing_ != 0) return refuse(being_written(), reply);
   auto text = io::read_file(setup_.config_path, config::max_config_size);
   // What a full disk left there is nobody's wish: asking for it would take back on all nodes what came into force since.
@@ -72,10 +73,10 @@ void Daemon::look_for_moved_hosts(Candidate same, Reply reply) {
 void Daemon::nothing_to_change(const Reply& reply) {
   load_access();  // the folders uidgid.d are this host's own
   log_with("");
-  file_trouble_.clear();  // somebody has mended it by hand
-  const auto words = fmt::format("{} says what is in force by now", setup_.config_path);
-  log::write(Level::notice, "reload: {}", words);
-  reply("nothing to change: " + words);
+  file_trouble_ = {};  // somebody has mended it by hand
+  const auto words = msg::reload::file_matches(setup_.config_path);
+  log::write(Level::notice, msg::reload::log_entry(words));
+  reply(msg::reload::nothing_to_change(words).text());
 }
 
 /// What an operator has written into the file and not asked for yet must not come into force beside the votes.
@@ -85,13 +86,14 @@ void Daemon::change_votes(NodeId node, std::uint32_t votes, Reply reply) {
   auto text = io::read_file(setup_.config_path, config::max_config_size);
   auto now = text ? compared(std::move(*text)) : Result<Candidate>(pass(text.error()));
   if (!now) return refuse(now.error(), reply);
-  if (!now->changed.empty() && !file_trouble_.empty()) return refuse({file_trouble_ + ": 'corosync-cfgtool -R' writes it again"}, reply);
+  if (!now->changed.empty() && !file_trouble_.empty())
+    return refuse(Error(msg::reload::rewrite_file_first(file_trouble_)), reply);
   if (!now->changed.empty())
-    return refuse({fmt::format("{} has changes that are not in force ({}): 'corosync-cfgtool -R' first", setup_.config_path, now->changed.front())}, reply);
+    return refuse(Error(msg::reload::unapplied_changes(setup_.config_path, now->changed.front())), reply);
   auto edited = reload::with_votes(now->text, node, votes);
   auto wanted = edited ? compared(std::move(*edited)) : Result<Candidate>(pass(edited.error()));
   if (!wanted) return refuse(wanted.error(), reply);
-  if (wanted->changed.empty()) return reply(fmt::format("node {} has {} votes by now", node, votes));
+  if (wanted->changed.empty()) return reply(msg::reload::votes_unchanged(node, votes).text());
   propose(std::move(*wanted), std::move(reply));
 }
 
@@ -101,14 +103,14 @@ bool Daemon::control_votes(const std::string& command, const Reply& reply) {
   if (parts.size() != 3 || parts[0] != "node-votes") return false;
   const auto id = parse_uint(parts[1]), votes = parse_uint(parts[2]);
   if (!id || *id == 0 || *id > UINT32_MAX || !votes || *votes > 65535)
-    reply(fail(ErrorKind::invalid, "node-votes: a node id, and votes from 0 to 65535"));
+    reply(fail(ErrorKind::invalid, msg::reload::invalid_node_votes()));
   else
     change_votes(NodeId(static_cast<std::uint32_t>(*id)), static_cast<std::uint32_t>(*votes), reply);
   return true;
 }
 
 void Daemon::refuse(const Error& error, const Reply& reply) {
-  log::write(Level::error, "reload: nothing was changed: {}", error.message);
+  log::write(Level::error, msg::reload::log_refused(error.reason));
   reply(pass(error));
 }
 
@@ -123,14 +125,14 @@ void Daemon::load_access() {
 
 /// A change has a version of its own, so that a node that was away knows which file is the newer one.
 void Daemon::propose(Candidate wanted, Reply reply) {
-  if (failed_ || stopping_) return reply(fail(ErrorKind::not_connected, "the daemon is ending"));
+  if (failed_ || stopping_) return reply(fail(ErrorKind::not_connected, msg::reload::daemon_stopping()));
   const auto in_force = stack_->status().configuration.in_force;
   if (wanted.config.totem.config_version <= in_force.version) {
     auto newer = compared(reload::with_version(wanted.text, in_force.version + 1));
     if (!newer) return refuse(newer.error(), reply);
     wanted = std::move(*newer);
   }
-  for (const auto& line : wanted.changed) log::write(Level::notice, "reload: {}", line);
+  for (const auto& line : wanted.changed) log::write(Level::notice, msg::reload::log_entry(line));
   auto output = stack_->step(stack::Propose{reload::in_force_of(wanted.config), wanted.text}, loop_.now());
   if (output.proposed) replies_[*output.proposed] = reply;
   const auto refused = output.refused;
@@ -147,7 +149,7 @@ void Daemon::on_reload_event(const stack::ReloadEvent& event) {
     // A second attempt that is turned away while the first one is under way takes nothing from that one.
     if (opened_for_ == aborted->id) opened_.clear();
     if (kept_for_ == aborted->id) loop_.offload([path = setup_.config_path] { forget_config(path); }, [] {});
-    answer(aborted->id, fail(ErrorKind::failed, "nothing was changed: {}", aborted->words));
+    answer(aborted->id, fail(ErrorKind::failed, msg::reload::aborted(aborted->words)));
     return;
   }
   const auto& leave = std::get<stack::MustLeave>(event);
@@ -170,9 +172,12 @@ void Daemon::look(const std::string& text, std::optional<reload::Id> attempt, st
                 [this, looked, text, attempt, answer = std::move(answer)]() mutable {
                   // What is taken over from a ring need not survive: the ring has it.
                   if (!attempt || !looked->words.empty()) return answer();
-                  loop_.offload([looked, text, path = setup_.config_path] {
-                    if (auto kept = keep_config(path, text); !kept) looked->words = "it cannot be written: " + kept.error().message;
-                  }, std::move(answer));
+                  loop_.offload(
+                      [looked, text, path = setup_.config_path] {
+                        if (auto kept = keep_config(path, text); !kept)
+                          looked->words = msg::reload::write_failed(kept.error().reason);
+                      },
+                      std::move(answer));
                 },
                 io::Loop::Helping::configuration);
 }
@@ -185,7 +190,7 @@ void Daemon::answer_look(Looked& looked, std::optional<reload::Id> attempt, cons
     if (opened) {
       opened_ = std::move(*opened);
     } else {
-      looked.words = opened.error().message;
+      looked.words = opened.error().reason;
       looked.may_pass = true;
     }
   }
@@ -195,14 +200,14 @@ void Daemon::answer_look(Looked& looked, std::optional<reload::Id> attempt, cons
 }
 
 void Daemon::on_check(const reload::Check& check) {
-  log::write(Level::info, "node {} wants configuration {}: looking at it", check.id.asker, reload::to_string(check.target));
+  log::write(Level::info, msg::reload::checking(check.id.asker, reload::describe(check.target)));
   kept_for_ = check.id;
   look(check.text, check.id, [id = check.id](const Looked& it) { return stack::ProposalChecked{id, it.words, it.settings}; });
 }
 
 void Daemon::on_take_over(const reload::TakeOver& newer) {
   const bool is_news = stack_->status().configuration.obstacle.empty();
-  log::write(is_news ? Level::notice : Level::debug, "configuration {} comes from node {}", reload::to_string(newer.target), newer.from);
+  log::write(is_news ? Level::notice : Level::debug, msg::reload::received(reload::describe(newer.target), newer.from));
   look(newer.text, std::nullopt, [target = newer.target](const Looked& it) { return stack::TakenOver{target, it.words, it.settings, it.may_pass}; });
 }
 
@@ -220,10 +225,10 @@ void Daemon::on_applied(const stack::Applied& applied) {
   log::write(setup_.config.notes);
   sessions_->set_nodes(welcome());
   load_access();
-  const auto words = restart_.empty() ? std::string("in force on every node of the ring")
-                                      : "in force on every node of the ring; these count from the next start of relevo-membershipd: " + join(restart_, ", ");
+  const auto words =
+      restart_.empty() ? msg::reload::applied() : msg::reload::applied_restart_needed(join(restart_, ", "));
   write_file([this, words, id = applied.id] {
-    if (id) answer(*id, file_trouble_.empty() ? words : words + "; but on this node " + file_trouble_);
+    if (id) answer(*id, file_trouble_.empty() ? words : msg::reload::applied_with_problem(words, file_trouble_));
   });
 }
 
@@ -243,7 +248,7 @@ void Daemon::write_file(std::function<void()> done) {
       [this, written, done = std::move(done)] {
         --writing_;
         left_in_file_ = written->left;
-        file_trouble_ = written->status ? std::string{} : fmt::format("the configuration in force is not in its file: {}", written->status.error().message);
+        file_trouble_ = written->status ? UserMessage{} : msg::reload::file_outdated(written->status.error().reason);
         if (!file_trouble_.empty()) log::write(Level::error, file_trouble_);
         done();
       });
@@ -251,29 +256,30 @@ void Daemon::write_file(std::function<void()> done) {
 
 void Daemon::mend_file(const Reply& reply) {
   write_file([this, reply] {
-    if (!file_trouble_.empty()) return refuse({file_trouble_}, reply);
-    const auto words = fmt::format("what is in force stands in {} again; nothing else has changed", setup_.config_path);
-    log::write(Level::notice, "reload: {}", words);
-    reply(words);
+    if (!file_trouble_.empty()) return refuse(Error(file_trouble_), reply);
+    const auto words = msg::reload::file_restored(setup_.config_path);
+    log::write(Level::notice, msg::reload::log_entry(words));
+    reply(words.text());
   });
 }
 
-void Daemon::answer(const reload::Id& id, Result<std::string> words) {
+void Daemon::answer(const reload::Id& id, const Result<UserMessage>& words) {
   const auto found = replies_.find(id);
   if (found == replies_.end()) return;
   const auto reply = std::move(found->second);
   replies_.erase(found);
-  log::write(words ? Level::notice : Level::error, "reload: {}", words ? *words : words.error().message);
-  reply(std::move(words));
+  log::write(words ? Level::notice : Level::error, msg::reload::log_entry(words ? *words : words.error().reason));
+  reply(reply_text(words));
 }
 
 /// Out of the ring, but there to be asked why: a new start would only end here again.
-void Daemon::stand_aside(const std::string& words) {
+void Daemon::stand_aside(const UserMessage& words) {
   if (stopping_ || !aside_.empty()) return;
   aside_ = words;
-  log::write(Level::error, "leaving the cluster: {}", words);
+  log::write(Level::error, msg::membership::leaving(words));
   step(stack::Leave{});
-  for (const auto& [id, reply] : std::exchange(replies_, {})) reply(fail(ErrorKind::failed, "this node left the cluster: {}", words));
+  for (const auto& [id, reply] : std::exchange(replies_, {}))
+    reply(fail(ErrorKind::failed, msg::membership::left(words)));
   outbox_.flush(sockets_);  // the others hear of it
   sockets_.clear();
   opened_.clear();

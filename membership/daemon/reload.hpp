@@ -18,14 +18,14 @@ using Sockets = std::map<LinkId, std::unique_ptr<io::UdpSocket>>;
 
 /// In words, which address of this node in `next`, new against `now`, is none of this host; empty = all are. A socket would open on
 /// any address, because the kernel may get it later.
-[[nodiscard]] std::string strange_address(const stack::Settings& now, const stack::Settings& next, NodeId self);
+[[nodiscard]] UserMessage strange_address(const stack::Settings& now, const stack::Settings& next, NodeId self);
 
 /// `node 3 has moved from 10.0.0.3 to 10.0.0.9`, for nodes of `now` that have another address in `next`.
-[[nodiscard]] std::vector<std::string> moved_hosts(const NodeAddresses& now, const NodeAddresses& next);
+[[nodiscard]] std::vector<UserMessage> moved_hosts(const NodeAddresses& now, const NodeAddresses& next);
 
 /// What a look at a proposed configuration found.
 struct Looked {
-  std::string words;  ///< why this host cannot run by it; empty = it can
+  UserMessage words;  ///< why this host cannot run by it; empty = it can
   stack::SettingsPtr settings;
   std::vector<std::string> restart;  ///< keys that count from the next start only
   bool may_pass = false;             ///< what `words` say: a name that does not resolve now, an address that is not there yet

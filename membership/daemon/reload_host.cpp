@@ -1,6 +1,8 @@
 // The host's part of a change of the configuration; see reload.hpp.
 #include <algorithm>
 
+#include "common/message/codes/membership.hpp"
+#include "common/message/codes/reload.hpp"
 #include "membership/daemon/reload.hpp"
 #include "membership/reload/in_force.hpp"
 
@@ -14,7 +16,7 @@ bool has_local(const stack::Settings& settings, NodeId self, std::size_t link, c
 
 }  // namespace
 
-std::string strange_address(const stack::Settings& now, const stack::Settings& next, NodeId self) {
+UserMessage strange_address(const stack::Settings& now, const stack::Settings& next, NodeId self) {
   const auto host = host_facts();
   const auto found = next.addresses.find(self);
   if (found == next.addresses.end()) return {};
@@ -24,30 +26,33 @@ std::string strange_address(const stack::Settings& now, const stack::Settings& n
     address.port = 0;
     address.scope = 0;
     if (std::find(host.addresses.begin(), host.addresses.end(), address) == host.addresses.end())
-      return fmt::format("ring{}_addr of this node, {}, is not an address of this host", link, ip_text(address));
+      return msg::membership::address_not_local(link, ip_text(address));
   }
   return {};
 }
 
-std::vector<std::string> moved_hosts(const NodeAddresses& now, const NodeAddresses& next) {
-  std::vector<std::string> out;
+std::vector<UserMessage> moved_hosts(const NodeAddresses& now, const NodeAddresses& next) {
+  std::vector<UserMessage> out;
   for (const auto& [node, was] : now) {
     const auto found = next.find(node);
     if (found == next.end()) continue;
     for (std::size_t link = 0; link < std::min(was.size(), found->second.size()); ++link)
-      if (const auto& is = found->second[link]; is != was[link]) out.push_back(fmt::format("node {} has moved from {} to {}", node, ip_text(was[link]), ip_text(is)));
+      if (const auto& is = found->second[link]; is != was[link])
+        out.push_back(msg::reload::node_moved(node, ip_text(was[link]), ip_text(is)));
   }
   return out;
 }
 
 Looked look_at(const std::string& text, const std::string& path, const stack::SettingsPtr& now, NodeId self, reload::Steps steps) {
-  const auto no = [](std::string words, bool may_pass = false) { return Looked{std::move(words), nullptr, {}, may_pass}; };
+  const auto no = [](UserMessage words, bool may_pass = false) {
+    return Looked{std::move(words), nullptr, {}, may_pass};
+  };
   auto config = config::parse_cluster_config(text, path);
-  if (!config) return no(config.error().message);
+  if (!config) return no(config.error().reason);
   const auto difference = reload::compare(now->config, *config, self, steps);
-  if (!difference) return no(difference.error().message);
+  if (!difference) return no(difference.error().reason);
   auto addresses = resolve_nodes(*config);
-  if (!addresses) return no(addresses.error().message, true);
+  if (!addresses) return no(addresses.error().reason, true);
   auto settings = std::make_shared<stack::Settings>(stack::Settings{std::move(*config), std::move(*addresses)});
   if (auto strange = strange_address(*now, *settings, self); !strange.empty()) return no(std::move(strange), true);
   return {{}, std::move(settings), difference->restart, false};
@@ -62,10 +67,10 @@ Result<Sockets> open_new_sockets(io::Loop& loop, const stack::Settings& now, con
     if (has_local(now, self, i, local->second[i])) continue;
     const auto other = std::ranges::find(open->second, local->second[i]);
     if (other != open->second.end())
-      return fail(ErrorKind::unsupported, "link {} would use {}, which link {} has now: give link {} another mcastport", i,
-                  to_string(*other), other - open->second.begin(), i);
+      return fail(ErrorKind::unsupported,
+                  msg::reload::link_address_in_use(i, to_string(*other), other - open->second.begin()));
     auto socket = io::UdpSocket::bind(loop, local->second[i]);
-    if (!socket) return in_context(socket.error(), fmt::format("link {}", i));
+    if (!socket) return in_context(socket.error(), msg::membership::link(i));
     out[LinkId(static_cast<std::uint8_t>(i))] = std::move(*socket);
   }
   return out;

@@ -119,7 +119,7 @@ Json quorum_json(const QuorumView& q, bool configured, const ShellFacts& facts) 
           {"device_pending", q.device_pending},
           {"in_doubt", q.in_doubt},
           {"device_votes", q.device_votes},
-          {"device_trouble", facts.arbiter_trouble},
+          {"device_trouble", facts.arbiter_trouble.text()},
           {"device_has_token", facts.has_arbiter_token},
           {"ring_id", to_string(q.ring)},
           {"members", std::move(members)},
@@ -191,8 +191,8 @@ Json configuration_json(const reload::View& view) {
           {"digest", fmt::format("{:016x}", view.in_force.digest)},
           {"change_of_node", view.under_way ? view.under_way->asker.value : 0U},
           {"waiting_for", std::move(waiting)},
-          {"last_change", view.last},
-          {"clash", view.clash}};
+          {"last_change", view.last.text()},
+          {"clash", view.clash.text()}};
 }
 
 }  // namespace
@@ -215,7 +215,7 @@ std::string status_report(const stack::Status& status, const config::ClusterConf
                     {"options", options_json(config)},
                     {"programs", program_list(facts)},
                     {"configuration", configuration_json(status.configuration)},
-                    {"troubles", facts.troubles},
+                    {"troubles", texts_of(facts.troubles)},
                     {"local_programs", facts.local_programs},
                     {"counters", std::move(counters)}};
   return dump(out);

@@ -15,14 +15,14 @@ namespace relevo::membership {
 
 /// What the shell itself knows and the core does not.
 struct ShellFacts {
-  std::vector<std::string> troubles;  ///< what the operator should know: disk, file, why the node left
+  std::vector<UserMessage> troubles;  ///< what the operator should know: disk, file, why the node left
   std::size_t local_programs = 0;
   std::map<std::uint8_t, std::uint64_t> dropped;  ///< packets the kernel did not take, by link
   std::vector<SessionFacts> programs;             ///< sorted by client
   std::map<stack::ClientId, std::string> names;   ///< of their processes; empty = not known
   std::uint64_t ended_programs = 0;
   std::vector<Miss> misses;  ///< the newest first
-  std::string arbiter_trouble;     ///< why there is no connection with the arbiter; empty = not known, or there is one
+  UserMessage arbiter_trouble;     ///< why there is no connection with the arbiter; empty = not known, or there is one
   bool has_arbiter_token = false;  ///< without it none is tried
 };
 

@@ -9,6 +9,7 @@
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/log/log.hpp"
+#include "common/message/codes/membership.hpp"
 
 namespace relevo::membership {
 namespace {
@@ -36,12 +37,13 @@ std::string ring_file_text(NodeId node, std::uint64_t reserved) {
 
 Result<std::uint64_t> parse_ring_file(std::string_view text, NodeId node) {
   const auto lines = split(text, '\n');
-  if (lines.size() < 3 || lines[0] != first_line) return fail(ErrorKind::invalid, "not a ring number file");
+  if (lines.size() < 3 || lines[0] != first_line)
+    return fail(ErrorKind::invalid, msg::membership::ring_file_header_invalid());
   const auto parts = words(lines[2]);
   const auto reserved = parts.size() == 2 && parts[0] == "reserved" ? parse_uint(parts[1]) : std::nullopt;
-  if (!reserved) return fail(ErrorKind::invalid, "line 3: 'reserved NUMBER' expected");
+  if (!reserved) return fail(ErrorKind::invalid, msg::membership::ring_file_line_invalid());
   if (text != ring_file_text(node, *reserved)) {
-    return fail(ErrorKind::invalid, "the checksum or the node ({}) does not fit", node);
+    return fail(ErrorKind::invalid, msg::membership::ring_file_checksum_invalid(node));
   }
   return *reserved;
 }
@@ -109,8 +111,7 @@ std::uint64_t RingStore::load(Notes& notes) {
     }
     damaged = true;
     if (!text && text.error().kind == ErrorKind::not_found) continue;
-    notes.push_back(note(Level::warning, "{}: {}; the other copy, or else the clock, stands in for it", path,
-                         value.error().message));
+    notes.push_back({Level::warning, msg::membership::ring_file_ignored(path, value.error().reason)});
   }
   const auto greatest = disk_->durable = std::max(found[0], found[1]);
   for (std::size_t i = 0; i < found.size(); ++i) disk_->copies.at(i).is_good = greatest != 0 && found.at(i) == greatest;
@@ -161,13 +162,12 @@ void RingStore::on_reserved(std::uint64_t upto, const Status& written) {
   reserving_ = false;
   if (written) {
     reserved_ = std::max(reserved_, upto);
-    if (!trouble_.empty()) log::write(Level::notice, "ring numbers are on disk again");
-    trouble_.clear();
+    if (!trouble_.empty()) log::write(Level::notice, msg::membership::ring_store_recovered());
+    trouble_ = {};
     return;
   }
   const bool is_news = trouble_.empty();
-  trouble_ = fmt::format("ring numbers cannot be stored ({}): {} are left, then this node has to leave", written.error().message,
-                         reserved_ > used_ ? reserved_ - used_ : 0);
+  trouble_ = msg::membership::ring_store_failing(written.error().reason, reserved_ > used_ ? reserved_ - used_ : 0);
   if (is_news) log::write(Level::error, trouble_);
   again_.after(retry, [this, upto] { reserve_ahead(upto); });
 }

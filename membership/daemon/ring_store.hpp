@@ -45,7 +45,7 @@ class RingStore {
   /// The same by the helper thread; `done` is called from the loop.
   void store_later(std::uint64_t seq, std::function<void(const Status&)> done);
   /// What is wrong with the disk, and how many numbers are left; empty when nothing is.
-  [[nodiscard]] const std::string& trouble() const { return trouble_; }
+  [[nodiscard]] const UserMessage& trouble() const { return trouble_; }
 
  private:
   struct Disk;
@@ -57,7 +57,7 @@ class RingStore {
   std::uint64_t reserved_ = 0;  ///< durable: numbers up to here may be used
   bool reserving_ = false;
   std::uint64_t used_ = 0;  ///< the greatest number asked for
-  std::string trouble_;
+  UserMessage trouble_;
   io::Timer again_;
 };
 

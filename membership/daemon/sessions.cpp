@@ -9,6 +9,8 @@
 
 #include "common/io/fd.hpp"
 #include "common/log/log.hpp"
+#include "common/message/codec.hpp"
+#include "common/message/codes/membership.hpp"
 #include "membership/client/convert.hpp"
 #include "membership/daemon/session.hpp"
 
@@ -51,19 +53,20 @@ Status Sessions::listen(io::Loop& loop, const std::string& path) {
 
 void Sessions::on_client(std::unique_ptr<io::Connection> connection) {
   if (sessions_.size() >= max_sessions) {
-    log::write(Level::warning, "a local program was turned away: {} are connected already", max_sessions);
-    const auto reason = fmt::format("{} programs are connected already, as many as can be", max_sessions);
-    connection->close_with(static_cast<std::uint16_t>(Type::goodbye), ipc::encode(ipc::Goodbye{reason}));
+    log::write(Level::warning, msg::membership::client_refused(max_sessions));
+    const auto reason = msg::membership::connection_limit(max_sessions);
+    connection->close_with(static_cast<std::uint16_t>(Type::goodbye), ipc::encode(ipc::Goodbye{reason.text()}));
     return;
   }
   if (const auto reason = refusal(connection->peer()); !reason.empty()) {
     // Not worth a line at each attempt: the program itself is told.
-    log::write(Level::debug, "a local program (pid {}) was turned away: {}", connection->peer().pid, reason);
-    connection->close_with(static_cast<std::uint16_t>(Type::goodbye), ipc::encode(ipc::Goodbye{reason}));
+    log::write(
+        debug_note(Level::debug, "a local program (pid {}) was turned away: {}", connection->peer().pid, reason));
+    connection->close_with(static_cast<std::uint16_t>(Type::goodbye), ipc::encode(ipc::Goodbye{reason.text()}));
     return;
   }
   const Id id = next_++;
-  log::write(Level::debug, "local program {} connected (pid {})", id, connection->peer().pid);
+  log::write(debug_note(Level::debug, "local program {} connected (pid {})", id, connection->peer().pid));
   auto& session = sessions_[id];
   session = std::make_unique<Session>();
   session->connection = std::move(connection);
@@ -71,24 +74,25 @@ void Sessions::on_client(std::unique_ptr<io::Connection> connection) {
   const auto peer = session->connection->peer();
   session->facts = {id, peer.pid, peer.uid};
   session->connection->start([this, id](const io::Frame& frame) { on_frame(id, frame); },
-                             [this, id](const std::string& reason) { on_gone(id, reason); });
+                             [this, id](const UserMessage& reason) { on_gone(id, reason); });
   auto welcome = to_ipc(welcome_);
   welcome.client = id;
   send(id, Type::welcome, ipc::encode(welcome));
   hooks_.step(stack::ClientConnected{id, static_cast<std::uint32_t>(peer.pid)});
 }
 
-void Sessions::on_gone(Id id, const std::string& reason) {
-  log::write(Level::debug, "local program {} is gone: {}", id, reason);
+void Sessions::on_gone(Id id, const UserMessage& reason) {
+  log::write(debug_note(Level::debug, "local program {} is gone: {}", id, reason));
   forget(id);
 }
 
-void Sessions::end(Id id, const std::string& reason) {
+void Sessions::end(Id id, const UserMessage& reason) {
   const auto found = sessions_.find(id);
   if (found == sessions_.end()) return;
   auto& session = *found->second;
-  log::write(Level::warning, "local program {} (pid {}) is disconnected: {}", id, session.facts.pid, reason);
-  if (may_linger(session)) session.connection->close_with(static_cast<std::uint16_t>(Type::goodbye), ipc::encode(ipc::Goodbye{reason}));
+  log::write(Level::warning, msg::membership::client_disconnected(id, session.facts.pid, reason));
+  if (may_linger(session))
+    session.connection->close_with(static_cast<std::uint16_t>(Type::goodbye), ipc::encode(ipc::Goodbye{reason.text()}));
   forget(id);
 }
 
@@ -140,7 +144,8 @@ Status Sessions::take(Id id, const io::Frame& frame) {
       }
       return {};
     }
-    default: return fail(ErrorKind::invalid, "it sent a frame of unknown type {}", frame.type);
+    default:
+      return fail(ErrorKind::invalid, msg::membership::unknown_frame_type(frame.type));
   }
 }
 
@@ -158,11 +163,25 @@ void Sessions::deliver(const stack::ClientEvent& event) {
     return;
   }
   const auto encoded = encode(event.body);
+  const auto* quorum = std::get_if<QuorumView>(&event.body);
+  const auto reason =
+      quorum != nullptr ? ipc::encode(ipc::QuorumReason{encode_message(quorum->typed_reason)}) : Bytes();
+  const auto send_event = [&](Id id) {
+    if (quorum != nullptr && !quorum->typed_reason.empty()) send_quorum_reason(id, reason);
+    send(id, encoded.type, encoded.payload);
+  };
   if (event.all) {
-    for (const auto& [id, session] : sessions_) send(id, encoded.type, encoded.payload);
+    for (const auto& [id, session] : sessions_) send_event(id);
   } else {
-    for (const auto id : event.clients) send(id, encoded.type, encoded.payload);
+    for (const auto id : event.clients) send_event(id);
   }
+}
+
+/// The frame belongs to the quorum view that follows it, so it is not counted as an event.
+void Sessions::send_quorum_reason(Id id, const Bytes& payload) {
+  const auto found = sessions_.find(id);
+  if (found == sessions_.end() || slow_.contains(id)) return;
+  found->second->connection->send(static_cast<std::uint16_t>(Type::quorum_reason), payload);
 }
 
 void Sessions::send(Id id, Type type, const Bytes& payload) {
@@ -184,7 +203,7 @@ std::vector<SessionFacts> Sessions::facts() const {
   return out;
 }
 
-std::string Sessions::refusal(const io::PeerCredentials& peer) const {
+UserMessage Sessions::refusal(const io::PeerCredentials& peer) const {
   const auto open = std::count_if(sessions_.begin(), sessions_.end(), [&](const auto& it) { return it.second->facts.uid == peer.uid; });
   return access_.refusal(peer, static_cast<std::size_t>(open));
 }
@@ -193,7 +212,7 @@ void Sessions::set_access(Access access) {
   access_ = std::move(access);
   // Opening is decided at each connection; the mode only keeps those out at the door who cannot be meant.
   if (!path_.empty() && ::chmod(path_.c_str(), access_.socket_mode()) != 0)
-    log::write(Level::warning, "the mode of {} cannot be changed: {}", path_, io::errno_text(errno));
+    log::write(Level::warning, msg::membership::socket_chmod_failed(path_, io::errno_text(errno)));
 }
 
 void Sessions::set_nodes(const Welcome& welcome) {
@@ -205,7 +224,7 @@ void Sessions::set_nodes(const Welcome& welcome) {
   }
 }
 
-void Sessions::disconnect_all(const std::string& reason) {
+void Sessions::disconnect_all(const UserMessage& reason) {
   std::vector<Id> all;
   for (const auto& [id, session] : sessions_) all.push_back(id);
   for (const auto id : all) end(id, reason);
@@ -215,7 +234,7 @@ void Sessions::close() {
   server_.reset();
   life_.reset();
   for (auto& [id, session] : sessions_) {
-    const ipc::Goodbye stopping{"it was stopped"};
+    const ipc::Goodbye stopping{msg::membership::daemon_stopped().text()};
     session->connection->send(static_cast<std::uint16_t>(Type::goodbye), ipc::encode(stopping));
     session->connection->close();
   }

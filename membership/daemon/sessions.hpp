@@ -22,6 +22,12 @@ namespace relevo::membership {
 /// Answers a command, now or later, once.
 using Reply = std::function<void(Result<std::string>)>;
 
+/// Renders the outcome of a command for a Reply. The socket carries replies as English text.
+[[nodiscard]] inline Result<std::string> reply_text(const Result<UserMessage>& outcome) {
+  if (!outcome) return pass(outcome.error());
+  return outcome->text();
+}
+
 /// What the sessions need from the daemon.
 struct SessionHooks {
   /// Steps the core and performs the output.
@@ -64,7 +70,7 @@ class Sessions {
   /// Something else has woken the daemon: a sign of life that is due soon leaves now, and costs no turn of its own.
   void send_heartbeats_early();
   /// Ends all connections with a reason. New ones are taken.
-  void disconnect_all(const std::string& reason);
+  void disconnect_all(const UserMessage& reason);
   /// How long the daemon should stand still now so that programs which read too slowly can catch up: the closer one of them
   /// is to being cut off, the longer, up to `most`. It is what slows a ring down to its slowest reader. For a program that
   /// reads nothing meanwhile it is 200 ms in all: that one is stopped, not slow.
@@ -90,8 +96,8 @@ class Sessions {
 
   void on_client(std::unique_ptr<io::Connection> connection);
   void on_frame(Id id, const io::Frame& frame);
-  void on_gone(Id id, const std::string& reason);
-  void end(Id id, const std::string& reason);
+  void on_gone(Id id, const UserMessage& reason);
+  void end(Id id, const UserMessage& reason);
   void forget(Id id);
   Status take(Id id, const io::Frame& frame);
   void postpone(Id id, Session& session, const io::Frame& frame);
@@ -111,9 +117,10 @@ class Sessions {
   [[nodiscard]] Duration heartbeat_interval() const;
   void on_flush(Id id, std::uint32_t number);
   void send(Id id, ipc::MembershipFrame type, const Bytes& payload);
+  void send_quorum_reason(Id id, const Bytes& payload);
   bool is_refusal_of_offer(const stack::ClientEvent& event);
 
-  [[nodiscard]] std::string refusal(const io::PeerCredentials& peer) const;
+  [[nodiscard]] UserMessage refusal(const io::PeerCredentials& peer) const;
 
   Welcome welcome_;
   SessionHooks hooks_;
@@ -126,7 +133,7 @@ class Sessions {
   std::map<Id, std::size_t> unread_;  ///< of those for whom much waits
   std::size_t unread_of_all_ = 0;     ///< their sum
   std::deque<Instant> lingering_;     ///< since when programs that were ended are told why
-  std::map<Id, std::string> slow_;    ///< to be ended before long, and why
+  std::map<Id, UserMessage> slow_;    ///< to be ended before long, and why
   Id served_last_ = 0;                ///< the turn of whose requests it was
   std::uint64_t ended_ = 0;
   std::unique_ptr<io::Alarm> life_;  ///< runs while a program is watched

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/message/codes/membership.hpp"
 #include "membership/client/convert.hpp"
 #include "membership/daemon/session.hpp"
 
@@ -44,7 +45,7 @@ void Sessions::on_frame(Id id, const io::Frame& frame) {
   ++session.facts.requests;
   if (session.silence) session.silence->on_heartbeat();
   if (!session.postponed.empty() || is_behind(*session.connection)) return postpone(id, session, frame);
-  if (auto taken = take(id, frame); !taken) end(id, taken.error().message);
+  if (auto taken = take(id, frame); !taken) end(id, taken.error().reason);
 }
 
 /// Also a question: thousands of them fit into what was read at once, and each answer may be long.
@@ -69,7 +70,7 @@ void Sessions::take_postponed(Id id) {
     if (loop_->now() >= until) return session.connection->on_drained(soft_limit, [this, id] { take_postponed(id); });
     const auto frame = std::move(session.postponed.front());
     session.postponed.pop_front();
-    if (auto taken = take(id, {frame.type, frame.payload}); !taken) return end(id, taken.error().message);
+    if (auto taken = take(id, {frame.type, frame.payload}); !taken) return end(id, taken.error().reason);
   }
 }
 
@@ -169,7 +170,7 @@ void Sessions::watch_unread(Id id, Session& session) {
   if (unread <= max_unread && unread_of_all_ <= max_unread_of_all) return;
   const bool is_on_its_way = !slow_.empty();
   const auto is_too_slow = [this](Id which) {
-    slow_[which] = fmt::format("it does not read: {} bytes of events wait for it", unread_.at(which));
+    slow_[which] = msg::membership::client_not_reading(unread_.at(which));
     count_unread(which, 0);
   };
   if (unread > max_unread) is_too_slow(id);

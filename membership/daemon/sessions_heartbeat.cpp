@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/io/alarm.hpp"
+#include "common/message/codes/membership.hpp"
 #include "membership/daemon/session.hpp"
 
 namespace relevo::membership {
@@ -53,7 +54,7 @@ void Sessions::check_heartbeats() {
   }
   signs_given_ = loop_->now();
   for (const auto id : watched) send_heartbeat(id);
-  for (const auto id : hanging) end(id, "it hangs: no sign of life came from it for too long");
+  for (const auto id : hanging) end(id, msg::membership::client_hangs());
   if (watched.empty()) return life_.reset();
   // The timer is slightly late, so that send_heartbeats_early() can usually send first, together with the network
   // heartbeats.

@@ -6,6 +6,7 @@
 #include "common/base/text.hpp"
 #include "common/config/normalize_text.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/membership.hpp"
 #include "membership/daemon/key_file.hpp"
 #include "membership/daemon/reload.hpp"
 
@@ -16,8 +17,7 @@ Result<std::string> find_config(const CommandLine& line, const io::Root& root) {
   if (!line.config.empty()) return line.config;
   if (io::file_exists(root.cluster_conf())) return root.cluster_conf();
   if (io::file_exists(root.corosync_conf())) return root.corosync_conf();
-  return fail(ErrorKind::not_found, "no configuration: neither {} nor {} exists", root.cluster_conf(),
-              root.corosync_conf());
+  return fail(ErrorKind::not_found, msg::membership::configuration_missing(root.cluster_conf(), root.corosync_conf()));
 }
 
 /// `keyfile` of the configuration, else the key beside the file that was read.
@@ -42,10 +42,7 @@ Result<Setup> prepare(const CommandLine& line) {
   auto config = config::parse_cluster_config(*plain, *path);
   if (!config) return pass(config.error());
   if (*path == setup.root.corosync_conf() && config::is_unfinished(*config))
-    return fail(ErrorKind::invalid,
-                "{}: all its nodes have loopback addresses: this is the sample of Corosync's package. Write the hosts "
-                "of the cluster into {}",
-                *path, setup.root.cluster_conf());
+    return fail(ErrorKind::invalid, msg::membership::sample_configuration(*path, setup.root.cluster_conf()));
   setup.config_text = std::move(*plain);
   setup.config = std::move(*config);
   const auto known = parse_names(io::read_file(names_path(setup.root.state_dir())).value_or(""));
@@ -53,16 +50,15 @@ Result<Setup> prepare(const CommandLine& line) {
   if (!addresses) return in_context(addresses.error(), setup.config_path);
   setup.addresses = std::move(*addresses);
   if (!setup.remembered.empty())
-    setup.config.notes.push_back(note(Level::warning,
-                                      "these names do not resolve now, and are taken to be where they were last: {}",
-                                      join(setup.remembered, ", ")));
+    setup.config.notes.push_back(
+        {Level::warning, msg::membership::using_cached_addresses(join(setup.remembered, ", "))});
   auto host = host_facts();
   if (!line.node_name.empty()) host = HostFacts{line.node_name, {}};
   const auto self = find_local_node(setup.config, setup.addresses, host);
   if (!self) return in_context(self.error(), setup.config_path);
   setup.self = *self;
   if (const auto strange = strange_address({}, {setup.config, setup.addresses}, *self); !strange.empty())
-    setup.config.notes.push_back(note(Level::warning, "{}: {}: the other nodes will not find it there", *path, strange));
+    setup.config.notes.push_back({Level::warning, msg::membership::unreachable_at_address(*path, strange)});
   setup.key_path = key_path(setup);
   auto key = load_key_file(setup.key_path);
   if (!key) return pass(key.error());

@@ -2,6 +2,7 @@
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/log/log.hpp"
+#include "common/message/codes/membership.hpp"
 #include "membership/daemon/daemon.hpp"
 
 namespace relevo::membership {
@@ -38,32 +39,33 @@ log::LogConfig Daemon::log_now() const {
 
 void Daemon::log_with(const std::string& debug) {
   debug_ = debug;
-  if (auto opened = log::init(log_now()); !opened) log::write(Level::warning, opened.error().message);
+  if (auto opened = log::init(log_now()); !opened) log::write(Level::warning, opened.error().reason);
 }
 
 Result<std::string> Daemon::reopen_logs() {
   if (auto opened = log::init(log_now()); !opened) return pass(opened.error());
-  log::write(Level::notice, "log files were opened again");
+  log::write(Level::notice, msg::membership::logs_reopened());
   return "";
 }
 
 Result<std::string> Daemon::set_debug(const std::string& word) {
-  if (!debug_levels.contains(word)) return fail(ErrorKind::invalid, "debug: on, off or trace, not '{}'", word);
+  if (!debug_levels.contains(word)) return fail(ErrorKind::invalid, msg::membership::invalid_debug(word));
   log_with(word);
-  log::write(Level::notice, "debug is {} until the next reload", word);
+  log::write(Level::notice, msg::membership::debug_set(word));
   return "";
 }
 
 Result<std::string> Daemon::set_access(bool admit, const std::string& kind, const std::string& number) {
   const auto id = parse_uint(number);
   if ((kind != "uid" && kind != "gid") || !id || *id >= UINT32_MAX)
-    return fail(ErrorKind::invalid, "a user or group is named as uid NUMBER or gid NUMBER, not '{} {}'", kind, number);
+    return fail(ErrorKind::invalid, msg::membership::invalid_uidgid(kind, number));
   auto& names = kind == "uid" ? admitted_.users : admitted_.groups;
   const bool known = std::erase(names, std::to_string(*id)) != 0;
-  if (!admit && !known) return fail(ErrorKind::not_found, "{} {} was not admitted while running", kind, number);
+  if (!admit && !known) return fail(ErrorKind::not_found, msg::membership::no_runtime_access(kind, number));
   if (admit) names.push_back(std::to_string(*id));
   load_access();
-  log::write(Level::notice, "{} {} {}", kind, number, admit ? "may now use the local socket" : "is no longer admitted beside the configuration");
+  log::write(Level::notice,
+             admit ? msg::membership::access_granted(kind, number) : msg::membership::access_revoked(kind, number));
   return "";
 }
 

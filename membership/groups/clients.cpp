@@ -1,6 +1,7 @@
 // The local clients' side: what they ask for, what is refused, and the queue to the ring.
 #include <algorithm>
 
+#include "common/message/codes/membership.hpp"
 #include "membership/groups/groups.hpp"
 
 namespace relevo::groups {
@@ -24,15 +25,15 @@ void Groups::wait(Payload payload, Guarantee guarantee) {
 
 Status Groups::join(std::uint32_t client, const std::string& group) {
   const auto it = clients_.find(client);
-  if (it == clients_.end()) return fail(ErrorKind::not_found, "client {} is not connected", client);
+  if (it == clients_.end()) return fail(ErrorKind::not_found, msg::membership::client_unknown(client));
   if (group.empty() || group.size() > max_group_name)
-    return fail(ErrorKind::invalid, "a group name has 1 to {} bytes, this one has {}", max_group_name, group.size());
-  if (it->second.asked.count(group) != 0) return fail(ErrorKind::exists, "already in group '{}'", group);
+    return fail(ErrorKind::invalid, msg::membership::invalid_group_name(max_group_name, group.size()));
+  if (it->second.asked.count(group) != 0) return fail(ErrorKind::exists, msg::membership::already_in_group(group));
   if (it->second.asked.size() >= max_groups_of_client)
-    return fail(ErrorKind::invalid, "one program can be in {} groups at most", max_groups_of_client);
+    return fail(ErrorKind::invalid, msg::membership::client_group_limit(max_groups_of_client));
   if (memberships_ >= max_memberships)
-    return fail(ErrorKind::invalid, "the programs of this node can be {} times in a group at most", max_memberships);
-  if (waiting_.size() >= max_waiting_messages) return fail(ErrorKind::try_again, "too many requests wait for the ring");
+    return fail(ErrorKind::invalid, msg::membership::node_group_limit(max_memberships));
+  if (waiting_.size() >= max_waiting_messages) return fail(ErrorKind::try_again, msg::membership::too_many_requests());
   it->second.asked.insert(group);
   ++memberships_;
   wait(Join{group, client, it->second.pid}, Guarantee::agreed);
@@ -41,7 +42,8 @@ Status Groups::join(std::uint32_t client, const std::string& group) {
 
 Status Groups::leave(std::uint32_t client, const std::string& group) {
   const auto it = clients_.find(client);
-  if (it == clients_.end() || it->second.asked.erase(group) == 0) return fail(ErrorKind::not_found, "not in group '{}'", group);
+  if (it == clients_.end() || it->second.asked.erase(group) == 0)
+    return fail(ErrorKind::not_found, msg::membership::not_in_group(group));
   --memberships_;
   wait(LeaveGroup{group, client, Reason::leave}, Guarantee::agreed);
   return {};
@@ -50,11 +52,11 @@ Status Groups::leave(std::uint32_t client, const std::string& group) {
 Status Groups::multicast(std::uint32_t client, const std::string& group, Guarantee guarantee, BytesView payload) {
   const auto it = clients_.find(client);
   if (it == clients_.end() || it->second.asked.count(group) == 0)
-    return fail(ErrorKind::not_found, "not in group '{}': join it before sending to it", group);
+    return fail(ErrorKind::not_found, msg::membership::join_before_sending(group));
   if (payload.size() > max_payload)
-    return fail(ErrorKind::invalid, "the message is {} bytes long, {} are allowed", payload.size(), max_payload);
+    return fail(ErrorKind::invalid, msg::membership::message_too_long(payload.size(), max_payload));
   if (waiting_.size() >= max_waiting_messages || waiting_bytes_ + payload.size() > max_waiting_bytes)
-    return fail(ErrorKind::try_again, "{} messages wait for the ring already", waiting_.size());
+    return fail(ErrorKind::try_again, msg::membership::too_many_messages(waiting_.size()));
   wait(ClientMessage{group, client, Bytes(payload.begin(), payload.end())}, guarantee);
   return {};
 }

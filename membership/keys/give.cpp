@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "common/message/codes/keys.hpp"
 #include "membership/keys/rotation.hpp"
 
 namespace relevo::keys {
@@ -10,7 +11,7 @@ void Rotation::give(const Meta& key, const seal::Secret& secret, bool fresh, con
   Give m{run_->round, key, fresh, {}};
   for (const auto node : to) {
     auto box = seal_for(run_->haves.at(node).open, secret, *random_);
-    if (!box) return send(Failed{run_->round, fmt::format("node {} sent a public key that nothing can be sealed for", node)});
+    if (!box) return send_failure(run_->round, msg::keys::invalid_public_key(node));
     m.boxes.emplace(node, std::move(*box));
   }
   send(std::move(m));
@@ -24,7 +25,7 @@ void Rotation::give_missing() {
     const auto* entry = ring_.find(key);
     if (*run_->all.holders.at(key).begin() != options_.self || entry == nullptr || entry->secret.empty()) continue;
     const auto* meta = run_->all.find(key);
-    for (const auto node : nodes) say(Level::notice, fmt::format("node {} lacks key {}: it is given to it", node, meta->id));
+    for (const auto node : nodes) say(Level::notice, msg::keys::sending_key(node, meta->id));
     give({meta->id, KeyState::accept, meta->created, key}, entry->secret, false, nodes);
   }
 }
@@ -43,7 +44,7 @@ void Rotation::give_fresh() {
   const auto id = fresh_id();
   const auto newest = run_->all.keys.empty() ? 0 : run_->all.keys.back().created;
   if (!wanted_ || id == 0 || newest >= latest_creation)
-    return send(Failed{run_->round, "no new key can be made: too many are known, or the date of the newest is beyond all years"});
+    return send_failure(run_->round, msg::keys::generation_failed());
   seal::Secret secret(seal::ring_key_size);
   random_->fill({secret.data(), secret.size()});
   // Its date orders it behind all others, also when this node's clock runs behind, and can be written whatever the clock says.
@@ -72,8 +73,9 @@ void Rotation::take(const Give& m, BytesView box) {
   auto secret = open_box(box, run_->pair);
   const bool good = secret && (secret->size() == seal::ring_key_size || secret->size() == seal::condensed_key_size) &&
                     seal::fingerprint_of(*secret) == key;
-  if (!good) return send(Failed{run_->round, fmt::format("key {} came damaged", m.key.id)});
-  if (auto added = add_accepted(ring_, m.key, std::move(*secret)); !added) return send(Failed{run_->round, added.error().message});
+  if (!good) return send_failure(run_->round, msg::keys::key_corrupt(m.key.id));
+  if (auto added = add_accepted(ring_, m.key, std::move(*secret)); !added)
+    return send_failure(run_->round, added.error().reason);
   store({run_->round, key, false});
 }
 

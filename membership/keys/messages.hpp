@@ -59,7 +59,7 @@ struct Held {
   Round round;
   Fingerprint key{};
 };
-/// The sender cannot take part in what the round wants; `why` is for people.
+/// The sender cannot take part in what the round wants; `why` is English text for people.
 struct Failed {
   Round round;
   std::string why;

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/message/codes/keys.hpp"
+
 namespace relevo::keys {
 
 Rotation::Rotation(Options options, seal::Keyring ring, seal::Random& random)
@@ -16,7 +18,8 @@ Output Rotation::finish() { return std::exchange(out_, {}); }
 Output Rotation::synced(const RingId& ring, std::set<NodeId> members, bool quorate) {
   quorate_ = quorate;
   if (retire_request_ != 0)
-    out_.answers.push_back({std::exchange(retire_request_, 0), fail(ErrorKind::try_again, "the membership changed: see `relevo cluster key list`")});
+    out_.answers.push_back(
+        {std::exchange(retire_request_, 0), fail(ErrorKind::try_again, msg::keys::retire_interrupted())});
   open_round({ring, 0}, std::move(members), std::nullopt);
   return finish();
 }
@@ -43,7 +46,7 @@ Output Rotation::control(NodeId from, BytesView payload, Instant now) {
   auto message = decode(payload);
   if (!message || !run_ || run_->members.count(from) == 0) return finish();
   if (round_of(*message) != run_->round) {
-    const auto missed = fail(ErrorKind::try_again, "the members began to compare their keys at this moment: nothing has changed, run it again");
+    const auto missed = fail(ErrorKind::try_again, msg::keys::comparison_started());
     if (std::holds_alternative<Begin>(*message) && from == options_.self && wanted_ && !wanted_->fresh) answer_request(missed);
     const auto* retire = std::get_if<Retire>(&*message);
     if (retire != nullptr && retire->asked && from == options_.self && retire_request_ != 0)
@@ -58,7 +61,7 @@ void Rotation::on(NodeId from, const Begin& m, Instant) {
   const bool busy = run_->asked_by && run_->phase != Phase::settled && run_->phase != Phase::failed;
   if (!busy) return open_round({m.round.ring, m.round.number + 1}, run_->members, from);
   if (from == options_.self && wanted_)
-    answer_request(fail(ErrorKind::try_again, "node {} is changing the key at this moment: nothing more was done", *run_->asked_by));
+    answer_request(fail(ErrorKind::try_again, msg::keys::rotation_on_other_node(*run_->asked_by)));
 }
 
 void Rotation::on(NodeId from, Have m, Instant now) {
@@ -73,7 +76,7 @@ void Rotation::compared(Instant now) {
   run_->all = unite(run_->haves);
   run_->awaited = lacking(run_->all, run_->haves);
   if (run_->all.pending && (run_->asked_by || quorate_))
-    say(Level::notice, fmt::format("key {} was made but never used: its rotation goes on now", run_->all.find(*run_->all.pending)->id));
+    say(Level::notice, msg::keys::rotation_resumed(run_->all.find(*run_->all.pending)->id));
   give_missing();
   if (run_->asked_by == options_.self && !run_->all.pending) give_fresh();
   advance(now);
@@ -113,7 +116,7 @@ void Rotation::on(NodeId, const Settle& m, Instant) {
   out_.use = ring_;
   const auto* active = ring_.active();
   if (active->id != before)
-    say(Level::notice, fmt::format("key {} ({}) seals from now on, key {} still opens", active->id, seal::short_text(active->fingerprint), before));
+    say(Level::notice, msg::keys::key_activated(active->id, seal::short_text(active->fingerprint), before));
   store({run_->round, std::nullopt, true});
 }
 
@@ -131,12 +134,11 @@ void Rotation::complete(Instant now) {
   if (wanted_) {
     const bool reached = run_->asked_by == options_.self || wanted_->fresh == active->fingerprint;
     if (reached) {
-      answer_request(fmt::format("key {} ({}) is active on all {} members", active->id, seal::short_text(active->fingerprint), run_->members.size()));
+      answer_request(msg::keys::rotated(active->id, seal::short_text(active->fingerprint), run_->members.size()));
     } else if (wanted_->fresh && ring_.find(*wanted_->fresh) != nullptr) {
-      answer_request(fail(ErrorKind::no_quorum, "key {} is on all members, but it is not used before this side has quorum again",
-                          ring_.find(*wanted_->fresh)->id));
+      answer_request(fail(ErrorKind::no_quorum, msg::keys::activation_needs_quorum(ring_.find(*wanted_->fresh)->id)));
     } else {
-      answer_request(fail(ErrorKind::try_again, "the membership changed before the new key was given out: nothing has changed, run it again"));
+      answer_request(fail(ErrorKind::try_again, msg::keys::rotation_interrupted()));
     }
   }
   plan_retirement(now);
@@ -152,21 +154,21 @@ void Rotation::on(NodeId from, const Failed& m, Instant) {
   if (run_->phase != Phase::comparing && run_->phase != Phase::giving) return;
   run_->phase = Phase::failed;
   run_->pair = {};
-  run_->problem = fmt::format("node {}: {}", from, m.why);
+  run_->problem = msg::keys::node_problem(from, m.why);
   withdraw_fresh();
-  say(Level::error, fmt::format("the keys stay as they are: {}", run_->problem));
-  if (wanted_) answer_request(fail("nothing has changed: {}", run_->problem));
+  say(Level::error, msg::keys::keys_unchanged(run_->problem));
+  if (wanted_) answer_request(fail(msg::keys::rotation_failed(run_->problem)));
 }
 
 void Rotation::on(NodeId from, const Retire& m, Instant) {
   const bool mine = m.asked && from == options_.self && retire_request_ != 0;
-  Result<std::string> result = "retired";
+  Result<UserMessage> result = msg::keys::retired();
   if (run_->phase != Phase::settled) {
-    result = fail(ErrorKind::try_again, "the keys are changing at this moment: nothing was retired");
+    result = fail(ErrorKind::try_again, msg::keys::retire_during_change());
   } else if (settle(ring_, ring_.active()->fingerprint, m.keys)) {
     for (const auto& key : m.keys) {
       const auto* entry = ring_.find(key);
-      if (entry != nullptr && entry->state == KeyState::retire) say(Level::notice, fmt::format("key {} is retired", entry->id));
+      if (entry != nullptr && entry->state == KeyState::retire) say(Level::notice, msg::keys::key_retired(entry->id));
       run_->all.holders.erase(key);
     }
     out_.use = ring_;
@@ -199,13 +201,13 @@ Output Rotation::stored(std::uint64_t ticket, const ::relevo::Status& result, In
   writes_.erase(it);
   if (ticket == tickets_) file_is_current_ = result.has_value();
   const bool current = run_ && run_->round == write.round && run_->phase != Phase::failed;
-  if (!result) say(Level::error, fmt::format("the key file cannot be written: {}", result.error().message));
+  if (!result) say(Level::error, msg::keys::file_write_failed(result.error().reason));
   if (write.held) {
     if (!result) {
       std::erase_if(ring_.entries, [&](const auto& e) { return e.fingerprint == *write.held && e.state == KeyState::accept; });
       out_.use = ring_;
       if (!writes_.empty()) store({write.round, std::nullopt, false});  // those under way still have it
-      if (current) send(Failed{write.round, result.error().message});
+      if (current) send_failure(write.round, result.error().reason);
     } else if (ring_.find(*write.held) != nullptr) {
       out_.use = ring_;
       if (current) send(Held{write.round, *write.held});

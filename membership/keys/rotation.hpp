@@ -33,7 +33,7 @@ struct Store {
 /// To the operator's request of that number.
 struct Answer {
   std::uint64_t request = 0;
-  Result<std::string> result;
+  Result<UserMessage> result;
 };
 
 /// Performed top to bottom.
@@ -65,7 +65,7 @@ struct KeyStatus {
 struct Status {
   std::vector<KeyStatus> keys;  ///< oldest first
   std::string state;            ///< alone, comparing, giving, settling, settled, failed
-  std::string problem;          ///< of the last round; empty when there is none
+  UserMessage problem;          ///< of the last round; empty when there is none
   std::optional<NodeId> asked_by;
 };
 
@@ -110,7 +110,7 @@ class Rotation {
     std::set<std::pair<NodeId, Fingerprint>> awaited;   ///< who has not yet confirmed which key
     std::set<NodeId> done;
     bool durable = true;
-    std::string problem;
+    UserMessage problem;
   };
   /// What a write was for.
   struct Pending {
@@ -142,12 +142,13 @@ class Rotation {
   void take(const Give& m, BytesView box);
   void withdraw_fresh();
   // request.cpp: the operator
-  void answer_request(Result<std::string> result);
+  void answer_request(Result<UserMessage> result);
   [[nodiscard]] Settle settlement() const;
   // helpers
   void send(Message message) { out_.controls.push_back(encode(message)); }
+  void send_failure(const Round& round, const UserMessage& why) { send(Failed{round, why.text()}); }
   void store(Pending pending);
-  void say(Level level, std::string text) { out_.notes.push_back({level, std::move(text)}); }
+  void say(Level level, UserMessage message) { out_.notes.push_back({level, std::move(message)}); }
   [[nodiscard]] bool leads() const { return run_ && *run_->members.begin() == options_.self; }
   [[nodiscard]] bool is_complete() const;
   [[nodiscard]] std::string absent() const;

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <tuple>
 
+#include "common/message/codes/keys.hpp"
+
 namespace relevo::keys {
 
 namespace {
@@ -92,8 +94,7 @@ std::uint8_t next_id(const Union& all, std::size_t sides, std::size_t side) {
   std::erase_if(ring.entries, [&](const auto& e) { return e.id == key.id && e.state == KeyState::retire; });
   if (ring.entries.size() >= seal::max_keys) {
     const auto oldest = std::find_if(ring.entries.begin(), ring.entries.end(), [](const auto& e) { return e.state == KeyState::retire; });
-    if (oldest == ring.entries.end())
-      return fail(ErrorKind::exists, "{} keys are in use here already, and others have one more", seal::max_keys);
+    if (oldest == ring.entries.end()) return fail(ErrorKind::exists, msg::keys::keyring_full(seal::max_keys));
     ring.entries.erase(oldest);
   }
   ring.entries.push_back({key.id, KeyState::accept, key.created, key.fingerprint, std::move(secret)});

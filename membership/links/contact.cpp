@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/message/codes/totem.hpp"
 #include "membership/links/state.hpp"
 
 namespace relevo::links {
@@ -33,7 +34,7 @@ void Links::Impl::prove(Peer& peer, Path& path, const seal::Header& header, std:
   if (!peer.session || peer.session->incarnation != header.incarnation) {
     if (peer.session) {
       ++counters.peer_restarts;
-      out.notes.push_back(note(Level::notice, "node {} was restarted", peer.node));
+      out.notes.push_back({Level::notice, msg::totem::node_restarted(peer.node)});
     }
     for (auto& other : peer.paths) {
       if (other.up) path_down(peer, other, now, false);
@@ -77,13 +78,12 @@ void Links::Impl::good_round_trip(Peer& peer, Path& path, Instant now) {
   // A path on probation is better than none.
   if (probation == Duration{} || !peer.up) {
     if (peer.paths.size() > 1 || !peer.up)
-      out.notes.push_back(note(Level::info, "link {} to node {} is up", path.link, peer.node));
+      out.notes.push_back({Level::info, msg::totem::link_up(path.link, peer.node)});
     return open_path(peer, path);
   }
   ++counters.probations;
   path.usable_at = now + probation;
-  out.notes.push_back(note(Level::notice, "link {} to node {} is up; it has come and gone before, so it carries traffic after {} ms",
-                           path.link, peer.node, to_ms(probation)));
+  out.notes.push_back({Level::notice, msg::totem::link_up_after_flapping(path.link, peer.node, to_ms(probation))});
 }
 
 /// From now on the path carries traffic if it is chosen.
@@ -116,7 +116,7 @@ void Links::Impl::path_down(Peer& peer, Path& path, Instant now, bool damped) {
   routes_stale = true;
   ++path.meter.downs;
   ++counters.path_downs;
-  out.notes.push_back(note(Level::notice, "link {} to node {} is down", path.link, peer.node));
+  out.notes.push_back({Level::notice, msg::totem::link_down(path.link, peer.node)});
   if (!peer.up) return;
   for (const auto& other : peer.paths)
     if (other.usable) return;

@@ -1,6 +1,7 @@
 // Signs of life on every path, and the verdict of silence.
 #include <algorithm>
 
+#include "common/message/codes/totem.hpp"
 #include "membership/links/state.hpp"
 
 namespace relevo::links {
@@ -132,7 +133,7 @@ void Links::Impl::tick_path(Peer& peer, Path& path, Instant now) {
   }
   if (!path.shaky && shaky_at(path) <= now) set_shaky(path, true);
   if (path.usable_at && *path.usable_at <= now) {
-    out.notes.push_back(note(Level::info, "link {} to node {} carries traffic again", path.link, peer.node));
+    out.notes.push_back({Level::info, msg::totem::link_in_use_again(path.link, peer.node)});
     open_path(peer, path);
   }
   if (path.next_heartbeat <= now || (!path.pressing && doubt_at(path) <= now)) send_heartbeat(peer, path, now);

@@ -1,6 +1,7 @@
 // Which key seals for whom, the change of keys while running, and what is said of frames under keys that open nothing.
 #include <algorithm>
 
+#include "common/message/codes/totem.hpp"
 #include "membership/links/state.hpp"
 
 namespace relevo::links {
@@ -57,15 +58,12 @@ std::optional<Opened> Links::Impl::open(Peer& peer, const seal::Header& header, 
 void Links::Impl::on_unusable_key(Peer& peer, const Address& from, const seal::Header& header, Instant now) {
   if (keys().use(header.key_id) == seal::KeyUse::retired) {
     if (limit.allow(Topic::retired_key, from, now))
-      out.notes.push_back(note(Level::error, "node {} ({}) still uses key {}, which is retired: copy the key file of another node to it",
-                               peer.node, ip_text(from), header.key_id));
+      out.notes.push_back({Level::error, msg::totem::retired_key_in_use(peer.node, ip_text(from), header.key_id)});
     return drop(seal::Drop::retired_key);
   }
   if (!peer.strange_key_since || peer.up) peer.strange_key_since = now;
   if (now - *peer.strange_key_since >= strange_after && limit.allow(Topic::key, from, now))
-    out.notes.push_back(note(Level::error, "packets from {} cannot be authenticated: different authkey or cluster_name? They bear key {}, "
-                             "this node has {}: when the others have changed their key, copy the key file of one of them here",
-                             ip_text(from), header.key_id, keys().active().id()));
+    out.notes.push_back({Level::error, msg::totem::unknown_key(ip_text(from), header.key_id, keys().active().id())});
   drop(seal::Drop::bad_key_id);
 }
 

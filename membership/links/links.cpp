@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "common/message/codes/totem.hpp"
 #include "membership/links/state.hpp"
 
 namespace relevo::links {
@@ -39,8 +40,7 @@ void Links::Impl::notice_stall(Instant now) {
     }
   }
   if (late > options.link_timeout && limit.allow(Topic::stall, now))
-    out.notes.push_back(note(Level::warning, "this process was not scheduled for {} ms: is the machine overloaded or was it paused?",
-                             to_ms(late)));
+    out.notes.push_back({Level::warning, msg::totem::process_stalled(to_ms(late))});
 }
 
 std::optional<Instant> Links::Impl::next_deadline() const {

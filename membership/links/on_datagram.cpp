@@ -1,4 +1,5 @@
 // A packet comes in: cheap checks, then the seal, then the window, and only then anything changes.
+#include "common/message/codes/totem.hpp"
 #include "membership/links/state.hpp"
 
 namespace relevo::links {
@@ -20,8 +21,7 @@ void Links::Impl::on_bad_tag(Path& path, std::size_t size, Instant now) {
   ++path.meter.errors;
   path.refusals.spend(refusal_base + static_cast<std::int64_t>(size));
   if (limit.allow(Topic::key, path.remote, now))
-    out.notes.push_back(note(Level::warning, "packets from {} cannot be authenticated: different authkey or cluster_name?",
-                             ip_text(path.remote)));
+    out.notes.push_back({Level::warning, msg::totem::authentication_failed(ip_text(path.remote))});
   drop(seal::Drop::bad_tag);
 }
 
@@ -35,15 +35,14 @@ void Links::Impl::on_datagram(LinkId link, const Address& from, BytesView bytes,
   const bool right_link = header.link == link || (header.link == any_link && seal::is_ring_traffic(header.kind));
   if (peer == peers.end() || path == nullptr || !right_link) {
     if (limit.allow(Topic::sender, from, now))
-      out.notes.push_back(note(Level::warning, "packets from {} come in the name of node {} on link {}, which the node list does not have",
-                               ip_text(from), header.sender, header.link));
+      out.notes.push_back({Level::warning, msg::totem::unknown_sender(ip_text(from), header.sender, header.link)});
     return drop(seal::Drop::unknown_sender);
   }
   if (without_scope(path->remote) != without_scope(from)) {
     ++counters.unknown_addresses;
     if (limit.allow(Topic::source, from, now))
-      out.notes.push_back(note(Level::warning, "packets in the name of node {} come from {}, the node list says {}", header.sender,
-                               to_string(from), to_string(path->remote)));
+      out.notes.push_back(
+          {Level::warning, msg::totem::wrong_source_address(header.sender, to_string(from), to_string(path->remote))});
     return drop(seal::Drop::bad_source);
   }
   if (keys().use(header.key_id) != seal::KeyUse::usable) return on_unusable_key(peer->second, from, header, now);
@@ -97,7 +96,7 @@ void Links::Impl::on_answer(Peer& peer, Path& path, const seal::Header& header, 
   ++counters.frames_received;
   path.meter.received.add(frame.size());
   if (sealer.go_on_after(answer->counted))
-    out.notes.push_back(note(Level::warning, "node {} has seen packets that this node will only send: was this machine put back to a snapshot?", peer.node));
+    out.notes.push_back({Level::warning, msg::totem::sequence_rolled_back(peer.node)});
   path.peer_probation = std::min<Duration>(std::chrono::milliseconds(answer->probation_ms), Damping::longest);
   prove(peer, path, header, std::move(answer->keys), opened->key, now);
 }

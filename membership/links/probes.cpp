@@ -1,4 +1,5 @@
 // Path MTU: questions padded to the size that is asked about, short answers, and what follows from a change.
+#include "common/message/codes/totem.hpp"
 #include "membership/links/state.hpp"
 
 namespace relevo::links {
@@ -37,8 +38,7 @@ void Links::Impl::note_mtu(const Peer& peer, Path& path, std::size_t before) {
   routes_stale = true;
   ++counters.mtu_changes;
   if (size < before && limit.allow(Topic::mtu, path.remote, last_step))
-    out.notes.push_back(note(Level::warning, "link {} to node {}: packets of {} bytes are lost while small ones pass, so at most {} are sent: "
-                             "is the MTU right all along the way?", path.link, peer.node, before, size));
+    out.notes.push_back({Level::warning, msg::totem::mtu_reduced(path.link, peer.node, before, size)});
 }
 
 }  // namespace relevo::links

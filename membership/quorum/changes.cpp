@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/message/codes/quorum.hpp"
 #include "membership/quorum/quorum.hpp"
 
 namespace relevo::quorum {
@@ -134,9 +135,9 @@ void Quorum::on_leaving(NodeId node) {
 
 Status Quorum::set_expected_votes(std::uint32_t votes, bool certain) {
   if (votes == 0 || votes < view_.total_votes)
-    return fail(ErrorKind::invalid, "expected votes cannot be {}: {} votes are present", votes, view_.total_votes);
+    return fail(ErrorKind::invalid, msg::quorum::expected_votes_below_present(votes, view_.total_votes));
   if (view_.quorate && options_.configured && !bases_.is_two_node() && view_.total_votes < votes / 2 + 1)
-    return fail(ErrorKind::invalid, "with {} expected votes the {} that are present would lose quorum", votes, view_.total_votes);
+    return fail(ErrorKind::invalid, msg::quorum::expected_votes_lose_quorum(votes, view_.total_votes));
   auto next = bases_.latest();
   next.epoch = next_epoch();
   next.expected = votes;
@@ -168,16 +169,13 @@ Status Quorum::check_reconfigure(const Options& fresh) const {
   const bool same = future.votes == options_.votes && same_content(configured_basis(future), configured_basis(options_)) &&
                     future.configured == options_.configured;
   if (same || !options_.configured) return {};
-  if (!view_.quorate)
-    return fail(ErrorKind::no_quorum, "votes, nodes and quorum options are changed only by a quorate cluster: {}", view_.reason);
+  if (!view_.quorate) return fail(ErrorKind::no_quorum, msg::quorum::change_needs_quorum(view_.typed_reason));
   if (auto ok = check_device(future); !ok) return ok;
   auto probe = *this;
   probe.reconfigure(fresh, true);
   if (!probe.view_.quorate)
-    return fail(ErrorKind::no_quorum,
-                "with the new configuration {} of {} votes are present and {} needed, so the cluster would lose quorum: add fewer "
-                "nodes or votes at a time, or start the new nodes' hosts first and remove what is gone",
-                probe.view_.total_votes, probe.view_.expected_votes, probe.view_.quorum);
+    return fail(ErrorKind::no_quorum, msg::quorum::change_loses_quorum(probe.view_.total_votes,
+                                                                       probe.view_.expected_votes, probe.view_.quorum));
   return {};
 }
 
@@ -187,9 +185,7 @@ Status Quorum::check_device(const Options& future) const {
   auto alone = present();
   alone.device = 0;
   if (satisfied(alone)) return {};
-  return fail(ErrorKind::no_quorum,
-              "the arbiter cannot be changed or removed now: without its vote the nodes here have no quorum, and it could give "
-              "that to the others; start more nodes first");
+  return fail(ErrorKind::no_quorum, msg::quorum::arbiter_change_loses_quorum());
 }
 
 /// The basis by the options of now, after one by older options, whose nodes and votes all counted or not.

@@ -5,6 +5,7 @@
 #include <limits>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/quorum.hpp"
 
 namespace relevo::quorum {
 namespace {
@@ -13,40 +14,30 @@ constexpr std::uint32_t most = std::numeric_limits<std::uint32_t>::max();
 
 Status check_two_node(const Options& o) {
   if (!o.two_node) return {};
-  if (o.votes.size() > 2)
-    return fail(ErrorKind::invalid, "quorum.two_node is for two nodes, the node list has {}", o.votes.size());
-  if (o.device)
-    return fail(ErrorKind::invalid, "quorum.two_node and quorum.device exclude each other: the arbiter decides, remove two_node");
-  if (o.auto_tie_breaker)
-    return fail(ErrorKind::invalid,
-                "quorum.two_node and quorum.auto_tie_breaker exclude each other: with two_node both halves stay quorate");
+  if (o.votes.size() > 2) return fail(ErrorKind::invalid, msg::quorum::two_node_too_many_nodes(o.votes.size()));
+  if (o.device) return fail(ErrorKind::invalid, msg::quorum::two_node_with_device());
+  if (o.auto_tie_breaker) return fail(ErrorKind::invalid, msg::quorum::two_node_with_tie_breaker());
   for (const auto& [node, votes] : o.votes)
-    if (votes != 1) return fail(ErrorKind::invalid, "quorum.two_node needs one vote for each node, node {} has {}", node, votes);
+    if (votes != 1) return fail(ErrorKind::invalid, msg::quorum::two_node_votes(node, votes));
   return {};
 }
 
 Status check_last_man_standing(const Options& o) {
   if (!o.last_man_standing) return {};
-  if (o.device)
-    return fail(ErrorKind::invalid, "quorum.last_man_standing and quorum.device exclude each other: use the arbiter's algorithm lms");
+  if (o.device) return fail(ErrorKind::invalid, msg::quorum::last_man_standing_with_device());
   for (const auto& [node, votes] : o.votes)
-    if (votes != 1)
-      return fail(ErrorKind::invalid, "quorum.last_man_standing needs one vote for each node, node {} has {}", node, votes);
+    if (votes != 1) return fail(ErrorKind::invalid, msg::quorum::last_man_standing_votes(node, votes));
   if (o.auto_tie_breaker && o.votes.size() % 2 != 0)
-    return fail(ErrorKind::invalid,
-                "quorum.last_man_standing with quorum.auto_tie_breaker needs an even number of nodes, the node list has {}",
-                o.votes.size());
+    return fail(ErrorKind::invalid, msg::quorum::last_man_standing_odd_nodes(o.votes.size()));
   return {};
 }
 
 Status check_tie_breaker(const Options& o) {
   if (!o.auto_tie_breaker) return {};
-  if (o.device)
-    return fail(ErrorKind::invalid, "quorum.auto_tie_breaker and quorum.device exclude each other: remove one of them");
+  if (o.device) return fail(ErrorKind::invalid, msg::quorum::tie_breaker_with_device());
   if (o.auto_tie_breaker_node.kind != TieBreaker::Kind::listed) return {};
   for (const auto node : o.auto_tie_breaker_node.nodes)
-    if (o.votes.count(node) == 0)
-      return fail(ErrorKind::invalid, "quorum.auto_tie_breaker_node: node {} is not in the node list", node);
+    if (o.votes.count(node) == 0) return fail(ErrorKind::invalid, msg::quorum::tie_breaker_node_unknown(node));
   return {};
 }
 
@@ -63,8 +54,7 @@ Result<TieBreaker> parse_tie_breaker(std::string_view text) {
   out.kind = TieBreaker::Kind::listed;
   for (const auto& part : parts) {
     const auto id = parse_uint(part);
-    if (!id || *id == 0 || *id > most)
-      return fail(ErrorKind::invalid, "quorum.auto_tie_breaker_node: 'lowest', 'highest' or node ids, not '{}'", text);
+    if (!id || *id == 0 || *id > most) return fail(ErrorKind::invalid, msg::quorum::tie_breaker_node_invalid(text));
     out.nodes.push_back(NodeId{static_cast<std::uint32_t>(*id)});
   }
   return out;
@@ -72,20 +62,16 @@ Result<TieBreaker> parse_tie_breaker(std::string_view text) {
 
 Status check(const Options& o) {
   if (!o.configured) {
-    if (o.device) return fail(ErrorKind::invalid, "quorum.device needs quorum.provider: corosync_votequorum");
+    if (o.device) return fail(ErrorKind::invalid, msg::quorum::device_without_provider());
     return {};
   }
   if (auto ok = check_two_node(o); !ok) return ok;
   if (auto ok = check_last_man_standing(o); !ok) return ok;
   if (auto ok = check_tie_breaker(o); !ok) return ok;
-  if (o.allow_downscale && o.device)
-    return fail(ErrorKind::invalid, "quorum.allow_downscale and quorum.device exclude each other: remove one of them");
-  if (o.expected_votes == 0 && sum(o.votes) == 0)
-    return fail(ErrorKind::invalid, "quorum: no node has a vote: set quorum.expected_votes or the nodes' quorum_votes");
-  if (configured_votes(o) == most)
-    return fail(ErrorKind::invalid, "quorum: the nodes' quorum_votes and the device's votes add up to more than 4294967294");
-  if (o.device && o.device_votes == 0)
-    return fail(ErrorKind::invalid, "quorum.device.votes: the arbiter needs a vote, 1 or more");
+  if (o.allow_downscale && o.device) return fail(ErrorKind::invalid, msg::quorum::downscale_with_device());
+  if (o.expected_votes == 0 && sum(o.votes) == 0) return fail(ErrorKind::invalid, msg::quorum::no_votes());
+  if (configured_votes(o) == most) return fail(ErrorKind::invalid, msg::quorum::too_many_votes());
+  if (o.device && o.device_votes == 0) return fail(ErrorKind::invalid, msg::quorum::device_without_votes());
   return {};
 }
 
@@ -107,14 +93,14 @@ Notes remarks(const Options& o) {
   Notes out;
   if (!o.configured) return out;
   if ((o.last_man_standing || o.allow_downscale) && !o.wait_for_all)
-    out.push_back(note(Level::notice, "quorum.{} turns quorum.wait_for_all on: a node that has just started cannot know whom the "
-                       "cluster goes on without", o.last_man_standing ? "last_man_standing" : "allow_downscale"));
+    out.push_back({Level::notice,
+                   msg::quorum::wait_for_all_implied(o.last_man_standing ? "last_man_standing" : "allow_downscale")});
   if (o.auto_tie_breaker && !effective(o).auto_tie_breaker)
-    out.push_back(note(Level::warning, "quorum.auto_tie_breaker is off: with {} votes, an odd number, it needs quorum.wait_for_all",
-                       configured_votes(o)));
+    out.push_back({Level::warning, msg::quorum::tie_breaker_disabled(configured_votes(o))});
   if (o.expected_votes != 0 && o.expected_votes < configured_votes(o) && !o.allow_downscale)
-    out.push_back(note(Level::warning, "quorum.expected_votes is {}, less than the {} votes of the node list{}, which count",
-                       o.expected_votes, configured_votes(o), o.device ? " and the device" : ""));
+    out.push_back({Level::warning,
+                   o.device ? msg::quorum::expected_votes_too_low_with_device(o.expected_votes, configured_votes(o))
+                            : msg::quorum::expected_votes_too_low(o.expected_votes, configured_votes(o))});
   return out;
 }
 

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "common/message/codes/quorum.hpp"
+
 namespace relevo::quorum {
 
 Bytes encode(const Info& info) {
@@ -28,7 +30,7 @@ Quorum::Quorum(Options options, NodeId self) : options_(effective(std::move(opti
   bases_.settled = configured_basis(options_);
   waiting_ = options_.configured && options_.wait_for_all;
   recompute();
-  view_.reason = "not quorate: no ring has been formed yet";
+  view_.set_reason(msg::quorum::not_quorate(msg::quorum::no_membership()));
 }
 
 Info Quorum::info() const {
@@ -53,8 +55,9 @@ bool Quorum::on_transitional(const Configuration& configuration) {
   left.device = 0;
   view_.device_pending = device_alive_ && vote_will_do;
   view_.in_doubt = device_kept_ && vote_will_do;
-  view_.reason = fmt::format("not quorate: the ring broke up, {} of {} expected votes are left, {} needed{}", sum(left.votes),
-                             bases_.expected(), view_.quorum, view_.in_doubt ? undecided : "");
+  const auto votes = msg::quorum::votes_after_split(sum(left.votes), bases_.expected(), view_.quorum);
+  const auto undecided = view_.in_doubt ? msg::quorum::arbiter_undecided() : UserMessage();
+  view_.set_reason(msg::quorum::not_quorate(join_messages({votes, undecided}, "; ")));
   return true;
 }
 
@@ -125,7 +128,7 @@ void Quorum::recompute() {
   const bool vote_will_do = options_.device && !view_.quorate && !waits && satisfied(with_vote);
   view_.device_pending = complete_ && device_alive_ && !device_refused_ && vote_will_do;
   view_.in_doubt = device_kept_ && (complete_ ? vote_will_do : view_.in_doubt);
-  view_.reason = reason();
+  view_.set_reason(reason());
 }
 
 bool Quorum::on_device(NodeId from, const RingId& ring, bool vote, std::uint64_t device_id) {

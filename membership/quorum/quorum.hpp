@@ -6,7 +6,6 @@
 #include <map>
 #include <optional>
 #include <set>
-#include <string>
 
 #include "common/base/bytes.hpp"
 #include "common/base/ids.hpp"
@@ -34,9 +33,6 @@ struct Info {
 /// What a ring counts by: the options of the newest configuration among its members; of several contents of that version
 /// as reload::settle() chooses: the best backing, then the many, then the smallest node. Nothing when nobody says any.
 [[nodiscard]] const Options* newest_options(const std::map<NodeId, Info>& members);
-
-/// The end of a reason while a node is in doubt.
-constexpr const char undecided[] = "; the arbiter has not decided yet ('relevo-arbiter status' on its host says why), and until then what runs goes on";
 
 /// One node's quorum. Withdraws at once, grants only when a ring is complete. What is said to come "in the total order"
 /// must reach every member at the same place of it; `certain` is true when it was a safe message delivered in a regular
@@ -108,8 +104,8 @@ class Quorum {
   [[nodiscard]] bool may_shrink() const;
   [[nodiscard]] std::optional<Basis> wanted() const;
   [[nodiscard]] Basis next_when_dynamic() const;
-  [[nodiscard]] std::string reason() const;
-  [[nodiscard]] std::string lack() const;
+  [[nodiscard]] UserMessage reason() const;
+  [[nodiscard]] UserMessage lack() const;
   void take(Basis basis, bool certain);
 
   Options options_;  ///< effective

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/reload.hpp"
 
 namespace relevo::reload {
 
@@ -13,50 +14,49 @@ Agreement::Agreement(NodeId self, InForce in_force, std::string text)
 
 Status Agreement::propose(std::uint64_t number, InForce target, std::string text, Instant now, Output& out) {
   if (under_way_ || asked_)
-    return fail(ErrorKind::try_again, "a change asked for at node {} is under way: try again when it has ended",
-                under_way_ ? under_way_->proposal.id.asker : self_);
-  if (transitional_) return fail(ErrorKind::try_again, "the membership is changing: try again when it is complete");
-  if (!obstacle_.empty()) return fail(ErrorKind::failed, "{}: ask at another node", obstacle_);
-  if (taking_over_) return fail(ErrorKind::try_again, "this node is taking over the configuration of the others: try again");
-  if (!clash_.empty()) return fail(ErrorKind::not_connected, "this node is not in the cluster: {}", clash_);
+    return fail(ErrorKind::try_again, msg::reload::change_running(under_way_ ? under_way_->proposal.id.asker : self_));
+  if (transitional_) return fail(ErrorKind::try_again, msg::reload::membership_changing());
+  if (!obstacle_.empty()) return fail(ErrorKind::failed, msg::reload::use_other_node(obstacle_));
+  if (taking_over_) return fail(ErrorKind::try_again, msg::reload::adopting_try_again());
+  if (!clash_.empty()) return fail(ErrorKind::not_connected, msg::reload::not_in_cluster(clash_));
   if (target.version <= in_force_.version)
-    return fail(ErrorKind::invalid, "config_version {} is not above {}, which is in force", target.version, in_force_.version);
-  if (text.size() > max_text) return fail(ErrorKind::invalid, "the file is longer than {} bytes", max_text);
+    return fail(ErrorKind::invalid, msg::reload::version_too_low(target.version, in_force_.version));
+  if (text.size() > max_text) return fail(ErrorKind::invalid, msg::reload::file_too_long(max_text));
   asked_ = Id{self_, number};
   give_up_ = now + check_timeout;
   out.sends.emplace_back(Prepare{*asked_, in_force_, target, std::move(text)});
   return {};
 }
 
-Output Agreement::checked(const Id& id, const std::string& words) {
+Output Agreement::checked(const Id& id, const UserMessage& words) {
   Output out;
   if (under_way_ && under_way_->proposal.id == id && under_way_->waiting_for.contains(self_))
-    out.sends.emplace_back(Vote{id, words.empty(), words.substr(0, max_words)});
+    out.sends.emplace_back(Vote{id, words.empty(), words.text().substr(0, max_words)});
   return out;
 }
 
-Output Agreement::taken_over(const InForce& target, const std::string& words, std::optional<Instant> again) {
+Output Agreement::taken_over(const InForce& target, const UserMessage& words, std::optional<Instant> again) {
   Output out;
   if (!taking_over_ || taking_over_->target != target) return out;
   if (!words.empty() && again && !newer_) {
     look_again_ = again;
-    auto obstacle = fmt::format("this node cannot run by configuration {} of the ring yet: {}", to_string(target), words);
-    if (obstacle != obstacle_) out.notes.push_back(note(Level::error, "{}", obstacle));
+    auto obstacle = msg::reload::cannot_adopt_yet(describe(target), words);
+    if (obstacle != obstacle_) out.notes.push_back({Level::error, obstacle});
     obstacle_ = std::move(obstacle);
     return out;
   }
-  obstacle_.clear();
+  obstacle_ = {};
   const auto taken = *std::exchange(taking_over_, std::nullopt);
   const auto newer = std::exchange(newer_, std::nullopt);
   if (words.empty()) {
     in_force_ = target;
     text_ = taken.text;
-    last_ = fmt::format("taken over from the ring: {}", to_string(target));
+    last_ = msg::reload::adopted(describe(target));
   }
   // What could not be taken over does not matter any more where the ring has gone on.
   if (newer) take_over(*newer, out);
   if (words.empty() || newer) return out;
-  clash_ = fmt::format("the cluster runs by configuration {}, and this node cannot: {}", to_string(target), words);
+  clash_ = msg::reload::cannot_adopt(describe(target), words);
   out.events.emplace_back(Clash{clash_});
   return out;
 }
@@ -71,7 +71,7 @@ Output Agreement::on_regular(const std::vector<NodeId>& members) {
   transitional_ = false;
   members_ = {members.begin(), members.end()};
   // Who was in the old ring with us may have seen all votes, or may not: settle() finds out when we meet.
-  const std::string words = "the membership changed meanwhile";
+  const UserMessage words = msg::reload::membership_changed();
   if (under_way_) end(under_way_->proposal.id, words, out);
   if (asked_) {
     const auto id = *asked_;
@@ -88,19 +88,14 @@ Output Agreement::on_synced(const std::map<NodeId, Standpoint>& members) {
   if (in_force_ == ring.in_force) {
     if (ring.stale && ring.teller == self_) out.sends.emplace_back(Adopt{in_force_, text_});
     if (ring.clash)
-      out.notes.push_back(note(Level::error, "node {} has the same config_version {} and another content: it has to leave", *ring.clash,
-                               in_force_.version));
+      out.notes.push_back({Level::error, msg::reload::peer_content_differs(*ring.clash, in_force_.version)});
     return out;
   }
   if (in_force_.version < ring.in_force.version) {
-    out.notes.push_back(note(Level::notice, "the configuration of this node is {}, the ring runs by {}: it will be taken over",
-                             to_string(in_force_), to_string(ring.in_force)));
+    out.notes.push_back({Level::notice, msg::reload::will_adopt(describe(in_force_), describe(ring.in_force))});
     return out;
   }
-  clash_ = fmt::format(
-      "the configuration has config_version {} here and on node {}, but another content: make the files equal, or raise the "
-      "config_version of the right one",
-      in_force_.version, ring.teller);
+  clash_ = msg::reload::content_differs(in_force_.version, ring.teller);
   out.events.emplace_back(Clash{clash_});
   return out;
 }
@@ -114,30 +109,30 @@ Output Agreement::on_delivered(NodeId from, const Message& message) {
 void Agreement::on(NodeId from, const Prepare& m, Output& out) {
   if (m.id.asker != from) return;
   // In a transitional configuration nobody knows who else has seen it.
-  if (transitional_) return end(m.id, "the membership changed meanwhile", out);
-  if (under_way_) return end(m.id, fmt::format("another change, asked for at node {}, is under way", under_way_->proposal.id.asker), out);
+  if (transitional_) return end(m.id, msg::reload::membership_changed(), out);
+  if (under_way_) return end(m.id, msg::reload::other_change_running(under_way_->proposal.id.asker), out);
   under_way_ = UnderWay{m, members_};
   if (const auto words = why_not(m); !words.empty()) {
-    out.sends.emplace_back(Vote{m.id, false, words});
+    out.sends.emplace_back(Vote{m.id, false, words.text()});
   } else {
     out.events.emplace_back(Check{m.id, m.target, m.text});
   }
 }
 
-std::string Agreement::why_not(const Prepare& proposal) const {
+UserMessage Agreement::why_not(const Prepare& proposal) const {
   // What was given up before it was delivered must not come true: the asker's own vote is enough for that.
-  if (withdrawn_.contains(proposal.id)) return "the asker gave up";
-  if (taking_over_ && !look_again_) return "it is taking over the configuration of the ring";
+  if (withdrawn_.contains(proposal.id)) return msg::reload::withdrawn();
+  if (taking_over_ && !look_again_) return msg::reload::node_adopting();
   // Whoever cannot run by the last one may be able to run by this one: it may be the remedy.
   const auto& base = look_again_ ? taking_over_->target : in_force_;
-  if (proposal.base != base) return fmt::format("it runs by {}, the asker by {}", to_string(base), to_string(proposal.base));
-  if (proposal.target.version <= base.version) return fmt::format("config_version {} is not new", proposal.target.version);
+  if (proposal.base != base) return msg::reload::base_differs(describe(base), describe(proposal.base));
+  if (proposal.target.version <= base.version) return msg::reload::version_not_new(proposal.target.version);
   return {};
 }
 
 void Agreement::on(NodeId from, const Vote& m, Output& out) {
   if (!under_way_ || under_way_->proposal.id != m.id) return;
-  if (!m.yes) return end(m.id, fmt::format("node {} refused: {}", from, m.words), out);
+  if (!m.yes) return end(m.id, msg::reload::node_refused(from, m.words), out);
   under_way_->waiting_for.erase(from);
   if (under_way_->waiting_for.empty()) commit(out);
 }
@@ -146,8 +141,9 @@ void Agreement::on(NodeId from, const Abort& m, Output& out) {
   if (m.id.asker != from || !under_way_ || under_way_->proposal.id != m.id) return;
   std::vector<std::string> silent;
   for (const auto node : under_way_->waiting_for) silent.push_back(fmt::format("{}", node));
-  end(m.id, fmt::format("no answer within {} s from node {}", std::chrono::duration_cast<std::chrono::seconds>(check_timeout).count(),
-                        join(silent, ", ")),
+  end(m.id,
+      msg::reload::vote_timeout(std::chrono::duration_cast<std::chrono::seconds>(check_timeout).count(),
+                                join(silent, ", ")),
       out);
 }
 
@@ -175,15 +171,15 @@ void Agreement::commit(Output& out) {
   }
   taking_over_.reset();
   look_again_.reset();
-  obstacle_.clear();
+  obstacle_ = {};
   in_force_ = proposal.target;
   text_ = proposal.text;
-  last_ = fmt::format("{} in force, asked for at node {}", to_string(in_force_), proposal.id.asker);
-  out.notes.push_back(note(Level::notice, "configuration {}", last_));
+  last_ = msg::reload::committed(describe(in_force_), proposal.id.asker);
+  out.notes.push_back({Level::notice, msg::reload::log_committed(last_)});
   out.events.emplace_back(Commit{proposal.id, in_force_, std::move(proposal.text)});
 }
 
-void Agreement::end(const Id& id, std::string words, Output& out) {
+void Agreement::end(const Id& id, UserMessage words, Output& out) {
   if (under_way_ && under_way_->proposal.id == id) under_way_.reset();
   const bool mine = asked_ == id;
   if (mine) {
@@ -191,8 +187,8 @@ void Agreement::end(const Id& id, std::string words, Output& out) {
     give_up_.reset();
   }
   if (!mine) withdrawn_.erase(id);  // it has been delivered by now
-  last_ = fmt::format("nothing was changed (asked for at node {}): {}", id.asker, words);
-  out.notes.push_back(note(Level::warning, "configuration: {}", last_));
+  last_ = msg::reload::aborted_for_node(id.asker, words);
+  out.notes.push_back({Level::warning, msg::reload::log_aborted(last_)});
   out.events.emplace_back(Aborted{id, std::move(words)});
 }
 

@@ -36,7 +36,7 @@ struct Commit {
 /// Nothing was changed anywhere that this node knows of, and why. What was prepared for `id` is not needed any more.
 struct Aborted {
   Id id;
-  std::string words;
+  UserMessage words;
   bool operator==(const Aborted&) const = default;
 };
 /// The ring runs by a newer one than this node. Check it and run by it; answer with Agreement::taken_over.
@@ -48,7 +48,7 @@ struct TakeOver {
 };
 /// This node cannot stay in a ring with the others.
 struct Clash {
-  std::string words;
+  UserMessage words;
   bool operator==(const Clash&) const = default;
 };
 using Event = std::variant<Check, Commit, Aborted, TakeOver, Clash>;
@@ -64,9 +64,9 @@ struct View {
   InForce in_force;
   std::optional<Id> under_way;
   std::set<NodeId> waiting_for;  ///< members whose vote is still out
-  std::string last;              ///< how the last change ended, in words; empty = there was none
-  std::string clash;             ///< why this node had to leave; empty = it had not
-  std::string obstacle;          ///< why it cannot run by the ring's configuration yet; empty = it does
+  UserMessage last;              ///< how the last change ended, in words; empty = there was none
+  UserMessage clash;             ///< why this node had to leave; empty = it had not
+  UserMessage obstacle;          ///< why it cannot run by the ring's configuration yet; empty = it does
 };
 
 /// Inputs are deliveries and configurations in the order of the ring, and the shell's answers in between.
@@ -79,9 +79,10 @@ class Agreement {
   /// too long to travel, there is no ring.
   [[nodiscard]] Status propose(std::uint64_t number, InForce target, std::string text, Instant now, Output& out);
   /// The answer to Check; empty `words` mean yes. Answers to what is over are ignored.
-  [[nodiscard]] Output checked(const Id& id, const std::string& words);
+  [[nodiscard]] Output checked(const Id& id, const UserMessage& words);
   /// The answer to TakeOver; empty `words` mean done. With `again` what they say may pass: this node is asked anew then, and stays.
-  [[nodiscard]] Output taken_over(const InForce& target, const std::string& words, std::optional<Instant> again = std::nullopt);
+  [[nodiscard]] Output taken_over(const InForce& target, const UserMessage& words,
+                                  std::optional<Instant> again = std::nullopt);
 
   [[nodiscard]] Output on_transitional();
   [[nodiscard]] Output on_regular(const std::vector<NodeId>& members);
@@ -108,9 +109,9 @@ class Agreement {
   void on(NodeId from, const Abort& m, Output& out);
   void on(NodeId from, const Adopt& m, Output& out);
   void take_over(TakeOver newer, Output& out);
-  void end(const Id& id, std::string words, Output& out);
+  void end(const Id& id, UserMessage words, Output& out);
   void commit(Output& out);
-  [[nodiscard]] std::string why_not(const Prepare& proposal) const;
+  [[nodiscard]] UserMessage why_not(const Prepare& proposal) const;
   [[nodiscard]] std::optional<Instant> look_again_at() const;
 
   NodeId self_;
@@ -125,7 +126,7 @@ class Agreement {
   std::optional<TakeOver> taking_over_;  ///< what the shell looks at now
   std::optional<TakeOver> newer_;        ///< came meanwhile, and comes next
   std::optional<Instant> look_again_;    ///< at `taking_over_`: nobody looks at it now
-  std::string last_, clash_, obstacle_;
+  UserMessage last_, clash_, obstacle_;
 };
 
 }  // namespace relevo::reload

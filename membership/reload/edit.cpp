@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/membership.hpp"
 
 namespace relevo::reload {
 namespace {
@@ -70,7 +71,7 @@ Result<std::string> with_votes(std::string_view text, NodeId node, std::uint32_t
     else insert_after(lines, *found.id, std::move(line));
     return join(lines, "\n");
   }
-  return fail(ErrorKind::not_found, "node {} is not in the node list", node);
+  return fail(ErrorKind::not_found, msg::membership::node_not_listed(node));
 }
 
 }  // namespace relevo::reload

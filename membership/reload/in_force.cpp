@@ -7,6 +7,7 @@
 
 #include "common/base/text.hpp"
 #include "common/config/options.hpp"
+#include "common/message/codes/reload.hpp"
 
 namespace relevo::reload {
 namespace {
@@ -45,9 +46,9 @@ const config::NodeConfig* find(const config::ClusterConfig& config, NodeId id) {
   return found == config.nodes.end() ? nullptr : &*found;
 }
 
-std::string value_of(const config::ClusterConfig& config, const std::string& key) {
+UserMessage value_of(const config::ClusterConfig& config, const std::string& key) {
   const auto found = config.raw.find(key);
-  return found == config.raw.end() ? std::string("the default") : found->second;
+  return found == config.raw.end() ? msg::reload::default_value() : verbatim(found->second);
 }
 
 Status compare_keys(const config::ClusterConfig& now, const config::ClusterConfig& next, Difference& out) {
@@ -60,10 +61,9 @@ Status compare_keys(const config::ClusterConfig& now, const config::ClusterConfi
     if (was == is) continue;
     const auto* row = config::find_raw_option(key);
     const auto change = row == nullptr ? config::Change::running : row->change;
-    if (change == config::Change::never)
-      return fail(ErrorKind::unsupported, "{} cannot change while the cluster runs ({} -> {}): stop all nodes, then change it", key, was, is);
+    if (change == config::Change::never) return fail(ErrorKind::unsupported, msg::reload::option_fixed(key, was, is));
     if (change == config::Change::restart) out.restart.push_back(key);
-    out.changed.push_back(fmt::format("{}: {} -> {}", key, was, is));
+    out.changed.push_back(msg::reload::option_changed(key, was, is));
   }
   return {};
 }
@@ -76,21 +76,21 @@ Status compare_nodes(const config::ClusterConfig& now, const config::ClusterConf
     if (was == nullptr) {
       for (const auto& other : now.nodes)
         if (other.name == node.name && (fixed(other.id) || fixed(node.id)))
-          return fail(ErrorKind::unsupported, "node '{}' has the id {} and would get {}: an id cannot change while the cluster runs",
-                      node.name, other.id, node.id);
-      out.changed.push_back(fmt::format("node {} ({}) is new", node.id, node.name));
+          return fail(ErrorKind::unsupported, msg::reload::node_id_fixed(node.name, other.id, node.id));
+      out.changed.push_back(msg::reload::node_added(node.id, node.name));
     } else if (was->name != node.name && was->name != was->addresses.front() && fixed(node.id)) {
-      return fail(ErrorKind::unsupported, "node {} is called '{}' and would be '{}': remove it, then add it under another id", node.id,
-                  was->name, node.name);
+      return fail(ErrorKind::unsupported, msg::reload::node_name_fixed(node.id, was->name, node.name));
     } else if (was->addresses != node.addresses) {
-      out.changed.push_back(fmt::format("node {} ({}): addresses {} -> {}", node.id, node.name, join(was->addresses, ", "), join(node.addresses, ", ")));
+      out.changed.push_back(msg::reload::node_addresses_changed(node.id, node.name, join(was->addresses, ", "),
+                                                                join(node.addresses, ", ")));
     }
-    if (was != nullptr && was->name != node.name) out.changed.push_back(fmt::format("node {}: name {} -> {}", node.id, was->name, node.name));
+    if (was != nullptr && was->name != node.name)
+      out.changed.push_back(msg::reload::node_renamed(node.id, was->name, node.name));
     if (was != nullptr && was->votes != node.votes)
-      out.changed.push_back(fmt::format("node {} ({}): votes {} -> {}", node.id, node.name, was->votes, node.votes));
+      out.changed.push_back(msg::reload::node_votes_changed(node.id, node.name, was->votes, node.votes));
   }
   for (const auto& node : now.nodes)
-    if (find(next, node.id) == nullptr) out.changed.push_back(fmt::format("node {} ({}) is removed", node.id, node.name));
+    if (find(next, node.id) == nullptr) out.changed.push_back(msg::reload::node_removed(node.id, node.name));
   return {};
 }
 
@@ -107,7 +107,9 @@ InForce in_force_of(const config::ClusterConfig& config) {
   return {config.totem.config_version, digest.value()};
 }
 
-std::string to_string(const InForce& in_force) { return fmt::format("version {} ({:08x})", in_force.version, in_force.digest >> 32); }
+UserMessage describe(const InForce& in_force) {
+  return msg::reload::version(in_force.version, fmt::format("{:08x}", in_force.digest >> 32));
+}
 
 Result<Difference> compare(const config::ClusterConfig& now, const config::ClusterConfig& next, NodeId self, Steps steps) {
   Difference out;

@@ -20,14 +20,14 @@ struct InForce {
 };
 [[nodiscard]] InForce in_force_of(const config::ClusterConfig& config);
 /// `version 4 (5d0c...)`, for people.
-[[nodiscard]] std::string to_string(const InForce& in_force);
+[[nodiscard]] UserMessage describe(const InForce& in_force);
 
 /// Longest file that travels: it must fit into one message.
 constexpr std::size_t max_text = 768U << 10;
 
 /// What a change asks of a running node.
 struct Difference {
-  std::vector<std::string> changed;  ///< `totem.token: 3000 -> 1000`, sorted by key; nodes as `node 4 (d) is new`
+  std::vector<UserMessage> changed;  ///< `totem.token: 3000 -> 1000`, sorted by key; nodes as `node 4 (d) is new`
   std::vector<std::string> restart;  ///< keys that count from the next start only
   bool removes_self = false;         ///< this node is in the node list no more
 };

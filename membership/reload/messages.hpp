@@ -29,7 +29,7 @@ struct Prepare {
 struct Vote {
   Id id;
   bool yes = false;
-  std::string words;  ///< why not
+  std::string words;  ///< why not, in English
   bool operator==(const Vote&) const = default;
 };
 /// The asker gives up: the time is over.

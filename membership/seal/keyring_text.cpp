@@ -6,6 +6,7 @@
 
 #include "common/base/assert.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/keys.hpp"
 #include "membership/seal/keyring.hpp"
 
 namespace relevo::seal {
@@ -14,7 +15,6 @@ namespace {
 
 constexpr std::string_view header_word = "relevo-keyring";
 constexpr std::string_view header_line = "relevo-keyring 1";
-constexpr std::string_view remedy = "copy the key file of another node here, or make a new one for all with `relevo keygen --force`";
 constexpr int base64_variant = sodium_base64_VARIANT_ORIGINAL;
 
 /// The bytes of a base64 word of at most `limit` bytes; empty when it is none.
@@ -34,9 +34,9 @@ void append_base64(std::string& out, BytesView bytes) {
 }
 
 /// For an error's text: the word, unless it is long enough to be a secret in the wrong place.
-std::string shown(std::string_view word) {
+UserMessage shown(std::string_view word) {
   constexpr std::size_t longest = 24;  // a secret has 44 letters
-  return word.size() <= longest ? fmt::format("'{}'", word) : fmt::format("a word of {} letters", word.size());
+  return word.size() <= longest ? verbatim(fmt::format("'{}'", word)) : msg::keys::hidden_word(word.size());
 }
 
 std::optional<KeyState> parse_state(std::string_view word) {
@@ -59,13 +59,13 @@ std::vector<std::string_view> parts_of(std::string_view line) {
 
 Result<KeyEntry> parse_key(std::string_view line) {
   const auto parts = parts_of(line);
-  if (parts.size() != 5 || parts[0] != "key") return fail(ErrorKind::invalid, "this is not `key ID STATE CREATED SECRET`");
+  if (parts.size() != 5 || parts[0] != "key") return fail(ErrorKind::invalid, msg::keys::line_malformed());
   const auto id = parse_uint(parts[1]);
-  if (!id || *id < 1 || *id > 255) return fail(ErrorKind::invalid, "{} is no key id: a number from 1 to 255", shown(parts[1]));
+  if (!id || *id < 1 || *id > 255) return fail(ErrorKind::invalid, msg::keys::invalid_id(shown(parts[1])));
   const auto state = parse_state(parts[2]);
-  if (!state) return fail(ErrorKind::invalid, "{} is no state: accept, active or retire", shown(parts[2]));
+  if (!state) return fail(ErrorKind::invalid, msg::keys::invalid_state(shown(parts[2])));
   const auto created = parse_time(parts[3]);
-  if (!created) return fail(ErrorKind::invalid, "{} is no time like 2026-11-21T17:00:00Z", shown(parts[3]));
+  if (!created) return fail(ErrorKind::invalid, msg::keys::invalid_time(shown(parts[3])));
   auto secret = from_base64(parts[4], condensed_key_size);
   Fingerprint fingerprint{};
   if (*state == KeyState::retire && secret.size() == fingerprint.size()) {
@@ -73,45 +73,43 @@ Result<KeyEntry> parse_key(std::string_view line) {
     return KeyEntry{static_cast<std::uint8_t>(*id), *state, *created, fingerprint, {}};
   }
   if (secret.size() != ring_key_size && secret.size() != condensed_key_size)
-    return fail(ErrorKind::invalid, "the secret of key {} is not {} bytes in base64", *id, ring_key_size);
+    return fail(ErrorKind::invalid, msg::keys::invalid_secret(*id, ring_key_size));
   if (std::all_of(secret.view().begin(), secret.view().end(), [&](std::uint8_t b) { return b == secret.data()[0]; }))
-    return fail(ErrorKind::invalid, "the secret of key {} is one byte repeated and protects nothing", *id);
+    return fail(ErrorKind::invalid, msg::keys::secret_insecure(*id));
   return make_entry(static_cast<std::uint8_t>(*id), *state, *created, std::move(secret));
 }
 
 /// What must hold between the entries, checked as each one comes.
 Status check_against(const Keyring& ring, const KeyEntry& entry) {
-  if (ring.entries.size() >= max_keys) return fail(ErrorKind::invalid, "more than {} keys", max_keys);
-  if (ring.find(entry.fingerprint) != nullptr) return fail(ErrorKind::invalid, "key {} is the same as an earlier one", entry.id);
+  if (ring.entries.size() >= max_keys) return fail(ErrorKind::invalid, msg::keys::too_many_entries(max_keys));
+  if (ring.find(entry.fingerprint) != nullptr) return fail(ErrorKind::invalid, msg::keys::duplicate_key(entry.id));
   if (entry.state == KeyState::active && ring.active() != nullptr)
-    return fail(ErrorKind::invalid, "keys {} and {} are both active, only one can be", ring.active()->id, entry.id);
+    return fail(ErrorKind::invalid, msg::keys::two_active_keys(ring.active()->id, entry.id));
   return {};
 }
 
 Result<Keyring> parse_ring(std::string_view text, std::string_view file) {
   Keyring ring;
-  const auto wrong = [&](std::size_t line, std::string_view what) {
-    return fail(ErrorKind::invalid, "{}: line {}: {}: {}", file, line, what, remedy);
+  const auto wrong = [&](std::size_t line, const UserMessage& what) {
+    return fail(ErrorKind::invalid, msg::keys::keyring_line_invalid(file, line, what));
   };
   std::size_t number = 0;
   while (!text.empty()) {
     const auto end = text.find('\n');
-    if (end == std::string_view::npos) return wrong(number + 1, "the file ends in the middle of a line");
+    if (end == std::string_view::npos) return wrong(number + 1, msg::keys::line_truncated());
     const auto line = text.substr(0, end);
     text.remove_prefix(end + 1);
     if (++number == 1) {
-      if (line != header_line)
-        return wrong(1, fmt::format("the first line is not `{}`: a newer release wrote the file, or it is damaged",
-                                    header_line));
+      if (line != header_line) return wrong(1, msg::keys::header_invalid(header_line));
       continue;
     }
     if (line.empty() || line[0] == '#') continue;
     auto entry = parse_key(line);
-    if (!entry) return wrong(number, entry.error().message);
-    if (auto good = check_against(ring, *entry); !good) return wrong(number, good.error().message);
+    if (!entry) return wrong(number, entry.error().reason);
+    if (auto good = check_against(ring, *entry); !good) return wrong(number, good.error().reason);
     ring.entries.push_back(std::move(*entry));
   }
-  if (ring.active() == nullptr) return fail(ErrorKind::invalid, "{}: no key of it is active: {}", file, remedy);
+  if (ring.active() == nullptr) return fail(ErrorKind::invalid, msg::keys::keyring_without_active_key(file));
   ring.sort();
   return ring;
 }
@@ -121,8 +119,7 @@ Result<Keyring> parse_ring(std::string_view text, std::string_view file) {
 Result<Keyring> read_key_file(BytesView content, std::string_view file) {
   if (as_text(content).starts_with(header_word)) {
     if (content.size() > max_key_file)
-      return fail(ErrorKind::invalid, "{}: the keyring is {} bytes long, at most {} are allowed: {}", file, content.size(),
-                  max_key_file, remedy);
+      return fail(ErrorKind::invalid, msg::keys::keyring_too_long(file, content.size(), max_key_file));
     return parse_ring(as_text(content), file);
   }
   auto raw = read_authkey(content, file);

@@ -1,8 +1,6 @@
 // What the stack and its shell say to each other about the arbiter; part of stack.hpp.
 #pragma once
 
-#include <string>
-
 #include "common/base/bytes.hpp"
 #include "membership/arbiter/client.hpp"
 
@@ -23,7 +21,7 @@ struct ArbiterFrame {
 };
 /// There is none (any more).
 struct ArbiterLost {
-  std::string why;
+  UserMessage why;
 };
 
 /// In order: connect, send on what is connected, end it.

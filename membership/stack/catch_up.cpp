@@ -2,6 +2,7 @@
 // cluster's ring, and only inside would it be told the new list. So it asks one whom it hears.
 #include <algorithm>
 
+#include "common/message/codes/reload.hpp"
 #include "membership/links/reassembly.hpp"
 #include "membership/stack/impl.hpp"
 
@@ -42,8 +43,7 @@ void Stack::Impl::tell_configuration(NodeId to, BytesView asked) {
   Writer body;
   body.u8(answer);
   body.raw(reload::encode(reload::Adopt{agreement.in_force(), agreement.text()}));
-  if (body.size() > links::max_body)
-    return out.notes.push_back(note(Level::warning, "node {} runs by an older configuration and cannot join; copy the file there: it is too long to be sent", to));
+  if (body.size() > links::max_body) return out.notes.push_back({Level::warning, msg::reload::too_long_to_send(to)});
   send_outside(to, body.view());
 }
 

@@ -1,4 +1,5 @@
 // The inputs of local clients.
+#include "common/message/codes/membership.hpp"
 #include "membership/stack/impl.hpp"
 
 namespace relevo::stack {
@@ -27,7 +28,8 @@ void Stack::Impl::on(const ClientMulticast& input, Instant) {
 Output turned_away(const Input& input) {
   Output out;
   const auto refuse = [&](ClientId client, const std::string& group, std::uint64_t tag) {
-    out.events.push_back(ClientEvent{false, {client}, Rejected{group, tag, {"this node is not in the cluster", ErrorKind::not_connected}}});
+    out.events.push_back(ClientEvent{
+        false, {client}, Rejected{group, tag, {msg::membership::not_in_cluster(), ErrorKind::not_connected}}});
   };
   if (const auto* m = std::get_if<ClientMulticast>(&input)) refuse(m->client, m->group, m->tag);
   if (const auto* j = std::get_if<ClientJoin>(&input)) refuse(j->client, j->group, 0);

@@ -116,7 +116,7 @@ struct Stack::Impl {
   void take(reload::Output result);
   void commit(const reload::Commit& committed);
   void apply(const SettingsPtr& settings, std::optional<reload::Id> id, bool certain);
-  [[nodiscard]] std::string why_not(const Settings& settings) const;
+  [[nodiscard]] UserMessage why_not(const Settings& settings) const;
   void drive_reload(Instant now);
   // catch_up.cpp
   void on_other_ring(NodeId from, const wire::MergeDetect& its, Instant now);

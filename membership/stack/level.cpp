@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/membership.hpp"
 #include "membership/stack/impl.hpp"
 #include "membership/stack/sync_note.hpp"
 
@@ -19,19 +20,13 @@ void Stack::Impl::compute_level(const groups::Synced& synced) {
     level = std::min(level, node_level);
     if (node_level < own_level) older.push_back(fmt::format("{}", node));
   }
-  if (!older.empty())
-    out.notes.push_back(note(Level::notice, "node {} runs an older release: until it is updated, all speak as it does",
-                             join(older, ", ")));
+  if (!older.empty()) out.notes.push_back({Level::notice, msg::membership::older_release(join(older, ", "))});
 }
 
 /// Makes this node leave the cluster. All members must apply every ordered message. A node that cannot decode one
 /// would have a different state from then on.
 void Stack::Impl::leave_as_too_old(NodeId newer) {
-  out.reload.emplace_back(MustLeave{
-      fmt::format(
-          "node {} runs a newer release, and sends what this one cannot read: update this node, then start it again",
-          newer),
-      {}});
+  out.reload.emplace_back(MustLeave{msg::membership::release_too_old(newer), {}});
 }
 
 }  // namespace relevo::stack

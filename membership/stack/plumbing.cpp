@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "common/message/codes/totem.hpp"
 #include "membership/stack/impl.hpp"
 #include "membership/wire/codec.hpp"
 
@@ -116,7 +117,7 @@ void Stack::Impl::submit_outgoing(Instant now) {
     const auto refused = output.refused;
     if (!refused || refused->kind != ErrorKind::try_again) groups.pop_outgoing();
     if (refused && refused->kind != ErrorKind::try_again)
-      out.notes.push_back(note(Level::error, "the ring refused a message: {}", refused->message));
+      out.notes.push_back({Level::error, msg::totem::message_refused(refused->reason)});
     take(std::move(output));
     if (refused) return;
   }

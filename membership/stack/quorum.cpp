@@ -1,4 +1,5 @@
 // Quorum in the stack: what rings, ordered messages and the operator mean for it, and what it has to say to the others.
+#include "common/message/codes/quorum.hpp"
 #include "membership/stack/impl.hpp"
 #include "membership/stack/sync_note.hpp"
 
@@ -24,7 +25,7 @@ void Stack::Impl::on_synced(const groups::Synced& synced) {
   quorum.on_synced(synced.ring, infos, !synced.breaking_up);
   // A ring that is over by now says nothing to anybody; the next one follows in this same breath.
   if (synced.breaking_up) return;
-  if (quorum.view().quorate != before) out.notes.push_back(note(Level::notice, "{}", quorum.view().reason));
+  if (quorum.view().quorate != before) out.notes.push_back({Level::notice, quorum.view().typed_reason});
   tell_all(quorum.view());
 }
 
@@ -41,7 +42,7 @@ void Stack::Impl::drive_quorum(Instant now) {
 }
 
 void Stack::Impl::tell_quorum(bool was_quorate) {
-  if (quorum.view().quorate != was_quorate) out.notes.push_back(note(Level::notice, "{}", quorum.view().reason));
+  if (quorum.view().quorate != was_quorate) out.notes.push_back({Level::notice, quorum.view().typed_reason});
   tell_all(quorum.view());
 }
 
@@ -59,13 +60,13 @@ bool Stack::Impl::on_quorum_control(NodeId from, BytesView payload) {
   if (!in.ok()) return true;
   if (kind == ControlKind::expected_votes) {
     if (const auto done = quorum.set_expected_votes(value, !breaking_up); !done) {
-      out.notes.push_back(note(Level::warning, "node {} asked for other expected votes: {}", from, done.error().message));
+      out.notes.push_back({Level::warning, msg::quorum::expected_votes_rejected(from, done.error().reason)});
       return true;
     }
   } else {
     quorum.cancel_wait_for_all();
   }
-  out.notes.push_back(note(Level::notice, "asked by node {}: {}", from, quorum.view().reason));
+  out.notes.push_back({Level::notice, msg::quorum::changed_on_request(from, quorum.view().typed_reason)});
   tell_all(quorum.view());
   return true;
 }
@@ -81,7 +82,7 @@ void Stack::Impl::on(const SetExpectedVotes& input, Instant) {
 
 void Stack::Impl::on(const CancelWaitForAll&, Instant) {
   if (!quorum.view().waiting_for_all) {
-    out.refused = Error{"this node is not waiting for all nodes", ErrorKind::invalid};
+    out.refused = Error{msg::quorum::not_waiting_for_all(), ErrorKind::invalid};
     return;
   }
   groups.control(control_payload(ControlKind::cancel_wait_for_all, 0), groups::Guarantee::safe);

@@ -1,4 +1,5 @@
 // The agreement on a change of the configuration, plugged into the order of the ring, and the change of the parts.
+#include "common/message/codes/reload.hpp"
 #include "membership/stack/impl.hpp"
 #include "membership/stack/level.hpp"
 #include "membership/stack/sync_note.hpp"
@@ -11,12 +12,12 @@ constexpr Duration look_again_after = 5s;
 
 void Stack::Impl::on(const Propose& input, Instant now) {
   if (!groups.is_synced() || breaking_up) {
-    out.refused = Error{"the membership is changing: try again when it is complete", ErrorKind::try_again};
+    out.refused = Error{msg::reload::membership_changing(), ErrorKind::try_again};
     return;
   }
   // Two halves that both change the configuration could never be brought together again.
   if (!quorum.view().quorate) {
-    out.refused = Error{"this part of the cluster has no quorum: the configuration cannot be changed here", ErrorKind::no_quorum};
+    out.refused = Error{msg::reload::no_quorum(), ErrorKind::no_quorum};
     return;
   }
   reload::Output result;
@@ -32,12 +33,12 @@ void Stack::Impl::on(const Propose& input, Instant now) {
 void Stack::Impl::on(const ProposalChecked& input, Instant) {
   // A late answer about an attempt that is over must not displace what this node has said yes to since.
   if (agreement.view().under_way != input.id) {
-    out.reload.emplace_back(reload::Aborted{input.id, "it had ended before this host had looked at it"});
+    out.reload.emplace_back(reload::Aborted{input.id, msg::reload::ended_before_check()});
     return;
   }
   auto words = input.words;
   if (words.empty() && input.settings) words = why_not(*input.settings);
-  if (words.empty() && !input.settings) words = "it could not be checked";
+  if (words.empty() && !input.settings) words = msg::reload::check_failed();
   if (words.empty()) prepared = std::pair(input.id, input.settings);
   take(agreement.checked(input.id, words));
 }
@@ -48,8 +49,8 @@ void Stack::Impl::on(const TakenOver& input, Instant now) {
     return;
   }
   auto words = input.words;
-  if (words.empty() && !input.settings) words = "it could not be checked";
-  if (words.empty() && input.settings->addresses.count(self) == 0) words = "it is not in the node list any more";
+  if (words.empty() && !input.settings) words = msg::reload::check_failed();
+  if (words.empty() && input.settings->addresses.count(self) == 0) words = msg::reload::node_not_listed();
   auto result = agreement.taken_over(input.target, words, input.may_pass ? std::optional(now + look_again_after) : std::nullopt);
   if (words.empty() && agreement.in_force() == input.target) apply(input.settings, std::nullopt, true);
   take(std::move(result));  // a still newer one is looked at from what is in force by now
@@ -60,10 +61,10 @@ void Stack::Impl::on(const HostsMoved& input, Instant now) {
 }
 
 /// What only the parts can say against a change; empty when nothing.
-std::string Stack::Impl::why_not(const Settings& settings) const {
+UserMessage Stack::Impl::why_not(const Settings& settings) const {
   if (settings.addresses.count(self) == 0) return {};  // it will leave
-  if (auto ok = check({self, settings.config, settings.addresses, {}, {}}); !ok) return ok.error().message;
-  if (auto ok = quorum.check_reconfigure(quorum_options(settings.config)); !ok) return ok.error().message;
+  if (auto ok = check({self, settings.config, settings.addresses, {}, {}}); !ok) return ok.error().reason;
+  if (auto ok = quorum.check_reconfigure(quorum_options(settings.config)); !ok) return ok.error().reason;
   return {};
 }
 
@@ -125,12 +126,12 @@ void Stack::Impl::take(reload::Output result) {
 void Stack::Impl::commit(const reload::Commit& committed) {
   // This node's own yes is among the votes, and it was given with the settings.
   if (!prepared || prepared->first != committed.id) {
-    out.reload.emplace_back(MustLeave{"the configuration changed, and this node has lost what it had prepared for it"});
+    out.reload.emplace_back(MustLeave{msg::reload::prepared_state_lost()});
     return;
   }
   const auto settings = std::exchange(prepared, std::nullopt)->second;
   if (settings->addresses.count(self) == 0) {
-    out.reload.emplace_back(MustLeave{fmt::format("this node was removed from the cluster by a reload at node {}", committed.id.asker), agreement.text()});
+    out.reload.emplace_back(MustLeave{msg::reload::this_node_removed(committed.id.asker), agreement.text()});
     return;
   }
   apply(settings, committed.id, !breaking_up);

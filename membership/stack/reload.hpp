@@ -32,13 +32,13 @@ struct Propose {
 /// it is always told, now or later: Applied, MustLeave, or reload::Aborted with its id.
 struct ProposalChecked {
   reload::Id id;
-  std::string words;
+  UserMessage words;
   SettingsPtr settings;
 };
 /// The answer to reload::TakeOver, of the same kind.
 struct TakenOver {
   reload::InForce target;
-  std::string words;
+  UserMessage words;
   SettingsPtr settings;
   bool may_pass = false;  ///< what `words` say, as that a name does not resolve: reload::TakeOver comes again
 };
@@ -58,7 +58,7 @@ struct Applied {
 };
 /// This node has to leave the cluster, and must not come back by itself.
 struct MustLeave {
-  std::string words;
+  UserMessage words;
   std::string text{};  ///< the file that is in force for the others; empty = nothing has changed
 };
 

@@ -1,6 +1,7 @@
 // What one node asks of another in the total order, beside the clients' messages: to leave the cluster.
 #include <algorithm>
 
+#include "common/message/codes/membership.hpp"
 #include "membership/stack/impl.hpp"
 
 namespace relevo::stack {
@@ -8,7 +9,7 @@ namespace relevo::stack {
 void Stack::Impl::on(const AskToLeave& input, Instant) {
   const bool member = regular && std::find(regular->members.begin(), regular->members.end(), input.node) != regular->members.end();
   if (!member) {
-    out.refused = Error{fmt::format("node {} is not in the ring", input.node), ErrorKind::not_found};
+    out.refused = Error{msg::membership::node_not_member(input.node), ErrorKind::not_found};
     return;
   }
   Writer w;
@@ -23,7 +24,7 @@ bool Stack::Impl::on_leave_node(NodeId from, BytesView payload) {
   const auto kind = static_cast<ControlKind>(in.u8());
   const NodeId node(in.u32());
   if (!in.ok() || kind != ControlKind::leave_node) return false;
-  out.notes.push_back(note(Level::notice, "node {} asks node {} to leave the cluster", from, node));
+  out.notes.push_back({Level::notice, msg::membership::leave_requested(from, node)});
   if (node == self) out.asked_to_leave = from;
   return true;
 }

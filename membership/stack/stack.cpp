@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <initializer_list>
 
+#include "common/message/codes/quorum.hpp"
 #include "membership/stack/impl.hpp"
 
 namespace relevo::stack {
@@ -98,7 +99,7 @@ void leave_out(Status& status) {
   quorum.total_votes = 0;
   quorum.members.clear();
   quorum.votes.clear();
-  quorum.reason = "not quorate: this node has left the cluster";
+  quorum.set_reason(msg::quorum::not_quorate(msg::quorum::node_left()));
 }
 }  // namespace
 

@@ -1,22 +1,25 @@
 // Options of the parts from the configuration; see translate.hpp.
 #include "membership/stack/translate.hpp"
 
+#include "common/message/codes/membership.hpp"
+
 namespace relevo::stack {
 
 namespace {
 
 ::relevo::Status check_addresses(const Options& o) {
   const auto links = o.config.links;
-  if (links < 1 || links > max_links) return fail(ErrorKind::invalid, "a node has 1 to {} links, not {}", max_links, links);
+  if (links < 1 || links > max_links)
+    return fail(ErrorKind::invalid, msg::membership::invalid_link_count(max_links, links));
   for (const auto& node : o.config.nodes) {
     const auto it = o.addresses.find(node.id);
     if (it == o.addresses.end() || it->second.size() != links)
-      return fail(ErrorKind::invalid, "node {} ({}) needs {} addresses, it has {}", node.id, node.name, links,
-                  it == o.addresses.end() ? 0 : it->second.size());
+      return fail(ErrorKind::invalid, msg::membership::wrong_address_count(
+                                          node.id, node.name, links, it == o.addresses.end() ? 0 : it->second.size()));
   }
   if (o.addresses.size() != o.config.nodes.size())
-    return fail(ErrorKind::invalid, "there are addresses for {} nodes, but the node list has {}", o.addresses.size(), o.config.nodes.size());
-  if (o.addresses.count(o.self) == 0) return fail(ErrorKind::invalid, "node {} is not in the node list", o.self);
+    return fail(ErrorKind::invalid, msg::membership::wrong_node_count(o.addresses.size(), o.config.nodes.size()));
+  if (o.addresses.count(o.self) == 0) return fail(ErrorKind::invalid, msg::membership::node_not_listed(o.self));
   return {};
 }
 

@@ -2,6 +2,7 @@
 // 1 2 and 3 4, where 2 hears neither 3 nor 4, become 1 3 4. A quorate ring stays as it is, or is joined as a whole.
 #include <algorithm>
 
+#include "common/message/codes/totem.hpp"
 #include "membership/totem/choose.hpp"
 #include "membership/totem/core.hpp"
 
@@ -51,7 +52,7 @@ void Ring::Core::evaluate_better_ring() {
   if (better.empty()) return operational->better_since.reset();
   if (!operational->better_since) operational->better_since = now;
   if (now - *operational->better_since < 3 * options.merge) return;
-  enter_gather(GatherReason::stranger, fmt::format("nodes {} would make a better ring", node_list(better)));
+  enter_gather(GatherReason::stranger, msg::totem::better_membership(node_list(better)));
 }
 
 }  // namespace relevo::totem

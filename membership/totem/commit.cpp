@@ -1,6 +1,7 @@
 // COMMIT: the token that carries everybody's position goes round twice. Source: Totem (Amir et al. 1995), section 5.
 #include <algorithm>
 
+#include "common/message/codes/totem.hpp"
 #include "membership/totem/core.hpp"
 
 namespace relevo::totem {
@@ -18,7 +19,7 @@ bool same_members(const wire::CommitToken& a, const wire::CommitToken& b) {
 
 void Ring::Core::create_commit() {
   if (known_ring_seq > last_ring_seq)
-    return say(Level::error, "no ring can be formed: a node knows of ring number {:x}, which is at the end of all", known_ring_seq);
+    return say(Level::error, msg::totem::ring_numbers_exhausted(fmt::format("{:x}", known_ring_seq)));
   wire::CommitToken token;
   token.ring = {self, known_ring_seq + 4};
   for (const auto node : std::get<Gather>(state).proposal) token.members.push_back({node, {}, {}, {}, {}, 0});
@@ -34,7 +35,8 @@ void Ring::Core::enter_commit(wire::CommitToken token, std::size_t position) {
   known_ring_seq = std::max(known_ring_seq, token.ring.seq);
   committed_ring_seq = token.ring.seq;
   out.store = token.ring.seq;
-  say(Level::debug, "committing to ring {} as member {} of {}", token.ring, position + 1, token.members.size());
+  out.notes.push_back(debug_note(Level::debug, "committing to ring {} as member {} of {}", token.ring, position + 1,
+                                 token.members.size()));
   timers.stop_all();
   timers.arm(TimerId::token_loss, now + options.token);
   ++counters.commit_entered;

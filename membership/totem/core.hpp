@@ -74,7 +74,7 @@ struct Ring::Core {
   [[nodiscard]] bool has_gone_on(NodeId from, const RingId& its_ring) const;
 
   // gather.cpp
-  void enter_gather(GatherReason reason, const std::string& text, Gather gather = {});
+  void enter_gather(GatherReason reason, const UserMessage& cause, Gather gather = {});
   [[nodiscard]] std::vector<NodeId> partners(const Gather& gather) const;
   [[nodiscard]] bool is_agreed(Gather& gather, const std::vector<NodeId>& hears) const;
   [[nodiscard]] std::vector<NodeId> propose(const Gather& gather, const std::vector<NodeId>& hears) const;
@@ -93,7 +93,7 @@ struct Ring::Core {
   void join_in_transit(NodeId from, const wire::Join& packet);
   void join_in_operation(NodeId from, const wire::Join& packet);
   [[nodiscard]] bool would_choose(NodeId asker, const wire::Join& packet) const;
-  void gather_with(NodeId from, const wire::Join& packet, GatherReason reason, const std::string& text);
+  void gather_with(NodeId from, const wire::Join& packet, GatherReason reason, const UserMessage& cause);
 
   // commit.cpp
   void create_commit();
@@ -159,10 +159,7 @@ struct Ring::Core {
   void send_all(wire::Packet packet) { out.sends.push_back({std::nullopt, std::move(packet)}); }
   void send_to(NodeId node, wire::Packet packet) { out.sends.push_back({node, std::move(packet)}); }
   void drop(const char* why);
-  template <class... Args>
-  void say(Level level, fmt::format_string<Args...> format, Args&&... args) {
-    out.notes.push_back(note(level, format, std::forward<Args>(args)...));
-  }
+  void say(Level level, UserMessage message) { out.notes.push_back({level, std::move(message)}); }
 
   Options options;
   NodeId self;

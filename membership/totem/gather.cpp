@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/message/codes/totem.hpp"
 #include "membership/totem/choose.hpp"
 #include "membership/totem/core.hpp"
 
@@ -18,7 +19,7 @@ bool has_heard(const wire::Join& join, NodeId sender, const std::vector<NodeId>&
 }  // namespace
 
 /// `gather` holds what is known already: the join that caused it, or who is to be left out.
-void Ring::Core::enter_gather(GatherReason reason, const std::string& text, Gather gather) {
+void Ring::Core::enter_gather(GatherReason reason, const UserMessage& cause, Gather gather) {
   ++counters.gathers;
   ++counters.continuous_gathers;
   ++counters.gathers_by[static_cast<std::size_t>(reason)];
@@ -27,7 +28,7 @@ void Ring::Core::enter_gather(GatherReason reason, const std::string& text, Gath
   if (const auto* operational = std::get_if<Operational>(&state)) {
     installed.safe = operational->circuit.safe;
   }
-  say(Level::info, "gathering: {}", text);
+  say(Level::info, msg::totem::gathering(cause));
   state = std::move(gather);
   timers.stop_all();
   timers.arm(TimerId::consensus, now + options.consensus);
@@ -150,7 +151,7 @@ void Ring::Core::leave_out_unheard(Gather& gather) {
     if (node == self || gather.joins.contains(node)) continue;
     const bool speaks = std::ranges::any_of(gather.joins, [&](const auto& said) { return has_node(said.second.spoke, node); });
     if (!speaks) continue;
-    say(Level::warning, "node {} is heard by others and not here: going on without it", node);
+    say(Level::warning, msg::totem::node_heard_by_others_only(node));
     gather.suspects.insert(node);
     mute.insert(node);
   }
@@ -201,7 +202,7 @@ void Ring::Core::on_consensus_timeout() {
       dissenting.push_back(node);
   }
   const auto& out_of_patience = silent.empty() ? dissenting : silent;
-  say(Level::warning, "no agreement after {} ms: going on without {}", to_ms(options.consensus), node_list(out_of_patience));
+  say(Level::warning, msg::totem::consensus_timeout(to_ms(options.consensus), node_list(out_of_patience)));
   gather->suspects.insert(out_of_patience.begin(), out_of_patience.end());
   mute.insert(silent.begin(), silent.end());
   timers.arm(TimerId::consensus, now + options.consensus);

@@ -1,6 +1,7 @@
 // What a Join means in each state. Stale joins are known by their ring number.
 #include <algorithm>
 
+#include "common/message/codes/totem.hpp"
 #include "membership/totem/core.hpp"
 
 namespace relevo::totem {
@@ -32,7 +33,7 @@ void Ring::Core::on_leave_of(NodeId from) {
   if (const auto* commit = std::get_if<Commit>(&state))
     for (const auto& entry : commit->token.members) members.push_back(entry.node);
   if (const auto* ring = circuit()) members = ring->members;
-  if (has_node(members, from)) enter_gather(GatherReason::peer_left, fmt::format("node {} left", from));
+  if (has_node(members, from)) enter_gather(GatherReason::peer_left, msg::totem::node_left(from));
 }
 
 /// Commit and recovery: a member that gathers again has given this attempt up. A join from before the attempt
@@ -49,13 +50,13 @@ void Ring::Core::join_in_transit(NodeId from, const wire::Join& packet) {
     auto& seen = commit != nullptr ? commit->dissent[from] : recovery->dissent[from];
     if (packet.proposal == members || ++seen < 2) return drop("join from before the commit token");
   }
-  gather_with(from, packet, GatherReason::member_gathers, fmt::format("node {} gathers while ring {} forms", from, attempt.ring));
+  gather_with(from, packet, GatherReason::member_gathers, msg::totem::node_gathers_while_forming(from, attempt.ring));
 }
 
 void Ring::Core::join_in_operation(NodeId from, const wire::Join& packet) {
   if (has_node(installed.members, from)) {
     if (packet.ring_seq < installed.ring.seq) return drop("join from before this ring");
-    return gather_with(from, packet, GatherReason::member_gathers, fmt::format("node {} gathers", from));
+    return gather_with(from, packet, GatherReason::member_gathers, msg::totem::node_gathers(from));
   }
   auto& let_in = backoff[from].let_in;
   const bool is_too_soon = let_in && now - *let_in < options.merge;
@@ -63,7 +64,7 @@ void Ring::Core::join_in_operation(NodeId from, const wire::Join& packet) {
   const bool is_welcome = (wants_us && is_admissible(from, packet.hears)) || has_node(better_ring(), from);
   if (is_welcome && !is_too_soon && would_choose(from, packet)) {
     let_in = now;
-    return gather_with(from, packet, GatherReason::stranger, fmt::format("node {} asks to join", from));
+    return gather_with(from, packet, GatherReason::stranger, msg::totem::node_joins(from));
   }
   if (!is_up(from)) return;
   send_to(from, wire::MergeDetect{installed.ring, installed.members, workable(), true, standing.votes, standing.quorate});
@@ -77,10 +78,10 @@ bool Ring::Core::would_choose(NodeId asker, const wire::Join& packet) const {
   return has_node(propose(gather, partners(gather)), asker);
 }
 
-void Ring::Core::gather_with(NodeId from, const wire::Join& packet, GatherReason reason, const std::string& text) {
+void Ring::Core::gather_with(NodeId from, const wire::Join& packet, GatherReason reason, const UserMessage& cause) {
   Gather gather;
   gather.joins[from] = packet;  // before the first look, or this node might found a ring of its own
-  enter_gather(reason, text, std::move(gather));
+  enter_gather(reason, cause, std::move(gather));
 }
 
 }  // namespace relevo::totem

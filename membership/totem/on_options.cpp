@@ -1,6 +1,7 @@
 // Inputs that change how the ring works without being part of its protocol: options, standing, frame size, paths.
 #include <algorithm>
 
+#include "common/message/codes/totem.hpp"
 #include "membership/totem/core.hpp"
 
 namespace relevo::totem {
@@ -11,7 +12,7 @@ void Ring::Core::on(const Reconfigure& input) {
   queue.set_limits(options.queue_bytes, options.queue_messages);
   if (auto* ring = circuit()) ring->visit_budget = 0;
   if (input.gather && std::holds_alternative<Operational>(state))
-    enter_gather(GatherReason::reconfigured, "this node runs by another configuration than its ring");
+    enter_gather(GatherReason::reconfigured, msg::totem::configuration_differs());
 }
 
 void Ring::Core::on(const FrameRoom& input) { frame_size = std::clamp(input.bytes, wire::min_frame, wire::max_frame); }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/message/codes/totem.hpp"
 #include "membership/totem/core.hpp"
 
 namespace relevo::totem {
@@ -23,8 +24,7 @@ void Ring::Core::on_packet(NodeId from, const wire::Token& packet) {
   if (auto* recovery = std::get_if<Recovery>(&state)) {
     recovery->token_seen = true;
     if (packet.phase == wire::Phase::regular) {
-      if (!recovery->complete)
-        return enter_gather(GatherReason::recovery_broken, "a ring was installed before its recovery was complete");
+      if (!recovery->complete) return enter_gather(GatherReason::recovery_broken, msg::totem::recovery_incomplete());
       enter_operational();
     }
   } else if (packet.phase != wire::Phase::regular) {
@@ -40,7 +40,7 @@ void Ring::Core::visit(wire::Token token) {
   if (std::holds_alternative<Recovery>(state)) recovery_visit(token);  // may install the ring
   watch_aru(token);
   if (const auto deaf = deaf_member()) {
-    return enter_gather(GatherReason::fail_to_receive, fmt::format("node {} does not receive frames", *deaf));
+    return enter_gather(GatherReason::fail_to_receive, msg::totem::node_not_receiving(*deaf));
   }
   if (std::holds_alternative<Operational>(state)) contribute(token);
   update_aru(live_log(), token);

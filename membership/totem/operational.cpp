@@ -2,6 +2,7 @@
 // Source: Totem (Amir et al. 1995), sections 4 and 6; Moser et al. 1994 (extended virtual synchrony).
 #include <algorithm>
 
+#include "common/message/codes/totem.hpp"
 #include "membership/totem/core.hpp"
 
 namespace relevo::totem {
@@ -21,7 +22,7 @@ void Ring::Core::enter_operational() {
   ++counters.installs;
   counters.continuous_gathers = 0;
   out.events.emplace_back(Configuration{Configuration::Kind::regular, installed.ring, installed.members});
-  say(Level::notice, "ring {} installed: members {}", installed.ring, node_list(installed.members));
+  say(Level::notice, msg::totem::ring_installed(installed.ring, node_list(installed.members)));
   settle_backoff(before, installed.members);
   timers.stop_all();
   if (installed.members.size() > 1) timers.arm(TimerId::token_loss, now + options.token);

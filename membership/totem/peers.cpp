@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/message/codes/totem.hpp"
 #include "membership/totem/core.hpp"
 
 namespace relevo::totem {
@@ -34,7 +35,7 @@ void Ring::Core::quarantine(NodeId peer) {
   entry.quarantines = std::min(entry.quarantines + 1, max_backoff_level);
   entry.quarantined_until = now + wait;
   ++counters.quarantines;
-  say(Level::warning, "node {} does not receive frames: shut out for {} ms", peer, to_ms(wait));
+  say(Level::warning, msg::totem::node_excluded(peer, to_ms(wait)));
 }
 
 /// Anything at all came from this peer.
@@ -108,7 +109,8 @@ void Ring::Core::evaluate_merge() {
   }
   operational->good_since = good;
   for (const auto& [peer, since] : good) {
-    if (is_worth_asking(peer, since, good)) return enter_gather(GatherReason::stranger, fmt::format("node {} is in sight", peer));
+    if (is_worth_asking(peer, since, good))
+      return enter_gather(GatherReason::stranger, msg::totem::node_reachable(peer));
   }
 }
 
@@ -132,7 +134,7 @@ void Ring::Core::on_packet(NodeId from, const wire::MergeDetect& packet) {
     return on_new_facts(*gather);
   }
   if (has_gone_on(from, packet.ring))
-    return enter_gather(GatherReason::member_gathers, fmt::format("node {} is on ring {}, so the ring that was to form here is over", from, packet.ring));
+    return enter_gather(GatherReason::member_gathers, msg::totem::node_on_other_ring(from, packet.ring));
   // A member sees strangers that this node does not see: its judgement needs the facts of all.
   const bool is_asked = std::holds_alternative<Operational>(state) && has_node(installed.members, from) && !has_strangers();
   if (is_asked && now - announced_at >= options.merge) announce();

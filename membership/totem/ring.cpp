@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "common/message/codes/totem.hpp"
 #include "membership/totem/core.hpp"
 
 namespace relevo::totem {
@@ -46,8 +47,7 @@ void Ring::Core::begin(Instant at, bool is_submit) {
   out = {};
   const auto due = timers.next();
   const bool is_due = due && *due <= std::max(now, at);
-  if (due && at - *due > options.token && at > now)
-    say(Level::warning, "not scheduled for {} ms: the others may have given this node up", to_ms(at - *due));
+  if (due && at - *due > options.token && at > now) say(Level::warning, msg::totem::not_scheduled(to_ms(at - *due)));
   now = std::max(now, at);
   // Submissions come in the same breath as the token's visit, before the shell had a chance to let the token go.
   if (!rest.empty() && (!is_submit || is_due)) send_rest();
@@ -80,15 +80,14 @@ void Ring::Core::on(const Start& input) {
   if (!std::holds_alternative<Stopped>(state) || input.self.value == 0) return drop("start");
   // A smaller number than the stored one could be that of a ring which has been: then rather none.
   if (input.stored_ring_seq >= last_ring_seq) {
-    out.refused = Error{fmt::format("the stored ring number {:x} is at the end of all ring numbers, {:x}: it was damaged, or "
-                                    "came from a node where it was",
-                                    input.stored_ring_seq, wire::max_ring_seq),
+    out.refused = Error{msg::totem::stored_ring_number_too_high(fmt::format("{:x}", input.stored_ring_seq),
+                                                                fmt::format("{:x}", wire::max_ring_seq)),
                         ErrorKind::invalid};
     return;
   }
   self = input.self;
   known_ring_seq = input.stored_ring_seq == 0 ? std::min(input.floor, wire::max_ring_seq / 2) : input.stored_ring_seq + 1;
-  enter_gather(GatherReason::start, "start");
+  enter_gather(GatherReason::start, msg::totem::startup());
 }
 
 void Ring::Core::on(const Receive& input) {
@@ -125,12 +124,13 @@ void Ring::Core::on(const PeerDown& input) {
   if (const auto* commit = std::get_if<Commit>(&state)) {
     const auto is_it = [&](const wire::CommitEntry& entry) { return entry.node == input.node; };
     if (std::ranges::any_of(commit->token.members, is_it))
-      enter_gather(GatherReason::peer_down, fmt::format("node {} is unreachable", input.node));
+      enter_gather(GatherReason::peer_down, msg::totem::node_unreachable(input.node));
     return;
   }
   const auto* ring = circuit();
   if (ring == nullptr) return;
-  if (has_node(ring->members, input.node)) return enter_gather(GatherReason::peer_down, fmt::format("node {} is unreachable", input.node));
+  if (has_node(ring->members, input.node))
+    return enter_gather(GatherReason::peer_down, msg::totem::node_unreachable(input.node));
   if (std::holds_alternative<Operational>(state)) announce();
 }
 
@@ -138,16 +138,15 @@ void Ring::Core::on(const Submit& input) { take(Bytes(input.payload), input.guar
 
 void Ring::Core::take(Bytes&& payload, groups::Guarantee guarantee) {
   if (std::holds_alternative<Stopped>(state)) {
-    out.refused = Error{"the ring is not running: nothing was sent", ErrorKind::not_connected};
+    out.refused = Error{msg::totem::not_running(), ErrorKind::not_connected};
     return;
   }
   if (payload.size() > max_message) {
-    out.refused = Error{fmt::format("message of {} bytes: at most {} are allowed", payload.size(), max_message),
-                        ErrorKind::invalid};
+    out.refused = Error{msg::totem::message_too_long(payload.size(), max_message), ErrorKind::invalid};
     return;
   }
   if (!queue.push(std::move(payload), guarantee)) {
-    out.refused = Error{"the send queue is full: nothing was sent", ErrorKind::try_again};
+    out.refused = Error{msg::totem::send_queue_full(), ErrorKind::try_again};
     return;
   }
   if (std::holds_alternative<Operational>(state)) ask_for_token();
@@ -162,7 +161,7 @@ void Ring::Core::on(const Leave&) {
   send_all(join);
   timers.stop_all();
   state = Stopped{};
-  say(Level::notice, "left ring {}", installed.ring);
+  say(Level::notice, msg::totem::left_ring(installed.ring));
 }
 
 /// An eighth longer than asked for: a token that misses the beats comes later each time, until one takes it along.
@@ -199,8 +198,7 @@ void Ring::Core::on_token_loss() {
   if (std::holds_alternative<Gather>(state)) ++counters.gather_token_losses;
   if (std::holds_alternative<Commit>(state)) ++counters.commit_token_losses;
   if (std::holds_alternative<Recovery>(state)) ++counters.recovery_token_losses;
-  enter_gather(GatherReason::token_lost,
-               fmt::format("the token was lost in {} ({} ms)", state_name(state), to_ms(options.token)));
+  enter_gather(GatherReason::token_lost, msg::totem::token_lost(state_name(state), to_ms(options.token)));
 }
 
 Circuit* Ring::Core::circuit() {
@@ -218,7 +216,7 @@ Log& Ring::Core::live_log() {
 
 void Ring::Core::drop(const char* why) {
   ++counters.dropped;
-  say(Level::trace, "dropped: {}", why);
+  out.notes.push_back(debug_note(Level::trace, "dropped: {}", why));
 }
 
 }  // namespace relevo::totem

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "common/message/codes/totem.hpp"
+
 namespace relevo::wire {
 namespace {
 
@@ -102,13 +104,13 @@ class Decoder {
       case Type::commit_token: return finish("commit_token", commit_token());
       case Type::hold_cancel: return finish("hold_cancel", HoldCancel{ring()});
     }
-    return fail(ErrorKind::invalid, "packet: unknown type");
+    return fail(ErrorKind::invalid, msg::totem::packet_type_unknown());
   }
 
  private:
   Result<Packet> finish(const char* type, Packet packet) {
-    if (wrong_ != nullptr) return fail(ErrorKind::invalid, "{}: {}", type, wrong_);
-    if (!in_.ok()) return fail(ErrorKind::invalid, "{}: too short", type);
+    if (wrong_ != nullptr) return fail(ErrorKind::invalid, msg::totem::packet_malformed(type, wrong_));
+    if (!in_.ok()) return fail(ErrorKind::invalid, msg::totem::packet_too_short(type));
     // What is left over is of a newer release.
     return packet;
   }
@@ -281,7 +283,7 @@ namespace {
 Result<Packet> decode_within(BytesView bytes, std::shared_ptr<const Bytes> buffer) {
   const bool is_frame = !bytes.empty() && bytes.front() == static_cast<std::uint8_t>(Type::mcast);
   if (bytes.size() > (is_frame ? max_frame : max_packet))
-    return fail(ErrorKind::invalid, "packet: {} bytes are too many", bytes.size());
+    return fail(ErrorKind::invalid, msg::totem::packet_too_long(bytes.size()));
   return Decoder(bytes, std::move(buffer)).packet();
 }
 }  // namespace

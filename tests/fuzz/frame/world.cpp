@@ -114,7 +114,7 @@ void World::answer(const stack::Output& output) {
   for (const auto& store : output.store_keyring) answers_.emplace_back(stack::KeyringStored{store.ticket, {}});
   for (const auto& event : output.reload) {
     if (const auto* check = std::get_if<reload::Check>(&event)) answers_.emplace_back(stack::ProposalChecked{check->id, {}, settings_});
-    if (const auto* leave = std::get_if<stack::MustLeave>(&event)) leaves_because = leave->words;
+    if (const auto* leave = std::get_if<stack::MustLeave>(&event)) leaves_because = leave->words.text();
     if (const auto* over = std::get_if<reload::TakeOver>(&event)) answers_.emplace_back(stack::TakenOver{over->target, {}, settings_});
   }
 }

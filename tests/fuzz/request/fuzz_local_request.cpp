@@ -36,7 +36,10 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     case 2: round_trip(ipc::decode_numbered_request, bytes); break;
     case 3: round_trip(ipc::decode_welcome, bytes); break;
     case 4: round_trip(ipc::decode_configuration, bytes); break;
-    case 5: round_trip(ipc::decode_quorum_view, bytes); break;
+    case 5:
+      round_trip(ipc::decode_quorum_view, bytes);
+      round_trip(ipc::decode_quorum_reason, bytes);
+      break;
     case 6:
       round_trip(ipc::decode_group_view, bytes, false);
       break;

@@ -69,7 +69,8 @@ class Stage {
       say(fmt::format("+{}ms n{} {}", to_ms(world_->now() - began_), node, sim::describe_event(event)));
     };
     world_->on_note = [this](NodeId node, const Note& note) {
-      if (note.level >= Level::warning) say(fmt::format("+{}ms n{} warns: {}", to_ms(world_->now() - began_), node, note.text));
+      if (note.level >= Level::warning)
+        say(fmt::format("+{}ms n{} warns: {}", to_ms(world_->now() - began_), node, note.message));
     };
   }
 

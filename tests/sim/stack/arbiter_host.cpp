@@ -92,7 +92,7 @@ std::optional<std::uint32_t> ArbiterHost::node_of(arbiter::ConnectionId id) cons
 }
 
 void ArbiterHost::perform(arbiter::ServerOutput output) {
-  for (const auto& note : output.notes) port_.tell("arbiter says: " + note.text);
+  for (const auto& note : output.notes) port_.tell("arbiter says: " + note.message.text());
   for (auto& out : output.frames) {
     const auto node = node_of(out.connection);
     if (!node || is_cut(*node)) continue;
@@ -102,11 +102,11 @@ void ArbiterHost::perform(arbiter::ServerOutput output) {
     });
   }
   for (const auto& close : output.closes)
-    if (const auto node = node_of(close.connection)) drop(*node, close.why);
+    if (const auto node = node_of(close.connection)) drop(*node, close.why.text());
   for (const auto& store : output.stores)
     port_.later(Duration{rng_.between(500'000, 20'000'000)}, [this, store, start = start_] {
       if (server_ == nullptr || start != start_) return;
-      if (disk_full_) return perform(server_->on_store_failed(store.cluster, "no space left", port_.now()));
+      if (disk_full_) return perform(server_->on_store_failed(store.cluster, verbatim("no space left"), port_.now()));
       record_ = arbiter::decode_record(store.bytes);
       perform(server_->on_stored(store.cluster, store.number, port_.now()));
     });

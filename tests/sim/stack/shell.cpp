@@ -50,7 +50,7 @@ void World::perform_shell(std::uint32_t node, const stack::Output& output) {
   for (const auto& ask : output.hosts) ask_host(node, ask);
   for (const auto& write : output.store_keyring) write_keys(node, write);
   for (const auto& answer : output.key_answers) {
-    tell("n{} answers: {}", node, answer.result ? *answer.result : answer.result.error().message);
+    tell("n{} answers: {}", node, answer.result ? *answer.result : answer.result.error().reason);
     if (observer_ != nullptr) observer_->on_key_answer(node, answer.result.has_value());
   }
   for (const auto& event : output.reload)
@@ -71,21 +71,24 @@ void World::write_keys(std::uint32_t node, const stack::StoreKeyring& write) {
   in_this_start(node, takes, [this, node, ticket = write.ticket, content = std::move(content)] {
     auto& host = hosts_.at(node);
     stack::KeyringStored done{ticket, std::nullopt};
-    if (host.disk_full) done.failure = Error{"no space left on device", ErrorKind::failed};
+    if (host.disk_full)
+      done.failure = Error{verbatim("no space left on device"), ErrorKind::failed};
     else host.key_file = content;
     input(node, done);
   });
 }
 
-std::pair<std::string, stack::SettingsPtr> World::look_at(std::uint32_t node, const std::string& text) {
+std::pair<UserMessage, stack::SettingsPtr> World::look_at(std::uint32_t node, const std::string& text) {
   auto config = config::parse_cluster_config(text, "sim.conf");
-  if (!config) return {config.error().message, nullptr};
-  if (hosts_.at(node).refuses) return {"this host does not want to", nullptr};
+  if (!config) return {config.error().reason, nullptr};
+  if (hosts_.at(node).refuses) return {verbatim("this host does not want to"), nullptr};
   auto addresses = addresses_of(*config);
-  return {"", std::make_shared<const stack::Settings>(stack::Settings{std::move(*config), std::move(addresses)})};
+  return {UserMessage(),
+          std::make_shared<const stack::Settings>(stack::Settings{std::move(*config), std::move(addresses)})};
 }
 
-void World::look(std::uint32_t node, const std::string& text, std::function<stack::Input(std::string, stack::SettingsPtr)> make) {
+void World::look(std::uint32_t node, const std::string& text,
+                 std::function<stack::Input(UserMessage, stack::SettingsPtr)> make) {
   auto answer = [this, node, text, make = std::move(make)] {
     auto [words, settings] = look_at(node, text);
     input(node, make(std::move(words), std::move(settings)));
@@ -102,14 +105,14 @@ void World::answer_now(std::uint32_t node) {
 }
 
 void World::on_reload(std::uint32_t node, const reload::Check& check) {
-  look(node, check.text, [this, node, id = check.id](std::string words, stack::SettingsPtr settings) {
-    if (words.empty() && hosts_.at(node).disk_full) words = "no space left on device";
+  look(node, check.text, [this, node, id = check.id](UserMessage words, stack::SettingsPtr settings) {
+    if (words.empty() && hosts_.at(node).disk_full) words = verbatim("no space left on device");
     return stack::ProposalChecked{id, std::move(words), std::move(settings)};
   });
 }
 
 void World::on_reload(std::uint32_t node, const reload::TakeOver& take) {
-  look(node, take.text, [this, node, target = take.target](std::string words, stack::SettingsPtr settings) {
+  look(node, take.text, [this, node, target = take.target](UserMessage words, stack::SettingsPtr settings) {
     const bool may_pass = !words.empty() && !hosts_.at(node).refuses_for_good;
     return stack::TakenOver{target, std::move(words), std::move(settings), may_pass};
   });
@@ -157,11 +160,13 @@ void World::use_arbiter() {
   port.frame = [this](std::uint32_t node, const Bytes& bytes) {
     in_this_start(node, 0ms, [this, node, bytes] { input(node, stack::ArbiterFrame{bytes}); });
   };
-  port.lost = [to_node](std::uint32_t node, const std::string& why) { to_node(node, stack::ArbiterLost{why}); };
+  port.lost = [to_node](std::uint32_t node, const std::string& why) {
+    to_node(node, stack::ArbiterLost{verbatim(why)});
+  };
   port.now = [this] { return now_; };
   port.tell = [this](const std::string& text) {
     tell("{}", text);
-    if (observer_ != nullptr) observer_->on_note(0, note(Level::info, "{}", text));
+    if (observer_ != nullptr) observer_->on_note(0, Note{Level::info, verbatim(text)});
   };
   arbiter_ = std::make_unique<ArbiterHost>(std::move(port), options_.seed + 77);
   arbiter_->start();

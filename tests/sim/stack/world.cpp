@@ -217,7 +217,7 @@ void World::emit(std::uint32_t node, const stack::Output& output) {
   for (std::size_t i = 0; i < keep; ++i) send(node, output.sends[i]);
   if (dies) return crash(node);
   for (const auto& note : output.notes) {
-    tell("n{} says: {}", node, note.text);
+    tell("n{} says: {}", node, note.message);
     if (observer_ != nullptr) observer_->on_note(node, note);
     if (host.notes.size() < max_notes) host.notes.push_back(note);
   }

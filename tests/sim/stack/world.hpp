@@ -206,8 +206,9 @@ class World : private seal::Random {
   void perform_shell(std::uint32_t node, const stack::Output& output);
   void ask_host(std::uint32_t node, const links::AskHost& ask);
   void write_keys(std::uint32_t node, const stack::StoreKeyring& write);
-  [[nodiscard]] std::pair<std::string, stack::SettingsPtr> look_at(std::uint32_t node, const std::string& text);
-  void look(std::uint32_t node, const std::string& text, std::function<stack::Input(std::string words, stack::SettingsPtr)> make);
+  [[nodiscard]] std::pair<UserMessage, stack::SettingsPtr> look_at(std::uint32_t node, const std::string& text);
+  void look(std::uint32_t node, const std::string& text,
+            std::function<stack::Input(UserMessage words, stack::SettingsPtr)> make);
   void on_reload(std::uint32_t node, const reload::Check& check);
   void on_reload(std::uint32_t node, const reload::TakeOver& take);
   void on_reload(std::uint32_t node, const reload::Aborted& aborted);

@@ -4,6 +4,8 @@
 
 #include "common/base/rng.hpp"
 #include "common/ipc/membership.hpp"
+#include "common/message/codec.hpp"
+#include "common/message/codes/quorum.hpp"
 
 using namespace relevo;
 using namespace relevo::ipc;
@@ -17,7 +19,28 @@ Welcome welcome() {
 }
 Configuration configuration() { return {Configuration::Kind::transitional, ring, {NodeId(1), NodeId(4'000'000'000)}}; }
 QuorumView quorum_view() {
-  return {true, 3, 4, 2, 2, false, true, false, true, false, true, true, false, true, false, true, 2, ring, {NodeId(1), NodeId(3)}, {1, 2}, "because"};
+  return {true,
+          3,
+          4,
+          2,
+          2,
+          false,
+          true,
+          false,
+          true,
+          false,
+          true,
+          true,
+          false,
+          true,
+          false,
+          true,
+          2,
+          ring,
+          {NodeId(1), NodeId(3)},
+          {1, 2},
+          "because",
+          verbatim("because")};
 }
 GroupView group_view() {
   return {"g", ring, {{NodeId(1), 2}, {NodeId(2), 1}}, {{NodeId(2), 1}}, {{{NodeId(3), 9}, 4}, {{NodeId(4), 1}, 0}}, 2, {4711, 4'000'000'001}};
@@ -34,17 +57,23 @@ std::vector<Case> cases() {
   static const Bytes payload = to_bytes("payload");
   return {
       {"join", encode(GroupRequest{"group"}), [](BytesView b) { return decode_group_request(b).has_value(); }},
-      {"multicast", encode(MulticastRequest{"g", true, 9, payload}), [](BytesView b) { return decode_multicast_request(b).has_value(); }},
-      {"report", encode(NumberedRequest{4, "status"}), [](BytesView b) { return decode_numbered_request(b).has_value(); }},
+      {"multicast", encode(MulticastRequest{"g", true, 9, payload}),
+       [](BytesView b) { return decode_multicast_request(b).has_value(); }},
+      {"report", encode(NumberedRequest{4, "status"}),
+       [](BytesView b) { return decode_numbered_request(b).has_value(); }},
       {"welcome", encode(welcome()), [](BytesView b) { return decode_welcome(b).has_value(); }},
       {"configuration", encode(configuration()), [](BytesView b) { return decode_configuration(b).has_value(); }},
       {"quorum", encode(quorum_view()), [](BytesView b) { return decode_quorum_view(b).has_value(); }},
+      {"quorum reason", encode(QuorumReason{"[]"}), [](BytesView b) { return decode_quorum_reason(b).has_value(); }},
       {"group view", encode(group_view()), [](BytesView b) { return decode_group_view(b).has_value(); }},
-      {"group message", encode(GroupMessage{"g", {NodeId(1), 2}, false, payload}), [](BytesView b) { return decode_group_message(b).has_value(); }},
-      {"rejected", encode(Rejected{"g", 5, Error{"full", ErrorKind::try_again}}), [](BytesView b) { return decode_rejected(b).has_value(); }},
+      {"group message", encode(GroupMessage{"g", {NodeId(1), 2}, false, payload}),
+       [](BytesView b) { return decode_group_message(b).has_value(); }},
+      {"rejected", encode(Rejected{"g", 5, Error{verbatim("full"), ErrorKind::try_again}}),
+       [](BytesView b) { return decode_rejected(b).has_value(); }},
       {"goodbye", encode(Goodbye{"it was stopped"}), [](BytesView b) { return decode_goodbye(b).has_value(); }},
       {"answer", encode(Answer{1, std::string("{}")}), [](BytesView b) { return decode_answer(b).has_value(); }},
-      {"error answer", encode(Answer{1, fail(ErrorKind::invalid, "no")}), [](BytesView b) { return decode_answer(b).has_value(); }},
+      {"error answer", encode(Answer{1, fail(ErrorKind::invalid, verbatim("no"))}),
+       [](BytesView b) { return decode_answer(b).has_value(); }},
   };
 }
 
@@ -57,6 +86,31 @@ TEST_CASE("ipc: every message comes back as it was", "[ipc]") {
   CHECK(decode_configuration(encode(configuration())).value() == configuration());
   CHECK(decode_quorum_view(encode(quorum_view())).value() == quorum_view());
   CHECK(decode_group_view(encode(group_view())).value() == group_view());
+}
+
+TEST_CASE("ipc: the typed quorum reason is compatible with other releases", "[ipc]") {
+  auto view = quorum_view();
+  view.set_reason(
+      msg::quorum::not_quorate(join_messages({msg::quorum::votes(1, 3, 2), msg::quorum::arbiter_unreachable()}, "; ")));
+  auto text_only = view;
+  text_only.typed_reason = verbatim(view.reason);
+  const auto bytes = encode(view);
+
+  SECTION("the current client gets the code from the current daemon") {
+    const auto reason = decode_quorum_reason(encode(QuorumReason{encode_message(view.typed_reason)})).value();
+    CHECK(decode_typed_quorum_view(bytes, reason).value() == view);
+  }
+  SECTION("an older client gets a quorum frame that ends with the English text") {
+    CHECK(bytes == encode(text_only));
+    CHECK(as_text(bytes).ends_with(view.reason));
+  }
+  SECTION("the current client uses the text of an older daemon") {
+    CHECK(decode_quorum_view(bytes).value() == text_only);
+  }
+  SECTION("the current client uses the text if the code is unknown or malformed") {
+    for (const char* encoded : {R"(["quorum.quorate",["quorum.added_later",""]])", R"(["quorum.votes"])", "[", ""})
+      CHECK(decode_typed_quorum_view(bytes, QuorumReason{encoded}).value() == text_only);
+  }
 }
 
 TEST_CASE("ipc: payloads, errors and answers come back as they were", "[ipc]") {
@@ -72,12 +126,12 @@ TEST_CASE("ipc: payloads, errors and answers come back as they were", "[ipc]") {
   CHECK(g.from == GroupMember{NodeId(8), 3});
   CHECK(g.safe);
   CHECK(Bytes(g.payload.begin(), g.payload.end()) == payload);
-  const auto r = decode_rejected(encode(Rejected{"g", 5, Error{"full", ErrorKind::try_again}})).value();
+  const auto r = decode_rejected(encode(Rejected{"g", 5, Error{verbatim("full"), ErrorKind::try_again}})).value();
   CHECK(r.tag == 5);
   CHECK(r.error.kind == ErrorKind::try_again);
   CHECK(r.error.message == "full");
   CHECK(decode_answer(encode(Answer{1, std::string("{}")})).value().text.value() == "{}");
-  const auto refused = decode_answer(encode(Answer{2, fail(ErrorKind::invalid, "no")})).value();
+  const auto refused = decode_answer(encode(Answer{2, fail(ErrorKind::invalid, verbatim("no"))})).value();
   CHECK(refused.number == 2);
   CHECK(refused.text.error().kind == ErrorKind::invalid);
 }

@@ -133,7 +133,7 @@ class World {
     node.connection = 0;
     node.up.clear();
     node.down.clear();
-    if (std::exchange(node.client_knows, false)) act(n, node.client->on_lost("cut", now_));
+    if (std::exchange(node.client_knows, false)) act(n, node.client->on_lost(verbatim("cut"), now_));
   }
   void act(std::uint32_t n, ClientOutput out) {
     auto& node = nodes_[n];

@@ -79,12 +79,12 @@ TEST_CASE("cmap: a member that comes again is counted again, one that stays is n
 
 TEST_CASE("cmap: the last reload says whether it was taken, and why not", "[daemon]") {
   CHECK_FALSE(configuration_map(status(), configuration()).contains("config.reload_in_progress"));
-  const auto good = configuration_map(status(), configuration(), {{}, "", {}, {}});
+  const auto good = configuration_map(status(), configuration(), {{}, UserMessage(), {}, {}});
   CHECK(good.at("config.reload_status") == CmapValue{"i32", "1"});
   CHECK_FALSE(good.contains("config.reload_error_message"));
   auto s = status();
   s.configuration.under_way = reload::Id{NodeId(1), 1};
-  const auto bad = configuration_map(s, configuration(), {{}, "node 2 refused", {}, {}});
+  const auto bad = configuration_map(s, configuration(), {{}, verbatim("node 2 refused"), {}, {}});
   CHECK(bad.at("config.reload_in_progress") == CmapValue{"u8", "1"});
   CHECK(bad.at("config.reload_error_message").text == "node 2 refused");
 }

@@ -70,7 +70,7 @@ TEST_CASE("ring store: either copy alone is enough, and a lost one costs a block
       CHECK(load(dir, &notes) >= 500 + ring_block);
       REQUIRE(notes.size() == 1);
       CHECK(notes[0].level == Level::warning);
-      CHECK(notes[0].text.find(damaged) != std::string::npos);
+      CHECK(notes[0].message.text().find(damaged) != std::string::npos);
     }
   }
 }
@@ -204,14 +204,16 @@ TEST_CASE("arbiter link: why there is no connection is kept for the report", "[d
   device.port = 1;
   link.configure(device);
   REQUIRE(run_until(loop, [&] { return !link.trouble().empty(); }));
-  CHECK_THAT(link.trouble(), Catch::Contains("the arbiter's token is missing: run 'relevo-arbiter add-cluster'"));
+  CHECK_THAT(link.trouble().text(),
+             Catch::Contains("the arbiter's token is missing: run 'relevo-arbiter add-cluster'"));
   CHECK_FALSE(link.has_token());
   ShellFacts facts;
   facts.arbiter_trouble = link.trouble();
-  CHECK_THAT(status_report({}, {}, facts), Catch::Contains("\"device_trouble\": \"" + link.trouble()) && Catch::Contains("\"device_has_token\": false"));
+  CHECK_THAT(status_report({}, {}, facts), Catch::Contains("\"device_trouble\": \"" + link.trouble().text()) &&
+                                               Catch::Contains("\"device_has_token\": false"));
 
   link.perform({arbiter::Connect{}});
-  CHECK(run_until(loop, [&] { return link.trouble() == "127.0.0.1:1: Connection refused"; }));
+  CHECK(run_until(loop, [&] { return link.trouble().text() == "127.0.0.1:1: Connection refused"; }));
   device.configured = false;
   link.configure(device);
   CHECK(link.trouble().empty());

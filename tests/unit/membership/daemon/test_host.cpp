@@ -36,7 +36,7 @@ TEST_CASE("access: root and the daemon's own user come in, others only when name
   const auto nobody = Access::load({}, root_in(dir), notes);
   CHECK(nobody.refusal(peer(0, 0), 0).empty());
   CHECK(nobody.refusal(peer(::geteuid(), 5), 0).empty());
-  CHECK_THAT(nobody.refusal(peer(4001, 4002), 0), Catch::Contains("uidgid"));
+  CHECK_THAT(nobody.refusal(peer(4001, 4002), 0).text(), Catch::Contains("uidgid"));
   CHECK(nobody.socket_mode() == 0660);
   const auto named = Access::load({{"4001"}, {"4002"}}, root_in(dir), notes);
   CHECK(named.refusal(peer(4001, 9), 0).empty());
@@ -66,7 +66,8 @@ TEST_CASE("access: one user has a bounded number of connections, root has not", 
   Notes notes;
   const auto access = Access::load({{"4001"}, {}}, root_in(dir), notes);
   CHECK(access.refusal(peer(4001, 1), max_sessions_of_user - 1).empty());
-  CHECK_THAT(access.refusal(peer(4001, 1), max_sessions_of_user), Catch::Contains("as many as one user can have"));
+  CHECK_THAT(access.refusal(peer(4001, 1), max_sessions_of_user).text(),
+             Catch::Contains("as many as one user can have"));
   CHECK(access.refusal(peer(0, 0), max_sessions_of_user).empty());
 }
 
@@ -114,8 +115,9 @@ TEST_CASE("reload: a proposal is looked at as a start would, and against what ru
   REQUIRE(addresses);
   const auto now = std::make_shared<stack::Settings>(stack::Settings{*config, *addresses});
   CHECK(look_at(text("127.0.0.1"), "f", now, NodeId(1)).words.empty());
-  CHECK_THAT(look_at(text("203.0.113.9"), "f", now, NodeId(1)).words, Catch::Contains("not an address of this host"));
-  CHECK_THAT(look_at("nonsense", "f", now, NodeId(1)).words, Catch::Contains("f: line 1"));
+  CHECK_THAT(look_at(text("203.0.113.9"), "f", now, NodeId(1)).words.text(),
+             Catch::Contains("not an address of this host"));
+  CHECK_THAT(look_at("nonsense", "f", now, NodeId(1)).words.text(), Catch::Contains("f: line 1"));
   const auto removed = look_at(text("127.0.0.1"), "f", now, NodeId(2));
   CHECK(removed.words.empty());
 }
@@ -152,7 +154,7 @@ TEST_CASE("ring store: a disk that fails is survived until the reserved numbers 
     seq += 4;
   }
   run_until(loop, [&] { return !store.trouble().empty(); }, 5s);
-  CHECK_THAT(store.trouble(), Catch::Contains("left"));
+  CHECK_THAT(store.trouble().text(), Catch::Contains("left"));
   CHECK_FALSE(store.store(seq + ring_block));
   REQUIRE(io::make_directories(folder));
   CHECK(store.store(seq + ring_block));

@@ -39,7 +39,7 @@ struct SilentDaemon {
                 if (static_cast<Frame>(frame.type) != Frame::ping || ++pings > 1) return;
                 send(*program, Frame::pong, ipc::encode(ipc::NumberedRequest{0, answer}));
               },
-              [](const std::string&) {});
+              [](const UserMessage&) {});
           send(*program, Frame::welcome, ipc::encode(membership::to_ipc(hello)));
         });
     REQUIRE(listening);
@@ -133,7 +133,7 @@ TEST_CASE("life: the daemon ends who agreed to a watch and reads nothing any mor
           if (static_cast<Frame>(frame.type) == Frame::pong) heard = ipc::decode_numbered_request(frame.payload)->text;
           if (static_cast<Frame>(frame.type) == Frame::goodbye) heard = ipc::decode_goodbye(frame.payload)->reason;
         },
-        [](const std::string&) {});
+        [](const UserMessage&) {});
     return program;
   };
   std::string told_old, told_hanging;

@@ -3,6 +3,7 @@
 #include <catch2/catch.hpp>
 #include <optional>
 
+#include "common/message/codes/quorum.hpp"
 #include "membership/daemon/sessions.hpp"
 #include "tests/unit/common/io/scratch.hpp"
 
@@ -27,7 +28,7 @@ struct Fixture {
     hooks.report = [](const std::string& what) -> Result<std::string> {
       if (what == "status") return "{}";
       if (what == "long") return std::string(50'000, 'x');
-      return fail(ErrorKind::invalid, "no {}", what);
+      return fail(ErrorKind::invalid, verbatim("no " + what));
     };
     hooks.control = [](const std::string&, const membership::Reply& reply) { reply(std::string()); };
     Welcome welcome{NodeId(2), 0, "c", {{NodeId(2), "two", {"10.0.0.2"}, 1}}};
@@ -41,7 +42,7 @@ struct Fixture {
     if (const auto* c = std::get_if<stack::ClientJoin>(&input)) asked.push_back("join " + c->group);
     if (const auto* m = std::get_if<stack::ClientMulticast>(&input)) {
       if (room == 0) {
-        stack::Rejected no{m->group, m->tag, Error{"full", ErrorKind::try_again}};
+        stack::Rejected no{m->group, m->tag, Error{verbatim("full"), ErrorKind::try_again}};
         return sessions->deliver({false, {m->client}, no});
       }
       --room;
@@ -75,6 +76,28 @@ TEST_CASE("sessions: a program is welcomed with a number of its own before it ge
   CHECK(seen[0] == "2 1 two");
   CHECK(seen[1] == "2 2 two");
   CHECK(seen[4] == "ring 1.14");
+}
+
+TEST_CASE("sessions: a typed quorum reason applies to the next view only", "[daemon]") {
+  Fixture f;
+  std::vector<QuorumView> seen;
+  Handlers h;
+  h.on_quorum = [&](const QuorumView& view) { seen.push_back(view); };
+  const auto client = f.client(h);
+  REQUIRE(f.until([&] { return f.asked.size() == 1; }));
+  QuorumView typed;
+  typed.set_reason(msg::quorum::not_quorate(msg::quorum::votes(1, 3, 2)));
+  QuorumView text_only;  // An older daemon sends such a view.
+  text_only.reason = "text";
+  f.sessions->deliver({false, {1}, typed});
+  f.sessions->deliver({true, {}, text_only});
+  f.sessions->deliver({true, {}, typed});
+  REQUIRE(f.until([&] { return seen.size() == 3; }));
+  CHECK(seen[0] == typed);
+  CHECK(seen[1].reason == "text");
+  CHECK(seen[1].typed_reason == verbatim("text"));
+  CHECK(seen[2] == typed);
+  CHECK(f.sessions->facts().at(0).events == 4);  // the welcome and three views
 }
 
 TEST_CASE("sessions: what the ring cannot take waits in order, later requests behind it, and nothing is lost", "[daemon]") {
@@ -125,7 +148,7 @@ TEST_CASE("sessions: a refusal that is final reaches the program", "[daemon]") {
   h.on_rejected = [&](const std::string& group, const Error& e) { why = group + ": " + e.message; };
   const auto client = f.client(h);
   REQUIRE(f.until([&] { return f.asked.size() == 1; }));
-  f.sessions->deliver({false, {1}, stack::Rejected{"g", 1, Error{"not in the group", ErrorKind::not_found}}});
+  f.sessions->deliver({false, {1}, stack::Rejected{"g", 1, Error{verbatim("not in the group"), ErrorKind::not_found}}});
   CHECK(f.until([&] { return why == "g: not in the group"; }));
 }
 
@@ -274,7 +297,7 @@ TEST_CASE("sessions: a program that does not read is bounded, told goodbye, and 
         if (frame.type != static_cast<std::uint16_t>(ipc::MembershipFrame::goodbye)) return;
         goodbye = ipc::decode_goodbye(frame.payload).value().reason.find("does not read") != std::string::npos;
       },
-      [&](const std::string& reason) { lost = reason; });
+      [&](const UserMessage& reason) { lost = reason.text(); });
   CHECK(f.until([&] { return !lost.empty(); }));
   CHECK(goodbye);
 }
@@ -320,7 +343,7 @@ TEST_CASE("sessions: nobody stands still for long for a program that reads nothi
   for (int i = 0; i < 10'000; ++i) all += f.sessions->breath(40ms);
   CHECK(all > 0ms);
   CHECK(all <= 200ms);
-  (*stopped)->start([](const io::Frame&) {}, [](const std::string&) {});
+  (*stopped)->start([](const io::Frame&) {}, [](const UserMessage&) {});
   f.turn();
   for (int i = 0; i < 20; ++i) f.sessions->deliver({false, {1}, message});
   CHECK(f.sessions->breath(40ms) > 0ms);  // it has read, so it is worth a pause again
@@ -337,7 +360,7 @@ TEST_CASE("sessions: a program that leaves much unread is not read either, until
   f.turn();
   f.sessions->retry();
   CHECK(f.asked.size() == 1);
-  (*program)->start([](const io::Frame&) {}, [](const std::string&) {});
+  (*program)->start([](const io::Frame&) {}, [](const UserMessage&) {});
   CHECK(f.until([&] {
     f.sessions->retry();
     return f.asked.back() == "join g";
@@ -358,9 +381,10 @@ TEST_CASE("sessions: a program that asks without end and reads no answer is not 
   std::vector<std::uint32_t> answers;
   (*program)->start(
       [&](const io::Frame& frame) {
-        if (frame.type == static_cast<std::uint16_t>(ipc::MembershipFrame::answer)) answers.push_back(ipc::decode_answer(frame.payload).value().number);
+        if (frame.type == static_cast<std::uint16_t>(ipc::MembershipFrame::answer))
+          answers.push_back(ipc::decode_answer(frame.payload).value().number);
       },
-      [](const std::string&) {});
+      [](const UserMessage&) {});
   REQUIRE(f.until([&] { return answers.size() == questions; }));
   CHECK(std::is_sorted(answers.begin(), answers.end()));
   CHECK(f.sessions->facts()[0].held == 0);
@@ -414,7 +438,7 @@ TEST_CASE("sessions: what was held while its program was behind is taken once it
   f.sessions->retry();
   f.turn();
   CHECK(f.asked.size() == 1);
-  (*program)->start([](const io::Frame&) {}, [](const std::string&) {});
+  (*program)->start([](const io::Frame&) {}, [](const UserMessage&) {});
   CHECK(f.until([&] { return f.asked.back() == "join g"; }));
 }
 

@@ -86,7 +86,9 @@ class Bus {
       const bool works = bad_disks.count(n) == 0;
       if (works) files[n] = write.content;
       ++writes;
-      perform(n, node.rotation->stored(write.ticket, works ? ::relevo::Status{} : ::relevo::Status(fail("no space left on device")), now));
+      perform(n, node.rotation->stored(
+                     write.ticket,
+                     works ? ::relevo::Status{} : ::relevo::Status(fail(verbatim("no space left on device"))), now));
       return true;
     }
     if (order_.empty()) return false;
@@ -138,7 +140,7 @@ class Bus {
   std::set<std::uint32_t> bad_disks;
   std::set<std::uint32_t> slow_disks;  ///< their writes do not end
   std::vector<std::string> broken_files;
-  std::vector<std::pair<std::uint64_t, Result<std::string>>> answers;
+  std::vector<std::pair<std::uint64_t, Result<UserMessage>>> answers;
   std::vector<std::pair<std::uint32_t, std::string>> notes;
   std::vector<Bytes> tape;  ///< every payload that was ever multicast
   Instant now{1s};
@@ -155,7 +157,7 @@ class Bus {
       order_.push_back({n, node.ring, c});
     }
     for (auto& a : out.answers) answers.emplace_back(a.request, std::move(a.result));
-    for (auto& x : out.notes) notes.emplace_back(n, x.text);
+    for (auto& x : out.notes) notes.emplace_back(n, x.message.text());
   }
   struct Sent {
     std::uint32_t from;

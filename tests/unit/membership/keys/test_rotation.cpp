@@ -7,7 +7,7 @@ using namespace relevo;
 using test::Bus;
 
 namespace {
-const Result<std::string>& last(const Bus& bus) { return bus.answers.back().second; }
+const Result<UserMessage>& last(const Bus& bus) { return bus.answers.back().second; }
 bool refused(const Bus& bus, const std::string& words) { return !last(bus) && last(bus).error().message.find(words) != std::string::npos; }
 }  // namespace
 
@@ -37,7 +37,7 @@ TEST_CASE("rotation: the new key is on every disk before anyone seals with it, a
     CHECK(bus.file(n) == "10 11*");
   }
   REQUIRE(bus.answers.size() == 1);
-  CHECK(last(bus)->find("key 11") != std::string::npos);
+  CHECK(last(bus)->text().find("key 11") != std::string::npos);
 }
 
 TEST_CASE("rotation: the former key is retired after the grace period, and its secret is nowhere any more", "[keys]") {

@@ -121,7 +121,7 @@ class Net {
         if (is_long) bodies[n] = std::move(std::get<links::Received>(e).body);
       }
     }
-    for (auto& x : out.notes) notes[n].push_back(x.text);
+    for (auto& x : out.notes) notes[n].push_back(x.message.text());
     for (const auto& host : out.hosts) echoes_.push_back({now + 2 * delay, n, host});
     send(out.sends, n);
   }

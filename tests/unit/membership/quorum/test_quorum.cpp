@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "common/base/rng.hpp"
+#include "common/message/codes/quorum.hpp"
 #include "tests/unit/membership/quorum/cluster.hpp"
 
 using namespace relevo;
@@ -47,6 +48,7 @@ TEST_CASE("quorum: it is withdrawn at the transitional configuration and granted
   c.form({1});
   CHECK_FALSE(c.view(1).quorate);
   CHECK(c.view(1).reason == "not quorate: 1 of 3 expected votes, 2 needed");
+  CHECK(c.view(1).typed_reason == msg::quorum::not_quorate(msg::quorum::votes(1, 3, 2)));
   c.form({2, 3});
   CHECK(c.view(2).quorate);
   CHECK(c.view(2).reason == "quorate: 2 of 3 expected votes, 2 needed");

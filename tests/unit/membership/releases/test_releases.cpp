@@ -184,10 +184,10 @@ void add_socket(Examples& all) {
       ipc::GroupView{"resmgr", ring, {one, two}, {two}, {{{NodeId{7}, 1}, 3}}, 4, {11, 12}}, ipc::decode_group_view);
   all["socket message"] = example(ipc::GroupMessage{"resmgr", one, true, as_bytes("text")}, ipc::decode_group_message);
   all["socket rejected"] =
-      example(ipc::Rejected{"resmgr", 5, {"too much waits", ErrorKind::try_again}}, ipc::decode_rejected);
+      example(ipc::Rejected{"resmgr", 5, {verbatim("too much waits"), ErrorKind::try_again}}, ipc::decode_rejected);
   all["socket answer"] = example(ipc::Answer{7, std::string("{}")}, ipc::decode_answer);
   all["socket refusal"] =
-      example(ipc::Answer{7, pass(Error{"no such report", ErrorKind::invalid})}, ipc::decode_answer);
+      example(ipc::Answer{7, pass(Error{verbatim("no such report"), ErrorKind::invalid})}, ipc::decode_answer);
   all["socket goodbye"] = example(ipc::Goodbye{"it was stopped"}, ipc::decode_goodbye);
 }
 

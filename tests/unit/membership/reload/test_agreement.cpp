@@ -2,6 +2,7 @@
 #include <catch2/catch.hpp>
 
 #include "common/base/bytes.hpp"
+#include "common/message/codes/reload.hpp"
 #include "membership/reload/agreement.hpp"
 
 using namespace relevo;
@@ -41,7 +42,7 @@ TEST_CASE("agreement: both say yes, and both change at the last yes", "[reload]"
   Pair p;
   const auto events = p.deliver(NodeId(1), propose(p.one));
   REQUIRE(events == std::vector<Event>{Check{id, new_one, "new"}});
-  const auto yes_one = p.one.checked(id, "").sends, yes_two = p.two.checked(id, "").sends;
+  const auto yes_one = p.one.checked(id, {}).sends, yes_two = p.two.checked(id, {}).sends;
   REQUIRE(yes_one.size() == 1);
   CHECK(p.deliver(NodeId(2), yes_two[0]).empty());
   CHECK(p.one.in_force() == old_one);
@@ -54,9 +55,9 @@ TEST_CASE("agreement: both say yes, and both change at the last yes", "[reload]"
 TEST_CASE("agreement: one no ends it everywhere, with its words", "[reload]") {
   Pair p;
   p.deliver(NodeId(1), propose(p.one));
-  const auto no = p.two.checked(id, "disk is full").sends;
+  const auto no = p.two.checked(id, verbatim("disk is full")).sends;
   const auto events = p.deliver(NodeId(2), no[0]);
-  REQUIRE(events == std::vector<Event>{Aborted{id, "node 2 refused: disk is full"}});
+  REQUIRE(events == std::vector<Event>{Aborted{id, msg::reload::node_refused(2, "disk is full")}});
   CHECK(p.deliver(NodeId(1), Vote{id, true, ""}).empty());
   CHECK(p.one.in_force() == old_one);
   CHECK_FALSE(p.one.view().under_way);
@@ -76,22 +77,22 @@ TEST_CASE("agreement: a second change has to wait for the end of the first", "[r
 TEST_CASE("agreement: who does not answer in time is named, and nobody changes", "[reload]") {
   Pair p;
   p.deliver(NodeId(1), propose(p.one, Instant{}));
-  p.deliver(NodeId(1), p.one.checked(id, "").sends[0]);
+  p.deliver(NodeId(1), p.one.checked(id, {}).sends[0]);
   CHECK(p.one.next_deadline() == Instant{check_timeout});
   CHECK(p.one.tick(Instant{check_timeout - 1ms}).sends.empty());
   const auto gave_up = p.one.tick(Instant{check_timeout}).sends;
   REQUIRE(gave_up.size() == 1);
   const auto events = p.deliver(NodeId(1), gave_up[0]);
   REQUIRE(events.size() == 1);
-  CHECK_THAT(std::get<Aborted>(events[0]).words, Catch::Contains("from node 2"));
-  CHECK(p.two.checked(id, "").sends.empty());
+  CHECK_THAT(std::get<Aborted>(events[0]).words.text(), Catch::Contains("from node 2"));
+  CHECK(p.two.checked(id, {}).sends.empty());
 }
 
 TEST_CASE("agreement: a new ring ends what is under way", "[reload]") {
   Pair p;
   p.deliver(NodeId(1), propose(p.one));
   (void)p.one.on_transitional();
-  CHECK(p.one.on_regular({NodeId(1)}).events == std::vector<Event>{Aborted{id, "the membership changed meanwhile"}});
+  CHECK(p.one.on_regular({NodeId(1)}).events == std::vector<Event>{Aborted{id, msg::reload::membership_changed()}});
 }
 
 TEST_CASE("agreement: what was given up before it was delivered never comes true", "[reload]") {
@@ -125,7 +126,7 @@ TEST_CASE("agreement: a node with an older configuration is told, checks and tak
   REQUIRE(told == std::vector<Message>{Adopt{new_one, "new"}});
   CHECK(fresh.on_delivered(NodeId(1), told[0]).events.empty());
   CHECK(stale.on_delivered(NodeId(1), told[0]).events == std::vector<Event>{TakeOver{new_one, "new", NodeId(1)}});
-  CHECK(stale.taken_over(new_one, "").events.empty());
+  CHECK(stale.taken_over(new_one, {}).events.empty());
   CHECK(stale.in_force() == new_one);
 }
 
@@ -133,13 +134,13 @@ TEST_CASE("agreement: who cannot take over, or has another content of the same v
   Agreement stale(NodeId(2), old_one, "old");
   (void)stale.on_regular(both);
   (void)stale.on_delivered(NodeId(1), Adopt{new_one, "new"});
-  CHECK(std::holds_alternative<Clash>(stale.taken_over(new_one, "no such address").events.at(0)));
+  CHECK(std::holds_alternative<Clash>(stale.taken_over(new_one, verbatim("no such address")).events.at(0)));
   CHECK(stale.in_force() == old_one);
   Agreement other(NodeId(2), {2, 999}, "other");
   (void)other.on_regular(both);
   const auto out = other.on_synced({{NodeId(1), {new_one, true}}, {NodeId(2), {{2, 999}, false}}});
   REQUIRE(out.events.size() == 1);
-  CHECK_THAT(std::get<Clash>(out.events[0]).words, Catch::Contains("config_version 2"));
+  CHECK_THAT(std::get<Clash>(out.events[0]).words.text(), Catch::Contains("config_version 2"));
 }
 
 TEST_CASE("agreement: what comes newer while a node takes over is taken over next, and the text goes with its name", "[reload]") {
@@ -150,10 +151,10 @@ TEST_CASE("agreement: what comes newer while a node takes over is taken over nex
   // Until it has taken over it is what it was, for those it may have to tell.
   CHECK(p.one.in_force() == old_one);
   CHECK(p.one.text() == "old");
-  CHECK(p.one.taken_over(new_one, "").events == std::vector<Event>{TakeOver{newest, "newest", NodeId(2)}});
+  CHECK(p.one.taken_over(new_one, {}).events == std::vector<Event>{TakeOver{newest, "newest", NodeId(2)}});
   CHECK(p.one.in_force() == new_one);
   CHECK(p.one.text() == "new");
-  CHECK(p.one.taken_over(newest, "").events.empty());
+  CHECK(p.one.taken_over(newest, {}).events.empty());
   CHECK(p.one.in_force() == newest);
   CHECK(p.one.text() == "newest");
 }
@@ -162,8 +163,9 @@ TEST_CASE("agreement: who cannot take over one that is out of date by then tries
   Pair p;
   (void)p.one.on_delivered(NodeId(2), Adopt{new_one, "new"});
   (void)p.one.on_delivered(NodeId(2), Adopt{{3, 300}, "newest"});
-  CHECK(p.one.taken_over(new_one, "no such address").events == std::vector<Event>{TakeOver{{3, 300}, "newest", NodeId(2)}});
+  CHECK(p.one.taken_over(new_one, verbatim("no such address")).events ==
+        std::vector<Event>{TakeOver{{3, 300}, "newest", NodeId(2)}});
   CHECK(p.one.view().clash.empty());
-  CHECK(p.one.taken_over({3, 300}, "no such address").events.size() == 1);
+  CHECK(p.one.taken_over({3, 300}, verbatim("no such address")).events.size() == 1);
   CHECK_FALSE(p.one.view().clash.empty());
 }

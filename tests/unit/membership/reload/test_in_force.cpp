@@ -70,8 +70,9 @@ TEST_CASE("in force: a change names its keys, nodes, and what needs a restart", 
   const auto next = file_text("token: 4000\nlink_mode: active\n", 3, 1, "system {\nsched_rr: no\n}\n");
   const auto difference = compare(read(now), read(next), NodeId(1));
   REQUIRE(difference);
-  CHECK(difference->changed == std::vector<std::string>{"system.sched_rr: the default -> no", "totem.link_mode: the default -> active",
-                                                        "totem.token: 3000 -> 4000", "node 3 (n3) is new"});
+  CHECK(texts_of(difference->changed) == std::vector<std::string>{"system.sched_rr: the default -> no",
+                                                                  "totem.link_mode: the default -> active",
+                                                                  "totem.token: 3000 -> 4000", "node 3 (n3) is new"});
   CHECK(difference->restart == std::vector<std::string>{"system.sched_rr"});
   CHECK_FALSE(difference->removes_self);
   CHECK(compare(read(next), read(now), NodeId(3))->removes_self);

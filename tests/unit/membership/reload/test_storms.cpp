@@ -125,9 +125,9 @@ class Storm {
     const auto event = host.to_answer.front();
     host.to_answer.erase(host.to_answer.begin());
     if (const auto* check = std::get_if<Check>(&event)) {
-      take(node, host.agreement->checked(check->id, host.refuses ? "no" : ""));
+      take(node, host.agreement->checked(check->id, verbatim(host.refuses ? "no" : "")));
     } else if (const auto* newer = std::get_if<TakeOver>(&event)) {
-      take(node, host.agreement->taken_over(newer->target, ""));
+      take(node, host.agreement->taken_over(newer->target, {}));
       keep(host, newer->target, newer->text);
     }
   }

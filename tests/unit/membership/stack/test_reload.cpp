@@ -54,7 +54,7 @@ TEST_CASE("stack: an answer about a change that is over displaces nothing that w
   REQUIRE(world.run_until([&] { return world.status(2).configuration.under_way.has_value(); }, 2s));
   for (int i = 0; i < 2000 && world.status(2).configuration.under_way; ++i) {
     // Whoever answers has opened sockets for it, and has to hear that nobody wants them.
-    const auto told = world.ask(2, stack::ProposalChecked{{NodeId{3}, 77}, "", late}).reload;
+    const auto told = world.ask(2, stack::ProposalChecked{{NodeId{3}, 77}, {}, late}).reload;
     REQUIRE(told.size() == 1);
     CHECK(std::get<reload::Aborted>(told[0]).id == reload::Id{NodeId{3}, 77});
     world.run(1ms);

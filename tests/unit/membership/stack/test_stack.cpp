@@ -155,7 +155,10 @@ TEST_CASE("stack: a node with another key neither joins nor disturbs, and both s
   for (const auto& [node, peer] : std::map<std::uint32_t, int>{{1, 3}, {3, 1}}) {
     std::size_t told = 0;
     for (const auto& x : s.world.notes(node))
-      told += x.text.find(fmt::format("packets from 10.0.0.{} cannot be authenticated", peer)) != std::string::npos ? 1U : 0U;
+      told += x.message.text().find(fmt::format("packets from 10.0.0.{} cannot be authenticated", peer)) !=
+                      std::string::npos
+                  ? 1U
+                  : 0U;
     CHECK(told == 3);
   }
 }
