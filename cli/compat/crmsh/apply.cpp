@@ -1,10 +1,9 @@
 // Dispatches a `crm configure` statement to a Builder method by its first word. text.hpp declares the functions.
-#include <fmt/format.h>
-
 #include <map>
 
 #include "cli/compat/crmsh/builder.hpp"
-#include "common/base/text.hpp"
+#include "common/message/codes/crm.hpp"
+#include "resmgr/edit/lookup.hpp"
 
 namespace relevo::cli::crmsh {
 namespace {
@@ -49,9 +48,7 @@ void apply(edit::Draft& draft, const Statement& statement, Existing existing, co
   const auto found = statement.empty() ? statements().end() : statements().find(statement.front());
   if (found == statements().end()) {
     const auto word = statement.empty() ? std::string() : statement.front();
-    const auto suggestion = did_you_mean(word, statement_names());
-    return change.add_error(fmt::format("'{}' begins no statement{}", word,
-                                        suggestion ? fmt::format(" (did you mean '{}'?)", *suggestion) : ""));
+    return change.add_error(msg::crm::unknown_statement(word, edit::suggestion_suffix(word, statement_names())));
   }
   Builder builder(draft, TokenCursor(statement), statement.front(), existing, find_agent, change);
   found->second(builder);

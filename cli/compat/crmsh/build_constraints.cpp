@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "cli/compat/crmsh/builder.hpp"
+#include "common/message/codes/crm.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/pairs.hpp"
 #include "resmgr/edit/rule_parser.hpp"
@@ -41,8 +42,7 @@ void Builder::location() {
   if (!tokens_.done() && tokens_.peek() != "rule") {
     auto score = tokens_.take();
     const auto node_name = tokens_.take();
-    if (!score.ends_with(':') || node_name.empty())
-      return change_.add_error(fmt::format("location {}: SCORE: NODE or rule SCORE: ... is missing", id));
+    if (!score.ends_with(':') || node_name.empty()) return change_.add_error(msg::crm::location_score_missing(id));
     score.pop_back();
     set_score(element, id, score);
     xml::set_attribute(element, "node", node_name);
@@ -53,7 +53,7 @@ void Builder::location() {
 void Builder::colocation() {
   const auto id = tokens_.take();
   auto score = tokens_.take();
-  if (!score.ends_with(':')) return change_.add_error(fmt::format("colocation {}: SCORE: is missing", id));
+  if (!score.ends_with(':')) return change_.add_error(msg::crm::colocation_score_missing(id));
   score.pop_back();
   auto element = create_element("constraints", "rsc_colocation", id);
   set_score(element, id, score);
@@ -91,9 +91,7 @@ void Builder::ticket() {
 }
 
 void Builder::set_score(pugi::xml_node element, const std::string& id, const std::string& score) {
-  if (!is_score(score))
-    return change_.add_error(
-        fmt::format("{} {}: '{}' is not a valid score. Use a number, inf or -inf", name_, id, score));
+  if (!is_score(score)) return change_.add_error(msg::crm::invalid_score(name_, id, score));
   xml::set_attribute(element, "score", score_value(score));
 }
 
@@ -105,7 +103,7 @@ void Builder::rule(pugi::xml_node element) {
     if (option && option->first == "role") spec.options.emplace_back("role", option->second);
   }
   auto score = tokens_.take();
-  if (!score.ends_with(':')) return change_.add_error("rule: SCORE: is missing");
+  if (!score.ends_with(':')) return change_.add_error(msg::crm::rule_score_missing());
   score.pop_back();
   spec.options.emplace_back("score", score_value(score));
   while (!tokens_.done() && tokens_.peek() != "rule") spec.expression.push_back(tokens_.take());
@@ -134,7 +132,7 @@ void Builder::write_resources(pugi::xml_node element, const char* first, const c
   const bool has_sets = std::any_of(members.begin(), members.end(),
                                     [](const auto& m) { return m == "(" || m == "[" || m == "_rsc_set_"; });
   if (members.size() < 2)
-    return change_.add_error(fmt::format("{} {}: two resources or more", name_, xml::attribute_or(element, "id")));
+    return change_.add_error(msg::crm::too_few_resources(name_, xml::attribute_or(element, "id")));
   if (has_sets || members.size() > 2) return add_sets(element, members, set_role);
   const auto [a, a_role] = split_role(members[0]);
   const auto [b, b_role] = split_role(members[1]);

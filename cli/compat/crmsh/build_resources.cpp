@@ -7,6 +7,7 @@
 
 #include "cli/compat/crmsh/builder.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/crm.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/fence_devices.hpp"
 #include "resmgr/edit/lookup.hpp"
@@ -45,8 +46,7 @@ void Builder::node() {
 void Builder::primitive(const char* tag) {
   const auto id = tokens_.take();
   auto agent = tokens_.take();
-  if (!id.empty() && agent.empty())
-    return change_.add_error(fmt::format("{}: its agent is missing: CLASS:[PROVIDER:]TYPE", id));
+  if (!id.empty() && agent.empty()) return change_.add_error(msg::crm::agent_missing(id));
   const bool is_new = !edit::find_resource(draft_.document(), id);
   auto element = create_element("resources", tag, id);
   if (!element) return;
@@ -58,8 +58,7 @@ void Builder::primitive(const char* tag) {
     // The name of a systemd unit may contain colons.
     if (const auto parsed = metadata::parse_agent(agent); parsed && parsed->provider.empty())
       parts = {parsed->standard, parsed->type};
-    if (parts.size() < 2 || parts.size() > 3)
-      return change_.add_error(fmt::format("{}: '{}' is not a valid agent name. Use CLASS:[PROVIDER:]TYPE", id, agent));
+    if (parts.size() < 2 || parts.size() > 3) return change_.add_error(msg::crm::invalid_agent(id, agent));
     xml::set_attribute(element, "class", parts[0]);
     if (parts.size() == 3) xml::set_attribute(element, "provider", parts[1]);
     xml::set_attribute(element, "type", parts.back());
@@ -74,14 +73,14 @@ void Builder::group_or_clone(const char* tag, bool promotable) {
   while (!tokens_.done() && !is_block_word(tokens_.peek()) && !pair_of(tokens_.peek()))
     members.push_back(tokens_.take());
   if (members.empty() || (std::string_view(tag) == "clone" && members.size() != 1))
-    return change_.add_error(fmt::format(
-        "{} {}: {}", name_, id, members.empty() ? "the resources in it are missing" : "one resource, or a group"));
+    return change_.add_error(members.empty() ? msg::crm::members_missing(name_, id)
+                                             : msg::crm::too_many_clone_members(name_, id));
   auto element = create_element("resources", tag, id);
   if (!element) return;
   release_members(element, members);
   for (const auto& member : members) {
     const auto found = edit::find_resource(draft_.document(), member);
-    if (!found) return change_.add_error(found.error().message);
+    if (!found) return change_.add_error(found.error().reason);
     auto parent = found->parent();
     if (parent == element) {
       element.append_move(*found);
@@ -133,7 +132,7 @@ void Builder::blocks(pugi::xml_node element, const char* parameters) {
       continue;
     }
     const auto pair = pair_of(word);
-    if (!pair) return change_.add_error(fmt::format("{} {}: '{}' is not in the form NAME=VALUE", name_, id, word));
+    if (!pair) return change_.add_error(msg::crm::invalid_pair(name_, id, word));
     if (pair->first == "description" && found.empty() && !op)
       xml::set_attribute(element, "description", pair->second);
     else if (block == "op")

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "common/message/codes/crm.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 
@@ -56,15 +57,14 @@ bool is_reference(const pugi::xml_node& element) {
 pugi::xml_node Builder::create_element(const char* section, const char* tag, const std::string& id,
                                        pugi::xml_node old) {
   if (id.empty()) {
-    change_.add_error(fmt::format("{}: its name is missing", name_));
+    change_.add_error(msg::crm::statement_id_missing(name_));
     return {};
   }
   auto parent = draft_.section(section);
   if (!old) old = parent.find_node([&](const auto& n) { return xml::attribute_or(n, "id") == id && !is_reference(n); });
   // A node statement may always replace its element, because the cluster creates node elements itself.
   if (old && existing_ == Existing::refuse && std::string_view(tag) != "node") {
-    change_.add_error(fmt::format("{} '{}': there is a {} of that name already; 'crm configure delete {}', or 'edit'",
-                                  name_, id, old.name(), id));
+    change_.add_error(msg::crm::statement_id_in_use(name_, id, old.name()));
     return {};
   }
   auto element = old ? old.parent().insert_child_after(tag, old) : parent.append_child(tag);
@@ -96,7 +96,7 @@ void Builder::options(const char* section, const char* tag, const char* default_
   }
   for (const auto& word : tokens_.rest()) {
     const auto option = pair_of(word);
-    if (!option) return change_.add_error(fmt::format("{}: '{}' is not in the form NAME=VALUE", name_, word));
+    if (!option) return change_.add_error(msg::crm::invalid_option_pair(name_, word));
     auto pair = set.find_child([&](const auto& p) { return xml::attribute_or(p, "name") == option->first; });
     if (!pair) {
       pair = set.append_child("nvpair");
@@ -110,7 +110,7 @@ void Builder::options(const char* section, const char* tag, const char* default_
 void Builder::raw_xml() {
   pugi::xml_document parsed;
   const auto text = tokens_.take();
-  if (!parsed.load_string(text.c_str())) return change_.add_error("xml: the text is not a well-formed XML element");
+  if (!parsed.load_string(text.c_str())) return change_.add_error(msg::crm::xml_malformed());
   const auto element = xml::first_element(parsed);
   const std::string_view name = element.name();
   const auto is_section = name == "fencing-topology" || name == "acls" || name == "alerts";
@@ -120,10 +120,7 @@ void Builder::raw_xml() {
     section.parent().remove_child(section);
     return;
   }
-  if (name == "meta_attributes")
-    return change_.add_error(
-        "cannot load the xml statement: the section of <meta_attributes> is unknown. "
-        "Enclose the element in <rsc_defaults> or <op_defaults>");
+  if (name == "meta_attributes") return change_.add_error(msg::crm::xml_section_unknown());
   if (name != "rsc_defaults" && name != "op_defaults") return insert(section_for_tag(name), element);
   for (auto set = xml::first_element(element); set; set = xml::next_element(set)) insert(element.name(), set);
 }

@@ -83,7 +83,8 @@ Words agents_for(const std::string& prefix) {
 /// Returns the parameter names from the metadata of the agent in `configure primitive NEW AGENT ...`.
 Words parameters_for(const Words& typed) {
   Words names;
-  const auto agent = typed.size() > 3 ? metadata::resolve_agent(typed[3]) : fail("no agent");
+  if (typed.size() <= 3) return names;
+  const auto agent = metadata::resolve_agent(typed[3]);
   const auto metadata = agent ? metadata::ask_agent(*agent) : Result<edit::AgentMetadata>(pass(agent.error()));
   if (metadata)
     for (const auto& parameter : metadata->parameters) names.push_back(parameter.name);

@@ -15,6 +15,8 @@
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/io/local_time.hpp"
+#include "common/message/codes/crm.hpp"
+#include "common/message/codes/general.hpp"
 #include "common/xml/parse.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
@@ -35,8 +37,9 @@ void warn_about_new_resources(const cib::Document& before, const cib::Document& 
                               edit::EditResult& change) {
   for (const auto& found : after.section("resources").select_nodes(".//primitive")) {
     const auto value = [&](const char* name) { return std::string(xml::attribute_or(found.node(), name)); };
-    for (const auto& warning : {model::why_agent_is_unsupported(value("class"), value("provider"), value("type")),
-                                is_live ? metadata::enabled_service_warning(value("class"), value("type")) : ""})
+    for (const auto& warning :
+         {model::why_agent_is_unsupported(value("class"), value("provider"), value("type")),
+          is_live ? metadata::enabled_service_warning(value("class"), value("type")) : UserMessage()})
       if (!warning.empty() && !edit::find_resource(before, value("id"))) change.warnings.push_back(warning);
   }
 }
@@ -48,7 +51,7 @@ void refuse_missing_plugins(const cib::Document& before, const cib::Document& af
     if (value("class") != "stonith" || !model::is_glue_plugin(value("type"))) continue;
     if (edit::find_resource(before, value("id"))) continue;
     const auto metadata = metadata::fence_agent_metadata({"stonith", "", value("type")});
-    if (!metadata) change.add_error(fmt::format("{}: {}", value("id"), metadata.error().message));
+    if (!metadata) change.add_error(msg::general::context(value("id"), metadata.error().reason));
   }
 }
 
@@ -92,9 +95,7 @@ Result<std::vector<Statement>> xml_statements(const std::string& text) {
   const auto tree = xml::parse(text);
   if (!tree) return pass(tree.error());
   const auto configuration = (*tree)->child("cib").child("configuration");
-  if (!configuration)
-    return fail(ErrorKind::invalid,
-                "cannot load the XML: it is not a CIB. Enclose the sections in <cib> and <configuration>");
+  if (!configuration) return fail(ErrorKind::invalid, msg::crm::xml_not_a_cib());
   std::vector<Statement> statements;
   for (auto section = xml::first_element(configuration); section; section = xml::next_element(section)) {
     if (std::string_view(section.name()).ends_with("_defaults")) {
@@ -179,7 +180,7 @@ void delete_marked(edit::Draft& draft) {
 
 }  // namespace
 
-int report_error(const std::string& what) {
+int report_error(const UserMessage& what) {
   fmt::print(stderr, "ERROR: {}\n", what);
   return 1;
 }
@@ -188,10 +189,7 @@ int wait_for_idle_cluster() {
   auto session = session::Session::open({});
   const auto idle = session ? session->client().wait_idle(std::chrono::hours(1)) : Status(pass(session.error()));
   if (idle) return 0;
-  return report_error(
-      fmt::format("the command succeeded, but waiting for the cluster to become idle failed: {}. Run 'crm status' to "
-                  "check the result",
-                  idle.error().message));
+  return report_error(msg::crm::wait_failed(idle.error().reason));
 }
 
 std::vector<std::string> Configure::commands() {
@@ -208,7 +206,7 @@ bool Configure::open(bool reports_errors) {
   if (const char* file = std::getenv("CIB_file")) source.file = file;
   auto session = session::Session::open(source);
   if (!session) {
-    if (reports_errors) report_error(session.error().message);
+    if (reports_errors) report_error(session.error().reason);
     return false;
   }
   session_.emplace(std::move(*session));
@@ -241,13 +239,13 @@ int Configure::apply(const std::vector<Statement>& statements, Existing existing
   edit::EditResult change;
   for (const auto& statement : statements) {
     crmsh::apply(draft, statement, existing, find_agent, change);
-    if (!change.errors.empty()) return report_error(join(change.errors, "\nERROR: "));
+    if (!change.errors.empty()) return report_error(join_messages(change.errors, "\nERROR: "));
   }
   if (session_->live()) refuse_missing_plugins(*document_, draft.document(), change);
-  if (!change.errors.empty()) return report_error(join(change.errors, "\nERROR: "));
+  if (!change.errors.empty()) return report_error(join_messages(change.errors, "\nERROR: "));
   warn_about_new_resources(*document_, draft.document(), session_->live(), change);
   for (const auto& line : change.warnings) fmt::print(stderr, "WARNING: {}\n", line);
-  if (const auto valid = cib::validate(draft.document()); !valid) return report_error(valid.error().message);
+  if (const auto valid = cib::validate(draft.document()); !valid) return report_error(valid.error().reason);
   document_.emplace(draft.document().clone());
   changed_ = true;
   return 0;
@@ -279,7 +277,7 @@ int Configure::send(const session::CommitOptions& options) {
     root.remove_child(old);
   }
   const auto done = session_->commit(draft.operations(), options);
-  return done ? 0 : report_error(done.error().message);
+  return done ? 0 : report_error(done.error().reason);
 }
 
 int Configure::show(const Statement& words) const {
@@ -289,39 +287,38 @@ int Configure::show(const Statement& words) const {
     return 0;
   }
   const auto text = configuration_text(*document_, only);
-  if (text.empty() && !only.empty()) return report_error(fmt::format("object {} does not exist", join(only, ", ")));
+  if (text.empty() && !only.empty()) return report_error(msg::crm::object_missing(join(only, ", ")));
   fmt::print("{}", text);
   return 0;
 }
 
 int Configure::save(const Statement& words) const {
   const bool as_xml = words.size() > 2 && words[1] == "xml";
-  if (words.size() < 2) return report_error("usage: configure save [xml] FILE");
+  if (words.size() < 2) return report_error(msg::crm::usage("configure save [xml] FILE"));
   const auto text = as_xml ? xml::print(document_->root()) : configuration_text(*document_);
   if (words.back() == "-") {
     fmt::print("{}", text);
     return 0;
   }
   const auto written = io::write_file_durably(words.back(), text, 0600);
-  return written ? 0 : report_error(written.error().message);
+  return written ? 0 : report_error(written.error().reason);
 }
 
 int Configure::load(const Statement& words) {
   // load [xml] replace|update|push FILE
-  if (words.size() < 3) return report_error("usage: configure load [xml] replace|update FILE");
+  if (words.size() < 3) return report_error(msg::crm::usage("configure load [xml] replace|update FILE"));
   const auto& mode = words[words.size() - 2];
-  if (mode != "replace" && mode != "update" && mode != "push")
-    return report_error(fmt::format("'{}' is neither replace nor update", mode));
+  if (mode != "replace" && mode != "update" && mode != "push") return report_error(msg::crm::invalid_load_method(mode));
   const auto text = io::read_file(words.back() == "-" ? "/dev/stdin" : words.back());
-  if (!text) return report_error(text.error().message);
+  if (!text) return report_error(text.error().reason);
   const bool is_xml = words[1] == "xml";
   if (mode == "update") {
     const auto statements = is_xml ? xml_statements(*text) : read_statements(*text);
-    return statements ? apply(*statements, Existing::update) : report_error(statements.error().message);
+    return statements ? apply(*statements, Existing::update) : report_error(statements.error().reason);
   }
   if (is_xml) {
     auto document = cib::Document::parse(*text);
-    if (!document) return report_error(document.error().message);
+    if (!document) return report_error(document.error().reason);
     document_.emplace(std::move(*document));
     changed_ = true;
     return 0;
@@ -333,22 +330,18 @@ int Configure::edit(const Statement& words) {
   const std::vector<std::string> only(words.begin() + 1, words.end());
   std::string path = "/tmp/relevo-crm-XXXXXX";
   const int file = ::mkstemp(path.data());
-  if (file < 0)
-    return report_error("cannot start the editor: cannot create a file in /tmp. Check that /tmp is writable");
+  if (file < 0) return report_error(msg::crm::temporary_file_failed());
   ::close(file);
   const auto text = edit_in_editor(path, configuration_text(*document_, only));
   if (text && replace_from_text(*text, only) != 0)
-    return report_error(
-        fmt::format("the edit was not applied because of the error above. Correct the saved text and run 'crm "
-                    "configure load {} {}'",
-                    only.empty() ? "replace" : "update", path));
+    return report_error(msg::crm::edit_not_applied(only.empty() ? "replace" : "update", path));
   ::unlink(path.c_str());
   return 0;
 }
 
 int Configure::replace_from_text(const std::string& text, const std::vector<std::string>& only) {
   const auto statements = read_statements(text);
-  if (!statements) return report_error(statements.error().message);
+  if (!statements) return report_error(statements.error().reason);
   edit::Draft draft(*document_);
   // Elements that are missing from the text are deleted. The cluster manages the nodes.
   // Selected elements stay until the text is applied, because the text may omit their members.
@@ -361,12 +354,12 @@ int Configure::replace_from_text(const std::string& text, const std::vector<std:
   edit::EditResult change;
   for (const auto& statement : *statements) {
     crmsh::apply(draft, statement, Existing::replace, find_agent, change);
-    if (!change.errors.empty()) return report_error(join(change.errors, "\nERROR: "));
+    if (!change.errors.empty()) return report_error(join_messages(change.errors, "\nERROR: "));
   }
   delete_marked(draft);
   if (session_->live()) refuse_missing_plugins(*document_, draft.document(), change);
-  if (!change.errors.empty()) return report_error(join(change.errors, "\nERROR: "));
-  if (const auto valid = cib::validate(draft.document()); !valid) return report_error(valid.error().message);
+  if (!change.errors.empty()) return report_error(join_messages(change.errors, "\nERROR: "));
+  if (const auto valid = cib::validate(draft.document()); !valid) return report_error(valid.error().reason);
   document_.emplace(draft.document().clone());
   changed_ = true;
   return 0;
@@ -382,17 +375,17 @@ int Configure::remove(const Statement& words) {
       if (!unwrap_members(draft, *resource)) resources.push_back(words[i]);
       continue;
     }
-    if (!edit::id_exists(*document_, words[i])) return report_error(fmt::format("object {} does not exist", words[i]));
+    if (!edit::id_exists(*document_, words[i])) return report_error(msg::crm::object_missing(words[i]));
     // An earlier argument may have deleted the element already.
     if (const auto element = find_definition(draft.document(), words[i])) element.parent().remove_child(element);
   }
   auto document = draft.document().clone();
   if (!resources.empty()) {
     const auto change = edit::remove({document, true, false}, resources);
-    if (!change.errors.empty()) return report_error(join(change.errors, "\nERROR: "));
+    if (!change.errors.empty()) return report_error(join_messages(change.errors, "\nERROR: "));
     for (const auto& line : change.info) fmt::print(stderr, "INFO: {}\n", line);
     auto applied = cib::apply(document, {change.operations, "", "crm", "root", {std::time(nullptr)}});
-    if (!applied) return report_error(applied.error().message);
+    if (!applied) return report_error(applied.error().reason);
     document = std::move(applied->document);
   }
   document_.emplace(std::move(document));
@@ -401,14 +394,14 @@ int Configure::remove(const Statement& words) {
 }
 
 int Configure::rename(const Statement& words) {
-  if (words.size() != 3) return report_error("usage: configure rename OLD NEW");
-  if (edit::id_exists(*document_, words[2])) return report_error(fmt::format("{} already exists", words[2]));
+  if (words.size() != 3) return report_error(msg::crm::usage("configure rename OLD NEW"));
+  if (edit::id_exists(*document_, words[2])) return report_error(msg::crm::id_exists(words[2]));
   edit::Draft draft(*document_);
   const auto element = find_definition(draft.document(), words[1]);
-  if (!element) return report_error(fmt::format("object {} does not exist", words[1]));
+  if (!element) return report_error(msg::crm::object_missing(words[1]));
   xml::set_attribute(element, "id", words[2]);
   rename_references(draft, words[1], words[2]);
-  if (const auto valid = cib::validate(draft.document()); !valid) return report_error(valid.error().message);
+  if (const auto valid = cib::validate(draft.document()); !valid) return report_error(valid.error().reason);
   document_.emplace(draft.document().clone());
   changed_ = true;
   return 0;
@@ -417,7 +410,7 @@ int Configure::rename(const Statement& words) {
 int Configure::verify() const {
   const auto findings = relevo::explain::verify(document_->text(), io::local_now());
   for (const auto& finding : findings)
-    fmt::print(stderr, "{}: {}\n", finding.level >= Level::error ? "ERROR" : "WARNING", finding.text);
+    fmt::print(stderr, "{}: {}\n", finding.level >= Level::error ? "ERROR" : "WARNING", finding.message);
   return relevo::explain::exit_code(findings) == 0 ? 0 : 1;
 }
 

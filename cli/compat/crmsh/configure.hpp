@@ -11,7 +11,7 @@
 namespace relevo::cli::crmsh {
 
 /// Prints `ERROR: ...` on standard error and returns the exit code 1.
-int report_error(const std::string& what);
+int report_error(const UserMessage& what);
 
 /// Waits up to one hour for the running cluster to become idle. Returns the exit code.
 int wait_for_idle_cluster();

@@ -17,6 +17,8 @@
 #include "cli/compat/pacemaker/crm_mon/mon.hpp"
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/crm.hpp"
+#include "resmgr/edit/lookup.hpp"
 
 namespace relevo::cli::crmsh {
 namespace {
@@ -45,9 +47,7 @@ void print_help() {
 }
 
 int unknown_command(const std::string& word, const Words& known) {
-  const auto suggestion = did_you_mean(word, known);
-  return report_error(
-      fmt::format("no such command: {}{}", word, suggestion ? fmt::format(" (did you mean '{}'?)", *suggestion) : ""));
+  return report_error(msg::crm::unknown_command(word, edit::suggestion_suffix(word, known)));
 }
 
 /// The command interpreter. It keeps the current level and the pending changes of `configure`.
@@ -77,8 +77,7 @@ class Shell {
   /// Commits the pending changes of `configure`. On a terminal it asks first, and discards them unless confirmed.
   int finish() {
     if (!configure_.has_changes()) return 0;
-    if (::isatty(STDIN_FILENO) == 1 && !says_yes("What you changed in 'configure' is not committed. Commit it? [y/N] "))
-      return configure_.run({"refresh"});
+    if (::isatty(STDIN_FILENO) == 1 && !says_yes(msg::crm::commit_prompt().text())) return configure_.run({"refresh"});
     return configure_.commit();
   }
 
@@ -158,16 +157,14 @@ int read_commands(Shell& shell) {
     const auto line = has_editor ? editor.read(prompt) : read_line();
     if (!line) break;
     pending += *line;
-    if (pending.size() > max_statement_size)
-      return report_error(
-          "a statement is longer than 1 MiB, so the input is not a crm script. Pending changes are discarded");
+    if (pending.size() > max_statement_size) return report_error(msg::crm::statement_too_long());
     if (pending.ends_with('\\')) {
       pending += '\n';
       continue;
     }
     const auto statements = read_statements(std::exchange(pending, {}));
     if (!statements) {
-      failure = report_error(statements.error().message);
+      failure = report_error(statements.error().reason);
       continue;
     }
     for (const auto& statement : *statements)
@@ -199,7 +196,7 @@ int run(const Words& args) {
     const auto value = takes_value ? take() : std::string();
     if (is_shadow && use_shadow(value) != 0) return 1;
     if (is_file && value != "-" && std::freopen(value.c_str(), "re", stdin) == nullptr)
-      return report_error(fmt::format("{}: cannot be read", value));
+      return report_error(msg::crm::script_unreadable(value));
   }
   Shell shell(is_forced, waits);
   const int code = words.empty() ? 0 : shell.run(words);

@@ -17,6 +17,7 @@
 #include "cli/compat/pcs/pcs.hpp"
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/crm.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/metadata/catalogue.hpp"
 
@@ -30,8 +31,8 @@ int pcs_command(Words words, const Words& more = {}) {
   return pcs::run(words);
 }
 
-std::string value_usage_error(const std::string& verb) {
-  return verb == "set" ? "'set' needs a name and a value" : fmt::format("'{}' is none of set, show, delete", verb);
+UserMessage value_usage_error(const std::string& verb) {
+  return verb == "set" ? msg::crm::set_arguments_missing() : msg::crm::invalid_value_subcommand(verb);
 }
 
 /// Runs `RESOURCE set NAME VALUE`, `RESOURCE show NAME` or `RESOURCE delete NAME` through crm_resource.
@@ -95,18 +96,16 @@ int list_agents(const Words& words) {
 int list_nodes() {
   Configure configure;
   const auto* const document = configure.document();
-  if (document == nullptr) return report_error("the cluster does not run on this node: 'relevo cluster start'");
+  if (document == nullptr) return report_error(msg::crm::cluster_not_running());
   fmt::print("{}\n", join(edit::node_names(*document), "\n"));
   return 0;
 }
 
 int fence(const Words& words) {
-  const auto question = fmt::format("{} loses power at once, whatever runs there. Fence it? [y/N] ", words[0]);
+  const auto question = msg::crm::fence_prompt(words[0]);
   const bool is_forced = words.size() > 1 && words[1] == "force";
-  if (!is_forced && ::isatty(STDIN_FILENO) == 0)
-    return report_error(
-        fmt::format("cannot ask for confirmation without a terminal. Run 'crm -F node fence {}' instead", words[0]));
-  if (!is_forced && !says_yes(question)) return 1;
+  if (!is_forced && ::isatty(STDIN_FILENO) == 0) return report_error(msg::crm::fence_needs_terminal(words[0]));
+  if (!is_forced && !says_yes(question.text())) return 1;
   return tool("stonith_admin", {"--reboot", words[0], "--tag", "crm"});
 }
 
@@ -203,7 +202,7 @@ CommandTable node_commands() {
 
 int tool(const std::string& name, const Words& words) {
   const auto program = name.starts_with("corosync") ? corosync::find(name) : pacemaker::find(name);
-  return program == nullptr ? report_error(name + " is missing") : program(words) == 0 ? 0 : 1;
+  return program == nullptr ? report_error(msg::crm::tool_missing(name)) : program(words) == 0 ? 0 : 1;
 }
 
 const std::map<std::string, CommandTable>& levels() {
@@ -238,7 +237,7 @@ int run_command(const std::string& level, const std::string& verb, const Words& 
   const auto& [usage, run] = levels().at(level).at(verb);
   const auto wanted = relevo::words(usage);
   const auto needed = std::count_if(wanted.begin(), wanted.end(), [](const auto& word) { return word[0] != '['; });
-  if (std::ssize(words) < needed) return report_error(fmt::format("usage: {} {} {}", level, verb, usage));
+  if (std::ssize(words) < needed) return report_error(msg::crm::usage(fmt::format("{} {} {}", level, verb, usage)));
   return run(words);
 }
 

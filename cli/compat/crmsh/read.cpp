@@ -1,6 +1,7 @@
 // Splits the text of a crm script into statements and words. text.hpp declares the function.
 #include "cli/compat/crmsh/text.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/crm.hpp"
 
 namespace relevo::cli::crmsh {
 namespace {
@@ -45,7 +46,7 @@ Result<Statement> read_words(std::string_view line) {
       is_word = true;
     }
   }
-  if (quote != 0) return fail(ErrorKind::invalid, "a {} has no end: {}", quote, line);
+  if (quote != 0) return fail(ErrorKind::invalid, msg::crm::quote_not_closed(quote, line));
   if (is_word) words.push_back(word);
   return words;
 }

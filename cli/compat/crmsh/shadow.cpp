@@ -9,6 +9,7 @@
 #include "cli/compat/crmsh/configure.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/crm.hpp"
 
 namespace relevo::cli::crmsh {
 namespace {
@@ -51,7 +52,7 @@ int new_shadow(const Words& words) {
 
 int commit_shadow(const Words& words) {
   const auto name = words.empty() ? active_shadow() : words[0];
-  return name == live ? report_error("usage: cib commit NAME") : crm_shadow({"--force", "--commit", name});
+  return name == live ? report_error(msg::crm::usage("cib commit NAME")) : crm_shadow({"--force", "--commit", name});
 }
 
 int delete_shadow(const Words& words) {
@@ -60,7 +61,7 @@ int delete_shadow(const Words& words) {
 }
 
 int show_difference() {
-  if (active_shadow() == live) return report_error("no copy is in use: 'cib use NAME'");
+  if (active_shadow() == live) return report_error(msg::crm::no_active_shadow());
   (void)crm_shadow({"--diff"});  // a nonzero exit code also means that the CIBs differ
   return 0;
 }
@@ -79,7 +80,7 @@ int list_shadows() {
 
 int use_shadow(const std::string& name) {
   if (name != live && !io::file_exists(pacemaker::shadow_file(name)))
-    return report_error(fmt::format("there is no copy '{0}': 'cib new {0}' makes it", name));
+    return report_error(msg::crm::shadow_missing(name));
   set_cib_file(name);
   name == live ? ::unsetenv("CIB_shadow") : ::setenv("CIB_shadow", name.c_str(), 1);
   return 0;

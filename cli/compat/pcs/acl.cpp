@@ -6,6 +6,7 @@
 #include "cli/compat/pcs/tag.hpp"
 #include "cli/compat/pcs/tag_alert_acl_text.hpp"
 #include "cli/support/output.hpp"
+#include "common/message/codes/pcs.hpp"
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/edit/acls.hpp"
 #include "resmgr/edit/properties.hpp"
@@ -93,7 +94,7 @@ Status acl_command(Arguments arguments) {
     if (!session) return pass(session.error());
     fmt::print("{}", acls_text(session->document()));
     if (session->live() && cib::bool_option(session->document(), "enable-acl"))
-      print_warning("Relevo does not enforce ACLs: every member of the group haclient has root access on all nodes");
+      print_warning(msg::pcs::acls_not_enforced());
     return {};
   }
   if (verb == "enable" || verb == "disable")

@@ -9,6 +9,8 @@
 #include "cli/compat/pcs/tag_alert_acl_text.hpp"
 #include "common/io/local_time.hpp"
 #include "common/io/root.hpp"
+#include "common/message/codes/edit.hpp"
+#include "common/message/codes/pcs.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/alerts.hpp"
 #include "resmgr/events/alerts/run/child.hpp"
@@ -37,9 +39,8 @@ Result<edit::AlertSpec> parse_alert_spec(const std::vector<std::string>& words, 
     else if (name == "id" && is_new)
       spec.id = value;
     else
-      return fail(ErrorKind::invalid,
-                  "invalid option '{}': use '{}', 'description'{}, and 'options' or 'meta' before others", name, target,
-                  is_new ? ", 'id'" : "");
+      return fail(ErrorKind::invalid, is_new ? msg::pcs::invalid_new_alert_option(name, target)
+                                             : msg::pcs::invalid_alert_option(name, target));
   }
   return spec;
 }
@@ -51,24 +52,28 @@ bool has_no_settings(const edit::AlertSpec& spec) {
 /// Adds a warning if this node cannot run the alert agent. Each node runs its own copy, and only this one is checked.
 edit::EditResult with_agent_check(edit::EditResult change, const edit::EditContext& context,
                                   const edit::AlertSpec& spec) {
-  const auto why = context.live && spec.target ? alerts::why_unusable(*spec.target) : std::string();
-  if (!why.empty()) change.warnings.push_back(why + " on this node: it must be there on every one");
+  const auto why = context.live && spec.target ? alerts::why_unusable(*spec.target) : UserMessage();
+  if (!why.empty()) change.warnings.push_back(msg::pcs::alert_agent_unusable(why));
   return change;
 }
 
 /// Runs the alert agent once on this node and prints its output.
 Status run_alert_agent(alerts::Call call, const io::Root& root) {
-  const auto recipient_suffix = call.recipient.empty() ? std::string() : " for " + call.recipient;
+  const auto recipient = call.recipient;
   auto spec = alerts::make_child_spec(std::move(call), 0, alerts::event_time_now(), root);
   if (!spec) return pass(spec.error());
   metadata::add_agent_variables(spec->environment, root.prefix);
   const auto result = io::run_and_wait(*spec);
   fmt::print("{}{}", result.out, result.err);
-  if (!result.started) return fail("{}", result.error);
+  if (!result.started) return fail(result.error);
   if (result.timed_out)
-    return fail(ErrorKind::timeout, "the program{} did not end within {} ms", recipient_suffix, to_ms(spec->timeout));
-  if (result.exit_code != 0) return fail("the program{} failed with code {}", recipient_suffix, result.exit_code);
-  fmt::print("The program{} ended well\n", recipient_suffix);
+    return fail(ErrorKind::timeout, recipient.empty()
+                                        ? msg::pcs::alert_timed_out(to_ms(spec->timeout))
+                                        : msg::pcs::alert_timed_out_for_recipient(recipient, to_ms(spec->timeout)));
+  if (result.exit_code != 0)
+    return fail(recipient.empty() ? msg::pcs::alert_failed(result.exit_code)
+                                  : msg::pcs::alert_failed_for_recipient(recipient, result.exit_code));
+  fmt::print("The program{} ended well\n", recipient.empty() ? "" : " for " + recipient);
   return {};
 }
 
@@ -80,14 +85,13 @@ Status test_alert(Arguments arguments) {
   const auto session = Session::open(arguments);
   if (!session) return pass(session.error());
   const auto& cib = session->document();
-  if (!xml::child(cib.section("alerts"), "alert", id))
-    return fail(ErrorKind::not_found, "alert '{}' does not exist", id);
+  if (!xml::child(cib.section("alerts"), "alert", id)) return fail(ErrorKind::not_found, msg::edit::alert_missing(id));
   const auto& self = session->snapshot().local_node;
   const auto node = cib.section("nodes").find_child(
       [&](const pugi::xml_node& one) { return xml::attribute_or(one, "uname") == self; });
   auto calls =
       alerts::test_calls_for(id, alerts::node_event({self, xml::attribute_or(node, "id")}, true), cib, io::local_now());
-  if (calls.empty()) return fail("alert '{}' or its recipients are disabled: see 'pcs alert'", id);
+  if (calls.empty()) return fail(msg::pcs::alert_disabled(id));
   // Try every recipient, and return the first failure.
   Status outcome;
   for (auto& call : calls)

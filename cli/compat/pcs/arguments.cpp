@@ -7,6 +7,9 @@
 
 #include "cli/compat/pcs/manual.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/cli.hpp"
+#include "common/message/codes/pcs.hpp"
+#include "resmgr/edit/lookup.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
@@ -34,7 +37,7 @@ struct Reader {
 
   Result<std::string> value_of(const std::string& option, const std::string& inline_value, bool has_inline) {
     if (has_inline) return inline_value;
-    if (next >= args.size()) return fail(ErrorKind::invalid, "option {} needs a value", option);
+    if (next >= args.size()) return fail(ErrorKind::invalid, msg::pcs::option_needs_value(option));
     return args[next++];
   }
 
@@ -47,7 +50,7 @@ struct Reader {
 
   Status wait_option(const std::string& value) {
     const auto limit = value.empty() ? std::optional(std::chrono::milliseconds(3'600'000)) : parse_duration(value);
-    if (!limit) return fail(ErrorKind::invalid, "--wait: '{}' is not a time: use seconds, as in --wait=60", value);
+    if (!limit) return fail(ErrorKind::invalid, msg::pcs::invalid_wait(value));
     out.wait = *limit;
     return {};
   }
@@ -83,8 +86,7 @@ struct Reader {
     for (const auto& other : others()) known.push_back(other.substr(0, other.find('=')));
     for (const auto& [flag, field] : flags) known.push_back(flag);
     for (const auto& [text, field] : texts) known.push_back(text);
-    const auto near = did_you_mean(name, known);
-    return fail(ErrorKind::invalid, "unknown option '{}'{}", name, near ? fmt::format(" (did you mean '{}'?)", *near) : "");
+    return fail(ErrorKind::invalid, msg::cli::unknown_option(name, edit::suggestion_suffix(name, known)));
   }
 };
 
@@ -131,15 +133,14 @@ Result<std::vector<std::pair<std::string, std::string>>> parse_pairs(const std::
   std::vector<std::pair<std::string, std::string>> pairs;
   for (const auto& word : words) {
     const auto equals = word.find('=');
-    if (equals == std::string::npos) return fail(ErrorKind::invalid, "missing value of '{}' option", word);
-    if (equals == 0) return fail(ErrorKind::invalid, "missing key in '{}' option", word);
+    if (equals == std::string::npos) return fail(ErrorKind::invalid, msg::pcs::option_value_missing(word));
+    if (equals == 0) return fail(ErrorKind::invalid, msg::pcs::option_name_missing(word));
     const auto name = word.substr(0, equals), value = word.substr(equals + 1);
     const auto same = std::find_if(pairs.begin(), pairs.end(), [&](const auto& pair) { return pair.first == name; });
     if (same == pairs.end())
       pairs.emplace_back(name, value);
     else if (same->second != value)
-      return fail(ErrorKind::invalid, "duplicate option '{}' with different values '{}' and '{}'", name, same->second,
-                  value);
+      return fail(ErrorKind::invalid, msg::pcs::duplicate_option(name, same->second, value));
   }
   return pairs;
 }

@@ -11,8 +11,8 @@
 #include "cli/compat/pcs/config.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/session/secrets.hpp"
-#include "common/base/text.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/pcs.hpp"
 #include "resmgr/events/log/event_log.hpp"
 #include "resmgr/events/log/inverse_patch.hpp"
 #include "resmgr/metadata/resource_agents.hpp"
@@ -39,18 +39,16 @@ Result<cib::Document> configuration_at(const cib::Document& live, const std::vec
   if (number == "live") return document;
   const auto is_checkpoint = [&](const auto& change) { return number_of(change) == number; };
   if (std::none_of(changes.begin(), changes.end(), is_checkpoint))
-    return fail(ErrorKind::not_found, "there is no checkpoint '{}': 'config checkpoint' lists them", number);
+    return fail(ErrorKind::not_found, msg::pcs::checkpoint_missing(number));
   // The undo patches start from the newest recorded configuration, so the history must include the current one.
   const auto current = events::fingerprint(live);
   if (std::none_of(history.begin(), history.end(),
                    [&](const auto& entry) { return entry.fingerprint_after == current; }))
-    return fail(ErrorKind::try_again, "the newest change is still being written down: try again in a moment");
+    return fail(ErrorKind::try_again, msg::pcs::history_not_current());
   for (auto change = changes.rbegin(); !is_checkpoint(*change); ++change) {
     // An entry that covers several changes, made while this node was offline, has no undo patch.
     if (change->undo.empty())
-      return fail(ErrorKind::unsupported,
-                  "checkpoint {} came together with other changes while this node was away: ask on {}",
-                  number_of(*change), change->origin);
+      return fail(ErrorKind::unsupported, msg::pcs::checkpoint_not_revertible(number_of(*change), change->origin));
     auto earlier = events::reverted(document, *change);
     if (!earlier) return pass(earlier.error());
     document = std::move(*earlier);
@@ -67,7 +65,7 @@ void list_changes(const std::vector<events::Entry>& changes, const model::IsSecr
     ::localtime_r(&seconds, &parts);
     std::strftime(at.data(), at.size(), "%Y-%m-%d %H:%M:%S", &parts);
     fmt::print("{:>6}  {}  {}\n", number_of(change), at.data(),
-               join(events::without_secrets(change, is_secret).description, ", "));
+               join_messages(events::without_secrets(change, is_secret).description, ", "));
   }
 }
 
@@ -99,7 +97,7 @@ Status checkpoint_command(Arguments arguments) {
     const auto second = configuration_at(session->document(), *history, arguments.words.back());
     if (!second) return pass(second.error());
     const auto differences = events::describe(*first, *second);
-    for (const auto& difference : differences) fmt::print("{}\n", model::without_secrets(difference, is_secret));
+    for (const auto& difference : differences) fmt::print("{}\n", events::without_secrets(difference, is_secret));
     if (differences.empty()) fmt::print("No differences\n");
     return {};
   }

@@ -22,6 +22,7 @@
 #include "common/config/cluster_config.hpp"
 #include "common/io/file.hpp"
 #include "common/io/local_time.hpp"
+#include "common/message/codes/pcs.hpp"
 #include "common/xml/parse.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/patch.hpp"
@@ -45,13 +46,11 @@ Result<std::string> take_scope(Arguments& arguments) {
       rest.push_back(word);
       continue;
     }
-    if (!scope.empty()) return fail(ErrorKind::invalid, "give one scope: either --config or scope=NAME");
+    if (!scope.empty()) return fail(ErrorKind::invalid, msg::pcs::several_scopes());
     scope = word.substr(6);
-    if (std::find(scopes.begin(), scopes.end(), scope) == scopes.end()) {
-      const auto suggestion = did_you_mean(scope, scopes);
-      return fail(ErrorKind::invalid, "invalid CIB scope '{}'{}; there are {}", scope,
-                  suggestion ? fmt::format(" (did you mean '{}'?)", *suggestion) : "", join(scopes, ", "));
-    }
+    if (std::find(scopes.begin(), scopes.end(), scope) == scopes.end())
+      return fail(ErrorKind::invalid,
+                  msg::pcs::invalid_scope(scope, edit::suggestion_suffix(scope, scopes), join(scopes, ", ")));
   }
   arguments.words = std::move(rest);
   return scope;
@@ -105,20 +104,20 @@ Status push(Arguments arguments) {
     if (!after) return in_context(after.error(), arguments.words.front());
     auto patch = patch_between(*before, *after, session->document());
     if (!patch) return pass(patch.error());
-    if (patch->empty()) return fail(ErrorKind::invalid, "the files do not differ: there is nothing to push");
+    if (patch->empty()) return fail(ErrorKind::invalid, msg::pcs::nothing_to_push());
     operations = std::move(*patch);
   }
   auto ok = session->commit(std::move(operations), arguments);
   if (!ok && !original.empty() && ok.error().kind != ErrorKind::timeout)
-    return in_context(ok.error(), "the cluster's configuration is no longer like the original");
-  if (ok && !arguments.plan) fmt::print(stderr, "CIB updated\n");
+    return in_context(ok.error(), msg::pcs::cib_differs_from_original());
+  if (ok && !arguments.plan) fmt::print(stderr, "{}\n", msg::pcs::cib_updated());
   return ok;
 }
 
 /// Runs $EDITOR on a file in this terminal. The variable is split at whitespace and is not passed to a shell.
 Status run_editor(const std::string& path) {
   const char* const editor = std::getenv("EDITOR");
-  if (editor == nullptr || *editor == '\0') return fail(ErrorKind::invalid, "$EDITOR environment variable is not set");
+  if (editor == nullptr || *editor == '\0') return fail(ErrorKind::invalid, msg::pcs::editor_not_set());
   auto parts = words(editor);
   parts.push_back(path);
   std::vector<char*> argv;
@@ -127,11 +126,11 @@ Status run_editor(const std::string& path) {
   argv.push_back(nullptr);
   pid_t pid = 0;
   if (::posix_spawnp(&pid, argv.front(), nullptr, nullptr, argv.data(), environ) != 0)
-    return fail(ErrorKind::not_found, "the editor '{}' ($EDITOR) cannot be run", editor);
+    return fail(ErrorKind::not_found, msg::pcs::editor_not_runnable(editor));
   int status = 0;
   while (::waitpid(pid, &status, 0) < 0 && errno == EINTR) {
   }
-  if (!WIFEXITED(status) || WEXITSTATUS(status) != 0) return fail("the editor did not end well: nothing is changed");
+  if (!WIFEXITED(status) || WEXITSTATUS(status) != 0) return fail(msg::pcs::editor_failed());
   return {};
 }
 
@@ -144,20 +143,20 @@ Status edit(Arguments arguments) {
   if (!session) return pass(session.error());
   std::string path = "/tmp/relevo-cib-XXXXXX";
   const int file = ::mkstemp(path.data());
-  if (file < 0) return fail("cannot make a file in /tmp");
+  if (file < 0) return fail(msg::pcs::temporary_file_failed());
   ::close(file);
   const auto before = text_of(session->document(), *scope);
   auto ok = io::write_file_durably(path, before, 0600);
   if (ok) ok = run_editor(path);
   auto after = ok ? io::read_file(path) : Result<std::string>(pass(ok.error()));
   if (after && *after == before) {
-    fmt::print(stderr, "CIB not updated, no changes detected\n");
+    fmt::print(stderr, "{}\n", msg::pcs::cib_unchanged());
   } else if (after) {
     ok = session->commit({replacement(*scope, *after)}, arguments);
     if (!ok)
-      return fail(ok.error().kind, "{}\nWhat you wrote is still in {}: 'cluster cib-push {}{}' tries again",
-                  ok.error().message, path, path, scope->empty() ? "" : " scope=" + *scope);
-    if (!arguments.plan) fmt::print(stderr, "CIB updated\n");
+      return fail(ok.error().kind, msg::pcs::edit_not_applied(ok.error().reason, path,
+                                                              scope->empty() ? path : path + " scope=" + *scope));
+    if (!arguments.plan) fmt::print(stderr, "{}\n", msg::pcs::cib_updated());
   }
   ::unlink(path.c_str());
   return after ? ok : pass(after.error());
@@ -166,7 +165,7 @@ Status edit(Arguments arguments) {
 Status verify(const Arguments& arguments) {
   if (!arguments.empty()) return usage_error("cluster verify");
   std::string text;
-  std::vector<std::string> errors;
+  std::vector<UserMessage> errors;
   if (auto session = Session::open(arguments)) {
     text = session->document().text();
     errors = edit::verify_fencing_levels(session->document());
@@ -179,11 +178,11 @@ Status verify(const Arguments& arguments) {
   }
   for (const auto& finding : relevo::explain::verify(text, io::local_now())) {
     if (finding.level == Level::error)
-      errors.push_back(finding.text);
+      errors.push_back(finding.message);
     else if (arguments.full)
-      fmt::print(stderr, "Warning: {}\n", finding.text);
+      fmt::print(stderr, "Warning: {}\n", finding.message);
   }
-  return errors.empty() ? Status{} : fail(ErrorKind::invalid, "{}", join(errors, "\nError: "));
+  return errors.empty() ? Status{} : fail(ErrorKind::invalid, join_messages(errors, "\nError: "));
 }
 
 /// Runs `cluster corosync [NODE]`, which prints the local cluster.conf or corosync.conf. NODE must be this node.
@@ -194,10 +193,7 @@ Status print_membership_config(const Arguments& arguments) {
       const auto node = edit::find_node(session->document(), arguments.words.front());
       is_local = node && xml::attribute_or(*node, "uname") == session->snapshot().local_node;
     }
-  if (!is_local)
-    return fail(ErrorKind::unsupported,
-                "only the file of this node can be shown here: on {0} it is 'ssh {0} pcs cluster corosync'",
-                arguments.words.front());
+  if (!is_local) return fail(ErrorKind::unsupported, msg::pcs::remote_config_unsupported(arguments.words.front()));
   const auto root = io::find_root(arguments.root);
   const auto text = io::read_file(io::file_exists(root.cluster_conf()) ? root.cluster_conf() : root.corosync_conf());
   if (!text) return pass(text.error());
@@ -216,16 +212,13 @@ Status upgrade(const Arguments& arguments) {
                                   arguments);
         !ok)
       return ok;
-  if (!arguments.plan) fmt::print(stderr, "Cluster CIB has been upgraded to latest version\n");
+  if (!arguments.plan) fmt::print(stderr, "{}\n", msg::pcs::cib_upgraded());
   return {};
 }
 
 Status print_cluster_config(Arguments arguments) {
   const auto verb = arguments.take();
-  if (!verb.empty() && verb != "show")
-    return fail(ErrorKind::unsupported,
-                "'cluster config {}' is not in this version: change /etc/relevo/cluster.conf, then 'cluster reload'",
-                verb);
+  if (!verb.empty() && verb != "show") return fail(ErrorKind::unsupported, msg::pcs::cluster_config_unsupported(verb));
   const auto root = io::find_root(arguments.root);
   auto path = arguments.option("--corosync_conf");
   if (path.empty()) path = io::file_exists(root.cluster_conf()) ? root.cluster_conf() : root.corosync_conf();
@@ -248,7 +241,7 @@ Status reload_membership(const Arguments& arguments) {
   if (auto ok = need_live(arguments); !ok) return ok;
   std::vector<std::string> words{"reload"};
   if (!arguments.root.empty()) words.insert(words.end(), {"--root", arguments.root});
-  return membership_view::run(words) == 0 ? Status{} : fail("the configuration stays as it is on all nodes");
+  return membership_view::run(words) == 0 ? Status{} : fail(msg::pcs::reload_failed());
 }
 
 Status as_node_command(const char* verb, Arguments arguments) {

@@ -15,6 +15,7 @@
 #include "cli/support/self.hpp"
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/pcs.hpp"
 #include "resmgr/metadata/resource_agents.hpp"
 #include "resmgr/model/secret.hpp"
 
@@ -38,7 +39,7 @@ Result<std::string> parse_report_time(const std::string& text, std::time_t fallb
     if (const char* rest = ::strptime(text.c_str(), form, &read); rest != nullptr && *rest == '\0')
       return fmt::format("{:%Y-%m-%d %H:%M:%S}", read);
   }
-  return fail(ErrorKind::invalid, "'{}' is not a time: write it as in '2026-12-24 18:00:00'", text);
+  return fail(ErrorKind::invalid, msg::pcs::invalid_report_time(text));
 }
 
 /// Returns the log lines from `from` to `to`, inclusive. A line without a timestamp belongs to the preceding line.
@@ -122,14 +123,13 @@ Status cluster_report(const Arguments& arguments) {
   if (arguments.words.size() != 1) return usage_error("cluster report");
   if (auto ok = need_live(arguments); !ok) return ok;
   const auto file = archive_name(arguments.words.front());
-  if (io::file_exists(file) && !arguments.force)
-    return fail(ErrorKind::invalid, "'{}' already exists, use --force to overwrite", file);
+  if (io::file_exists(file) && !arguments.force) return fail(ErrorKind::invalid, msg::pcs::report_exists(file));
   const auto now = std::time(nullptr);
   const auto from = parse_report_time(arguments.option("--from"), now - 24L * 3600),
              to = parse_report_time(arguments.option("--to"), now);
   for (const auto* one : {&from, &to})
     if (!*one) return pass(one->error());
-  if (*to < *from) return fail(ErrorKind::invalid, "--to lies before --from");
+  if (*to < *from) return fail(ErrorKind::invalid, msg::pcs::report_period_reversed());
   PrivateTempDir dir;
   if (auto ok = dir.check(); !ok) return ok;
   const auto content = dir.path() + "/" + fs::path(file).stem().stem().string();
@@ -138,8 +138,7 @@ Status cluster_report(const Arguments& arguments) {
   const auto bytes = dir.to_archive();
   if (!bytes) return pass(bytes.error());
   if (auto ok = io::write_file_durably(file, *bytes, 0600); !ok) return ok;
-  fmt::print(stderr, "{}: this node from {} to {}, without passwords. Look through it before you send it.\n", file,
-             *from, *to);
+  fmt::print(stderr, "{}\n", msg::pcs::report_written(file, *from, *to));
   return {};
 }
 

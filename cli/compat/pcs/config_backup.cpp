@@ -8,9 +8,11 @@
 #include <fmt/format.h>
 
 #include "cli/compat/pcs/manual.hpp"
+#include "cli/support/output.hpp"
 #include "cli/support/private_temp_dir.hpp"
 #include "cli/support/process.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/pcs.hpp"
 #include "common/xml/tree.hpp"
 
 namespace relevo::cli::pcs {
@@ -67,25 +69,22 @@ Result<int> collect(const Arguments& arguments, const std::string& dir) {
 
 Result<std::string> read_archive(const Arguments& arguments) {
   if (!arguments.empty()) return io::read_file(arguments.words.front(), max_backup_size);
-  if (::isatty(STDIN_FILENO) != 0) return fail(ErrorKind::invalid, "name the file of the backup, or give it as input");
+  if (::isatty(STDIN_FILENO) != 0) return fail(ErrorKind::invalid, msg::pcs::backup_not_given());
   return io::read_file("/dev/stdin", max_backup_size);
 }
 
 /// Replaces the configuration section of the running cluster's CIB. cluster.conf and the keys are not restored.
 Status restore_in_cluster(Session& session, const Arguments& arguments, const std::string& dir) {
   const auto text = io::read_file(dir + io::Root{""}.cib_file());
-  if (!text) return fail(ErrorKind::invalid, "the backup holds no configuration of resources");
+  if (!text) return fail(ErrorKind::invalid, msg::pcs::backup_without_cib());
   const auto document = cib::Document::parse(*text);
-  if (!document) return in_context(document.error(), "the backup");
+  if (!document) return in_context(document.error(), msg::pcs::backup_cib_invalid());
   auto done = session.commit({{cib::Verb::replace, "configuration", xml::print(document->configuration())}}, arguments);
   if (!done || arguments.plan) return done;
-  fmt::print(stderr, "The resources are configured on all nodes as they were. Back: relevo undo\n");
+  fmt::print(stderr, "{}\n", msg::pcs::cib_restored());
   const auto current = io::read_file(io::find_root(arguments.root).cluster_conf());
   const auto saved = io::read_file(dir + io::Root{""}.cluster_conf());
-  if (current && saved && *current != *saved)
-    fmt::print(stderr,
-               "Warning: cluster.conf is another one now and stays: 'config restore' on a stopped node brings the "
-               "old one back\n");
+  if (current && saved && *current != *saved) print_warning(msg::pcs::cluster_conf_not_restored());
   return done;
 }
 
@@ -103,7 +102,7 @@ Status restore_files(const Arguments& arguments, const std::string& dir) {
       return ok;
     ++count;
   }
-  if (count == 0) return fail(ErrorKind::invalid, "this is no backup made by 'config backup'");
+  if (count == 0) return fail(ErrorKind::invalid, msg::pcs::not_a_backup());
   if (arguments.plan) {
     fmt::print("Nothing was changed.\n");
     return {};
@@ -111,8 +110,7 @@ Status restore_files(const Arguments& arguments, const std::string& dir) {
   // The old signature does not match the restored CIB. An unsigned CIB counts as installed by the administrator.
   std::error_code ignored;
   if (io::file_exists(dir + io::Root{""}.cib_file())) fs::remove(root.cib_file() + ".sig", ignored);
-  fmt::print(stderr, "{} files restored on this node. The same on the others, then 'pcs cluster start' on each\n",
-             count);
+  fmt::print(stderr, "{}\n", msg::pcs::files_restored(count));
   return {};
 }
 
@@ -125,7 +123,7 @@ Status config_backup(const Arguments& arguments) {
   if (auto ok = dir.check(); !ok) return ok;
   const auto count = collect(arguments, dir.path());
   if (!count) return pass(count.error());
-  if (*count == 0) return fail(ErrorKind::not_found, "nothing is configured on this node: there is nothing to keep");
+  if (*count == 0) return fail(ErrorKind::not_found, msg::pcs::nothing_to_back_up());
   const auto content = dir.to_archive();
   if (!content) return pass(content.error());
   if (arguments.empty()) {
@@ -146,15 +144,11 @@ Status config_restore(const Arguments& arguments) {
   const auto file = archive_dir.path() + "/archive";
   if (auto ok = write_with_parents(file, *archive, 0600); !ok) return ok;
   const auto unpacked = run_tool("tar", {"--extract", "--no-same-owner", "--file", file, "--directory", dir.path()});
-  if (!unpacked) return fail(ErrorKind::invalid, "this is no archive, or a damaged one");
+  if (!unpacked) return fail(ErrorKind::invalid, msg::pcs::backup_not_extractable());
   auto running = running_cluster(arguments);
   if (!running) return pass(running.error());
   if (!*running) return restore_files(arguments, dir.path());
-  if (arguments.has("--local"))
-    return fail(
-        ErrorKind::invalid,
-        "the cluster runs on this node: stop it first ('pcs cluster stop'), or restore the resources of all nodes "
-        "without --local");
+  if (arguments.has("--local")) return fail(ErrorKind::invalid, msg::pcs::restore_local_while_running());
   return restore_in_cluster(**running, arguments, dir.path());
 }
 

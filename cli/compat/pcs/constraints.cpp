@@ -10,6 +10,7 @@
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/run_edit.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/pcs.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/constraints.hpp"
 #include "resmgr/edit/location.hpp"
@@ -47,11 +48,7 @@ bool is_listing(const std::string& word) {
 bool is_removal(const std::string& word) { return word == "delete" || word == "remove"; }
 
 void warn_of_old_word(const std::string& word, const std::string& command) {
-  if (word == "list" || word == "show")
-    fmt::print(
-        stderr,
-        "Deprecation Warning: This command is deprecated and will be removed. Please use 'pcs {} config' instead.\n",
-        command);
+  if (word == "list" || word == "show") fmt::print(stderr, "{}\n", msg::pcs::deprecated_listing_command(command));
 }
 
 nlohmann::json as_json(const pugi::xml_node& node) {

@@ -12,6 +12,7 @@
 #include "cli/compat/pcs/run_edit.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
+#include "common/message/codes/pcs.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/rules/date.hpp"
 
@@ -85,9 +86,7 @@ Status create_set(const Arguments& arguments, edit::DefaultsKind whose) {
   if (!options) return pass(options.error());
   if (!values) return pass(values.error());
   for (const auto& [name, value] : *options)
-    if (name != "id" && name != "score")
-      return fail(ErrorKind::invalid,
-                  "invalid option '{}', allowed options are: 'id', 'score'. Values follow the word 'meta'", name);
+    if (name != "id" && name != "score") return fail(ErrorKind::invalid, msg::pcs::invalid_defaults_set_option(name));
   const edit::DefaultsSet wanted{edit::value_or(*options, "id"), edit::value_or(*options, "score"), *values,
                                   sections.words("rule")};
   return run_edit(arguments,
@@ -119,7 +118,7 @@ Status defaults_command(Arguments arguments, edit::DefaultsKind whose) {
   if (first == "set" || first == "update") arguments.take();
   if (first == "set") return change_set(std::move(arguments), whose);
   if (first.find('=') == std::string::npos && first != "update")
-    return fail(ErrorKind::invalid, "'{}' is neither 'config' nor 'update' nor 'set' nor NAME=VALUE", first);
+    return fail(ErrorKind::invalid, msg::pcs::invalid_defaults_argument(first));
   const auto values = parse_pairs(arguments.words);
   if (!values) return pass(values.error());
   if (values->empty()) return usage_error("resource defaults update");

@@ -3,11 +3,14 @@
 
 #include <algorithm>
 #include <cctype>
+#include <map>
 
 #include <fmt/format.h>
 
 #include "cli/compat/pcs/manual_text.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/general.hpp"
+#include "common/message/codes/pcs.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
@@ -71,12 +74,25 @@ std::string help_for(const std::vector<std::string>& typed) {
   return out;
 }
 
-/// Returns the alternative to an unimplemented pcs command, or an empty string if the manual lists none.
-std::string alternative_to(const std::string& command) {
-  for (const auto& line : split(unimplemented_commands(), '\n'))
-    if (const auto colon = line.find(": "); colon != std::string::npos && line.substr(0, colon) == command)
-      return line.substr(colon + 2);
-  return {};
+/// Returns the alternative to a pcs command that Relevo does not implement. It is empty for any other command.
+UserMessage alternative_to(std::string_view command) {
+  static const std::map<std::string_view, MessageCode<0>> alternatives{
+      {"stonith update-scsi-devices", msg::pcs::alternative_stonith_update_scsi_devices},
+      {"config export", msg::pcs::alternative_config_export},
+      {"status qdevice", msg::pcs::alternative_status_qdevice},
+      {"status booth", msg::pcs::alternative_status_booth},
+      {"status groups", msg::pcs::alternative_status_groups},
+      {"cluster authkey", msg::pcs::alternative_cluster_authkey},
+      {"cluster kill", msg::pcs::alternative_cluster_kill},
+      {"cluster uidgid", msg::pcs::alternative_cluster_uidgid},
+      {"cluster quorum", msg::pcs::alternative_cluster_quorum},
+      {"client", msg::pcs::alternative_client},
+      {"booth", msg::pcs::alternative_booth},
+      {"dr", msg::pcs::alternative_dr},
+      {"qdevice", msg::pcs::alternative_qdevice},
+  };
+  const auto found = alternatives.find(command);
+  return found == alternatives.end() ? UserMessage() : found->second();
 }
 
 const char* const introduction =
@@ -111,7 +127,7 @@ tl::unexpected<Error> usage_error(std::string_view command) {
   for (const auto& entry : manual_entries())
     for (const auto& usage : entry.usages)
       if (usage_matches(usage, words(command))) usages.push_back(usage);
-  return fail(ErrorKind::invalid, "these words are not enough or do not fit; usage:\n  {}", join(usages, "\n  "));
+  return fail(ErrorKind::invalid, msg::pcs::invalid_arguments(join(usages, "\n  ")));
 }
 
 bool is_unimplemented(const std::string& command) { return !alternative_to(command).empty(); }
@@ -119,7 +135,7 @@ bool is_unimplemented(const std::string& command) { return !alternative_to(comma
 tl::unexpected<Error> unknown_subcommand(const std::string& command_group, const std::string& word) {
   const auto command = command_group.empty() ? word : fmt::format("{} {}", command_group, word);
   if (const auto alternative = alternative_to(command); !alternative.empty())
-    return fail(ErrorKind::unsupported, "'{}' is not in this version: {}", command, alternative);
+    return fail(ErrorKind::unsupported, msg::pcs::unimplemented_command(command, alternative));
   // Collect the valid subcommands from the next word of each usage line. Skip placeholders and optional parts.
   const auto depth = words(command_group).size();
   std::vector<std::string> known;
@@ -132,11 +148,10 @@ tl::unexpected<Error> unknown_subcommand(const std::string& command_group, const
       for (const auto& choice : split(parts[depth], '|'))
         if (std::find(known.begin(), known.end(), choice) == known.end()) known.push_back(choice);
     }
-  if (word.empty()) return fail(ErrorKind::invalid, "'{}' needs one more word: {}", command_group, join(known, ", "));
-  const auto suggestion = did_you_mean(word, known);
-  return fail(ErrorKind::invalid, "unknown command '{}'{}", command,
-              suggestion ? fmt::format(" (did you mean '{}'?)", *suggestion)
-                         : fmt::format("; there are {}", join(known, ", ")));
+  if (word.empty()) return fail(ErrorKind::invalid, msg::pcs::subcommand_missing(command_group, join(known, ", ")));
+  if (const auto suggestion = did_you_mean(word, known))
+    return fail(ErrorKind::invalid, msg::pcs::unknown_command(command, msg::general::did_you_mean(*suggestion)));
+  return fail(ErrorKind::invalid, msg::pcs::unknown_command_with_choices(command, join(known, ", ")));
 }
 
 std::vector<std::string> all_usages() {

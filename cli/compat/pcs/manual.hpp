@@ -19,7 +19,7 @@ namespace relevo::cli::pcs {
 /// For a pcs command that Relevo does not implement, the message names the alternative.
 [[nodiscard]] tl::unexpected<Error> unknown_subcommand(const std::string& command_group, const std::string& word);
 
-/// Returns whether this is a pcs command that Relevo does not implement and for which the manual names an alternative.
+/// Returns whether this is a pcs command that Relevo does not implement and that has an alternative.
 [[nodiscard]] bool is_unimplemented(const std::string& command);
 
 /// Returns all usage lines.

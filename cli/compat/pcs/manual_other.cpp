@@ -1,5 +1,4 @@
-// The --help text of all pcs commands except `resource`, and the list of unimplemented commands.
-// manual_text.hpp describes the format.
+// The --help text of all pcs commands except `resource`. manual_text.hpp describes the format.
 #include "cli/compat/pcs/manual_text.hpp"
 
 namespace relevo::cli::pcs {
@@ -174,24 +173,6 @@ config checkpoint view NUMBER
 config checkpoint diff NUMBER NUMBER|live
 config checkpoint restore NUMBER [--plan]
   The configuration as it was after each change that stands; 'relevo history' says what came of them.
-)";
-}
-
-std::string_view unimplemented_commands() {
-  return R"(
-stonith update-scsi-devices: 'pcs stonith update DEVICE devices=...' does the same
-config export: 'pcs resource config --output-format cmd' prints the commands that make the resources again
-status qdevice: 'pcs quorum device status' tells of the third vote
-status booth: tickets are given and taken by hand; 'pcs constraint ticket' shows who needs which
-status groups: 'pcs resource group list' does the same
-cluster authkey: 'relevo cluster key' lists, rotates and retires keys while everything runs
-cluster kill: 'relevo cluster stop' stops the daemons; what hangs is ended by its supervisor
-cluster uidgid: who may talk to the membership stands in /etc/relevo/cluster.conf, section uidgid
-cluster quorum: it is 'pcs quorum'
-client: no login is needed on this host: work as root
-booth: tickets are given and taken by hand ('crm_ticket --grant TICKET', 'crm_ticket --revoke TICKET')
-dr: 'pcs status' on a node of the other site shows that site
-qdevice: the third vote is 'relevo-arbiter' on a third host; 'relevo quorum --help' tells how to use it
 )";
 }
 

@@ -10,7 +10,5 @@ namespace relevo::cli::pcs {
 [[nodiscard]] std::string_view manual_of_resources();
 /// Returns the entries for all other commands, in the same format.
 [[nodiscard]] std::string_view manual_of_other_commands();
-/// Returns one line `COMMAND: ALTERNATIVE` for each pcs command that Relevo does not implement.
-[[nodiscard]] std::string_view unimplemented_commands();
 
 }  // namespace relevo::cli::pcs

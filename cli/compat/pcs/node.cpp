@@ -6,6 +6,7 @@
 
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/run_edit.hpp"
+#include "common/message/codes/pcs.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/nodes.hpp"
@@ -14,10 +15,10 @@ namespace relevo::cli::pcs {
 namespace {
 
 Result<std::vector<std::string>> chosen_nodes(const Session& session, const Arguments& arguments) {
-  if (arguments.all && !arguments.words.empty()) return fail(ErrorKind::invalid, "Cannot specify both --all and a list of nodes.");
+  if (arguments.all && !arguments.words.empty()) return fail(ErrorKind::invalid, msg::pcs::all_and_nodes());
   if (arguments.all) return edit::node_names(session.document());
   if (!arguments.words.empty()) return arguments.words;
-  if (!session.live()) return fail(ErrorKind::invalid, "Node(s) must be specified if -f is used");
+  if (!session.live()) return fail(ErrorKind::invalid, msg::pcs::node_required_with_file());
   return std::vector<std::string>{session.snapshot().local_node};
 }
 
@@ -62,7 +63,7 @@ Status node_pairs(Arguments arguments, edit::NodeBlock block) {
   auto pairs = parse_pairs(arguments.words);
   if (!pairs) return pass(pairs.error());
   auto session = Session::open(arguments);
-  if (!session) return fail("{}", session.error().message);  // a file that is not there is no missing attribute
+  if (!session) return fail(session.error().reason);  // a file that is not there is no missing attribute
   return run_edit(*session, arguments,
                    [&](const auto& asked) { return edit::set_node_pairs(asked, node, block, *pairs); });
 }

@@ -23,6 +23,7 @@
 #include "cli/compat/pcs/stonith.hpp"
 #include "cli/compat/pcs/tag.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/pcs.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
@@ -73,8 +74,7 @@ int run(const std::vector<std::string>& args) {
   if (std::find(args.begin(), args.end(), "--version") != args.end()) {
     // Programs ask which commands they can use.
     fmt::print("0.11.5\n");
-    if (::isatty(STDOUT_FILENO) != 0)
-      fmt::print(stderr, "relevo, which understands the commands of this version of pcs\n");
+    if (::isatty(STDOUT_FILENO) != 0) fmt::print(stderr, "{}\n", msg::pcs::version_notice());
     return 0;
   }
   if (args.empty()) {

@@ -10,9 +10,8 @@
 #include <string_view>
 #include <vector>
 
-#include <fmt/format.h>
-
 #include "common/base/text.hpp"
+#include "common/message/codes/pcs.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
@@ -20,27 +19,27 @@ namespace {
 /// Commands that have the same effect and cannot be previewed.
 struct WithoutPreview {
   std::vector<std::string_view> commands;
-  std::string_view effect;         ///< completes the sentence "The command ..."
+  MessageCode<0> effect;           ///< completes the sentence "The command ..."
   std::string_view alternative{};  ///< a command that shows the effect on resources, or empty
   bool only_with_file = false;     ///< without a file name, the command only prints to standard output
 };
 
 const std::vector<WithoutPreview>& commands_without_preview() {
   static const std::vector<WithoutPreview> table{
-      {{"stonith fence"}, "fences a node", "relevo simulate --kill NODE"},
-      {{"stonith confirm"}, "marks a node as fenced", "relevo simulate --kill NODE"},
-      {{"stonith history cleanup"}, "clears fencing failures"},
-      {{"resource restart"}, "stops and starts a resource", "pcs resource disable RESOURCE --plan"},
+      {{"stonith fence"}, msg::pcs::effect_fence, "relevo simulate --kill NODE"},
+      {{"stonith confirm"}, msg::pcs::effect_confirm_fencing, "relevo simulate --kill NODE"},
+      {{"stonith history cleanup"}, msg::pcs::effect_clear_fencing_failures},
+      {{"resource restart"}, msg::pcs::effect_restart, "pcs resource disable RESOURCE --plan"},
       {{"resource cleanup", "resource refresh", "resource failcount reset", "resource failcount delete",
         "stonith cleanup", "stonith refresh", "stonith failcount reset", "stonith failcount delete"},
-       "clears operation history",
+       msg::pcs::effect_cleanup,
        "relevo simulate --cleanup RESOURCE"},
       {{"resource debug-start", "resource debug-stop", "resource debug-monitor", "resource debug-promote",
         "resource debug-demote"},
-       "runs a resource agent"},
-      {{"alert test"}, "runs an alert agent"},
-      {{"cluster reload", "cluster sync"}, "applies cluster.conf to all nodes"},
-      {{"cluster cib", "cluster report", "config backup"}, "writes a file", "", true},
+       msg::pcs::effect_run_resource_agent},
+      {{"alert test"}, msg::pcs::effect_run_alert_agent},
+      {{"cluster reload", "cluster sync"}, msg::pcs::effect_reload},
+      {{"cluster cib", "cluster report", "config backup"}, msg::pcs::effect_write_file, "", true},
   };
   return table;
 }
@@ -60,11 +59,9 @@ Status check_plan_option(const Arguments& arguments) {
   for (const auto& entry : commands_without_preview())
     for (const auto command : entry.commands) {
       if (!is_invocation_of(arguments.words, command, entry.only_with_file)) continue;
-      const auto advice = entry.alternative.empty()
-                              ? fmt::format("To run the command, omit {}", option)
-                              : fmt::format("To see which resources are affected, run '{}'", entry.alternative);
-      return fail(ErrorKind::invalid, "'{}' does not support {}. The command {}, which cannot be previewed. {}",
-                  command, option, entry.effect, advice);
+      const auto advice = entry.alternative.empty() ? msg::pcs::plan_advice_omit(option)
+                                                    : msg::pcs::plan_advice_alternative(entry.alternative);
+      return fail(ErrorKind::invalid, msg::pcs::plan_unsupported(command, option, entry.effect(), advice));
     }
   return {};
 }

@@ -21,13 +21,14 @@
 #include "cli/compat/pcs/run_edit.hpp"
 #include "cli/compat/pcs/status.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/pcs.hpp"
 #include "resmgr/edit/enable_manage.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
 
 Status need_names(const Arguments& arguments) {
-  return arguments.empty() ? fail(ErrorKind::invalid, "You must specify resource(s)") : Status{};
+  return arguments.empty() ? fail(ErrorKind::invalid, msg::pcs::resources_required()) : Status{};
 }
 
 Status enable(const Arguments& arguments) {

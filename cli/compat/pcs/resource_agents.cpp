@@ -7,6 +7,7 @@
 
 #include "cli/compat/pcs/manual.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/pcs.hpp"
 #include "resmgr/metadata/catalogue.hpp"
 #include "resmgr/metadata/resource_agents.hpp"
 
@@ -63,7 +64,7 @@ Status resource_list(Arguments arguments) {
     const auto text = agent && !arguments.has("--nodesc") ? one_paragraph(metadata::title(*agent)) : std::string();
     fmt::print("{}{}\n", name, text.empty() ? "" : " - " + text);
   }
-  if (!found) return fail(ErrorKind::not_found, "No resource agents matching the filter.");
+  if (!found) return fail(ErrorKind::not_found, msg::pcs::no_matching_resource_agents());
   return {};
 }
 
@@ -76,7 +77,7 @@ Status resource_describe(Arguments arguments) {
   const auto metadata = metadata::ask_agent(*agent);
   if (!metadata) return pass(metadata.error());
   const auto name = to_string(*agent);
-  if (name != typed) fmt::print(stderr, "Assumed agent name '{}' (deduced from '{}')\n", name, typed);
+  if (name != typed) fmt::print(stderr, "{}\n", msg::pcs::agent_name_assumed(name, typed));
   fmt::print("{}{}\n", name, metadata->shortdesc.empty() ? "" : " - " + one_paragraph(metadata->shortdesc));
   if (!metadata->longdesc.empty()) fmt::print("\n{}\n", metadata->longdesc);
   if (!metadata->parameters.empty()) fmt::print("\nResource options:\n");
@@ -101,7 +102,7 @@ Status resource_names(Arguments arguments, const std::string& what) {
   }
   std::sort(names.begin(), names.end());
   names.erase(std::unique(names.begin(), names.end()), names.end());
-  if (names.empty()) return fail(ErrorKind::not_found, "No {} found", what);
+  if (names.empty()) return fail(ErrorKind::not_found, msg::pcs::nothing_to_list(what));
   for (const auto& name : names) fmt::print("{}\n", name);
   return {};
 }

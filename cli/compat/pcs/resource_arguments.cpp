@@ -4,12 +4,10 @@
 #include <algorithm>
 
 #include "cli/compat/pcs/arguments.hpp"
+#include "common/message/codes/pcs.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
-
-constexpr std::string_view incomplete_operation =
-    "'op' needs an action and its options, such as 'op monitor interval=10s'";
 
 bool is_pair(const std::string& word) { return word.find('=') != std::string::npos; }
 
@@ -40,12 +38,12 @@ Result<edit::OperationSpecs> read_operations(const Sections& sections, bool is_u
   edit::OperationSpecs operations;
   for (const auto& [keyword, words] : sections.all()) {
     if (keyword != "op" || (is_update && words.empty())) continue;
-    if (words.size() < 2 || is_pair(words.front())) return fail(ErrorKind::invalid, "{}", incomplete_operation);
+    if (words.size() < 2 || is_pair(words.front())) return fail(ErrorKind::invalid, msg::pcs::incomplete_operation());
     for (auto word = words.begin(); word != words.end();) {
       const auto next = std::find_if_not(word + 1, words.end(), is_pair);
       auto options = parse_pairs({word + 1, next});
       if (!options) return pass(options.error());
-      if (options->empty()) return fail(ErrorKind::invalid, "{}", incomplete_operation);
+      if (options->empty()) return fail(ErrorKind::invalid, msg::pcs::incomplete_operation());
       operations.push_back({*word, std::move(*options)});
       word = next;
     }
@@ -63,7 +61,7 @@ Result<edit::CloneSpec> read_clone(std::vector<std::string> words, bool promotab
   auto options = parse_pairs(words);
   if (!options) return pass(options.error());
   if (promotable && !edit::value_or(*options, "promotable").empty())
-    return fail(ErrorKind::invalid, "you cannot specify both promotable option and promotable keyword");
+    return fail(ErrorKind::invalid, msg::pcs::promotable_twice());
   if (promotable) options->emplace_back("promotable", "true");
   clone.options = std::move(*options);
   return clone;

@@ -4,6 +4,7 @@
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/resource_arguments.hpp"
 #include "cli/compat/pcs/run_edit.hpp"
+#include "common/message/codes/pcs.hpp"
 #include "resmgr/edit/bundles.hpp"
 
 namespace relevo::cli::pcs {
@@ -17,7 +18,7 @@ Status read_mapping(Words words, bool is_update, std::vector<edit::Pairs>& added
   if (is_update) {
     const auto verb = words.empty() ? std::string() : words.front();
     if (verb != "add" && verb != "remove" && verb != "delete")
-      return fail(ErrorKind::invalid, "after port-map and storage-map say 'add NAME=VALUE...' or 'remove ID...'");
+      return fail(ErrorKind::invalid, msg::pcs::mapping_action_missing());
     words.erase(words.begin());
     if (verb != "add") {
       removed.insert(removed.end(), words.begin(), words.end());
@@ -34,7 +35,7 @@ Result<edit::BundleSpec> read_bundle(const Words& words, bool is_update) {
   edit::BundleSpec bundle;
   const Sections sections(words, {"container", "network", "port-map", "storage-map", "meta"});
   for (const auto& [keyword, typed] : sections.all()) {
-    if (typed.empty() && !keyword.empty()) return fail(ErrorKind::invalid, "No {} options specified", keyword);
+    if (typed.empty() && !keyword.empty()) return fail(ErrorKind::invalid, msg::pcs::bundle_options_missing(keyword));
     if (keyword == "port-map" || keyword == "storage-map") {
       const bool is_port = keyword == "port-map";
       if (auto ok = read_mapping(typed, is_update, is_port ? bundle.ports : bundle.storage,

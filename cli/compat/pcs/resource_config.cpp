@@ -7,6 +7,8 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/compat/pcs/resource_parts.hpp"
+#include "cli/support/output.hpp"
+#include "common/message/codes/pcs.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/draft.hpp"
 #include "resmgr/edit/lookup.hpp"
@@ -120,9 +122,9 @@ Result<std::vector<pugi::xml_node>> chosen(const cib::Document& document, const 
     if (found)
       list.push_back(*found);
     else
-      fmt::print(stderr, "Warning: Unable to find resource '{}'\n", id);
+      print_warning(msg::pcs::config_resource_missing(id));
   }
-  if (list.empty()) return fail(ErrorKind::not_found, "No resource found");
+  if (list.empty()) return fail(ErrorKind::not_found, msg::pcs::no_resource_found());
   return list;
 }
 
@@ -164,8 +166,7 @@ Status resource_config(Arguments arguments) {
   if (!session) return pass(session.error());
   const auto format = arguments.option("--output-format");
   if (!format.empty() && format != "text" && format != "cmd" && format != "json")
-    return fail(ErrorKind::invalid,
-                "Unknown value '{}' for '--output-format' option. Supported values are: 'cmd', 'json', 'text'", format);
+    return fail(ErrorKind::invalid, msg::pcs::invalid_output_format(format));
   const auto document = with_explicit_promotable(session->document());
   const auto resources = chosen(document, arguments.words);
   if (!resources) return pass(resources.error());

@@ -3,13 +3,12 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "cli/commands/hosts/credentials.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/resource_arguments.hpp"
 #include "cli/compat/pcs/run_edit.hpp"
 #include "common/io/root.hpp"
+#include "common/message/codes/pcs.hpp"
 #include "resmgr/edit/addresses.hpp"
 #include "resmgr/edit/create.hpp"
 #include "resmgr/edit/pairs.hpp"
@@ -23,20 +22,18 @@ Status read_destination(const Sections& sections, const Arguments& arguments, ed
   wanted.group = arguments.group;
   if (const auto typed = sections.words("group"); typed.size() == 1 && wanted.group.empty())
     wanted.group = typed.front();
-  if (sections.has("group") && wanted.group.empty())
-    return fail(ErrorKind::invalid, "after 'group' its name is needed");
+  if (sections.has("group") && wanted.group.empty()) return fail(ErrorKind::invalid, msg::pcs::group_name_missing());
   const auto before = arguments.option("--before"), after = arguments.option("--after");
   const bool promotable = sections.has("promotable");
   if (sections.has("clone") + promotable + sections.has("bundle") + !wanted.group.empty() > 1)
-    return fail(ErrorKind::invalid, "you can specify only one of clone, promotable, bundle or --group");
-  if (!before.empty() && !after.empty())
-    return fail(ErrorKind::invalid, "you cannot specify both --before and --after");
+    return fail(ErrorKind::invalid, msg::pcs::several_parents());
+  if (!before.empty() && !after.empty()) return fail(ErrorKind::invalid, msg::pcs::before_and_after());
   if (!(before + after).empty() && wanted.group.empty())
-    return fail(ErrorKind::invalid, "you cannot use --{} without --group", before.empty() ? "after" : "before");
+    return fail(ErrorKind::invalid, msg::pcs::position_without_group(before.empty() ? "--after" : "--before"));
   wanted.position = {before + after, !before.empty()};
   if (sections.has("bundle")) {
     const auto& words = sections.words("bundle");
-    if (words.size() != 1) return fail(ErrorKind::invalid, "you have to specify exactly one bundle");
+    if (words.size() != 1) return fail(ErrorKind::invalid, msg::pcs::one_bundle_required());
     wanted.bundle = words.front();
   }
   if (!promotable && !sections.has("clone")) return {};
@@ -51,7 +48,7 @@ Status read_sections(const Sections& sections, edit::NewResource& wanted) {
   if (!parameters) {
     const auto& words = sections.words("");
     if (std::find(words.begin(), words.end(), "master") != words.end())
-      return fail(ErrorKind::invalid, "{}\nHint: what was 'master' is 'promotable' now", parameters.error().message);
+      return fail(ErrorKind::invalid, msg::pcs::master_keyword_replaced(parameters.error().reason));
     return pass(parameters.error());
   }
   auto meta = parse_pairs(sections.words("meta"));
@@ -84,12 +81,11 @@ Status resource_create(Arguments arguments) {
     auto change = edit::create(asked, wanted, metadata::ask_agent, address_probe(asked, arguments));
     if (arguments.has("--agent-validation") && change.errors.empty())
       if (const auto ok = metadata::validate_by_agent(*agent, wanted.id, wanted.parameters); !ok)
-        change.add_forceable_error(asked, ok.error().message);
+        change.add_forceable_error(asked, ok.error().reason);
     if (auto warning = metadata::enabled_service_warning(agent->standard, agent->type); asked.live && !warning.empty())
       change.warnings.push_back(std::move(warning));
     if (to_string(*agent) != typed)
-      change.info.insert(change.info.begin(),
-                         fmt::format("Assumed agent name '{}' (deduced from '{}')", to_string(*agent), typed));
+      change.info.insert(change.info.begin(), msg::pcs::agent_name_assumed(to_string(*agent), typed));
     return change;
   };
   auto created = run_edit(arguments, verb, {wanted.id}, !wanted.disabled);

@@ -7,6 +7,7 @@
 #include "cli/compat/pcs/run_edit.hpp"
 #include "cli/session/resource_location.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/pcs.hpp"
 #include "resmgr/edit/enable_manage.hpp"
 #include "resmgr/edit/removal.hpp"
 
@@ -27,14 +28,14 @@ Status stop_first(Session& session, const Arguments& arguments) {
   const auto running = still_running(session, edit::to_stop_first(session.document(), arguments.words));
   if (running.empty()) return {};
   const auto names = join(running, ", ");
-  fmt::print(stderr, "Attempting to stop: {}... ", names);
+  fmt::print(stderr, "{} ", msg::pcs::stopping_before_delete(names));
   auto ok = session.commit(edit::disable({session.document()}, running).operations, {});
   if (ok) ok = session.client().wait_idle(std::chrono::minutes(2));
   if (ok) ok = session.refresh();
   const bool stopped = ok && still_running(session, running).empty();
-  fmt::print(stderr, "{}\n", stopped ? "Stopped" : "Failed");
+  fmt::print(stderr, "{}\n", stopped ? msg::pcs::stop_succeeded() : msg::pcs::stop_failed());
   if (!ok) return ok;
-  if (!stopped) return fail("Unable to stop: {} before deleting (re-run with --force to force deletion)", names);
+  if (!stopped) return fail(msg::pcs::not_stopped_before_delete(names));
   return {};
 }
 
@@ -47,7 +48,7 @@ Status resource_delete(Arguments arguments) {
   const auto verb = [&](const edit::EditContext& context) { return edit::remove(context, arguments.words); };
   // Validate the deletion first, so that a rejected command stops nothing.
   if (const auto refusals = verb({session->document()}).errors; !refusals.empty())
-    return fail(ErrorKind::invalid, "{}", join(refusals, "\nError: "));
+    return fail(ErrorKind::invalid, join_messages(refusals, "\nError: "));
   if (auto ok = stop_first(*session, arguments); !ok) return ok;
   return run_edit(*session, arguments, verb);
 }

@@ -4,12 +4,26 @@
 #include "cli/compat/pcs/run_edit.hpp"
 #include "cli/session/move_simulation.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/pcs.hpp"
 #include "resmgr/edit/enable_manage.hpp"
 
 namespace relevo::cli::pcs {
+namespace {
+
+/// Returns the error for disabling `disabled_count` resources, which would affect the resources in `affected`.
+UserMessage side_effect_error(std::size_t disabled_count, const std::vector<std::string>& affected) {
+  const auto names = join(affected, "', '");
+  if (disabled_count > 1)
+    return affected.size() > 1 ? msg::pcs::disabling_several_affects_several(names)
+                               : msg::pcs::disabling_several_affects_one(names);
+  return affected.size() > 1 ? msg::pcs::disabling_one_affects_several(names)
+                             : msg::pcs::disabling_one_affects_one(names);
+}
+
+}  // namespace
 
 Status resource_disable(const Arguments& arguments, bool safe) {
-  if (arguments.empty()) return fail(ErrorKind::invalid, "You must specify resource(s) to disable");
+  if (arguments.empty()) return fail(ErrorKind::invalid, msg::pcs::resources_to_disable_required());
   safe = (safe || arguments.has("--safe")) && !arguments.force;
   const auto verb = [&](const edit::EditContext& context) -> Result<edit::EditResult> {
     auto change = edit::disable(context, arguments.words);
@@ -17,11 +31,7 @@ Status resource_disable(const Arguments& arguments, bool safe) {
     const auto others =
         session::others_affected(context.document, change.operations, arguments.words, arguments.has("--no-strict"));
     if (!others) return pass(others.error());
-    if (!others->empty())
-      change.add_error(
-          fmt::format("Disabling specified resource{} would have an effect on {}: '{}'. Nothing was changed",
-                      arguments.words.size() > 1 ? "s" : "", others->size() > 1 ? "these resources" : "this resource",
-                      join(*others, "', '")));
+    if (!others->empty()) change.add_error(side_effect_error(arguments.words.size(), *others));
     return change;
   };
   return run_edit(arguments, verb, arguments.words, false);

@@ -7,6 +7,7 @@
 #include "cli/compat/pcs/resource_arguments.hpp"
 #include "cli/compat/pcs/run_edit.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/pcs.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/groups.hpp"
 #include "resmgr/metadata/resource_agents.hpp"
@@ -18,8 +19,7 @@ Status add_members(Arguments arguments) {
   const auto group = arguments.take();
   const auto before = arguments.option("--before"), after = arguments.option("--after");
   if (arguments.empty()) return usage_error("resource group add");
-  if (!before.empty() && !after.empty())
-    return fail(ErrorKind::invalid, "you cannot specify both --before and --after");
+  if (!before.empty() && !after.empty()) return fail(ErrorKind::invalid, msg::pcs::before_and_after());
   const auto verb = [&](const edit::EditContext& context) {
     return edit::add_to_group(context, group, arguments.words, {before + after, !before.empty()});
   };

@@ -10,6 +10,7 @@
 #include "cli/session/move_simulation.hpp"
 #include "cli/session/resource_location.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/pcs.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/move_constraints.hpp"
@@ -26,19 +27,17 @@ Result<edit::MoveRequest> read_placing(const Arguments& arguments, const char* v
     if (word.starts_with("lifetime=")) {
       const auto lifetime = parse_duration(word.substr(9));
       if (!lifetime || lifetime->count() < 1000)
-        return fail(ErrorKind::invalid, "'{}' is not a valid lifetime value, use an ISO 8601 duration as in lifetime=PT10S",
-                    word.substr(9));
+        return fail(ErrorKind::invalid, msg::pcs::invalid_lifetime(word.substr(9)));
       placing.until = edit::expiry_time(wall_now(), *lifetime);
     } else if (placing.resource.empty()) {
       placing.resource = word;
     } else if (placing.node.empty()) {
       placing.node = word.starts_with("node=") ? word.substr(5) : word;
     } else {
-      return fail(ErrorKind::invalid, "resource {}: one word too many: '{}'", verb, word);
+      return fail(ErrorKind::invalid, msg::pcs::move_extra_argument(verb, word));
     }
   }
-  if (placing.resource.empty())
-    return fail(ErrorKind::invalid, "usage: resource {} RESOURCE [NODE] [lifetime=DURATION]", verb);
+  if (placing.resource.empty()) return fail(ErrorKind::invalid, msg::pcs::move_usage(verb));
   return placing;
 }
 
@@ -47,11 +46,11 @@ Status settle_names(const cib::Document& document, std::string& resource, std::s
   const auto found = edit::find_resource(document, resource);
   if (!found) return pass(found.error());
   const std::string_view kind = found->name();
-  if (promoted && kind != "clone" && kind != "master" && kind != "bundle")
-    return fail(ErrorKind::invalid, "when specifying --promoted you must use the promotable clone id{}",
-                edit::parent_resource(*found)
-                    ? fmt::format(" ({})", xml::attribute_or(edit::parent_resource(*found), "id"))
-                    : "");
+  if (promoted && kind != "clone" && kind != "master" && kind != "bundle") {
+    const auto parent = edit::parent_resource(*found);
+    return fail(ErrorKind::invalid, parent ? msg::pcs::promoted_needs_parent(xml::attribute_or(parent, "id"))
+                                           : msg::pcs::promoted_needs_clone());
+  }
   if (node.empty() || edit::is_remote_node(document, node)) return {};
   const auto host = edit::find_node(document, node);
   if (!host) return pass(host.error());
@@ -63,15 +62,15 @@ Status settle_names(const cib::Document& document, std::string& resource, std::s
 Status settle_node(const Session& session, edit::MoveRequest& placing) {
   if (!placing.node.empty()) return {};
   const auto nodes = session::nodes_of(session, placing.resource, placing.promoted);
-  if (nodes.empty()) return fail(ErrorKind::invalid, "You must specify a node when moving/banning a stopped resource");
+  if (nodes.empty()) return fail(ErrorKind::invalid, msg::pcs::node_required_for_stopped());
   if (nodes.size() > 1)
-    return fail(ErrorKind::invalid, "{} runs on {}: say which of them is meant", placing.resource, join(nodes, ", "));
+    return fail(ErrorKind::invalid, msg::pcs::node_required_for_multiple(placing.resource, join(nodes, ", ")));
   placing.node = nodes.front();
   return {};
 }
 
 Status wait_and_look(Session& session, const Arguments& arguments) {
-  fmt::print(stderr, "Waiting for the cluster to apply configuration changes...\n");
+  fmt::print(stderr, "{}\n", msg::pcs::waiting_for_cluster());
   if (auto ok = session.client().wait_idle(arguments.wait.value_or(std::chrono::seconds(60))); !ok) return ok;
   return session.refresh();
 }
@@ -79,32 +78,29 @@ Status wait_and_look(Session& session, const Arguments& arguments) {
 /// The cluster has done what it could: it moved, or the error says why it did not.
 Status check_arrival(const Session& session, const edit::MoveRequest& placing, bool away) {
   if (const auto failure = session::failed_action(session.document(), placing.resource, "stop"); !failure.empty())
-    return fail(
-        "Unable to move resource '{0}': {1}. It is left as it is there; when that is mended: pcs resource cleanup {0}",
-        placing.resource, failure);
+    return fail(msg::pcs::move_stop_failed(placing.resource, failure));
   const auto nodes = session::nodes_of(session, placing.resource);
-  if (nodes.empty()) return fail("resource '{}' is not running on any node", placing.resource);
+  if (nodes.empty()) return fail(msg::pcs::not_running_after_move(placing.resource));
   const auto there = placing.promoted ? session::nodes_of(session, placing.resource, true) : nodes;
   const bool is_there = std::find(there.begin(), there.end(), placing.node) != there.end();
-  if (away == is_there)
-    return fail("Unable to move resource '{0}': it is running on node '{1}': see 'relevo explain {0}'",
-                placing.resource, nodes.front());
+  if (away == is_there) return fail(msg::pcs::not_moved(placing.resource, nodes.front()));
   return {};
 }
 
 Status finish_move(Session& session, const edit::MoveRequest& placing, bool away, const Arguments& arguments) {
-  fmt::print(stderr, "Location constraint to move resource '{}' has been created\n", placing.resource);
+  fmt::print(stderr, "{}\n", msg::pcs::move_constraint_created(placing.resource));
   if (auto ok = wait_and_look(session, arguments); !ok) return ok;
   auto arrived = check_arrival(session, placing, away);
   auto removed = session.commit(
       edit::clear_move_constraints({session.document()}, {placing.resource, placing.node, placing.promoted}).operations,
       {});
   if (!removed) return removed;
-  fmt::print(stderr, "Location constraint created to move resource '{}' has been removed\n", placing.resource);
+  fmt::print(stderr, "{}\n", msg::pcs::move_constraint_removed(placing.resource));
   if (!arrived) return arrived;
   if (auto ok = wait_and_look(session, arguments); !ok) return ok;
   if (auto stayed = check_arrival(session, placing, away); !stayed) return stayed;
-  fmt::print(stderr, "resource '{}' is {}\n", placing.resource, session::location_text(session, placing.resource));
+  fmt::print(stderr, "{}\n",
+             msg::pcs::resource_location(placing.resource, session::location_message(session, placing.resource)));
   return {};
 }
 
@@ -133,8 +129,9 @@ Status resource_move(Arguments arguments, bool keep_constraint) {
   const bool away = placing->node.empty();
   if (auto ok = settle_node(*session, *placing); !ok) return ok;
   if (!away && session::nodes_of(*session, placing->resource, placing->promoted) == std::vector{placing->node})
-    return fail(ErrorKind::exists, "cannot move resource '{}': it {} on node '{}'", placing->resource,
-                placing->promoted ? "is promoted already" : "already runs", placing->node);
+    return fail(ErrorKind::exists, placing->promoted
+                                       ? msg::pcs::already_promoted_on_node(placing->resource, placing->node)
+                                       : msg::pcs::already_running_on_node(placing->resource, placing->node));
   // With a lifetime the constraint ends by itself.
   const bool temporary = !keep_constraint && placing->until.empty();
   const auto move = planned(*session, *placing, away, temporary);
@@ -144,11 +141,9 @@ Status resource_move(Arguments arguments, bool keep_constraint) {
   if (arguments.has("--strict")) {
     const auto others = session::others_affected(session->document(), move->add_constraint, {placing->resource}, false);
     if (!others) return pass(others.error());
-    if (!others->empty())
-      return fail("Moving '{}' would have an effect on others: '{}'. Nothing was changed", placing->resource,
-                  join(*others, "', '"));
+    if (!others->empty()) return fail(msg::pcs::move_affects_others(placing->resource, join(*others, "', '")));
   }
-  if (!placing->until.empty()) fmt::print(stderr, "Migration will take effect until: {}\n", placing->until);
+  if (!placing->until.empty()) fmt::print(stderr, "{}\n", msg::pcs::move_expires(placing->until));
   const auto verb = [&](const edit::EditContext& asked) {
     auto change = away ? edit::ban(asked, *placing) : edit::prefer(asked, *placing);
     if (temporary) change.warnings.clear();  // of a ban that lasts
@@ -167,7 +162,7 @@ Status resource_ban(Arguments arguments) {
   if (!session) return pass(session.error());
   if (auto ok = settle_names(session->document(), placing->resource, placing->node, placing->promoted); !ok) return ok;
   if (auto ok = settle_node(*session, *placing); !ok) return ok;
-  if (!placing->until.empty()) fmt::print(stderr, "Migration will take effect until: {}\n", placing->until);
+  if (!placing->until.empty()) fmt::print(stderr, "{}\n", msg::pcs::move_expires(placing->until));
   return run_edit(*session, arguments, [&](const edit::EditContext& asked) { return edit::ban(asked, *placing); });
 }
 

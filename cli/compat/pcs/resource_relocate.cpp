@@ -7,6 +7,7 @@
 
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/session/move_simulation.hpp"
+#include "common/message/codes/pcs.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/constraint_checks.hpp"
 #include "resmgr/edit/draft.hpp"
@@ -91,7 +92,7 @@ Status run(Session& session, const Arguments& arguments) {
   const auto list = relocations(session.document(), arguments.words);
   if (!list) return pass(list.error());
   if (list->empty()) {
-    fmt::print(stderr, "Each resource runs where it is best: nothing moves\n");
+    fmt::print(stderr, "{}\n", msg::pcs::nothing_to_relocate());
     return {};
   }
   session::CommitOptions options;
@@ -99,7 +100,7 @@ Status run(Session& session, const Arguments& arguments) {
   if (auto committed = session.commit(relocation_constraints(session.document(), *list), options);
       !committed || arguments.plan)
     return committed;
-  for (const auto& [resource, node] : *list) fmt::print(stderr, "Moving {} to {}\n", resource, node);
+  for (const auto& [resource, node] : *list) fmt::print(stderr, "{}\n", msg::pcs::relocating(resource, node));
   const auto limit = arguments.wait.value_or(std::chrono::seconds(60));
   const auto moved = session.client().wait_idle(limit);
   if (auto read = session.refresh(); !read) return read;

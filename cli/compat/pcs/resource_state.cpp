@@ -10,6 +10,7 @@
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/session/resource_location.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/pcs.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
 #include "resmgr/edit/constraint_checks.hpp"
@@ -73,9 +74,7 @@ Result<FailureFilter> parse_failure_filter(const Arguments& arguments) {
     else if (filter.resource.empty() && word.find('=') == std::string::npos)
       filter.resource = word;
     else
-      return fail(ErrorKind::invalid,
-                  "one word too many: '{}'. Known are: [RESOURCE] [node=NODE] [operation=ACTION [interval=TIME]]",
-                  word);
+      return fail(ErrorKind::invalid, msg::pcs::failure_filter_extra_argument(word));
   }
   return filter;
 }
@@ -122,7 +121,7 @@ Status show_failcounts(const Arguments& arguments) {
 Status restart_on(Session& session, const pugi::xml_node& resource, const std::string& node_name, Duration timeout) {
   const std::string id(xml::attribute_or(resource, "id"));
   if (const std::string_view kind = resource.name(); kind != "clone" && kind != "master" && kind != "bundle")
-    return fail(ErrorKind::invalid, "only clones and bundles can be restarted on one node, and {} is a {}", id, kind);
+    return fail(ErrorKind::invalid, msg::pcs::restart_on_node_needs_clone(id, kind));
   const auto found = edit::find_node(session.document(), node_name);
   if (!found) return pass(found.error());
   const std::string node(xml::attribute_or(*found, "uname"));
@@ -130,7 +129,7 @@ Status restart_on(Session& session, const pugi::xml_node& resource, const std::s
     const auto nodes = session::nodes_of(session, id);
     return std::find(nodes.begin(), nodes.end(), node) != nodes.end();
   };
-  if (!runs_there()) return fail("{} is not running on node '{}' and so cannot be restarted there", id, node);
+  if (!runs_there()) return fail(msg::pcs::restart_not_running_on_node(id, node));
   // Prefer the ID that `resource ban` uses, so that `resource clear` removes the ban after an interrupted restart.
   // If that ID is in use, the existing ban belongs to the administrator and must remain.
   edit::Draft draft(session.document());
@@ -150,9 +149,8 @@ Status restart_on(Session& session, const pugi::xml_node& resource, const std::s
   if (started) started = session.refresh();
   if (!stopped) return stopped;
   if (!started) return started;
-  if (!runs_there())
-    return fail("{0} has stopped on node '{1}' and did not start again: see 'relevo explain {0}'", id, node);
-  fmt::print(stderr, "{} successfully restarted\n", id);
+  if (!runs_there()) return fail(msg::pcs::restart_failed_on_node(id, node));
+  fmt::print(stderr, "{}\n", msg::pcs::restarted(id));
   return {};
 }
 
@@ -168,8 +166,7 @@ Status resource_restart(Arguments arguments) {
   if (!found) return pass(found.error());
   const auto timeout = arguments.wait.value_or(std::chrono::minutes(10));
   if (!node.empty()) return restart_on(*session, *found, node, timeout);
-  if (session::nodes_of(*session, id).empty())
-    return fail("{} is not running and so cannot be restarted: 'relevo explain {}' says why", id, id);
+  if (session::nodes_of(*session, id).empty()) return fail(msg::pcs::restart_not_running(id));
   const auto before =
       cib::edit::pair_value(cib::edit::resource_pairs(session->document(), id, "meta_attributes"), "target-role");
   auto stopped = set_role(*session, id, "Stopped", timeout);
@@ -177,9 +174,8 @@ Status resource_restart(Arguments arguments) {
   auto started = set_role(*session, id, before.value_or(""), timeout);
   if (!stopped) return stopped;
   if (!started) return started;
-  if (session::nodes_of(*session, id).empty())
-    return fail("{0} has stopped and did not start again: see 'relevo explain {0}'", id);
-  fmt::print(stderr, "{} successfully restarted\n", id);
+  if (session::nodes_of(*session, id).empty()) return fail(msg::pcs::restart_failed(id));
+  fmt::print(stderr, "{}\n", msg::pcs::restarted(id));
   return {};
 }
 
@@ -195,18 +191,13 @@ Status resource_cleanup(Arguments arguments, bool refresh) {
   const auto filter = parse_failure_filter(arguments);
   if (!filter) return pass(filter.error());
   auto [id, node, operation, interval] = *filter;
-  if (!operation.empty())
-    return fail(
-        ErrorKind::unsupported,
-        "the failures of one operation alone cannot be forgotten in this version: without operation= all of the "
-        "resource are");
+  if (!operation.empty()) return fail(ErrorKind::unsupported, msg::pcs::cleanup_by_operation_unsupported());
   auto session = Session::open(arguments);
   if (!session) return pass(session.error());
   // A deleted resource can be cleaned up as long as it has operation history.
   if (!id.empty() && !edit::has_history(session->document(), id))
     if (auto found = edit::find_resource(session->document(), id); !found)
-      return fail(ErrorKind::not_found, "Unable to forget failed operations of resource: {}\n{}", id,
-                  found.error().message);
+      return fail(ErrorKind::not_found, msg::pcs::cleanup_failed(id, found.error().reason));
   if (!node.empty()) {
     const auto found = edit::find_node(session->document(), node);
     if (!found) return pass(found.error());
@@ -214,13 +205,13 @@ Status resource_cleanup(Arguments arguments, bool refresh) {
   }
   auto cleaned = session->client().cleanup(id, node, refresh);
   if (!cleaned) return pass(cleaned.error());
-  if (id.empty() && node.empty()) fmt::print(stderr, "Cleaned up all resources on all nodes\n");
+  if (id.empty() && node.empty()) fmt::print(stderr, "{}\n", msg::pcs::cleaned_up_cluster());
   // As in pcs, list every node, including those that had no failure.
   if (!id.empty() && node.empty())
     for (const auto& name : edit::node_names(session->document()))
-      fmt::print(stderr, "Cleaned up {} on {}\n", id, name);
+      fmt::print(stderr, "{}\n", msg::pcs::cleaned_up(id, name));
   else if (!node.empty())
-    fmt::print(stderr, "Cleaned up {} on {}\n", id.empty() ? "all resources" : id, node);
+    fmt::print(stderr, "{}\n", id.empty() ? msg::pcs::cleaned_up_node(node) : msg::pcs::cleaned_up(id, node));
   return arguments.wait ? session->client().wait_idle(*arguments.wait) : Status{};
 }
 

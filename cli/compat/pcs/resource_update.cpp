@@ -10,6 +10,7 @@
 #include "cli/compat/pcs/resource_arguments.hpp"
 #include "cli/compat/pcs/resource_parts.hpp"
 #include "cli/compat/pcs/run_edit.hpp"
+#include "common/message/codes/pcs.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/update.hpp"
@@ -46,7 +47,7 @@ Status show_utilization(const Arguments& arguments, const std::string& only) {
   auto session = Session::open(arguments);
   if (!session) return pass(session.error());
   if (!only.empty() && !edit::find_resource(session->document(), only))
-    return fail(ErrorKind::not_found, "Unable to find a resource: {}", only);
+    return fail(ErrorKind::not_found, msg::pcs::utilization_resource_missing(only));
   fmt::print("Resource Utilization:\n");
   for (const auto& primitive : edit::primitives_in(session->document().section("resources"))) {
     const auto id = xml::attribute_or(primitive, "id");
@@ -71,7 +72,7 @@ void run_agent_validation(const edit::EditContext& context, const std::string& i
   for (const auto& [name, value] : changed) all[name] = value;
   std::erase_if(all, [](const auto& pair) { return pair.second.empty(); });
   if (const auto ok = metadata::validate_by_agent(edit::agent_of(primitive), id, {all.begin(), all.end()}); !ok)
-    change.add_forceable_error(context, ok.error().message);
+    change.add_forceable_error(context, ok.error().reason);
 }
 
 }  // namespace

@@ -7,7 +7,7 @@
 #include "cli/session/address_conflicts.hpp"
 #include "cli/session/move_simulation.hpp"
 #include "cli/session/resource_location.hpp"
-#include "common/base/text.hpp"
+#include "common/message/codes/pcs.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
@@ -15,13 +15,14 @@ namespace {
 /// Prints where the resource runs. If its state is not the expected one, returns an error with the failed action.
 Status report_outcome(const Session& session, const std::string& id, bool should_run) {
   const auto nodes = session::nodes_of(session, id);
-  const auto where = session::location_text(session, id);
+  const auto where = session::location_message(session, id);
   if (nodes.empty() != should_run) {
-    fmt::print(stderr, "resource '{}' is {}\n", id, where);
+    fmt::print(stderr, "{}\n", msg::pcs::resource_location(id, where));
     return {};
   }
   const auto failure = session::failed_action(session.document(), id, should_run ? "start" : "stop");
-  return fail("resource '{0}' is {1}{2}{3}. See 'relevo explain {0}'", id, where, failure.empty() ? "" : ": ", failure);
+  if (failure.empty()) return fail(msg::pcs::unexpected_state(id, where));
+  return fail(msg::pcs::unexpected_state_after_failure(id, where, failure));
 }
 
 /// Makes one attempt. Only the first attempt prints information and warnings, so that retries do not repeat them.
@@ -33,7 +34,8 @@ Status run_edit_once(session::Session& session, const Arguments& arguments, cons
     for (const auto& warning : change->warnings) fmt::print(stderr, "Warning: {}\n", warning);
   }
   if (!change->errors.empty())
-    return fail(change->not_found ? ErrorKind::not_found : ErrorKind::invalid, "{}", join(change->errors, "\nError: "));
+    return fail(change->not_found ? ErrorKind::not_found : ErrorKind::invalid,
+                join_messages(change->errors, "\nError: "));
   if (change->operations.empty()) return {};
   ChangeSummary summary(session, arguments);
   auto done = session.commit(std::move(change->operations), arguments);

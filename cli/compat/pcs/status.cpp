@@ -16,6 +16,7 @@
 #include "common/io/file.hpp"
 #include "common/io/local_time.hpp"
 #include "common/io/root.hpp"
+#include "common/message/codes/pcs.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/status/cluster_view.hpp"
@@ -49,17 +50,13 @@ std::string cluster_name(const status::ClusterView& cluster, const Arguments& ar
 }
 
 void print_warnings(const status::ClusterView& cluster) {
-  std::vector<std::string> warnings;
-  if (cluster.fencing_enabled && !cluster.has_fence_device)
-    warnings.emplace_back("No stonith devices and stonith-enabled is not false: no resource will be started");
-  if (!cluster.fencing_enabled)
-    warnings.emplace_back("Fencing is off: a node that hangs may keep what it had (relevo-guard-time only bounds it)");
+  std::vector<UserMessage> warnings;
+  if (cluster.fencing_enabled && !cluster.has_fence_device) warnings.push_back(msg::pcs::status_no_fence_devices());
+  if (!cluster.fencing_enabled) warnings.push_back(msg::pcs::status_fencing_disabled());
   warnings.insert(warnings.end(), cluster.safety_warnings.begin(), cluster.safety_warnings.end());
   if (!cluster.moved.empty()) {
-    warnings.push_back(fmt::format("An earlier move still restricts where these resources can run: '{}'",
-                                   join(cluster.moved, "', '")));
-    warnings.emplace_back(
-        "List the constraints with 'pcs constraint location', and remove them with 'pcs resource clear RESOURCE'");
+    warnings.push_back(msg::pcs::status_move_constraints(join(cluster.moved, "', '")));
+    warnings.push_back(msg::pcs::status_move_constraints_hint());
   }
   if (warnings.empty()) return;
   fmt::print("\nWARNINGS:\n");
@@ -142,13 +139,11 @@ Status nodes(Arguments arguments) {
 Status cluster_summary(const Arguments& arguments) {
   auto cluster = read_view(arguments);
   if (!cluster) return pass(cluster.error());
-  cluster->resource_texts.clear();
-  cluster->failed.clear();
+  status::TextOptions options;
+  options.resources = options.failures = options.fences_failed = options.fences_pending = false;
   fmt::print("Cluster Status:\n");
-  for (const auto& line : split(status::render(*cluster, {}), '\n')) {
-    if (line.find("Resources:") != std::string::npos || line.find("No active resources") != std::string::npos) break;
+  for (const auto& line : split(status::render(*cluster, options), '\n'))
     if (!line.empty()) fmt::print(" {}\n", line);
-  }
   return {};
 }
 
@@ -226,7 +221,7 @@ Status status_command(Arguments arguments) {
     std::vector<std::string> words{what == "quorum" ? "-s" : "-l"};
     if (!arguments.root.empty()) words.insert(words.end(), {"--root", arguments.root});
     // That program says itself what is wrong; that there is no quorum is no failure of showing it.
-    return corosync::quorumtool(words) == 1 ? fail("the membership cannot be shown") : Status{};
+    return corosync::quorumtool(words) == 1 ? fail(msg::pcs::membership_status_failed()) : Status{};
   }
   if (what == "xml") {
     auto cluster = read_view(arguments);

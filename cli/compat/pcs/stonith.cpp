@@ -16,6 +16,7 @@
 #include "cli/compat/pcs/stonith_agents.hpp"
 #include "cli/compat/pcs/stonith_fence.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/pcs.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/edit/create.hpp"
@@ -58,10 +59,9 @@ void warn_about_unknown_hosts(const cib::Document& document, const edit::Pairs& 
       const auto matches = [&](const auto& node) { return equals_ignoring_case(node, name); };
       if (std::any_of(known.begin(), known.end(), matches)) continue;
       const auto suggestion = edit::find_node(document, name);
-      change.warnings.push_back(fmt::format(
-          "{} names '{}', and no node is called that{}", option, name,
-          suggestion ? fmt::format(": write '{}', or it is never switched off", xml::attribute_or(*suggestion, "uname"))
-                     : ""));
+      change.warnings.push_back(
+          suggestion ? msg::pcs::host_list_short_name(option, name, xml::attribute_or(*suggestion, "uname"))
+                     : msg::pcs::host_list_unknown_node(option, name));
     }
   }
 }
@@ -72,8 +72,8 @@ Status create(Arguments arguments) {
   wanted.id = arguments.take();
   wanted.agent = {"stonith", "", arguments.take()};
   if (wanted.agent.type.find(':') != std::string::npos)
-    return fail(ErrorKind::invalid, "Invalid stonith agent name '{}': give only the last part, '{}'", wanted.agent.type,
-                wanted.agent.type.substr(wanted.agent.type.rfind(':') + 1));
+    return fail(ErrorKind::invalid, msg::pcs::invalid_fence_agent_name(
+                                        wanted.agent.type, wanted.agent.type.substr(wanted.agent.type.rfind(':') + 1)));
   auto device = read_device(arguments.words);
   if (!device) return pass(device.error());
   wanted.parameters = std::move(device->parameters);
@@ -88,8 +88,7 @@ Status create(Arguments arguments) {
     auto change = edit::create(context, wanted, fence_agent_metadata);
     if (change.errors.empty()) warn_about_unknown_hosts(context.document, wanted.parameters, change);
     if (context.live && change.errors.empty() && !cib::bool_option(context.document, "stonith-enabled"))
-      change.warnings.emplace_back(
-          "fencing is off, so the device is not used: 'pcs property set stonith-enabled=true' turns it on");
+      change.warnings.push_back(msg::pcs::fence_device_unused());
     return change;
   });
 }
@@ -108,8 +107,7 @@ Status change_device(Arguments arguments) {
       if (change.errors.empty()) warn_about_unknown_hosts(context.document, wanted.parameters, change);
       return change;
     }
-    change.add_error(found ? fmt::format("'{}' is not a fence device. Use 'resource update'", id)
-                           : found.error().message);
+    change.add_error(found ? msg::pcs::not_a_fence_device(id, "update") : found.error().reason);
     return change;
   });
 }
@@ -125,7 +123,7 @@ Status as_resource(const std::string& verb, Arguments arguments) {
   for (; at != arguments.words.end(); ++at) {
     const auto found = edit::find_resource(session->document(), *at);
     if (found && std::string_view(found->name()) == "primitive" && xml::attribute_or(*found, "class") != "stonith")
-      return fail(ErrorKind::invalid, "'{}' is not a fence device. Use 'resource {}'", *at, verb);
+      return fail(ErrorKind::invalid, msg::pcs::not_a_fence_device(*at, verb));
     if (!takes_many) break;
   }
   arguments.words.insert(arguments.words.begin(), verb);
@@ -165,7 +163,7 @@ Status level(Arguments arguments) {
     auto session = Session::open(arguments);
     if (!session) return pass(session.error());
     const auto errors = edit::verify_fencing_levels(session->document());
-    return errors.empty() ? Status{} : fail(ErrorKind::invalid, "{}", join(errors, "\nError: "));
+    return errors.empty() ? Status{} : fail(ErrorKind::invalid, join_messages(errors, "\nError: "));
   }
   if (verb != "add") return unknown_subcommand("stonith level", verb);
   if (arguments.words.size() < 3) return usage_error("stonith level add");
@@ -192,7 +190,7 @@ Status show_devices(const Arguments& arguments) {
   for (const auto& id : arguments.words) {
     const auto found = edit::find_resource(session->document(), id);
     if (!found || xml::attribute_or(*found, "class") != "stonith")
-      return fail(ErrorKind::not_found, "Unable to find stonith device '{}'", id);
+      return fail(ErrorKind::not_found, msg::pcs::fence_device_missing(id));
     chosen.push_back(*found);
   }
   for (const auto& resource : edit::primitives_in(session->document().section("resources")))

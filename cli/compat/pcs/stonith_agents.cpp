@@ -5,6 +5,7 @@
 
 #include "cli/compat/pcs/manual.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/pcs.hpp"
 #include "resmgr/metadata/catalogue.hpp"
 #include "resmgr/model/cluster_options.hpp"
 
@@ -26,8 +27,8 @@ Status list_fence_agents(Arguments arguments) {
     fmt::print("{}{}\n", type, title.empty() ? "" : " - " + in_one_line(title));
   }
   if (!found)
-    return fail(ErrorKind::not_found, "No stonith agents{}: packages named fence-agents bring them",
-                filter.empty() ? " here" : " match");
+    return fail(ErrorKind::not_found,
+                filter.empty() ? msg::pcs::no_fence_agents() : msg::pcs::no_matching_fence_agents());
   return {};
 }
 

@@ -9,6 +9,8 @@
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/edit.hpp"
+#include "common/message/codes/pcs.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/client/protocol.hpp"
 #include "resmgr/edit/lookup.hpp"
@@ -69,7 +71,7 @@ Status fence_node(const Arguments& arguments) {
   const auto done =
       session.client().fence({.node = node, .action = arguments.has("--off") ? "off" : "reboot", .client = "pcs"});
   if (!done) return pass(done.error());
-  fmt::print(stderr, "Node: {} fenced\n", node);
+  fmt::print(stderr, "{}\n", msg::pcs::node_fenced(node));
   return {};
 }
 
@@ -77,14 +79,13 @@ Status confirm_fenced(const Arguments& arguments) {
   auto opened = open_fence_session(arguments, "stonith confirm");
   if (!opened) return pass(opened.error());
   auto& [session, node] = *opened;
-  const auto warning = fmt::format(
-      "what ran on '{}' starts elsewhere at once: if that node is not off, both write to the same data", node);
+  const auto warning = msg::pcs::confirm_fencing_warning(node);
   const bool prompts = !arguments.force && ::isatty(STDIN_FILENO) == 1;
-  if (!arguments.force && !prompts) return fail(ErrorKind::invalid, "{}, use --force to override", warning);
+  if (!arguments.force && !prompts) return fail(ErrorKind::invalid, msg::edit::forceable(warning));
   fmt::print(stderr, "Warning: {}\n", warning);
   // Ask for the name instead of yes or no, so that a mistyped argument cannot confirm the wrong node.
-  if (prompts && full_name(session, ask("Type the name of the node to confirm that it is off: ")).value_or("") != node)
-    return fail("that was not '{}': nothing was confirmed", node);
+  if (prompts && full_name(session, ask(msg::pcs::confirm_fencing_prompt().text())).value_or("") != node)
+    return fail(msg::pcs::confirm_fencing_wrong_name(node));
   const auto done = session.client().fence({.node = node, .action = "off", .confirm = true, .client = "pcs"});
   if (!done) return pass(done.error());
   fmt::print("Node: {} confirmed fenced\n", node);
@@ -99,7 +100,7 @@ Status fence_history(Arguments arguments) {
   if (verb != "cleanup" && verb != "update") return unknown_subcommand("stonith history", verb);
   if (auto ok = need_live(arguments); !ok) return ok;
   if (verb == "update") {
-    fmt::print(stderr, "Every node has the whole history: there is nothing to fetch\n");
+    fmt::print(stderr, "{}\n", msg::pcs::fencing_history_current());
     return {};
   }
   auto session = Session::open(arguments);
@@ -111,9 +112,7 @@ Status sbd_command(Arguments arguments) {
   const auto verb = arguments.take();
   if (verb != "status" && verb != "config")
     return fail(ErrorKind::unsupported,
-                "'stonith sbd{}' is not in this version: nodes are switched off by fence devices, 'pcs stonith create' "
-                "makes one",
-                verb.empty() ? "" : " " + verb);
+                msg::pcs::sbd_unsupported(verb.empty() ? "stonith sbd" : "stonith sbd " + verb));
   fmt::print(
       "SBD is not in use: this version has no watchdog and no shared disk that fences. Fence devices do: pcs "
       "stonith\n");

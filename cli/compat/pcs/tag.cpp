@@ -7,6 +7,8 @@
 #include "cli/compat/pcs/resource_arguments.hpp"
 #include "cli/compat/pcs/run_edit.hpp"
 #include "cli/compat/pcs/tag_alert_acl_text.hpp"
+#include "common/message/codes/edit.hpp"
+#include "common/message/codes/pcs.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/tags.hpp"
 
@@ -18,7 +20,7 @@ Status show_tags(const Arguments& arguments) {
   if (!session) return pass(session.error());
   for (const auto& id : arguments.words)
     if (!xml::child(session->document().section("tags"), "tag", id))
-      return fail(ErrorKind::not_found, "tag '{}' does not exist", id);
+      return fail(ErrorKind::not_found, msg::edit::tag_missing(id));
   const auto text = tags_text(session->document(), arguments.words);
   fmt::print("{}", text.empty() ? " No tags defined\n" : text);
   return {};
@@ -31,8 +33,7 @@ Status change_tag(Arguments arguments) {
                        arguments.option("--after")};
   if (id.empty() || !sections.words("").empty() || (wish.add.empty() && wish.remove.empty()))
     return usage_error("tag update");
-  if (!wish.before.empty() && !wish.after.empty())
-    return fail(ErrorKind::invalid, "you cannot specify both --before and --after");
+  if (!wish.before.empty() && !wish.after.empty()) return fail(ErrorKind::invalid, msg::pcs::before_and_after());
   return run_edit(arguments, [&](const auto& context) { return edit::update_tag(context, id, wish); });
 }
 

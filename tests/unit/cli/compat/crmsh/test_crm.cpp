@@ -53,7 +53,7 @@ cib::Document read(const std::string& text, const cib::Document& from = {}) {
   edit::Draft draft(from);
   edit::EditResult change;
   for (const auto& statement : *statements) crmsh::apply(draft, statement, crmsh::Existing::replace, agent, change);
-  INFO((change.errors.empty() ? "" : change.errors.front()));
+  INFO((change.errors.empty() ? "" : change.errors.front().text()));
   REQUIRE(change.errors.empty());
   const auto valid = cib::validate(draft.document());
   INFO((valid ? "" : valid.error().message));
@@ -67,7 +67,7 @@ std::string refusal(const std::string& text, const cib::Document& from) {
   edit::Draft draft(from);
   edit::EditResult change;
   crmsh::apply(draft, statements->front(), crmsh::Existing::refuse, agent, change);
-  return change.errors.empty() ? "" : change.errors.front();
+  return change.errors.empty() ? "" : change.errors.front().text();
 }
 
 }  // namespace
