@@ -1,11 +1,10 @@
 // Checks a planned virtual IP against cluster.conf, the local interfaces and an ARP probe.
 #include "cli/session/address_conflicts.hpp"
 
-#include <fmt/format.h>
-
 #include "common/config/cluster_config.hpp"
 #include "common/io/file.hpp"
 #include "common/io/root.hpp"
+#include "common/message/codes/session.hpp"
 #include "common/net/addresses.hpp"
 #include "common/net/arp_probe.hpp"
 #include "common/net/find_interface.hpp"
@@ -16,8 +15,8 @@ namespace {
 /// The timeout of the ARP probe. A reply normally takes a millisecond or two, and the rest allows for a busy host.
 constexpr std::chrono::milliseconds arp_probe_timeout{60};
 
-/// Returns a text such as `node n2 itself (ring0_addr)` if `ip` is the address of a node, or an empty string.
-std::string owner_among_nodes(const std::string& root_option, const Address& ip) {
+/// Describes the node whose address is `ip`. Returns an empty message if there is none.
+UserMessage owner_among_nodes(const std::string& root_option, const Address& ip) {
   const auto root = io::find_root(root_option);
   const auto path = io::file_exists(root.cluster_conf()) ? root.cluster_conf() : root.corosync_conf();
   const auto text = io::read_file(path);
@@ -26,17 +25,16 @@ std::string owner_among_nodes(const std::string& root_option, const Address& ip)
   if (!config) return {};
   for (const auto& node : config->nodes)
     for (std::size_t link = 0; link < node.addresses.size(); ++link)
-      if (parse_ip(node.addresses[link]) == ip) return fmt::format("node {} itself (ring{}_addr)", node.name, link);
+      if (parse_ip(node.addresses[link]) == ip) return msg::session::address_owner_node(node.name, link);
   return {};
 }
 
 /// Describes `ip` if it is the network or broadcast address of its subnet. Subnets of /31 and /32 have neither.
-std::string describe_reserved(const Address& ip, std::uint8_t prefix) {
+UserMessage describe_reserved(const Address& ip, std::uint8_t prefix) {
   if (ip.family != Address::Family::v4 || prefix > 30) return {};
   const auto network = net::network_of(ip, prefix);
-  const auto* which = ip == net::broadcast_of(ip, prefix) ? "broadcast" : ip == network ? "first" : nullptr;
-  return which == nullptr ? std::string()
-                          : fmt::format("the {} address of the network {}/{}", which, ip_text(network), prefix);
+  if (ip == net::broadcast_of(ip, prefix)) return msg::session::broadcast_address(ip_text(network), prefix);
+  return ip == network ? msg::session::network_address(ip_text(network), prefix) : UserMessage();
 }
 
 }  // namespace
@@ -50,7 +48,7 @@ edit::AddressProbe address_checker(const std::string& root) {
     const auto interface =
         net::find_interface(request.ip, request.interface.substr(0, request.interface.find(':')), request.prefix);
     if (!interface) {
-      if (interface.error().kind == ErrorKind::not_found) result.interface_error = interface.error().message;
+      if (interface.error().kind == ErrorKind::not_found) result.interface_error = interface.error().reason;
       return result;
     }
     result.reserved = describe_reserved(request.ip, interface->prefix);
@@ -58,7 +56,7 @@ edit::AddressProbe address_checker(const std::string& root) {
     if (const auto list = net::addresses())
       for (const auto& own : *list)
         if (own.ip == request.ip) {
-          result.owner = "this host already";
+          result.owner = msg::session::address_owner_local();
           return result;
         }
     if (const auto reply = net::arp_probe(interface->link, request.ip, arp_probe_timeout); reply && *reply)

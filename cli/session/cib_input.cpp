@@ -19,6 +19,7 @@
 
 #include "common/io/file.hpp"
 #include "common/io/root.hpp"
+#include "common/message/codes/session.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/client/client.hpp"
 
@@ -30,7 +31,7 @@ constexpr std::size_t max_input_size = 256U << 20;
 
 Result<std::string> unpack(const std::string& packed, const std::string& path) {
   bz_stream stream{};
-  if (BZ2_bzDecompressInit(&stream, 0, 0) != BZ_OK) return fail("{}: cannot unpack", path);
+  if (BZ2_bzDecompressInit(&stream, 0, 0) != BZ_OK) return fail(msg::session::decompression_failed(path));
   auto input = packed;  // the library's pointer is not const
   stream.next_in = input.data();
   stream.avail_in = static_cast<unsigned>(input.size());
@@ -46,8 +47,8 @@ Result<std::string> unpack(const std::string& packed, const std::string& path) {
     if (state == BZ_OK && stream.avail_in == 0 && got == 0) break;  // truncated input
   }
   BZ2_bzDecompressEnd(&stream);
-  if (text.size() > max_input_size) return fail(ErrorKind::invalid, "{}: larger than a CIB may be", path);
-  if (state != BZ_STREAM_END) return fail(ErrorKind::invalid, "{}: a broken bzip2 archive", path);
+  if (text.size() > max_input_size) return fail(ErrorKind::invalid, msg::session::input_too_large(path));
+  if (state != BZ_STREAM_END) return fail(ErrorKind::invalid, msg::session::bzip2_corrupt(path));
   return text;
 }
 
@@ -56,7 +57,8 @@ Result<std::string> read_standard_input() {
   std::array<char, std::size_t{64} * 1024> buffer;
   for (std::size_t got = 0; (got = std::fread(buffer.data(), 1, buffer.size(), stdin)) > 0;) {
     text.append(buffer.data(), got);
-    if (text.size() > max_input_size) return fail(ErrorKind::invalid, "standard input: larger than a CIB may be");
+    if (text.size() > max_input_size)
+      return fail(ErrorKind::invalid, msg::session::input_too_large(msg::session::standard_input()));
   }
   return text;
 }
@@ -92,18 +94,20 @@ std::FILE* open_private(const std::string& path) {
 
 Status write_output(const std::string& path, std::string_view text) {
   auto* file = path == "-" ? stdout : open_private(path);
-  if (file == nullptr) return fail("{}: cannot write: {}", path, std::strerror(errno));
+  if (file == nullptr) return fail(msg::session::write_failed(path, std::strerror(errno)));
   bool is_written = std::fwrite(text.data(), 1, text.size(), file) == text.size();
   is_written = (file == stdout ? std::fflush(file) : std::fclose(file)) == 0 && is_written;
-  if (!is_written) return fail("{}: cannot write: {}", path == "-" ? "standard output" : path, std::strerror(errno));
+  if (!is_written)
+    return fail(msg::session::write_failed(path == "-" ? msg::session::standard_output() : verbatim(path),
+                                           std::strerror(errno)));
   return {};
 }
 
 std::string text_with_comments(const cib::Document& document, const std::string& original) {
   // A Document has no comments. If the configuration is unchanged, parse the original text again with its comments,
   // and copy the new root attributes and status section into that tree.
-  const auto before = original.find("<!--") == std::string::npos ? Result<cib::Document>(fail("no comments"))
-                                                                 : cib::Document::parse(original);
+  if (original.find("<!--") == std::string::npos) return document.text();
+  const auto before = cib::Document::parse(original);
   if (!before || xml::print(before->configuration()) != xml::print(document.configuration())) return document.text();
   pugi::xml_document tree;
   if (!tree.load_buffer(original.data(), original.size(), pugi::parse_default | pugi::parse_comments))

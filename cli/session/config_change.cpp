@@ -8,6 +8,7 @@
 #include "common/config/cluster_config.hpp"
 #include "common/config/normalize_text.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/session.hpp"
 
 namespace relevo::cli::session {
 namespace {
@@ -26,19 +27,20 @@ Status check(const ConfigFile& file, const std::string& text) {
   return parsed ? Status() : Status(pass(parsed.error()));
 }
 
-/// After a refusal the file says again what is in force, unless somebody else has written it meanwhile.
-std::string put_back(const ConfigFile& file, const std::string& text) {
+/// Restores the previous text after the cluster has rejected `text`, unless another process has changed the file.
+/// Returns `cause`, with an explanation if the file was not restored.
+UserMessage restore_file(const ConfigFile& file, const std::string& text, const UserMessage& cause) {
   const auto now = io::read_file(file.path, config::max_config_size);
-  if (!now || *now != text) return fmt::format("; {} was changed meanwhile and stays as it is: look at it", file.path);
+  if (!now || *now != text) return msg::session::config_changed_concurrently(cause, file.path);
   const auto written = write(file.path, file.text);
-  return written ? "" : fmt::format("; but {} has the change and cannot be put back: {}", file.path, written.error().message);
+  return written ? cause : msg::session::config_restore_failed(cause, file.path, written.error().reason);
 }
 
 }  // namespace
 
 Result<ConfigFile> read_config_file(const io::Root& root) {
   const auto path = supervisor::config_path(root);
-  if (!io::file_exists(path)) return fail(ErrorKind::not_found, "there is no {}: this node belongs to no cluster yet", path);
+  if (!io::file_exists(path)) return fail(ErrorKind::not_found, msg::session::config_missing(path));
   auto text = io::read_file(path, config::max_config_size);
   auto plain = text ? config::normalize_text(*text, path) : std::move(text);  // what is put into it is plain
   if (!plain) return pass(plain.error());
@@ -49,18 +51,15 @@ Result<std::string> change_everywhere(const std::string& root, const ConfigFile&
   if (auto good = check(file, text); !good) return pass(good.error());
   auto daemon = RingDaemon::connect(root, reload_limit);
   if (!daemon && daemon.error().kind == ErrorKind::not_connected)
-    return fail(ErrorKind::not_connected,
-                "{}: the cluster takes such a change over while it runs ('pcs cluster start --all')",
-                daemon.error().message);
+    return fail(ErrorKind::not_connected, msg::session::change_needs_running_cluster(daemon.error().reason));
   if (!daemon) return pass(daemon.error());
   if (auto written = write(file.path, text); !written) return pass(written.error());
   auto done = (*daemon)->command("reload");
   if (done) return done;
   const auto& error = done.error();
   if (error.kind == ErrorKind::timeout || error.kind == ErrorKind::not_connected)
-    return fail(ErrorKind::timeout, "{}: the change stands in {} and may still come into force: see 'relevo quorum device status'", error.message,
-                file.path);
-  return fail(error.kind, "{}{}", error.message, put_back(file, text));
+    return fail(ErrorKind::timeout, msg::session::change_unconfirmed(error.reason, file.path));
+  return fail(error.kind, restore_file(file, text, error.reason));
 }
 
 Status change_here(const ConfigFile& file, const std::string& text) {

@@ -5,19 +5,20 @@
 #include <nlohmann/json.hpp>
 
 #include "common/io/root.hpp"
+#include "common/message/codes/general.hpp"
+#include "common/message/codes/session.hpp"
 
 namespace relevo::cli {
 
-std::string_view refused_file_hint(const Error& error) {
+UserMessage refused_file_hint(const Error& error) {
   switch (error.kind) {
     case ErrorKind::not_connected:
     case ErrorKind::permission:
     case ErrorKind::timeout:
     case ErrorKind::try_again:
-      return "";
+      return {};
     default:
-      return "the file still says what was refused, and the next start of this node would bring that to the others: correct it, or put the "
-             "old one back";
+      return msg::session::rejected_file_hint();
   }
 }
 
@@ -31,7 +32,7 @@ Result<std::unique_ptr<RingDaemon>> RingDaemon::connect(const std::string& root,
   };
   handlers.on_lost = [daemon](const std::string& reason) {
     daemon->is_lost_ = true;
-    daemon->lost_ = reason;
+    daemon->lost_ = verbatim(reason);
     daemon->loop_.stop();
   };
   const auto changed = [daemon] {
@@ -44,12 +45,13 @@ Result<std::unique_ptr<RingDaemon>> RingDaemon::connect(const std::string& root,
   if (!client) return pass(client.error());
   made->client_ = std::move(*client);
   // Who is not let in hears it here, before a tool has said or written anything.
-  if (auto let_in = made->run_until(made->is_welcome_, limit, "at all"); !let_in) return pass(let_in.error());
+  if (auto let_in = made->run_until(made->is_welcome_, limit, msg::session::connect_timeout); !let_in)
+    return pass(let_in.error());
   return made;
 }
 
 /// `done` is set by a handler that also stops the loop; other things stop it, too.
-Status RingDaemon::run_until(const bool& done, Duration limit, const char* what) {
+Status RingDaemon::run_until(const bool& done, Duration limit, MessageCode<1> timeout_message) {
   bool late = false;
   io::Timer timer(loop_);
   timer.after(limit, [&] {
@@ -58,16 +60,16 @@ Status RingDaemon::run_until(const bool& done, Duration limit, const char* what)
   });
   while (!done && !late && !is_lost_ && !interrupted_) loop_.run();
   if (done) return {};
-  if (interrupted_) return fail("interrupted");
-  if (is_lost_ && client_->refused()) return fail(ErrorKind::permission, "relevo-membershipd: {}", lost_);
-  if (is_lost_) return fail(ErrorKind::not_connected, "relevo-membershipd ended the connection: {}", lost_);
-  return fail(ErrorKind::timeout, "relevo-membershipd did not answer {} within {} s", what,
-              std::chrono::duration_cast<std::chrono::seconds>(limit).count());
+  if (interrupted_) return fail(msg::session::interrupted());
+  if (is_lost_ && client_->refused())
+    return fail(ErrorKind::permission, msg::general::context("relevo-membershipd", lost_));
+  if (is_lost_) return fail(ErrorKind::not_connected, msg::session::connection_closed(lost_));
+  return fail(ErrorKind::timeout, timeout_message(std::chrono::duration_cast<std::chrono::seconds>(limit).count()));
 }
 
-/// Lets `send` ask with a handler, and runs until that was called. `what` ends "did not answer ...".
+/// Lets `send` ask with a handler, and runs until that was called. `timeout_message` takes the limit in seconds.
 template <class T, class Send>
-Result<T> RingDaemon::answer_to(Send send, const char* what) {
+Result<T> RingDaemon::answer_to(Send send, MessageCode<1> timeout_message) {
   // Shared: an answer may still come when the question was given up.
   struct Answer {
     bool done = false;
@@ -79,24 +81,27 @@ Result<T> RingDaemon::answer_to(Send send, const char* what) {
     answer->done = true;
     loop_.stop();
   });
-  if (auto ok = run_until(answer->done, limit_, what); !ok) return pass(ok.error());
+  if (auto ok = run_until(answer->done, limit_, timeout_message); !ok) return pass(ok.error());
   return std::move(answer->value);
 }
 
 Result<nlohmann::json> RingDaemon::report(const std::string& what) {
-  const auto text = answer_to<std::string>([&](auto handler) { client_->report(what, std::move(handler)); }, "for its report");
+  const auto text = answer_to<std::string>([&](auto handler) { client_->report(what, std::move(handler)); },
+                                           msg::session::report_timeout);
   if (!text) return pass(text.error());
   auto json = nlohmann::json::parse(*text, nullptr, false);
-  if (!json.is_object()) return fail(ErrorKind::invalid, "the report '{}' of relevo-membershipd cannot be read", what);
+  if (!json.is_object()) return fail(ErrorKind::invalid, msg::session::report_invalid(what));
   return json;
 }
 
 Result<std::string> RingDaemon::command(const std::string& what) {
-  return answer_to<std::string>([&](auto handler) { client_->command(what, std::move(handler)); }, "to the command");
+  return answer_to<std::string>([&](auto handler) { client_->command(what, std::move(handler)); },
+                                msg::session::command_timeout);
 }
 
 Result<std::vector<membership::GroupInfo>> RingDaemon::groups() {
-  return answer_to<std::vector<membership::GroupInfo>>([&](auto handler) { client_->list_groups(std::move(handler)); }, "for its groups");
+  return answer_to<std::vector<membership::GroupInfo>>([&](auto handler) { client_->list_groups(std::move(handler)); },
+                                                       msg::session::groups_timeout);
 }
 
 Result<membership::Welcome> RingDaemon::welcome() {
@@ -111,7 +116,7 @@ Result<bool> RingDaemon::wait_for_change(Duration limit) {
       loop_.stop();
     });
   }
-  const auto waited = run_until(changed_, limit, "");
+  const auto waited = run_until(changed_, limit, msg::session::report_timeout);  // a timeout is not reported
   const bool changed = std::exchange(changed_, false);
   if (waited || waited.error().kind == ErrorKind::timeout) return changed;
   return pass(waited.error());

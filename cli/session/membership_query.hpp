@@ -6,7 +6,6 @@
 #include <memory>
 #include <nlohmann/json_fwd.hpp>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "common/base/result.hpp"
@@ -17,7 +16,7 @@
 namespace relevo::cli {
 
 /// After a reload of the operator's own file: what to do with the file when the cluster looked at it and refused it, else nothing.
-[[nodiscard]] std::string_view refused_file_hint(const Error& error);
+[[nodiscard]] UserMessage refused_file_hint(const Error& error);
 
 /// One connection to the daemon of the cluster whose files are below a root.
 class RingDaemon {
@@ -34,18 +33,18 @@ class RingDaemon {
   /// What the daemon says of itself and of the node list.
   Result<membership::Welcome> welcome();
   /// Waits until quorum or ring are other than at the last call, at most so long (true: they are), or until a signal
-  /// that ends programs (then an error of kind failed with the message "interrupted").
+  /// that ends programs (then the error `session.interrupted`).
   Result<bool> wait_for_change(Duration limit);
 
  private:
   explicit RingDaemon(Duration limit) : limit_(limit) {}
   template <class T, class Send>
-  Result<T> answer_to(Send send, const char* what);
-  Status run_until(const bool& done, Duration limit, const char* what);
+  Result<T> answer_to(Send send, MessageCode<1> timeout_message);
+  Status run_until(const bool& done, Duration limit, MessageCode<1> timeout_message);
 
   Duration limit_;
   io::Loop loop_;
-  std::string lost_;
+  UserMessage lost_;
   bool is_welcome_ = false, is_lost_ = false, changed_ = false, interrupted_ = false, watching_signals_ = false;
   std::unique_ptr<membership::Client> client_;
 };

@@ -5,9 +5,9 @@
 #include <ctime>
 #include <set>
 
-#include <fmt/format.h>
-
 #include "common/io/local_time.hpp"
+#include "common/message/codes/general.hpp"
+#include "common/message/codes/session.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/planner/planner.hpp"
@@ -82,18 +82,12 @@ std::string colocation_primary(const cib::Document& document, const std::string&
 Error move_not_stable_error(const cib::Document& document, const PlacementMap& placement_map, const Move& move,
                             const std::string& to) {
   const auto primary = colocation_primary(document, move.resource);
-  const auto why =
-      !primary.empty() ? fmt::format("it is colocated with '{0}', so move '{0}' instead", primary)
-      : is_constrained(document, placement_map, move.resource)
-          ? fmt::format("another constraint wants it there: see 'relevo explain {}'", move.resource)
-          : fmt::format(
-                "nothing keeps it where it runs. 'pcs resource defaults update resource-stickiness=1' does, or the "
-                "constraint itself: 'pcs resource move-with-constraint {}'",
-                move.resource);
-  return {fmt::format(
-              "Unable to move resource '{}' for good: without the constraint it would go {}; {}. Nothing was changed.",
-              move.resource, to.empty() ? "down" : fmt::format("back to node '{}'", to), why),
-          ErrorKind::failed};
+  const auto why = !primary.empty() ? msg::session::move_cause_colocation(primary)
+                   : is_constrained(document, placement_map, move.resource)
+                       ? msg::session::move_cause_constraint(move.resource)
+                       : msg::session::move_cause_no_stickiness(move.resource);
+  return Error(to.empty() ? msg::session::move_would_stop(move.resource, why)
+                          : msg::session::move_would_return(move.resource, to, why));
 }
 
 /// Returns whether the placement belongs to one of `ids`, including as an instance (`web:0`) or as a member.
@@ -143,11 +137,7 @@ Status check_move(const cib::Document& document, const Move& move) {
   if (!moved) return pass(moved.error());
   for (const auto& [name, p] : *moved) {
     const bool reached = move.away ? p.to != move.node && !p.to.empty() : p.to == move.node;
-    if (!reached)
-      return fail(
-          "Unable to move resource '{0}': a location constraint would not have that effect. Run 'relevo explain "
-          "{0}' to see why. Nothing was changed.",
-          move.resource);
+    if (!reached) return fail(msg::session::move_has_no_effect(move.resource));
   }
   if (move.remove_constraint.empty()) return {};
   // Run the scheduler again on the state after the move, without the constraint. Stickiness now favors the new node.
@@ -163,7 +153,7 @@ Status check_move(const cib::Document& document, const Move& move) {
   return {};
 }
 
-std::string failed_action(const cib::Document& document, const std::string& resource, std::string_view action) {
+UserMessage failed_action(const cib::Document& document, const std::string& resource, std::string_view action) {
   const auto element = edit::find_resource(document, resource);
   if (!element) return {};
   const auto is_part = [&](std::string_view recorded) {
@@ -179,8 +169,8 @@ std::string failed_action(const cib::Document& document, const std::string& reso
       if (!is_part(id) || xml::attribute_or(last, "operation") != action || xml::attribute_or(last, "rc-code") == "0")
         continue;
       const auto reason = xml::attribute_or(last, "exit-reason");
-      return fmt::format("the {} of {} on node '{}' failed{}{}", action, id, xml::attribute_or(state, "uname"),
-                         reason.empty() ? "" : ": ", reason);
+      const auto failure = msg::session::action_failed(action, id, xml::attribute_or(state, "uname"));
+      return reason.empty() ? failure : msg::general::context(failure, reason);
     }
   }
   return {};

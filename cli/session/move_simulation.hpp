@@ -35,9 +35,9 @@ Result<std::vector<std::string>> others_affected(const cib::Document& document,
                                                  const std::vector<cib::Operation>& operations,
                                                  const std::vector<std::string>& named, bool only_stops);
 
-/// Returns a text such as "the stop of VIP on node 'n1' failed: reason", or an empty string if no failure is recorded.
+/// Returns a message such as "the stop of VIP on node 'n1' failed: reason". It is empty if no failure is recorded.
 /// `action` is start or stop. For a group, clone or bundle, all primitives in it are searched.
-[[nodiscard]] std::string failed_action(const cib::Document& document, const std::string& resource,
+[[nodiscard]] UserMessage failed_action(const cib::Document& document, const std::string& resource,
                                         std::string_view action);
 
 }  // namespace relevo::cli::session

@@ -6,13 +6,15 @@
 
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
+#include "common/message/codes/session.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
 
 namespace relevo::cli::session {
 namespace {
 
-std::string on_nodes(const std::vector<std::string>& nodes) {
-  return fmt::format("on node{} '{}'", nodes.size() > 1 ? "s" : "", join(nodes, "', '"));
+UserMessage on_nodes(const std::vector<std::string>& nodes) {
+  const auto names = join(nodes, "', '");
+  return nodes.size() > 1 ? msg::session::on_nodes(names) : msg::session::on_node(names);
 }
 
 }  // namespace
@@ -48,17 +50,13 @@ std::vector<std::string> nodes_of(const Session& session, const std::string& res
   return {nodes.begin(), nodes.end()};
 }
 
-std::string running_text(const std::vector<std::string>& nodes) {
-  if (nodes.empty()) return "not running on any node";
-  return "running " + on_nodes(nodes);
-}
-
-std::string location_text(const Session& session, const std::string& resource) {
+UserMessage location_message(const Session& session, const std::string& resource) {
   auto nodes = nodes_of(session, resource);
   const auto promoted = nodes_of(session, resource, true);
-  if (promoted.empty()) return running_text(nodes);
+  if (promoted.empty()) return nodes.empty() ? msg::session::not_running() : msg::session::running(on_nodes(nodes));
   std::erase_if(nodes, [&](const auto& node) { return std::binary_search(promoted.begin(), promoted.end(), node); });
-  return "promoted " + on_nodes(promoted) + (nodes.empty() ? "" : "; unpromoted " + on_nodes(nodes));
+  if (nodes.empty()) return msg::session::promoted(on_nodes(promoted));
+  return msg::session::promoted_and_unpromoted(on_nodes(promoted), on_nodes(nodes));
 }
 
 }  // namespace relevo::cli::session

@@ -16,9 +16,8 @@ namespace relevo::cli::session {
 /// Every node on which the resource, or a part of it, runs; or only those where it is promoted. Sorted.
 [[nodiscard]] std::vector<std::string> nodes_of(const Session& session, const std::string& resource,
                                                 bool promoted = false);
-/// `running on node 'n1'`, `running on nodes 'n1', 'n2'`, `not running on any node`
-[[nodiscard]] std::string running_text(const std::vector<std::string>& nodes);
-/// Describes where a resource runs. For a promoted one: `promoted on node 'n1'; unpromoted on nodes 'n2', 'n3'`.
-[[nodiscard]] std::string location_text(const Session& session, const std::string& resource);
+/// Describes where a resource runs: `running on node 'n1'`, `not running on any node`, or
+/// `promoted on node 'n1'; unpromoted on nodes 'n2', 'n3'`.
+[[nodiscard]] UserMessage location_message(const Session& session, const std::string& resource);
 
 }  // namespace relevo::cli::session

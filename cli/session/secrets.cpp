@@ -1,16 +1,14 @@
 // Finds a resource's agent in the CIB or in the event history, and asks its metadata which parameters are private.
 #include "cli/session/secrets.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
-#include <array>
 #include <chrono>
 #include <map>
 #include <memory>
 #include <optional>
 
 #include "common/io/file.hpp"
+#include "common/message/codes/change.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/metadata/catalogue.hpp"
@@ -24,14 +22,16 @@ constexpr auto metadata_cache_ttl = std::chrono::minutes(5);  // how long an age
 /// Finds the agent of a resource from the history entry for its creation or deletion, such as
 /// `deleted fence1 (stonith:fence_ipmilan)`.
 std::optional<edit::Agent> agent_from_history(const std::vector<events::Entry>& history, std::string_view resource) {
-  const std::array prefixes{fmt::format("created {} (", resource), fmt::format("deleted {} (", resource)};
+  const auto object = verbatim(resource);
   for (const auto& entry : history)
-    for (const auto& sentence : entry.description)
-      for (const auto& prefix : prefixes) {
-        if (!sentence.starts_with(prefix)) continue;
-        const auto agent = metadata::parse_agent(sentence.substr(prefix.size(), sentence.size() - prefix.size() - 1));
-        if (agent) return edit::Agent{agent->standard, agent->provider, agent->type};
-      }
+    for (const auto& change : entry.description) {
+      if (!change.is_any_of({msg::change::created, msg::change::deleted}) || change.argument("object") != object)
+        continue;
+      const auto kind = change.argument("kind");
+      if (!kind.code().empty()) continue;  // a phrase such as "location constraint"; an agent name is verbatim
+      if (const auto agent = metadata::parse_agent(kind.text()))
+        return edit::Agent{agent->standard, agent->provider, agent->type};
+    }
   return std::nullopt;
 }
 
@@ -57,8 +57,8 @@ edit::MetadataLoader with_metadata_cache(edit::MetadataLoader load_metadata) {
 
 bool is_secret(const edit::MetadataLoader& load_metadata, const edit::Agent& agent, std::string_view parameter) {
   if (model::is_secret(parameter)) return true;
-  const auto metadata = load_metadata && !agent.type.empty() ? load_metadata(agent)
-                                                             : Result<edit::AgentMetadata>(fail("no agent metadata"));
+  if (!load_metadata || agent.type.empty()) return false;
+  const auto metadata = load_metadata(agent);
   return metadata && std::any_of(metadata->parameters.begin(), metadata->parameters.end(),
                                  [&](const auto& one) { return one.secret && one.name == parameter; });
 }

@@ -8,6 +8,8 @@
 #include <fmt/format.h>
 
 #include "common/io/file.hpp"
+#include "common/message/codes/general.hpp"
+#include "common/message/codes/session.hpp"
 #include "resmgr/cib/limits.hpp"
 #include "resmgr/cib/patch.hpp"
 #include "resmgr/status/plan_text.hpp"
@@ -38,11 +40,11 @@ Status Session::refresh() {
     snapshot_ = std::move(*snapshot);
   } else {
     auto text = io::read_file(file_);
-    if (!text) return in_context(text.error(), "reading the CIB");
+    if (!text) return in_context(text.error(), msg::session::reading_cib());
     snapshot_.cib = std::move(*text);
   }
   auto document = cib::Document::parse(snapshot_.cib);
-  if (!document) return in_context(document.error(), file_.empty() ? "the cluster's CIB" : file_);
+  if (!document) return in_context(document.error(), file_.empty() ? msg::session::live_cib() : verbatim(file_));
   document_ = std::move(*document);
   return {};
 }
@@ -58,8 +60,7 @@ Status Session::commit(std::vector<cib::Operation> operations, const CommitOptio
     change.client = steps_.client_name(options.client);
     auto version = client_->apply(change);
     if (!version && is_guarded && version.error().kind == ErrorKind::not_found && refresh() && has_changed(read))
-      return fail(ErrorKind::try_again,
-                  "somebody else changed the configuration at the same moment: nothing was done, try again");
+      return fail(ErrorKind::try_again, msg::session::concurrent_change());
     if (!version) return pass(version.error());
     steps_.record(read, *version);
     if (!options.wait) return {};
@@ -67,7 +68,7 @@ Status Session::commit(std::vector<cib::Operation> operations, const CommitOptio
                to_ms(*options.wait) / 1000);
     return client_->wait_idle(*options.wait);
   }
-  if (options.wait) return fail(ErrorKind::invalid, "Cannot use '-f' together with '--wait'");
+  if (options.wait) return fail(ErrorKind::invalid, msg::session::file_with_wait());
   auto applied = cib::apply_within_limits(document_, change);
   if (!applied) return pass(applied.error());
   document_ = std::move(applied->document);
@@ -76,7 +77,7 @@ Status Session::commit(std::vector<cib::Operation> operations, const CommitOptio
   // the link.
   const auto file = std::filesystem::canonical(file_, error);
   const auto mode = std::filesystem::status(file, error).permissions() & std::filesystem::perms::all;
-  if (error) return fail("{}: {}", file_, error.message());
+  if (error) return fail(msg::general::context(file_, error.message()));
   return io::write_file_durably(file, document_.text(), static_cast<mode_t>(mode));
 }
 
@@ -96,7 +97,7 @@ Status Session::show_plan(const cib::Change& change) {
 
 Status need_live(const CibSource& source) {
   if (source.file.empty()) return {};
-  return fail(ErrorKind::invalid, "Specified option '-f' is not supported in this command");
+  return fail(ErrorKind::invalid, msg::session::file_unsupported());
 }
 
 }  // namespace relevo::cli::session

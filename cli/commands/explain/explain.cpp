@@ -6,6 +6,8 @@
 #include "cli/commands/explain/input.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/output.hpp"
+#include "common/message/codes/command.hpp"
+#include "common/message/codes/explain.hpp"
 #include "resmgr/explain/action.hpp"
 #include "resmgr/explain/explain.hpp"
 
@@ -29,14 +31,14 @@ json json_of(const std::vector<Reason>& reasons) {
                    {"score", to_string(one.score)},
                    {"subject", one.subject},
                    {"sets", false},
-                   {"text", one.text}});
+                   {"text", one.message.text()}});
   return all;
 }
 
 json json_of(const Remedy& remedy) {
   auto steps = json::array(), moves = json::array();
   for (const auto& one : remedy.steps)
-    steps.push_back({{"what", word(one.event.kind)}, {"subject", one.event.subject}, {"text", one.text}});
+    steps.push_back({{"what", word(one.event.kind)}, {"subject", one.event.subject}, {"text", one.message.text()}});
   for (const auto& one : remedy.side_effects)
     moves.push_back(fmt::format("{}: {} -> {}", one.resource, one.before, one.after));
   return {{"steps", std::move(steps)}, {"replaces", remedy.replaces}, {"then_also", std::move(moves)}};
@@ -47,11 +49,11 @@ json json_of(const NodeExplanation& node) {
   return {{"node", node.node},
           {"score", to_string(node.score)},
           {"because", json_of(node.reasons)},
-          {"unusable", node.unusable},
+          {"unusable", node.unusable.text()},
           {"chosen", node.chosen},
           {"searched", node.remedy.has_value()},
           {"remedy", works ? json_of(*node.remedy) : json()},
-          {"in_the_way", node.remedy ? json(node.remedy->obstacles) : json::array()}};
+          {"in_the_way", node.remedy ? json(texts_of(node.remedy->obstacles)) : json::array()}};
 }
 
 json json_of(const Explanation& explanation, const std::string& node) {
@@ -59,13 +61,13 @@ json json_of(const Explanation& explanation, const std::string& node) {
   for (const auto& one : explanation.nodes)
     if (node.empty() || one.node == node) nodes.push_back(json_of(one));
   return {{"resource", explanation.resource},
-          {"verdict", explanation.verdict},
-          {"decided_by", explanation.decided_by},
-          {"settled", explanation.decision_details},
+          {"verdict", explanation.verdict.text()},
+          {"decided_by", explanation.decided_by.text()},
+          {"settled", explanation.decision_details.text()},
           {"role", explanation.role},
           {"next_role", explanation.next_role},
-          {"failures", explanation.failures},
-          {"cannot_run", explanation.blocked_actions},
+          {"failures", texts_of(explanation.failures)},
+          {"cannot_run", texts_of(explanation.blocked_actions)},
           {"promotion", json_of(explanation.promotion_reasons)},
           {"nodes", std::move(nodes)}};
 }
@@ -83,11 +85,11 @@ json json_of(const std::vector<Dependency>& links) {
 json json_of(const ActionExplanation& explanation) {
   auto reasons = json::array();
   for (const auto& one : explanation.reasons)
-    reasons.push_back({{"cause", one.cause}, {"constraint", ""}, {"text", one.text}});
+    reasons.push_back({{"cause", one.cause}, {"constraint", ""}, {"text", one.message.text()}});
   return {{"id", explanation.id == scheduler::no_entry ? -1 : static_cast<int>(explanation.id)},
           {"key", explanation.key},
           {"node", explanation.node},
-          {"state", explanation.state},
+          {"state", explanation.state.text()},
           {"reasons", std::move(reasons)},
           {"waits_for", json_of(explanation.waits_for)},
           {"before", json_of(explanation.before)}};
@@ -122,7 +124,7 @@ int explain(const std::vector<std::string>& args) {
   input.declare(options);
   std::vector<std::string> words;
   if (const auto end = options.parse_or_end(args, words)) return *end;
-  if (words.empty() == action.empty()) return print_usage_error("name a resource, or an action with --action");
+  if (words.empty() == action.empty()) return print_usage_error(msg::command::explain_subject_required());
 
   const auto read = read_input(input);
   if (!read) return print_error(read.error());
@@ -134,7 +136,7 @@ int explain(const std::vector<std::string>& args) {
   }
   if (!node.empty()) {
     const auto known = find_node(scheduler_run->cluster, node);
-    if (!known) return print_error({fmt::format("there is no node '{}'", node), ErrorKind::not_found});
+    if (!known) return print_error({msg::explain::node_not_found(node), ErrorKind::not_found});
     node = scheduler_run->cluster.nodes[*known].name;
   }
   auto explanation = relevo::explain::explain(*scheduler_run, words.front());

@@ -4,6 +4,8 @@
 #include "cli/session/cib_input.hpp"
 #include "common/io/local_time.hpp"
 #include "common/io/root.hpp"
+#include "common/message/codes/command.hpp"
+#include "common/message/codes/session.hpp"
 #include "resmgr/client/client.hpp"
 #include "resmgr/rules/date.hpp"
 
@@ -24,15 +26,14 @@ Result<Input> read_input(const InputOptions& options) {
   auto now = io::local_now();
   if (!options.at.empty()) {
     const auto at = rules::parse_date(options.at);
-    if (!at)
-      return fail(ErrorKind::invalid, "--at: '{}' is not a valid date; write it as 2026-11-21 or 2026-11-21T12:30:00Z",
-                  options.at);
+    if (!at) return fail(ErrorKind::invalid, msg::command::invalid_date(options.at));
     now = io::local_time(*at);
   }
   const auto text = options.file.empty() ? fetch_live_cib(options.root) : session::read_input(options.file);
   if (!text) return pass(text.error());
   auto document = cib::Document::parse(*text);
-  if (!document) return in_context(document.error(), options.file.empty() ? "the cluster's CIB" : options.file);
+  if (!document)
+    return in_context(document.error(), options.file.empty() ? msg::session::live_cib() : verbatim(options.file));
   return Input{std::move(*document), now, !options.file.empty()};
 }
 

@@ -141,7 +141,7 @@ int simulate(const std::vector<std::string>& args) {
       if (const auto valid = check_property(kinds[i].kind, subject); !valid) return print_error(valid.error());
       auto done = relevo::explain::apply_event(read->document, {kinds[i].kind, subject}, read->now);
       if (!done) return print_error(done.error());
-      descriptions.push_back(std::move(*done));
+      descriptions.push_back(done->text());
     }
   const auto simulation = relevo::explain::simulate_until_stable(read->document, read->now, read->is_saved);
   if (!simulation) return print_error(simulation.error());

@@ -12,6 +12,8 @@
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/command.hpp"
+#include "common/message/codes/hosts.hpp"
 #include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hosts {
@@ -27,7 +29,7 @@ int invite_main(const std::vector<std::string>& args) {
   if (const auto ended = options.words(0, 1).parse_or_end(args, words)) return *ended;
   auto request = nlohmann::json::object();
   if (!words.empty() && !words[0].starts_with("addr="))
-    return print_usage_error("'" + words[0] + "' is not a valid option, use 'addr'");
+    return print_usage_error(msg::hosts::invite_option_invalid(words[0]));
   if (!words.empty()) request["address"] = words[0].substr(5);
   const auto made = hostd::client::request_hostd(io::find_root(""), "invite", request);
   if (!made) return hostd::client::print_errors(made.error());
@@ -56,17 +58,17 @@ int certificate_main(const std::vector<std::string>& args) {
   std::vector<std::string> words;
   if (const auto ended = options.parse_or_end(args, words)) return *ended;
   const bool is_new = !words.empty() && words[0] == "new";
-  if (!words.empty() && !is_new) return print_usage_error("Usage: relevo host certificate [new [NAME|ADDRESS]...]");
+  if (!words.empty() && !is_new)
+    return print_usage_error(msg::command::usage("relevo host certificate [new [NAME|ADDRESS]...]"));
   if (is_new) words.erase(words.begin());
   const auto reply = hostd::client::request_hostd(io::find_root(""), is_new ? "new-certificate" : "shown-certificate",
                                                   {{"names", words}});
   if (!reply) return hostd::client::print_errors(reply.error());
   // Only the certificate goes to standard output, so that it can be redirected to a file.
   if (const auto names = reply->value("names", std::vector<std::string>()); !names.empty())
-    fmt::print(stderr, "Good for {}\n", join(names, ", "));
+    fmt::print(stderr, "{}\n", msg::hosts::certificate_names(join(names, ", ")));
   if (const auto missing = reply->value("missing", std::vector<std::string>()); !missing.empty())
-    fmt::print(stderr, "Not for {}, which came later: 'relevo host certificate new' makes one that is\n",
-               join(missing, ", "));
+    fmt::print(stderr, "{}\n", msg::hosts::certificate_names_missing(join(missing, ", ")));
   fmt::print("{}", text_of(*reply, "certificate"));
   return exit_ok;
 }
@@ -76,10 +78,7 @@ void warn_if_not_in_certificate(const io::Root& root, const std::string& address
   const auto reply = hostd::client::request_hostd(root, "shown-certificate", nlohmann::json::object(), false);
   const auto names = reply ? reply->value("names", std::vector<std::string>()) : std::vector<std::string>();
   if (names.empty() || std::find(names.begin(), names.end(), address) != names.end()) return;
-  fmt::print(stderr,
-             "Browsers will ask before they show the page at {}, which its certificate does not have yet: 'relevo host "
-             "certificate new' makes one that has it\n",
-             address);
+  fmt::print(stderr, "{}\n", msg::hosts::certificate_address_missing(address));
 }
 
 int tokens_main(const std::vector<std::string>& args) {
@@ -89,7 +88,8 @@ int tokens_main(const std::vector<std::string>& args) {
   if (const auto ended = options.words(0, 2).parse_or_end(args, words)) return *ended;
   const auto root = io::find_root("");
   if (!words.empty()) {
-    if (words.size() != 2 || words[0] != "end") return print_usage_error("Usage: relevo host tokens [end NAME|all]");
+    if (words.size() != 2 || words[0] != "end")
+      return print_usage_error(msg::command::usage("relevo host tokens [end NAME|all]"));
     const auto done = hostd::client::request_hostd(root, "end-token", {{"name", words[1]}});
     return done ? exit_ok : hostd::client::print_errors(done.error());
   }

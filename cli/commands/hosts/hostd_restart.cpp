@@ -12,6 +12,7 @@
 #include "cli/support/replaced_program.hpp"
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/hosts.hpp"
 #include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hosts {
@@ -41,9 +42,8 @@ Result<std::string> schedule_restart() {
                                   "systemctl", "restart", "relevo-hostd"});
 }
 
-Status not_restarted(const std::string& where, const std::string& why) {
-  return fail("the cluster daemons were renewed, but relevo-hostd on {} was not: {}. Restart relevo-hostd there", where,
-              why);
+Status not_restarted(const UserMessage& where, const UserMessage& why) {
+  return fail(msg::hosts::hostd_not_restarted(where, why));
 }
 
 }  // namespace
@@ -54,15 +54,15 @@ Status restart_outdated_hostd(const io::Root& root) {
   const bool is_parent = std::ranges::find(outdated, ::getppid()) != outdated.end();
   // Without systemd, the daemon must be restarted manually. A requesting host reports that it is outdated.
   if (!io::file_exists("/run/systemd/system"))
-    return is_parent ? Status{} : not_restarted("this node", "systemd does not manage it");
+    return is_parent ? Status{} : not_restarted(msg::hosts::this_node(), msg::hosts::hostd_not_managed());
   const auto requested = is_parent ? schedule_restart() : run_tool("systemctl", {"restart", "relevo-hostd"});
-  if (!requested) return not_restarted("this node", requested.error().message);
+  if (!requested) return not_restarted(msg::hosts::this_node(), requested.error().reason);
   const auto is_current = [&root] {
     return outdated_hostd_processes().empty() &&
            hostd::client::request_hostd(root, "known", nlohmann::json::object(), false).has_value();
   };
   if (is_parent || wait_until(is_current, restart_timeout, restart_poll)) return {};
-  return not_restarted("this node", "the new program does not answer");
+  return not_restarted(msg::hosts::this_node(), msg::hosts::hostd_new_process_unreachable());
 }
 
 Status wait_for_current_hostd(const io::Root& root, const std::string& node) {
@@ -75,11 +75,10 @@ Status wait_for_current_hostd(const io::Root& root, const std::string& node) {
     return answer.contains("outdated") && !resmgr::flag_of(answer, "outdated");
   };
   if (wait_until(is_current, restart_timeout, restart_poll)) return {};
-  if (answer.contains("outdated")) return not_restarted(node, "it still runs the old program");
-  if (!answer.contains("running")) return not_restarted(node, "it does not answer");
+  if (answer.contains("outdated")) return not_restarted(verbatim(node), msg::hosts::hostd_outdated());
+  if (!answer.contains("running")) return not_restarted(verbatim(node), msg::hosts::hostd_unreachable());
   // Earlier releases do not report this, and one of them may be what is installed there.
-  print_warning(
-      fmt::format("relevo-hostd on {} runs an earlier release. If that node has been upgraded, restart it", node));
+  print_warning(msg::hosts::hostd_earlier_release(node));
   return {};
 }
 

@@ -27,6 +27,9 @@
 #include "common/base/text.hpp"
 #include "common/config/cluster_config.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/command.hpp"
+#include "common/message/codes/general.hpp"
+#include "common/message/codes/hosts.hpp"
 #include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hosts {
@@ -60,33 +63,33 @@ Result<nlohmann::json> read_hosts(const Args& words) {
   std::string last;
   for (const auto& word : words) {
     const auto equals = word.find('=');
-    if (word.empty()) return fail(ErrorKind::invalid, "the name of a host is empty");
+    if (word.empty()) return fail(ErrorKind::invalid, msg::hosts::host_name_empty());
     if (equals == std::string::npos) {
-      if (out.contains(word)) return fail(ErrorKind::invalid, "'{}' is named twice", word);
+      if (out.contains(word)) return fail(ErrorKind::invalid, msg::hosts::host_repeated(word));
       last = word;
       out[last] = {{"address", word}};
       continue;
     }
     if (last.empty() || word.substr(0, equals) != "addr")
-      return fail(ErrorKind::invalid, "'{}' is not a valid option for host, use 'addr'", word);
+      return fail(ErrorKind::invalid, msg::hosts::host_option_invalid(word));
     auto address = word.substr(equals + 1);
     // ADDRESS:PORT, and [ADDRESS]:PORT for IPv6
     const auto colon = address.rfind(':');
     const bool has_port = colon != std::string::npos && (address.find(':') == colon || address[colon - 1] == ']');
     if (has_port) {
       const auto port = parse_uint(address.substr(colon + 1));
-      if (!port || *port == 0 || *port > 65535)
-        return fail(ErrorKind::invalid, "'{}' has no valid port, use a number from 1 to 65535", word);
+      if (!port || *port == 0 || *port > 65535) return fail(ErrorKind::invalid, msg::hosts::port_invalid(word));
       out[last]["port"] = *port;
       address.resize(colon);
     }
     if (address.starts_with('[') && address.ends_with(']')) address = address.substr(1, address.size() - 2);
-    if (address.empty()) return fail(ErrorKind::invalid, "{}: no address", last);
+    if (address.empty()) return fail(ErrorKind::invalid, msg::hosts::address_empty(last));
     out[last]["address"] = address;
   }
   if (out.empty())
     return fail(ErrorKind::invalid,
-                "Usage: pcs host auth (<host name> [addr=<address>[:<port>]])... [-u <username>] [-p <password>]");
+                msg::command::usage(
+                    "pcs host auth (<host name> [addr=<address>[:<port>]])... [-u <username>] [-p <password>]"));
   return out;
 }
 
@@ -103,8 +106,7 @@ Status check_addresses(const nlohmann::json& found, const nlohmann::json& hosts)
     if (!is_own && is_local) wrong = name;
   }
   if (own.empty() || wrong.empty()) return {};
-  return fail(ErrorKind::invalid, "{} is an address of {}, not of {}: are two of them mixed up?",
-              text_of(hosts[wrong], "address"), own, wrong);
+  return fail(ErrorKind::invalid, msg::hosts::addresses_swapped(text_of(hosts[wrong], "address"), own, wrong));
 }
 
 /// Prints the keys of new hosts before any password is sent, so that the user can still cancel. Adds each key to
@@ -112,27 +114,24 @@ Status check_addresses(const nlohmann::json& found, const nlohmann::json& hosts)
 ///
 /// Errors: permission, if a key has changed or is not `expected`; failed, if some hosts are unreachable.
 Status show_keys(const nlohmann::json& found, nlohmann::json& hosts, const std::string& expected) {
-  std::string wrong;
+  std::vector<UserMessage> errors;
   for (const auto& [name, host] : found.items()) {
     const auto state = text_of(host, "state"), key_fingerprint = text_of(host, "fingerprint");
-    if (const auto error = text_of(host, "error"); !error.empty()) {
-      wrong += fmt::format("{}{}", wrong.empty() ? "" : "\n", error);
+    if (const auto error = hostd::client::message_in(host, "error"); !error.empty()) {
+      errors.push_back(error);
       hosts.erase(name);
     } else if (state == "changed") {
-      return fail(ErrorKind::permission,
-                  "the key of {} has changed. If the host was reinstalled, run 'pcs host deauth {}' and try again. "
-                  "Otherwise another machine may be using its address. No password was sent. Stored key: {}. "
-                  "Offered key: {}",
-                  name, name, text_of(host, "stored", "unknown"), key_fingerprint);
+      const bool has_stored_key = host.contains("stored") && host["stored"].is_string();
+      const auto stored_key = has_stored_key ? verbatim(text_of(host, "stored")) : msg::hosts::key_unknown();
+      return fail(ErrorKind::permission, msg::hosts::key_changed(name, stored_key, key_fingerprint));
     } else if (!expected.empty() && key_fingerprint != expected) {
-      return fail(ErrorKind::permission, "{} has the key {}, not the one of --fingerprint. No password was sent", name,
-                  key_fingerprint);
+      return fail(ErrorKind::permission, msg::hosts::fingerprint_mismatch(name, key_fingerprint));
     } else {
       hosts[name]["key"] = text_of(host, "key");
       if (state == "new") say("{}: key {}", name, key_fingerprint);
     }
   }
-  return wrong.empty() ? Status{} : fail("{}", wrong);
+  return errors.empty() ? Status{} : fail(join_messages(errors, "\n"));
 }
 
 int auth(const Args& args) {
@@ -146,7 +145,7 @@ int auth(const Args& args) {
   Args words;
   if (const auto ended = options.parse_or_end(args, words)) return *ended;
   auto hosts = read_hosts(words);
-  if (!hosts) return print_usage_error(hosts.error().message);
+  if (!hosts) return print_usage_error(hosts.error().reason);
   const auto root = io::find_root(prefix);
   const auto found = hostd::client::request_hostd(root, "look", {{"hosts", *hosts}});
   if (!found) return hostd::client::print_errors(found.error());
@@ -166,7 +165,8 @@ int auth(const Args& args) {
     if (resmgr::number_of(answer, "status") == 200)
       say("{}: Authorized", name);
     else
-      code = print_error({fmt::format("{}: {}", name, text_of(answer, "message")), ErrorKind::permission});
+      code = print_error(
+          {msg::general::context(name, hostd::client::message_in(answer, "message")), ErrorKind::permission});
   }
   return code;
 }
@@ -207,9 +207,8 @@ Status check_known(const Args& names, const Args& all) {
   for (const auto& name : names) {
     if (all.empty() || std::find(all.begin(), all.end(), name) != all.end()) continue;
     const auto suggestion = did_you_mean(name, all);
-    return fail(
-        ErrorKind::not_found, "this host knows no host '{}': {}", name,
-        suggestion ? fmt::format("did you mean '{}'?", *suggestion) : fmt::format("try 'pcs host auth {}'", name));
+    const auto hint = suggestion ? msg::hosts::suggestion(*suggestion) : msg::hosts::auth_hint(name);
+    return fail(ErrorKind::not_found, msg::general::context(msg::hosts::host_unknown(name), hint));
   }
   return {};
 }
@@ -261,7 +260,7 @@ int setup(const Args& args) {
   const auto opts = parse_setup_options(args, code);
   if (!opts) return code;
   auto cluster = read_setup(opts->words);
-  if (!cluster) return print_usage_error(cluster.error().message);
+  if (!cluster) return print_usage_error(cluster.error().reason);
   const auto root = io::find_root(opts->prefix);
   // A node without addr= gets the address that was used for `pcs host auth`.
   const auto known = opts->file.empty() ? hostd::client::request_hostd(root, "known", nlohmann::json::object())
@@ -271,9 +270,8 @@ int setup(const Args& args) {
   if (const auto host = full_name(cluster->name, keys_of(*known)); known->contains(host) && !opts->force) {
     const auto is_same_host = [&](const auto& node) { return full_name(node.name, keys_of(*known)) == host; };
     if (std::none_of(cluster->nodes.begin(), cluster->nodes.end(), is_same_host))
-      return print_usage_error(
-          fmt::format("the first word is the cluster's name, and '{}' is one of the hosts", cluster->name),
-          "pcs cluster setup NAME " + cluster->name + " ..., or --force if the cluster shall be called so");
+      return print_usage_error(msg::hosts::cluster_name_is_host(cluster->name),
+                               msg::hosts::cluster_name_is_host_hint(cluster->name));
   }
   std::vector<std::string> names;
   for (auto& node : cluster->nodes) {
@@ -286,13 +284,12 @@ int setup(const Args& args) {
     // A misspelled keyword is parsed as a node name.
     if (const auto word = did_you_mean(node.name, {"transport", "totem", "quorum"});
         word && opts->file.empty() && !known->contains(node.name))
-      return print_usage_error(fmt::format("this host knows no host '{}'", node.name),
-                               fmt::format("did you mean '{}'?", *word));
+      return print_usage_error(msg::hosts::host_unknown(node.name), msg::hosts::suggestion(*word));
     node.addresses.push_back(address.empty() ? node.name : default_node_address(root, node.name, address, names));
     say("No addresses specified for host '{}', using '{}'", node.name, node.addresses.back());
   }
   const auto text = config_text(*cluster);
-  if (auto valid = config::parse_cluster_config(text, "the configuration"); !valid)
+  if (auto valid = config::parse_cluster_config(text, msg::hosts::configuration().text()); !valid)
     return hostd::client::print_errors(valid.error());
   if (!opts->file.empty()) {
     const auto written = io::write_file_durably(opts->file, text, 0644);
@@ -325,7 +322,7 @@ int show_hosts(const Args& args) {
     if (!is_online) code = 2;
     // The host is reachable, but authentication failed. Print the reason.
     if (const auto status = resmgr::number_of(state, "status"); status == 401 || status == 403)
-      print_warning(text_of(state, "message"));
+      print_warning(hostd::client::message_in(state, "message"));
   }
   return code;
 }
@@ -339,7 +336,8 @@ int show_clusters(const Args& names) {
     const auto answer = state.value("answer", nlohmann::json::object());
     const bool runs = resmgr::flag_of(answer, "running");
     if (!runs) code = exit_failed;
-    if (const auto host_error = resmgr::text_of(state, "message"); !host_error.empty())
+    // Each line starts with the host name. It is not repeated if the error already starts with it.
+    if (const auto host_error = hostd::client::message_in(state, "message").text(); !host_error.empty())
       say("  {}{}", host_error.starts_with(name) ? "" : name + ": ", host_error);
     else
       say("  {}: {}{}", name, runs ? "the cluster runs" : "the cluster does not run",
@@ -371,7 +369,8 @@ int install_certificate(const Args& args) {
                   "Install a certificate and its key for the web UI on all hosts. Both files are in PEM format.");
   Args files;
   if (const auto ended = options.parse_or_end(args, files)) return *ended;
-  if (files.size() != 2) return print_usage_error("Usage: pcs pcsd certkey <certificate file> <key file>");
+  if (files.size() != 2)
+    return print_usage_error(msg::command::usage("pcs pcsd certkey <certificate file> <key file>"));
   const auto certificate = io::read_file(files[0], 1U << 20), key = io::read_file(files[1], 1U << 20);
   if (!certificate || !key) return hostd::client::print_errors(certificate ? key.error() : certificate.error());
   const auto done =
@@ -429,7 +428,7 @@ int cluster_main(const Args& args) {
   Args names;
   if (const auto ended = options.parse_or_end(rest, names)) return *ended;
   const auto root = io::find_root(prefix);
-  if (all && !names.empty()) return print_usage_error("Cannot specify both --all and a list of nodes.");
+  if (all && !names.empty()) return print_usage_error(msg::hosts::all_with_nodes());
   const auto configured = configured_nodes(root);
   if (!configured && all) return hostd::client::print_errors(configured.error());
   if (all) names = *configured;
@@ -441,9 +440,7 @@ int cluster_main(const Args& args) {
     return hostd::client::print_errors(all_known.error());
   if (args[0] == "status") return show_clusters(names);
   if (args[0] == "stop" && !all && !force && stop_costs_quorum(prefix, names))
-    return print_error({"The remaining nodes would lose quorum. To stop anyway, use --force"},
-                       "without quorum, they stop their resources. 'pcs node standby NODE' moves resources away and "
-                       "keeps the node's vote");
+    return print_error(Error(msg::hosts::stop_loses_quorum()), msg::hosts::stop_loses_quorum_hint());
   return hostd::client::run_on_hosts(root, args[0], names, seconds);
 }
 

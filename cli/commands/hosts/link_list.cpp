@@ -7,6 +7,7 @@
 #include "cli/commands/hosts/node_list.hpp"
 #include "common/base/text.hpp"
 #include "common/config/syntax.hpp"
+#include "common/message/codes/hosts.hpp"
 
 namespace relevo::cli::hosts {
 namespace {
@@ -100,10 +101,10 @@ void adjust_transport(const config::Section& file, std::uint64_t number, Edits& 
 }  // namespace
 
 Result<Links> links_in(const std::string& text) {
-  const auto file = config::parse_sections(text, "the configuration");
+  const auto file = config::parse_sections(text, msg::hosts::configuration().text());
   if (!file) return pass(file.error());
   const auto* list = section_of(*file, "nodelist");
-  if (list == nullptr) return fail(ErrorKind::not_found, "the configuration has no nodelist");
+  if (list == nullptr) return fail(ErrorKind::not_found, msg::hosts::nodelist_missing());
   Links links;
   std::set<std::uint64_t> numbers;
   for (const auto& node : list->sections) {
@@ -120,8 +121,8 @@ Result<std::string> change_link(const std::string& text, const LinkChange& chang
   if (!links) return pass(links.error());
   for (const auto& [name, address] : change.addresses)
     if (std::find(links->nodes.begin(), links->nodes.end(), name) == links->nodes.end())
-      return fail(ErrorKind::not_found, "{} is not in the cluster", name);
-  const auto file = config::parse_sections(text, "the configuration");
+      return fail(ErrorKind::not_found, msg::hosts::node_not_in_cluster(name));
+  const auto file = config::parse_sections(text, msg::hosts::configuration().text());
   Edits edits;
   for (const auto& node : section_of(*file, "nodelist")->sections)
     if (const auto wanted = change.addresses.find(node_name(node)); wanted != change.addresses.end())
@@ -135,10 +136,9 @@ Result<std::string> remove_link(const std::string& text, std::uint64_t number) {
   const auto links = links_in(text);
   if (!links) return pass(links.error());
   if (std::find(links->numbers.begin(), links->numbers.end(), number) == links->numbers.end())
-    return fail(ErrorKind::not_found, "there is no link {}", number);
-  if (links->numbers.size() == 1)
-    return fail(ErrorKind::invalid, "link {} is the last one: the nodes would not hear each other any more", number);
-  const auto file = config::parse_sections(text, "the configuration");
+    return fail(ErrorKind::not_found, msg::hosts::link_missing(number));
+  if (links->numbers.size() == 1) return fail(ErrorKind::invalid, msg::hosts::last_link(number));
+  const auto file = config::parse_sections(text, msg::hosts::configuration().text());
   Edits edits;
   for (const auto& node : section_of(*file, "nodelist")->sections)
     for (const auto& entry : node.entries)

@@ -15,6 +15,7 @@
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
 #include "common/config/options.hpp"
+#include "common/message/codes/hosts.hpp"
 
 namespace relevo::cli::hosts {
 namespace {
@@ -33,20 +34,20 @@ Result<LinkChange> read_change(const Args& words, const Links& links) {
     if (auto valid = check_value(word); !valid) return pass(valid.error());
     const auto equals = word.find('=');
     if (equals == std::string::npos || equals == 0)
-      return fail(ErrorKind::invalid, "missing value of '{}' option", word);
+      return fail(ErrorKind::invalid, msg::hosts::option_value_missing(word));
     auto name = word.substr(0, equals), value = word.substr(equals + 1);
     if (in_options && config::find_option("totem.interface", link_option(name)) == nullptr)
       return fail(ErrorKind::invalid,
-                  "invalid link option '{}', allowed options are: 'link_priority', 'linknumber', 'mcastport', "
-                  "'ping_interval', 'ping_precision', 'ping_timeout', 'pong_count', 'transport'",
-                  name);
+                  msg::hosts::link_option_invalid(name,
+                                                  "'link_priority', 'linknumber', 'mcastport', 'ping_interval', "
+                                                  "'ping_precision', 'ping_timeout', 'pong_count', 'transport'"));
     if (in_options) {
       change.options.emplace_back(link_option(name), std::move(value));
       continue;
     }
     name = full_name(name, links.nodes);
     if (std::find(links.nodes.begin(), links.nodes.end(), name) == links.nodes.end())
-      return fail(ErrorKind::not_found, "{} is not in the cluster", name);
+      return fail(ErrorKind::not_found, msg::hosts::node_not_in_cluster(name));
     change.addresses[name] = std::move(value);
   }
   return change;
@@ -58,8 +59,7 @@ Status extract_link_number(LinkChange& change) {
                                   [](const auto& one) { return one.first == "linknumber"; });
   if (found == change.options.end()) return {};
   const auto number = parse_uint(found->second);
-  if (!number || *number > 7)
-    return fail(ErrorKind::invalid, "'{}' is not a valid linknumber value, use 0..7", found->second);
+  if (!number || *number > 7) return fail(ErrorKind::invalid, msg::hosts::link_number_invalid(found->second));
   change.number = *number;
   change.options.erase(found);
   return {};
@@ -70,17 +70,15 @@ Result<LinkChange> new_link(const Args& words, const Links& links) {
   auto change = read_change(words, links);
   if (!change) return change;
   while (std::find(links.numbers.begin(), links.numbers.end(), change->number) != links.numbers.end()) ++change->number;
-  if (change->number > 7) return fail(ErrorKind::invalid, "a cluster has 8 links at most");
+  if (change->number > 7) return fail(ErrorKind::invalid, msg::hosts::too_many_links());
   if (auto extracted = extract_link_number(*change); !extracted) return pass(extracted.error());
   if (std::find(links.numbers.begin(), links.numbers.end(), change->number) != links.numbers.end())
-    return fail(ErrorKind::exists, "link {} exists already: 'pcs cluster link update {}' changes it", change->number,
-                change->number);
+    return fail(ErrorKind::exists, msg::hosts::link_exists(change->number));
   Args missing;
   for (const auto& node : links.nodes)
     if (const auto found = change->addresses.find(node); found == change->addresses.end() || found->second.empty())
       missing.push_back("'" + node + "'");
-  if (!missing.empty())
-    return fail(ErrorKind::invalid, "each node needs an address on the new link, missing: {}", join(missing, ", "));
+  if (!missing.empty()) return fail(ErrorKind::invalid, msg::hosts::link_addresses_missing(join(missing, ", ")));
   return change;
 }
 
@@ -97,7 +95,7 @@ Result<std::string> edited_config(const std::string& verb, const Args& words, co
   for (const auto& word : verb == "update" ? Args{words.front()} : words) {
     const auto number = parse_uint(word);
     if (!number || std::find(links->numbers.begin(), links->numbers.end(), *number) == links->numbers.end())
-      return fail(ErrorKind::not_found, "there is no link '{}': 'pcs cluster config' shows them", word);
+      return fail(ErrorKind::not_found, msg::hosts::link_unknown(word));
     if (verb == "update") {
       rest.erase(rest.begin());
       auto change = read_change(rest, *links);

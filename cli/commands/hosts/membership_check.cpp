@@ -10,7 +10,7 @@
 #include "cli/supervisor/ring.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/process.hpp"
-#include "common/base/text.hpp"
+#include "common/message/codes/hosts.hpp"
 #include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hosts {
@@ -19,23 +19,20 @@ namespace {
 using nlohmann::json;
 using resmgr::text_of;
 
-std::string why_not_member(const json& report, const std::string& node) {
+UserMessage why_not_member(const json& report, const std::string& node) {
   const auto self = text_of(report, "name");
-  std::vector<std::string> ports;
+  UserMessage ports;
   for (const auto& peer : report.value("peers", json::array())) {
     if (text_of(peer, "name") != node) continue;
-    if (resmgr::flag_of(peer, "up"))
-      return fmt::format("its link to {} is up. Run 'relevo membership status' on both nodes for the cause", self);
+    if (resmgr::flag_of(peer, "up")) return msg::hosts::join_link_up(self);
     for (const auto& link : peer.value("links", json::array())) {
       const auto local = text_of(link, "local"), remote = text_of(link, "remote");
-      if (hostd::protocol::is_loopback_address(local))
-        return fmt::format("{} uses the loopback address {}. Correct /etc/hosts there, and restart the cluster on it",
-                           self, local);
-      ports.push_back(fmt::format("UDP port {} between {} and {}", resmgr::number_of(link, "port"), local, remote));
+      if (hostd::protocol::is_loopback_address(local)) return msg::hosts::join_loopback_address(self, local);
+      const auto port = msg::hosts::udp_port(resmgr::number_of(link, "port"), local, remote);
+      ports = ports.empty() ? port : msg::hosts::port_list(ports, port);
     }
   }
-  return fmt::format("it cannot exchange cluster traffic with {}. Check that the firewalls allow {} in both directions",
-                     self, ports.empty() ? "the cluster's UDP port" : join(ports, " and "));
+  return msg::hosts::join_traffic_blocked(self, ports.empty() ? msg::hosts::cluster_udp_port() : ports);
 }
 
 /// Returns the report of the first node, or null if its relevo-hostd is too old to send one.
@@ -43,10 +40,9 @@ Result<json> remote_report(const io::Root& root, const std::string& node) {
   const auto states = hostd::client::request_hostd(root, "states", {{"hosts", {node}}, {"ring", true}}, false);
   if (!states) return pass(states.error());
   const auto state = states->value(node, json::object());
-  if (resmgr::number_of(state, "status") != 200) return fail("{}", text_of(state, "message"));
+  if (resmgr::number_of(state, "status") != 200) return fail(hostd::client::message_in(state, "message"));
   const auto answer = state.value("answer", json::object());
-  if (answer.contains("outdated") && !answer.contains("ring"))
-    return fail("relevo-membershipd does not answer on {}. Run 'relevo cluster status' there", node);
+  if (answer.contains("outdated") && !answer.contains("ring")) return fail(msg::hosts::membership_unreachable(node));
   return answer.value("ring", json());
 }
 
@@ -60,13 +56,13 @@ bool is_in_same_cluster(const io::Root& root, const std::string& node) {
 
 Status check_members(const json& report, const std::vector<std::string>& nodes) {
   const auto ring = supervisor::summarize(report);
-  std::vector<std::string> lines;
+  std::vector<UserMessage> lines;
   for (const auto& node : nodes)
     if (std::ranges::find(ring.members, node) == ring.members.end())
-      lines.push_back(fmt::format("{} has not joined the cluster: {}", node, why_not_member(report, node)));
+      lines.push_back(msg::hosts::node_not_joined(node, why_not_member(report, node)));
   if (lines.empty()) return {};
   lines.insert(lines.end(), ring.troubles.begin(), ring.troubles.end());
-  return fail("{}", join(lines, "\n"));
+  return fail(join_messages(lines, "\n"));
 }
 
 Status wait_for_members(const io::Root& root, const std::vector<std::string>& nodes, std::chrono::seconds limit) {

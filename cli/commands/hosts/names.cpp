@@ -4,6 +4,7 @@
 #include "cli/supervisor/preflight.hpp"
 #include "cli/supervisor/running.hpp"
 #include "common/config/cluster_config.hpp"
+#include "common/message/codes/cluster.hpp"
 
 namespace relevo::cli::hosts {
 
@@ -29,7 +30,7 @@ Result<std::vector<std::string>> configured_nodes(const io::Root& root) {
   if (!config) return pass(config.error());
   // The sample file of the Corosync package does not count as a cluster, unless the daemons are running with it.
   if (config::is_unfinished(*config) && !supervisor::any_daemon(supervisor::what_runs(root)))
-    return fail(ErrorKind::not_found, "this host belongs to no cluster yet: 'pcs cluster setup' makes one");
+    return fail(ErrorKind::not_found, msg::cluster::not_configured());
   std::vector<std::string> names;
   for (const auto& node : config->nodes) names.push_back(node.name);
   return names;

@@ -6,6 +6,7 @@
 
 #include "common/base/text.hpp"
 #include "common/config/syntax.hpp"
+#include "common/message/codes/hosts.hpp"
 
 namespace relevo::cli::hosts {
 namespace {
@@ -30,7 +31,7 @@ std::string value_of(const config::Section& section, std::string_view key) {
 }
 
 Result<Layout> parse_layout(const std::string& text, const std::vector<std::string>& lines) {
-  const auto file = config::parse_sections(text, "the configuration");
+  const auto file = config::parse_sections(text, msg::hosts::configuration().text());
   if (!file) return pass(file.error());
   Layout out;
   bool found = false;
@@ -52,7 +53,7 @@ Result<Layout> parse_layout(const std::string& text, const std::vector<std::stri
                            closing_line(lines, node.line - 1) + 1});
     }
   }
-  if (!found) return fail(ErrorKind::not_found, "the configuration has no nodelist");
+  if (!found) return fail(ErrorKind::not_found, msg::hosts::nodelist_missing());
   return out;
 }
 
@@ -84,7 +85,7 @@ Result<std::string> add_node(const std::string& text, const std::string& name,
   if (!layout) return pass(layout.error());
   std::set<std::uint64_t> ids;
   for (const auto& node : layout->nodes) {
-    if (node.name == name) return fail(ErrorKind::exists, "{} is in the cluster already", name);
+    if (node.name == name) return fail(ErrorKind::exists, msg::hosts::node_exists(name));
     ids.insert(node.id);
   }
   std::uint64_t id = 1;
@@ -109,9 +110,8 @@ Result<std::string> remove_node(const std::string& text, const std::string& name
   if (!layout) return pass(layout.error());
   const auto found =
       std::find_if(layout->nodes.begin(), layout->nodes.end(), [&](const auto& node) { return node.name == name; });
-  if (found == layout->nodes.end()) return fail(ErrorKind::not_found, "{} is not in the cluster", name);
-  if (layout->nodes.size() == 1)
-    return fail(ErrorKind::invalid, "{} is the last node: 'pcs cluster destroy' ends the cluster", name);
+  if (found == layout->nodes.end()) return fail(ErrorKind::not_found, msg::hosts::node_not_in_cluster(name));
+  if (layout->nodes.size() == 1) return fail(ErrorKind::invalid, msg::hosts::last_node(name));
   const bool is_quorum_after_list = layout->quorum_end && *layout->quorum_end > layout->list_end;
   if (is_quorum_after_list) adjust_two_node(lines, *layout, layout->nodes.size() - 1);
   auto begin = found->begin;

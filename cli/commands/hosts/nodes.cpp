@@ -19,6 +19,7 @@
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
 #include "common/config/cluster_config.hpp"
+#include "common/message/codes/hosts.hpp"
 #include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hosts {
@@ -31,8 +32,7 @@ using Args = std::vector<std::string>;
 Status check_membership_running(const io::Root& root) {
   const auto ring = supervisor::ask_ring(root, 5s);
   if (ring) return {};
-  return fail(ring.error().kind, "the cluster has to run on this node, or the others would not hear of it: {}",
-              ring.error().message);
+  return fail(ring.error().kind, msg::hosts::local_cluster_required(ring.error().reason));
 }
 
 /// Removes this node. It cannot reload the configuration after it has stopped, so a remaining node performs the whole
@@ -46,8 +46,7 @@ Status remove_local_node(const io::Root& root, const std::string& own, Args othe
     const auto done = hostd::client::request_hostd(root, "go-out", {{"name", name}});
     return done ? Status{} : pass(done.error());
   }
-  return fail(ErrorKind::not_connected,
-              "the cluster runs on no other node, and one that stays has to do that: start it there first");
+  return fail(ErrorKind::not_connected, msg::hosts::other_node_required());
 }
 
 /// Returns whether the host replaces a configured node that is offline and has the same name and addresses, as after a
@@ -79,8 +78,7 @@ int add(const Args& args) {
   if (const auto ended = options.words(1, 99).parse_or_end(args, words)) return *ended;
   auto name = words[0];
   for (std::size_t i = 1; i < words.size(); ++i) {
-    if (!words[i].starts_with("addr="))
-      return print_usage_error("'" + words[i] + "' is not a valid option for a node, use 'addr'");
+    if (!words[i].starts_with("addr=")) return print_usage_error(msg::hosts::node_option_invalid(words[i]));
     addresses.push_back(words[i].substr(5));
   }
   const auto root = io::find_root(prefix);
@@ -100,11 +98,7 @@ int add(const Args& args) {
   const bool is_replacement = replaces_offline_node(root, name, addresses);
   const auto text = is_replacement ? Result<std::string>(file->text) : add_node(file->text, name, addresses);
   if (!text && text.error().kind == ErrorKind::exists)
-    return hostd::client::print_errors(
-        {fmt::format("{0} is in the cluster already. Where it has another address now, 'pcs cluster "
-                     "node remove {0}' comes first",
-                     name),
-         ErrorKind::exists});
+    return hostd::client::print_errors({msg::hosts::node_exists_remove_first(name), ErrorKind::exists});
   if (!text) return hostd::client::print_errors(text.error());
   const auto joined = hostd::client::request_hostd(
       root, "setup", {{"hosts", {name}}, {"config", *text}, {"force", force}, {"join", true}});
@@ -112,7 +106,7 @@ int add(const Args& args) {
   if (const auto done = is_replacement ? Result<std::string>() : session::change_everywhere(prefix, *file, *text);
       !done) {
     const int code = hostd::client::print_errors(done.error());
-    print_warning("the cluster stays as it was, and " + name + " is emptied again");
+    print_warning(msg::hosts::node_add_rolled_back(name));
     (void)hostd::client::run_on_hosts(root, "destroy", {name});
     return code;
   }
@@ -151,18 +145,17 @@ int remove(const Args& args) {
     // A destroyed node cannot be restored, so check first that the cluster can accept the new configuration.
     if (const auto valid = config::parse_cluster_config(*text, file->path); !valid)
       return hostd::client::print_errors(
-          {fmt::format("cannot remove {}: the new configuration would be invalid: {}", name, valid.error().message),
-           valid.error().kind});
+          {msg::hosts::removal_invalid_config(name, valid.error().reason), valid.error().kind});
     const auto ring = supervisor::ask_ring(root, 5s);
     if (!ring) return hostd::client::print_errors(ring.error());
     if (const auto quorate = check_quorum_for_removal(*ring, name); !quorate)
       return hostd::client::print_errors(quorate.error());
     if (const int code = hostd::client::run_on_hosts(root, "destroy", {name}); code != exit_ok) {
       if (!skip && !force) {
-        print_warning("nothing else was changed; --skip-offline removes a host that cannot be reached");
+        print_warning(msg::hosts::removal_aborted());
         return code;
       }
-      print_warning(name + " may still run resources: make sure that it is off");
+      print_warning(msg::hosts::removed_node_may_run_resources(name));
     }
     if (const auto done = session::change_everywhere(prefix, *file, *text); !done)
       return hostd::client::print_errors(done.error());

@@ -6,6 +6,7 @@
 
 #include "cli/session/session.hpp"
 #include "cli/supervisor/ring.hpp"
+#include "common/message/codes/hosts.hpp"
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/cib/quorum_exemptions.hpp"
 
@@ -34,19 +35,14 @@ bool stop_costs_quorum(const std::string& prefix, const std::vector<std::string>
 
 Status check_quorum_for_removal(const nlohmann::json& report, const std::string& node) {
   const auto quorum = report.value("quorum", nlohmann::json::object());
-  if (!quorum.value("quorate", false))
-    return fail(ErrorKind::no_quorum, "cannot remove {}: the cluster has no quorum. Start more nodes and try again",
-                node);
+  if (!quorum.value("quorate", false)) return fail(ErrorKind::no_quorum, msg::hosts::removal_without_quorum(node));
   if (quorum.value("allow_downscale", false)) return {};
   auto votes = quorum.value("total_votes", std::int64_t{0});
   for (const auto& member : report.value("members", nlohmann::json::array()))
     if (member.value("name", "") == node) votes -= member.value("votes", std::int64_t{0});
   const auto needed = quorum.value("quorum", std::int64_t{0}) - (quorum.value("auto_tie_breaker", false) ? 1 : 0);
   if (votes >= needed) return {};
-  return fail(ErrorKind::no_quorum,
-              "cannot remove {}: the remaining nodes would lose quorum. Start the offline nodes, or remove them first "
-              "with --skip-offline",
-              node);
+  return fail(ErrorKind::no_quorum, msg::hosts::removal_loses_quorum(node));
 }
 
 }  // namespace relevo::cli::hosts

@@ -14,6 +14,8 @@
 #include "common/base/text.hpp"
 #include "common/io/child.hpp"
 #include "common/io/installation.hpp"
+#include "common/message/codes/general.hpp"
+#include "common/message/codes/hosts.hpp"
 
 namespace relevo::cli::hosts {
 namespace {
@@ -30,7 +32,7 @@ Result<std::string> run_relevo(const Args& words) {
   const auto done = io::run_and_wait(spec);
   if (done.exit_code == 0) return done.out;
   const auto output = trim(done.err.empty() ? done.out : done.err);
-  return fail("relevo {}: {}", join(words, " "), done.started ? std::string(output) : done.error);
+  return fail(msg::general::context("relevo " + join(words, " "), done.started ? verbatim(output) : done.error));
 }
 
 /// Kills the resource manager, and waits until it has been restarted from the installed program.
@@ -39,14 +41,13 @@ Result<std::string> run_relevo(const Args& words) {
 /// first release it stopped resources that should have kept running.
 Status restart_resmgrd(const io::Root& root) {
   const auto old = supervisor::what_runs(root).daemons[supervisor::resmgrd].process;
-  if (is_alive(old) && !kill_and_wait(old, 5s))
-    return fail(ErrorKind::permission, "the resource manager cannot be ended by this user: try again as root");
+  if (is_alive(old) && !kill_and_wait(old, 5s)) return fail(ErrorKind::permission, msg::hosts::resmgr_kill_denied());
   const auto is_new = [&] {
     const auto now = supervisor::what_runs(root).daemons[supervisor::resmgrd].process;
     return is_alive(now) && !(now == old) && supervisor::resmgr_answers(root);
   };
   if (wait_until(is_new, 60s, 50ms)) return {};
-  return fail(ErrorKind::timeout, "the resource manager does not come back: 'relevo cluster status' says more");
+  return fail(ErrorKind::timeout, msg::hosts::resmgr_restart_timeout());
 }
 
 Status restart_daemons(const io::Root& root) {
@@ -65,8 +66,7 @@ Status restart_daemons(const io::Root& root) {
 Status renew_local_node() {
   const auto root = io::find_root("");
   if (!supervisor::any_daemon(supervisor::what_runs(root)))
-    return fail(ErrorKind::not_connected,
-                "the cluster does not run on this node: it will start with what is installed");
+    return fail(ErrorKind::not_connected, msg::hosts::renew_not_running());
   const auto before = run_relevo({"crm_attribute", "--name", maintenance_property, "--query", "--quiet"});
   const auto value = before ? std::string(trim(*before)) : std::string();
   const bool is_on = parse_bool(value).value_or(false);
@@ -75,8 +75,7 @@ Status renew_local_node() {
       return pass(set.error());
   if (auto restart_status = restart_daemons(root); !restart_status)
     return fail(restart_status.error().kind,
-                "{}\nMaintenance mode stays on: when all is well, 'pcs property set {}=false' ends it",
-                restart_status.error().message, maintenance_property);
+                msg::hosts::maintenance_mode_left_on(restart_status.error().reason, maintenance_property));
   if (is_on) return {};
   const auto restored = value.empty()
                             ? run_relevo({"crm_attribute", "--name", maintenance_property, "--delete"})
@@ -94,7 +93,7 @@ int renew_main(const Args& args) {
   options.flag("--all", "every node of the cluster", all);
   Args names;
   if (const auto ended = options.words(0, 99).parse_or_end(args, names)) return *ended;
-  if (all && !names.empty()) return print_usage_error("Cannot specify both --all and a list of nodes.");
+  if (all && !names.empty()) return print_usage_error(msg::hosts::all_with_nodes());
   const auto root = io::find_root("");
   if (all) {
     const auto configured = configured_nodes(root);

@@ -4,6 +4,8 @@
 
 #include "cli/commands/membership/view.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/command.hpp"
+#include "common/message/codes/general.hpp"
 
 namespace relevo::cli::membership_view {
 namespace {
@@ -20,27 +22,29 @@ bool has_left(const Json& report) { return report.value("state", std::string()) 
 
 /// Why there is no connection: the daemon's own words, where it has some. Without a token it has not tried.
 Advice about_arbiter(const Json& quorum) {
-  const auto trouble = quorum.value("device_trouble", std::string());
+  const auto trouble = verbatim(quorum.value("device_trouble", std::string()));
   if (!trouble.empty() && !quorum.value("device_has_token", true))
-    return {trouble, "nothing has to be restarted then: the daemon looks for the token every 10 s"};
-  return {"the arbiter does not answer" + (trouble.empty() ? "" : ": " + trouble), "look at relevo-arbiter on its host, and at the way there (TCP 5403)"};
+    return {trouble, msg::command::arbiter_token_action()};
+  const auto problem = msg::command::arbiter_unreachable();
+  return {trouble.empty() ? problem : msg::general::context(problem, trouble),
+          msg::command::arbiter_unreachable_action()};
 }
 
 void about_quorum(const Json& report, std::vector<Advice>& out) {
   const auto quorum = report.value("quorum", Json::object());
   if (!quorum.value("quorate", false)) {
-    const auto why = quorum.value("reason", std::string("no quorum"));
-    out.push_back({"this partition may not act: " + why,
-                   quorum.value("waiting_for_all", false)
-                       ? "start the missing nodes. Only when every one of them is off for certain: relevo quorum unblock"
-                       : "bring the missing nodes back, or look whether they still have this one in their list. Only when every one of "
-                         "them is off for certain, or all runs twice: relevo quorum expected-votes VOTES"});
+    const auto why = quorum.contains("reason") ? verbatim(quorum.value("reason", std::string()))
+                                               : msg::command::no_quorum_default_reason();
+    out.push_back({msg::command::no_quorum(why), quorum.value("waiting_for_all", false)
+                                                     ? msg::command::wait_for_all_action()
+                                                     : msg::command::no_quorum_action()});
   }
   if (quorum.value("device_configured", false) && !quorum.value("device_alive", false)) out.push_back(about_arbiter(quorum));
   const auto nodes = report.value("nodes", Json::array()).size();
   const bool counts_votes = !quorum.value("provider", std::string()).empty();
   if (nodes == 2 && counts_votes && !quorum.value("two_node", false) && !quorum.value("device_configured", false))
-    out.push_back({"two nodes with neither two_node nor an arbiter: the death of one stops both", "set quorum.two_node: 1 or add an arbiter: relevo quorum device add"});
+    out.push_back(
+        {msg::command::two_nodes_without_tie_breaker(), msg::command::two_nodes_without_tie_breaker_action()});
 }
 
 void about_members(const Json& report, std::vector<Advice>& out) {
@@ -51,9 +55,9 @@ void about_members(const Json& report, std::vector<Advice>& out) {
     for (const auto& peer : report.value("peers", Json::array()))
       if (peer.value("id", 0U) == node.value("id", 0U)) reachable = peer.value("up", false);
     if (reachable)
-      out.push_back({name + " is reachable but not in the ring", "its log says why; often it does not reach every other node"});
+      out.push_back({msg::command::node_not_member(name), msg::command::node_not_member_action()});
     else
-      out.push_back({name + " is not reachable", "is it on, does relevo-membershipd run there, is UDP to it let through, has it the same key?"});
+      out.push_back({msg::command::node_unreachable(name), msg::command::node_unreachable_action()});
   }
 }
 
@@ -65,26 +69,27 @@ void about_links(const Json& report, std::vector<Advice>& out) {
     for (const auto& link : links) {
       const auto number = link.value("link", 0U);
       if (!link.value("up", false))
-        out.push_back({fmt::format("link {} to {} is down: the other links carry on", number, name), "look at its cable, switch and addresses"});
+        out.push_back({msg::command::link_down(number, name), msg::command::link_down_action()});
       else if (link.value("loss_permille", 0U) >= 10)
-        out.push_back({fmt::format("link {} to {} loses {:.1f} %", number, name, link.value("loss_permille", 0U) / 10.0), "look at its port counters, duplex and load"});
+        out.push_back({msg::command::link_packet_loss(number, name,
+                                                      fmt::format("{:.1f}", link.value("loss_permille", 0U) / 10.0)),
+                       msg::command::link_packet_loss_action()});
     }
     if (links.size() == 1 && out.empty())
-      out.push_back({"there is one link only: a broken switch breaks the cluster", "give the nodes a second address (ring1_addr) on another network"});
+      out.push_back({msg::command::single_link(), msg::command::single_link_action()});
   }
 }
 
 void about_strangers(const Json& report, std::vector<Advice>& out) {
   if (const auto bad = counter(report, "seal.dropped.bad_tag"); bad > 0)
-    out.push_back({fmt::format("{} packets did not open with our key", bad),
-                   "a node has another key (compare the files), or another cluster on this network uses the same port"});
+    out.push_back({msg::command::packets_not_authenticated(bad), msg::command::packets_not_authenticated_action()});
 }
 
 void about_counters(const Json& report, std::vector<Advice>& out) {
   if (const auto stalls = counter(report, "links.stalls"); stalls > 0)
-    out.push_back({fmt::format("relevo-membershipd was late {} times since its start", stalls), "the host is overloaded or paused; system.sched_rr: yes helps"});
+    out.push_back({msg::command::daemon_stalled(stalls), msg::command::daemon_stalled_action()});
   if (const auto quarantined = counter(report, "ring.quarantined"); quarantined > 0)
-    out.push_back({fmt::format("{} nodes wait before they are let in again", quarantined), "rings with them did not last: look at their links"});
+    out.push_back({msg::command::nodes_quarantined(quarantined), msg::command::nodes_quarantined_action()});
 }
 
 }  // namespace
@@ -92,13 +97,15 @@ void about_counters(const Json& report, std::vector<Advice>& out) {
 std::vector<Advice> advice(const Json& report, const Json& keys) {
   std::vector<Advice> out;
   for (const auto& trouble : report.value("troubles", Json::array()))
-    if (trouble.is_string()) out.push_back({trouble.get<std::string>(), "the log of relevo-membershipd says more"});
+    if (trouble.is_string())
+      out.push_back({verbatim(trouble.get<std::string>()), msg::command::daemon_problem_action()});
   if (has_left(report)) return out;
   about_strangers(report, out);
   about_quorum(report, out);
   about_members(report, out);
   if (keys.is_object() && keys.contains("problem"))
-    out.push_back({"the keys: " + keys.value("problem", std::string()), "relevo cluster key list"});
+    out.push_back(
+        {msg::command::key_problem(keys.value("problem", std::string())), verbatim("relevo cluster key list")});
   about_counters(report, out);
   about_links(report, out);
   return out;

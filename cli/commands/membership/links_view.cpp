@@ -5,6 +5,7 @@
 
 #include "cli/commands/membership/view.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/command.hpp"
 
 namespace relevo::cli::membership_view {
 namespace {
@@ -101,7 +102,7 @@ Result<std::vector<LinkRow>> link_rows(const Json& report, Sort sort) {
     for (const auto& peer : report.at("peers"))
       for (const auto& link : peer.at("links")) rows.push_back(row_of(peer, link));
   } catch (const Json::exception& e) {
-    return fail(ErrorKind::invalid, "the report of relevo-membershipd cannot be read: {}", e.what());
+    return fail(ErrorKind::invalid, msg::command::membership_report_invalid(e.what()));
   }
   std::stable_sort(rows.begin(), rows.end(), [sort](const LinkRow& a, const LinkRow& b) {
     if (sort == Sort::loss) return a.loss_permille > b.loss_permille;

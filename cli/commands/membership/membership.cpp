@@ -10,6 +10,7 @@
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
+#include "common/message/codes/command.hpp"
 
 namespace relevo::cli::membership_view {
 namespace {
@@ -85,7 +86,7 @@ int top_main(const Args& args) {
   options.number("--interval", "milliseconds between two tables", interval, 100, 3'600'000);
   options.value("--sort", "COLUMN", "node, loss, latency or traffic", sort);
   if (const auto ended = parse(options, common, args)) return *ended;
-  if (!sort_of(sort, top.sort)) return print_usage_error(fmt::format("--sort: node, loss, latency or traffic, not '{}'", sort));
+  if (!sort_of(sort, top.sort)) return print_usage_error(msg::command::invalid_sort_column(sort));
   top.root = common.root;
   top.json = common.json;
   top.interval = std::chrono::milliseconds(interval);

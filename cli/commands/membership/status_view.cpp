@@ -4,6 +4,7 @@
 
 #include "cli/commands/membership/view.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/command.hpp"
 
 namespace relevo::cli::membership_view {
 namespace {
@@ -83,7 +84,7 @@ Result<std::string> status_text(const Json& report, const Json& keys) {
     for (const auto& a : list) out += fmt::format("  * {}\n    {}\n", a.problem, a.action);
     return out;
   } catch (const Json::exception& e) {
-    return fail(ErrorKind::invalid, "the report of relevo-membershipd cannot be read: {}", e.what());
+    return fail(ErrorKind::invalid, msg::command::membership_report_invalid(e.what()));
   }
 }
 
@@ -92,7 +93,8 @@ Json status_json(const Json& report, const Json& keys) {
   if (keys.is_object()) out["keys"] = keys;
   out["expected_detection_ms"] = expected_detection_ms(report);
   out["advice"] = Json::array();
-  for (const auto& a : advice(report, keys)) out["advice"].push_back({{"problem", a.problem}, {"action", a.action}});
+  for (const auto& a : advice(report, keys))
+    out["advice"].push_back({{"problem", a.problem.text()}, {"action", a.action.text()}});
   return out;
 }
 

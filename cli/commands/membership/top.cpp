@@ -12,6 +12,7 @@
 #include "cli/support/process.hpp"
 #include "cli/terminal/screen.hpp"
 #include "cli/terminal/wake.hpp"
+#include "common/message/codes/command.hpp"
 
 namespace relevo::cli::membership_view {
 namespace {
@@ -76,19 +77,19 @@ class Live {
   void look() {
     if (!daemon_) {
       auto made = RingDaemon::connect(options_.root, std::chrono::seconds(3));
-      if (!made) return lost(made.error().message);
+      if (!made) return lost(made.error().reason);
       daemon_ = std::move(*made);
     }
     const auto due = !now_ || std::chrono::steady_clock::now() - now_->at >= options_.interval / 2;
     if (!due) return;  // a key woke us: rates over a blink are noise
     auto sample = take(*daemon_);
-    if (!sample) return lost(sample.error().message);
+    if (!sample) return lost(sample.error().reason);
     before_ = std::move(now_);
     now_ = std::move(*sample);
-    status_.clear();
+    status_ = {};
   }
 
-  void lost(const std::string& why) {
+  void lost(const UserMessage& why) {
     daemon_.reset();
     before_.reset();
     status_ = why;
@@ -122,7 +123,7 @@ class Live {
   const terminal::Wake& wake_;
   std::unique_ptr<RingDaemon> daemon_;
   std::optional<Sample> now_, before_;
-  std::string status_;
+  UserMessage status_;
   bool quit_ = false;
 };
 
@@ -147,7 +148,7 @@ int run_top(const TopOptions& options) {
   auto wake = terminal::Wake::open(options.interval);
   if (!wake) return print_error(wake.error());
   terminal::Screen screen;
-  if (!screen.ok()) return print_usage_error("no terminal to draw on: use --once, or set TERM");
+  if (!screen.ok()) return print_usage_error(msg::command::terminal_unusable());
   return Live(options, screen, *wake).run();
 }
 

@@ -13,7 +13,7 @@ namespace relevo::cli::membership_view {
 
 /// One thing that is not as it should be, and what to do.
 struct Advice {
-  std::string problem, action;
+  UserMessage problem, action;
   bool operator==(const Advice&) const = default;
 };
 /// What a report shows that somebody should look at, the most urgent first. `keys` may be null.

@@ -10,6 +10,7 @@
 #include "common/base/text.hpp"
 #include "common/config/cluster_config.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/quorum_command.hpp"
 
 namespace relevo::cli::quorum {
 namespace {
@@ -34,9 +35,8 @@ int change(const Common& common, const session::ConfigFile& file, const std::str
   }
   if (done.error().kind != ErrorKind::not_connected || !common.force)
     return print_error(done.error(), done.error().kind == ErrorKind::not_connected
-                                         ? "do this on a node where the cluster runs: the change reaches all nodes from there. --force "
-                                           "changes the file of this node only"
-                                         : "");
+                                         ? msg::quorum_command::cluster_not_running_hint()
+                                         : UserMessage());
   if (const auto here = session::change_here(file, text); !here) return print_error(here.error());
   say("{}: changed on this node only. Copy it to every other node before the cluster is started anywhere.", file.path);
   return exit_ok;
@@ -48,9 +48,7 @@ Status check_token(const io::Root& root, const session::ConfigFile& file) {
   if (io::file_exists(token)) return {};
   const auto config = config::parse_cluster_config(file.text, file.path);
   return fail(ErrorKind::not_found,
-              "{} is missing: run 'relevo-arbiter add-cluster {}' on the arbiter's host and copy the file it makes to every node, mode 0600 "
-              "(--force adds the device without)",
-              token, config ? config->totem.cluster_name : "CLUSTER");
+              msg::quorum_command::token_missing(token, config ? config->totem.cluster_name : "CLUSTER"));
 }
 
 }  // namespace
@@ -63,7 +61,7 @@ int device_add(const std::vector<std::string>& args) {
   std::vector<std::string> words;
   if (const auto ended = options.parse_or_end(args, words)) return *ended;
   const auto device = read_device_words(words);
-  if (!device && device.error().kind == ErrorKind::invalid) return print_usage_error(device.error().message);
+  if (!device && device.error().kind == ErrorKind::invalid) return print_usage_error(device.error().reason);
   if (!device) return print_error(device.error());
   const auto root = io::find_root(common.root);
   const auto file = session::read_config_file(root);

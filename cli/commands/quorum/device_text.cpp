@@ -4,6 +4,8 @@
 #include <nlohmann/json.hpp>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/command.hpp"
+#include "common/message/codes/quorum_command.hpp"
 
 namespace relevo::cli::quorum {
 namespace {
@@ -33,11 +35,11 @@ const char* vote_text(const DeviceFacts& facts) {
 
 Result<DeviceFacts> device_facts(const nlohmann::json& report, const std::string& host, const std::string& port, const std::string& algorithm,
                                  const std::string& tie_breaker) {
-  DeviceFacts out{"", host, port, algorithm, tie_breaker, 0, {}, {}, 0, false, false, false, ""};
+  DeviceFacts out{"", host, port, algorithm, tie_breaker, 0, {}, {}, 0, false, false, false, {}};
   try {
     const auto& quorum = report.at("quorum");
     if (!quorum.value("device_configured", false))
-      return fail(ErrorKind::not_found, "no quorum device is in force in this cluster: 'relevo quorum device add model net host=HOST' adds one");
+      return fail(ErrorKind::not_found, msg::quorum_command::device_not_active());
     out.cluster = report.value("cluster_name", std::string());
     out.node = report.at("node_id").get<std::uint64_t>();
     for (const auto& node : report.at("nodes")) {
@@ -49,9 +51,9 @@ Result<DeviceFacts> device_facts(const nlohmann::json& report, const std::string
     out.alive = quorum.value("device_alive", false);
     out.voting = quorum.value("device_vote", false);
     out.pending = quorum.value("device_pending", false);
-    if (!out.alive) out.trouble = quorum.value("device_trouble", std::string());
+    if (!out.alive) out.trouble = verbatim(quorum.value("device_trouble", std::string()));
   } catch (const nlohmann::json::exception& e) {
-    return fail(ErrorKind::invalid, "the report of relevo-membershipd cannot be read: {}", e.what());
+    return fail(ErrorKind::invalid, msg::command::membership_report_invalid(e.what()));
   }
   return out;
 }
@@ -83,7 +85,7 @@ nlohmann::json device_json(const DeviceFacts& facts) {
           {"connected", facts.alive},
           {"vote", facts.voting},
           {"pending", facts.pending},
-          {"trouble", facts.trouble},
+          {"trouble", facts.trouble.text()},
           {"votes", facts.votes}};
 }
 

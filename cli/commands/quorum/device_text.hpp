@@ -18,7 +18,7 @@ struct DeviceFacts {
   bool alive = false;                         ///< this node is connected with the arbiter
   bool voting = false;                        ///< the arbiter's vote counts for this node's partition
   bool pending = false;                       ///< the arbiter has not yet answered about this ring
-  std::string trouble;                        ///< why this node is not connected; empty = not known, or it is
+  UserMessage trouble;                        ///< why this node is not connected; empty = not known, or it is
 };
 
 /// From the daemon's report `status` and the device's options in force.

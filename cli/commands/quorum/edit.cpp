@@ -5,6 +5,7 @@
 #include <array>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/quorum_command.hpp"
 
 namespace relevo::cli::quorum {
 namespace {
@@ -79,17 +80,14 @@ std::vector<Line> section_of(const DeviceWords& words, const std::string& indent
 Result<Edited> add_device(std::string_view text, const DeviceWords& words) {
   auto lines = read_lines(text);
   if (std::any_of(lines.begin(), lines.end(), is_of_device))
-    return fail(ErrorKind::exists, "quorum device is already defined: 'relevo quorum device remove' takes it out");
+    return fail(ErrorKind::exists, msg::quorum_command::device_exists());
   const auto indent = indent_of(lines);
   Edited out;
   for (const auto& line : lines)
     if (excludes_device(line)) out.removed.emplace_back(trim(line.text));
   std::erase_if(lines, excludes_device);
   const auto end = std::find_if(lines.begin(), lines.end(), [](const Line& line) { return line.section == "quorum" && line.closes; });
-  if (end == lines.end())
-    return fail(ErrorKind::not_found,
-                "the configuration has no quorum section, so every partition may act: add 'quorum {{ provider: corosync_votequorum }}' "
-                "to it first, on three lines");
+  if (end == lines.end()) return fail(ErrorKind::not_found, msg::quorum_command::section_missing());
   const auto device = section_of(words, indent);
   lines.insert(end, device.begin(), device.end());
   out.text = text_of(lines);
@@ -98,7 +96,8 @@ Result<Edited> add_device(std::string_view text, const DeviceWords& words) {
 
 Result<Edited> remove_device(std::string_view text) {
   auto lines = read_lines(text);
-  if (std::erase_if(lines, is_of_device) == 0) return fail(ErrorKind::not_found, "no quorum device is defined in this cluster");
+  if (std::erase_if(lines, is_of_device) == 0)
+    return fail(ErrorKind::not_found, msg::quorum_command::device_not_defined());
   return Edited{text_of(lines), {}};
 }
 

@@ -10,6 +10,7 @@
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
+#include "common/message/codes/quorum_command.hpp"
 
 namespace relevo::cli::quorum {
 namespace {
@@ -18,12 +19,12 @@ using Args = std::vector<std::string>;
 
 /// Each of the two steps below is agreed on by all nodes; one that did both at once would be no safer.
 int update(const Args&) {
-  return print_error({"a quorum device is not changed in place: 'relevo quorum device remove', then 'relevo quorum device add' with "
-                      "the new values; both count at once, nothing has to be restarted",
-                      ErrorKind::unsupported});
+  return print_error({msg::quorum_command::device_update_unsupported(), ErrorKind::unsupported});
 }
 
-int heuristics(const Args&) { return print_error({no_heuristics, ErrorKind::unsupported}); }
+int heuristics(const Args&) {
+  return print_error({msg::quorum_command::heuristics_unsupported(), ErrorKind::unsupported});
+}
 
 int device(const Args& args) {
   static const CommandTable table = {

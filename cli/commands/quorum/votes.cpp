@@ -12,6 +12,8 @@
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/edit.hpp"
+#include "common/message/codes/quorum_command.hpp"
 
 namespace relevo::cli::quorum {
 namespace {
@@ -30,12 +32,13 @@ std::vector<std::string> missing_nodes(const Json& report) {
 }
 
 /// As pcs asks: yes, no, or --force. A number is the exit code of a verb that ends here.
-std::optional<int> ended_by_operator(const std::string& danger, bool force) {
+std::optional<int> ended_by_operator(const UserMessage& danger, bool force) {
   if (force) {
     print_warning(danger);
     return std::nullopt;
   }
-  if (::isatty(STDIN_FILENO) == 0 || ::isatty(STDOUT_FILENO) == 0) return print_error({danger + ", use --force to override"});
+  if (::isatty(STDIN_FILENO) == 0 || ::isatty(STDOUT_FILENO) == 0)
+    return print_error(Error(msg::edit::forceable(danger)));
   if (says_yes(fmt::format("WARNING: {}\nType 'yes' or 'y' to proceed, anything else to cancel: ", danger)))
     return std::nullopt;
   say("Canceled");
@@ -49,7 +52,7 @@ Result<Json> report_after_wait(RingDaemon& daemon) {
     auto report = daemon.report("status");
     if (!report || !is_waiting(*report)) return report;
     if (std::chrono::steady_clock::now() >= end)
-      return fail(ErrorKind::timeout, "the cluster still waits for nodes, and may end that yet: see 'relevo membership status'");
+      return fail(ErrorKind::timeout, msg::quorum_command::unblock_timeout());
     if (const auto changed = daemon.wait_for_change(std::chrono::milliseconds(200)); !changed) return pass(changed.error());
   }
 }
@@ -63,11 +66,12 @@ int expected_votes(const std::vector<std::string>& args) {
   options.value("--root", "DIR", "everything below this folder instead of /", root);
   if (const auto ended = options.words(1, 1).parse_or_end(args, words)) return *ended;
   if (const auto votes = parse_uint(words[0]); !votes || *votes == 0)
-    return print_error({fmt::format("'{}' is not a valid expected votes value, use positive integer", words[0]), ErrorKind::invalid});
+    return print_error({msg::quorum_command::expected_votes_invalid(words[0]), ErrorKind::invalid});
   const auto daemon = RingDaemon::connect(root);
   if (!daemon) return not_there(daemon.error());
   const auto done = (*daemon)->command("expected-votes " + words[0]);
-  return done ? exit_ok : print_error({"Unable to set expected votes: " + done.error().message, done.error().kind});
+  return done ? exit_ok
+              : print_error({msg::quorum_command::expected_votes_failed(done.error().reason), done.error().kind});
 }
 
 int unblock(const std::vector<std::string>& args) {
@@ -82,13 +86,10 @@ int unblock(const std::vector<std::string>& args) {
   if (!daemon) return not_there(daemon.error());
   const auto report = (*daemon)->report("status");
   if (!report) return not_there(report.error());
-  if (!is_waiting(*report)) return print_error({"cluster is not waiting for nodes to establish quorum"});
+  if (!is_waiting(*report)) return print_error(Error(msg::quorum_command::not_waiting()));
   const auto missing = missing_nodes(*report);
-  if (missing.empty()) return print_error({"no unjoined nodes found"});
-  const auto danger = fmt::format(
-      "Make sure that these nodes are powered off or cannot reach shared storage: '{}'. "
-      "Otherwise resources can run twice and corrupt data",
-      join(missing, "', '"));
+  if (missing.empty()) return print_error(Error(msg::quorum_command::no_missing_nodes()));
+  const auto danger = msg::quorum_command::unblock_warning(join(missing, "', '"));
   if (const auto ended = ended_by_operator(danger, force)) return *ended;
   if (const auto done = (*daemon)->command("cancel-wait-for-all"); !done) return print_error(done.error());
   const auto after = report_after_wait(**daemon);
@@ -98,7 +99,9 @@ int unblock(const std::vector<std::string>& args) {
   if (quorum.value("quorate", false))
     fmt::print(stderr, "Quorum unblocked\n");
   else
-    print_warning("this partition still has no quorum: " + quorum.value("reason", std::string("too few votes")));
+    print_warning(msg::quorum_command::still_no_quorum(quorum.contains("reason")
+                                                           ? verbatim(quorum.value("reason", std::string()))
+                                                           : msg::quorum_command::too_few_votes()));
   return exit_ok;
 }
 

@@ -3,8 +3,9 @@
 
 #include <algorithm>
 
-#include "cli/commands/quorum/device.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/general.hpp"
+#include "common/message/codes/quorum_command.hpp"
 
 namespace relevo::cli::quorum {
 namespace {
@@ -30,19 +31,21 @@ const std::string* find(const NamedValues& values, const std::string& name) {
   return found == values.end() ? nullptr : &found->second;
 }
 
-Status add(NamedValues& values, const std::string& word, const char* kind, const std::vector<std::string>& known) {
+/// `unknown_option` takes the name, a suggestion and the known names.
+Status add(NamedValues& values, const std::string& word, MessageCode<3> unknown_option,
+           const std::vector<std::string>& known) {
   const auto sign = word.find('=');
   const auto name = word.substr(0, sign);
-  if (sign == std::string::npos) return fail(ErrorKind::invalid, "missing value of '{}' option: write {}=VALUE", name, name);
+  if (sign == std::string::npos) return fail(ErrorKind::invalid, msg::quorum_command::option_value_missing(name));
   const auto value = word.substr(sign + 1);
   if (std::find(known.begin(), known.end(), name) == known.end()) {
     const auto near = did_you_mean(name, known);
-    return fail(ErrorKind::invalid, "invalid {} option '{}'{}, allowed options are: '{}'", kind, name,
-                near ? fmt::format(" (did you mean '{}'?)", *near) : "", join(known, "', '"));
+    return fail(ErrorKind::invalid,
+                unknown_option(name, near ? msg::general::did_you_mean(*near) : UserMessage(), join(known, "', '")));
   }
-  if (value.empty()) return fail(ErrorKind::invalid, "{} cannot be empty", name);
-  if (!fits_a_line(value)) return fail(ErrorKind::invalid, "{}: '{}' is one word without spaces and braces, or it is wrong", name, value);
-  if (find(values, name) != nullptr) return fail(ErrorKind::invalid, "{} is given twice", name);
+  if (value.empty()) return fail(ErrorKind::invalid, msg::quorum_command::option_empty(name));
+  if (!fits_a_line(value)) return fail(ErrorKind::invalid, msg::quorum_command::option_value_invalid(name, value));
+  if (find(values, name) != nullptr) return fail(ErrorKind::invalid, msg::quorum_command::option_repeated(name));
   values.emplace_back(name, value);
   return {};
 }
@@ -53,15 +56,16 @@ Result<DeviceWords> read_device_words(const std::vector<std::string>& words) {
   DeviceWords out;
   const auto model = std::find(words.begin(), words.end(), "model");
   for (auto word = words.begin(); word != model; ++word)
-    if (auto ok = add(out.device, *word, "quorum device", device_options()); !ok) return pass(ok.error());
-  if (words.end() - model < 2) return fail(ErrorKind::invalid, "the model is missing: relevo quorum device add model net host=HOST");
-  if (*(model + 1) != "net") return fail(ErrorKind::unsupported, "'{}' is no model of a quorum device: there is only 'net'", *(model + 1));
+    if (auto ok = add(out.device, *word, msg::quorum_command::unknown_device_option, device_options()); !ok)
+      return pass(ok.error());
+  if (words.end() - model < 2) return fail(ErrorKind::invalid, msg::quorum_command::model_missing());
+  if (*(model + 1) != "net") return fail(ErrorKind::unsupported, msg::quorum_command::model_unsupported(*(model + 1)));
   for (auto word = model + 2; word != words.end(); ++word) {
-    if (*word == "heuristics") return fail(ErrorKind::unsupported, "{}", no_heuristics);
-    if (auto ok = add(out.net, *word, "quorum device model", net_options()); !ok) return pass(ok.error());
+    if (*word == "heuristics") return fail(ErrorKind::unsupported, msg::quorum_command::heuristics_unsupported());
+    if (auto ok = add(out.net, *word, msg::quorum_command::unknown_model_option, net_options()); !ok)
+      return pass(ok.error());
   }
-  if (find(out.net, "host") == nullptr)
-    return fail(ErrorKind::invalid, "required quorum device model option 'host' is missing: the host where relevo-arbiter runs");
+  if (find(out.net, "host") == nullptr) return fail(ErrorKind::invalid, msg::quorum_command::host_missing());
   if (find(out.net, "algorithm") == nullptr) out.net.emplace_back("algorithm", "ffsplit");
   return out;
 }

@@ -16,6 +16,7 @@
 #include "cli/supervisor/preflight.hpp"
 #include "common/config/cluster_config.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/vip_command.hpp"
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/client/protocol.hpp"
 #include "resmgr/edit/properties.hpp"
@@ -92,11 +93,8 @@ bool needs_setup() { return !has_cluster_config() || (::geteuid() == 0 && is_int
 
 Result<std::string> node_address_for(const Address& address) {
   auto own = local_address_in_subnet(address);
-  if (own.empty())
-    return fail(ErrorKind::not_found, "{} belongs to no network of this server: nobody could reach it here",
-                ip_text(address));
-  if (own == ip_text(address))
-    return fail(ErrorKind::invalid, "{} is this server's own address: share one that no server has", own);
+  if (own.empty()) return fail(ErrorKind::not_found, msg::vip_command::address_outside_subnets(ip_text(address)));
+  if (own == ip_text(address)) return fail(ErrorKind::invalid, msg::vip_command::address_is_local(own));
   return own;
 }
 
@@ -147,13 +145,9 @@ Result<std::string> join(const std::string& line) {
   // A node that is configured but cannot join would count against the quorum of the others.
   const bool is_undone =
       !has_cluster_config() || hostd::client::request_hostd(root, "go-out", {{"name", name}}, false).has_value();
-  return fail(joined.error().kind, "{}\n{}", joined.error().message,
-              is_undone ? fmt::format("The join failed. Correct the cause, then run 'relevo vip invite' on {} to get a "
-                                      "new join command",
-                                      name)
-                        : fmt::format("This node is configured, and joins when the cause is corrected. To remove it, "
-                                      "run 'pcs cluster node remove {} --skip-offline' on {}",
-                                      host_name(), name));
+  return fail(joined.error().kind, is_undone
+                                       ? msg::vip_command::join_undone(joined.error().reason, name)
+                                       : msg::vip_command::join_pending(joined.error().reason, host_name(), name));
 }
 
 }  // namespace relevo::cli::vip

@@ -20,6 +20,7 @@
 #include "cli/support/process.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
+#include "common/message/codes/vip_command.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/create.hpp"
 #include "resmgr/edit/enable_manage.hpp"
@@ -39,17 +40,14 @@ namespace relevo::cli::vip {
 namespace {
 
 using Words = std::vector<std::string>;
-constexpr const char* root_required_message = "only root may do that here";
 
 /// Connects to the local cluster, and replaces the usual connection errors by advice for users of `relevo vip`.
 Result<session::Session> open_cluster() {
   auto session = session::Session::open({});
   if (!session && session.error().kind == ErrorKind::not_connected)
-    return fail(
-        ErrorKind::not_connected,
-        "this server shares no address now: 'relevo vip add ADDRESS' begins, 'systemctl start relevo-resmgrd' goes on");
+    return fail(ErrorKind::not_connected, msg::vip_command::cluster_not_running());
   if (!session && session.error().kind == ErrorKind::permission && ::geteuid() != 0)
-    return fail(ErrorKind::permission, "{}", root_required_message);
+    return fail(ErrorKind::permission, msg::vip_command::root_required());
   return session;
 }
 
@@ -81,8 +79,7 @@ int commit_and_wait(session::Session& session, edit::EditResult change) {
   commit_options.client = "vip";
   auto done = session.commit(std::move(change.operations), commit_options);
   if (!done && done.error().kind == ErrorKind::no_quorum)
-    return print_error(
-        {"too few servers are there for a change: start another one, then type this again", ErrorKind::no_quorum});
+    return print_error({msg::vip_command::too_few_nodes(), ErrorKind::no_quorum});
   if (done) done = session.client().wait_idle(std::chrono::seconds(30));
   return done ? exit_ok : print_error(done.error());
 }
@@ -105,8 +102,7 @@ Words online_nodes(session::Session& session) {
 int invite(const Words& args) {
   Options options("relevo vip invite", "Prints what another server joins with: once, within 10 minutes.");
   if (const auto early_exit = options.words(0, 0).parse_or_end(args)) return *early_exit;
-  if (!has_cluster_config())
-    return print_error({"this server shares no address yet: 'relevo vip add ADDRESS'", ErrorKind::not_found});
+  if (!has_cluster_config()) return print_error({msg::vip_command::not_configured(), ErrorKind::not_found});
   const auto line = create_join_command();
   if (!line) return hostd::client::print_errors(line.error());
   say("Type this on another server within 10 minutes, as root, and it takes over when this one fails:\n{}", *line);
@@ -124,8 +120,8 @@ edit::EditResult prefer_nodes(session::Session& session, const std::string& id, 
     if (const auto node = edit::find_node(asked.document, server))
       wanted.emplace_back(xml::attribute_or(*node, "uname"));
     else
-      failure.add_error(fmt::format("no server '{}' shares addresses with this one{}", server,
-                                    edit::suggestion_suffix(server, edit::node_names(asked.document))));
+      failure.add_error(
+          msg::vip_command::node_unknown(server, edit::suggestion_suffix(server, edit::node_names(asked.document))));
   if (!failure.errors.empty()) return failure;
   std::vector<edit::Preference> preferences;
   auto score = step * static_cast<int>(wanted.size());
@@ -207,7 +203,7 @@ int plan_address(session::Session& session, edit::EditResult creation, const std
                  const Words& checks) {
   for (const auto& server : node_list.empty() ? Words{} : split(node_list, ','))
     if (!edit::find_node(session.document(), server))
-      creation.add_error(fmt::format("no server '{}' shares addresses with this one", server));
+      creation.add_error(msg::vip_command::node_unknown(server, UserMessage()));
   for (const auto& refusal : creation.errors) (void)print_error({refusal, ErrorKind::invalid});
   if (!creation.errors.empty()) return exit_failed;
   if (!node_list.empty() || !checks.empty())
@@ -243,13 +239,12 @@ int add(const Words& args) {
   const std::uint64_t max_prefix = address && address->family == Address::Family::v6 ? 128 : 32;
   const auto prefix = text == words[0] ? max_prefix : parse_uint(words[0].substr(text.size() + 1)).value_or(0);
   if (!address || prefix == 0 || prefix > max_prefix)
-    return print_error({fmt::format("'{}' is not an IP address", words[0]), ErrorKind::invalid});
+    return print_error({msg::vip_command::address_invalid(words[0]), ErrorKind::invalid});
   if (hostd::protocol::is_loopback_address(ip_text(*address)))
-    return print_error(
-        {fmt::format("{} is known to each server as itself: nobody else could reach it", text), ErrorKind::invalid});
+    return print_error({msg::vip_command::address_is_loopback(text), ErrorKind::invalid});
   const bool is_first = needs_setup();
   if (is_first && plan) return plan_first_address(*address);
-  if (is_first && ::geteuid() != 0) return print_error({root_required_message, ErrorKind::permission});
+  if (is_first && ::geteuid() != 0) return print_error({msg::vip_command::root_required(), ErrorKind::permission});
   if (is_first)
     if (const auto created = create_cluster(*address); !created) return hostd::client::print_errors(created.error());
   auto session = open_cluster();
@@ -259,7 +254,7 @@ int add(const Words& args) {
   std::replace(wanted.id.begin(), wanted.id.end(), ':', '-');
   const bool is_resumed = is_incomplete(session->document(), wanted.id);
   if (!is_resumed && find_address(vip_statuses(*session), text) != nullptr)
-    return print_error({fmt::format("{} is shared already: 'relevo vip' tells who has it", text), ErrorKind::exists});
+    return print_error({msg::vip_command::address_exists(text), ErrorKind::exists});
   wanted.agent = {"ocf", "heartbeat", "IPaddr2"};
   wanted.parameters = {{"ip", text}};
   wanted.meta = {
@@ -276,7 +271,7 @@ int add(const Words& args) {
   if (code != exit_ok) {
     // Destroy the cluster that this command created, so that the host can still join another one.
     if (is_first) destroy_cluster();
-    if (is_first && !force) print_warning("when another of your servers shares it, type 'relevo vip invite' there");
+    if (is_first && !force) print_warning(msg::vip_command::address_in_use_hint());
     return code;
   }
   (void)session->refresh();
@@ -284,13 +279,13 @@ int add(const Words& args) {
   if (!preferred.empty() || no_failback)
     if (const int failure = commit_and_wait(*session, prefer_nodes(*session, wanted.id, preferred, no_failback));
         failure != exit_ok) {
-      print_warning(fmt::format("{} is shared all the same; 'relevo vip prefer' sets who should have it", text));
+      print_warning(msg::vip_command::added_without_preference(text));
       return failure;
     }
   (void)session->refresh();
   if (!scripts->empty())
     if (const int failure = apply_checks(*session, wanted.id, *scripts); failure != exit_ok) {
-      print_warning(fmt::format("{} is shared all the same; 'relevo vip check' says what must be well", text));
+      print_warning(msg::vip_command::added_without_checks(text));
       return failure;
     }
   for (const auto& one : vip_statuses(*session)) {
@@ -334,14 +329,10 @@ int join_cluster(const Words& args) {
   constexpr std::size_t secret_length = 64;  // the length of the last field
   if (std::count(words[0].begin(), words[0].end(), ',') != 4 ||
       words[0].size() - words[0].rfind(',') - 1 != secret_length)
-    return print_error({"that is not the line: paste all of what 'relevo vip add' has printed on the other server",
-                        ErrorKind::invalid});
+    return print_error({msg::vip_command::join_token_invalid(), ErrorKind::invalid});
   if (has_cluster_config() && words[0].starts_with(host_name() + ","))
-    return print_error({"that line is this server's own: type it on the other one", ErrorKind::invalid});
-  if (has_cluster_config())
-    return print_error(
-        {"this server shares addresses already: 'relevo cluster destroy' ends that, then type this line again",
-         ErrorKind::exists});
+    return print_error({msg::vip_command::join_token_local(), ErrorKind::invalid});
+  if (has_cluster_config()) return print_error({msg::vip_command::already_in_cluster(), ErrorKind::exists});
   const auto name = join(words[0]);
   if (!name) return hostd::client::print_errors(name.error());
   // The configuration arrives just after the membership has formed.
@@ -350,7 +341,7 @@ int join_cluster(const Words& args) {
     return session && session->snapshot().synced && edit::node_names(session->document()).size() > 1;
   };
   if (!wait_until(has_configuration, std::chrono::seconds(30), std::chrono::milliseconds(100)))
-    return print_error({"this node has joined, but has not received the configuration. Run 'relevo cluster status'"});
+    return print_error(Error(msg::vip_command::configuration_not_received()));
   say("This server and {} share their addresses now:", *name);
   return show({});
 }
@@ -373,12 +364,12 @@ int change_addresses(const Words& words,
       address = found->address;
     else
       return print_error({parse_ip(word)
-                              ? word + " is not shared"
-                              : fmt::format("'{}' is neither a virtual IP nor a node{}", word,
-                                            edit::suggestion_suffix(word, edit::node_names(session->document()))),
+                              ? msg::vip_command::address_unknown(word)
+                              : msg::vip_command::address_or_node_unknown(
+                                    word, edit::suggestion_suffix(word, edit::node_names(session->document()))),
                           ErrorKind::not_found});
   }
-  if (all.empty()) return print_error({"no address is shared", ErrorKind::not_found});
+  if (all.empty()) return print_error({msg::vip_command::no_addresses(), ErrorKind::not_found});
   for (const auto& one : all) {
     if (!address.empty() && one.address != address) continue;
     if (const int code = commit_and_wait(*session, make_change(*session, one, server)); code != exit_ok) return code;
@@ -396,8 +387,7 @@ int release(const Words& args) {
   if (const auto early_exit = options.words(0, 2).parse_or_end(args, words)) return *early_exit;
   return change_addresses(words, [](session::Session& session, const VipStatus& one, const std::string& server) {
     edit::EditResult refused;
-    refused.add_error("no other server is there to take " + one.address +
-                      "; 'relevo vip return' ends earlier releases");
+    refused.add_error(msg::vip_command::no_takeover_node(one.address));
     const auto online = online_nodes(session);
     const auto can_take_over = [&](const std::string& other) {
       return other != server && !edit::is_banned(session.document(), {one.id, other});
@@ -417,7 +407,7 @@ int take(const Words& args) {
   return change_addresses(words, [](session::Session& session, const VipStatus& one, const std::string& server) {
     const auto online = online_nodes(session);
     if (std::find(online.begin(), online.end(), server) == online.end())
-      print_warning(fmt::format("{} is not there: it takes {} when it is back", server, one.address));
+      print_warning(msg::vip_command::target_node_offline(server, one.address));
     return edit::prefer({session.document(), false, true}, edit::MoveRequest{one.id, server});
   });
 }
@@ -431,13 +421,10 @@ int prefer(const Words& args) {
   if (const auto early_exit = options.words(2, 2).parse_or_end(args, words)) return *early_exit;
   const auto is_ip = [](const std::string& word) { return parse_ip(word.substr(0, word.find('/'))).has_value(); };
   if (is_ip(words[1])) std::swap(words[0], words[1]);
-  if (!is_ip(words[0])) return print_error({fmt::format("'{}' is not an IP address", words[0]), ErrorKind::invalid});
+  if (!is_ip(words[0])) return print_error({msg::vip_command::address_invalid(words[0]), ErrorKind::invalid});
   return change_addresses({words[0]}, [&](session::Session& session, const VipStatus& one, const std::string&) {
     edit::EditResult refused;
-    refused.add_error(
-        fmt::format("the priorities of {} come from a keepalived.conf: change them there, and import the "
-                    "files of all servers again",
-                    one.address));
+    refused.add_error(msg::vip_command::priorities_imported(one.address));
     return edit::vip::is_imported(session.document(), one.unit_id)
                ? std::move(refused)
                : prefer_nodes(session, one.id, split(words[1], ','), no_failback);
@@ -460,11 +447,11 @@ int check(const Words& args) {
   if (!session) return print_error(session.error());
   const auto all = vip_statuses(*session);
   const auto* found = find_address(all, words[0]);
-  if (found == nullptr) return print_error({words[0] + " is not shared", ErrorKind::not_found});
+  if (found == nullptr) return print_error({msg::vip_command::address_unknown(words[0]), ErrorKind::not_found});
   const auto id = edit::vip::failover_unit_id(session->document(), found->id);
   if (edit::vip::is_imported(session->document(), id))
-    return print_error({"the checks of " + words[0] + " come from a keepalived.conf", ErrorKind::invalid},
-                       "change them there, and type 'relevo import keepalived' with the files of all servers again");
+    return print_error({msg::vip_command::checks_imported(words[0]), ErrorKind::invalid},
+                       msg::vip_command::checks_imported_hint());
   if (const int code = apply_checks(*session, id, *scripts); code != exit_ok) return code;
   return show({});
 }
@@ -519,7 +506,7 @@ int remove(const Words& args) {
   if (!session) return print_error(session.error());
   const auto all = vip_statuses(*session);
   const auto* found = find_address(all, words[0]);
-  if (found == nullptr) return print_error({words[0] + " is not shared", ErrorKind::not_found});
+  if (found == nullptr) return print_error({msg::vip_command::address_unknown(words[0]), ErrorKind::not_found});
   const auto is_same_unit = [&](const VipStatus& one) { return one.unit_id == found->unit_id; };
   const int code = remove_address(*session, *found, std::count_if(all.begin(), all.end(), is_same_unit) == 1);
   if (code == exit_ok) say("{}: removed from all nodes", found->address);
@@ -531,9 +518,7 @@ int remove(const Words& args) {
 void warn_if_fencing_blocks(session::Session& session) {
   const auto cluster = status::build(session.document(), session.snapshot(), io::local_now());
   if (cluster && cluster->fencing_enabled && !cluster->has_fence_device)
-    print_warning(
-        "fencing is enabled, but the cluster has no fence device, so resources may not start or fail over. Create a "
-        "device with 'pcs stonith create', or run 'pcs property set stonith-enabled=false'");
+    print_warning(msg::vip_command::fence_device_missing());
 }
 
 int run(const Words& args) {
@@ -554,8 +539,7 @@ int run(const Words& args) {
   Words known;
   for (const auto& [name, command] : commands) known.emplace_back(name);
   if (!wants_help)
-    (void)print_usage_error(
-        fmt::format("'{}' is not a 'relevo vip' command{}", args[0], edit::suggestion_suffix(args[0], known)));
+    (void)print_usage_error(msg::vip_command::unknown_command(args[0], edit::suggestion_suffix(args[0], known)));
   say("Usage: relevo vip                      who has which address\n"
       "       relevo vip add ADDRESS          share one; prints the line for the next server\n"
       "       relevo vip invite               the same line again, for one more server\n"

@@ -40,8 +40,8 @@ TEST_CASE("membership status: no quorum comes first, with what is waited for and
   report["quorum"]["waiting_for_all"] = true;
   const auto list = advice(report, {});
   REQUIRE_FALSE(list.empty());
-  CHECK(has(list[0].problem, "may not act"));
-  CHECK(has(list[0].action, "relevo quorum unblock"));
+  CHECK(has(list[0].problem.text(), "may not act"));
+  CHECK(has(list[0].action.text(), "relevo quorum unblock"));
 }
 
 TEST_CASE("membership status: a healthy cluster of one network is advised a second one, and nothing else", "[tools]") {
@@ -54,22 +54,22 @@ TEST_CASE("membership status: a healthy cluster of one network is advised a seco
   }
   auto list = advice(report, {});
   REQUIRE(list.size() == 1);
-  CHECK(has(list[0].problem, "one link only"));
+  CHECK(has(list[0].problem.text(), "one link only"));
 }
 
 TEST_CASE("membership status: why the arbiter gives no vote is told in the daemon's words", "[tools]") {
   auto report = test::report();
   const auto first = [&] { return advice(report, {})[0]; };
   report["quorum"]["device_configured"] = true;
-  CHECK(first().problem == "the arbiter does not answer");
+  CHECK(first().problem.text() == "the arbiter does not answer");
   report["quorum"]["device_trouble"] = "10.0.0.9:5403: Connection refused";
   report["quorum"]["device_has_token"] = true;
-  CHECK(first().problem == "the arbiter does not answer: 10.0.0.9:5403: Connection refused");
-  CHECK(has(first().action, "TCP 5403"));
+  CHECK(first().problem.text() == "the arbiter does not answer: 10.0.0.9:5403: Connection refused");
+  CHECK(has(first().action.text(), "TCP 5403"));
   report["quorum"]["device_trouble"] = "the arbiter's token is missing: run 'relevo-arbiter add-cluster'";
   report["quorum"]["device_has_token"] = false;
-  CHECK(first().problem == "the arbiter's token is missing: run 'relevo-arbiter add-cluster'");
-  CHECK_FALSE(has(first().action, "TCP 5403"));
+  CHECK(first().problem.text() == "the arbiter's token is missing: run 'relevo-arbiter add-cluster'");
+  CHECK_FALSE(has(first().action.text(), "TCP 5403"));
 }
 
 TEST_CASE("membership links: a row a link, with its state and numbers", "[tools]") {
