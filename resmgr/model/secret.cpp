@@ -1,4 +1,4 @@
-// Recognizes secrets by parameter name, and removes them from text, history sentences and XML.
+// Recognizes secrets by parameter name, and removes them from text, messages and XML.
 #include "resmgr/model/secret.hpp"
 
 #include <algorithm>
@@ -67,15 +67,13 @@ std::string without_embedded_secrets(std::string_view text) {
   return out.append(text);
 }
 
-std::string without_secrets(const std::string& sentence, const IsSecret& is_private) {
-  const auto colon = sentence.find(": ");
-  const auto is = colon == std::string::npos ? colon : sentence.find(" is ", colon + 2);
-  if (is == std::string::npos) return without_embedded_secrets(sentence);
-  const auto name = std::string_view(sentence).substr(colon + 2, is - colon - 2);
-  if (!is_secret(name) && !(is_private && is_private(std::string_view(sentence).substr(0, colon), name)))
-    return without_embedded_secrets(sentence);
-  const bool is_unset = sentence.find(" is not set any more", colon) == is;
-  return sentence.substr(0, is) + (is_unset ? " is not set any more" : " has another value");
+UserMessage without_embedded_secrets(const UserMessage& message) {
+  const auto has_secret = [](std::string_view text) { return without_embedded_secrets(text) != text; };
+  auto hidden = message.map_verbatim([](std::string_view text) { return without_embedded_secrets(text); });
+  // A pattern such as `{name}={value}` forms an option that no single argument contains.
+  const auto rest =
+      message.map_verbatim([&](std::string_view text) { return std::string(has_secret(text) ? "x" : text); });
+  return has_secret(rest.text()) ? verbatim(without_embedded_secrets(hidden.text())) : hidden;
 }
 
 void hide_secrets(pugi::xml_node top, const IsSecret& is_private) {

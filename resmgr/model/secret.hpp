@@ -9,6 +9,8 @@
 #include <string>
 #include <string_view>
 
+#include "common/message/message.hpp"
+
 namespace relevo::model {
 
 /// What is shown in place of a secret.
@@ -21,9 +23,8 @@ using IsSecret = std::function<bool(std::string_view resource, std::string_view 
 
 /// Returns the text with the values of secret options and the passwords of URLs replaced by `hidden_secret`.
 [[nodiscard]] std::string without_embedded_secrets(std::string_view text);
-
-/// Hides the values in a history sentence such as `fence1: passwd is hunter2, was hunter1`.
-[[nodiscard]] std::string without_secrets(const std::string& sentence, const IsSecret& is_private = {});
+/// The same for the arguments of a message. The result is verbatim text if a secret option spans several arguments.
+[[nodiscard]] UserMessage without_embedded_secrets(const UserMessage& message);
 
 /// Replaces the secrets in a CIB, a part of one, or a patch by `hidden_secret`.
 void hide_secrets(pugi::xml_node top, const IsSecret& is_private = {});

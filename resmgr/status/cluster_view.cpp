@@ -12,6 +12,7 @@
 
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
+#include "common/message/codes/status.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/client_name.hpp"
 #include "resmgr/cib/notices.hpp"
@@ -210,12 +211,8 @@ void put_unfenced(ClusterView& cluster, const cib::Document& document, const Clu
     const bool has_failed = last != cluster.fences.end() && last->state == resmgr::FenceState::failed;
     const bool is_reached = fencer::can_fence(document, std::string(node.name));
     if (is_reached && !has_failed) continue;
-    cluster.warnings.push_back(fmt::format(
-        "what may run on {0} starts nowhere else before that node is off, and {1}. If it is surely off, say so: pcs "
-        "stonith confirm {0}",
-        node.name,
-        is_reached ? "it could not be fenced: " + last->reason
-                   : "no fence device reaches it ('pcs stonith create' makes one)"));
+    cluster.warnings.push_back(msg::status::node_not_fenced(
+        node.name, is_reached ? msg::status::fencing_failed(last->reason_message()) : msg::status::no_fence_device()));
   }
 }
 
@@ -235,9 +232,8 @@ void put_probe_reasons(ClusterView& cluster, const ClusterState& facts) {
       if (reason.empty() && facts.resources[record.resource].parent) reason = pacemaker::problem_of(facts, record);
       const bool is_refusal = event.result == invalid_parameter || event.result == not_installed;
       if (!is_refusal || event.expired || is_shown_failure(event) || reason.empty()) continue;
-      cluster.warnings.push_back(fmt::format(
-          "{0} cannot run on {1}: its agent reports '{2}'. Correct that, then run 'pcs resource refresh {0}'", id,
-          facts.nodes[record.node].name, model::without_embedded_secrets(reason)));
+      cluster.warnings.push_back(
+          msg::status::probe_refused(id, facts.nodes[record.node].name, model::without_embedded_secrets(reason)));
       break;
     }
   }
@@ -249,11 +245,9 @@ void put_warnings(ClusterView& cluster, const ClusterState& facts) {
   for (const auto& resource : facts.resources) {
     if (resource.orphan) continue;
     if (resource.provider == "pacemaker" && resource.type == "remote" && resource.part == scheduler::BundlePart::none)
-      warnings.push_back(fmt::format(
-          "remote node '{}' cannot be used: connections to remote nodes are not supported yet", resource.id));
+      warnings.push_back(msg::status::remote_node_unsupported(resource.id));
     if (resource.kind == scheduler::ResourceKind::bundle)
-      warnings.push_back(
-          fmt::format("what runs inside the containers of bundle '{}' cannot be managed yet", resource.id));
+      warnings.push_back(msg::status::bundle_unsupported(resource.id));
   }
 }
 

@@ -7,8 +7,10 @@
 
 #include "common/base/local_time.hpp"
 #include "common/base/result.hpp"
+#include "common/message/message.hpp"
 #include "resmgr/cib/document.hpp"
 #include "resmgr/client/client.hpp"
+#include "resmgr/status/pacemaker/status_line.hpp"
 
 namespace relevo::status {
 
@@ -41,8 +43,8 @@ struct ResourceLine {
 
 /// What crm_mon prints of one resource that stands in no other.
 struct ResourceText {
-  std::vector<std::string> lines;         ///< with what does not run
-  std::vector<std::string> active_lines;  ///< without it; empty when nothing of it runs
+  StatusLines lines;         ///< with what does not run
+  StatusLines active_lines;  ///< without it; empty when nothing of it runs
 };
 
 /// A resource's failure record on a node (crm_mon -f).
@@ -87,7 +89,8 @@ struct TicketLine {
 };
 
 struct ClusterView {
-  std::string cluster_name, stack = "relevo", dc, dc_version, quorum_reason;
+  std::string cluster_name, stack = "relevo", dc, dc_version;
+  UserMessage quorum_reason;
   bool has_cluster = true;  ///< false for a file: nobody is connected
   bool quorate = false, fencing_enabled = true, has_fence_device = false, maintenance_mode = false;
   bool symmetric = true, stop_all = false;
@@ -96,7 +99,7 @@ struct ClusterView {
   WallTime now;
   std::string last_change, change_user, change_client, change_origin;
   std::vector<NodeLine> nodes;          ///< sorted by name
-  std::vector<std::string> node_texts;  ///< the same for people, as crm_mon lists them
+  StatusLines node_texts;               ///< the same for people, as crm_mon lists them
   std::vector<CollectionLine> collections;    ///< in the order of the CIB, outer before inner
   std::vector<ResourceLine> resources;        ///< in the order of the CIB
   std::vector<ResourceText> resource_texts;   ///< the same for people
@@ -107,8 +110,8 @@ struct ClusterView {
   std::vector<BanLine> bans;
   std::vector<TicketLine> tickets;
   std::vector<std::string> moved;     ///< resources with a cli-prefer or cli-ban constraint in force
-  std::vector<std::string> warnings;  ///< what cannot be shown or is not supported
-  std::vector<std::string> safety_warnings;  ///< from explain::safety_warnings(); build() leaves it empty
+  std::vector<UserMessage> warnings;  ///< what cannot be shown or is not supported
+  std::vector<UserMessage> safety_warnings;  ///< from explain::safety_warnings(); build() leaves it empty
   std::size_t instances = 0, disabled = 0, blocked = 0;
 };
 

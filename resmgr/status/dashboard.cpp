@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/status.hpp"
 #include "common/xml/tree.hpp"
 
 namespace relevo::status {
@@ -63,14 +64,15 @@ std::int64_t since(const ClusterView& cluster, const ResourceLine& resource) {
 }
 
 /// Describes the first failed action of the resource, or of any instance of its clone. Empty if there is none.
-std::string failure_of(const ClusterView& cluster, const ResourceLine& line) {
+UserMessage failure_of(const ClusterView& cluster, const ResourceLine& line) {
   const auto& resource = line.id;
   for (const auto& failure : cluster.failed) {
     if (failure.resource.substr(0, failure.resource.find(':')) != resource.substr(0, resource.find(':'))) continue;
-    if (failure.exit_reason.empty()) return fmt::format("{} failed on {}", failure.task, failure.node);
+    if (failure.exit_reason.empty()) return msg::status::operation_failed(failure.task, failure.node);
     // If the resource now runs on another node, name the node that failed. The row would otherwise blame the new one.
     const bool runs_elsewhere = !line.nodes.empty() && line.nodes.front() != failure.node;
-    return fmt::format("{}{}: {}", failure.task, runs_elsewhere ? " on " + failure.node : "", failure.exit_reason);
+    return runs_elsewhere ? msg::status::failure_reason_on_node(failure.task, failure.node, failure.exit_reason)
+                          : msg::status::failure_reason(failure.task, failure.exit_reason);
   }
   return {};
 }
@@ -98,10 +100,10 @@ ResourceRow resource_row(const ClusterView& cluster, const ResourceLine& resourc
   row.state = !resource.pending.empty() ? resource.pending : resource.role;
   row.row_style = resource.nodes.empty() ? RowStyle::warning : RowStyle::good;
   row.since = since(cluster, resource);
-  row.detail = address_or_agent(resource, document);
+  row.detail = verbatim(address_or_agent(resource, document));
   if (resource.disabled && resource.nodes.empty()) row.state = "disabled";
   if (!resource.pending.empty()) row.row_style = RowStyle::warning;
-  if (!resource.managed) row.detail += ", unmanaged", row.row_style = RowStyle::warning;
+  if (!resource.managed) row.detail = msg::status::unmanaged(row.detail), row.row_style = RowStyle::warning;
   const auto failure = failure_of(cluster, resource);
   // A resource that is active on several nodes, or that is stopped after a failure, is also shown as failed.
   if (resource.failed || resource.blocked || resource.nodes.size() > 1 ||
@@ -110,7 +112,8 @@ ResourceRow resource_row(const ClusterView& cluster, const ResourceLine& resourc
     row.state = resource.blocked ? "BLOCKED" : "FAILED";
   }
   if (!failure.empty() && row.row_style == RowStyle::good) row.row_style = RowStyle::warning;
-  if (!failure.empty()) row.detail = strip_domain(failure, domain);
+  if (!failure.empty())
+    row.detail = failure.map_verbatim([&](std::string_view text) { return strip_domain(std::string(text), domain); });
   return row;
 }
 
@@ -164,7 +167,7 @@ Dashboard make_dashboard(const ClusterView& cluster, const cib::Document& docume
       const auto prefix = events::is_node_local_event(entries[i]) ? entries[i].origin + ": "
                           : entries[i].user.empty()               ? std::string()
                                                     : fmt::format("{} by {}: ", entries[i].user, entries[i].client);
-      dashboard.events.push_back({entries[i].at.seconds, strip_domain(prefix + sentence, domain)});
+      dashboard.events.push_back({entries[i].at.seconds, strip_domain(prefix + sentence.text(), domain)});
     }
   set_overall_state(cluster, dashboard);
   return dashboard;

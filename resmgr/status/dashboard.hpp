@@ -23,7 +23,7 @@ struct NodeRow {
 struct ResourceRow {
   std::string id, node, state;
   std::int64_t since = 0;  ///< the Unix time of the last start or promotion; 0 if unknown
-  std::string detail;      ///< a failure, or else the IP address, or else the agent type
+  UserMessage detail;      ///< a failure, or else the IP address, or else the agent type
   RowStyle row_style = RowStyle::plain;
 };
 

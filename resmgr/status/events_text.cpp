@@ -1,7 +1,5 @@
 // Formats these sections of crm_mon's text output: node attributes, fail counts, operations, failed actions, tickets
 // and bans.
-#include <iterator>
-
 #include <fmt/format.h>
 
 #include "resmgr/model/agent_result.hpp"
@@ -42,67 +40,72 @@ std::string failure_details(const FailedAction& f) {
 
 }  // namespace
 
-void put_attribute_text(std::string& out, const ClusterView& cluster) {
-  out += "\nNode Attributes:\n";
+void put_attribute_text(StatusLines& out, const ClusterView& cluster) {
+  add_title(out, "Node Attributes");
   for (const auto& node : cluster.nodes) {
     if (node.attributes.empty()) continue;
-    fmt::format_to(std::back_inserter(out), "  * Node: {}:\n", node.name);
+    out.push_back(list_item(1, fmt::format("Node: {}:", node.name)));
     for (const auto& [name, value] : node.attributes)
-      fmt::format_to(std::back_inserter(out), "    * {:<32}\t: {:<10}\n", name, value);
+      out.push_back(list_item(2, fmt::format("{:<32}\t: {:<10}", name, value)));
   }
 }
 
-void put_fail_counts_text(std::string& out, const ClusterView& cluster) {
-  out += "\nMigration Summary:\n";
+void put_fail_counts_text(StatusLines& out, const ClusterView& cluster) {
+  add_title(out, "Migration Summary");
   std::string node;
   for (const auto& line : cluster.fail_counts) {
-    if (line.node != node) fmt::format_to(std::back_inserter(out), "  * Node: {}:\n", node = line.node);
-    fmt::format_to(std::back_inserter(out), "    * {}: migration-threshold={} fail-count={}{}\n", line.resource,
-                   line.threshold, line.fail_count, last_failure_text(line.last_failure));
+    if (line.node != node) out.push_back(list_item(1, fmt::format("Node: {}:", node = line.node)));
+    out.push_back(list_item(2, fmt::format("{}: migration-threshold={} fail-count={}{}", line.resource, line.threshold,
+                                           line.fail_count, last_failure_text(line.last_failure))));
   }
 }
 
-void put_operations_text(std::string& out, const ClusterView& cluster, bool timing) {
-  out += "\nOperations:\n";
+void put_operations_text(StatusLines& out, const ClusterView& cluster, bool timing) {
+  add_title(out, "Operations");
   std::string node;
   for (const auto& history : cluster.history) {
-    if (history.node != node) out += fmt::format("  * Node: {}:\n", node = history.node);
-    out += fmt::format("    * {}: {}migration-threshold={}{}{}:\n", history.resource, history.orphan ? "orphan: " : "",
+    if (history.node != node) out.push_back(list_item(1, fmt::format("Node: {}:", node = history.node)));
+    out.push_back(list_item(
+        2, fmt::format("{}: {}migration-threshold={}{}{}:", history.resource, history.orphan ? "orphan: " : "",
                        history.threshold, history.fail_count.empty() ? "" : " fail-count=" + history.fail_count,
-                       last_failure_text(history.last_failure));
+                       last_failure_text(history.last_failure))));
     for (const auto& op : history.operations) {
       std::string more = op.interval_ms > 0 ? fmt::format(" interval=\"{}ms\"", op.interval_ms) : "";
       if (timing)
         more += fmt::format(" last-rc-change=\"{}\" exec-time=\"{}ms\" queue-time=\"{}ms\" rc={} ({})",
                             date_text(op.at), op.exec_ms, op.queue_ms, op.rc, model::agent_result(op.rc));
-      out += fmt::format("      * ({}) {}{}{}\n", op.call, op.task, more.empty() ? "" : ":", more);
+      out.push_back(list_item(3, fmt::format("({}) {}{}{}", op.call, op.task, more.empty() ? "" : ":", more)));
     }
   }
 }
 
-void put_failed_text(std::string& out, const ClusterView& cluster, bool detail) {
-  if (cluster.failed.empty()) return;
-  out += "\nFailed Resource Actions:\n";
+void put_failed_text(StatusLines& out, const ClusterView& cluster, bool detail) {
+  StatusLines items;
   for (const auto& failed : cluster.failed)
-    out += "  * " + (detail ? failure_details(failed) : failure_sentence(failed)) + "\n";
+    items.push_back(
+        detail ? list_item(1, failure_details(failed))
+               : list_item(1, failure_sentence(failed), failed.status == 0 ? LineStyle::bad : LineStyle::plain));
+  add_section(out, "Failed Resource Actions", items);
 }
 
-void put_tickets_text(std::string& out, const ClusterView& cluster) {
-  if (cluster.tickets.empty()) return;
-  out += "\nTickets:\n";
-  for (const auto& ticket : cluster.tickets)
-    out += fmt::format("  * {}: {}{}{}\n", ticket.id, ticket.granted ? "granted" : "revoked",
-                       ticket.standby ? " [standby]" : "",
-                       ticket.last_granted.empty() ? "" : fmt::format(" last-granted=\"{}\"", ticket.last_granted));
+void put_tickets_text(StatusLines& out, const ClusterView& cluster) {
+  StatusLines items;
+  for (const auto& ticket : cluster.tickets) {
+    auto text =
+        fmt::format("{}: {}{}{}", ticket.id, ticket.granted ? "granted" : "revoked", ticket.standby ? " [standby]" : "",
+                    ticket.last_granted.empty() ? "" : fmt::format(" last-granted=\"{}\"", ticket.last_granted));
+    items.push_back(list_item(1, std::move(text), ticket.standby ? LineStyle::warning : LineStyle::plain));
+  }
+  add_section(out, "Tickets", items);
 }
 
-void put_bans_text(std::string& out, const ClusterView& cluster, const std::string& prefix) {
-  std::string lines;
+void put_bans_text(StatusLines& out, const ClusterView& cluster, const std::string& prefix) {
+  StatusLines items;
   for (const auto& ban : cluster.bans)
     if (ban.id.starts_with(prefix))
-      lines += fmt::format("  * {}\tprevents {} from {} on {}\n", ban.id, ban.resource,
-                           ban.promoted_only ? "becoming promoted" : "running", ban.node);
-  if (!lines.empty()) out += "\nNegative Location Constraints:\n" + lines;
+      items.push_back(list_item(1, fmt::format("{}\tprevents {} from {} on {}", ban.id, ban.resource,
+                                               ban.promoted_only ? "becoming promoted" : "running", ban.node)));
+  add_section(out, "Negative Location Constraints", items);
 }
 
 }  // namespace relevo::status

@@ -43,6 +43,11 @@ bool is_chosen(const Fence& fence, const TextOptions& options) {
                                              : options.fences_succeeded;
 }
 
+LineStyle fence_style(const Fence& fence, bool detail) {
+  if (fence.state == FenceState::failed) return LineStyle::bad;
+  return fence.state == FenceState::success && !detail ? LineStyle::good : LineStyle::plain;
+}
+
 }  // namespace
 
 std::string fence_sentence(const Fence& fence, bool last) {
@@ -91,17 +96,18 @@ std::vector<Fence> newest_of_each(const std::vector<Fence>& fences) {
   return newest;
 }
 
-void put_fences_text(std::string& out, const ClusterView& cluster, const TextOptions& options) {
+void put_fences_text(StatusLines& out, const ClusterView& cluster, const TextOptions& options) {
   const auto fences = options.all_fences ? cluster.fences : newest_of_each(cluster.fences);
   for (const auto& [state, title] : {std::pair(FenceState::failed, "Failed Fencing Actions"),
                                      {FenceState::pending, "Pending Fencing Actions"},
                                      {FenceState::success, "Fencing History"}}) {
-    std::string lines;
+    StatusLines items;
     for (const auto& fence : fences)
       if (fence.state == state && is_chosen(fence, options))
-        lines += fmt::format("  * {}\n", options.detail ? fence_record(fence, !options.all_fences)
-                                                        : fence_sentence(fence, !options.all_fences));
-    if (!lines.empty()) out += fmt::format("\n{}:\n{}", title, lines);
+        items.push_back(list_item(
+            1, options.detail ? fence_record(fence, !options.all_fences) : fence_sentence(fence, !options.all_fences),
+            fence_style(fence, options.detail)));
+    add_section(out, title, items);
   }
 }
 

@@ -59,7 +59,7 @@ std::string to_json(const ClusterView& cluster) {
                   {{"name", cluster.cluster_name},
                    {"dc", cluster.dc},
                    {"quorate", cluster.quorate},
-                   {"quorum_reason", cluster.quorum_reason},
+                   {"quorum_reason", cluster.quorum_reason.text()},
                    {"fencing_enabled", cluster.fencing_enabled},
                    {"fence_device", cluster.has_fence_device},
                    {"maintenance_mode", cluster.maintenance_mode}}},
@@ -69,8 +69,8 @@ std::string to_json(const ClusterView& cluster) {
                  {"failures", list_of(cluster.failed, failure)},
                  {"fences", list_of(cluster.fences, [](const resmgr::Fence& f) { return resmgr::to_json(f); })},
                  {"moved", cluster.moved},
-                 {"warnings", cluster.warnings},
-                 {"safety_warnings", cluster.safety_warnings}};
+                 {"warnings", texts_of(cluster.warnings)},
+                 {"safety_warnings", texts_of(cluster.safety_warnings)}};
   return out.dump(2);
 }
 

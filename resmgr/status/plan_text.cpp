@@ -7,28 +7,63 @@
 #include <fmt/format.h>
 
 #include "common/io/local_time.hpp"
+#include "common/message/codes/status.hpp"
 #include "resmgr/planner/planner.hpp"
 
 namespace relevo::status {
 namespace {
 
-/// `start`, `migrate`: within a sentence.
-std::string lower(std::string text) {
-  for (char& c : text)
-    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-  return text;
+using scheduler::Verdict;
+
+/// Returns the verb for a verdict, as it stands within a sentence.
+UserMessage verb_of(Verdict verdict) {
+  switch (verdict) {
+    case Verdict::start:
+      return msg::status::start();
+    case Verdict::stop:
+      return msg::status::stop();
+    case Verdict::move:
+      return msg::status::move();
+    case Verdict::migrate:
+      return msg::status::migrate();
+    case Verdict::restart:
+      return msg::status::restart();
+    case Verdict::recover:
+      return msg::status::recover();
+    case Verdict::reload:
+      return msg::status::reload();
+    case Verdict::promote:
+      return msg::status::promote();
+    case Verdict::demote:
+      return msg::status::demote();
+    case Verdict::repromote:
+      return msg::status::repromote();
+    case Verdict::leave:
+      break;
+  }
+  return msg::status::leave();
+}
+
+UserMessage action_of(const planner::Placement& p) {
+  const auto verb = verb_of(p.verdict);
+  if (p.verdict == Verdict::start) return msg::status::action_on_node(verb, p.resource, p.to);
+  if (p.verdict == Verdict::stop) return msg::status::action_on_node(verb, p.resource, p.from);
+  if (!p.from.empty() && !p.to.empty() && p.from != p.to)
+    return msg::status::action_between_nodes(verb, p.resource, p.from, p.to);
+  return msg::status::action_on_node(verb, p.resource, p.to.empty() ? p.from : p.to);
 }
 
 std::string line(const planner::Placement& p) {
-  const auto why = p.reason.empty() ? std::string{} : fmt::format("  ({})", p.reason);
-  if (p.verdict == "Start") return fmt::format("  + start {} on {}{}\n", p.resource, p.to, why);
-  if (p.verdict == "Stop") return fmt::format("  - stop {} on {}{}\n", p.resource, p.from, why);
-  if (!p.from.empty() && !p.to.empty() && p.from != p.to)
-    return fmt::format("  ~ {} {} from {} to {}{}\n", lower(p.verdict), p.resource, p.from, p.to, why);
-  return fmt::format("  ~ {} {} on {}{}\n", lower(p.verdict), p.resource, p.to.empty() ? p.from : p.to, why);
+  const char sign = p.verdict == Verdict::start ? '+' : p.verdict == Verdict::stop ? '-' : '~';
+  return fmt::format("  {} {}\n", sign, placement_message(p));
 }
 
 }  // namespace
+
+UserMessage placement_message(const planner::Placement& placement) {
+  const auto action = action_of(placement);
+  return placement.reason.empty() ? action : msg::status::action_with_reason(action, placement.reason);
+}
 
 Result<std::string> plan_difference(const cib::Document& before, const cib::Document& after, WallTime now) {
   planner::PlanOptions options;
@@ -43,7 +78,7 @@ Result<std::string> plan_difference(const cib::Document& before, const cib::Docu
   for (const auto& p : new_plan->placements) {
     const auto old = old_places.find(p.resource);
     const bool same = old != old_places.end() && old->second.verdict == p.verdict && old->second.to == p.to && old->second.details == p.details;
-    if (!same && p.verdict != "Leave") out += line(p);
+    if (!same && p.verdict != Verdict::leave) out += line(p);
   }
   if (out.empty()) return std::string("This change would start, stop or move nothing.\n");
   return "This change would:\n" + out;

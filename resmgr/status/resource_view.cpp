@@ -131,7 +131,7 @@ void put_resources(ClusterView& cluster, const ClusterState& facts) {
     if (!stands_alone || (resource.orphan && !runs(facts, resource))) continue;
     Shelf(cluster, facts).put(at);
     cluster.resource_texts.push_back(
-        {pacemaker::resource_lines(facts, at, true), pacemaker::resource_lines(facts, at, false)});
+        {pacemaker::resource_status(facts, at, true), pacemaker::resource_status(facts, at, false)});
   }
 }
 

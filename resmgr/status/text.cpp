@@ -27,52 +27,78 @@ std::string dc_line(const ClusterView& cluster, bool detail) {
                      cluster.dc_version.empty() ? "unknown" : cluster.dc_version, cluster.quorate ? "with" : "WITHOUT");
 }
 
-void put_summary(std::string& out, const ClusterView& cluster, const TextOptions& options) {
-  if (options.stack || options.dc || options.times || options.counts) out += "Cluster Summary:\n";
-  if (options.stack) out += fmt::format("  * Stack: {}\n", cluster.has_cluster ? cluster.stack : "unknown");
-  if (options.dc) out += fmt::format("  * Current DC: {}\n", dc_line(cluster, options.detail));
-  if (options.times)
-    out += fmt::format("  * Last updated: {}\n  * Last change:  {}{}{}{}\n", date_text(cluster.now.seconds),
-                       cluster.last_change, cluster.change_user.empty() ? "" : " by " + cluster.change_user,
-                       cluster.change_client.empty() ? "" : " via " + cluster.change_client,
-                       cluster.change_origin.empty() ? "" : " on " + cluster.change_origin);
-  if (options.counts)
-    out += fmt::format("  * {}\n  * {}\n", counted(cluster.nodes.size(), "node configured", "nodes configured"),
-                       resource_count(cluster));
+std::string last_change(const ClusterView& cluster) {
+  return fmt::format("{}{}{}{}", cluster.last_change, cluster.change_user.empty() ? "" : " by " + cluster.change_user,
+                     cluster.change_client.empty() ? "" : " via " + cluster.change_client,
+                     cluster.change_origin.empty() ? "" : " on " + cluster.change_origin);
+}
+
+void put_summary(StatusLines& out, const ClusterView& cluster, const TextOptions& options) {
+  StatusLines items;
+  if (options.stack) items.push_back(list_item(1, "Stack: " + (cluster.has_cluster ? cluster.stack : "unknown")));
+  if (options.dc)
+    items.push_back(list_item(1, "Current DC: " + dc_line(cluster, options.detail),
+                              cluster.dc.empty() || cluster.quorate ? LineStyle::plain : LineStyle::bad));
+  if (options.times) {
+    items.push_back(list_item(1, "Last updated: " + date_text(cluster.now.seconds)));
+    items.push_back(list_item(1, "Last change:  " + last_change(cluster)));
+  }
+  if (options.counts) {
+    items.push_back(list_item(1, counted(cluster.nodes.size(), "node configured", "nodes configured")));
+    items.push_back(list_item(1, resource_count(cluster)));
+  }
   if (options.dc && cluster.has_cluster && !cluster.quorate && !cluster.quorum_reason.empty())
-    out += fmt::format("  * Quorum: {}\n", cluster.quorum_reason);
-  if (cluster.maintenance_mode)
-    out += "\n              *** Resource management is DISABLED ***\n"
-           "  The cluster will not attempt to start, stop or recover services\n";
+    items.push_back(list_item(1, "Quorum: " + cluster.quorum_reason.text()));
+  add_section(out, "Cluster Summary", items);
+  if (!cluster.maintenance_mode) return;
+  for (const auto* text : {"", "              *** Resource management is DISABLED ***",
+                           "  The cluster will not attempt to start, stop or recover services"})
+    out.push_back({LineKind::paragraph, 0, text});
 }
 
-void put_node_list(std::string& out, const ClusterView& cluster, bool detail) {
+void put_node_list(StatusLines& out, const ClusterView& cluster, bool detail) {
   if (cluster.nodes.empty()) return;
-  out += "\nNode List:\n";
-  if (!detail) {
-    for (const auto& line : cluster.node_texts) out += line + "\n";
-    return;
-  }
-  for (const auto& node : cluster.nodes) {
-    const auto state = node_state(node);
-    out += fmt::format("  * Node {}: {}{}\n", node_title(cluster, node.name, true), state.empty() ? "online" : state,
-                       node.online ? fmt::format(", feature set {}", model::feature_set) : "");
+  add_title(out, "Node List");
+  if (detail)
+    for (const auto& node : cluster.nodes) out.push_back(node_item(cluster, node, true));
+  else
+    out.insert(out.end(), cluster.node_texts.begin(), cluster.node_texts.end());
+}
+
+void put_warning_lines(StatusLines& out, const ClusterView& cluster) {
+  for (const auto& warning : cluster.warnings) {
+    out.emplace_back();
+    out.push_back({LineKind::paragraph, 0, "Warning: " + warning.text(), LineStyle::warning});
   }
 }
 
-}  // namespace
-
-std::string node_state(const NodeLine& node) {
+const char* node_state(const NodeLine& node) {
   if (node.unclean) return node.online ? "UNCLEAN (online)" : "UNCLEAN (offline)";
   if (node.pending) return "pending";
   if (node.standby && node.online) return node.resources_running > 0 ? "standby (with active resources)" : "standby";
   if (node.standby) return "OFFLINE (standby)";
   if (node.maintenance) return node.online ? "maintenance" : "OFFLINE (maintenance)";
-  return node.online ? "" : "OFFLINE";
+  return node.online ? "online" : "OFFLINE";
 }
 
-std::string render(const ClusterView& cluster, const TextOptions& options) {
-  std::string out;
+LineStyle node_style(const NodeLine& node) {
+  if (node.unclean) return LineStyle::bad;
+  if (node.pending) return LineStyle::plain;
+  if (!node.online) return LineStyle::bad;
+  return node.standby || node.maintenance ? LineStyle::warning : LineStyle::plain;
+}
+
+}  // namespace
+
+StatusLine node_item(const ClusterView& cluster, const NodeLine& node, bool detail) {
+  return list_item(1,
+                   fmt::format("Node {}: {}{}", node_title(cluster, node.name, detail), node_state(node),
+                               detail && node.online ? fmt::format(", feature set {}", model::feature_set) : ""),
+                   node_style(node));
+}
+
+StatusLines status_lines(const ClusterView& cluster, const TextOptions& options) {
+  StatusLines out;
   if (options.heading) put_summary(out, cluster, options);
   if (options.by_node && options.nodes) {
     put_resources_by_node(out, cluster, options);
@@ -89,10 +115,13 @@ std::string render(const ClusterView& cluster, const TextOptions& options) {
   put_fences_text(out, cluster, options);
   if (options.tickets) put_tickets_text(out, cluster);
   if (options.bans) put_bans_text(out, cluster, options.ban_prefix);
-  if (options.failures)
-    for (const auto& warning : cluster.warnings) out += "\nWarning: " + warning + "\n";
-  if (out.starts_with('\n')) out.erase(0, 1);
+  if (options.failures) put_warning_lines(out, cluster);
+  if (!out.empty()) out.erase(out.begin());  // the empty line before the first section
   return out;
+}
+
+std::string render(const ClusterView& cluster, const TextOptions& options) {
+  return plain_text(status_lines(cluster, options));
 }
 
 std::string render_one_line(const ClusterView& cluster, int& exit_code) {

@@ -16,6 +16,7 @@
 #include "cli/support/process.hpp"
 #include "common/base/text.hpp"
 #include "common/io/root.hpp"
+#include "common/message/codes/history.hpp"
 #include "resmgr/cib/limits.hpp"
 #include "resmgr/cib/notices.hpp"
 #include "resmgr/events/log/event_log.hpp"
@@ -50,9 +51,9 @@ Result<Entries> read_history(const io::Root& root, const std::function<bool(std:
   const auto path = fmt::format("{}/{}", root.state_dir(), events::file_name);
   const auto text = events::read_backwards(path, events::no_time_limit, is_enough);
   if (!text && text.error().kind == ErrorKind::not_found)
-    return fail(ErrorKind::not_found, "nothing has been written down on this node yet ({})", path);
+    return fail(ErrorKind::not_found, msg::history::file_missing(path));
   if (!text && text.error().kind == ErrorKind::permission)
-    return fail(ErrorKind::permission, "only root may read it: it tells the configuration with its passwords");
+    return fail(ErrorKind::permission, msg::history::needs_root());
   if (!text) return pass(text.error());
   return events::decode(*text);
 }
@@ -63,9 +64,9 @@ std::string author_of(const events::Entry& entry) {
 }
 
 /// A line break in a value must not look like the start of another entry.
-std::string on_one_line(std::string_view sentence) {
+std::string on_one_line(const UserMessage& sentence) {
   std::string line;
-  for (const char c : sentence) line += c == '\n' ? "\\n" : c == '\r' ? "\\r" : std::string(1, c);
+  for (const char c : sentence.text()) line += c == '\n' ? "\\n" : c == '\r' ? "\\r" : std::string(1, c);
   return line;
 }
 
@@ -80,7 +81,11 @@ void print(const events::Entry& entry) {
         on_one_line(sentence));
 }
 
-nlohmann::json to_json(const events::Entry& entry) { return nlohmann::json::parse(events::encode(entry)); }
+nlohmann::json to_json(const events::Entry& entry) {
+  auto json = nlohmann::json::parse(events::encode(entry));
+  json.erase(events::codes_member);
+  return json;
+}
 
 /// A change is acknowledged before it is written to the history, so this waits briefly for the newest entry.
 Result<events::Undo> plan_undo(session::Session& session, const io::Root& root, Entries& history) {
@@ -180,8 +185,7 @@ int undo(const std::vector<std::string>& args) {
   }
   const auto done = session->client().apply(change);
   if (!done && done.error().kind == ErrorKind::not_found)
-    return print_error(
-        {"nothing was undone: the configuration has changed meanwhile. Run 'relevo undo' again", ErrorKind::try_again});
+    return print_error({msg::history::configuration_changed(), ErrorKind::try_again});
   return done ? exit_ok : print_error(done.error());
 }
 

@@ -18,6 +18,7 @@
 #include "common/io/child.hpp"
 #include "common/io/local_time.hpp"
 #include "common/io/root.hpp"
+#include "common/message/codes/status.hpp"
 #include "resmgr/client/client.hpp"
 
 #include <ncurses.h>
@@ -63,7 +64,7 @@ class Console {
         history_(fmt::format("{}/{}", io::find_root(root_).state_dir(), events::file_name)) {}
 
   int run() {
-    status_ = "waiting until the cluster runs on this node";
+    status_ = msg::status::waiting_for_cluster();
     paint();
     while (!quit_) {
       auto client = resmgr::Client::connect(io::find_root(root_).resmgr_socket());
@@ -81,13 +82,13 @@ class Console {
     const auto ended = client.watch(
         [this](const resmgr::Snapshot& snapshot) {
           snapshot_ = snapshot;
-          status_ = snapshot.synced ? "" : "this node is joining: what is shown is only its own state";
+          status_ = snapshot.synced ? UserMessage() : msg::status::node_joining();
           refresh_dashboard();
           return !quit_;
         },
         wake_.fd(), [this] { return on_wake(); });
     if (quit_) return;
-    status_ = ended ? "the cluster stopped on this node; what is shown is old" : ended.error().message;
+    status_ = ended ? msg::status::cluster_stopped() : ended.error().reason;
     paint();
   }
 
@@ -215,7 +216,7 @@ class Console {
 
   void toggle_standby() {
     const auto at = selected(dashboard_, view_state_);
-    if (at.node.empty()) return show("Choose a node first: standby is for nodes.\n", "any key: back");
+    if (at.node.empty()) return show(msg::status::select_node().text() + "\n", "any key: back");
     const auto row = std::find_if(dashboard_.nodes.begin(), dashboard_.nodes.end(),
                                   [&](const auto& n) { return n.full_name == at.node; });
     const bool is_standby = row != dashboard_.nodes.end() && row->state == "standby";
@@ -226,7 +227,7 @@ class Console {
   /// Runs the command `args` on the selected resource. For a clone instance, it passes the ID of the primitive.
   void on_resource(Arguments args, bool has_plan) {
     const auto at = selected(dashboard_, view_state_);
-    if (at.resource.empty()) return show("Choose a resource first.\n", "any key: back");
+    if (at.resource.empty()) return show(msg::status::select_resource().text() + "\n", "any key: back");
     args.push_back(at.resource.substr(0, at.resource.find(':')));
     change(args, has_plan ? with_option(args, "--plan") : Arguments{});
   }
@@ -277,8 +278,8 @@ class Console {
       if (const char* value = std::getenv(name)) spec.environment[name] = value;
     spec.timeout = std::chrono::seconds(60);
     const auto done = io::run_and_wait(spec);
-    if (!done.started) return done.error + "\n";
-    return done.out + done.err + (done.timed_out ? "no answer within a minute\n" : "");
+    if (!done.started) return done.error.text() + "\n";
+    return done.out + done.err + (done.timed_out ? msg::status::command_timed_out().text() + "\n" : "");
   }
 
   std::string root_;
@@ -288,7 +289,7 @@ class Console {
   resmgr::Snapshot snapshot_;
   status::Dashboard dashboard_;
   ViewState view_state_;
-  std::string status_;
+  UserMessage status_;
   bool quit_ = false, typing_ = false;
 };
 
@@ -298,8 +299,7 @@ int run(const std::string& root) {
   auto wake = terminal::Wake::open(std::chrono::seconds(1));
   if (!wake) return print_error(wake.error());
   terminal::Screen screen;
-  if (!screen.ok())
-    return print_error({"no terminal to draw on: use 'crm_mon --one-shot', or set TERM", ErrorKind::failed});
+  if (!screen.ok()) return print_error(Error(msg::status::no_terminal()));
   return Console(root, screen, *wake).run();
 }
 

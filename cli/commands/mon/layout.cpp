@@ -29,7 +29,7 @@ std::vector<const status::ResourceRow*> shown_resources(const status::Dashboard&
                                                         const ViewState& view_state) {
   std::vector<const status::ResourceRow*> rows;
   for (const auto& row : dashboard.resources)
-    if (matches_filter(row.id + " " + row.node + " " + row.state + " " + row.detail, view_state.filter))
+    if (matches_filter(row.id + " " + row.node + " " + row.state + " " + row.detail.text(), view_state.filter))
       rows.push_back(&row);
   return rows;
 }

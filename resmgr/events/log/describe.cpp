@@ -7,14 +7,17 @@
 #include <map>
 #include <utility>
 
+#include "common/message/codes/change.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/events/log/event_log.hpp"
+#include "resmgr/events/log/legacy_text.hpp"
 #include "resmgr/model/digest.hpp"
 
 namespace relevo::events {
 namespace {
 
 /// A named object, such as a resource, a constraint or a node, with all its settings as a flat list.
+/// fingerprint() hashes the kind and the names of the settings, so their wording is a protocol constant.
 struct NamedObject {
   std::string kind;
   std::map<std::string, std::string> values;
@@ -101,38 +104,37 @@ NamedObjects read_objects(const cib::Document& document) {
   return std::move(reader.objects);
 }
 
-void compare(const std::string& name, const NamedObject& before, const NamedObject& after,
-             std::vector<std::string>& out) {
-  const auto prefix = name == cluster_options_key ? std::string("cluster: ") : name + ": ";
-  const auto add = [&](const std::string& sentence) { out.push_back(model::without_secrets(sentence)); };
+void compare(const std::string& id, const NamedObject& before, const NamedObject& after,
+             std::vector<UserMessage>& out) {
+  const auto object = id == cluster_options_key ? msg::change::cluster() : verbatim(id);
+  const auto add = [&](const UserMessage& change) { out.push_back(without_secrets(change)); };
   for (const auto& [key, value] : after.values) {
     const auto previous = before.values.find(key);
     if (previous == before.values.end())
-      add(fmt::format("{}{} is {}", prefix, key, value));
+      add(msg::change::set(object, read_setting_name(key), value));
     else if (previous->second != value)
-      add(fmt::format("{}{} is {}, was {}", prefix, key, value, previous->second));
+      add(msg::change::changed(object, read_setting_name(key), value, previous->second));
   }
   for (const auto& [key, value] : before.values)
-    if (!after.values.contains(key)) add(fmt::format("{}{} is not set any more, was {}", prefix, key, value));
+    if (!after.values.contains(key)) add(msg::change::unset(object, read_setting_name(key), value));
   if (before.references != after.references)
-    add(fmt::format("{}{} is {}, was {}", prefix, "member list", after.references, before.references));
+    add(msg::change::changed(object, msg::change::references(), after.references, before.references));
 }
 
-/// Returns the named objects that `objects` has and `others` lacks.
-std::vector<std::string> only_in(const NamedObjects& objects, const NamedObjects& others) {
-  std::vector<std::string> out;
+/// Appends `code(object, kind)` for each named object that `objects` has and `others` lacks.
+void add_only_in(const NamedObjects& objects, const NamedObjects& others, MessageCode<2> code,
+                 std::vector<UserMessage>& out) {
   for (const auto& [name, object] : objects)
-    if (!others.contains(name) && name != cluster_options_key) out.push_back(fmt::format("{} ({})", name, object.kind));
-  return out;
+    if (!others.contains(name) && name != cluster_options_key) out.push_back(code(name, read_object_kind(object.kind)));
 }
 
 }  // namespace
 
-std::vector<std::string> describe(const cib::Document& before, const cib::Document& after) {
+std::vector<UserMessage> describe(const cib::Document& before, const cib::Document& after) {
   const auto old_objects = read_objects(before), new_objects = read_objects(after);
-  std::vector<std::string> out;
-  for (const auto& object : only_in(new_objects, old_objects)) out.push_back("created " + object);
-  for (const auto& object : only_in(old_objects, new_objects)) out.push_back("deleted " + object);
+  std::vector<UserMessage> out;
+  add_only_in(new_objects, old_objects, msg::change::created, out);
+  add_only_in(old_objects, new_objects, msg::change::deleted, out);
   static const NamedObject empty_object;
   const auto lookup = [](const NamedObjects& objects, const std::string& name) -> const NamedObject& {
     const auto found = objects.find(name);
@@ -145,8 +147,10 @@ std::vector<std::string> describe(const cib::Document& before, const cib::Docume
   return out;
 }
 
-std::vector<std::string> deleted_objects(const cib::Document& before, const cib::Document& after) {
-  return only_in(read_objects(before), read_objects(after));
+std::vector<UserMessage> deleted_objects(const cib::Document& before, const cib::Document& after) {
+  std::vector<UserMessage> out;
+  add_only_in(read_objects(before), read_objects(after), msg::change::object, out);
+  return out;
 }
 
 std::string fingerprint(const cib::Document& document) {

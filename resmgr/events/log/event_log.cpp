@@ -4,10 +4,13 @@
 #include <nlohmann/json.hpp>
 
 #include "common/base/text.hpp"
+#include "common/message/codec.hpp"
+#include "common/message/codes/change.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/client_name.hpp"
 #include "resmgr/cib/patch.hpp"
 #include "resmgr/events/log/inverse_patch.hpp"
+#include "resmgr/events/log/legacy_text.hpp"
 
 namespace relevo::events {
 namespace {
@@ -47,6 +50,23 @@ void set_client(Entry& entry, std::string_view text) {
   entry.reverts = std::move(name.reverts);
 }
 
+/// Reads the description from the sentences of a line and from their encoded messages, which may be missing.
+void read_description(const nlohmann::json& sentences, const nlohmann::json* codes, Entry& entry) {
+  const bool has_codes = codes != nullptr && codes->is_array() && codes->size() == sentences.size();
+  for (std::size_t i = 0; i < sentences.size(); ++i) {
+    if (!sentences[i].is_string()) continue;
+    const auto& sentence = sentences[i].get_ref<const std::string&>();
+    auto item = has_codes ? message_from_json((*codes)[i], sentence) : UserMessage();
+    // An earlier release writes no codes, and a later one may write a code that this release does not know.
+    // The code of verbatim text is null.
+    if (item.code().empty())
+      item = entry.version.empty() ? read_legacy_event(sentence) : read_legacy_change(sentence);
+    else if (legacy_text(item) != sentence)
+      entry.other_wording.emplace(item, sentence);
+    entry.description.push_back(std::move(item));
+  }
+}
+
 }  // namespace
 
 Entry change_entry(const cib::Document& before, const cib::Document& after, bool is_single_change) {
@@ -65,8 +85,8 @@ Entry change_entry(const cib::Document& before, const cib::Document& after, bool
   entry.digest_after = configuration_digest(after);
   entry.description = describe(before, after);
   if (entry.description.empty())
-    entry.description = {entry.digest_before == entry.digest_after ? "changed only the configuration version"
-                                                                   : "changed the structure of the configuration"};
+    entry.description = {entry.digest_before == entry.digest_after ? msg::change::version_only()
+                                                                   : msg::change::structure_only()};
   // A larger step may combine several changes by different authors. It gets no undo patch, because an undo must revert
   // exactly one change.
   const bool is_next = before.version().admin_epoch == after.version().admin_epoch &&
@@ -75,11 +95,24 @@ Entry change_entry(const cib::Document& before, const cib::Document& after, bool
   return entry;
 }
 
+UserMessage without_secrets(const UserMessage& change, const model::IsSecret& is_private) {
+  const auto item = change.code().empty() ? read_legacy_change(change.text()) : change;
+  if (item.is_any_of({msg::change::set, msg::change::changed, msg::change::unset})) {
+    const auto object = item.argument("object"), name = item.argument("name");
+    const auto parameter = legacy_text(name);
+    if (model::is_secret(parameter) || (is_private && is_private(legacy_text(object), parameter)))
+      return item.is(msg::change::unset) ? msg::change::secret_unset(object, name)
+                                         : msg::change::secret_set(object, name);
+  }
+  return item.map_verbatim([](std::string_view text) { return model::without_embedded_secrets(text); });
+}
+
 Entry without_secrets(Entry entry, const model::IsSecret& is_private) {
+  entry.other_wording.clear();
   // An event has no parameters, but it can quote an agent's message.
   for (auto& sentence : entry.description)
-    sentence = entry.version.empty() ? model::without_embedded_secrets(sentence)
-                                     : model::without_secrets(sentence, is_private);
+    sentence =
+        entry.version.empty() ? model::without_embedded_secrets(sentence) : without_secrets(sentence, is_private);
   for (auto& text : entry.undo) {
     pugi::xml_document patch;
     patch.load_string(text.c_str());
@@ -89,8 +122,20 @@ Entry without_secrets(Entry entry, const model::IsSecret& is_private) {
   return entry;
 }
 
+std::string stored_text(const Entry& entry, const UserMessage& item) {
+  const auto other = entry.other_wording.find(item);
+  return other == entry.other_wording.end() ? legacy_text(item) : other->second;
+}
+
 std::string encode(const Entry& entry) {
-  nlohmann::json json{{"at", entry.at.seconds}, {"what", entry.description}};
+  auto sentences = nlohmann::json::array(), codes = nlohmann::json::array();
+  for (const auto& item : entry.description) {
+    sentences.push_back(stored_text(entry, item));
+    codes.push_back(item.code().empty() ? nlohmann::json() : message_to_json(item));
+  }
+  nlohmann::json json{{"at", entry.at.seconds}};
+  json["what"] = std::move(sentences);
+  json[codes_member] = std::move(codes);
   if (!entry.event_id.empty()) json["mark"] = entry.event_id;
   if (entry.ms) json["ms"] = *entry.ms;
   if (entry.duration_ms != 0) json["took_ms"] = entry.duration_ms;
@@ -147,12 +192,11 @@ std::vector<Entry> decode(std::string_view text) {
     entry.digest_after = string_field("digest_after");
     entry.fingerprint_before = string_field("from");
     entry.fingerprint_after = string_field("to");
-    const auto append_strings = [](const nlohmann::json& list, std::vector<std::string>& out) {
-      for (const auto& item : list)
-        if (item.is_string()) out.push_back(item.get<std::string>());
-    };
-    append_strings(*description, entry.description);
-    if (const auto undo = json.find("undo"); undo != json.end()) append_strings(*undo, entry.undo);
+    const auto codes = json.find(codes_member);
+    read_description(*description, codes == json.end() ? nullptr : &*codes, entry);
+    if (const auto undo = json.find("undo"); undo != json.end())
+      for (const auto& patch : *undo)
+        if (patch.is_string()) entry.undo.push_back(patch.get<std::string>());
     entries.push_back(std::move(entry));
   }
   return entries;

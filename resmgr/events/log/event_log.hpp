@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -11,6 +12,7 @@
 
 #include "common/base/result.hpp"
 #include "common/base/time.hpp"
+#include "common/message/message.hpp"
 #include "resmgr/cib/document.hpp"
 #include "resmgr/model/secret.hpp"
 
@@ -22,7 +24,9 @@ inline constexpr std::string_view file_name = "history";
 /// One configuration change or one event. A change has a `version`, and an event has none.
 struct Entry {
   WallTime at;
-  std::vector<std::string> description;  ///< the description, one sentence per item
+  std::vector<UserMessage> description;  ///< one sentence per item, from the catalogue areas `change` and `event`
+  /// The sentences that another release stored with a different wording, by their item of `description`.
+  std::map<UserMessage, std::string> other_wording;
   /// Identifies an event. It is the same on all nodes that saw the event. The first release writes none.
   std::string event_id;
   /// For a change, the node on which it was made. For an event, the reporting node if the event is only that node's
@@ -47,7 +51,7 @@ struct Entry {
 };
 
 /// Returns an event with this time and description.
-[[nodiscard]] inline Entry event_entry(WallTime at, std::vector<std::string> description) {
+[[nodiscard]] inline Entry event_entry(WallTime at, std::vector<UserMessage> description) {
   Entry entry;
   entry.at = at;
   entry.description = std::move(description);
@@ -63,11 +67,14 @@ struct Entry {
                                  bool is_single_change = false);
 /// Describes the differences, for example `created VIP (ocf:heartbeat:IPaddr2)` or `VIP: target-role is Stopped`.
 /// Values whose names suggest a secret are omitted.
-[[nodiscard]] std::vector<std::string> describe(const cib::Document& before, const cib::Document& after);
-/// Returns the named objects that only `before` has: `VIP (ocf:heartbeat:IPaddr2)`.
-[[nodiscard]] std::vector<std::string> deleted_objects(const cib::Document& before, const cib::Document& after);
+[[nodiscard]] std::vector<UserMessage> describe(const cib::Document& before, const cib::Document& after);
+/// Returns the named objects that only `before` has, each as `change.object`: `VIP (ocf:heartbeat:IPaddr2)`.
+[[nodiscard]] std::vector<UserMessage> deleted_objects(const cib::Document& before, const cib::Document& after);
 /// Returns the entry with its secrets hidden, for display. Its undo patches can no longer be applied.
 [[nodiscard]] Entry without_secrets(Entry entry, const model::IsSecret& is_private = {});
+/// Hides the secrets in one item of the description of a change. `is_private` receives the object and the name of the
+/// setting with their fixed wording (legacy_text.hpp). The object of a cluster property is `cluster`.
+[[nodiscard]] UserMessage without_secrets(const UserMessage& change, const model::IsSecret& is_private = {});
 
 /// A hash of the names and values in a configuration. It ignores ids and order, so different configurations can share
 /// it. Nodes of all releases match their history entries by it, so it must not change.
@@ -75,6 +82,12 @@ struct Entry {
 /// A hash of the whole configuration. It ignores only the order of attributes and of sections.
 [[nodiscard]] std::string configuration_digest(const cib::Document& document);
 
+/// The member of a line that holds the encoded messages. Of two lines that differ only in this member, the one that has
+/// it must sort first, so that all releases keep it in a merge. Its name therefore sorts before `from` and `mark`.
+inline constexpr const char* codes_member = "codes";
+
+/// Returns the sentence that the history file holds for an item of the entry's description.
+[[nodiscard]] std::string stored_text(const Entry& entry, const UserMessage& item);
 /// Returns the entry as one line of JSON, without the newline.
 [[nodiscard]] std::string encode(const Entry& entry);
 /// Parses lines of the history. Skips unreadable lines, such as those truncated by a crash or from a later release.

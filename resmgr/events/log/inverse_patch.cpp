@@ -4,6 +4,7 @@
 #include <iterator>
 #include <pugixml.hpp>
 
+#include "common/message/codes/history.hpp"
 #include "resmgr/cib/patch.hpp"
 
 namespace relevo::events {
@@ -14,7 +15,7 @@ Result<std::vector<cib::Operation>> revert(cib::Document& document, const Entry&
   std::vector<cib::Operation> operations;
   for (const auto& text : change.undo) {
     pugi::xml_document patch;
-    if (!patch.load_string(text.c_str())) return fail(ErrorKind::invalid, "the way back is not readable");
+    if (!patch.load_string(text.c_str())) return fail(ErrorKind::invalid, msg::history::undo_patch_invalid());
     auto step = patch.child("configuration") ? std::vector<cib::Operation>{{cib::Verb::replace, "configuration", text}}
                                              : cib::patch_operations(document, patch.first_child());
     if (!step) return pass(step.error());

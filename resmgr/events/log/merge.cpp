@@ -1,10 +1,12 @@
 // Compares and merges histories. An event is identified by its mark and text, and a change by the resulting version and
 // fingerprint. Of two lines with the same identity, every host keeps the one that is_preferred() prefers. The lines are
 // copied unchanged, so all hosts end up with the same bytes.
+//
+// Hosts of release 00b17e40 merge by the same rules, but know only the stored sentences. The identity of a line and the
+// preference must therefore not depend on its codes, or the hosts would exchange the same hour forever.
 #include "resmgr/events/log/merge.hpp"
 
 #include <algorithm>
-#include <array>
 #include <cstdlib>
 #include <map>
 #include <nlohmann/json.hpp>
@@ -13,7 +15,9 @@
 #include <vector>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/event.hpp"
 #include "resmgr/events/log/event_log.hpp"
+#include "resmgr/events/log/legacy_text.hpp"
 #include "resmgr/model/digest.hpp"
 
 namespace relevo::events {
@@ -39,20 +43,18 @@ bool has_identity(std::string_view line) {
   return line.find("\"mark\":\"") != std::string_view::npos || line.find("\"version\":\"") != std::string_view::npos;
 }
 
-/// Returns whether an event of the first release is true for the whole cluster. That release does not record whose view
-/// an event is, so the wording decides.
-bool is_cluster_wide(std::string_view sentence) {
-  constexpr std::array<std::string_view, 8> words = {" started on ", " stopped on ",    " promoted on ",
-                                                     " demoted on ", " failed: rc ",    " arrived live on ",
-                                                     " fenced",      " counts as off: "};
-  return sentence.starts_with("node ") || std::any_of(words.begin(), words.end(), [&](std::string_view word) {
-           return sentence.find(word) != std::string_view::npos;
-         });
+std::vector<std::string> stored_texts(const Entry& entry) {
+  std::vector<std::string> sentences;
+  for (const auto& item : entry.description) sentences.push_back(stored_text(entry, item));
+  return sentences;
 }
-/// Returns whether the line contains such an event.
+
+/// Returns whether an unmarked line contains an event that is true for the whole cluster.
 bool has_cluster_wide_event(std::string_view line) {
   const auto read = decode(line);
-  return !read.empty() && std::any_of(read[0].description.begin(), read[0].description.end(), is_cluster_wide);
+  return !read.empty() && std::ranges::any_of(stored_texts(read[0]), [](const std::string& sentence) {
+    return classify_unmarked_event(sentence) != UnmarkedEvent::node_local;
+  });
 }
 
 using Hours = std::map<std::int64_t, std::vector<std::string_view>>;
@@ -97,7 +99,7 @@ struct Line {
 /// Returns the identity of an entry, or an empty string for an unmarked event.
 std::string key_of(const Entry& entry) {
   if (!entry.version.empty()) return entry.version + " " + entry.fingerprint_after;
-  return entry.event_id.empty() ? std::string() : entry.event_id + " " + join(entry.description, "\n");
+  return entry.event_id.empty() ? std::string() : entry.event_id + " " + join(stored_texts(entry), "\n");
 }
 
 /// Returns whether `a` is preferred to `b`, which records the same event or change.
@@ -107,6 +109,26 @@ std::string key_of(const Entry& entry) {
 bool is_preferred(const Line& a, const Line& b) {
   return std::tuple(a.entry.undo.empty(), a.entry.at.seconds, a.entry.ms, std::string_view(a.text)) <
          std::tuple(b.entry.undo.empty(), b.entry.at.seconds, b.entry.ms, std::string_view(b.text));
+}
+
+bool has_codes(const Line& line) {
+  static const auto member = fmt::format("\"{}\":[", codes_member);
+  return line.text.find(member) != std::string::npos;
+}
+
+/// Adds the codes of `other` to the preferred line, if an earlier release wrote that one with the same sentences.
+/// The result is preferred to both lines, so hosts of earlier releases adopt it too. Returns whether `line` has
+/// changed.
+bool adopt_codes(Line& line, const Line& other) {
+  if (has_codes(line) || !has_codes(other) || stored_texts(line.entry) != stored_texts(other.entry)) return false;
+  auto json = nlohmann::json::parse(line.text, nullptr, false);
+  const auto source = nlohmann::json::parse(other.text, nullptr, false);
+  if (!json.is_object() || !source.contains(codes_member)) return false;
+  json[codes_member] = source[codes_member];
+  auto text = json.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+  if (text >= line.text) return false;
+  line.text = std::move(text);
+  return true;
 }
 
 /// Parses a history and drops truncated lines. Valid JSON in an unknown format may come from a later release. It is
@@ -128,9 +150,11 @@ void drop_unmarked_local_events(std::vector<Line>& lines) {
   bool is_cut_off = false;
   for (auto& line : lines) {
     if (!key_of(line.entry).empty()) continue;
-    std::erase_if(line.entry.description, [&](const std::string& sentence) {
-      if (sentence.starts_with("quorum ")) is_cut_off = sentence.starts_with("quorum lost");
-      return !is_cluster_wide(sentence) || (is_cut_off && sentence.starts_with("node "));
+    std::erase_if(line.entry.description, [&](const UserMessage& item) {
+      if (item.is_any_of({msg::event::quorum_gained, msg::event::quorum_lost}))
+        is_cut_off = item.is(msg::event::quorum_lost);
+      const auto kind = classify_unmarked_event(stored_text(line.entry, item));
+      return kind == UnmarkedEvent::node_local || (is_cut_off && kind == UnmarkedEvent::node_state);
     });
     line.text = encode(line.entry);
   }
@@ -164,7 +188,7 @@ class EventLogMerger {
       const auto known = find(line->entry);
       if (known) {
         before = lines_[*known].position & ~std::size_t{1};
-        if (is_preferred(*line, lines_[*known])) keep_preferred(*known, std::move(*line));
+        keep_preferred(*known, std::move(*line));
         continue;
       }
       if (key_of(line->entry).empty())
@@ -200,16 +224,18 @@ class EventLogMerger {
   void add(Line line) {
     if (auto key = key_of(line.entry); !key.empty()) keys_.emplace(std::move(key), lines_.size());
     if (line.entry.version.empty())
-      for (const auto& sentence : line.entry.description) by_sentence_.emplace(sentence, lines_.size());
+      for (auto& sentence : stored_texts(line.entry)) by_sentence_.emplace(std::move(sentence), lines_.size());
     lines_.push_back(std::move(line));
   }
 
   void keep_preferred(std::size_t known, Line line) {
     auto& own = lines_[known];
-    if (!is_preferred(line, own)) return;
-    own.text = std::move(line.text);
-    own.entry = std::move(line.entry);
-    has_changed_ = true;
+    if (is_preferred(line, own)) {
+      std::swap(own.text, line.text);
+      std::swap(own.entry, line.entry);
+      has_changed_ = true;
+    }
+    if (adopt_codes(own, line)) has_changed_ = true;
   }
 
   /// Returns a line with the same sentence within a minute of `at`, or null. Each occurrence is matched only once.
@@ -229,8 +255,8 @@ class EventLogMerger {
   /// Removes the sentences that this history already has from another host's unmarked line.
   void drop_known(Line& theirs) {
     const auto count = theirs.entry.description.size();
-    std::erase_if(theirs.entry.description, [&](const std::string& sentence) {
-      auto* own = take_duplicate(sentence, theirs.entry.at.seconds, false);
+    std::erase_if(theirs.entry.description, [&](const UserMessage& item) {
+      auto* own = take_duplicate(stored_text(theirs.entry, item), theirs.entry.at.seconds, false);
       // The earlier time is adopted. If it lies in another hour, that hour would otherwise always appear to be missing.
       if (own != nullptr && own->entry.event_id.empty() && theirs.entry.at.seconds < own->entry.at.seconds) {
         own->entry.at = theirs.entry.at;
@@ -244,9 +270,10 @@ class EventLogMerger {
   /// Removes the unmarked copies of an event for which another host has a marked line.
   void replace_unmarked(const Entry& theirs) {
     if (is_node_local_event(theirs)) return;
-    for (const auto& sentence : theirs.description)
+    for (const auto& sentence : stored_texts(theirs))
       if (auto* own = take_duplicate(sentence, theirs.at.seconds, true)) {
-        std::erase(own->entry.description, sentence);
+        std::erase_if(own->entry.description,
+                      [&](const UserMessage& item) { return stored_text(own->entry, item) == sentence; });
         reencode(*own);
       }
   }

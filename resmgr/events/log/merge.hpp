@@ -32,6 +32,7 @@ struct LogDelta {
 
 /// Merges two histories, keeping each event and each change once. Returns `own` unchanged if there is nothing new.
 /// Events of the first release have no mark. They count as equal if they have the same text and are within a minute.
+/// If only one copy of an entry has codes, the merged line has them.
 [[nodiscard]] std::string merge(std::string_view own, std::string_view theirs);
 
 /// Applies the retention limits and returns the part to keep. A history above 20 MiB is cut to 15 MiB. Entries older

@@ -5,12 +5,30 @@
 #include <map>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/change.hpp"
+#include "common/message/codes/history.hpp"
 #include "resmgr/cib/client_name.hpp"
 #include "resmgr/cib/patch.hpp"
 #include "resmgr/events/log/inverse_patch.hpp"
+#include "resmgr/events/log/legacy_text.hpp"
 
 namespace relevo::events {
 namespace {
+
+/// Returns whether `item` changes a setting of an object that `later` deletes.
+bool is_setting_deleted_by(const UserMessage& item, const Entry& later) {
+  if (item.argument("name").empty()) return false;
+  // The sentence of an earlier release does not tell the cluster from a resource named `cluster`.
+  const auto object = verbatim(legacy_text(item.argument("object")));
+  return std::any_of(later.description.begin(), later.description.end(), [&](const UserMessage& other) {
+    return other.is(msg::change::deleted) && other.argument("object") == object;
+  });
+}
+
+bool is_stop(const UserMessage& item) {
+  return item.is_any_of({msg::change::set, msg::change::changed}) && item.argument("name") == verbatim("target-role") &&
+         item.argument("value") == verbatim("Stopped");
+}
 
 /// Releases that write no digests do not link the steps of a command either. In their entries, a stop and a removal
 /// of the same resource within a minute are taken as one `pcs resource delete`.
@@ -18,13 +36,8 @@ bool is_unlinked_stop_and_removal(const Entry& stop, const Entry& removal) {
   constexpr std::int64_t longest_stop_seconds = 60;
   if (!removal.digest_after.empty() || removal.at.seconds - stop.at.seconds > longest_stop_seconds) return false;
   return !stop.description.empty() &&
-         std::all_of(stop.description.begin(), stop.description.end(), [&](const std::string& sentence) {
-           const auto name = sentence.substr(0, sentence.find(": target-role is Stopped"));
-           const auto is_deletion = [&](const std::string& other) {
-             return other.starts_with("deleted " + name + " (");
-           };
-           return name != sentence && std::any_of(removal.description.begin(), removal.description.end(), is_deletion);
-         });
+         std::all_of(stop.description.begin(), stop.description.end(),
+                     [&](const UserMessage& item) { return is_stop(item) && is_setting_deleted_by(item, removal); });
 }
 
 /// Returns the changes that led to a configuration, the newest first. Changes that a separated node made, and that
@@ -108,11 +121,7 @@ class ChangeStack {
   void merge_into_top(const Entry& step) {
     auto& top = changes_.back();
     // Changes to an object that the same command then deleted are omitted from the description.
-    std::erase_if(top.description, [&](const std::string& sentence) {
-      const auto deletion = fmt::format("deleted {} (", sentence.substr(0, sentence.find(": ")));
-      return std::any_of(step.description.begin(), step.description.end(),
-                         [&](const std::string& later) { return later.starts_with(deletion); });
-    });
+    std::erase_if(top.description, [&](const UserMessage& item) { return is_setting_deleted_by(item, step); });
     top.description.insert(top.description.end(), step.description.begin(), step.description.end());
     // If the cluster added a node between the steps, the result of an undo has no known digest.
     if (top.digest_after != step.digest_before) top.digest_before.clear();
@@ -135,20 +144,16 @@ std::vector<Entry> changes_in_effect(const std::vector<Entry>& entries, std::str
 
 Result<Undo> plan_undo(const cib::Document& document, const std::vector<Entry>& history) {
   const ChangeStack stack(history, fingerprint(document));
-  if (stack.version().empty()) return fail(ErrorKind::not_found, "there is no change to undo");
+  if (stack.version().empty()) return fail(ErrorKind::not_found, msg::history::nothing_to_undo());
   if (stack.version() != cib::configuration_version(document.version()))
-    return fail(ErrorKind::try_again, "cannot undo: the last change is not in this node's history yet. Try again");
-  if (stack.changes().empty()) return fail(ErrorKind::not_found, "there is no change to undo");
+    return fail(ErrorKind::try_again, msg::history::change_not_recorded_yet());
+  if (stack.changes().empty()) return fail(ErrorKind::not_found, msg::history::nothing_to_undo());
   Undo undo{stack.changes().back(), {}, {}};
   const auto& change = undo.change;
   const auto current = configuration_digest(document);
   if (stack.has_gap_above_top() && current != change.digest_after)
-    return fail(ErrorKind::unsupported,
-                "cannot undo: the last change is missing from the history. Correct the configuration with a command");
-  if (change.undo.empty())
-    return fail(ErrorKind::unsupported,
-                "cannot undo: this node recorded the last change only together with others. Undo it on {}",
-                change.origin);
+    return fail(ErrorKind::unsupported, msg::history::change_missing());
+  if (change.undo.empty()) return fail(ErrorKind::unsupported, msg::history::change_combined(change.origin));
   auto operations = inverse_operations(document, change);
   if (!operations) return pass(operations.error());
   // The bump records the undo in the history even if the configuration stays the same.
@@ -158,9 +163,7 @@ Result<Undo> plan_undo(const cib::Document& document, const std::vector<Entry>& 
   if (!applied) return pass(applied.error());
   const auto restored = configuration_digest(applied->document);
   if (current == change.digest_after && !change.digest_before.empty() && restored != change.digest_before)
-    return fail(ErrorKind::unsupported,
-                "cannot undo: the history does not restore the previous configuration exactly. Correct the "
-                "configuration with a command");
+    return fail(ErrorKind::unsupported, msg::history::undo_inexact());
   undo.deletes = deleted_objects(document, applied->document);
   undo.changes_nothing = restored == current;
   return undo;

@@ -16,7 +16,7 @@ struct Undo {
   /// `cib::ClientName::reverts` set to `change.version`, so that the next undo reverts the change before this one.
   std::vector<cib::Operation> operations;
   /// The resources, constraints and other named objects that the undo deletes: `db (ocf:heartbeat:pgsql)`.
-  std::vector<std::string> deletes;
+  std::vector<UserMessage> deletes;
   /// The command had no lasting effect on the configuration, like `pcs resource restart`.
   bool changes_nothing = false;
 };

@@ -19,44 +19,31 @@ using namespace scheduler;
 
 namespace {
 
-/// Compares names in natural order, ignoring case: `n2` sorts before `n10`.
-bool natural_less(std::string_view a, std::string_view b) {
-  const auto is_digit = [](char c) { return c >= '0' && c <= '9'; };
-  std::size_t i = 0, j = 0;
-  while (i < a.size() && j < b.size()) {
-    if (is_digit(a[i]) && is_digit(b[j])) {
-      const auto digits = [&](std::string_view text, std::size_t& at) {
-        while (at + 1 < text.size() && text[at] == '0' && is_digit(text[at + 1])) ++at;
-        const auto begin = at;
-        while (at < text.size() && is_digit(text[at])) ++at;
-        return text.substr(begin, at - begin);
-      };
-      const auto x = digits(a, i), y = digits(b, j);
-      if (x != y) return x.size() != y.size() ? x.size() < y.size() : x < y;
-      continue;
-    }
-    const auto lower = [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; };
-    if (lower(a[i]) != lower(b[j])) return lower(a[i]) < lower(b[j]);
-    ++i;
-    ++j;
-  }
-  return a.size() - i < b.size() - j;
-}
-
 /// Formats the non-empty words as ` (a, b)`. Returns an empty string if there are none.
 std::string flags(std::vector<std::string_view> words) {
   std::erase(words, std::string_view{});
   return words.empty() ? std::string() : fmt::format(" ({})", fmt::join(words, ", "));
 }
 
+/// Returns the role of an instance, or its pending operation if that changes the role.
+std::string_view role_or_pending(const InstanceState& instance) {
+  return instance.pending.empty() || instance.pending == "Monitoring" ? instance.role : instance.pending;
+}
+
+LineStyle instance_style(const InstanceState& instance) {
+  if (instance.failed || instance.unclean) return LineStyle::bad;
+  if (instance.blocked || instance.maintenance || !instance.managed) return LineStyle::warning;
+  return role_style(role_or_pending(instance));
+}
+
 /// Returns the status line of one instance: its name, agent, state, nodes and flags.
-std::string instance_line(const ClusterState& cluster, std::string_view name, const Resource& resource,
-                          const InstanceState& instance) {
+StatusLine instance_line(const ClusterState& cluster, std::string_view name, const Resource& resource,
+                         const InstanceState& instance, std::size_t depth) {
   auto state = instance.orphan ? std::string("ORPHANED ") : std::string();
   if (instance.failed)
     state += instance.role == "Promoted" ? "FAILED Promoted" : "FAILED";
   else
-    state += instance.pending.empty() || instance.pending == "Monitoring" ? instance.role : instance.pending;
+    state += role_or_pending(instance);
   if (instance.nodes.size() == 1) state += fmt::format(" {}", cluster.nodes[instance.nodes[0]].name);
   if (instance.nodes.empty() && instance.lock) state += fmt::format(" {}", cluster.nodes[*instance.lock].name);
   const auto management_flags = instance.blocked       ? "blocked"
@@ -67,18 +54,18 @@ std::string instance_line(const ClusterState& cluster, std::string_view name, co
       flags({instance.pending == "Monitoring" ? instance.pending : "", instance.problem,
              instance.unclean ? "UNCLEAN" : "", instance.nodes.empty() && instance.lock ? "LOCKED" : "",
              instance.disabled ? "disabled" : "", management_flags, instance.failure_ignored ? "failure ignored" : ""});
-  if (instance.nodes.size() > 1) {
-    state += " [";
-    for (const auto node : instance.nodes) state += fmt::format(" {}", cluster.nodes[node].name);
-    state += " ]";
-  }
-  return fmt::format("{}\t({}):\t {}", name, agent_name(resource), state);
+  auto line =
+      list_item(depth, fmt::format("{}\t({}):\t {}", name, agent_name(resource), state), instance_style(instance));
+  for (const auto node : instance.nodes) line.nodes.emplace_back(cluster.nodes[node].name);
+  line.lists_nodes = line.nodes.size() > 1;
+  line.resources.emplace_back(name);
+  return line;
 }
 
-/// Appends the lines of a resource to a string. Inactive instances are included only with `inactive`.
+/// Appends the lines of a resource to a list. Inactive instances are included only with `inactive`.
 class ResourceList {
  public:
-  ResourceList(const ClusterState& cluster, std::string& out, bool inactive)
+  ResourceList(const ClusterState& cluster, StatusLines& out, bool inactive)
       : cluster_(cluster), out_(out), inactive_(inactive) {}
 
   void put(ResourceIndex at, std::size_t depth) {
@@ -98,14 +85,19 @@ class ResourceList {
   }
 
  private:
-  void line(std::size_t depth, std::string_view text) {
-    fmt::format_to(std::back_inserter(out_), "{:{}}* {}\n", "", depth * 2, text);
+  /// Appends the heading of a group, clone or bundle. `ids` are the resources that `text` names.
+  void put_heading(LineKind kind, const Resource& resource, std::vector<std::string> ids, std::size_t depth,
+                   std::string text) {
+    const bool is_managed_normally = resource.options.managed && !resource.options.maintenance;
+    out_.push_back({kind, depth, std::move(text), is_managed_normally ? LineStyle::plain : LineStyle::warning});
+    out_.back().resources = std::move(ids);
   }
 
   void put_instance(InstanceIndex instance, std::size_t depth) {
     const auto& resource = cluster_.resources[cluster_.instances[instance].resource];
     if (!inactive_ && cluster_.instances[instance].active.empty()) return;
-    line(depth, instance_line(cluster_, shown_name(cluster_, instance), resource, state_of(cluster_, instance)));
+    out_.push_back(
+        instance_line(cluster_, shown_name(cluster_, instance), resource, state_of(cluster_, instance), depth));
   }
 
   /// Returns the flags `maintenance`, `unmanaged` and `disabled` for the heading of a group.
@@ -123,7 +115,8 @@ class ResourceList {
     };
     if (!inactive_ && std::none_of(group.children.begin(), group.children.end(), runs)) return;
     const auto name = group.parent ? fmt::format("{}:{}", group.id, instance) : std::string(group.id);
-    line(depth, fmt::format("Resource Group: {}{}:", name, management_flags(group)));
+    put_heading(LineKind::group, group, {name}, depth,
+                fmt::format("Resource Group: {}{}:", name, management_flags(group)));
     for (const auto member : group.children) put_instance(cluster_.resources[member].instances[instance], depth + 1);
   }
 
@@ -167,7 +160,8 @@ class ResourceList {
     const auto inner_at = clone.children[0];
     const auto& inner = cluster_.resources[inner_at];
     const auto& first = inner.kind == ResourceKind::primitive ? inner : cluster_.resources[inner.children[0]];
-    line(depth, fmt::format("Clone Set: {} [{}]{}:", clone.id, inner.id,
+    put_heading(LineKind::clone, clone, {std::string(clone.id), std::string(inner.id)}, depth,
+                fmt::format("Clone Set: {} [{}]{}:", clone.id, inner.id,
                             flags({clone.clone.promotable ? "promotable" : "", clone.clone.unique ? "unique" : "",
                                    clone.options.maintenance ? "maintenance"
                                    : clone.options.managed   ? ""
@@ -195,7 +189,8 @@ class ResourceList {
       }
     }
     for (std::size_t i = 0; i < lists.size(); ++i) {
-      if (!lists[i].empty()) line(depth + 1, fmt::format("{}: {}", titles[i], list_of(lists[i])));
+      if (!lists[i].empty())
+        out_.push_back(node_list_item(depth + 1, fmt::format("{}:", titles[i]), lists[i], role_style(titles[i])));
     }
     if (inactive_ && listed < clone.clone.max && !clone.clone.unique) put_stopped(clone, inner, taken, depth + 1);
   }
@@ -212,10 +207,10 @@ class ResourceList {
       if (!why.empty()) problem = why;
       (why.empty() ? names : broken).emplace_back(cluster_.nodes[NodeIndex(i)].name);
     }
-    if (!broken.empty()) line(depth, fmt::format("Stopped ({}): {}", problem, list_of(broken)));
+    if (!broken.empty()) out_.push_back(node_list_item(depth, fmt::format("Stopped ({}):", problem), broken));
     if (!names.empty())
-      line(depth, fmt::format("Stopped{}: {}", clone.options.target_role == Role::stopped ? " (disabled)" : "",
-                              list_of(names)));
+      out_.push_back(node_list_item(
+          depth, clone.options.target_role == Role::stopped ? "Stopped (disabled):" : "Stopped:", names));
   }
 
   [[nodiscard]] std::string_view problem_at(const Resource& resource, NodeIndex node) const {
@@ -239,7 +234,8 @@ class ResourceList {
     std::string_view found = image;
     for (const auto child : bundle.element.children())
       if (found.empty()) found = xml::attribute_or(child, "image");
-    line(depth, fmt::format("Container bundle{}: {} [{}]{}:", bundle.clone.max > 1 ? " set" : "", bundle.id, found,
+    put_heading(LineKind::bundle, bundle, {std::string(bundle.id)}, depth,
+                fmt::format("Container bundle{}: {} [{}]{}:", bundle.clone.max > 1 ? " set" : "", bundle.id, found,
                             flags({bundle.clone.unique ? "unique" : "",
                                    bundle.options.maintenance ? "maintenance"
                                    : bundle.options.managed   ? ""
@@ -262,7 +258,7 @@ class ResourceList {
       }
       if (address != nullptr && instance < address->instances.count)
         if (const auto ip = address_of(*address, instance); !ip.empty()) name += fmt::format(" ({})", ip);
-      line(depth + 1, instance_line(cluster_, name, *shown, state));
+      out_.push_back(instance_line(cluster_, name, *shown, state, depth + 1));
     }
   }
 
@@ -274,7 +270,7 @@ class ResourceList {
   }
 
   const ClusterState& cluster_;
-  std::string& out_;
+  StatusLines& out_;
   bool inactive_;
 };
 
@@ -299,12 +295,7 @@ std::string_view problem_of(const ClusterState& cluster, const ResourceHistory& 
   }
 }
 
-std::string list_of(std::vector<std::string> names) {
-  std::sort(names.begin(), names.end(), natural_less);
-  return fmt::format("[ {} ]", fmt::join(names, " "));
-}
-
-void put_resource(std::string& out, const ClusterState& cluster, ResourceIndex resource, std::size_t depth,
+void put_resource(StatusLines& out, const ClusterState& cluster, ResourceIndex resource, std::size_t depth,
                   bool inactive) {
   ResourceList(cluster, out, inactive).put(resource, depth);
 }

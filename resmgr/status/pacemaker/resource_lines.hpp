@@ -2,21 +2,18 @@
 #pragma once
 
 #include <cstddef>
-#include <string>
 #include <string_view>
-#include <vector>
 
 #include "resmgr/scheduler/input/cluster_state.hpp"
+#include "resmgr/status/pacemaker/status_line.hpp"
 
 namespace relevo::status::pacemaker {
 
 /// Appends the lines of a resource and its members, indented by `depth` levels.
 /// With `inactive`, instances that are not running are included.
-void put_resource(std::string& out, const scheduler::ClusterState& cluster, scheduler::ResourceIndex resource,
+void put_resource(StatusLines& out, const scheduler::ClusterState& cluster, scheduler::ResourceIndex resource,
                   std::size_t depth, bool inactive);
 
-/// Formats names as a list in natural order, such as `[ n1 n2 n10 ]`.
-[[nodiscard]] std::string list_of(std::vector<std::string> names);
 /// Returns why the resource cannot run on the record's node, such as `not installed`, or an empty string.
 [[nodiscard]] std::string_view problem_of(const scheduler::ClusterState& cluster,
                                           const scheduler::ResourceHistory& record);

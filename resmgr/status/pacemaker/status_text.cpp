@@ -62,22 +62,33 @@ bool is_lost(const Node& node) {
 
 // ---- nodes
 
-/// Returns the state of a node as Pacemaker displays it, such as `online` or `UNCLEAN (offline)`.
-std::string node_state(const ClusterState& cluster, NodeIndex at, bool has_resources) {
+/// The state of a node as Pacemaker displays it, such as `online` or `UNCLEAN (offline)`.
+struct NodeState {
+  std::string_view text;
+  LineStyle style = LineStyle::plain;
+  bool can_be_summarized = false;  ///< the node is simply online or offline
+};
+
+NodeState node_state(const ClusterState& cluster, NodeIndex at, bool has_resources) {
+  constexpr NodeState online{"online", LineStyle::plain, true}, offline{"OFFLINE", LineStyle::bad, true};
   const auto& node = cluster.nodes[at];
   // A node that will be fenced only because of a lost ticket keeps its normal state.
   if (is_unclean(node) && node.fence_cause != FenceCause::ticket_lost)
-    return node.pending ? "UNCLEAN (pending)" : node.online ? "UNCLEAN (online)" : "UNCLEAN (offline)";
+    return {node.pending  ? "UNCLEAN (pending)"
+            : node.online ? "UNCLEAN (online)"
+                          : "UNCLEAN (offline)",
+            LineStyle::bad};
   // With fencing disabled, nothing stops the resources that a lost cluster process has left running.
-  if (!node.online && node.fence_cause == FenceCause::controller_down) return "UNCLEAN (offline)";
-  if (node.pending) return "pending";
-  if (node.standby_by_failure && node.online) return "standby (on-fail)";
-  // A node without a status entry is shown as plain OFFLINE, even if it is set to standby or maintenance.
-  if (!node.online && !node.seen) return "OFFLINE";
-  if (node.standby)
-    return !node.online ? "OFFLINE (standby)" : has_resources ? "standby (with active resources)" : "standby";
-  if (node.maintenance) return node.online ? "maintenance" : "OFFLINE (maintenance)";
-  return node.online ? "online" : "OFFLINE";
+  if (!node.online && node.fence_cause == FenceCause::controller_down) return {"UNCLEAN (offline)", LineStyle::bad};
+  if (node.pending) return {"pending"};
+  if (!node.online) {
+    // A node without a status entry is shown as plain OFFLINE, even if it is set to standby or maintenance.
+    if (!node.seen || (!node.standby && !node.maintenance)) return offline;
+    return {node.standby ? "OFFLINE (standby)" : "OFFLINE (maintenance)", LineStyle::bad};
+  }
+  if (node.standby_by_failure) return {"standby (on-fail)", LineStyle::warning};
+  if (node.standby) return {has_resources ? "standby (with active resources)" : "standby", LineStyle::warning};
+  return node.maintenance ? NodeState{"maintenance", LineStyle::warning} : online;
 }
 
 std::string_view node_kind_prefix(NodeKind kind) {
@@ -93,39 +104,32 @@ std::string node_name(const ClusterState& cluster, const Node& node) {
   return fmt::format("{}@{}", node.name, cluster.nodes[cluster.histories[connection.active.front()].node].name);
 }
 
-/// Appends the node list. Nodes that are simply online or offline are summarized in one line for each kind and state.
-void put_nodes(std::string& out, const ClusterState& cluster, const std::vector<std::size_t>& running) {
-  out += "  * Node List:\n";
+/// Returns the node list. Nodes that are simply online or offline are summarized in one line for each kind and state.
+StatusLines node_items(const ClusterState& cluster, const std::vector<std::size_t>& running, std::size_t depth) {
+  StatusLines lines;
   std::array<std::array<std::vector<std::string>, 2>, 3> plain;  // by kind, online first
-  auto to = std::back_inserter(out);
   for (std::uint32_t i = 0; i < cluster.nodes.size(); ++i) {
     const auto& node = cluster.nodes[NodeIndex(i)];
-    auto state = node_state(cluster, NodeIndex(i), running[i] > 0);
+    const auto state = node_state(cluster, NodeIndex(i), running[i] > 0);
     const auto health = health_status(cluster, node);
-    if (!health.empty()) state += fmt::format(" (health is {})", health);
     const auto kind = node.kind == NodeKind::cluster ? 0U : node.kind == NodeKind::remote ? 1U : 2U;
-    if (state == "online" || state == "OFFLINE")
-      plain[kind][state == "online" ? 0 : 1].emplace_back(node.name);
-    else
-      fmt::format_to(to, "    * {}Node {}: {}\n", node_kind_prefix(node.kind), node_name(cluster, node), state);
+    if (state.can_be_summarized && health.empty()) {
+      plain[kind][node.online ? 0 : 1].emplace_back(node.name);
+      continue;
+    }
+    const auto name = node_name(cluster, node);
+    auto text = fmt::format("{}Node {}: {}", node_kind_prefix(node.kind), name, state.text);
+    if (!health.empty()) text += fmt::format(" (health is {})", health);
+    lines.push_back({LineKind::item, depth, std::move(text), state.style, {name}});
   }
   for (const auto& [kind, name] : {std::pair{0U, ""}, std::pair{1U, "Remote"}, std::pair{2U, "Guest"}})
     for (const auto online : {true, false}) {
       const auto& names = plain[kind][online ? 0 : 1];
       // Offline guest nodes are omitted, because the state of their container resource already shows that.
       if (!names.empty() && (online || kind != 2))
-        fmt::format_to(to, "    * {}{}: {}\n", name, online ? "Online" : "OFFLINE", list_of(names));
+        lines.push_back(node_list_item(depth, fmt::format("{}{}:", name, online ? "Online" : "OFFLINE"), names,
+                                       online ? LineStyle::good : LineStyle::bad));
     }
-}
-
-/// Splits the text into lines and removes one level of indentation, because crm_mon has one heading fewer than
-/// crm_simulate. Each line of `text` must end with a newline.
-std::vector<std::string> lines_of(std::string_view text) {
-  std::vector<std::string> lines;
-  for (std::size_t begin = 0, end; begin < text.size(); begin = end + 1) {
-    end = text.find('\n', begin);
-    lines.emplace_back(text.substr(begin + 2, end - begin - 2));
-  }
   return lines;
 }
 
@@ -169,6 +173,10 @@ void put_failcounts(std::string& out, const ClusterState& cluster) {
 }
 
 }  // namespace
+
+LineStyle role_style(std::string_view role) {
+  return role == word(Role::started, false) || role == word(Role::promoted, true) ? LineStyle::good : LineStyle::plain;
+}
 
 bool is_unclean(const Node& node) { return node.unclean || node.fence_cause == FenceCause::may_be_active; }
 
@@ -259,15 +267,9 @@ Counts count_instances(const ClusterState& cluster) {
   return counts;
 }
 
-std::vector<std::string> node_lines(const ClusterState& cluster) {
-  std::string text;
-  put_nodes(text, cluster, running_on(cluster));
-  auto lines = lines_of(text);
-  lines.erase(lines.begin());  // the heading
-  return lines;
-}
+StatusLines node_lines(const ClusterState& cluster) { return node_items(cluster, running_on(cluster), 1); }
 
-std::vector<std::string> resource_lines(const ClusterState& cluster, ResourceIndex resource, bool inactive) {
+StatusLines resource_status(const ClusterState& cluster, ResourceIndex resource, bool inactive) {
   const auto inner = primitives_of(cluster, resource);
   const auto runs = [&](ResourceIndex primitive) {
     const auto& instances = cluster.resources[primitive].instances;
@@ -275,18 +277,24 @@ std::vector<std::string> resource_lines(const ClusterState& cluster, ResourceInd
                        [&](InstanceIndex one) { return !cluster.instances[one].active.empty(); });
   };
   if (!inactive && std::none_of(inner.begin(), inner.end(), runs)) return {};
-  std::string text;
-  put_resource(text, cluster, resource, 2, inactive);
-  return lines_of(text);
+  StatusLines lines;
+  put_resource(lines, cluster, resource, 1, inactive);
+  return lines;
+}
+
+std::vector<std::string> resource_lines(const ClusterState& cluster, ResourceIndex resource, bool inactive) {
+  std::vector<std::string> texts;
+  for (const auto& line : resource_status(cluster, resource, inactive)) texts.push_back(plain_text(line));
+  return texts;
 }
 
 std::string status_text(const ClusterState& cluster, const StatusOptions& options) {
-  std::string out;
-  put_nodes(out, cluster, running_on(cluster));
-  out += "\n  * Full List of Resources:\n";
+  StatusLines resources;
   for (std::uint32_t i = 0; i < cluster.resources.size(); ++i)
     if (!cluster.resources[ResourceIndex(i)].parent && cluster.resources[ResourceIndex(i)].part == BundlePart::none)
-      put_resource(out, cluster, ResourceIndex(i), 2, true);
+      put_resource(resources, cluster, ResourceIndex(i), 2, true);
+  auto out = "  * Node List:\n" + plain_text(node_items(cluster, running_on(cluster), 2));
+  out += "\n  * Full List of Resources:\n" + plain_text(resources);
   if (options.attributes) put_attributes(out, cluster);
   if (options.failcounts) put_failcounts(out, cluster);
   return out;

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "resmgr/scheduler/input/cluster_state.hpp"
+#include "resmgr/status/pacemaker/status_line.hpp"
 
 namespace relevo::status::pacemaker {
 
@@ -30,6 +31,9 @@ struct InstanceState {
 /// Derives the displayed state of an instance from its operation history and its options.
 [[nodiscard]] InstanceState state_of(const scheduler::ClusterState& cluster, scheduler::InstanceIndex instance);
 
+/// Returns the style of a line that shows a healthy instance with this InstanceState::role or pending operation.
+[[nodiscard]] LineStyle role_style(std::string_view role);
+
 /// Returns whether resources may be running on the node outside the cluster's control.
 /// This includes a remote node that is down with active resources, even if its connection may still recover.
 [[nodiscard]] bool is_unclean(const scheduler::Node& node);
@@ -47,9 +51,12 @@ struct Counts {
 [[nodiscard]] Counts count_instances(const scheduler::ClusterState& cluster);
 
 /// Returns the node list in crm_mon's format, such as `  * Online: [ n1 n2 ]`, without a heading.
-[[nodiscard]] std::vector<std::string> node_lines(const scheduler::ClusterState& cluster);
+[[nodiscard]] StatusLines node_lines(const scheduler::ClusterState& cluster);
 /// Returns the lines of a top-level resource and its members, in crm_mon's format.
 /// `inactive` includes instances that are not running. Without it, a resource that is entirely stopped has no lines.
+[[nodiscard]] StatusLines resource_status(const scheduler::ClusterState& cluster, scheduler::ResourceIndex resource,
+                                          bool inactive);
+/// Returns resource_status() as plain text.
 [[nodiscard]] std::vector<std::string> resource_lines(const scheduler::ClusterState& cluster,
                                                       scheduler::ResourceIndex resource, bool inactive);
 

@@ -14,6 +14,7 @@
 #include "common/base/text.hpp"
 #include "common/io/fd.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/history.hpp"
 
 namespace relevo::events {
 namespace {
@@ -191,7 +192,7 @@ Status rewrite(const std::string& path, std::int64_t from,
     if (!error) return {};
   }
   std::filesystem::remove(temp_path, error);
-  return fail(ErrorKind::try_again, "{} is being written by somebody else", path);
+  return fail(ErrorKind::try_again, msg::history::concurrent_rewrite(path));
 }
 
 }  // namespace relevo::events

@@ -18,5 +18,6 @@ TEST_CASE("view: the reason is shown for a group member that is not installed", 
   const auto warnings = status::build(document, {}, {WallTime{1700000000}, std::chrono::seconds(0)}).value().warnings;
   const auto expected =
       fmt::format("VIP cannot run on n1: its agent reports '{}'", reason.empty() ? "not installed" : reason);
-  CHECK(std::any_of(warnings.begin(), warnings.end(), [&](const auto& one) { return one.starts_with(expected); }));
+  CHECK(
+      std::any_of(warnings.begin(), warnings.end(), [&](const auto& one) { return one.text().starts_with(expected); }));
 }

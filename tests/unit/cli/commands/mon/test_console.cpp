@@ -98,7 +98,7 @@ TEST_CASE("console: a failure that has not been cleared is a warning, and names 
   cluster.failed.push_back(failure);
   const auto board = status::make_dashboard(cluster, cib::Document(), {});
   CHECK(board.state == "DEGRADED");
-  CHECK(board.resources.at(0).detail == "start on nodo2: bad configuration");
+  CHECK(board.resources.at(0).detail.text() == "start on nodo2: bad configuration");
 }
 
 TEST_CASE("console: long explanations are wrapped between words", "[console]") {

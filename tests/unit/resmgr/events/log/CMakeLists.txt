@@ -1,2 +1,3 @@
-relevo_test(unit_journal SOURCES test_event_log.cpp test_merge.cpp test_undo.cpp DEPS relevo_resmgr_events_log)
+relevo_test(unit_journal PATHS SOURCES test_event_log.cpp test_legacy_text.cpp test_merge.cpp test_undo.cpp
+  DEPS relevo_resmgr_events_log)
 relevo_test(unit_journal_file SOURCES test_file.cpp DEPS relevo_resmgr_events_log_file)

@@ -2,6 +2,7 @@
 // still in effect.
 #include <catch2/catch.hpp>
 
+#include "common/message/codes/event.hpp"
 #include "resmgr/cib/apply.hpp"
 #include "resmgr/cib/patch.hpp"
 #include "resmgr/events/log/event_log.hpp"
@@ -46,10 +47,10 @@ TEST_CASE("journal: a change is told in words, whatever tool made it", "[journal
   const auto one = changed(empty, "resources", vip);
   const auto two = changed(one, "resources", stopped, cib::Verb::modify);
   const auto three = changed(two, "resources", R"(<primitive id="VIP"/>)", cib::Verb::remove);
-  CHECK(describe(empty, one) == std::vector<std::string>{"created VIP (ocf:heartbeat:IPaddr2)"});
-  CHECK(describe(one, two) == std::vector<std::string>{"VIP: target-role is Stopped"});
-  CHECK(describe(two, one) == std::vector<std::string>{"VIP: target-role is not set any more, was Stopped"});
-  CHECK(describe(two, three) == std::vector<std::string>{"deleted VIP (ocf:heartbeat:IPaddr2)"});
+  CHECK(texts_of(describe(empty, one)) == std::vector<std::string>{"created VIP (ocf:heartbeat:IPaddr2)"});
+  CHECK(texts_of(describe(one, two)) == std::vector<std::string>{"VIP: target-role is Stopped"});
+  CHECK(texts_of(describe(two, one)) == std::vector<std::string>{"VIP: target-role is not set any more, was Stopped"});
+  CHECK(texts_of(describe(two, three)) == std::vector<std::string>{"deleted VIP (ocf:heartbeat:IPaddr2)"});
   const auto entry = change_entry(one, two);
   CHECK(entry.user + "@" + entry.origin + " " + entry.client == "root@nodo1 pcs");
 }
@@ -95,7 +96,7 @@ TEST_CASE("journal: what was written can be read, torn and strange lines are pas
   const cib::Document empty;
   auto entry = change_entry(empty, changed(empty, "resources", vip));
   entry.at = {1700000000};
-  const auto event = event_entry({1700000001}, {"VIP started on nodo1"});
+  const auto event = event_entry({1700000001}, {msg::event::resource_started("VIP", "nodo1")});
   const auto text = encode(entry) + "\n{\"at\": 17\n7\n{}\n" + encode(event) + "\n" + encode(entry).substr(0, 40);
   const auto entries = decode(text);
   REQUIRE(entries.size() == 2);

@@ -26,7 +26,7 @@ struct Place {
   std::filesystem::path folder;
 };
 
-Entry event(std::int64_t at, std::size_t length = 1) { return event_entry({at}, {std::string(length, 'x')}); }
+Entry event(std::int64_t at, std::size_t length = 1) { return event_entry({at}, {verbatim(std::string(length, 'x'))}); }
 
 std::vector<std::int64_t> times(const std::string& text) {
   std::vector<std::int64_t> out;

@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "common/message/codes/event.hpp"
 #include "resmgr/events/log/event_log.hpp"
 #include "resmgr/events/log/merge.hpp"
 
@@ -18,7 +19,11 @@ constexpr std::int64_t begin = 1'766'000'000;
 constexpr std::size_t much = 1U << 20;
 
 /// Returns an event without a mark, as the first release wrote it.
-Entry old_event(std::int64_t at, std::vector<std::string> what) { return event_entry({begin + at}, std::move(what)); }
+Entry old_event(std::int64_t at, const std::vector<std::string>& what) {
+  auto entry = event_entry({begin + at}, {});
+  for (const auto& sentence : what) entry.description.push_back(verbatim(sentence));
+  return entry;
+}
 
 Entry event(std::int64_t at, const std::string& mark, const std::string& sentence, const std::string& by = {}) {
   auto entry = old_event(at, {sentence});
@@ -49,7 +54,7 @@ std::vector<std::string> told(const std::string& text) {
   for (const auto& entry : decode(text))
     for (const auto& sentence : entry.description)
       out.push_back(std::to_string(entry.at.seconds - begin) + " " +
-                    (is_node_local_event(entry) ? entry.origin + ": " : "") + sentence);
+                    (is_node_local_event(entry) ? entry.origin + ": " : "") + stored_text(entry, sentence));
   return out;
 }
 
@@ -271,7 +276,7 @@ TEST_CASE("journal: 30 days are kept up to 20 MB, and older ones while all is sh
   const auto days = [&](std::int64_t first, std::int64_t last, std::size_t bytes_a_day) {
     std::string out;
     for (auto one = first; one <= last; ++one)
-      out += encode(event_entry({one * day}, {std::string(bytes_a_day, 'x')})) + "\n";
+      out += encode(event_entry({one * day}, {verbatim(std::string(bytes_a_day, 'x'))})) + "\n";
     return out;
   };
   const auto first_day = [&](const std::string& text) {
@@ -302,4 +307,40 @@ TEST_CASE("shared: the slowest clock gives all times, so the time between two ev
   CHECK(start.ms == 400);
   CHECK(start.duration_ms == 12);
   CHECK(start.placement_reason == "only");
+}
+
+TEST_CASE("merge: the copy of an earlier release gains the codes of the other copy", "[journal]") {
+  const auto old_ms = GENERATE(100, 200, 300);
+  const auto old_line =
+      fmt::format(R"({{"at":{},"mark":"a","ms":{},"what":["node n1 is lost"]}})", begin, old_ms) + "\n";
+  auto entry = event_entry({begin}, {msg::event::node_lost("n1")});
+  entry.event_id = "a";
+  entry.ms = 200;
+  const auto new_line = text_of({entry});
+  entry.ms = std::min(old_ms, 200);
+  const auto merged = text_of({entry});
+  CHECK(asked(old_line, new_line) == merged);
+  CHECK(asked(new_line, old_line) == merged);
+  CHECK(asked(merged, old_line) == merged);
+  CHECK(asked(merged, new_line) == merged);
+  // Release 00b17e40 keeps the earlier line, and of two lines with the same time the one that sorts first.
+  CHECK(merged < old_line);
+}
+
+TEST_CASE("merge: a change keeps its codes whichever release recorded it first", "[journal]") {
+  const auto old_line = fmt::format(R"({{"at":{},"client":"","from":"1","origin":"","to":"2","undo":["<diff/>"],)"
+                                    R"("user":"ana","version":"0.2","what":["1 became 2"]}})",
+                                    begin) +
+                        "\n";
+  const auto merged = text_of({change(0, 1, 2)});
+  CHECK(asked(old_line, text_of({change(1, 1, 2)})) == merged);
+  CHECK(asked(text_of({change(1, 1, 2)}), old_line) == merged);
+  CHECK(merged < old_line);
+}
+
+TEST_CASE("merge: an event is identified by its stored sentence, as release 00b17e40 does", "[journal]") {
+  const auto line = [](const char* sentence) {
+    return fmt::format(R"({{"at":{},"codes":[["event.leaving"]],"mark":"a","what":["{}"]}})", begin, sentence) + "\n";
+  };
+  CHECK(decode(asked(line("one wording"), line("another wording"))).size() == 2);
 }

@@ -1,5 +1,6 @@
 // Which change an undo reverts, also with the history files of earlier releases, and what the history hides.
 #include "resmgr/cib/edit.hpp"
+#include "resmgr/events/log/legacy_text.hpp"
 #include "tests/unit/resmgr/events/log/recorded_cluster.hpp"
 
 using namespace relevo;
@@ -41,7 +42,7 @@ TEST_CASE("undo: a command that restores an earlier configuration is a change of
   if (GENERATE(false, true)) downgrade(cluster);
   CHECK(cluster.undo().deletes.empty());
   CHECK(has_resource(cluster, "web"));
-  CHECK(cluster.undo().deletes == std::vector<std::string>{"web (lsb:x)"});
+  CHECK(texts_of(cluster.undo().deletes) == std::vector<std::string>{"web (lsb:x)"});
   CHECK(has_resource(cluster, "db"));
 }
 
@@ -50,7 +51,7 @@ TEST_CASE("undo: a change of a tag's members is recorded", "[journal]") {
   cluster.apply({create_resource("a"), {cib::Verb::create, "tags", R"(<tag id="t"><obj_ref id="a"/></tag>)"}});
   cluster.apply({create_resource("db")});
   cluster.apply({{cib::Verb::create, "//tag", R"(<obj_ref id="db"/>)"}});
-  CHECK(cluster.history.back().description == std::vector<std::string>{"t: member list is a, db, was a"});
+  CHECK(texts_of(cluster.history.back().description) == std::vector<std::string>{"t: member list is a, db, was a"});
   SECTION("and reverted") {
     cluster.undo();
     CHECK(has_resource(cluster, "db"));
@@ -73,7 +74,7 @@ TEST_CASE("undo: a separate disable and delete are two changes, and linked steps
   const bool is_linked = GENERATE(false, true);
   cluster.apply({delete_resource("db")},
                 to_string(cib::ClientName{"pcs", is_linked ? cluster.history.back().version : ""}));
-  CHECK(cluster.undo().change.description == std::vector<std::string>{"deleted db (lsb:x)"});
+  CHECK(texts_of(cluster.undo().change.description) == std::vector<std::string>{"deleted db (lsb:x)"});
   CHECK(xml::find(cluster.document.section("resources"), "nvpair").empty() == is_linked);
 }
 
@@ -89,7 +90,7 @@ TEST_CASE("undo: a node that joins is not a change to undo", "[journal]") {
   xml::set_attribute(joined.root(), "epoch", std::to_string(joined.version().epoch + 1));
   cluster.record(std::move(joined));
   CHECK(cluster.history.back().client.empty());
-  CHECK(cluster.undo().deletes == std::vector<std::string>{"db (lsb:x)"});
+  CHECK(texts_of(cluster.undo().deletes) == std::vector<std::string>{"db (lsb:x)"});
   CHECK(xml::child(cluster.document.section("nodes"), "node", "3"));
 }
 
@@ -111,12 +112,12 @@ TEST_CASE("history: secrets are hidden in sentences and in undo patches", "[jour
     set_meta(cluster, "url", "https://u:" + secret + "@host/path");
   }
   cluster.apply({delete_resource("db")});
-  cluster.history[1].description = {"db: password is sesame1"};  // as an earlier release wrote it
+  cluster.history[1].description = {verbatim("db: password is sesame1")};  // as an earlier release wrote it
   std::string shown;
   for (const auto& entry : cluster.history)
     shown += encode(without_secrets(entry, [](auto resource, auto name) { return resource == "db" && name == "pin"; }));
   CHECK_THAT(shown, !Catch::Contains("sesame"));
   CHECK_THAT(shown, Catch::Contains("db: options is username=u,password=(hidden),vers=3"));
   CHECK_THAT(shown, Catch::Contains("https://u:(hidden)@host/path"));
-  CHECK(model::without_secrets("db: password has another value") == "db: password has another value");
+  CHECK(legacy_text(without_secrets(verbatim("db: password has another value"))) == "db: password has another value");
 }
