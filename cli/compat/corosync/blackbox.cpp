@@ -5,6 +5,7 @@
 
 #include "cli/compat/corosync/programs.hpp"
 #include "cli/compat/tool/command_line.hpp"
+#include "common/message/codes/corosync_tool.hpp"
 
 namespace relevo::cli::corosync {
 namespace {
@@ -32,9 +33,10 @@ int blackbox(const std::vector<std::string>& args) {
   const auto daemon = line.connect(arguments);
   if (!daemon) return tool::corosync_failed;
   const auto report = daemon->report("blackbox");
-  if (!report) return line.complain(report.error().message);
+  if (!report) return line.complain(report.error().reason);
   const auto notes = report->find("notes");
-  if (notes == report->end() || !notes->is_string()) return line.complain("the report of relevo-membershipd cannot be read");
+  if (notes == report->end() || !notes->is_string())
+    return line.complain(msg::corosync_tool::blackbox_report_invalid());
   fmt::print("{}", notes->get<std::string>());
   return 0;
 }

@@ -4,6 +4,8 @@
 #include <nlohmann/json.hpp>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/command.hpp"
+#include "common/message/codes/corosync_tool.hpp"
 
 namespace relevo::cli::corosync {
 namespace {
@@ -53,7 +55,7 @@ Result<std::string> reading(const F& text) {
   try {
     return text();
   } catch (const Json::exception& e) {
-    return fail(ErrorKind::invalid, "the report of relevo-membershipd cannot be read: {}", e.what());
+    return fail(ErrorKind::invalid, msg::command::membership_report_invalid(e.what()));
   }
 }
 
@@ -69,7 +71,7 @@ Result<std::string> cfg_links(const Json& report, bool brief, const std::string&
       out += link_text(report, link, addresses[link], brief);
       any = true;
     }
-    if (!any) return fail(ErrorKind::not_found, "this node has no link with the number or address '{}'", only);
+    if (!any) return fail(ErrorKind::not_found, msg::corosync_tool::link_not_found(only));
     return out;
   });
 }
@@ -94,7 +96,7 @@ Result<std::string> cfg_addresses(const Json& report, std::uint32_t node) {
   return reading([&]() -> Result<std::string> {
     for (const auto& entry : report.at("nodes"))
       if (id_of(entry) == node) return join(entry.at("addresses").get<std::vector<std::string>>(), " ") + "\n";
-    return fail(ErrorKind::not_found, "Could not get node address for nodeid {}", node);
+    return fail(ErrorKind::not_found, msg::corosync_tool::node_address_not_found(node));
   });
 }
 

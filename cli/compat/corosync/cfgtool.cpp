@@ -7,6 +7,7 @@
 #include "cli/compat/corosync/programs.hpp"
 #include "cli/compat/tool/command_line.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/corosync_tool.hpp"
 
 namespace relevo::cli::corosync {
 namespace {
@@ -37,7 +38,7 @@ const std::vector<tool::Option>& options() {
 constexpr tool::CommandLine line{"corosync-cfgtool", usage, options, tool::corosync_failed,
                                  "Could not initialize corosync configuration API error {code}"};
 
-int complain(const std::string& what) { return line.complain(what); }
+int complain(const UserMessage& what) { return line.complain(what); }
 
 /// A node id as the original wants it: zero is none.
 std::optional<std::uint32_t> node_id(const std::string& text) {
@@ -47,12 +48,12 @@ std::optional<std::uint32_t> node_id(const std::string& text) {
 }
 
 int bad_node_id() {
-  fmt::print(stderr, "The nodeid was not valid, try a positive number\n");
+  fmt::print(stderr, "{}\n", msg::corosync_tool::invalid_node_id());
   return tool::corosync_failed;
 }
 
 int show(const Result<std::string>& text) {
-  if (!text) return complain(text.error().message);
+  if (!text) return complain(text.error().reason);
   fmt::print("{}", *text);
   return 0;
 }
@@ -62,7 +63,7 @@ Status command(RingDaemon& daemon, const std::string& words, const std::string& 
   std::fflush(stdout);
   const auto done = daemon.command(words);
   if (!done) {
-    (void)complain(done.error().message);
+    (void)complain(done.error().reason);
     return pass(done.error());
   }
   if (!done->empty()) fmt::print(stderr, "{}\n", *done);
@@ -74,7 +75,8 @@ int code_of(const Status& done) { return done ? 0 : tool::corosync_failed; }
 
 int reload(RingDaemon& daemon) {
   const auto done = command(daemon, "reload", "Reloading corosync.conf...", "Done");
-  if (const auto hint = done ? "" : refused_file_hint(done.error()); !hint.empty()) fmt::print(stderr, "{}\n", hint);
+  if (const auto hint = done ? UserMessage() : refused_file_hint(done.error()); !hint.empty())
+    fmt::print(stderr, "{}\n", hint);
   return code_of(done);
 }
 
@@ -87,7 +89,7 @@ int act(RingDaemon& daemon, const std::string& action, const tool::Arguments& ar
     return code_of(command(daemon, fmt::format("leave-node {}", id), fmt::format("Killing node {}", id), ""));
   }
   const auto report = daemon.report("status");
-  if (!report) return complain(report.error().message);
+  if (!report) return complain(report.error().reason);
   if (action == "nodes") return show(cfg_nodes(*report));
   if (action == "status") return show(cfg_links(*report, arguments.has("brief"), arguments.value("interface")));
   const auto addresses = cfg_addresses(*report, *node_id(arguments.value("address")));
@@ -105,7 +107,7 @@ int cfgtool(const std::vector<std::string>& args) {
   std::string action;
   for (const std::string name : {"status", "nodes", "reload", "reopen", "kill", "address", "shutdown"}) {
     if (!arguments.has(name)) continue;
-    if (!action.empty()) return complain("--" + action + " and --" + name + " are two things: give one of them");
+    if (!action.empty()) return complain(msg::corosync_tool::conflicting_commands(action, name));
     action = name;
   }
   if (arguments.has("help") || (action.empty() && arguments.words().empty())) return line.show_usage();

@@ -5,6 +5,8 @@
 #include <nlohmann/json.hpp>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/corosync_tool.hpp"
+#include "common/message/codes/general.hpp"
 
 namespace relevo::cli::corosync {
 namespace {
@@ -48,7 +50,7 @@ Result<CmapEntries> read_cmap(const nlohmann::json& report) {
   CmapEntries out;
   for (const auto& [key, entry] : report.items()) {
     if (!entry.is_object() || !entry.contains("type") || !entry["type"].is_string() || !entry.contains("value") || !entry["value"].is_string())
-      return fail(ErrorKind::invalid, "the keys of relevo-membershipd cannot be read: '{}'", key);
+      return fail(ErrorKind::invalid, msg::corosync_tool::cmap_entry_invalid(key));
     out[key] = {entry["type"].get<std::string>(), entry["value"].get<std::string>()};
   }
   return out;
@@ -82,46 +84,44 @@ std::string cmap_changes(const CmapEntries& before, const CmapEntries& now, cons
 Status check_cmap_value(const std::string& type, const std::string& value) {
   if (type == "str" || type == "bin") return {};
   if (type == "flt" || type == "dbl") {
-    if (!is_decimal(value)) return fail(ErrorKind::invalid, "{} is not valid {}", value, type == "flt" ? "float" : "double");
+    if (!is_decimal(value))
+      return fail(ErrorKind::invalid,
+                  msg::corosync_tool::invalid_floating_point(value, type == "flt" ? "float" : "double"));
     return {};
   }
   for (const auto* known : {"u8", "u16", "u32", "u64", "i8", "i16", "i32", "i64"}) {
     if (type != known) continue;
-    if (!is_number(type, value)) return fail(ErrorKind::invalid, "{} is not valid {} integer", value, type);
+    if (!is_number(type, value)) return fail(ErrorKind::invalid, msg::corosync_tool::invalid_integer(value, type));
     return {};
   }
-  return fail(ErrorKind::invalid, "Unknown type {}", type);
+  return fail(ErrorKind::invalid, msg::corosync_tool::unknown_type(type));
 }
 
 Result<std::string> command_to_set(const std::string& key, const std::string& value) {
   if (key == "quorum.cancel_wait_for_all") {
     if (value == "1") return "cancel-wait-for-all";
-    return fail(ErrorKind::unsupported, "quorum.cancel_wait_for_all is an order: only 1 means something, set it to 1");
+    return fail(ErrorKind::unsupported, msg::corosync_tool::invalid_cancel_wait_for_all());
   }
   if (key == "quorum.expected_votes") return "expected-votes " + value;
   if (key == "logging.debug") return "debug " + value;
   if (const auto who = whom(key); !who.empty()) {
     if (value == "1" || value == "0") return (value == "1" ? "admit " : "dismiss ") + who;
-    return fail(ErrorKind::invalid, "{}: 1 admits, 0 takes that back; '{}' is neither", key, value);
+    return fail(ErrorKind::invalid, msg::corosync_tool::invalid_access_value(key, value));
   }
-  if (key.starts_with("stats.")) return fail(ErrorKind::unsupported, "statistics are only read; -C clears them");
-  if (key.starts_with("runtime.")) return fail(ErrorKind::unsupported, "{} says how things are; what asked for it stands in the configuration file: change it there, then run 'corosync-cfgtool -R'", key);
+  if (key.starts_with("stats.")) return fail(ErrorKind::unsupported, msg::corosync_tool::statistics_read_only());
+  if (key.starts_with("runtime.")) return fail(ErrorKind::unsupported, msg::corosync_tool::runtime_key_read_only(key));
   for (const auto* section : {"totem.", "nodelist.", "quorum.", "logging.", "system.", "uidgid.", "resources."})
     if (key.starts_with(section))
-      return fail(ErrorKind::unsupported,
-                  "{} belongs to the configuration: change it in the file, then run 'corosync-cfgtool -R', which the whole cluster follows or nobody", key);
-  return fail(ErrorKind::unsupported, "no key is called {}, and keys of users' own are not kept here: 'crm_attribute -N NODE -n NAME -v VALUE' keeps values of your own", key);
+      return fail(ErrorKind::unsupported, msg::corosync_tool::configuration_key_read_only(key));
+  return fail(ErrorKind::unsupported, msg::corosync_tool::custom_key_unsupported(key));
 }
 
 Result<std::string> command_to_delete(const std::string& key) {
   if (const auto who = whom(key); !who.empty()) return "dismiss " + who;
-  if (key.starts_with("stats.")) return fail(ErrorKind::unsupported, "statistics are only read; -C clears them");
-  if (key.starts_with("runtime."))
-    return fail(ErrorKind::unsupported,
-                "it says how things are and cannot be deleted; what asked for it stands in the configuration file: change it there, then run 'corosync-cfgtool -R'");
-  if (key == "logging.debug")
-    return fail(ErrorKind::unsupported, "set it to off, or run 'corosync-cfgtool -R': then it is what the configuration file says");
-  return fail(ErrorKind::unsupported, "take it out of the configuration file, then run 'corosync-cfgtool -R'");
+  if (key.starts_with("stats.")) return fail(ErrorKind::unsupported, msg::corosync_tool::statistics_read_only());
+  if (key.starts_with("runtime.")) return fail(ErrorKind::unsupported, msg::corosync_tool::runtime_key_not_deletable());
+  if (key == "logging.debug") return fail(ErrorKind::unsupported, msg::corosync_tool::debug_key_not_deletable());
+  return fail(ErrorKind::unsupported, msg::corosync_tool::configuration_key_not_deletable());
 }
 
 Result<std::vector<CmapSetting>> read_cmap_settings(std::string_view text) {
@@ -139,13 +139,15 @@ Result<std::vector<CmapSetting>> read_cmap_settings(std::string_view text) {
       setting.kind = prefix ? CmapSetting::Kind::erase_prefix : CmapSetting::Kind::erase;
       setting.key.erase(0, prefix ? 2 : 1);
     } else if (parts.size() < 3) {
-      return fail(ErrorKind::invalid, "line {}: Both type and value for key {} are required", number, parts[0]);
+      return fail(ErrorKind::invalid,
+                  msg::general::line(number, msg::corosync_tool::type_and_value_required(parts[0])));
     } else {
       setting.type = parts[1];
       const auto after_type = content.find(parts[1], parts[0].size()) + parts[1].size();
       setting.value = trim(std::string_view(content).substr(after_type));
     }
-    if (setting.key.empty()) return fail(ErrorKind::invalid, "line {}: a key is missing", number);
+    if (setting.key.empty())
+      return fail(ErrorKind::invalid, msg::general::line(number, msg::corosync_tool::key_missing()));
     out.push_back(std::move(setting));
   }
   return out;

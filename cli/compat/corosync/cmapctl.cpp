@@ -12,6 +12,8 @@
 #include "cli/compat/tool/command_line.hpp"
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/corosync_tool.hpp"
+#include "common/message/codes/general.hpp"
 
 namespace relevo::cli::corosync {
 namespace {
@@ -41,7 +43,7 @@ const std::vector<tool::Option>& options() {
 constexpr tool::CommandLine line{"corosync-cmapctl", usage, options, tool::corosync_failed,
                                  "Failed to initialize the cmap API. Error {name}"};
 
-int complain(const std::string& what) { return line.complain(what); }
+int complain(const UserMessage& what) { return line.complain(what); }
 
 class Tool {
  public:
@@ -58,7 +60,7 @@ class Tool {
     if (arguments_.has("delete")) return erase(words, false);
     if (arguments_.has("delete-prefix")) return erase(words, true);
     const auto now = entries();
-    if (!now) return complain(now.error().message);
+    if (!now) return complain(now.error().reason);
     return arguments_.has("get") ? get(*now, words) : list(*now, words);
   }
 
@@ -71,7 +73,7 @@ class Tool {
 
   int command(const std::string& text) {
     const auto done = daemon_.command(text);
-    return done ? 0 : complain(done.error().message);
+    return done ? 0 : complain(done.error().reason);
   }
 
   int get(const CmapEntries& now, const std::vector<std::string>& keys) {
@@ -103,19 +105,19 @@ class Tool {
       fmt::print(stderr, "{}\n", ok.error().message);
       return tool::corosync_failed;
     }
-    auto order = stats_ ? Result<std::string>(fail(ErrorKind::unsupported, "statistics are only read; -C clears them"))
+    auto order = stats_ ? Result<std::string>(fail(ErrorKind::unsupported, msg::corosync_tool::statistics_read_only()))
                         : command_to_set(key, value);
     auto done = order ? daemon_.command(*order) : order;
     if (done) return 0;
     const bool access = done.error().kind == ErrorKind::unsupported;
     fmt::print(stderr, "Failed to set key {}. Error {}\n", key, access ? "CS_ERR_ACCESS" : "CS_ERR_INVALID_PARAM");
-    return complain(done.error().message);
+    return complain(done.error().reason);
   }
 
   /// Looks at the keys anew: a line of a settings file may have made what the next one deletes.
   int erase(const std::vector<std::string>& keys, bool prefix) {
     const auto now = entries();
-    if (!now) return complain(now.error().message);
+    if (!now) return complain(now.error().reason);
     int code = 0;
     for (const auto& key : keys) code = std::max(code, prefix ? erase_all(*now, key) : erase_one(*now, key));
     return code;
@@ -123,11 +125,11 @@ class Tool {
 
   int erase_one(const CmapEntries& now, const std::string& key) {
     const bool is_there = now.contains(key);
-    auto order = is_there ? command_to_delete(key) : Result<std::string>(fail(ErrorKind::not_found, ""));
+    auto order = is_there ? command_to_delete(key) : Result<std::string>(fail(ErrorKind::not_found, UserMessage()));
     const auto done = order ? daemon_.command(*order) : order;
     if (done) return 0;
     fmt::print(stderr, "Can't delete key {}. Error {}\n", key, done.error().kind == ErrorKind::not_found ? "CS_ERR_NOT_EXIST" : "CS_ERR_ACCESS");
-    return is_there ? complain(done.error().message) : tool::corosync_failed;
+    return is_there ? complain(done.error().reason) : tool::corosync_failed;
   }
 
   /// Nothing there is nothing to do, as in the original. One that must stay keeps none of the others.
@@ -139,9 +141,9 @@ class Tool {
 
   int load(const std::string& path) {
     const auto text = io::read_file(path, 1U << 20);
-    if (!text) return complain(text.error().message);
+    if (!text) return complain(text.error().reason);
     const auto settings = read_cmap_settings(*text);
-    if (!settings) return complain(path + ": " + settings.error().message);
+    if (!settings) return complain(msg::general::context(path, settings.error().reason));
     int code = 0;
     for (const auto& s : *settings) {
       const int one = s.kind == CmapSetting::Kind::set ? set(s.key, s.type, s.value) : erase({s.key}, s.kind == CmapSetting::Kind::erase_prefix);
@@ -152,7 +154,7 @@ class Tool {
 
   int track(const std::string& key, bool prefix) {
     auto before = entries();
-    if (!before) return complain(before.error().message);
+    if (!before) return complain(before.error().reason);
     fmt::print("Type \"q\" to finish\n");
     std::fflush(stdout);
     for (;;) {
@@ -160,7 +162,7 @@ class Tool {
       char c = 0;
       if (::poll(&input, 1, look_again_ms) > 0 && (::read(STDIN_FILENO, &c, 1) != 1 || c == 'q')) return 0;
       auto now = entries();
-      if (!now) return complain(now.error().message);
+      if (!now) return complain(now.error().reason);
       fmt::print("{}", cmap_changes(*before, *now, key, prefix));
       std::fflush(stdout);
       before = std::move(now);
@@ -176,19 +178,19 @@ class Tool {
 Status check(const tool::Arguments& arguments) {
   const auto map = arguments.value("map", "icmap");
   if (map != "icmap" && map != "default" && map != "stats")
-    return fail(ErrorKind::invalid, "invalid map name, must be 'default', 'icmap' or 'stats'");
+    return fail(ErrorKind::invalid, msg::corosync_tool::invalid_map_name());
   int actions = 0;
   for (const std::string name : {"get", "set", "delete", "delete-prefix", "track", "track-prefix", "load", "clear"})
     actions += arguments.has(name) ? 1 : 0;
-  if (actions > 1) return fail(ErrorKind::invalid, "one of -g, -s, -d, -D, -t, -T, -p and -C at a time");
+  if (actions > 1) return fail(ErrorKind::invalid, msg::corosync_tool::conflicting_cmap_commands());
   const auto count = arguments.words().size();
-  if (arguments.has("set") && count < 3) return fail(ErrorKind::invalid, "At least 3 parameters are expected for set");
+  if (arguments.has("set") && count < 3) return fail(ErrorKind::invalid, msg::corosync_tool::set_arguments_missing());
   if ((arguments.has("get") || arguments.has("delete") || arguments.has("delete-prefix")) && count == 0)
-    return fail(ErrorKind::invalid, "a key is missing");
+    return fail(ErrorKind::invalid, msg::corosync_tool::key_missing());
   const auto part = arguments.value("clear", "all");
   for (const std::string known : {"knet", "totem", "ipc", "schedmiss", "all"})
     if (part == known) return {};
-  return fail(ErrorKind::invalid, "argument to -C should be 'knet', 'totem', 'ipc', 'schedmiss' or 'all'");
+  return fail(ErrorKind::invalid, msg::corosync_tool::invalid_statistics_group());
 }
 
 }  // namespace

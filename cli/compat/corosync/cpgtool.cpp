@@ -26,7 +26,7 @@ const std::vector<tool::Option>& options() {
 constexpr tool::CommandLine line{"corosync-cpgtool", usage, options, tool::corosync_failed,
                                  "Could not initialize corosync cpg API error {code}"};
 
-int complain(const std::string& what) { return line.complain(what); }
+int complain(const UserMessage& what) { return line.complain(what); }
 
 }  // namespace
 
@@ -37,9 +37,9 @@ int cpgtool(const std::vector<std::string>& args) {
   const auto daemon = line.connect(arguments);
   if (!daemon) return tool::corosync_failed;
   const auto groups = daemon->groups();
-  if (!groups) return complain(groups.error().message);
+  if (!groups) return complain(groups.error().reason);
   const auto welcome = daemon->welcome();
-  if (!welcome) return complain(welcome.error().message);
+  if (!welcome) return complain(welcome.error().reason);
   fmt::print("{}", cpg_text(*groups, welcome->nodes, {arguments.has("names"), arguments.has("raw"), arguments.value("delimiter")}));
   return 0;
 }

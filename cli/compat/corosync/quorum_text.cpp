@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/command.hpp"
 
 namespace relevo::cli::corosync {
 namespace {
@@ -117,7 +118,7 @@ Result<QuorumText> quorum_text(std::string_view text, std::string_view date, con
     return QuorumText{status_text(report, date, style), members_text(report, style),
                       report.at("quorum").at("quorate").get<bool>()};
   } catch (const Json::exception& e) {
-    return fail(ErrorKind::invalid, "the report of relevo-membershipd cannot be read: {}", e.what());
+    return fail(ErrorKind::invalid, msg::command::membership_report_invalid(e.what()));
   }
 }
 

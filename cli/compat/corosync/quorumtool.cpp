@@ -8,6 +8,7 @@
 #include "cli/compat/corosync/quorum_text.hpp"
 #include "cli/compat/tool/command_line.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/corosync_tool.hpp"
 
 namespace relevo::cli::corosync {
 namespace {
@@ -44,7 +45,7 @@ const std::vector<tool::Option>& options() {
 constexpr tool::CommandLine line{"corosync-quorumtool", usage, options, tool::corosync_failed,
                                  "Cannot initialize CMAP service"};
 
-int complain(const std::string& what) { return line.complain(what); }
+int complain(const UserMessage& what) { return line.complain(what); }
 
 std::string date_now() {
   const auto now = std::time(nullptr);
@@ -64,7 +65,7 @@ Result<QuorumTextStyle> style_of(const tool::Arguments& arguments) {
   if (order == "a") style.order = QuorumTextStyle::Order::address;
   if (order == "n") style.order = QuorumTextStyle::Order::name;
   if (order != "a" && order != "n" && order != "i") {
-    return fail(ErrorKind::invalid, "-o: a (address), n (name) or i (node id), not '{}'", order);
+    return fail(ErrorKind::invalid, msg::corosync_tool::invalid_sort_order(order));
   }
   return style;
 }
@@ -81,7 +82,7 @@ class Tool {
     if (arguments_.has("watch")) return watch(arguments_.value("watch") == "q");
     if (arguments_.has("monitor")) return monitor();
     const auto text = ask();
-    if (!text) return complain(text.error().message);
+    if (!text) return complain(text.error().reason);
     if (arguments_.has("list")) {
       fmt::print("{}", text->members);
       return quorate;
@@ -101,7 +102,7 @@ class Tool {
     const auto done = daemon_.command("expected-votes " + votes);
     if (done) return quorate;
     fmt::print(stderr, "Unable to set expected votes: CS_ERR_INVALID_PARAM\n");
-    return complain(done.error().message);
+    return complain(done.error().reason);
   }
 
   /// Unlike the original's, these votes stand in the configuration files from then on.
@@ -109,7 +110,7 @@ class Tool {
     auto id = arguments_.value("nodeid");
     if (id.empty()) {
       const auto welcome = daemon_.welcome();
-      if (!welcome) return complain(welcome.error().message);
+      if (!welcome) return complain(welcome.error().reason);
       id = fmt::format("{}", welcome->local);
     }
     const auto done = daemon_.command(fmt::format("node-votes {} {}", id, votes));
@@ -117,20 +118,20 @@ class Tool {
     if (done) return quorate;
     fmt::print(stderr, "Unable to set votes {} for nodeid: {}: {}\n", votes, id,
                done.error().kind == ErrorKind::not_found ? "CS_ERR_NAME_NOT_FOUND" : "CS_ERR_INVALID_PARAM");
-    return complain(done.error().message);
+    return complain(done.error().reason);
   }
 
   int monitor() {
     for (std::string last;;) {
       const auto text = ask();
-      if (!text) return complain(text.error().message);
+      if (!text) return complain(text.error().reason);
       const auto now = text->status.substr(text->status.find("Quorum provider")) + text->members;
       if (now != last) fmt::print("{}{}", text->status, text->members);
       std::fflush(stdout);
       last = now;
       for (;;) {
         const auto changed = daemon_.wait_for_change(std::chrono::hours(1));
-        if (!changed) return changed.error().kind == ErrorKind::failed ? quorate : complain(changed.error().message);
+        if (!changed) return changed.error().kind == ErrorKind::failed ? quorate : complain(changed.error().reason);
         if (*changed) break;
       }
     }
@@ -139,13 +140,13 @@ class Tool {
   int watch(bool wanted) {
     for (;;) {
       const auto text = ask();
-      if (!text) return complain(text.error().message);
+      if (!text) return complain(text.error().reason);
       if (text->quorate == wanted) {
         fmt::print("{}{}", text->status, text->members);
         return quorate;
       }
       const auto changed = daemon_.wait_for_change(std::chrono::seconds(1));
-      if (!changed) return complain(changed.error().message);
+      if (!changed) return complain(changed.error().reason);
     }
   }
 
@@ -154,26 +155,18 @@ class Tool {
   QuorumTextStyle style_;
 };
 
-/// What is wrong with the words, in those of the original. Nothing when they are good.
-std::string mistake(const tool::Arguments& arguments) {
+/// Returns the error for an invalid option value, or an empty message.
+UserMessage mistake(const tool::Arguments& arguments) {
   const auto is_number = [&](const char* name, std::uint64_t least) {
     const auto value = parse_uint(arguments.value(name));
     return !arguments.has(name) || (value && *value >= least && *value <= UINT32_MAX);
   };
-  if (!is_number("votes", 0)) return "New votes value was not valid, try a positive number or zero";
-  if (!is_number("expected", 1)) return "New expected votes value was not valid, try a positive number";
-  if (!is_number("nodeid", 1)) return "The nodeid was not valid, try a positive number";
+  if (!is_number("votes", 0)) return msg::corosync_tool::invalid_votes();
+  if (!is_number("expected", 1)) return msg::corosync_tool::invalid_expected_votes();
+  if (!is_number("nodeid", 1)) return msg::corosync_tool::invalid_node_id();
   const auto watch = arguments.value("watch", "q");
-  if (watch != "q" && watch != "x") return "-W: q (until quorate) or x (until not quorate), not '" + watch + "'";
-  return "";
-}
-
-/// What is an option of the configuration here, and no order to a running node. Empty = is not asked for.
-std::string told_elsewhere(const tool::Arguments& arguments) {
-  if (arguments.has("force-unregister"))
-    return "an arbiter that does not answer has no vote already; it is taken out of the configuration by "
-           "'relevo quorum device remove', or in the configuration file (quorum.device), then by 'corosync-cfgtool -R'";
-  return "";
+  if (watch != "q" && watch != "x") return msg::corosync_tool::invalid_watch_condition(watch);
+  return {};
 }
 
 }  // namespace
@@ -187,11 +180,11 @@ int quorumtool(const std::vector<std::string>& args) {
     return tool::corosync_failed;
   }
   const auto style = style_of(arguments);
-  if (!style) return complain(style.error().message);
+  if (!style) return complain(style.error().reason);
   const Duration limit = arguments.has("votes") ? 60s : 10s;  // every member looks at new votes first
   const auto daemon = line.connect(arguments, limit);
   if (!daemon) return tool::corosync_failed;
-  if (const auto elsewhere = told_elsewhere(arguments); !elsewhere.empty()) return complain(elsewhere);
+  if (arguments.has("force-unregister")) return complain(msg::corosync_tool::unregister_unsupported());
   return Tool(*daemon, arguments, *style).run();
 }
 

@@ -9,6 +9,7 @@
 #include "cli/compat/pacemaker/transient.hpp"
 #include "cli/compat/tool/command_line.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/pacemaker_tool.hpp"
 #include "common/xml/tree.hpp"
 
 namespace relevo::cli::pacemaker {
@@ -75,7 +76,7 @@ Result<std::optional<std::string>> transient_value(const cib::Document& document
           return std::optional(std::string(xml::attribute_or(pair, "value")));
     return std::optional<std::string>();
   }
-  return fail(ErrorKind::not_found, "the cluster has no node '{}'", node);
+  return fail(ErrorKind::not_found, msg::pacemaker_tool::node_not_in_cluster(node));
 }
 
 std::string node_name(const Source& source, const std::string& given) {
@@ -100,10 +101,9 @@ int attrd_updater(const std::vector<std::string>& args) {
   const bool updates = arguments.has("update") || arguments.has("update-both");
   // --refresh and --update-delay are accepted for compatibility and have no effect.
   if (arguments.has("refresh") || (arguments.has("update-delay") && !updates)) return exit_ok;
-  if (arguments.value("name").empty() || updates + arguments.has("query") + arguments.has("delete") != 1) {
-    fmt::print(stderr, "attrd_updater: -n and exactly one of -U, -Q, -D are needed\n{}", attrd_usage);
-    return exit_usage;
-  }
+  if (arguments.value("name").empty() || updates + arguments.has("query") + arguments.has("delete") != 1)
+    return report_usage_error("attrd_updater", msg::pacemaker_tool::option_and_choice_required("-n", "-U, -Q, -D"),
+                              attrd_usage);
   auto source = Source::open(arguments.value("root"));
   if (!source) return report("attrd_updater", source.error());
   const auto name = arguments.value("name");
@@ -111,10 +111,7 @@ int attrd_updater(const std::vector<std::string>& args) {
   if (arguments.has("query")) return print_values(*source, name, arguments.has("all") ? "" : node);
   const auto value = updates ? std::optional(arguments.value("update", arguments.value("update-both"))) : std::nullopt;
   const auto delay = parse_duration(arguments.value("delay", "0"));
-  if (!delay) {
-    fmt::print(stderr, "attrd_updater: '{}' is no time: write 5s or 500ms\n", arguments.value("delay"));
-    return exit_usage;
-  }
+  if (!delay) return report_usage_error("attrd_updater", msg::pacemaker_tool::invalid_delay(arguments.value("delay")));
   const auto done = source->set_transient(node, name, value, *delay, arguments.has("private"));
   return done ? exit_ok : report("attrd_updater", done.error());
 }

@@ -7,6 +7,7 @@
 #include "cli/compat/tool/command_line.hpp"
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/pacemaker_tool.hpp"
 #include "common/xml/parse.hpp"
 #include "common/xml/tree.hpp"
 #include "common/xml/xpath.hpp"
@@ -73,7 +74,7 @@ int call_failed(const Command& command, const Error& error) {
   return exit_code_of(error);
 }
 
-Error no_such_object() { return {"No such device or address", ErrorKind::not_found}; }
+Error no_such_object() { return {msg::pacemaker_tool::no_such_object(), ErrorKind::not_found}; }
 
 void print(const pugi::xml_node& node, bool without_children) {
   if (!without_children) return fmt::print("{}", xml::print(node));
@@ -107,7 +108,7 @@ Status query(const Source& source, const tool::Arguments& arguments) {
   if (arguments.has("xpath")) return query_xpath(source, arguments);
   const auto scope = arguments.value("scope", "cib");
   const auto section = source.document().section(scope);
-  if (!section) return fail(ErrorKind::not_found, "No such device or address (section '{}')", scope);
+  if (!section) return fail(ErrorKind::not_found, msg::pacemaker_tool::no_such_section(scope));
   print(section, arguments.has("no-children"));
   return {};
 }
@@ -130,7 +131,7 @@ Result<cib::Operation> operation_of(const std::string& verb, const tool::Argumen
   const bool by_path = arguments.has("xpath");
   const bool removes = verb == "delete" || verb == "delete-all";
   const bool alone = verb == "erase" || verb == "bump" || (removes && by_path);
-  if (operation.xml.empty() && !alone) return fail(ErrorKind::invalid, "--{} needs XML: -X, -x or -p", verb);
+  if (operation.xml.empty() && !alone) return fail(ErrorKind::invalid, msg::pacemaker_tool::xml_required(verb));
   if (verb == "create") operation.verb = cib::Verb::create;
   if (verb == "replace") operation.verb = cib::Verb::replace;
   if (verb == "erase") operation.verb = cib::Verb::erase;
@@ -171,10 +172,7 @@ std::optional<int> answer_at_once(const tool::Arguments& arguments) {
   if (!arguments.has("md5-sum")) return std::nullopt;
   const auto text = given_xml(arguments);
   if (!text) return report("cibadmin", text.error());
-  if (text->empty()) {
-    fmt::print(stderr, "cibadmin: --md5-sum needs XML: -X, -x or -p\n");
-    return exit_usage;
-  }
+  if (text->empty()) return report_usage_error("cibadmin", msg::pacemaker_tool::xml_required("md5-sum"));
   const auto tree = xml::parse(*text);
   if (!tree) return report("cibadmin", tree.error());
   // Of the text in one line, as Pacemaker writes it when it signs a CIB.
@@ -201,16 +199,11 @@ int cibadmin(const std::vector<std::string>& args) {
   const Command* command = nullptr;
   for (const auto& candidate : commands)
     if (command == nullptr && arguments.has(candidate.option)) command = &candidate;
-  if (command == nullptr) {
-    fmt::print(stderr, "cibadmin: no command given\n{}", usage);
-    return exit_usage;
-  }
+  if (command == nullptr) return report_usage_error("cibadmin", msg::pacemaker_tool::command_missing(), usage);
   const std::string verb = command->option;
   if (verb == "upgrade") return upgrade();
-  if (verb == "erase" && !arguments.has("force")) {
-    fmt::print(stderr, "cibadmin: --erase empties the whole configuration; say --force if that is meant\n");
-    return exit_usage;
-  }
+  if (verb == "erase" && !arguments.has("force"))
+    return report_usage_error("cibadmin", msg::pacemaker_tool::erase_needs_force());
   auto source = Source::open(arguments.value("root"));
   if (!source) return call_failed(*command, source.error());
   if (verb == "query") {

@@ -7,6 +7,7 @@
 #include "cli/compat/pacemaker/source.hpp"
 #include "cli/compat/pacemaker/transient.hpp"
 #include "cli/compat/tool/command_line.hpp"
+#include "common/message/codes/pacemaker_tool.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/edit.hpp"
@@ -105,8 +106,7 @@ Result<Place> find_place(const Source& source, const tool::Arguments& arguments)
   const auto type = arguments.value("type", means_node(arguments) ? "nodes" : "crm_config");
   const bool is_section = type == "crm_config" || type == "rsc_defaults" || type == "op_defaults";
   if (!is_section && type != "nodes")
-    return fail(ErrorKind::invalid, "unknown type '{}'; there are crm_config, nodes, rsc_defaults, op_defaults, status",
-                type);
+    return fail(ErrorKind::invalid, msg::pacemaker_tool::unknown_attribute_type(type));
   Place place{type, "", {}};
   if (is_section) {
     place.pairs = cib::edit::section_pairs(document, type);
@@ -115,7 +115,7 @@ Result<Place> find_place(const Source& source, const tool::Arguments& arguments)
     const auto nodes = document.section("nodes");
     for (auto node = xml::first_element(nodes); node; node = xml::next_element(node))
       if (xml::attribute_or(node, "uname") == name) found = node;
-    if (!found) return fail(ErrorKind::not_found, "the CIB has no node '{}'", name);
+    if (!found) return fail(ErrorKind::not_found, msg::pacemaker_tool::node_not_in_cib(name));
     const auto* block = arguments.has("utilization") ? "utilization" : "instance_attributes";
     place.pairs = cib::edit::node_pairs(document, xml::attribute_or(found, "id"), block);
   }
@@ -195,7 +195,7 @@ Status update(Source& source, Place place, const std::vector<pugi::xml_node>& pa
   auto operations = cib::edit::set_pair(source.document(), place.pairs, name, value);
   if (arguments.has("id") && !existing) {
     if (name.empty() || cib::edit::pair_value(place.pairs, name))
-      return fail(ErrorKind::not_found, "no attribute has the id '{}'. Check --id, or omit it", arguments.value("id"));
+      return fail(ErrorKind::not_found, msg::pacemaker_tool::attribute_id_not_found(arguments.value("id")));
     pugi::xml_document change;
     change.load_string(operations.front().xml.c_str());
     xml::set_attribute(change.select_node("//nvpair").node(), "id", arguments.value("id"));
@@ -229,18 +229,18 @@ int change(Source& source, const Place& place, const std::vector<pugi::xml_node>
   return exit_ok;
 }
 
-/// Returns what is wrong with the combination of options, or an empty string.
-std::string_view usage_error(const tool::Arguments& arguments) {
+/// Returns what is wrong with the combination of options, or an empty message.
+UserMessage usage_error(const tool::Arguments& arguments) {
   const bool changes = arguments.has("update") || arguments.has("delete");
   const bool has_name = !name_of(arguments).empty();
   if (arguments.has("update") + arguments.has("delete") + arguments.has("query") > 1)
-    return "use only one of -G, -v and -D";
-  if (arguments.has("promotion") && !has_name) return "name the resource with --promotion=RESOURCE";
-  if (arguments.has("pattern") && has_name) return "use either --name or --pattern";
+    return msg::pacemaker_tool::conflicting_attribute_commands();
+  if (arguments.has("promotion") && !has_name) return msg::pacemaker_tool::promotion_resource_missing();
+  if (arguments.has("pattern") && has_name) return msg::pacemaker_tool::name_with_pattern();
   if (arguments.has("pattern") && changes && !is_transient(arguments))
-    return "--pattern can change only transient attributes: add '--lifetime reboot'";
+    return msg::pacemaker_tool::pattern_needs_transient();
   const bool selects = has_name || arguments.has("id") || arguments.has("pattern");
-  return selects || arguments.has("query") ? "" : "name the attribute with -n";
+  return selects || arguments.has("query") ? UserMessage() : msg::pacemaker_tool::attribute_name_missing();
 }
 
 }  // namespace
@@ -249,10 +249,8 @@ int crm_attribute(const std::vector<std::string>& args) {
   tool::Arguments arguments;
   if (const auto ended = tool::CommandLine{"crm_attribute", usage, options, exit_usage}.begin(args, arguments))
     return *ended;
-  if (const auto error = usage_error(arguments); !error.empty()) {
-    fmt::print(stderr, "crm_attribute: {}\n{}", error, usage);
-    return exit_usage;
-  }
+  if (const auto error = usage_error(arguments); !error.empty())
+    return report_usage_error("crm_attribute", error, usage);
   auto source = Source::open(arguments.value("root"));
   if (!source) return report("crm_attribute", source.error());
   const auto place = find_place(*source, arguments);

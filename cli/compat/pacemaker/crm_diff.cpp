@@ -4,6 +4,7 @@
 #include "cli/compat/pacemaker/source.hpp"
 #include "cli/compat/tool/command_line.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/pacemaker_tool.hpp"
 #include "common/xml/parse.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/patch.hpp"
@@ -47,8 +48,9 @@ Tree read_tree(const tool::Arguments& arguments, const std::string& file_option,
   const auto file = arguments.value(file_option);
   auto text = arguments.has(text_option) ? Result<std::string>(arguments.value(text_option))
               : file == "-"              ? read_input()
-              : file.empty()             ? Result<std::string>(fail(ErrorKind::invalid, "--{} is missing", file_option))
-                                         : io::read_file(file);
+              : file.empty()
+                  ? Result<std::string>(fail(ErrorKind::invalid, msg::pacemaker_tool::option_missing(file_option)))
+                  : io::read_file(file);
   auto tree = text ? xml::parse(*text) : Result<Tree>(pass(text.error()));
   if (tree) return std::move(*tree);
   fmt::print(stderr, "Could not parse the {} XML fragment\n{}\n", which, tree.error().message);

@@ -6,6 +6,7 @@
 #include "cli/compat/pacemaker/source.hpp"
 #include "cli/compat/tool/command_line.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/pacemaker_tool.hpp"
 #include "common/xml/tree.hpp"
 
 namespace relevo::cli::pacemaker {
@@ -61,14 +62,16 @@ std::vector<Node> nodes_of(const Source& source) {
 
 int print_id(const std::vector<Node>& nodes, const std::string& name) {
   const auto found = std::find_if(nodes.begin(), nodes.end(), [&](const Node& node) { return node.name == name; });
-  if (found == nodes.end()) return report("crm_node", {fmt::format("the CIB has no node '{}'", name), ErrorKind::not_found});
+  if (found == nodes.end())
+    return report("crm_node", {msg::pacemaker_tool::node_not_in_cib(name), ErrorKind::not_found});
   fmt::print("{}\n", found->id);
   return exit_ok;
 }
 
 int print_name_of(const std::vector<Node>& nodes, const std::string& id) {
   const auto found = std::find_if(nodes.begin(), nodes.end(), [&](const Node& node) { return node.id == id; });
-  if (found == nodes.end()) return report("crm_node", {fmt::format("the CIB has no node with the id '{}'", id), ErrorKind::not_found});
+  if (found == nodes.end())
+    return report("crm_node", {msg::pacemaker_tool::node_id_not_in_cib(id), ErrorKind::not_found});
   fmt::print("{}\n", found->name);
   return exit_ok;
 }
@@ -92,15 +95,9 @@ int remove_node(Source& source, const std::string& name, bool force) {
   const auto nodes = nodes_of(source);
   const auto found = std::find_if(nodes.begin(), nodes.end(), [&](const Node& node) { return node.name == name; });
   if (found == nodes.end())
-    return report("crm_node", {fmt::format("the CIB has no node '{}'", name), ErrorKind::not_found});
-  if (found->member)
-    return report("crm_node", {fmt::format("{} is a member of the cluster: stop the cluster there first", name),
-                               ErrorKind::invalid});
-  if (!force) {
-    fmt::print(stderr, "crm_node: what {} has been told and has done is forgotten; say --force if that is meant\n",
-               name);
-    return exit_usage;
-  }
+    return report("crm_node", {msg::pacemaker_tool::node_not_in_cib(name), ErrorKind::not_found});
+  if (found->member) return report("crm_node", {msg::pacemaker_tool::node_still_member(name), ErrorKind::invalid});
+  if (!force) return report_usage_error("crm_node", msg::pacemaker_tool::node_removal_needs_force(name));
   std::vector<cib::Operation> operations;
   for (const auto* element : {"node", "node_state"}) {
     const auto section = std::string_view(element) == "node" ? "nodes" : "status";
@@ -116,7 +113,7 @@ int remove_node(Source& source, const std::string& name, bool force) {
 int run(const Source& source, const tool::Arguments& arguments, const std::string& command) {
   const auto& snapshot = source.snapshot();
   if (source.is_file() && (command == "name" || command == "cluster-id" || command == "quorum"))
-    return report("crm_node", {"a CIB file does not know this node: unset CIB_file", ErrorKind::unsupported});
+    return report("crm_node", {msg::pacemaker_tool::file_has_no_local_node(), ErrorKind::unsupported});
   const auto nodes = nodes_of(source);
   if (command == "name") fmt::print("{}\n", snapshot.local_node);
   if (command == "quorum") fmt::print("{}\n", snapshot.quorate ? 1 : 0);
@@ -135,10 +132,8 @@ int crm_node(const std::vector<std::string>& args) {
     return *ended;
   // As in Pacemaker, the last query wins: the RabbitMQ agent calls `crm_node -l -p`.
   const auto command = arguments.last_of({"name", "cluster-id", "list", "partition", "quorum", "name-for-id"});
-  if (command.empty() != arguments.has("remove")) {
-    fmt::print(stderr, "crm_node: name exactly one of -n, -i, -l, -p, -q, -N, -R\n{}", usage);
-    return exit_usage;
-  }
+  if (command.empty() != arguments.has("remove"))
+    return report_usage_error("crm_node", msg::pacemaker_tool::node_command_required(), usage);
   auto source = Source::open(arguments.value("root"));
   if (!source) return report("crm_node", source.error());
   if (arguments.has("remove")) return remove_node(*source, arguments.value("remove"), arguments.has("force"));

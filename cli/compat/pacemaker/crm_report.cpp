@@ -10,6 +10,7 @@
 #include "cli/support/self.hpp"
 #include "common/io/local_time.hpp"
 #include "common/io/root.hpp"
+#include "common/message/codes/pacemaker_tool.hpp"
 
 namespace relevo::cli::pacemaker {
 namespace {
@@ -57,9 +58,7 @@ int crm_report(const std::vector<std::string>& args) {
   const auto extracted = run_tool("tar", {"--extract", "--file", archive, "--directory", directory});
   if (!extracted)
     return report("crm_report",
-                  {fmt::format("cannot extract {}: {}. The archive was kept. Correct the cause and extract it with tar",
-                               archive, extracted.error().message),
-                   extracted.error().kind});
+                  {msg::pacemaker_tool::extraction_failed(archive, extracted.error().reason), extracted.error().kind});
   ::remove(archive.c_str());
   fmt::print("{}\n", dest);
   return exit_ok;

@@ -4,6 +4,7 @@
 #include "cli/compat/pacemaker/exit.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
 #include "cli/compat/tool/command_line.hpp"
+#include "common/message/codes/pacemaker_tool.hpp"
 #include "resmgr/edit/lookup.hpp"
 
 namespace relevo::cli::pacemaker {
@@ -158,10 +159,8 @@ constexpr CibTask cib_tasks[] = {{"list-raw", resource::list_raw},
                                  {"validate", resource::run_agent, Needs::resource}};
 
 /// Unsupported options, each with an error message that suggests an alternative.
-constexpr std::pair<const char*, const char*> unsupported_options[] = {
-    {"fail", "--fail is not available in this version; 'crm_resource --restart' stops and starts the resource"},
-    {"digests",
-     "--digests is not available in this version; 'cibadmin --query --scope status' shows those of each operation"}};
+constexpr std::pair<const char*, MessageCode<0>> unsupported_options[] = {
+    {"fail", msg::pacemaker_tool::fail_unsupported}, {"digests", msg::pacemaker_tool::digests_unsupported}};
 
 /// Opens the CIB, validates --resource and runs the command. Returns the exit code.
 int run_with_cib(const CibTask& task, const tool::Arguments& arguments) {
@@ -202,8 +201,8 @@ int crm_resource(const std::vector<std::string>& args) {
     fmt::print(stderr, "crm_resource: You need to supply a value with the -v option\n");
     return exit_usage;
   }
-  for (const auto& [option, what] : unsupported_options)
-    if (arguments.has(option)) return report("crm_resource", {what, ErrorKind::unsupported});
+  for (const auto& [option, message] : unsupported_options)
+    if (arguments.has(option)) return report("crm_resource", {message(), ErrorKind::unsupported});
   for (const auto& task : agent_tasks)
     if (arguments.has(task.option)) return task.run(arguments);
   for (const auto& task : cib_tasks)

@@ -6,6 +6,7 @@
 #include "cli/compat/pacemaker/source.hpp"
 #include "cli/compat/tool/command_line.hpp"
 #include "common/io/local_time.hpp"
+#include "common/message/codes/pacemaker_tool.hpp"
 #include "common/xml/parse.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/rules/date.hpp"
@@ -69,10 +70,8 @@ int crm_rule(const std::vector<std::string>& args) {
   const tool::CommandLine line{"crm_rule", rule_usage, rule_options, exit_usage};
   if (const auto ended = line.begin(args, arguments)) return *ended;
   if (arguments.has("help-all")) return line.show_usage();
-  if (!arguments.has("check") || !arguments.has("rule")) {
-    fmt::print(stderr, "crm_rule: -c and -r are needed\n{}", rule_usage);
-    return exit_usage;
-  }
+  if (!arguments.has("check") || !arguments.has("rule"))
+    return report_usage_error("crm_rule", msg::pacemaker_tool::rule_options_required(), rule_usage);
   auto now = io::local_now();
   if (arguments.has("date")) {
     const auto at = rules::parse_date(arguments.value("date"), now.utc_offset);

@@ -14,6 +14,8 @@
 #include "common/io/fd.hpp"
 #include "common/io/file.hpp"
 #include "common/io/root.hpp"
+#include "common/message/codes/general.hpp"
+#include "common/message/codes/pacemaker_tool.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/patch.hpp"
 
@@ -55,7 +57,7 @@ Result<Source> open_cluster(const tool::Arguments& arguments) {
 
 /// Prints the shell command that activates the shadow CIB. No subshell is started.
 int print_shadow_hint(const std::string& name) {
-  fmt::print("To work on the copy instead of the cluster:\n  CIB_shadow={} ; export CIB_shadow\n", name);
+  fmt::print("{}\n  CIB_shadow={} ; export CIB_shadow\n", msg::pacemaker_tool::shadow_hint(), name);
   return exit_ok;
 }
 
@@ -64,11 +66,12 @@ int create_shadow(const tool::Arguments& arguments, const std::string& name, boo
   const auto path = shadow_file(name);
   const bool exists = io::file_exists(path);
   if (exists && !replaces && !arguments.has("force")) {
-    fmt::print(stderr, "A shadow instance '{}' already exists.\nTo put a new copy in its place: --force\n", name);
+    fmt::print(stderr, "A shadow instance '{}' already exists.\n{}\n", name,
+               msg::pacemaker_tool::shadow_overwrite_hint());
     return exit_cannot_create;
   }
   if (!exists && replaces)
-    return report("crm_shadow", {fmt::format("there is no copy '{}'", name), ErrorKind::not_found});
+    return report("crm_shadow", {msg::pacemaker_tool::shadow_not_found(name), ErrorKind::not_found});
   std::string text = cib::Document().text();
   if (!arguments.has("create-empty")) {
     const auto cluster = open_cluster(arguments);
@@ -126,7 +129,7 @@ int show_shadow(const tool::Arguments& arguments) {
 int remove_shadow(const std::string& name) {
   const auto path = shadow_file(name);
   if (::unlink(path.c_str()) == 0) return exit_ok;
-  return report("crm_shadow", {fmt::format("{}: {}", path, io::errno_text(errno)), ErrorKind::not_found});
+  return report("crm_shadow", {msg::general::context(path, io::errno_text(errno)), ErrorKind::not_found});
 }
 
 }  // namespace
@@ -151,20 +154,17 @@ int crm_shadow(const std::vector<std::string>& args) {
     const auto name = arguments.value(option);
     const std::string_view command = option;
     if (name.empty() || name.find('/') != std::string::npos)
-      return report("crm_shadow", {fmt::format("'{}' is no name for a copy", name), ErrorKind::invalid});
+      return report("crm_shadow", {msg::pacemaker_tool::invalid_shadow_name(name), ErrorKind::invalid});
     if (command == "switch") return print_shadow_hint(name);
     const bool needs_force = command == "commit" || command == "delete";
     if (!needs_force) return create_shadow(arguments, name, command == "reset");
-    if (!arguments.has("force")) {
-      fmt::print(stderr, "crm_shadow: --{} {} cannot be taken back; say --force if that is meant\n", option, name);
-      return exit_usage;
-    }
+    if (!arguments.has("force"))
+      return report_usage_error("crm_shadow", msg::pacemaker_tool::shadow_command_needs_force(option, name));
     return command == "commit" ? commit_shadow(arguments, name) : remove_shadow(name);
   }
   for (const auto* option : {"which", "file", "display", "diff"})
     if (arguments.has(option)) return show_shadow(arguments);
-  fmt::print(stderr, "crm_shadow: no command given\n{}", shadow_usage);
-  return exit_usage;
+  return report_usage_error("crm_shadow", msg::pacemaker_tool::command_missing(), shadow_usage);
 }
 
 }  // namespace relevo::cli::pacemaker

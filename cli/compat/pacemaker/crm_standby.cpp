@@ -6,6 +6,7 @@
 #include "cli/compat/tool/command_line.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
+#include "common/message/codes/pacemaker_tool.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
 #include "resmgr/edit/lookup.hpp"
@@ -65,7 +66,7 @@ int print_value(bool quiet, const char* scope, const std::string& name, const st
 /// Errors: not_found; invalid if no node is named for a CIB file.
 Result<pugi::xml_node> chosen_node(const Source& source, const tool::Arguments& arguments) {
   const auto name = arguments.value("node", arguments.value("uname", source.snapshot().local_node));
-  if (name.empty()) return fail(ErrorKind::invalid, "a CIB file does not know this node: name one with -N");
+  if (name.empty()) return fail(ErrorKind::invalid, msg::pacemaker_tool::file_needs_node());
   return edit::find_node(source.document(), name);
 }
 
@@ -87,7 +88,7 @@ int query_failures(const Source& source, const tool::Arguments& arguments, std::
   const auto interval = parse_duration(arguments.value("interval", "0"));
   if (!interval)
     return report("crm_failcount",
-                  {fmt::format("'{}' is no interval", arguments.value("interval")), ErrorKind::invalid});
+                  {msg::pacemaker_tool::invalid_interval(arguments.value("interval")), ErrorKind::invalid});
   const auto now = io::local_now();
   const auto cluster = scheduler::read_cluster_state(source.document(), now.at, now.utc_offset);
   model::Score sum;
@@ -105,23 +106,16 @@ int crm_standby(const std::vector<std::string>& args) {
   tool::Arguments arguments;
   const tool::CommandLine line{"crm_standby", standby_usage, standby_options, exit_usage};
   if (const auto ended = line.begin(args, arguments)) return *ended;
-  if (arguments.has("query") + arguments.has("update") + arguments.has("delete") != 1) {
-    fmt::print(stderr, "crm_standby: exactly one of -G, -v, -D is needed\n{}", standby_usage);
-    return exit_usage;
-  }
-  if (arguments.has("update") && !parse_bool(arguments.value("update"))) {
-    fmt::print(stderr, "crm_standby: '{}' is neither on nor off\n", arguments.value("update"));
-    return exit_usage;
-  }
+  if (arguments.has("query") + arguments.has("update") + arguments.has("delete") != 1)
+    return report_usage_error("crm_standby", msg::pacemaker_tool::option_choice_required("-G, -v, -D"), standby_usage);
+  if (arguments.has("update") && !parse_bool(arguments.value("update")))
+    return report_usage_error("crm_standby", msg::pacemaker_tool::invalid_standby_value(arguments.value("update")));
   // Pacemaker ignores case here, and also accepts the names of the CIB sections.
   auto lifetime = to_lower(arguments.value("lifetime"));
   if (lifetime == "status") lifetime = "reboot";
   if (lifetime == "nodes") lifetime = "forever";
-  if (arguments.has("lifetime") && lifetime != "reboot" && lifetime != "forever") {
-    fmt::print(stderr, "crm_standby: '{}' is not a valid lifetime. Use 'reboot' or 'forever'\n",
-               arguments.value("lifetime"));
-    return exit_usage;
-  }
+  if (arguments.has("lifetime") && lifetime != "reboot" && lifetime != "forever")
+    return report_usage_error("crm_standby", msg::pacemaker_tool::invalid_lifetime(arguments.value("lifetime")));
   auto source = Source::open(arguments.value("root"));
   if (!source) return report("crm_standby", source.error());
   const auto node = chosen_node(*source, arguments);
@@ -145,10 +139,9 @@ int crm_failcount(const std::vector<std::string>& args) {
   const tool::CommandLine line{"crm_failcount", failcount_usage, failcount_options, exit_usage};
   if (const auto ended = line.begin(args, arguments)) return *ended;
   const auto resource = arguments.value("resource");
-  if (resource.empty() || arguments.has("query") == arguments.has("delete")) {
-    fmt::print(stderr, "crm_failcount: -r and exactly one of -G, -D are needed\n{}", failcount_usage);
-    return exit_usage;
-  }
+  if (resource.empty() || arguments.has("query") == arguments.has("delete"))
+    return report_usage_error("crm_failcount", msg::pacemaker_tool::option_and_choice_required("-r", "-G, -D"),
+                              failcount_usage);
   if (arguments.has("delete") && arguments.has("operation")) return refuse_one_operation("crm_failcount");
   auto source = Source::open(arguments.value("root"));
   if (!source) return report("crm_failcount", source.error());
@@ -158,7 +151,7 @@ int crm_failcount(const std::vector<std::string>& args) {
   if (arguments.has("query")) return query_failures(*source, arguments, name);
   auto* client = source->client();
   if (client == nullptr)
-    return report("crm_failcount", {"a CIB file has no failures to forget: unset CIB_file", ErrorKind::unsupported});
+    return report("crm_failcount", {msg::pacemaker_tool::cleanup_in_file(), ErrorKind::unsupported});
   const auto cleaned = client->cleanup(resource, std::string(name), false);
   if (!cleaned) return report("crm_failcount", cleaned.error());
   fmt::print("Cleaned up {} on {}\n", resource, name);

@@ -6,6 +6,7 @@
 #include "cli/compat/pacemaker/source.hpp"
 #include "cli/compat/tool/command_line.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/pacemaker_tool.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/status/cluster_view.hpp"
 
@@ -120,15 +121,8 @@ std::optional<int> show(const Source& source, const tool::Arguments& arguments, 
 
 /// Prints why granting or revoking the ticket requires --force. Returns the exit code.
 int report_force_required(const std::string& id, bool grants) {
-  fmt::print(stderr, "crm_ticket: Ticket modification not allowed\n");
-  if (grants)
-    fmt::print(stderr, "Nobody has looked whether another site has '{}'. If none has: --force\n", id);
-  else
-    fmt::print(
-        stderr,
-        "What depends on '{0}' is stopped, demoted or fenced at once: 'crm_ticket -t {0} --constraints' shows what.\n"
-        "'crm_ticket -t {0} --standby' stops it in order first. To go on all the same: --force\n",
-        id);
+  fmt::print(stderr, "crm_ticket: Ticket modification not allowed\n{}\n",
+             grants ? msg::pacemaker_tool::grant_needs_force(id) : msg::pacemaker_tool::revoke_needs_force(id));
   return exit_permission;
 }
 
@@ -196,14 +190,14 @@ int crm_ticket(const std::vector<std::string>& args) {
   const tool::CommandLine line{"crm_ticket", ticket_usage, ticket_options, exit_usage};
   if (const auto ended = line.begin(args, arguments)) return *ended;
   if (arguments.has("help-all")) return line.show_usage();
-  const bool names_id = names_attribute(arguments, "id");
-  if (args.empty() || names_id || arguments.count("set-attr") != arguments.count("attr-value")) {
-    fmt::print(stderr, "crm_ticket: {}\n",
-               args.empty() ? "Must supply a command"
-               : names_id   ? "the name of a ticket cannot be changed"
-                            : "-S and -v belong together");
+  if (args.empty()) {
+    fmt::print(stderr, "crm_ticket: Must supply a command\n");
     return exit_usage;
   }
+  if (names_attribute(arguments, "id"))
+    return report_usage_error("crm_ticket", msg::pacemaker_tool::ticket_id_read_only());
+  if (arguments.count("set-attr") != arguments.count("attr-value"))
+    return report_usage_error("crm_ticket", msg::pacemaker_tool::ticket_value_mismatch());
   auto source = Source::open(arguments.value("root"));
   if (!source) return report("crm_ticket", source.error());
   const auto id = arguments.value("ticket");

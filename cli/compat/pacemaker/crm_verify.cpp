@@ -11,6 +11,7 @@
 #include "cli/session/cib_input.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
+#include "common/message/codes/pacemaker_tool.hpp"
 #include "common/xml/parse.hpp"
 #include "common/xml/writer.hpp"
 #include "resmgr/explain/verify.hpp"
@@ -46,13 +47,13 @@ constexpr int exit_protocol = 76;  ///< what the field's program gives for a doc
 /// What the program ends with: a code, and the sentence on standard error that goes with it.
 struct Ending {
   int code = exit_ok;
-  std::string complaint{};
+  std::string complaint{};  ///< Pacemaker's wording, which scripts match
   Notes notes{};
-  std::set<std::string> unsafe{};  ///< the texts of the notes that are shown without -V
+  std::set<UserMessage> unsafe{};  ///< the messages of the notes that are shown without -V
 };
 
 /// What could not be read or is no document: the field's sentence, and why as what was found.
-Ending unreadable(const tool::Arguments& arguments, std::string why) {
+Ending unreadable(const tool::Arguments& arguments, UserMessage why) {
   auto sentence = std::string("Couldn't parse input from STDIN.");
   if (arguments.has("live-check")) sentence = "CIB query failed";
   else if (arguments.has("xml-file") && arguments.value("xml-file") != "-") sentence = "Couldn't parse input file: " + arguments.value("xml-file");
@@ -73,7 +74,7 @@ tl::expected<std::string, Ending> text_of(const tool::Arguments& arguments) {
   if (!arguments.has("xml-file") && !arguments.has("xml-pipe"))
     return tl::unexpected(Ending{exit_error, "No configuration source specified.  Use --help for usage information."});
   auto text = session::read_input(is_file ? file : "-");
-  if (!text) return tl::unexpected(unreadable(arguments, text.error().message));
+  if (!text) return tl::unexpected(unreadable(arguments, text.error().reason));
   return std::move(*text);
 }
 
@@ -84,8 +85,8 @@ Ending judged(const std::string& text, const tool::Arguments& arguments) {
   const auto found = relevo::explain::verify(text, io::local_now(), membership);
   Ending ending{relevo::explain::exit_code(found)};
   for (const auto& finding : found) {
-    ending.notes.push_back({finding.level, finding.text});
-    if (finding.code == relevo::explain::FindingCode::unsafe) ending.unsafe.insert(finding.text);
+    ending.notes.push_back({finding.level, finding.message});
+    if (finding.code == relevo::explain::FindingCode::unsafe) ending.unsafe.insert(finding.message);
   }
   if (ending.code != exit_ok)
     ending.complaint = found.front().level == Level::error ? "Errors found during check: config not valid"
@@ -95,7 +96,7 @@ Ending judged(const std::string& text, const tool::Arguments& arguments) {
 
 Ending check(const std::string& text, const tool::Arguments& arguments) {
   const auto tree = xml::parse(text);
-  if (!tree) return unreadable(arguments, tree.error().message);
+  if (!tree) return unreadable(arguments, tree.error().reason);
   if (!(*tree)->child("cib"))
     return {exit_protocol, "This tool can only check complete configurations (i.e. those starting with <cib>)."};
   if (arguments.has("save-xml"))
@@ -109,11 +110,13 @@ void tell(const Ending& ending, int verbosity) {
   int unseen = 0;
   for (const auto& note : ending.notes) {
     const bool is_error = note.level == Level::error;
-    if (verbosity >= (is_error ? 1 : 2) || ending.unsafe.contains(note.text))
-      fmt::print(stderr, "{}: {}\n", is_error ? "error" : "warning", note.text);
+    if (verbosity >= (is_error ? 1 : 2) || ending.unsafe.contains(note.message))
+      fmt::print(stderr, "{}: {}\n", is_error ? "error" : "warning", note.message);
     else if (!is_error) ++unseen;
   }
-  if (unseen > 0 && verbosity > 0) fmt::print(stderr, "{} warning{}: -V -V shows {}\n", unseen, unseen == 1 ? "" : "s", unseen == 1 ? "it" : "them");
+  if (unseen > 0 && verbosity > 0)
+    fmt::print(stderr, "{}\n",
+               unseen == 1 ? msg::pacemaker_tool::one_warning_hidden() : msg::pacemaker_tool::warnings_hidden(unseen));
   if (!ending.complaint.empty()) fmt::print(stderr, "crm_verify: {}\n", ending.complaint);
   if (ending.code != exit_ok && !ending.notes.empty() && verbosity == 0) fmt::print(stderr, "-V may provide more details\n");
 }
@@ -133,7 +136,8 @@ std::string as_xml(const Ending& ending, std::string_view request) {
 
 std::string as_data(const Ending& ending) {
   auto notes = nlohmann::json::array();
-  for (const auto& note : ending.notes) notes.push_back({{"level", note.level == Level::error ? "error" : "warning"}, {"text", note.text}});
+  for (const auto& note : ending.notes)
+    notes.push_back({{"level", note.level == Level::error ? "error" : "warning"}, {"text", note.message.text()}});
   const nlohmann::json all{{"code", ending.code}, {"message", exit_text(ending.code)}, {"findings", std::move(notes)}};
   return all.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + "\n";
 }

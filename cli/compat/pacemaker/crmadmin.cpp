@@ -7,6 +7,7 @@
 #include "cli/compat/tool/command_line.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
+#include "common/message/codes/pacemaker_tool.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
@@ -47,7 +48,7 @@ int print_state(const Source& source, const std::string& requested) {
       fmt::print("Controller on {} in state {}: ok\n", node, word);
       return exit_ok;
     }
-  return report("crmadmin", {fmt::format("the cluster does not run on {}", node), ErrorKind::timeout});
+  return report("crmadmin", {msg::pacemaker_tool::cluster_not_running_on_node(node), ErrorKind::timeout});
 }
 
 int print_nodes(const Source& source, const tool::Arguments& arguments) {
@@ -77,25 +78,21 @@ int crmadmin(const std::vector<std::string>& args) {
   const tool::CommandLine line{"crmadmin", admin_usage, admin_options, exit_usage};
   if (const auto ended = line.begin(args, arguments)) return *ended;
   if (arguments.has("help-all")) return line.show_usage();
-  if (arguments.has("dc_lookup") + arguments.has("status") + arguments.has("nodes") + arguments.has("pacemakerd") !=
-      1) {
-    fmt::print(stderr, "crmadmin: exactly one of -D, -S, -N, -P is needed\n{}", admin_usage);
-    return exit_usage;
-  }
+  if (arguments.has("dc_lookup") + arguments.has("status") + arguments.has("nodes") + arguments.has("pacemakerd") != 1)
+    return report_usage_error("crmadmin", msg::pacemaker_tool::option_choice_required("-D, -S, -N, -P"), admin_usage);
   const auto source = Source::open(arguments.value("root"));
   if (!source) return report("crmadmin", source.error());
   const bool quiet = arguments.has("quiet");
   if (arguments.has("nodes")) return print_nodes(*source, arguments);
   if (source->is_file())
-    return report("crmadmin", {"a CIB file has no controller: unset CIB_file", ErrorKind::unsupported});
+    return report("crmadmin", {msg::pacemaker_tool::file_has_no_controller(), ErrorKind::unsupported});
   if (arguments.has("status")) return print_state(*source, arguments.value("status"));
   if (arguments.has("pacemakerd")) {
     fmt::print("{}{}\n", quiet ? "" : "Status of pacemakerd: ", quiet ? "running" : "'running'");
     return exit_ok;
   }
   const auto& dc = source->snapshot().dc;
-  if (dc.empty())
-    return report("crmadmin", {"there is no DC: the cluster is just coming together", ErrorKind::not_found});
+  if (dc.empty()) return report("crmadmin", {msg::pacemaker_tool::no_dc(), ErrorKind::not_found});
   fmt::print("{}{}\n", quiet ? "" : "Designated Controller is: ", dc);
   return exit_ok;
 }

@@ -5,6 +5,7 @@
 #include "cli/compat/pacemaker/exit.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/pacemaker_tool.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/model/cluster_options.hpp"
 #include "resmgr/model/pacemaker_version.hpp"
@@ -97,13 +98,8 @@ int run_daemon_command(const std::string& program, const std::vector<std::string
     fmt::print("CRM Version: {} (relevo-{})\n", model::pacemaker_version, RELEVO_VERSION);
     return exit_ok;
   }
-  if (word != "metadata") {
-    fmt::print(stderr,
-               "{0}: this name only answers '{0} metadata' and '{0} version'; the cluster is started with 'relevo "
-               "cluster start'\n",
-               program);
-    return exit_usage;
-  }
+  if (word != "metadata")
+    return report_usage_error(program.c_str(), msg::pacemaker_tool::metadata_only_program(program));
   const auto is_cib_option = [](std::string_view name) { return is_among(cib_options, name); };
   const auto is_controller_option = [](std::string_view name) { return is_among(controller_options, name); };
   if (program == "pacemaker-based")

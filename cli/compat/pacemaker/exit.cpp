@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "common/message/codes/pacemaker_tool.hpp"
+
 namespace relevo::cli::pacemaker {
 namespace {
 
@@ -82,11 +84,13 @@ int report(const char* program, const Error& error) {
   return exit_code_of(error);
 }
 
+int report_usage_error(const char* program, const UserMessage& problem, std::string_view usage) {
+  fmt::print(stderr, "{}: {}\n{}", program, problem, usage);
+  return exit_usage;
+}
+
 int refuse_one_operation(const char* program) {
-  return report(program,
-                {"the failures of one operation alone cannot be forgotten in this version: without --operation "
-                 "all of the resource are",
-                 ErrorKind::unsupported});
+  return report(program, {msg::pacemaker_tool::operation_cleanup_unsupported(), ErrorKind::unsupported});
 }
 
 }  // namespace relevo::cli::pacemaker

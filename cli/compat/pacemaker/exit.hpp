@@ -3,6 +3,7 @@
 
 #include <span>
 #include <string>
+#include <string_view>
 
 #include "common/base/result.hpp"
 
@@ -39,6 +40,8 @@ struct ExitText {
 
 /// `PROGRAM: MESSAGE` on standard error; gives the exit code.
 int report(const char* program, const Error& error);
+/// Prints `PROGRAM: PROBLEM` and then `usage` on standard error. Returns exit_usage.
+int report_usage_error(const char* program, const UserMessage& problem, std::string_view usage = {});
 /// For who names an operation whose failures are to be forgotten: only those of a whole resource can be.
 int refuse_one_operation(const char* program);
 

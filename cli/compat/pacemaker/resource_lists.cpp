@@ -5,6 +5,7 @@
 #include "cli/compat/pacemaker/exit.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
+#include "common/message/codes/pacemaker_tool.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/model/score.hpp"
@@ -207,7 +208,7 @@ int why(Call& call) {
     const bool runs = std::any_of(locations.begin(), locations.end(),
                                   [&](const ActiveAt& at) { return node.empty() || at.node == node; });
     fmt::print("Resource {} is {}running{}\n", name, runs ? "" : "not ", node.empty() ? "" : " on host " + node);
-    if (!runs) fmt::print("  * Run 'relevo explain {}' to see why\n", name);
+    if (!runs) fmt::print("  * {}\n", msg::pacemaker_tool::explain_hint(name));
   }
   return exit_ok;
 }

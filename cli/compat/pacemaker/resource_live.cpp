@@ -4,6 +4,7 @@
 #include "cli/compat/pacemaker/crm_resource.hpp"
 #include "cli/compat/pacemaker/exit.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/pacemaker_tool.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
 #include "resmgr/edit/lookup.hpp"
@@ -15,7 +16,7 @@ namespace {
 /// Returns the connection to the cluster. For a CIB file, prints that the option `what` needs one and returns null.
 resmgr::Client* require_client(Call& call, const char* what) {
   auto* client = call.source.client();
-  if (client == nullptr) fmt::print(stderr, "crm_resource: {} needs a running cluster: unset CIB_file\n", what);
+  if (client == nullptr) fmt::print(stderr, "crm_resource: {}\n", msg::pacemaker_tool::running_cluster_required(what));
   return client;
 }
 
@@ -90,10 +91,7 @@ Result<std::string> resource_to_ban(const Call& call) {
     if (kind != "clone" && kind != "master" && kind != "bundle") continue;
     std::string id(xml::attribute_or(at, "id"));
     if (at == *resource || (kind != "bundle" && at == resource->parent())) return id;
-    return fail(
-        ErrorKind::unsupported,
-        "cannot restart {0} on one node, because it is only a part of {1}. Restart {1} on that node, or omit --node",
-        call.id, id);
+    return fail(ErrorKind::unsupported, msg::pacemaker_tool::member_restart_unsupported(call.id, id));
   }
   return std::string();
 }
@@ -110,7 +108,7 @@ std::vector<ActiveAt> active_on(const Call& call, const std::string& node) {
 Result<Duration> time_limit(const Call& call, Duration otherwise) {
   if (!call.arguments.has("timeout")) return otherwise;
   const auto limit = parse_duration(call.arguments.value("timeout"));
-  if (!limit) return fail(ErrorKind::invalid, "'{}' is no time: write 30 or 5min", call.arguments.value("timeout"));
+  if (!limit) return fail(ErrorKind::invalid, msg::pacemaker_tool::invalid_timeout(call.arguments.value("timeout")));
   return Duration(*limit);
 }
 
@@ -154,16 +152,10 @@ int restart(Call& call) {
   if (!stopped) return report("crm_resource", stopped.error());
   if (!started) return report("crm_resource", started.error());
   if (!not_stopped.empty())
-    return report("crm_resource", {fmt::format("{0} was not restarted on {1}, because it did not stop. Check that it "
-                                               "is managed and not in maintenance mode, or run 'relevo explain {0}'",
-                                               call.id, not_stopped[0].node),
-                                   ErrorKind::failed});
+    return report("crm_resource", Error(msg::pacemaker_tool::restart_did_not_stop(call.id, not_stopped[0].node)));
   // A resource with one instance may start on another node.
   const auto locations = active_on(call, uses_ban ? *node : std::string());
-  if (locations.empty())
-    return report(
-        "crm_resource",
-        {fmt::format("{0} has stopped and did not start again: see 'relevo explain {0}'", call.id), ErrorKind::failed});
+  if (locations.empty()) return report("crm_resource", Error(msg::pacemaker_tool::restart_did_not_start(call.id)));
   if (!call.arguments.has("quiet")) fmt::print("{} was restarted and runs on {}\n", call.id, locations[0].node);
   return exit_ok;
 }
@@ -171,11 +163,9 @@ int restart(Call& call) {
 int remove(Call& call) {
   const auto element = edit::find_resource(call.source.document(), call.id);
   const auto type = call.arguments.value("resource-type");
-  if (type.empty() || !element || type != element->name()) {
-    fmt::print(stderr, "crm_resource: -t must name the kind of element that {} is: {}\n", call.id,
-               element ? element->name() : "primitive");
-    return exit_usage;
-  }
+  if (type.empty() || !element || type != element->name())
+    return report_usage_error(
+        "crm_resource", msg::pacemaker_tool::resource_type_mismatch(call.id, element ? element->name() : "primitive"));
   cib::Operation operation{cib::Verb::remove, xml::path_of(*element), ""};
   const auto done = call.source.apply({std::move(operation)}, "crm_resource");
   return done ? exit_ok : report("crm_resource", done.error());

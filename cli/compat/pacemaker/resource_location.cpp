@@ -7,6 +7,7 @@
 #include "cli/compat/pacemaker/exit.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
+#include "common/message/codes/pacemaker_tool.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/move_constraints.hpp"
@@ -47,7 +48,7 @@ std::optional<int> read_move_request(const Call& call, edit::MoveRequest& reques
   const auto text = arguments.value("lifetime");
   const auto lifetime = parse_duration(text);
   if (!text.starts_with('P') || !lifetime) {
-    fmt::print(stderr, "Invalid duration specified: {}\nWrite it as ISO 8601 does: PT30S, PT10M, P1DT2H\n", text);
+    fmt::print(stderr, "Invalid duration specified: {}\n{}\n", text, msg::pacemaker_tool::duration_format_hint());
     return exit_usage;
   }
   request.until = edit::expiry_time(wall_clock(), *lifetime);
@@ -61,10 +62,7 @@ std::optional<std::string> only_active_node(const std::vector<ActiveAt>& locatio
   const auto is_promoted = [](const ActiveAt& at) { return at.promoted; };
   if (std::count_if(locations.begin(), locations.end(), is_promoted) == 1)
     return std::find_if(locations.begin(), locations.end(), is_promoted)->node;
-  fmt::print(stderr,
-             "crm_resource: cannot move '{0}' away from its node, because it is active on {1} nodes. Name a node with "
-             "--node.\n",
-             id, locations.size());
+  fmt::print(stderr, "crm_resource: {}\n", msg::pacemaker_tool::move_needs_node(id, locations.size()));
   return std::nullopt;
 }
 
@@ -131,9 +129,8 @@ int move(Call& call) {
   });
   const bool force = call.arguments.has("force");
   if (is_there && !force) {
-    fmt::print(stderr,
-               "crm_resource: {} runs on {} already\nError performing operation: Requested item already exists\n",
-               call.id, request.node);
+    fmt::print(stderr, "crm_resource: {}\nError performing operation: Requested item already exists\n",
+               msg::pacemaker_tool::already_on_node(call.id, request.node));
     return exit_exists;
   }
   auto change = edit::prefer(edit_context_of(call), request);

@@ -3,6 +3,7 @@
 #include "cli/compat/pacemaker/exit.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
+#include "common/message/codes/pacemaker_tool.hpp"
 #include "resmgr/metadata/catalogue.hpp"
 #include "resmgr/model/agent_result.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
@@ -35,9 +36,7 @@ int run_agent(Call& call) {
   const auto cluster = scheduler::read_cluster_state(call.source.document(), now.at, now.utc_offset);
   const auto at = scheduler::find_resource(cluster, call.id);
   if (!at || cluster.resources[*at].kind != scheduler::ResourceKind::primitive)
-    return report(
-        "crm_resource",
-        {fmt::format("only a primitive has an agent that can be run, and {} is none", call.id), ErrorKind::invalid});
+    return report("crm_resource", {msg::pacemaker_tool::not_a_primitive(call.id), ErrorKind::invalid});
   auto run = run_of(call, cluster, cluster.resources[*at]);
   const char* option = "";
   for (const auto& [name, action] : agent_actions)

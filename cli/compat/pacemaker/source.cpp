@@ -14,6 +14,8 @@
 #include "cli/session/cib_input.hpp"
 #include "common/io/file.hpp"
 #include "common/io/root.hpp"
+#include "common/message/codes/pacemaker_tool.hpp"
+#include "common/message/codes/session.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/limits.hpp"
@@ -62,7 +64,7 @@ Status Source::refresh() {
     for (const auto& one : *listed)
       private_.push_back({resmgr::text_of(one, "node"), resmgr::text_of(one, "name"), resmgr::text_of(one, "value")});
   auto document = cib::Document::parse(snapshot_.cib);
-  if (!document) return in_context(document.error(), "the cluster's CIB");
+  if (!document) return in_context(document.error(), msg::session::live_cib());
   document_ = std::move(*document);
   return {};
 }
@@ -70,7 +72,7 @@ Status Source::refresh() {
 Status Source::set_transient_in_file(const std::string& node, const std::string& name,
                                      const std::optional<std::string>& value) {
   const auto state = document_.section("status").find_child_by_attribute("node_state", "uname", node.c_str());
-  if (!state) return fail(ErrorKind::not_found, "the cluster has no node '{}'", node);
+  if (!state) return fail(ErrorKind::not_found, msg::pacemaker_tool::node_not_in_cluster(node));
   const std::string id(xml::attribute_or(state, "id"));
   auto changed = document_.clone();
   if (!(value ? attributes::set_transient(changed, id, name, *value) : attributes::remove_transient(changed, id, name)))
@@ -81,8 +83,7 @@ Status Source::set_transient_in_file(const std::string& node, const std::string&
 
 Status Source::set_transient(const std::string& node, const std::string& name, const std::optional<std::string>& value,
                              std::chrono::milliseconds delay, bool is_private) {
-  if (!client_ && is_private)
-    return fail(ErrorKind::unsupported, "cannot write a private attribute to a file: unset CIB_file");
+  if (!client_ && is_private) return fail(ErrorKind::unsupported, msg::pacemaker_tool::private_attribute_in_file());
   if (!client_) return set_transient_in_file(node, name, value);
   nlohmann::json request{{"op", "attribute"}, {"node", node}, {"name", name}};
   if (value) request["value"] = *value;
@@ -115,10 +116,10 @@ Result<std::string> read_input() {
   for (;;) {
     const auto n = ::read(STDIN_FILENO, buffer.data(), buffer.size());
     if (n < 0 && errno == EINTR) continue;
-    if (n < 0) return fail("standard input cannot be read");
+    if (n < 0) return fail(msg::pacemaker_tool::stdin_unreadable());
     if (n == 0) break;
     text.append(buffer.data(), static_cast<std::size_t>(n));
-    if (text.size() > limit) return fail(ErrorKind::invalid, "standard input has more than {} bytes", limit);
+    if (text.size() > limit) return fail(ErrorKind::invalid, msg::pacemaker_tool::stdin_too_large(limit));
   }
   return text;
 }

@@ -8,6 +8,7 @@
 #include "cli/compat/pacemaker/programs.hpp"
 #include "cli/compat/tool/command_line.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/pacemaker_tool.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/fencing_levels.hpp"
 #include "resmgr/edit/lookup.hpp"
@@ -100,7 +101,7 @@ Result<std::chrono::milliseconds> duration_option(const tool::Arguments& argumen
   const auto text = arguments.value(name);
   if (name == "delay" && text == "-1") return std::chrono::milliseconds(-1);
   if (const auto time = parse_duration(text); time && time->count() >= 0) return *time;
-  return fail(ErrorKind::invalid, "--{}: '{}' is no time: use seconds, as in --{} 60", name, text, name);
+  return fail(ErrorKind::invalid, msg::pacemaker_tool::invalid_duration_option(name, text));
 }
 
 /// Completes a fencing request from the options, sends it to the cluster and waits for the result.
@@ -116,9 +117,7 @@ Status request_fencing(const tool::Arguments& arguments, resmgr::FenceOrder requ
   if (arguments.has("tag")) request.client += "." + arguments.value("tag");
   auto source = Source::open(arguments.value("root"));
   if (!source) return pass(source.error());
-  if (source->is_file())
-    return fail(ErrorKind::unsupported, "{} was not touched: CIB_file names a file, and a file has no nodes to switch",
-                request.node);
+  if (source->is_file()) return fail(ErrorKind::unsupported, msg::pacemaker_tool::fencing_in_file(request.node));
   // Expand a short name if it is unambiguous. An unknown name is passed on, and the cluster decides about it.
   if (const auto node = edit::find_node(source->document(), request.node))
     request.node = xml::attribute_or(*node, "uname");
@@ -142,10 +141,7 @@ Status confirm(const tool::Arguments& arguments, const std::string& node, Comman
 
 /// Rejects --register and --deregister. In Relevo, fence devices exist only as resources in the CIB.
 Status refuse_registration(const tool::Arguments&, const std::string& device, CommandOutput&) {
-  return fail(ErrorKind::unsupported,
-              "devices stand in the configuration: 'pcs stonith create {0} AGENT OPTION=VALUE...' makes one, 'pcs "
-              "stonith delete {0}' removes it",
-              device);
+  return fail(ErrorKind::unsupported, msg::pacemaker_tool::registration_unsupported(device));
 }
 
 /// Parses the target of a fencing level: `NODE`, `@PATTERN` or `NAME=VALUE`.
@@ -161,7 +157,8 @@ edit::FenceTarget target_of(const std::string& word) {
 Status change_level(const tool::Arguments& arguments, const std::string& word, bool adds) {
   const auto devices = arguments.values("device");
   if (!arguments.has("index") || (adds && devices.empty()))
-    return fail(ErrorKind::invalid, "a level needs its number{}", adds ? " and its devices: -i 1 -v DEVICE" : ": -i 1");
+    return fail(ErrorKind::invalid, adds ? msg::pacemaker_tool::level_index_and_devices_required()
+                                         : msg::pacemaker_tool::level_index_required());
   auto source = Source::open(arguments.value("root"));
   if (!source) return pass(source.error());
   // With force, objections become warnings that do not suggest --force. They are turned back into errors below.
@@ -170,7 +167,7 @@ Status change_level(const tool::Arguments& arguments, const std::string& word, b
   auto change = adds ? edit::add_fencing_level(context, arguments.value("index"), target, devices)
                      : edit::remove_fencing_levels(context, arguments.value("index"), &target, devices);
   change.errors.insert(change.errors.end(), change.warnings.begin(), change.warnings.end());
-  if (!change.errors.empty()) return fail(ErrorKind::invalid, "{}", join(change.errors, "; "));
+  if (!change.errors.empty()) return fail(ErrorKind::invalid, join_messages(change.errors, "; "));
   return source->apply(std::move(change.operations), "stonith_admin");
 }
 Status add_level(const tool::Arguments& arguments, const std::string& target, CommandOutput&) {
@@ -237,21 +234,18 @@ int stonith_admin(const std::vector<std::string>& args) {
   const tool::CommandLine line{"stonith_admin", fence_usage, fence_options, exit_usage};
   if (const auto ended = line.begin(args, arguments)) return *ended;
   if (arguments.has("help-all")) return line.show_usage();
-  const auto complain = [&](const std::string& what) {
-    (void)line.complain(what);
-    return exit_usage;
-  };
+  const auto complain = [](const UserMessage& problem) { return report_usage_error("stonith_admin", problem); };
   const auto format = arguments.value("output-as", "text");
-  if (format != "text" && format != "xml") return complain(fmt::format("--output-as: '{}' is not text or xml", format));
+  if (format != "text" && format != "xml") return complain(msg::pacemaker_tool::invalid_fencing_output_format(format));
   const std::pair<const char*, fencing::Command>* chosen = nullptr;
   for (const auto& command : fence_commands) {
     if (!arguments.has(command.first)) continue;
-    if (chosen != nullptr)
-      return complain(fmt::format("--{} or --{}? Nothing was done: give one", chosen->first, command.first));
+    if (chosen != nullptr) return complain(msg::pacemaker_tool::conflicting_commands(chosen->first, command.first));
     chosen = &command;
   }
-  if (!arguments.words().empty()) return complain(fmt::format("'{}' belongs to no option", arguments.words().front()));
-  if (chosen == nullptr) return complain(std::string("no command given\n") + fence_usage);
+  if (!arguments.words().empty()) return complain(msg::pacemaker_tool::unexpected_argument(arguments.words().front()));
+  if (chosen == nullptr)
+    return report_usage_error("stonith_admin", msg::pacemaker_tool::command_missing(), std::string(fence_usage) + "\n");
   return run_command(chosen->second, arguments, arguments.value(chosen->first), format == "xml",
                      "stonith_admin " + join(args, " "));
 }

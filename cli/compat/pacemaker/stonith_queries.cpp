@@ -6,6 +6,7 @@
 #include "cli/compat/pacemaker/transient.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
+#include "common/message/codes/pacemaker_tool.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/parameters.hpp"
@@ -74,13 +75,13 @@ struct FencingConfig {
 Result<scheduler::ResourceIndex> find_device(const FencingConfig& config, const std::string& id) {
   for (const auto device : config.devices)
     if (config.cluster.resources[device].id == id) return device;
-  return fail(ErrorKind::not_found, "there is no fence device '{}': 'stonith_admin -L' lists them", id);
+  return fail(ErrorKind::not_found, msg::pacemaker_tool::fence_device_not_found(id));
 }
 
 /// Returns the name of the node with this ID.
 Result<std::string> name_of(const Source& source, const std::string& id) {
   const auto node = xml::child(source.document().section("nodes"), "node", id);
-  if (!node) return fail(ErrorKind::not_found, "no node has the number {}", id);
+  if (!node) return fail(ErrorKind::not_found, msg::pacemaker_tool::node_id_not_found(id));
   return std::string(xml::attribute_or(node, "uname"));
 }
 
@@ -105,7 +106,7 @@ Result<edit::Pairs> options_of(const tool::Arguments& arguments) {
   for (const auto& word : arguments.values("option")) {
     const auto equals = word.find('=');
     if (equals == 0 || equals == std::string::npos)
-      return fail(ErrorKind::invalid, "--option: '{}' is not of the form NAME=VALUE", word);
+      return fail(ErrorKind::invalid, msg::pacemaker_tool::invalid_device_option(word));
     pairs.emplace_back(word.substr(0, equals), word.substr(equals + 1));
   }
   for (const auto& name : arguments.values("env-option"))
@@ -115,7 +116,7 @@ Result<edit::Pairs> options_of(const tool::Arguments& arguments) {
 
 Result<std::string> agent_of(const tool::Arguments& arguments) {
   if (auto type = arguments.value("agent"); !type.empty()) return type;
-  return fail(ErrorKind::invalid, "which agent? Name it with -a, as in -a fence_ipmilan");
+  return fail(ErrorKind::invalid, msg::pacemaker_tool::fence_agent_required());
 }
 
 }  // namespace
@@ -194,11 +195,11 @@ Status validate(const tool::Arguments& arguments, const std::string&, CommandOut
   if (!errors.empty()) {
     auto output = command.append_child("output");
     xml::set_attribute(output, "source", "stderr");
-    output.text().set(join(errors, "\n").c_str());
+    output.text().set(join_messages(errors, "\n").text().c_str());
   }
   if (arguments.has("quiet")) return {};
   result.text = fmt::format("Validation of {} {}\n", *type, errors.empty() ? "succeeded" : "failed");
-  for (const auto& error : errors) result.text += error + "\n";
+  for (const auto& error : errors) result.text += error.text() + "\n";
   return {};
 }
 
@@ -213,9 +214,9 @@ Status query(const tool::Arguments& arguments, const std::string& id, CommandOut
     if (resource.id == id && !resource.nodes.empty() && !resource.failed) return {};
   for (const auto& failed : cluster->failed)
     if (failed.resource == id)
-      return fail("{} did not answer on {}: {}", id, failed.node,
-                  failed.exit_reason.empty() ? model::status_text(failed.status) : failed.exit_reason);
-  return fail("{} is watched on no node, so nobody knows whether it answers", id);
+      return fail(msg::pacemaker_tool::fence_device_failed(
+          id, failed.node, failed.exit_reason.empty() ? model::status_text(failed.status) : failed.exit_reason));
+  return fail(msg::pacemaker_tool::fence_device_not_monitored(id));
 }
 
 Status history(const tool::Arguments& arguments, const std::string& word, CommandOutput& result) {
@@ -223,7 +224,7 @@ Status history(const tool::Arguments& arguments, const std::string& word, Comman
   auto source = Source::open(arguments.value("root"));
   if (!source) return pass(source.error());
   if (arguments.has("cleanup")) {
-    if (source->is_file()) return fail(ErrorKind::unsupported, "a file has no history of fencing: CIB_file names one");
+    if (source->is_file()) return fail(ErrorKind::unsupported, msg::pacemaker_tool::fencing_history_in_file());
     if (auto ok = source->client()->forget_failed_fences(node); !ok) return ok;
     result.text = fmt::format("cleaning up fencing-history for node {}\n", word);
     return {};

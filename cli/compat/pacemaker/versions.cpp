@@ -7,6 +7,7 @@
 #include "cli/compat/pacemaker/programs.hpp"
 #include "cli/compat/tool/command_line.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/pacemaker_tool.hpp"
 #include "resmgr/model/feature_set.hpp"
 
 namespace relevo::cli::pacemaker {
@@ -44,7 +45,7 @@ int crm_error(const std::vector<std::string>& args) {
   }
   for (const auto& word : arguments.words()) {
     const auto code = parse_int(word);
-    if (!code) return report("crm_error", {fmt::format("'{}' is not a number", word), ErrorKind::invalid});
+    if (!code) return report("crm_error", {msg::pacemaker_tool::not_a_number(word), ErrorKind::invalid});
     fmt::print("{}\n", describe_code(*code, arguments.has("exit")));
   }
   return exit_ok;

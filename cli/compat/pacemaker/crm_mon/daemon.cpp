@@ -9,6 +9,7 @@
 #include "cli/compat/pacemaker/crm_mon/output.hpp"
 #include "cli/terminal/wake.hpp"
 #include "common/io/root.hpp"
+#include "common/message/codes/pacemaker_tool.hpp"
 
 namespace relevo::cli::crm_mon {
 namespace {
@@ -42,7 +43,7 @@ class StatusFileWriter {
             },
             wake_.fd(), [this] { return on_wake(); });
       if (stopping_) return;
-      (void)write_output_file(options_.output, "The cluster does not run on this node.\n");
+      (void)write_output_file(options_.output, msg::pacemaker_tool::cluster_not_running().text() + "\n");
       wake_.wait(reconnect_delay);
       bool resized = false;
       stopping_ = wake_.drain(resized);
@@ -95,7 +96,9 @@ void detach_from_terminal() {
 
 int run_in_background(const Options& options) {
   // Write the file once before the fork, while an error can still be reported. The exit codes are from sysexits.h.
-  const auto first = options.cib_file.empty() ? "Waiting for the cluster.\n" : text_of_file(options);
+  const auto first = options.cib_file.empty()
+                         ? Result<std::string>(msg::pacemaker_tool::waiting_for_cluster().text() + "\n")
+                         : text_of_file(options);
   if (!first) {
     fmt::print(stderr, "crm_mon: {}\n", first.error().message);
     return 66;
@@ -106,7 +109,7 @@ int run_in_background(const Options& options) {
   }
   const auto child = ::fork();
   if (child < 0) {
-    fmt::print(stderr, "crm_mon: no new process can be made\n");
+    fmt::print(stderr, "crm_mon: {}\n", msg::pacemaker_tool::fork_failed());
     return 71;
   }
   if (child > 0) {

@@ -7,6 +7,8 @@
 #include "cli/terminal/screen.hpp"
 #include "cli/terminal/wake.hpp"
 #include "common/io/root.hpp"
+#include "common/message/codes/pacemaker_tool.hpp"
+#include "common/message/codes/status.hpp"
 #include "resmgr/client/client.hpp"
 
 #include <ncurses.h>
@@ -44,7 +46,7 @@ class Live {
         wake_.fd(), [this] { return on_wake(); });
     if (quit_) return;
     connected_ = false;
-    status_ = ended ? "the cluster stopped on this node; what is shown is old" : ended.error().message;
+    status_ = ended ? msg::status::cluster_stopped() : ended.error().reason;
     draw();
   }
 
@@ -98,10 +100,10 @@ class Live {
   void render() {
     const auto cluster = view_of(snapshot_, options_);
     connected_ = true;
-    status_.clear();
+    status_ = {};
     text_ = cluster ? status::render(*cluster, options_.text)
-                    : "the cluster's CIB cannot be shown: " + cluster.error().message + "\n";
-    if (cluster && !snapshot_.synced) status_ = "this node is joining: what is shown is only its own state";
+                    : msg::pacemaker_tool::cib_not_displayable(cluster.error().reason).text() + "\n";
+    if (cluster && !snapshot_.synced) status_ = msg::status::node_joining();
     draw();
   }
 
@@ -111,7 +113,8 @@ class Live {
   terminal::Screen& screen_;
   const terminal::Wake& wake_;
   resmgr::Snapshot snapshot_;
-  std::string text_, status_;
+  std::string text_;
+  UserMessage status_;
   bool quit_ = false, connected_ = false;
 };
 
@@ -127,7 +130,7 @@ int run_live(Options options) {
   {
     terminal::Screen screen;
     if (!screen.ok()) {
-      fmt::print(stderr, "crm_mon: no terminal to draw on: use --one-shot, or set TERM\n");
+      fmt::print(stderr, "crm_mon: {}\n", msg::pacemaker_tool::no_terminal());
       return 64;
     }
     code = Live(std::move(options), screen, *wake).run();

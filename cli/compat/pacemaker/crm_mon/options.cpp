@@ -5,6 +5,9 @@
 #include <map>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/cli.hpp"
+#include "common/message/codes/general.hpp"
+#include "common/message/codes/pacemaker_tool.hpp"
 
 namespace relevo::cli::crm_mon {
 namespace {
@@ -58,7 +61,7 @@ const std::map<std::string, Set>& flags() {
 Status read_interval(Options& options, const std::string& value) {
   const auto interval = parse_duration(value);
   if (!interval || interval->count() < 100)
-    return fail(ErrorKind::invalid, "--interval: '{}' is not an interval: use seconds, as in -i 2", value);
+    return fail(ErrorKind::invalid, msg::pacemaker_tool::invalid_refresh_interval(value));
   options.interval = *interval;
   return {};
 }
@@ -71,7 +74,8 @@ Status read_format(Options& options, const std::string& value) {
                                                      {"console", Format::console}};
   const auto found = formats.find(value);
   if (found == formats.end())
-    return fail(ErrorKind::invalid, "--output-as: '{}' is not one of text, xml, html, json, console", value);
+    return fail(ErrorKind::invalid,
+                msg::pacemaker_tool::invalid_choice("--output-as", value, "text, xml, html, json, console"));
   options.format = found->second;
   if (found->second != Format::console) options.one_shot = true;
   return {};
@@ -80,10 +84,7 @@ Status read_format(Options& options, const std::string& value) {
 /// How much of the history of fencing: each level adds to those below it.
 Status read_fence_level(Options& options, const std::string& value) {
   const auto level = value.empty() ? 2 : parse_int(value).value_or(-1);
-  if (level < 0 || level > 3)
-    return fail(ErrorKind::invalid,
-                "--fence-history: '{}' is not one of 0 (nothing), 1 (failed and pending), 2 (successful, too), 3 (all)",
-                value);
+  if (level < 0 || level > 3) return fail(ErrorKind::invalid, msg::pacemaker_tool::invalid_fence_history_level(value));
   options.text.fences_failed = options.text.fences_pending = level >= 1;
   options.text.fences_succeeded = level >= 2;
   options.text.all_fences = level == 3;
@@ -147,8 +148,8 @@ Status choose_section(status::TextOptions& text, const std::string& word, bool i
     if (name == "bans" && colon != std::string::npos) text.ban_prefix = word.substr(colon + 1);
     return {};
   }
-  return fail(ErrorKind::invalid, "--{}: '{}' is not one of {}", include ? "include" : "exclude", word,
-              join(known, ", "));
+  return fail(ErrorKind::invalid,
+              msg::pacemaker_tool::invalid_choice(include ? "--include" : "--exclude", word, join(known, ", ")));
 }
 
 Read section_reader(bool include) {
@@ -231,7 +232,8 @@ struct Parser {
   Status value_behind(const ValueOption& option, const std::string& name) {
     const bool there = next < args.size() && (!option.may_lack_value || !args[next].starts_with('-'));
     if (there) return option.read(options, args[next++]);
-    return option.may_lack_value ? option.read(options, "") : fail(ErrorKind::invalid, "{} needs a value", name);
+    return option.may_lack_value ? option.read(options, "")
+                                 : fail(ErrorKind::invalid, msg::pacemaker_tool::option_needs_value(name));
   }
 
   /// `-rf1`, `-i2`: short options written together.
@@ -252,7 +254,8 @@ struct Parser {
     for (const auto& option : value_options()) known.push_back(option.names.back());
     for (const auto& [name, set] : flags()) known.push_back(name);
     const auto near = did_you_mean(arg, known);
-    return fail(ErrorKind::invalid, "unknown option '{}'{}", arg, near ? fmt::format(" (did you mean '{}'?)", *near) : "");
+    return fail(ErrorKind::invalid,
+                msg::cli::unknown_option(arg, near ? msg::general::did_you_mean(*near) : UserMessage()));
   }
 };
 
@@ -264,7 +267,7 @@ Result<Options> parse_options(const std::vector<std::string>& args) {
     if (auto ok = parser.one(args[parser.next++]); !ok) return pass(ok.error());
   auto& options = parser.options;
   if (options.daemonize && options.output.empty())
-    return fail(ErrorKind::invalid, "--daemonize writes into a file: name it with --output-to");
+    return fail(ErrorKind::invalid, msg::pacemaker_tool::daemonize_needs_file());
   // A file is written, also from a terminal; the live view would leave it out.
   if (!options.output.empty()) options.one_shot = true;
   if (options.format == Format::console && !options.output.empty()) options.format = Format::text;

@@ -12,6 +12,7 @@
 #include "common/io/file.hpp"
 #include "common/io/local_time.hpp"
 #include "common/io/root.hpp"
+#include "common/message/codes/session.hpp"
 #include "resmgr/status/json.hpp"
 #include "resmgr/status/xml.hpp"
 
@@ -21,7 +22,7 @@ namespace {
 /// Opens `path` with the additional `flags` and writes `text`. If `old` is not null, the file gets its mode and, if
 /// permitted, its owner and group. Otherwise the umask determines the mode of a new file.
 Status write_status_file(const std::string& path, std::string_view text, int flags, const struct stat* old) {
-  const auto error = [&path] { return fail("{}: cannot write: {}", path, io::errno_text(errno)); };
+  const auto error = [&path] { return fail(msg::session::write_failed(path, io::errno_text(errno))); };
   const io::Fd file(::open(path.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC | flags, old != nullptr ? 0600 : 0666));
   if (!file.valid()) return error();
   if (old != nullptr) {
@@ -89,7 +90,7 @@ Status write_output_file(const std::string& path, const std::string& text) {
   ::unlink(temp_path.c_str());
   if (auto ok = write_status_file(temp_path, text, O_EXCL, exists ? &old : nullptr); !ok) return ok;
   if (std::rename(temp_path.c_str(), path.c_str()) == 0) return {};
-  return fail("{}: cannot write: {}", path, io::errno_text(errno));
+  return fail(msg::session::write_failed(path, io::errno_text(errno)));
 }
 
 }  // namespace relevo::cli::crm_mon

@@ -20,6 +20,8 @@
 #include "common/io/file.hpp"
 #include "common/io/huge_pages.hpp"
 #include "common/io/local_time.hpp"
+#include "common/message/codes/general.hpp"
+#include "common/message/codes/pacemaker_tool.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
 #include "resmgr/explain/inject.hpp"
@@ -36,7 +38,7 @@ namespace {
 constexpr int exit_usage = 64, exit_data = 65, exit_no_input = 66, exit_cannot_write = 73;
 
 /// Prints an error and returns `code`.
-int report_error(int code, std::string_view what) {
+int report_error(int code, const UserMessage& what) {
   fmt::print(stderr, "crm_simulate: {}\n", what);
   return code;
 }
@@ -48,7 +50,7 @@ Status replace_input_file(const std::string& path, std::string_view text) {
   const auto file = std::filesystem::canonical(path, error).string();
   struct stat old{};
   if (error || ::stat(file.c_str(), &old) != 0 || !S_ISREG(old.st_mode))
-    return fail("cannot replace {}: it is not a regular file. Use --save-output instead of --in-place", path);
+    return fail(msg::pacemaker_tool::in_place_needs_regular_file(path));
   if (auto written = io::write_file_durably(file, text, old.st_mode & 0777U); !written) return written;
   (void)!::lchown(file.c_str(), old.st_uid, old.st_gid);
   return {};
@@ -114,18 +116,18 @@ class Simulation {
   std::optional<int> load() {
     auto text = options_.live || options_.file.empty() ? session::running_cib(options_.root)
                                                        : session::read_input(options_.file);
-    if (!text) return report_error(exit_no_input, text.error().message);
+    if (!text) return report_error(exit_no_input, text.error().reason);
     // take() consumes the text. It must be kept if the result is saved, so that its comments can be restored.
     const bool is_needed = options_.in_place || !options_.save_output.empty();
     auto document = is_needed ? cib::Document::parse(*text) : cib::Document::take(std::move(*text));
     if (!document)
       return report_error(
-          exit_data, fmt::format("{}: {}", options_.file.empty() ? "CIB" : options_.file, document.error().message));
+          exit_data, msg::general::context(options_.file.empty() ? "CIB" : options_.file, document.error().reason));
     document_ = std::move(*document);
     if (is_needed) original_ = std::move(*text);
     if (!options_.quorum.empty()) {
       const auto quorate = parse_bool(options_.quorum);
-      if (!quorate) return report_error(exit_usage, fmt::format("'{}' is not a boolean", options_.quorum));
+      if (!quorate) return report_error(exit_usage, msg::pacemaker_tool::not_a_boolean(options_.quorum));
       relevo::explain::inject_quorum(document_, *quorate);
     }
     return set_effective_time();
@@ -137,7 +139,7 @@ class Simulation {
         std::chrono::duration_cast<std::chrono::seconds>(std::chrono::system_clock::now().time_since_epoch()).count()};
     if (!options_.datetime.empty()) {
       const auto wanted = rules::parse_date(options_.datetime, io::utc_offset(now_));
-      if (!wanted) return report_error(exit_usage, wanted.error().message);
+      if (!wanted) return report_error(exit_usage, wanted.error().reason);
       now_ = *wanted;
       text_.line("Setting effective cluster time: " + options_.datetime);
     } else if (const auto then = parse_int(xml::attribute_or(document_.root(), "execution-date")); then && *then > 0) {
@@ -190,12 +192,11 @@ class Simulation {
       const auto changed =
           cib::apply(document_, {cib::edit::set_cluster_property(document_, "have-watchdog", options_.watchdog), "",
                                  "crm_simulate", "", now_});
-      if (!changed) return report_error(exit_data, changed.error().message);
+      if (!changed) return report_error(exit_data, changed.error().reason);
       document_ = changed->document.clone();
     }
     for (const auto& [kind, what] : options_.events)
-      if (const auto done = inject(kind, what, description); !done)
-        return report_error(exit_data, done.error().message);
+      if (const auto done = inject(kind, what, description); !done) return report_error(exit_data, done.error().reason);
     if (is_xml_)
       xml_.close();
     else if (!options_.quiet)
@@ -297,7 +298,7 @@ class Simulation {
     relevo::explain::SimulationOptions settings;
     for (const auto& text : options_.failures) {
       const auto spec = relevo::explain::parse_operation_spec(text);
-      if (!spec) return report_error(exit_usage, spec.error().message);
+      if (!spec) return report_error(exit_usage, spec.error().reason);
       settings.injected_results.push_back({spec->resource, spec->operation, spec->interval, spec->node, spec->rc});
     }
     cluster_.reset();
@@ -317,12 +318,11 @@ class Simulation {
     if (!save(options_.save_output, result)) return exit_cannot_write;
     if (!options_.in_place) return std::nullopt;
     if (options_.file == "-" || options_.file.empty()) {
-      fmt::print(stderr,
-                 "warning: --in-place has no effect without an input file. Use --save-output to save the result\n");
+      fmt::print(stderr, "warning: {}\n", msg::pacemaker_tool::in_place_without_file());
       return std::nullopt;
     }
     const auto written = replace_input_file(options_.file, result());
-    return written ? std::nullopt : std::optional(report_error(exit_cannot_write, written.error().message));
+    return written ? std::nullopt : std::optional(report_error(exit_cannot_write, written.error().reason));
   }
 
   /// Writes the result of `make` to `path`. If `path` is empty, `make` is not called. Returns false after an error.
@@ -330,7 +330,7 @@ class Simulation {
   static bool save(const std::string& path, const Make& make) {
     if (path.empty()) return true;
     const auto written = session::write_output(path, make());
-    if (!written) report_error(exit_cannot_write, written.error().message);
+    if (!written) report_error(exit_cannot_write, written.error().reason);
     return written.has_value();
   }
 
@@ -362,14 +362,14 @@ int profile(const SimulateOptions& options) {
   std::vector<std::string> files;
   for (const auto& entry : std::filesystem::directory_iterator(options.profile, unreadable))
     if (entry.path().extension() == ".xml") files.push_back(entry.path());
-  if (unreadable) return report_error(exit_no_input, fmt::format("{}: {}", options.profile, unreadable.message()));
+  if (unreadable) return report_error(exit_no_input, msg::general::context(options.profile, unreadable.message()));
   std::sort(files.begin(), files.end());
   fmt::print("Timings:\n");
   for (const auto& file : files) {
     const auto text = session::read_input(file);
     const auto document = text ? cib::Document::parse(*text) : pass(text.error());
     if (!document) {
-      report_error(exit_data, document.error().message);
+      report_error(exit_data, document.error().reason);
       continue;
     }
     const auto begin = std::clock();
@@ -386,7 +386,7 @@ int profile(const SimulateOptions& options) {
 int crm_simulate(const std::vector<std::string>& args) {
   io::use_huge_pages();
   auto options = parse_simulate_options(args);
-  if (!options) return report_error(exit_usage, options.error().message);
+  if (!options) return report_error(exit_usage, options.error().reason);
   if (options->help) {
     fmt::print("{}", simulate_usage());
     return 0;

@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/pacemaker_tool.hpp"
 
 namespace relevo::cli::crm_simulate {
 namespace {
@@ -118,7 +119,7 @@ Status store_option(SimulateOptions& options, int letter, const std::string& val
     case 'N': {
       const auto times = parse_uint(value);
       if (!times || *times == 0 || *times > 1'000'000)
-        return fail(ErrorKind::invalid, "--repeat must be positive integer, not '{}'", value);
+        return fail(ErrorKind::invalid, msg::pacemaker_tool::invalid_repeat_count(value));
       options.repeat = static_cast<int>(*times);
       break;
     }
@@ -184,18 +185,19 @@ Result<SimulateOptions> parse_simulate_options(const std::vector<std::string>& a
   optind = 0;  // makes glibc reinitialize getopt
   for (int letter = 0; (letter = getopt_long(count, raw.data(), short_options, long_options, nullptr)) != -1;) {
     if (letter == '?')
-      return fail(ErrorKind::invalid, "Unknown option {}", words[static_cast<std::size_t>(std::max(optind - 1, 0))]);
+      return fail(ErrorKind::invalid,
+                  msg::pacemaker_tool::unknown_option(words[static_cast<std::size_t>(std::max(optind - 1, 0))]));
     if (letter == ':')
-      return fail(ErrorKind::invalid, "Missing argument for {}",
-                  words[static_cast<std::size_t>(std::max(optind - 1, 0))]);
+      return fail(ErrorKind::invalid, msg::pacemaker_tool::option_argument_missing(
+                                          words[static_cast<std::size_t>(std::max(optind - 1, 0))]));
     if (const auto stored = store_option(options, letter, optarg != nullptr ? optarg : ""); !stored)
       return pass(stored.error());
   }
   if (optind < count)
-    return fail(ErrorKind::invalid, "crm_simulate takes options only, not '{}'",
-                words[static_cast<std::size_t>(optind)]);
+    return fail(ErrorKind::invalid,
+                msg::pacemaker_tool::simulate_takes_only_options(words[static_cast<std::size_t>(optind)]));
   if (options.output_as != "text" && options.output_as != "xml")
-    return fail(ErrorKind::invalid, "Error creating output format {}: Unknown output format", options.output_as);
+    return fail(ErrorKind::invalid, msg::pacemaker_tool::unknown_output_format(options.output_as));
   // Events are applied in this order of option letters, regardless of their order on the command line.
   const std::string_view order = "udfgrbei";
   std::stable_sort(options.events.begin(), options.events.end(),

@@ -145,3 +145,13 @@ TEST_CASE("cibadmin refuses an invalid pattern in a file", "[lowlevel]") {
         0);
   CHECK_FALSE(file.document().section("constraints").first_child());
 }
+
+TEST_CASE("the Pacemaker tools exit with 64 after a usage error", "[lowlevel]") {
+  const Fixture file;
+  CHECK(attrd_updater({"-Q"}) == 64);
+  CHECK(crm_standby({"-v", "maybe", "-N", "n1"}) == 64);
+  CHECK(crm_ticket({}) == 64);
+  CHECK(crm_ticket({"-t", "T", "-S", "id", "-v", "other"}) == 64);
+  CHECK(crm_ticket({"-t", "T", "-S", "owner"}) == 64);
+  CHECK(stonith_admin({}) == 64);
+}
