@@ -26,6 +26,8 @@
 #include "common/io/file.hpp"
 #include "common/io/notify.hpp"
 #include "common/log/log.hpp"
+#include "common/message/codes/cli.hpp"
+#include "common/message/codes/hostd.hpp"
 
 namespace {
 
@@ -36,7 +38,7 @@ constexpr const char* service_user = "relevo-hostd";
 constexpr const char* admin_group = "haclient";
 
 int log_failure(const Error& error) {
-  log::write(Level::error, error.message);
+  log::write(Level::error, error.reason);
   return 1;
 }
 
@@ -44,7 +46,7 @@ int log_failure(const Error& error) {
 Status make_owned_directory(const std::string& path, const passwd& user, mode_t mode) {
   if (auto made = io::make_directories(path, mode); !made) return made;
   if (::chown(path.c_str(), user.pw_uid, user.pw_gid) != 0 || ::chmod(path.c_str(), mode) != 0)
-    return fail("{}: {}", path, io::errno_text(errno));
+    return fail(msg::hostd::set_owner_failed(path, io::errno_text(errno)));
   return {};
 }
 
@@ -54,7 +56,7 @@ Status drop_privileges(const passwd& user) {
   const auto gid = group != nullptr ? group->gr_gid : user.pw_gid;
   if (::initgroups(user.pw_name, gid) != 0 || ::setresgid(gid, gid, gid) != 0 ||
       ::setresuid(user.pw_uid, user.pw_uid, user.pw_uid) != 0 || ::prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0)
-    return fail("becoming the user {}: {}", user.pw_name, io::errno_text(errno));
+    return fail(msg::hostd::drop_privileges_failed(user.pw_name, io::errno_text(errno)));
   return {};
 }
 
@@ -97,9 +99,9 @@ int run_network_process(const hostd::HostSettings& settings) {
   };
   (*host)->serve_web(io::make_http_service(handle, ui.limits()));
   loop.on_signals({SIGTERM, SIGINT}, [&](int) { loop.stop(); });
-  const auto where = fmt::format("{} listens on port {}", (*host)->own_name(), (*host)->server().port());
+  const auto where = msg::hostd::listening((*host)->own_name(), (*host)->server().port());
   log::write(Level::notice, where);
-  notifier.status(where);
+  notifier.status(where.text());
   notifier.ready();
   loop.run();
   notifier.stopping();
@@ -138,7 +140,7 @@ int run_helper_unit(const io::Root& root, const passwd& user) {
       code = log_failure(listening.error());
       return loop.stop();
     }
-    notifier.status(listening ? "" : "waits: the relevo-hostd from before an update does this until it is restarted");
+    notifier.status(listening ? std::string() : msg::hostd::helper_waiting().text());
     notifier.ready();  // report readiness first, because finishing an interrupted setup can take long
     if (listening) return helper.start();
     retry_timer.after(500ms, begin);
@@ -186,10 +188,10 @@ int run_both(const hostd::HostSettings& settings, const passwd& user) {
   const auto helper_pid = ::getpid();
   std::array<int, 2> ends{};
   if (::pipe2(ends.data(), O_CLOEXEC) != 0)
-    return log_failure(Error{"a pipe: " + io::errno_text(errno), ErrorKind::failed});
+    return log_failure(Error{msg::hostd::create_pipe_failed(io::errno_text(errno)), ErrorKind::failed});
   io::Fd reading(ends[0]), writing(ends[1]);
   const auto child = ::fork();
-  if (child < 0) return log_failure(Error{"fork: " + io::errno_text(errno), ErrorKind::failed});
+  if (child < 0) return log_failure(Error{msg::cli::fork_failed(io::errno_text(errno)), ErrorKind::failed});
   if (child != 0) return run_helper_parent(settings.root, user, child, std::move(writing));
   writing.reset();
   return run_network_child(helper_pid, reading, settings, user);
@@ -204,14 +206,8 @@ int run(const hostd::HostSettings& settings, const std::string& process) {
   const auto* found = ::getpwnam(service_user);
   const bool is_user = found != nullptr && ::geteuid() == found->pw_uid;
   if (process == "network" && is_user) return run_network_process(settings);  // systemd has created the directories
-  if (::geteuid() != 0)
-    return log_failure(
-        Error{"relevo-hostd is started by root, and gives most of its rights away", ErrorKind::permission});
-  if (found == nullptr)
-    return log_failure(
-        Error{fmt::format("there is no user {}: 'useradd --system --shell /usr/sbin/nologin {}' makes it", service_user,
-                          service_user),
-              ErrorKind::not_found});
+  if (::geteuid() != 0) return log_failure(Error{msg::hostd::root_required(), ErrorKind::permission});
+  if (found == nullptr) return log_failure(Error{msg::hostd::service_user_missing(service_user), ErrorKind::not_found});
   const auto user = *found;
   const auto& root = settings.root;
   if (auto made = io::make_directories(root.run_dir(), 0755); !made) return log_failure(made.error());
@@ -242,13 +238,11 @@ int main(int argc, char** argv) {
   app.add_option("--from", client_address)->group("");
   CLI11_PARSE(app, argc, argv);
   if (!account.empty()) return hostd::account_main(account, with_password, client_address);
-  if (sodium_init() < 0) return log_failure(Error{"libsodium cannot start", ErrorKind::failed});
+  if (sodium_init() < 0) return log_failure(Error{msg::hostd::libsodium_init_failed(), ErrorKind::failed});
   if (print_key) {
     const auto file = io::find_root(root).hostd_dir() + "/identity";
     // Identity::load() would create a missing key as root, and the network process could not read that file.
-    if (!io::file_exists(file))
-      return log_failure(Error{"this host has no key yet: relevo-hostd makes it when it starts for the first time",
-                               ErrorKind::not_found});
+    if (!io::file_exists(file)) return log_failure(Error{msg::hostd::host_key_missing(), ErrorKind::not_found});
     const auto identity = hostd::Identity::load(file);
     if (!identity) return log_failure(identity.error());
     print_line(hostd::fingerprint(identity->key()));
@@ -259,7 +253,7 @@ int main(int argc, char** argv) {
   const auto configured = hostd::read_settings(io::find_root(root));
   if (!configured) return log_failure(configured.error());
   auto address = listen.empty() ? configured->bind.value_or(Address{}) : parse_ip(listen);
-  if (!address) return log_failure(Error{"--listen: '" + listen + "' is not an IP address", ErrorKind::invalid});
+  if (!address) return log_failure(Error{msg::hostd::listen_address_invalid(listen), ErrorKind::invalid});
   address->port = port.value_or(configured->port);
   return run({io::find_root(root), name.data(), *address}, process);
 }

@@ -5,6 +5,7 @@
 
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/hostd.hpp"
 
 namespace relevo::cli::hostd {
 namespace {
@@ -41,16 +42,14 @@ std::string new_secret() {
 }
 
 Result<Identity> Identity::load(const std::string& path) {
-  if (sodium_init() < 0) return fail("libsodium cannot start");
+  if (sodium_init() < 0) return fail(msg::hostd::libsodium_init_failed());
   Identity identity;
   if (io::file_exists(path)) {
     const auto text = io::read_file(path, 4096);
     if (!text) return pass(text.error());
     identity.secret_ = from_base64(*text);
     if (identity.secret_.size() != crypto_sign_SECRETKEYBYTES)
-      return fail(ErrorKind::invalid,
-                  "{} is no identity: remove it, and this host gets a new one, which the others have to accept anew",
-                  path);
+      return fail(ErrorKind::invalid, msg::hostd::host_key_invalid(path));
   } else {
     std::string key(crypto_sign_PUBLICKEYBYTES, '\0');
     identity.secret_.resize(crypto_sign_SECRETKEYBYTES);

@@ -4,23 +4,54 @@
 #include <algorithm>
 #include <string_view>
 
+#include "common/message/codec.hpp"
+#include "common/message/codes/general.hpp"
+#include "common/message/codes/hostd.hpp"
 #include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hostd {
+namespace {
 
-std::string Reply::message() const {
+/// Returns whether the message is about `host` and names it. A fully qualified name also matches its short form.
+bool has_host_as_subject(const UserMessage& message, const std::string& host) {
+  // Verbatim text comes from an earlier release or from a command, so it has no code.
+  if (message.code().empty()) return message.text().starts_with(host);
+  return message.is_any_of({msg::hostd::connect_failed, msg::hostd::connection_lost, msg::hostd::no_response,
+                            msg::hostd::protocol_mismatch, msg::hostd::signature_invalid,
+                            msg::hostd::requester_not_trusted}) &&
+         message.argument("host").text().starts_with(host);
+}
+
+}  // namespace
+
+UserMessage Reply::reason() const {
   if (ok()) return {};
-  const auto text = resmgr::text_of(object_of(body, "error"), "message");
-  return text.empty() ? fmt::format("answer {}", status) : text;
+  const auto stored = stored_message(object_of(body, "error"), "message");
+  return stored.empty() ? msg::hostd::request_failed(status) : stored;
 }
 
-std::string Reply::message_of(const std::string& host) const {
-  auto text = message();
-  return text.starts_with(host) ? text : host + ": " + text;
+UserMessage Reply::message_of(const std::string& host) const {
+  const auto cause = reason();
+  return has_host_as_subject(cause, host) ? cause : msg::general::context(host, cause);
 }
 
-Reply error_reply(unsigned status, std::string message) {
-  return {status, {{"error", {{"message", std::move(message)}}}}};
+Reply error_reply(unsigned status, const UserMessage& message) {
+  return {status, {{"error", with_message(nlohmann::json::object(), "message", message)}}};
+}
+
+nlohmann::json with_message(nlohmann::json object, const char* text_member, const UserMessage& message) {
+  object[text_member] = message.text();
+  if (!message.code().empty()) object["typed"] = message_to_json(message);
+  return object;
+}
+
+UserMessage stored_message(const nlohmann::json& object, const char* text_member) {
+  const auto text = resmgr::text_of(object, text_member);
+  return text.empty() ? UserMessage() : message_from_json(object.value("typed", nlohmann::json()), text);
+}
+
+void Responder::warn(const UserMessage& message) const {
+  if (progress) progress("Warning: " + message.text());
 }
 
 nlohmann::json object_of(const nlohmann::json& from, const char* name) {
@@ -44,8 +75,6 @@ bool is_host_name(const std::string& text) {
          });
 }
 
-std::string invalid_host_name_message(const std::string& text) {
-  return fmt::format("'{}' is no name of a host: letters, digits, '.', '-' and '_' make one", text);
-}
+UserMessage invalid_host_name_message(const std::string& text) { return msg::hostd::invalid_host_name(text); }
 
 }  // namespace relevo::cli::hostd

@@ -25,13 +25,21 @@ struct Reply {
   nlohmann::json body = nlohmann::json::object();
 
   [[nodiscard]] bool ok() const { return status == 200; }
-  /// Returns the error message, or an empty string after success.
-  [[nodiscard]] std::string message() const;
-  /// Returns the error message with the host name as a prefix, unless the message already starts with that name.
-  [[nodiscard]] std::string message_of(const std::string& host) const;
+  /// Returns the error message. It is empty after success, and verbatim text if an earlier release sent the reply.
+  [[nodiscard]] UserMessage reason() const;
+  /// Returns the English text of reason(), for a field of a fixed format. Never search it.
+  [[nodiscard]] std::string message() const { return reason().text(); }
+  /// Returns reason() with the host name as a prefix, unless that host is already the subject of the message.
+  [[nodiscard]] UserMessage message_of(const std::string& host) const;
 };
 /// Returns an error reply.
-[[nodiscard]] Reply error_reply(unsigned status, std::string message);
+[[nodiscard]] Reply error_reply(unsigned status, const UserMessage& message);
+
+/// Returns `object` with the English text of `message` in `text_member`, and its code and arguments in "typed". Earlier
+/// releases read only the text. Verbatim text needs no "typed".
+[[nodiscard]] nlohmann::json with_message(nlohmann::json object, const char* text_member, const UserMessage& message);
+/// Returns the message that with_message() stored. It is empty if the text is missing. Safe for untrusted input.
+[[nodiscard]] UserMessage stored_message(const nlohmann::json& object, const char* text_member);
 
 /// Returns the member `name`, or an empty object if it is missing or not an object. Safe for untrusted input.
 [[nodiscard]] nlohmann::json object_of(const nlohmann::json& from, const char* name);
@@ -42,14 +50,17 @@ struct Reply {
 /// becomes an argument of commands, including commands that users paste into a shell.
 [[nodiscard]] bool is_host_name(const std::string& text);
 /// Returns the error message for a text that is_host_name() rejects.
-[[nodiscard]] std::string invalid_host_name_message(const std::string& text);
+[[nodiscard]] UserMessage invalid_host_name_message(const std::string& text);
 
 /// The callbacks through which a handler responds to one request.
 struct Responder {
   std::function<void(const std::string&)> progress;  ///< sends a progress line for the user; can be empty
   std::function<void(Reply)> end;                    ///< sends the final reply; must be called exactly once
   /// Reports an error on one host while the others continue. Can be empty, because the final reply repeats the error.
-  std::function<void(const std::string&)> host_error = {};
+  std::function<void(const UserMessage&)> host_error = {};
+
+  /// Sends a progress line that starts with `Warning: `. Does nothing if `progress` is empty.
+  void warn(const UserMessage& message) const;
 };
 
 }  // namespace relevo::cli::hostd

@@ -3,6 +3,7 @@
 #include <sodium.h>
 
 #include "cli/hostd/daemon/host.hpp"
+#include "common/message/codes/hostd.hpp"
 #include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hostd {
@@ -98,15 +99,14 @@ void Host::handle_cluster_key_auth(const Peers::Peer& from, const nlohmann::json
       [this, from, name = resmgr::text_of(args, "name"), port = destination_of("", args).port, responder] {
         if (!name.empty() && !shared_store_.contains_or_removed("host/" + name))
           write("host/" + name, {{"key", from.key}, {"address", from.address}, {"port", port}});
-        if (name_of(from.key).empty())
-          return responder.end(error_reply(403, "that host was removed here: try 'pcs host auth'"));
+        if (name_of(from.key).empty()) return responder.end(error_reply(403, msg::hostd::requester_deauthenticated()));
         helper_.request(
             "vouch", {{"key", identity_.key()}},
             {{}, [this, responder](const Reply& reply) {
                responder.end({200, {{"word", resmgr::text_of(reply.body, "word")}, {"text", shared_store_.text()}}});
              }});
       },
-      [responder] { responder.end(error_reply(401, "another cluster's key, or none")); });
+      [responder] { responder.end(error_reply(401, msg::hostd::cluster_key_mismatch())); });
 }
 
 }  // namespace relevo::cli::hostd

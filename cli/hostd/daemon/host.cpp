@@ -15,6 +15,7 @@
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/log/log.hpp"
+#include "common/message/codes/hostd.hpp"
 #include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hostd {
@@ -66,8 +67,7 @@ Result<std::unique_ptr<Host>> Host::make(io::Loop& loop, HostSettings settings) 
       book = std::move(*read);
     } else {
       // The other hosts have a copy, so it is better to start with empty data than not to start.
-      log::write(Level::error,
-                 fmt::format("{}; it is kept as {}.bad, and the other hosts are asked", read.error().message, file));
+      log::write(Level::error, msg::hostd::shared_data_discarded(read.error().reason, file));
       if (auto kept = io::rename_durably(file, file + ".bad"); !kept) return pass(kept.error());
     }
   }
@@ -119,7 +119,7 @@ void Host::log_in(const std::string& user, const std::string& password, const st
       "account", {{"user", user}, {"password", password}, {"address", address}},
       {{}, [this, user, done = std::move(done)](const Reply& reply) {
          if (!reply.ok())
-           return done(fail(reply.status == 401 ? ErrorKind::permission : ErrorKind::timeout, "{}", reply.message()));
+           return done(fail(reply.status == 401 ? ErrorKind::permission : ErrorKind::timeout, reply.reason()));
          done(role_for(user, reply));
        }});
 }
@@ -127,7 +127,7 @@ void Host::log_in(const std::string& user, const std::string& password, const st
 void Host::role_of(const std::string& user, std::function<void(Result<Role>)> done) {
   helper_.request("account", {{"user", user}}, {{}, [this, user, done = std::move(done)](const Reply& reply) {
                                                   if (!reply.ok() && reply.status != 401)
-                                                    return done(fail(ErrorKind::try_again, "{}", reply.message()));
+                                                    return done(fail(ErrorKind::try_again, reply.reason()));
                                                   done(reply.ok() ? role_for(user, reply) : Role::none);
                                                 }});
 }
@@ -161,13 +161,9 @@ void Host::request_host(const std::string& name, const std::string& operation, c
     return serve_host({identity_.key(), ""}, operation, args, responder);
   }
   if (entry.is_null())
-    return loop_.post([responder, name] {
-      responder.end(error_reply(404, fmt::format("this host does not know '{}': try 'pcs host auth {}'", name, name)));
-    });
+    return loop_.post([responder, name] { responder.end(error_reply(404, msg::hostd::host_unknown(name))); });
   if (to.address.empty())
-    return loop_.post([responder, name] {
-      responder.end(error_reply(404, fmt::format("the address of {0} is not known: try 'pcs host auth {0}'", name)));
-    });
+    return loop_.post([responder, name] { responder.end(error_reply(404, msg::hostd::address_unknown(name))); });
   peers_.request(to, operation, args, limit, std::move(responder));
 }
 
@@ -180,11 +176,10 @@ void Host::serve_host(const Peers::Peer& from, const std::string& operation, con
   if (operation == "meet") return handle_cluster_key_auth(from, args, responder);
   if (operation == "invited") return handle_join_token(from, args, responder);
   if (key != identity_.key() && name_of(key).empty())
-    return responder.end(
-        error_reply(401, fmt::format("{} does not know the host that asks: try 'pcs host auth' there", own_name())));
+    return responder.end(error_reply(401, msg::hostd::requester_not_trusted(own_name())));
   // Status queries and periodic synchronization are too frequent to log.
   if (operation != "node" && operation != "book" && operation != "seen" && key != identity_.key())
-    log::write(Level::notice, fmt::format("{} asks: {:.60}", name_of(key), operation));
+    log::write(Level::notice, msg::hostd::remote_request(name_of(key), fmt::format("{:.60}", operation)));
   if (operation == "commit") {
     auto wrapped = responder;
     wrapped.end = [this, responder](Reply reply) {
@@ -208,7 +203,7 @@ void Host::serve_host(const Peers::Peer& from, const std::string& operation, con
   }
   if (operation == "outcome") {
     const auto id = text_of(args, "id");
-    if (!is_setup_id(id)) return responder.end(error_reply(400, "no id"));
+    if (!is_setup_id(id)) return responder.end(error_reply(400, msg::hostd::setup_id_invalid()));
     // An unknown setup counts as aborted. This covers a coordinator that restarted before it recorded a decision.
     const auto* outcome = io::file_exists(decision_file(id)) ? "commit"
                           : undecided_setups.contains(id)    ? "open"
@@ -219,7 +214,7 @@ void Host::serve_host(const Peers::Peer& from, const std::string& operation, con
     merge_shared_store(text_of(args, "text"));
     return responder.end({200, {{"text", shared_store_.text()}}});
   }
-  responder.end(error_reply(404, "unknown word"));
+  responder.end(error_reply(404, msg::hostd::unknown_request()));
 }
 
 std::string Host::decision_file(const std::string& id) const { return settings_.root.hostd_dir() + "/decided-" + id; }
@@ -246,15 +241,13 @@ void Host::handle_password_auth(const Peers::Peer& from, const nlohmann::json& a
   const auto user = text_of(args, "user");
   const bool is_local = from.key == identity_.key();
   const auto wait = is_local ? Duration{} : login_limiter_.begin(user, from.address, loop_.now());
-  if (wait > Duration{})
-    return responder.end(
-        error_reply(429, fmt::format("too many wrong passwords: try again in {} s", to_ms(wait) / 1000 + 1)));
+  if (wait > Duration{}) return responder.end(error_reply(429, msg::hostd::login_rate_limited(to_ms(wait) / 1000 + 1)));
   const auto password = text_of(args, "password");
   log_in(user, password, from.address, [this, user, from, is_local, args, responder](const Result<Role>& role) {
     if (!is_local) login_limiter_.record_result(user, from.address, role.has_value(), loop_.now());
     if (!role)
-      return responder.end(error_reply(role.error().kind == ErrorKind::permission ? 401 : 503, role.error().message));
-    if (*role != Role::admin) return responder.end(error_reply(403, "this account may not do that"));
+      return responder.end(error_reply(role.error().kind == ErrorKind::permission ? 401 : 503, role.error().reason));
+    if (*role != Role::admin) return responder.end(error_reply(403, msg::hostd::admin_role_required()));
     const auto local_name = text_of(args, "you"), peer_name = text_of(args, "name");
     for (const auto& name : {local_name, peer_name})
       if (!name.empty() && !is_host_name(name)) return responder.end(error_reply(400, invalid_host_name_message(name)));
@@ -289,8 +282,10 @@ void Host::serve_local(std::unique_ptr<io::Connection> made) {
             [send_frame](const Reply& reply) {
               send_frame(frame_reply, {{"status", reply.status}, {"answer", reply.body}});
             },
-            [send_frame](const std::string& host_error) { send_frame(frame_progress, {{"trouble", host_error}}); }};
-        if (!request) return responder.end(error_reply(400, request.error().message));
+            [send_frame](const UserMessage& host_error) {
+              send_frame(frame_progress, with_message(nlohmann::json::object(), "trouble", host_error));
+            }};
+        if (!request) return responder.end(error_reply(400, request.error().reason));
         const auto operation = text_of(*request, "what");
         const auto args = object_of(*request, "words");
         const auto uid = alive->peer().uid;
@@ -298,23 +293,19 @@ void Host::serve_local(std::unique_ptr<io::Connection> made) {
         // Other local users have the same role as in the web UI.
         const bool is_read_only = operation == "known" || operation == "states" || operation == "shown-certificate";
         role_of(user_name(uid), [=, this](const Result<Role>& role) {
-          if (!role) return responder.end(error_reply(503, role.error().message));
+          if (!role) return responder.end(error_reply(503, role.error().reason));
           if (*role < (is_read_only ? Role::viewer : Role::admin))
-            return responder.end(error_reply(
-                403,
-                fmt::format(
-                    "this account may not do that: try again as root or {}, or give it the admin role in the web UI",
-                    admin_user)));
+            return responder.end(error_reply(403, msg::hostd::local_request_denied(admin_user)));
           execute(operation, args, responder);
         });
       },
-      [this, id](const std::string&) { commands_.erase(id); });
+      [this, id](const UserMessage&) { commands_.erase(id); });
 }
 
 void Host::execute(const std::string& operation, const nlohmann::json& args, const Responder& responder) {
   if (operation != "look" && operation != "known" && operation != "states" && operation != "links" &&
       operation != "history")
-    log::write(Level::notice, fmt::format("asked on this host: {} {}", operation, text_of(args, "verb")));
+    log::write(Level::notice, msg::hostd::local_request(operation, text_of(args, "verb")));
   if (operation == "certificate") return replace_certificate(args, responder);
   if (operation == "sync-certificate") return distribute_certificate(responder);
   if (operation == "new-certificate") return renew_certificate(args, responder);
@@ -345,9 +336,9 @@ void Host::execute(const std::string& operation, const nlohmann::json& args, con
     const auto name = text_of(args, "name");
     const auto writer = [this](const std::string& entry, nlohmann::json value) { write(entry, std::move(value)); };
     return responder.end(
-        revoke_tokens(shared_store_, writer, name) ? Reply{} : error_reply(404, fmt::format("no token is '{}'", name)));
+        revoke_tokens(shared_store_, writer, name) ? Reply{} : error_reply(404, msg::hostd::token_missing(name)));
   }
-  responder.end(error_reply(404, fmt::format("relevo-hostd does not know '{}': it is of another version", operation)));
+  responder.end(error_reply(404, msg::hostd::unsupported_operation(operation)));
 }
 
 }  // namespace relevo::cli::hostd

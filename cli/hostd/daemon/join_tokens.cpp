@@ -4,6 +4,7 @@
 #include "cli/hostd/daemon/host.hpp"
 #include "common/base/bytes.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/hostd.hpp"
 #include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hostd {
@@ -25,8 +26,7 @@ Result<JoinToken> JoinToken::parse(const std::string& line) {
   const auto port = parts.size() == 5 ? parse_uint(parts[2]) : std::nullopt;
   if (!port || *port == 0 || *port > 65535 || parts[0].empty() || parts[1].empty() || parts[3].empty() ||
       parts[4].empty())
-    return fail(ErrorKind::invalid,
-                "the join token is not valid. Paste the whole line that 'relevo host invite' prints");
+    return fail(ErrorKind::invalid, msg::hostd::join_token_invalid());
   return JoinToken{parts[0], parts[1], static_cast<std::uint16_t>(*port), parts[3], parts[4]};
 }
 
@@ -57,16 +57,11 @@ void Host::create_join_token(const nlohmann::json& args, const Responder& respon
 /// Runs on the joining host. Verifies the inviting host against the key in the token, and sends it the secret.
 void Host::use_join_token(const nlohmann::json& args, const Responder& responder) {
   const auto token = JoinToken::parse(text_of(args, "line"));
-  if (!token) return responder.end(error_reply(400, token.error().message));
+  if (!token) return responder.end(error_reply(400, token.error().reason));
   const auto& from = *token;
-  if (from.key == identity_.key())
-    return responder.end(error_reply(400, "that invitation is this host's own: use it on another"));
+  if (from.key == identity_.key()) return responder.end(error_reply(400, msg::hostd::join_token_from_this_host()));
   // Hosts that were cloned from one image have the same name. This host would overwrite the inviting host's entry.
-  if (from.name == own_name())
-    return responder.end(
-        error_reply(400, fmt::format("both hosts are called {}: give this one another name ('hostnamectl "
-                                     "set-hostname NAME'), restart relevo-hostd, and type the line again",
-                                     from.name)));
+  if (from.name == own_name()) return responder.end(error_reply(400, msg::hostd::duplicate_host_name(from.name)));
   peers_.request({from.name, from.address, from.port, from.key}, "invited",
                  {{"secret", from.secret}, {"name", own_name()}, {"port", own_port()}}, join_timeout,
                  {{}, [this, from, responder](const Reply& reply) {
@@ -84,8 +79,7 @@ void Host::handle_join_token(const Peers::Peer& from, const nlohmann::json& args
   const auto peer_name = text_of(args, "name");
   if (!peer_name.empty() && !is_host_name(peer_name))
     return responder.end(error_reply(400, invalid_host_name_message(peer_name)));
-  if (!address || peer_name.empty())
-    return responder.end(error_reply(401, "that invitation was used, or is older than 10 minutes: ask for a new one"));
+  if (!address || peer_name.empty()) return responder.end(error_reply(401, msg::hostd::join_token_expired()));
   if (name_of(identity_.key()).empty())
     write("host/" + settings_.name, {{"key", identity_.key()}, {"address", *address}, {"port", own_port()}});
   if (name_of(from.key).empty())

@@ -5,6 +5,7 @@
 
 #include "cli/hostd/daemon/host.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/hostd.hpp"
 #include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hostd {
@@ -64,7 +65,7 @@ void Host::fetch_host_keys(const nlohmann::json& args, const Responder& responde
                               : known == key         ? "known"
                                                      : "changed";
           out[name] = reply.ok() ? nlohmann::json{{"key", key}, {"fingerprint", fingerprint(key)}, {"state", state}}
-                                 : nlohmann::json{{"error", reply.message()}};
+                                 : with_message(nlohmann::json::object(), "error", reply.reason());
           if (!known.empty()) out[name]["stored"] = fingerprint(known);
         }
         responder.end({200, std::move(out)});
@@ -101,7 +102,7 @@ void Host::authenticate_hosts(const nlohmann::json& args, const Responder& respo
       [this, hosts, responder](const std::map<std::string, Reply>& replies) {
         auto out = nlohmann::json::object();
         for (const auto& [name, reply] : replies) {
-          out[name] = {{"status", reply.status}, {"message", reply.message()}};
+          out[name] = with_message({{"status", reply.status}}, "message", reply.reason());
           if (reply.ok()) merge_shared_store(text_of(reply.body, "text"));
         }
         for (const auto& [name, reply] : replies) {
@@ -126,8 +127,7 @@ void Host::deauthenticate_hosts(const nlohmann::json& args, const Responder& res
   std::vector<std::string> unknown;
   for (const auto& name : names)
     if (shared_store_.get("host/" + name).is_null()) unknown.push_back("'" + name + "'");
-  if (!unknown.empty())
-    return responder.end(error_reply(404, fmt::format("Following hosts were not found: {}", join(unknown, ", "))));
+  if (!unknown.empty()) return responder.end(error_reply(404, msg::hostd::hosts_not_found(join(unknown, ", "))));
   if (names.empty()) names = shared_store_.names("host/");
   for (const auto& name : names)
     if (text_of(shared_store_.get("host/" + name), "key") != identity_.key() || !is_own_name(name))
@@ -136,14 +136,11 @@ void Host::deauthenticate_hosts(const nlohmann::json& args, const Responder& res
   // sessions nor impersonate the web UI.
   write("session/key", new_secret());
   if (has_custom_certificate()) {
-    if (responder.progress)
-      responder.progress(
-          "Warning: who was removed still has the key of the site's own certificate: 'pcs pcsd certkey' brings a new "
-          "pair");
+    responder.warn(msg::hostd::removed_host_has_certificate_key());
     return responder.end({});
   }
   make_certificate(
-      [responder](const Status& made) { responder.end(made ? Reply{} : error_reply(503, made.error().message)); });
+      [responder](const Status& made) { responder.end(made ? Reply{} : error_reply(503, made.error().reason)); });
 }
 
 /// Runs a cluster command, such as `start` or `stop`, on several hosts in parallel.
@@ -159,8 +156,7 @@ void Host::run_on_hosts(const nlohmann::json& args, const Responder& responder) 
                                                         {"destroy", "", "Successfully destroyed cluster"},
                                                         {"renew", "", "Runs what is installed"}}};
   const auto* found = std::find_if(verbs.begin(), verbs.end(), [&](const auto& v) { return verb == v.name; });
-  if (found == verbs.end())
-    return responder.end(error_reply(400, fmt::format("'{}' is nothing that hosts do together", verb)));
+  if (found == verbs.end()) return responder.end(error_reply(400, msg::hostd::unknown_cluster_command(verb)));
   const auto names = texts_of(args.value("hosts", nlohmann::json()));
   for (const auto& name : names)
     if (*found->start_message != '\0') responder.progress(fmt::format("{}: {}", name, found->start_message));
@@ -186,11 +182,11 @@ void Host::run_on_hosts(const nlohmann::json& args, const Responder& responder) 
                         }});
         },
         [responder](const std::map<std::string, Reply>& replies) {
-          std::vector<std::string> errors;
+          std::vector<UserMessage> errors;
           for (const auto& [name, reply] : replies)
             if (!reply.ok()) errors.push_back(reply.message_of(name));
           if (errors.empty()) return responder.end({});
-          auto end = error_reply(500, join(errors, "\n"));
+          auto end = error_reply(500, join_messages(errors, "\n"));
           // The command must not print the errors again if it received them through `host_error`.
           end.body["told"] = static_cast<bool>(responder.host_error);
           responder.end(std::move(end));
@@ -263,7 +259,7 @@ void Host::query_host_states(const nlohmann::json& args, const Responder& respon
         }
         auto out = nlohmann::json::object();
         for (const auto& [name, reply] : replies)
-          out[name] = {{"status", reply.status}, {"answer", reply.body}, {"message", reply.message()}};
+          out[name] = with_message({{"status", reply.status}, {"answer", reply.body}}, "message", reply.reason());
         responder.end({200, std::move(out)});
       });
 }

@@ -2,6 +2,7 @@
 // own key and signature and then the request. The server answers with progress lines and a final reply.
 #include "cli/hostd/daemon/peers.hpp"
 
+#include "common/message/codes/hostd.hpp"
 #include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hostd {
@@ -75,44 +76,37 @@ void Peers::request(const Destination& to, const std::string& operation, const n
   if (!made) {
     connections_.erase(id);
     return loop_.post(
-        [on_reply = state->responder.end, message = made.error().message] { on_reply(error_reply(503, message)); });
+        [on_reply = state->responder.end, message = made.error().reason] { on_reply(error_reply(503, message)); });
   }
   state->connection = std::move(*made);
-  const auto unreachable_reply = [to](const std::string& reason) {
-    return error_reply(503,
-                       fmt::format("{} ({}) cannot be reached: {}. Check that relevo-hostd runs there, and that the "
-                                   "firewall allows TCP port {}",
-                                   to.name, to.address, reason, to.port));
+  const auto unreachable_reply = [to](const UserMessage& reason) {
+    return error_reply(503, msg::hostd::connect_failed(to.name, to.address, reason, to.port));
   };
   const auto restart_timer = [state = state.get(), end, unreachable_reply, limit, name = to.name] {
     state->timer.after(limit, [state, end, unreachable_reply, name] {
-      end(state->key.empty() ? unreachable_reply("timeout")
-                             : error_reply(503, fmt::format("{} does not answer", name)));
+      end(state->key.empty() ? unreachable_reply(msg::hostd::connect_timeout())
+                             : error_reply(503, msg::hostd::no_response(name)));
     });
   };
   restart_timer();
   io::TlsConnection::Handlers handlers;
   handlers.on_ready = [state = state.get()](const io::TlsBinding& binding) { state->binding = binding; };
   handlers.on_closed = [state = state.get(), end, unreachable_reply, name = to.name,
-                        where = to.address](const std::string& reason) {
+                        where = to.address](const UserMessage& reason) {
     if (state->key.empty()) return end(unreachable_reply(reason));
-    end(error_reply(503, fmt::format("{} ({}) cannot be reached: {}", name, where, reason)));
+    end(error_reply(503, msg::hostd::connection_lost(name, where, reason)));
   };
   handlers.on_frame = [this, state = state.get(), end, restart_timer, to, operation, args,
                        on_key = std::move(on_key)](BytesView frame) {
     const auto message = resmgr::read_json(as_text(frame));
-    if (!message || !message->is_object())
-      return end(error_reply(503, fmt::format("{} speaks another language", to.name)));
+    if (!message || !message->is_object()) return end(error_reply(503, msg::hostd::protocol_mismatch(to.name)));
     restart_timer();
     if (state->key.empty()) {
       state->key = verified_key(*message, "server", state->binding);
-      if (state->key.empty()) return end(error_reply(503, fmt::format("{} cannot prove who it is", to.name)));
+      if (state->key.empty()) return end(error_reply(503, msg::hostd::signature_invalid(to.name)));
       if (!to.key.empty() && state->key != to.key)
         return end(error_reply(
-            403, fmt::format("the key of {} has changed. If the host was reinstalled, run 'pcs host deauth {}' and "
-                             "'pcs host auth'. Otherwise another machine may be using {}. Stored key: {}. "
-                             "Offered key: {}",
-                             to.name, to.name, to.address, fingerprint(to.key), fingerprint(state->key))));
+            403, msg::hostd::host_key_changed(to.name, to.address, fingerprint(to.key), fingerprint(state->key))));
       if (on_key) on_key(state->key);
       if (operation.empty()) return end({200, nlohmann::json::object()});
       // Send only now that the server is verified, because the request can contain a password or a secret.
@@ -142,7 +136,7 @@ void Peers::receive(std::unique_ptr<io::TlsConnection> connection, const Request
     state->timer.after(request_timeout_, [this, id] { remove_connection(id); });
     state->connection->send(as_bytes(write_json(proof_of(identity_, "server", binding))));
   };
-  handlers.on_closed = [this, id](const std::string&) { remove_connection(id); };
+  handlers.on_closed = [this, id](const UserMessage&) { remove_connection(id); };
   handlers.on_frame = [this, id, state = state.get(), on_request, is_trusted](BytesView frame) {
     const auto message = resmgr::read_json(as_text(frame));
     const auto disconnect = [&] {

@@ -36,7 +36,7 @@ std::vector<std::string> Host::other_hosts() const {
 
 void Host::save() {
   if (auto written = io::write_file_durably(shared_store_file(settings_.root), shared_store_.text(), 0600); !written)
-    log::write(Level::error, written.error().message);
+    log::write(Level::error, written.error().reason);
 }
 
 void Host::write(const std::string& name, nlohmann::json value) {

@@ -5,6 +5,7 @@
 #include <sodium.h>
 
 #include <algorithm>
+#include <compare>
 #include <ctime>
 #include <filesystem>
 #include <set>
@@ -14,6 +15,8 @@
 #include "common/base/text.hpp"
 #include "common/config/cluster_config.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/general.hpp"
+#include "common/message/codes/hostd.hpp"
 #include "membership/stack/level.hpp"
 #include "resmgr/cib/apply.hpp"
 #include "resmgr/client/protocol.hpp"
@@ -64,8 +67,8 @@ std::string new_id() {
 
 /// Returns an error for each configured IP address that its host does not have, which usually indicates a typo.
 /// name_resolution_errors() checks the addresses that are names.
-std::vector<std::string> missing_address_errors(const SetupState& setup, const std::map<std::string, Reply>& states) {
-  std::vector<std::string> out;
+std::vector<UserMessage> missing_address_errors(const SetupState& setup, const std::map<std::string, Reply>& states) {
+  std::vector<UserMessage> out;
   for (const auto& node : setup.config.nodes) {
     const auto state = states.find(node.name);
     if (state == states.end()) continue;
@@ -74,7 +77,7 @@ std::vector<std::string> missing_address_errors(const SetupState& setup, const s
     for (const auto& address : node.addresses)
       if (const auto ip = parse_ip(address);
           ip && !own.empty() && std::find(own.begin(), own.end(), ip_text(*ip)) == own.end())
-        out.push_back(fmt::format("{}: it does not have the address {}", node.name, address));
+        out.push_back(msg::hostd::address_not_on_host(node.name, address));
   }
   return out;
 }
@@ -89,30 +92,25 @@ std::vector<std::string> address_names(const config::ClusterConfig& config) {
 }
 
 /// Returns the addresses that the other nodes could never reach. Debian's installer maps a host's name to 127.0.1.1.
-std::vector<std::string> loopback_errors(const SetupState& setup, const std::map<std::string, Reply>& states) {
-  std::vector<std::string> out;
+std::vector<UserMessage> loopback_errors(const SetupState& setup, const std::map<std::string, Reply>& states) {
+  std::vector<UserMessage> out;
   if (setup.config.nodes.size() < 2) return out;
   for (const auto& [host, state] : states) {
     const auto resolved = object_of(state.body, "resolved");
     for (const auto& [name, list] : resolved.items())
       if (const auto ips = texts_of(list); !ips.empty() && is_loopback_address(ips.front()))
-        out.push_back(
-            fmt::format("{}: the name {} resolves to the loopback address {} there, which other nodes cannot reach. "
-                        "Correct /etc/hosts on that host, or give each node an IP address with addr=ADDRESS",
-                        host, name, ips.front()));
+        out.push_back(msg::hostd::name_resolves_to_loopback(host, name, ips.front()));
   }
   for (const auto& node : setup.config.nodes)
     for (const auto& address : node.addresses)
       if (is_loopback_address(address) && !config::is_unfinished(setup.config))
-        out.push_back(
-            fmt::format("{}: {} is a loopback address, which other nodes cannot reach. Use addr=ADDRESS with another",
-                        node.name, address));
+        out.push_back(msg::hostd::loopback_address(node.name, address));
   return out;
 }
 
 /// Returns the names that a host cannot resolve, or that lead a host to an address that it does not have.
-std::vector<std::string> name_resolution_errors(const SetupState& setup, const std::map<std::string, Reply>& states) {
-  std::vector<std::string> out;
+std::vector<UserMessage> name_resolution_errors(const SetupState& setup, const std::map<std::string, Reply>& states) {
+  std::vector<UserMessage> out;
   for (const auto& [host, state] : states) {
     const auto resolved = object_of(state.body, "resolved");
     const auto own = texts_of(state.body.value("addresses", nlohmann::json()));
@@ -124,9 +122,9 @@ std::vector<std::string> name_resolution_errors(const SetupState& setup, const s
         if (!resolved.contains(name)) continue;
         const auto ips = texts_of(resolved[name]);
         if (ips.empty())
-          out.push_back(fmt::format("{}: the name {} does not resolve there. Add it to DNS or /etc/hosts", host, name));
+          out.push_back(msg::hostd::name_unresolved(host, name));
         else if (node.name == host && std::ranges::none_of(ips, is_own))
-          out.push_back(fmt::format("{}: it does not have the address {}, to which {} resolves", host, ips[0], name));
+          out.push_back(msg::hostd::resolved_address_not_on_host(host, ips[0], name));
       }
   }
   return out;
@@ -146,18 +144,23 @@ nlohmann::json ring_ports(const config::ClusterConfig& config) {
 /// The release that a host runs. Sorts from oldest to newest. An earlier release reports no protocol level, and gets 0.
 struct Release {
   unsigned level = 0;
-  std::string version, host;
-  auto operator<=>(const Release&) const = default;
+  UserMessage version;
+  std::string host;
+  std::strong_ordering operator<=>(const Release&) const = default;
 };
+
+UserMessage version_of(const Reply& state) {
+  const auto version = resmgr::text_of(state.body, "version");
+  return version.empty() ? msg::hostd::version_unknown() : verbatim(version);
+}
 
 std::vector<Release> releases_of(const SetupState& setup, const std::map<std::string, Reply>& states) {
   std::vector<Release> out;
   for (const auto& [name, state] : states)
     if (state.ok())
-      out.push_back({static_cast<unsigned>(resmgr::number_of(state.body, "level")),
-                     resmgr::text_of(state.body, "version", "an earlier one"), name});
+      out.push_back({static_cast<unsigned>(resmgr::number_of(state.body, "level")), version_of(state), name});
   // The existing nodes are not queried. They run the same release as this host, or an adjacent one.
-  if (setup.joins) out.push_back({stack::own_level, RELEVO_VERSION, setup.host.own_name()});
+  if (setup.joins) out.push_back({stack::own_level, verbatim(RELEVO_VERSION), setup.host.own_name()});
   std::sort(out.begin(), out.end());
   return out;
 }
@@ -167,29 +170,25 @@ bool are_compatible_releases(const std::vector<Release>& releases) {
   return releases.empty() || stack::are_compatible(releases.front().level, releases.back().level);
 }
 
-/// Returns the error or warning about mixed releases, or an empty string if all hosts run the same version.
-std::string release_mismatch_message(const std::vector<Release>& releases) {
+/// Returns the error or warning about mixed releases, or an empty message if all hosts run the same version.
+UserMessage release_mismatch_message(const std::vector<Release>& releases) {
   if (!are_compatible_releases(releases)) {
     const auto &oldest = releases.front(), &newest = releases.back();
-    return fmt::format(
-        "{} has Relevo {} and {} has Relevo {}: releases so far apart do not work together. Update {} first",
-        oldest.host, oldest.version, newest.host, newest.version, oldest.host);
+    return msg::hostd::releases_incompatible(oldest.host, oldest.version, newest.host, newest.version);
   }
-  std::vector<std::string> each;
-  std::set<std::string> versions;
+  std::vector<UserMessage> each;
+  std::set<UserMessage> versions;
   for (const auto& one : releases) {
     versions.insert(one.version);
-    each.push_back(fmt::format("{}: {}", one.host, one.version));
+    each.push_back(msg::general::context(one.host, one.version));
   }
-  return versions.size() < 2 ? std::string()
-                             : fmt::format("the hosts have different releases of Relevo ({}): bring all to the newest",
-                                           join(each, ", "));
+  return versions.size() < 2 ? UserMessage() : msg::hostd::releases_differ(join_messages(each, ", "));
 }
 
 /// Returns the problems that prevent the setup, one line for each.
-std::vector<std::string> preflight_errors(const SetupState& setup, const std::map<std::string, Reply>& states,
+std::vector<UserMessage> preflight_errors(const SetupState& setup, const std::map<std::string, Reply>& states,
                                           std::int64_t now) {
-  std::vector<std::string> out;
+  std::vector<UserMessage> out;
   bool taken = false;
   for (const auto& [name, state] : states) {
     if (!state.ok()) {
@@ -200,29 +199,22 @@ std::vector<std::string> preflight_errors(const SetupState& setup, const std::ma
     const auto skew =
         static_cast<std::int64_t>(resmgr::number_of(answer, "time", static_cast<std::uint64_t>(now))) - now;
     if (skew > max_clock_skew || skew < -max_clock_skew)
-      out.push_back(fmt::format("{}: its clock is {} s {} this host's: set it first", name, skew < 0 ? -skew : skew,
-                                skew < 0 ? "behind" : "ahead of"));
+      out.push_back(skew < 0 ? msg::hostd::clock_behind(name, -skew) : msg::hostd::clock_ahead(name, skew));
     // If a cluster is running there, its own daemon holds the port, and releases it when that cluster is destroyed.
     if (const auto taken = answer.find("taken"); taken != answer.end() && !resmgr::flag_of(answer, "running"))
       for (const auto& port : std::set<nlohmann::json>(taken->begin(), taken->end()))
-        out.push_back(fmt::format(
-            "{}: another program has the cluster's UDP port {}: 'ss -ulpn sport = :{}' there names it, end it first",
-            name, port.dump(), port.dump()));
+        out.push_back(msg::hostd::port_in_use(name, port.dump()));
     if (setup.force) continue;
     if (resmgr::flag_of(answer, "running"))
-      out.push_back(fmt::format("{}: Running cluster services: the host seems to be in a cluster already", name)),
-          taken = true;
+      out.push_back(msg::hostd::cluster_services_running(name)), taken = true;
     else if (resmgr::flag_of(answer, "configured"))
-      out.push_back(fmt::format("{}: Cluster configuration files found. Is the host already in a cluster?", name)),
-          taken = true;
+      out.push_back(msg::hostd::cluster_configuration_found(name)), taken = true;
   }
   if (!setup.force)
     for (const auto& list : {missing_address_errors(setup, states), name_resolution_errors(setup, states)})
       out.insert(out.end(), list.begin(), list.end());
   for (auto& one : loopback_errors(setup, states)) out.push_back(std::move(one));
-  if (taken)
-    out.emplace_back(
-        "At least one host is already in a cluster. To delete that cluster's configuration from the host, use --force");
+  if (taken) out.push_back(msg::hostd::setup_needs_force());
   return out;
 }
 
@@ -234,8 +226,7 @@ void commit_setup(const SetupPtr& setup) {
         for (const auto& [name, reply] : replies) {
           if (reply.ok()) continue;
           all = false;
-          setup->responder.progress(
-              fmt::format("Warning: {}. It takes the new configuration as soon as it can", reply.message_of(name)));
+          setup->responder.warn(msg::hostd::commit_pending(reply.message_of(name)));
         }
         std::error_code ignored;
         // Keep the decision while any host has not committed, because that host will ask for the outcome.
@@ -246,19 +237,14 @@ void commit_setup(const SetupPtr& setup) {
           names.push_back(node.name);
           names.insert(names.end(), node.addresses.begin(), node.addresses.end());
         }
-        const auto result =
-            all || setup->joins
-                ? Reply{}
-                : error_reply(503,
-                              "the configuration has not reached all hosts yet. When 'pcs pcsd status' shows "
-                              "all of them online, run 'pcs cluster start --all'");
+        const auto result = all || setup->joins ? Reply{} : error_reply(503, msg::hostd::setup_incomplete());
         setup->host.extend_certificate(names, [setup, result] { setup->responder.end(result); });
       });
 }
 
 /// Commits the setup if all hosts have staged the files, and aborts it otherwise.
 void decide(const SetupPtr& setup, const std::map<std::string, Reply>& replies) {
-  std::vector<std::string> errors;
+  std::vector<UserMessage> errors;
   for (const auto& [name, reply] : replies)
     if (!reply.ok()) errors.push_back(reply.message_of(name));
   Status decided;
@@ -266,11 +252,11 @@ void decide(const SetupPtr& setup, const std::map<std::string, Reply>& replies) 
   if (errors.empty()) decided = io::write_file_durably(setup->host.decision_file(setup->id), "commit", 0600);
   setup->host.undecided_setups.erase(setup->id);
   if (errors.empty() && decided) return commit_setup(setup);
-  if (!decided) errors.push_back(decided.error().message);
-  setup->request_each(
-      "abort", {{"id", setup->id}}, prepare_timeout, [setup, errors](const std::map<std::string, Reply>&) {
-        setup->responder.end(error_reply(409, join(errors, "\n") + "\nNothing was changed on any host"));
-      });
+  if (!decided) errors.push_back(decided.error().reason);
+  setup->request_each("abort", {{"id", setup->id}}, prepare_timeout,
+                      [setup, errors](const std::map<std::string, Reply>&) {
+                        setup->responder.end(error_reply(409, msg::hostd::setup_aborted(join_messages(errors, "\n"))));
+                      });
 }
 
 void prepare(const SetupPtr& setup) {
@@ -294,11 +280,11 @@ void run_preflight(const SetupPtr& setup) {
         const auto releases = releases_of(*setup, states);
         const auto mismatch = release_mismatch_message(releases);
         if (!are_compatible_releases(releases)) errors.push_back(mismatch);
-        if (!errors.empty()) return setup->responder.end(error_reply(409, join(errors, "\n")));
-        for (const auto& one : setup->force ? missing_address_errors(*setup, states) : std::vector<std::string>())
-          setup->responder.progress("Warning: " + one);
-        for (const auto& one : name_resolution_errors(*setup, states)) setup->responder.progress("Warning: " + one);
-        if (!mismatch.empty()) setup->responder.progress("Warning: " + mismatch);
+        if (!errors.empty()) return setup->responder.end(error_reply(409, join_messages(errors, "\n")));
+        for (const auto& one : setup->force ? missing_address_errors(*setup, states) : std::vector<UserMessage>())
+          setup->responder.warn(one);
+        for (const auto& one : name_resolution_errors(*setup, states)) setup->responder.warn(one);
+        if (!mismatch.empty()) setup->responder.warn(mismatch);
         std::vector<std::string> old;
         for (const auto& [name, state] : states)
           if (resmgr::flag_of(state.body, "running") || resmgr::flag_of(state.body, "configured"))
@@ -330,9 +316,10 @@ void set_up(Host& host, const nlohmann::json& args, const Responder& responder) 
                                                              resmgr::flag_of(args, "join")});
   for (const auto& name : args.value("hosts", nlohmann::json::array()))
     if (name.is_string()) setup->hosts.push_back(name.get<std::string>());
-  if (setup->hosts.empty()) return responder.end(error_reply(400, "a cluster needs hosts"));
-  auto config = config::parse_cluster_config(setup->text, "the configuration");
-  if (!config) return responder.end(error_reply(400, config.error().message));
+  if (setup->hosts.empty()) return responder.end(error_reply(400, msg::hostd::setup_without_hosts()));
+  const auto source = msg::hostd::configuration();
+  auto config = config::parse_cluster_config(setup->text, source.text());
+  if (!config) return responder.end(error_reply(400, config.error().reason.with_argument("file", source)));
   setup->config = std::move(*config);
   if (!setup->joins) return run_preflight(setup);
   // Hosts that join this host's cluster need its existing key instead of a new one.

@@ -1,6 +1,7 @@
 // Serialization and merging of the data that all hosts share.
 #include "cli/hostd/daemon/shared_store.hpp"
 
+#include "common/message/codes/hostd.hpp"
 #include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hostd {
@@ -11,12 +12,12 @@ constexpr int store_format = 1;
 Result<SharedStore> SharedStore::parse(std::string_view text) {
   const auto json = resmgr::read_json(text);
   if (!json || !json->contains("entries") || !(*json)["entries"].is_object())
-    return fail(ErrorKind::invalid, "the document of the hosts cannot be read");
+    return fail(ErrorKind::invalid, msg::hostd::shared_data_invalid());
   SharedStore store;
   for (const auto& [name, value] : (*json)["entries"].items()) {
     if (!value.is_object() || !value.contains("count") || !value["count"].is_number_unsigned() ||
         !value.contains("by") || !value["by"].is_string())
-      return fail(ErrorKind::invalid, "the document of the hosts: entry '{}' cannot be read", name);
+      return fail(ErrorKind::invalid, msg::hostd::shared_data_entry_invalid(name));
     store.entries_[name] = {value["count"].get<std::uint64_t>(), value["by"].get<std::string>(),
                             value.value("value", nlohmann::json())};
   }

@@ -5,6 +5,7 @@
 
 #include "cli/hostd/daemon/host.hpp"
 #include "common/log/log.hpp"
+#include "common/message/codes/hostd.hpp"
 #include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hostd {
@@ -33,7 +34,7 @@ void Host::load_certificate() {
   const auto certificate = text_of(entry, "certificate");
   if (certificate.empty() || certificate == active_certificate_) return;
   if (auto used = server_->use_certificate({certificate, text_of(entry, "key")}); !used)
-    return log::write(Level::error, used.error().message);
+    return log::write(Level::error, used.error().reason);
   active_certificate_ = certificate;
 }
 
@@ -61,7 +62,7 @@ void Host::ensure_certificate() {
   make_certificate([this](const Status& made) {
     is_making_certificate_ = false;
     if (made) return;
-    log::write(Level::warning, "no certificate for the web page yet: {}", made.error().message);
+    log::write(Level::warning, msg::hostd::certificate_not_created(made.error().reason));
     certificate_timer_.after(certificate_retry_delay, [this] { ensure_certificate(); });
   });
 }
@@ -70,7 +71,7 @@ void Host::make_certificate(std::function<void(Status)> done) {
   helper_.request("names", json::object(),
                   {{}, [this, done = std::move(done)](const Reply& reply) {
                      const auto names = texts_of(reply.body.value("names", json()));
-                     done(reply.ok() ? issue_certificate(all_reachable_names(names)) : fail("{}", reply.message()));
+                     done(reply.ok() ? issue_certificate(all_reachable_names(names)) : fail(reply.reason()));
                    }});
 }
 
@@ -85,7 +86,7 @@ void Host::extend_certificate(const std::vector<std::string>& nodes, std::functi
          names = all_reachable_names(std::move(names));
          const auto covered = certificate_names();
          if (!has_custom_certificate() && !std::includes(covered.begin(), covered.end(), names.begin(), names.end()))
-           if (const auto made = issue_certificate(names); !made) log::write(Level::warning, made.error().message);
+           if (const auto made = issue_certificate(names); !made) log::write(Level::warning, made.error().reason);
          done();
        }});
 }
@@ -116,10 +117,10 @@ void Host::renew_certificate(const nlohmann::json& args, const Responder& respon
   const auto names = texts_of(args.value("names", json()));
   for (const auto& name : names)
     if (!is_certificate_name(name) || (name.find(':') != std::string::npos && !parse_ip(name)))
-      return responder.end(error_reply(400, fmt::format("'{}' is neither a valid host name nor an IP address", name)));
+      return responder.end(error_reply(400, msg::hostd::certificate_name_invalid(name)));
   if (!names.empty()) write("web/names", names);
   make_certificate([this, responder](const Status& made) {
-    responder.end(made ? certificate_reply() : error_reply(503, made.error().message));
+    responder.end(made ? certificate_reply() : error_reply(503, made.error().reason));
   });
 }
 
@@ -154,11 +155,9 @@ void Host::describe_certificate(const Responder& responder) {
 void Host::replace_certificate(const nlohmann::json& args, const Responder& responder) {
   const io::Certificate wanted{text_of(args, "certificate"), text_of(args, "key")};
   if (!io::read_certificate(wanted.certificate))
-    return responder.end(error_reply(400, "the first file is not a PEM certificate (-----BEGIN CERTIFICATE-----)"));
+    return responder.end(error_reply(400, msg::hostd::certificate_not_pem()));
   if (const auto used = server_->use_certificate(wanted); !used)
-    return responder.end(error_reply(400, used.error().message +
-                                              "\nNothing was changed. Check that the second file is the key of "
-                                              "this certificate in PEM, without a password"));
+    return responder.end(error_reply(400, msg::hostd::certificate_rejected(used.error().reason)));
   active_certificate_ = wanted.certificate;
   write(certificate_entry, {{"certificate", wanted.certificate}, {"key", wanted.key}});
   distribute_certificate(responder);
@@ -169,13 +168,11 @@ void Host::distribute_certificate(const Responder& responder) {
       other_hosts(),
       [this](const std::string& name, std::function<void(Reply)> done) { sync_with(name, std::move(done)); },
       [responder](const std::map<std::string, Reply>& replies) {
-        std::string failures;
+        std::vector<UserMessage> failures;
         for (const auto& [name, reply] : replies)
-          if (!reply.ok()) failures += reply.message_of(name) + "\n";
+          if (!reply.ok()) failures.push_back(reply.message_of(name));
         if (failures.empty()) return responder.end({});
-        responder.end(
-            error_reply(503, failures + "The certificate is installed on all hosts except these. They receive it when "
-                                        "they can be reached again; check with 'pcs pcsd sync-certificates'"));
+        responder.end(error_reply(503, msg::hostd::certificate_partly_distributed(join_messages(failures, "\n"))));
       });
 }
 

@@ -8,6 +8,7 @@
 #include "common/config/cluster_config.hpp"
 #include "common/io/file.hpp"
 #include "common/log/log.hpp"
+#include "common/message/codes/hostd.hpp"
 #include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hostd {
@@ -19,8 +20,7 @@ Status check_content(ClusterFile file, const std::string& content, const std::st
   if (file == ClusterFile::key)
     return content.size() >= min_key_size && content.size() <= max_key_size
                ? Status{}
-               : fail(ErrorKind::invalid, "a key has {} to {} bytes, not {}", min_key_size, max_key_size,
-                      content.size());
+               : fail(ErrorKind::invalid, msg::hostd::key_size_invalid(min_key_size, max_key_size, content.size()));
   const auto read = config::parse_cluster_config(content, path);
   return read ? Status{} : Status(pass(read.error()));
 }
@@ -69,7 +69,7 @@ Status write_initial_cib(const io::Root& root, const std::string& cib) {
 Reply sync_pcs_known_hosts(const io::Root& root, const nlohmann::json& args) {
   const auto config = supervisor::check_config(root);
   if (!config || config->totem.cluster_name != resmgr::text_of(args, "cluster"))
-    return error_reply(409, fmt::format("this host is not in the cluster '{}'", resmgr::text_of(args, "cluster")));
+    return error_reply(409, msg::hostd::not_in_named_cluster(resmgr::text_of(args, "cluster")));
   const auto directory = root.prefix + "/var/lib/pcsd", path = directory + "/known-hosts";
   const auto stored = io::read_file(path, max_known_hosts_size);
   if (!args.contains("text")) return {200, {{"text", stored.value_or("")}}};
@@ -80,7 +80,7 @@ Reply sync_pcs_known_hosts(const io::Root& root, const nlohmann::json& args) {
   if (stored && *version <= known_hosts_version(*stored).value_or(0)) return {200, {{"outcome", "rejected"}}};
   auto written = io::make_directories(directory, 0700);
   if (written) written = io::write_file_durably(path, text, 0600);
-  if (!written) log::write(Level::error, written.error().message);
+  if (!written) log::write(Level::error, written.error().reason);
   return {200, {{"outcome", written ? "accepted" : "error"}}};
 }
 

@@ -23,6 +23,7 @@
 #include "common/io/installation.hpp"
 #include "common/io/sockaddr.hpp"
 #include "common/log/log.hpp"
+#include "common/message/codes/hostd.hpp"
 #include "membership/stack/level.hpp"
 #include "resmgr/client/protocol.hpp"
 #include "resmgr/edit/virtual_addresses.hpp"
@@ -86,11 +87,13 @@ bool is_port_in_use(const nlohmann::json& endpoint) {
 }
 
 /// Returns the error message of a failed command, without its `Error: ` prefix.
-std::string child_error_message(const io::ChildResult& result) {
+UserMessage child_error_message(const io::ChildResult& result) {
+  // The prefix belongs to the output format of print_error(), not to the catalogue.
+  constexpr std::string_view error_prefix = "Error: ";
   if (!result.started) return result.error;
   auto text = std::string(trim(result.err.empty() ? result.out : result.err));
-  if (text.starts_with("Error: ")) text.erase(0, 7);
-  return text.empty() ? fmt::format("it ended with exit code {}", result.exit_code) : text;
+  if (text.starts_with(error_prefix)) text.erase(0, error_prefix.size());
+  return text.empty() ? msg::hostd::command_exit_code(result.exit_code) : verbatim(text);
 }
 
 }  // namespace
@@ -115,18 +118,18 @@ Status Helper::listen() {
         [this, connection = std::weak_ptr(connection)](const io::Frame& frame) {
           if (const auto alive = connection.lock()) on_frame(alive, frame);
         },
-        [this, id](const std::string&) { clients_.erase(id); });
+        [this, id](const UserMessage&) { clients_.erase(id); });
   });
   if (!server) return pass(server.error());
   if (::chown(path.c_str(), client_uid_, static_cast<gid_t>(-1)) != 0)
-    return fail("{}: {}", path, io::errno_text(errno));
+    return fail(msg::hostd::set_owner_failed(path, io::errno_text(errno)));
   server_ = std::move(*server);
   return {};
 }
 
 void Helper::start() {
   if (auto done = staging_.recover([this] { return destroy_existing_cluster(); }); !done)
-    log::write(Level::error, "a set-up could not be finished: " + done.error().message);
+    log::write(Level::error, msg::hostd::setup_recovery_failed(done.error().reason));
   coordinated_stop_.resume();
   // Start the cluster only once per boot, not after a restart of this daemon. /run is empty after a boot.
   const auto boot_marker = root_.run_dir() + "/booted";
@@ -134,7 +137,7 @@ void Helper::start() {
   (void)io::write_file_durably(boot_marker, "", 0644);
   if (!supervisor::starts_at_boot(root_) || supervisor::any_daemon(supervisor::what_runs(root_))) return;
   run_cluster_command("start", {{}, [](const Reply& reply) {
-                                  if (!reply.ok()) log::write(Level::error, reply.message());
+                                  if (!reply.ok()) log::write(Level::error, reply.reason());
                                 }});
 }
 
@@ -146,7 +149,7 @@ std::string Helper::cluster_key_proof(const std::string& key) const {
 Status Helper::destroy_existing_cluster() const {
   if (!is_configured(root_) && !supervisor::any_daemon(supervisor::what_runs(root_))) return {};
   const auto done = io::run_and_wait(cluster_command(root_, "destroy"));
-  return done.exit_code == 0 ? Status{} : fail("the cluster that was here: {}", child_error_message(done));
+  return done.exit_code == 0 ? Status{} : fail(msg::hostd::destroy_existing_failed(child_error_message(done)));
 }
 
 void Helper::on_frame(const std::shared_ptr<io::Connection>& from, const io::Frame& frame) {
@@ -170,7 +173,7 @@ void Helper::run_cluster_command(const std::string& verb, Responder responder, s
   const bool is_up = std::all_of(running.daemons.begin(), running.daemons.end(), runs);
   if (!supervisor::any_daemon(running)) coordinated_stop_.clear();  // any coordinated stop is complete on this host
   if (verb == "start" && coordinated_stop_.has_begun())
-    return responder.end(error_reply(409, "this host is stopping together with others: try again in a moment"));
+    return responder.end(error_reply(409, msg::hostd::coordinated_stop_in_progress()));
   if ((verb == "start" && is_up) || (verb == "stop" && !supervisor::any_daemon(running))) return responder.end({});
   // A stop that fails because another process stopped the daemons at the same time counts as success.
   if (verb == "stop")
@@ -199,7 +202,7 @@ void Helper::run(io::ChildSpec spec, Responder responder) {
 bool Helper::serve_pcsd_request(const std::string& operation, const nlohmann::json& args, const Responder& responder) {
   if (operation == "config") {
     const auto text = io::read_file(path_of(root_, ClusterFile::config), 1U << 20);
-    responder.end(text ? Reply{200, {{"text", *text}}} : error_reply(404, text.error().message));
+    responder.end(text ? Reply{200, {{"text", *text}}} : error_reply(404, text.error().reason));
   } else if (operation == "put") {
     const auto kind = text_of(args, "file");
     if (kind != "config" && kind != "key") return false;
@@ -208,8 +211,8 @@ bool Helper::serve_pcsd_request(const std::string& operation, const nlohmann::js
     // A host without a configuration either starts a new cluster, which needs the initial CIB, or joins an existing
     // cluster, whose CIB replaces it.
     const auto cib_written = done && *done == "written" ? write_initial_cib(root_, text_of(args, "cib")) : Status{};
-    if (!cib_written) log::write(Level::warning, cib_written.error().message);
-    responder.end(done ? Reply{200, {{"outcome", *done}}} : error_reply(400, done.error().message));
+    if (!cib_written) log::write(Level::warning, cib_written.error().reason);
+    responder.end(done ? Reply{200, {{"outcome", *done}}} : error_reply(400, done.error().reason));
   } else if (operation == "client-hosts") {
     responder.end(sync_pcs_known_hosts(root_, args));
   } else if (operation == "quorum") {
@@ -283,9 +286,9 @@ void Helper::check_account(const nlohmann::json& args, const Responder& responde
 
 void Helper::stop_without_coordinator() {
   if (!children_.empty()) return;  // a command, possibly the stop, is running; CoordinatedStop retries in a second
-  log::write(Level::notice, "the host that led the stop of several is silent: this one stops by itself");
+  log::write(Level::notice, msg::hostd::stop_coordinator_lost());
   run_cluster_command("stop", {{}, [](const Reply& reply) {
-                                 if (!reply.ok()) log::write(Level::error, reply.message());
+                                 if (!reply.ok()) log::write(Level::error, reply.reason());
                                }});
 }
 
@@ -305,14 +308,15 @@ void Helper::serve(const std::string& operation, const nlohmann::json& args, Res
   // `adopt` adds the requesting host to this host's cluster, and `release` removes it.
   if (operation == "adopt") {
     const auto name = text_of(args, "name"), address = text_of(args, "address");
-    if (!is_host_name(name) || !is_host_name(address)) return responder.end(error_reply(400, "no name of a host"));
+    if (!is_host_name(name) || !is_host_name(address))
+      return responder.end(error_reply(400, msg::hostd::node_name_invalid()));
     return run(relevo_command({"cluster", "node", "add", name, "addr=" + address, "--start", "--enable"},
                               cluster_command_timeout),
                std::move(responder));
   }
   if (operation == "release") {
     const auto name = text_of(args, "name");
-    if (!is_host_name(name)) return responder.end(error_reply(400, "no name of a host"));
+    if (!is_host_name(name)) return responder.end(error_reply(400, msg::hostd::node_name_invalid()));
     return run(relevo_command({"cluster", "node", "remove", name}, cluster_command_timeout), std::move(responder));
   }
   if (operation == "node")
@@ -321,7 +325,7 @@ void Helper::serve(const std::string& operation, const nlohmann::json& args, Res
   if (operation == "account") return check_account(args, responder);
   if (operation == "leave") {
     const auto recorded = coordinated_stop_.begin(StopGroup::from_json(args));
-    return responder.end(recorded ? Reply{} : error_reply(500, recorded.error().message));
+    return responder.end(recorded ? Reply{} : error_reply(500, recorded.error().reason));
   }
   if (operation == "lost") {
     const auto nodes = std::make_shared<std::vector<std::string>>();
@@ -338,24 +342,24 @@ void Helper::serve(const std::string& operation, const nlohmann::json& args, Res
     return run(relevo_command({"membership", "links", "--json"}, status_query_timeout), std::move(responder));
   if (operation == "key") {
     const auto key = io::read_file(supervisor::usual_key_path(root_), 1U << 20);
-    return responder.end(key ? Reply{200, {{"key", to_base64(*key)}}} : error_reply(404, key.error().message));
+    return responder.end(key ? Reply{200, {{"key", to_base64(*key)}}} : error_reply(404, key.error().reason));
   }
   if (operation == "vouch") {
     const auto proof = cluster_key_proof(text_of(args, "key"));
-    return responder.end(proof.empty() ? error_reply(404, "there is no cluster's key here")
+    return responder.end(proof.empty() ? error_reply(404, msg::hostd::cluster_key_missing())
                                        : Reply{200, {{"word", proof}}});
   }
   if (serve_history_request(loop_, root_, operation, args, responder)) return;
   if (serve_pcsd_request(operation, args, responder)) return;
   const auto answer = [&responder](const Status& done) {
     responder.end(done ? Reply{}
-                       : error_reply(done.error().kind == ErrorKind::exists ? 409 : 500, done.error().message));
+                       : error_reply(done.error().kind == ErrorKind::exists ? 409 : 500, done.error().reason));
   };
   const auto id = text_of(args, "id");
   if (operation == "prepare") {
     if (!resmgr::flag_of(args, "force") &&
         (is_configured(root_) || supervisor::any_daemon(supervisor::what_runs(root_))))
-      return responder.end(error_reply(409, "a cluster is configured here already: --force replaces it"));
+      return responder.end(error_reply(409, msg::hostd::already_configured()));
     return answer(staging_.prepare({id, text_of(args, "from")}, text_of(args, "config"),
                                    from_base64(text_of(args, "key")), text_of(args, "cib")));
   }
@@ -366,16 +370,16 @@ void Helper::serve(const std::string& operation, const nlohmann::json& args, Res
     return loop_.offload(
         [this, done, id] { *done = staging_.commit(id, [this] { return destroy_existing_cluster(); }); },
         [done, answer = [responder](const Status& end) {
-          responder.end(end ? Reply{} : error_reply(500, end.error().message));
+          responder.end(end ? Reply{} : error_reply(500, end.error().reason));
         }] { answer(*done); });
   }
-  responder.end(error_reply(404, "unknown word"));
+  responder.end(error_reply(404, msg::hostd::unknown_request()));
 }
 
 void HelperClient::request(const std::string& operation, const nlohmann::json& args, Responder responder) {
   auto made = io::connect_unix(loop_, path_);
   if (!made)
-    return loop_.post([responder = std::move(responder), message = made.error().message] {
+    return loop_.post([responder = std::move(responder), message = made.error().reason] {
       responder.end(error_reply(503, message));
     });
   const auto id = ++last_id_;
@@ -391,14 +395,13 @@ void HelperClient::request(const std::string& operation, const nlohmann::json& a
   connection->start(
       [responder, end](const io::Frame& frame) {
         const auto message = resmgr::read_json(as_text(frame.payload));
-        if (!message || !message->is_object())
-          return end(error_reply(503, "relevo-hostd's other half cannot be understood"));
+        if (!message || !message->is_object()) return end(error_reply(503, msg::hostd::helper_reply_unreadable()));
         if (frame.type == frame_reply)
           return end(
               {static_cast<unsigned>(resmgr::number_of(*message, "status", 500)), object_of(*message, "answer")});
         if (responder.progress) responder.progress(text_of(*message, "line"));
       },
-      [end](const std::string& reason) { end(error_reply(503, "relevo-hostd's other half is gone: " + reason)); });
+      [end](const UserMessage& reason) { end(error_reply(503, msg::hostd::helper_connection_lost(reason))); });
   connection->send(frame_request, as_bytes(resmgr::write_json({{"what", operation}, {"words", args}})));
 }
 

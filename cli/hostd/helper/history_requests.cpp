@@ -6,6 +6,7 @@
 #include "cli/supervisor/preflight.hpp"
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/hostd.hpp"
 #include "resmgr/client/protocol.hpp"
 #include "resmgr/events/log/file/file.hpp"
 #include "resmgr/events/log/merge.hpp"
@@ -62,7 +63,7 @@ void send_history_summary(io::Loop& loop, const io::Root& root, const Responder&
 void send_history_delta(io::Loop& loop, const io::Root& root, const nlohmann::json& args, const Responder& responder) {
   const auto config = supervisor::check_config(root);
   if (!config || config->totem.cluster_name != resmgr::text_of(args, "cluster"))
-    return responder.end(error_reply(409, "this host is in another cluster"));
+    return responder.end(error_reply(409, msg::hostd::not_in_same_cluster()));
   events::LogSummary theirs{seconds_of(args, "since"), {}};
   const auto hours = object_of(args, "hours");
   for (const auto& [hour, digest] : hours.items())
@@ -88,7 +89,7 @@ void merge_history(io::Loop& loop, const io::Root& root, std::vector<std::string
           return text;
         });
       },
-      [=] { responder.end(*done ? Reply{200, {{"new", *is_new}}} : error_reply(503, done->error().message)); });
+      [=] { responder.end(*done ? Reply{200, {{"new", *is_new}}} : error_reply(503, done->error().reason)); });
 }
 
 }  // namespace

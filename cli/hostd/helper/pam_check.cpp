@@ -17,13 +17,14 @@
 #include "common/base/text.hpp"
 #include "common/io/child.hpp"
 #include "common/log/log.hpp"
+#include "common/message/codes/general.hpp"
+#include "common/message/codes/hostd.hpp"
 
 namespace relevo::cli::hostd {
 namespace {
 
 constexpr std::size_t max_password_size = 1024;
 constexpr Duration account_check_timeout = std::chrono::seconds(10);
-constexpr const char* login_failed_message = "Username and/or password is incorrect";
 
 std::string read_password() {
   std::array<char, max_password_size> buffer{};
@@ -63,7 +64,7 @@ Status check_with_pam(const std::string& user, bool with_password, const std::st
   const pam_conv conversation{converse_with_pam, &password};
   pam_handle_t* pam = nullptr;
   int result = ::pam_start("relevo", user.c_str(), &conversation, &pam);
-  if (result != PAM_SUCCESS) return fail("pam_start: {}", ::pam_strerror(pam, result));
+  if (result != PAM_SUCCESS) return fail(msg::general::context("pam_start", ::pam_strerror(pam, result)));
   ::pam_set_item(pam, PAM_FAIL_DELAY, reinterpret_cast<const void*>(&no_delay));
   if (!address.empty()) ::pam_set_item(pam, PAM_RHOST, address.c_str());
   if (with_password) result = ::pam_authenticate(pam, PAM_SILENT | PAM_DISALLOW_NULL_AUTHTOK);
@@ -71,8 +72,8 @@ Status check_with_pam(const std::string& user, bool with_password, const std::st
   if (result == PAM_SUCCESS) result = ::pam_acct_mgmt(pam, PAM_SILENT);
   const std::string reason = ::pam_strerror(pam, result);
   ::pam_end(pam, result);
-  if (result != PAM_SUCCESS) return fail("{}: {} (PAM service relevo)", step, reason);
-  return is_locked(user) ? fail("the account is locked") : Status{};
+  if (result != PAM_SUCCESS) return fail(msg::hostd::pam_failed(step, reason));
+  return is_locked(user) ? fail(msg::hostd::account_locked()) : Status{};
 }
 
 /// Compares group IDs, because directory services allow names such as "former haclient".
@@ -96,8 +97,9 @@ int account_main(const std::string& user, bool with_password, const std::string&
   const auto* account = ::getpwnam(user.c_str());
   // An unknown name is not logged: it may be a password that was typed into the wrong field.
   if (account == nullptr || !checked) {
-    print_line(account == nullptr ? "unknown user"
-                                  : fmt::format("user {}: {}", account->pw_name, checked.error().message));
+    const auto reason = account == nullptr ? msg::hostd::unknown_user()
+                                           : msg::hostd::user_rejected(account->pw_name, checked.error().reason);
+    print_line(reason.text());
     return 1;
   }
   print_line(is_operator(account->pw_name, account->pw_gid) ? operator_group : "");
@@ -108,13 +110,14 @@ void log_failed_login(Reply& reply, const std::string& address) {
   const auto reason = reply.body.value("reason", "");
   reply.body.erase("reason");
   if (!reason.empty())
-    log::write(Level::notice, fmt::format("login from {} failed: {}", address.empty() ? "this host" : address, reason));
+    log::write(Level::notice,
+               address.empty() ? msg::hostd::local_login_failed(reason) : msg::hostd::login_failed(address, reason));
 }
 
 Reply verify_account(const std::string& user, const std::string& password, bool with_password,
                      const std::string& address) {
   // A program argument ends at the first NUL byte, so the child would check a different user name.
-  if (user.find('\0') != std::string::npos) return error_reply(401, login_failed_message);
+  if (user.find('\0') != std::string::npos) return error_reply(401, msg::hostd::login_incorrect());
   io::ChildSpec spec;
   // An upgrade can replace or remove the installed file while this process runs. /proc/self/exe remains valid.
   spec.program = "/proc/self/exe";
@@ -123,9 +126,9 @@ Reply verify_account(const std::string& user, const std::string& password, bool 
   if (!address.empty()) spec.arguments.push_back("--from=" + address);
   spec.timeout = account_check_timeout;
   const auto done = io::run_and_wait(spec, password);
-  if (done.timed_out) return error_reply(503, "the accounts of this host cannot be asked now");
+  if (done.timed_out) return error_reply(503, msg::hostd::account_check_timeout());
   if (done.exit_code != 0) {
-    auto refusal = error_reply(401, login_failed_message);
+    auto refusal = error_reply(401, msg::hostd::login_incorrect());
     if (with_password) refusal.body["reason"] = std::string(trim(done.out));
     return refusal;
   }

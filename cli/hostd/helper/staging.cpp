@@ -7,6 +7,7 @@
 
 #include "common/config/cluster_config.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/hostd.hpp"
 #include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hostd {
@@ -28,9 +29,11 @@ std::string Staging::path(const char* name) const { return root_.state_dir() + "
 
 Status Staging::prepare(const StagedSetup& setup, const std::string& config, const std::string& key,
                         const std::string& cib) {
-  if (auto read = config::parse_cluster_config(config, "the new configuration"); !read) return pass(read.error());
+  const auto source = msg::hostd::new_configuration();
+  if (auto read = config::parse_cluster_config(config, source.text()); !read)
+    return fail(read.error().kind, read.error().reason.with_argument("file", source));
   if (const auto other = staged(); other && other->decided)
-    return fail(ErrorKind::exists, "another set-up is being put in place: try again in a moment");
+    return fail(ErrorKind::exists, msg::hostd::setup_in_progress());
   if (auto made = io::make_directories(path(""), 0700); !made) return made;
   std::error_code ignored;
   fs::remove(path("about.json"), ignored);  // invalidate the previous setup before overwriting its files
@@ -83,7 +86,7 @@ Status Staging::commit(const std::string& id, const std::function<Status()>& des
   auto setup = staged();
   if (!setup || setup->id != id) {
     const auto last = io::read_file(path("last"), 4096);
-    return last && *last == id ? Status{} : fail(ErrorKind::not_found, "no set-up of this name waits here");
+    return last && *last == id ? Status{} : fail(ErrorKind::not_found, msg::hostd::setup_not_prepared());
   }
   // Record the decision before changing anything, so that recover() can complete the commit after a crash.
   setup->decided = true;
@@ -94,7 +97,7 @@ Status Staging::commit(const std::string& id, const std::function<Status()>& des
 Status Staging::abort(const std::string& id) {
   const auto setup = staged();
   if (!setup || setup->id != id) return {};
-  if (setup->decided) return fail("it was decided already");
+  if (setup->decided) return fail(msg::hostd::setup_already_committed());
   std::error_code error;
   for (const auto* name : {"about.json", "key", "config", "cib"}) fs::remove(path(name), error);
   return {};

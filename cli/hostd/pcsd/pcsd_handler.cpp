@@ -13,6 +13,7 @@
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
 #include "common/log/log.hpp"
+#include "common/message/codes/hostd.hpp"
 #include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hostd::pcsd {
@@ -28,6 +29,8 @@ json data_of(const Form& form) { return api::read_body(form.value("data_json")).
 
 json member(const json& object, const char* name) { return object.is_object() ? object.value(name, json()) : json(); }
 
+io::HttpResponse not_found_response() { return text_response(msg::hostd::pcsd_unknown_path().text() + "\n", 404); }
+
 }  // namespace
 
 bool is_pcsd_path(std::string_view target) { return target.starts_with(prefix); }
@@ -36,18 +39,17 @@ void PcsdHandler::handle(const io::HttpRequest& request, const Respond& respond)
   if (!settings_.current().compat_pcsd) {
     // The client reports only that it cannot communicate, so log the actual cause.
     if (disabled_log_limit_.pass("", services_.loop.now()))
-      log::write(Level::notice, "a pcs client at {} is not answered: 'compat-pcsd: yes' in {} changes that",
-                 ip_text(request.peer), settings_file(services_.root));
-    return respond(text_response("There is no such address\n", 404));
+      log::write(Level::notice, msg::hostd::pcsd_disabled(ip_text(request.peer), settings_file(services_.root)));
+    return respond(not_found_response());
   }
   const auto form = Form::read(request);
-  if (!form) return respond(text_response(form.error().message, 400));
+  if (!form) return respond(error_text_response(form.error().reason, 400));
   const auto all = routes();
   const auto route = std::find_if(all.begin(), all.end(),
                                   [&](const Route& r) { return form->path().substr(prefix.size()) == r.name; });
-  if (route == all.end()) return respond(text_response("There is no such address\n", 404));
+  if (route == all.end()) return respond(not_found_response());
   if (request.method != "POST" && (!route->allows_get || request.method != "GET")) {
-    auto refusal = text_response("This address takes POST\n", 405);
+    auto refusal = text_response(msg::hostd::pcsd_post_required().text() + "\n", 405);
     refusal.headers.emplace_back("Allow", route->allows_get ? "GET, POST" : "POST");
     return respond(std::move(refusal));
   }
@@ -59,17 +61,19 @@ void PcsdHandler::handle(const io::HttpRequest& request, const Respond& respond)
   const std::string cib_user(cookie_in(request.header("cookie"), "CIB_user"));
   services_.accounts.role_of(*user,
                              [this, respond, route, cib_user, user = *user, form = *form](const Result<Role>& role) {
-                               if (!role) return respond(text_response(role.error().message, 503));
+                               if (!role) return respond(error_text_response(role.error().reason, 503));
                                if (*role == Role::none) return respond(unauthorized_response());
-                               if (*role < route->role) return respond(text_response("Permission denied", 403));
+                               if (*role < route->role)
+                                 return respond(error_text_response(msg::hostd::pcsd_permission_denied(), 403));
                                if (user != "hacluster" || cib_user.empty() || cib_user == "root" || cib_user == user)
                                  return serve(*route, user, form, respond);
                                // All users of the client machine share its hacluster token. `CIB_user` names the user
                                // who runs pcs, and that user gets the role that the same account has on this host.
                                services_.accounts.role_of(cib_user, [=, this](const Result<Role>& cib_user_role) {
-                                 if (!cib_user_role) return respond(text_response(cib_user_role.error().message, 503));
+                                 if (!cib_user_role)
+                                   return respond(error_text_response(cib_user_role.error().reason, 503));
                                  if (*cib_user_role < route->role)
-                                   return respond(text_response("Permission denied", 403));
+                                   return respond(error_text_response(msg::hostd::pcsd_permission_denied(), 403));
                                  serve(*route, cib_user, form, respond);
                                });
                              });
@@ -79,24 +83,25 @@ void PcsdHandler::log_in(const io::HttpRequest& request, const Form& form, const
   const auto user = form.value("username"), address = ip_text(request.peer);
   if (const auto wait = services_.login_limiter.begin(user, address, services_.loop.now()); wait > Duration{}) {
     const auto seconds = std::chrono::ceil<std::chrono::seconds>(wait).count();
-    auto refusal = text_response(fmt::format("Too many tries: wait {} s", seconds), 429);
+    auto refusal = error_text_response(msg::hostd::pcsd_login_rate_limited(seconds), 429);
     refusal.headers.emplace_back("Retry-After", fmt::format("{}", seconds));
     return respond(std::move(refusal));
   }
   const auto password = form.value("password");
   services_.accounts.log_in(user, password, address, [this, user, address, respond](const Result<Role>& role) {
     services_.login_limiter.record_result(user, address, role.has_value(), services_.loop.now());
-    if (!role && role.error().kind != ErrorKind::permission) return respond(text_response(role.error().message, 503));
+    if (!role && role.error().kind != ErrorKind::permission)
+      return respond(error_text_response(role.error().reason, 503));
     // The client interprets an empty body as a wrong password.
     if (!role || *role == Role::none) return respond(text_response(""));
-    log::write(Level::notice, "{} logs in by pcs from {}", user, address);
+    log::write(Level::notice, msg::hostd::pcsd_login(user, address));
     respond(text_response(
         issue_token(services_.shared_store(), services_.write, services_.host, user, address, services_.loop.wall())));
   });
 }
 
 void PcsdHandler::serve(const Route& route, const std::string& user, const Form& form, const Respond& respond) {
-  if (route.role == Role::admin) log::write(Level::notice, "{} asks by pcs: {}", user, route.name);
+  if (route.role == Role::admin) log::write(Level::notice, msg::hostd::pcsd_request(user, route.name));
   const auto node = [&](json (*build_body)(const json&)) {
     call_helper_("node", json::object(),
                  [respond, build_body](const Reply& reply) { respond(json_response(build_body(reply.body))); });
@@ -115,11 +120,12 @@ void PcsdHandler::serve(const Route& route, const std::string& user, const Form&
     case Operation::quorum:
       return call_helper_("quorum", json::object(), [respond](const Reply& reply) {
         const auto found = text_of(reply.body, "text");
+        // pcs matches this text of corosync-quorumtool, so it is not in the catalogue.
         respond(text_response(found.empty() ? "Cannot initialize CMAP service" : found));
       });
     case Operation::read_config:
       return call_helper_("config", json::object(), [respond](const Reply& reply) {
-        respond(reply.ok() ? text_response(text_of(reply.body, "text")) : text_response(reply.message(), 400));
+        respond(reply.ok() ? text_response(text_of(reply.body, "text")) : error_text_response(reply.reason(), 400));
       });
     case Operation::check_peer_hosts:
       return check_peer_hosts(user, member(data_of(form), "known_hosts_add"), respond);
@@ -138,7 +144,7 @@ void PcsdHandler::serve(const Route& route, const std::string& user, const Form&
       return call_helper_("put",
                           {{"file", "config"}, {"content", to_base64(form.value("corosync_conf"))}, {"replace", true}},
                           [respond](const Reply& reply) {
-                            respond(reply.ok() ? text_response("Succeeded") : text_response(reply.message(), 400));
+                            respond(reply.ok() ? text_response("Succeeded") : error_text_response(reply.reason(), 400));
                           });
     case Operation::reload:
       return reload(respond);
@@ -162,12 +168,12 @@ void PcsdHandler::serve(const Route& route, const std::string& user, const Form&
     case Operation::disable_sbd:
       return respond(text_response("SBD is not used here"));
     case Operation::certificate:
-      return services_.execute(user, "certificate",
-                               {{"certificate", form.value("ssl_cert")}, {"key", form.value("ssl_key")}},
-                               [respond](unsigned status, const json& body) {
-                                 const Reply reply{status, body};
-                                 respond(reply.ok() ? text_response("success") : text_response(reply.message(), 400));
-                               });
+      return services_.execute(
+          user, "certificate", {{"certificate", form.value("ssl_cert")}, {"key", form.value("ssl_key")}},
+          [respond](unsigned status, const json& body) {
+            const Reply reply{status, body};
+            respond(reply.ok() ? text_response("success") : error_text_response(reply.reason(), 400));
+          });
     case Operation::get_known_hosts:
       return get_known_hosts(form.value("cluster_name"), respond);
     case Operation::store_known_hosts:
@@ -179,7 +185,7 @@ void PcsdHandler::serve(const Route& route, const std::string& user, const Form&
 /// copy. After a rejection, it fetches the copies, merges them, and sends the result with a higher version.
 void PcsdHandler::store_known_hosts(const json& sent, const Respond& respond) {
   const auto configs = member(sent, "configs");
-  if (!configs.is_object()) return respond(text_response("'configs' has no files", 400));
+  if (!configs.is_object()) return respond(error_text_response(msg::hostd::pcsd_configs_missing(), 400));
   auto results = json::object();
   for (const auto& [name, file] : configs.items()) results[name] = "not_supported";
   const auto end = [respond](const json& all) { respond(json_response({{"status", "ok"}, {"result", all}})); };
@@ -188,7 +194,7 @@ void PcsdHandler::store_known_hosts(const json& sent, const Respond& respond) {
       "client-hosts",
       {{"cluster", text_of(sent, "cluster_name")}, {"text", text_of(member(configs, known_hosts_file), "text")}},
       [respond, end, results](const Reply& reply) {
-        if (!reply.ok()) return respond(text_response(reply.message(), 400));
+        if (!reply.ok()) return respond(error_text_response(reply.reason(), 400));
         auto all = results;
         all[known_hosts_file] = text_of(reply.body, "outcome");
         end(all);
@@ -197,7 +203,7 @@ void PcsdHandler::store_known_hosts(const json& sent, const Respond& respond) {
 
 void PcsdHandler::get_known_hosts(const std::string& cluster, const Respond& respond) {
   call_helper_("client-hosts", {{"cluster", cluster}}, [cluster, respond](const Reply& reply) {
-    if (!reply.ok()) return respond(text_response(reply.message(), 400));
+    if (!reply.ok()) return respond(error_text_response(reply.reason(), 400));
     auto files = json::object();
     if (const auto found = text_of(reply.body, "text"); !found.empty())
       files[known_hosts_file] = {{"type", "file"}, {"text", found}};
@@ -207,7 +213,7 @@ void PcsdHandler::get_known_hosts(const std::string& cluster, const Respond& res
 
 void PcsdHandler::run_cluster_command(const std::string& verb, std::string done, const Respond& respond) {
   call_helper_(verb, json::object(), [respond, done = std::move(done)](const Reply& reply) {
-    respond(reply.ok() ? text_response(done) : text_response(reply.message(), 400));
+    respond(reply.ok() ? text_response(done) : error_text_response(reply.reason(), 400));
   });
 }
 
@@ -223,13 +229,12 @@ void PcsdHandler::check_peer_hosts(const std::string& user, const json& hosts, c
                       {"port", resmgr::number_of(first, "port", protocol::default_port)}};
     }
   services_.execute(user, "look", {{"hosts", wanted}}, [respond](unsigned status, const json& found) {
-    if (const Reply reply{status, found}; !reply.ok()) return respond(text_response(reply.message(), 400));
-    std::vector<std::string> errors;
+    if (const Reply reply{status, found}; !reply.ok()) return respond(error_text_response(reply.reason(), 400));
+    std::vector<UserMessage> errors;
     for (const auto& [name, host] : found.items())
-      if (const auto error = text_of(host, "error"); !error.empty()) errors.push_back(error);
+      if (const auto error = stored_message(host, "error"); !error.empty()) errors.push_back(error);
     if (errors.empty()) return respond(text_response(""));
-    respond(text_response(
-        fmt::format("Relevo makes clusters with hosts that run relevo-hostd only: {}", join(errors, "; ")), 400));
+    respond(error_text_response(msg::hostd::pcsd_peers_without_hostd(join_messages(errors, "; ")), 400));
   });
 }
 

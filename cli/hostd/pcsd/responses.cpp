@@ -33,6 +33,10 @@ io::HttpResponse text_response(std::string body, unsigned status) {
   return {status, api::common_headers("text/plain; charset=utf-8"), std::move(body)};
 }
 
+io::HttpResponse error_text_response(const UserMessage& message, unsigned status) {
+  return text_response(message.text(), status);
+}
+
 io::HttpResponse json_response(const json& value, unsigned status) { return api::json_response(value, status); }
 
 io::HttpResponse unauthorized_response() { return json_response({{"notauthorized", "true"}}, 401); }

@@ -13,6 +13,8 @@ namespace relevo::cli::hostd::pcsd {
 
 /// Returns a plain text response.
 [[nodiscard]] io::HttpResponse text_response(std::string body, unsigned status = 200);
+/// Returns a plain text response with the English text of an error.
+[[nodiscard]] io::HttpResponse error_text_response(const UserMessage& message, unsigned status);
 /// Returns a JSON response.
 [[nodiscard]] io::HttpResponse json_response(const nlohmann::json& value, unsigned status = 200);
 /// Returns the 401 response that makes the client log in again. It gives no reason.

@@ -7,6 +7,7 @@
 
 #include "cli/hostd/api/routes.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/hostd.hpp"
 
 namespace relevo::cli::hostd::pcsd {
 
@@ -51,7 +52,7 @@ Result<Form> Form::read(const io::HttpRequest& request) {
   form.pairs_.insert(form.pairs_.end(), body->query.begin(), body->query.end());
   std::set<std::string_view> names;
   for (const auto& pair : form.pairs_)
-    if (!names.insert(pair.first).second) return fail(ErrorKind::invalid, "a key occurs twice in the request");
+    if (!names.insert(pair.first).second) return fail(ErrorKind::invalid, msg::hostd::pcsd_duplicate_parameter());
   return form;
 }
 

@@ -38,7 +38,7 @@ class Neighbour {
         loop, root().hostd_helper_socket(), 0600, [this](std::unique_ptr<io::Connection> connection) {
           asking_.push_back(std::move(connection));
           auto* one = asking_.back().get();
-          one->start([this, one](const io::Frame& frame) { help(*one, frame); }, [](const std::string&) {});
+          one->start([this, one](const io::Frame& frame) { help(*one, frame); }, [](const UserMessage&) {});
         });
     REQUIRE(server);
     helper_ = std::move(*server);

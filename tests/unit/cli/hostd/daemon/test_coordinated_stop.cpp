@@ -15,7 +15,7 @@ class Manager {
     auto server = io::UnixServer::listen(loop, root.resmgr_socket(), 0600, [this](std::unique_ptr<io::Connection> one) {
       clients_.push_back(std::move(one));
       auto* client = clients_.back().get();
-      client->start([this, client](const io::Frame& frame) { answer(*client, frame); }, [](const std::string&) {});
+      client->start([this, client](const io::Frame& frame) { answer(*client, frame); }, [](const UserMessage&) {});
     });
     REQUIRE(server);
     server_ = std::move(*server);

@@ -39,7 +39,8 @@ TEST_CASE("together: what goes wrong on one host is told while others still work
   std::optional<hostd::Reply> end;
   const auto tell = [&](const std::string& line) { said.push_back(line); };
   host.host->execute("all", {{"verb", "enable"}, {"hosts", {"nodo1", "nodo3"}}},
-                     {tell, [&](hostd::Reply reply) { end = std::move(reply); }, tell});
+                     {tell, [&](hostd::Reply reply) { end = std::move(reply); },
+                      [&](const UserMessage& error) { tell(error.text()); }});
   run_until(loop, [&] { return end.has_value(); });
   CHECK(said.size() == 2);
   CHECK(std::count(said.begin(), said.end(), "nodo1: Cluster Enabled") == 1);

@@ -124,8 +124,8 @@ TEST_CASE("visitors: a request that is not read any further is answered as all o
   io::Loop loop;
   Neighbour host(loop, "nodo1");
   host.limits.body_limit_for = [](const io::HttpRequest&) { return std::size_t{10}; };
-  host.limits.error_response = [](unsigned status, const std::string& why) {
-    return io::HttpResponse{status, {{"X-Own", "yes"}}, why};
+  host.limits.error_response = [](unsigned status, const UserMessage& why) {
+    return io::HttpResponse{status, {{"X-Own", "yes"}}, why.text()};
   };
   host.start();
   const auto answer = [&](const std::string& text) {
@@ -204,6 +204,6 @@ TEST_CASE("visitors: another host that says nothing after its handshake keeps no
   auto silent = io::connect_tls(loop, "127.0.0.1", (*server)->port(), {});
   REQUIRE(silent);
   bool is_out = false;
-  (*silent)->start({{}, {}, [&](const std::string&) { is_out = true; }});
+  (*silent)->start({{}, {}, [&](const UserMessage&) { is_out = true; }});
   run_until(loop, [&] { return is_out; });
 }

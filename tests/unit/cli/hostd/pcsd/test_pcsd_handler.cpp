@@ -23,7 +23,7 @@ class CompatPeople : public Accounts {
   void log_in(const std::string& user, const std::string& password, const std::string& /*address*/,
               std::function<void(Result<Role>)> done) override {
     const auto found = roles.find(user);
-    if (found == roles.end() || password != user + user) return done(fail(ErrorKind::permission, "no"));
+    if (found == roles.end() || password != user + user) return done(fail(ErrorKind::permission, verbatim("no")));
     done(found->second);
   }
   void role_of(const std::string& user, std::function<void(Result<Role>)> done) override {
@@ -87,7 +87,7 @@ class CompatWorld {
        [this](const std::string& user, const std::string& what, const json& words, const auto& done) {
          asked.push_back(user + " " + what);
          if (what == "look" && words["hosts"].contains("-a"))
-           return done(400, error_reply(400, "invalid host name").body);
+           return done(400, error_reply(400, verbatim("invalid host name")).body);
          auto out = json::object();
          if (what == "look")
            for (const auto& [name, host] : words["hosts"].items())
