@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "common/message/codes/client.hpp"
 #include "resmgr/client/line.hpp"
 #include "resmgr/client/protocol.hpp"
 
@@ -26,7 +27,7 @@ struct Client::Impl {
       if (!frame) return pass(explain(frame.error(), request));
       if (frame->type != frame_reply) continue;  // an event of an earlier watch
       auto answer = read_json(frame->payload);
-      if (!answer) return in_context(answer.error(), "the daemon's answer");
+      if (!answer) return in_context(answer.error(), msg::client::daemon_answer());
       if (number_of(*answer, "id") != id) continue;  // of a call that ran out of time
       if (answer->contains("error")) return pass(error_from((*answer)["error"]));
       return answer;
@@ -36,13 +37,8 @@ struct Client::Impl {
   static Error explain(Error error, const json& request) {
     if (error.kind != ErrorKind::timeout && error.kind != ErrorKind::not_connected) return error;
     const auto op = text_of(request, "op");
-    if (op == "apply" || op == "cleanup") {
-      error.kind = ErrorKind::timeout;
-      error.message += "; the change may have been applied";
-    } else if (op == "fence") {
-      error.kind = ErrorKind::timeout;
-      error.message += "; the fencing may go on, and the history will tell";
-    }
+    if (op == "apply" || op == "cleanup") return {msg::client::change_in_doubt(error.reason), ErrorKind::timeout};
+    if (op == "fence") return {msg::client::fence_in_doubt(error.reason), ErrorKind::timeout};
     return error;
   }
 };
@@ -56,17 +52,15 @@ Result<Client> Client::connect(const std::string& socket_path, Duration timeout)
   auto line = Line::connect(socket_path);
   if (!line) {
     if (line.error().kind == ErrorKind::permission)
-      return fail(ErrorKind::permission, "no right to talk to the cluster on this node ({})", line.error().message);
-    return fail(ErrorKind::not_connected,
-                "the cluster is not running on this node ({}); start it with 'relevo cluster start'",
-                line.error().message);
+      return fail(ErrorKind::permission, msg::client::permission_denied(line.error().reason));
+    return fail(ErrorKind::not_connected, msg::client::cluster_not_running(line.error().reason));
   }
   const auto limit = std::chrono::duration_cast<std::chrono::milliseconds>(timeout);
   return Client(std::make_unique<Impl>(Impl{std::move(*line), limit}));
 }
 
 Result<json> Client::request(const json& request) {
-  if (!request.is_object()) return fail(ErrorKind::invalid, "a request is a JSON object");
+  if (!request.is_object()) return fail(ErrorKind::invalid, msg::client::request_not_object());
   return impl_->call(request, impl_->timeout);
 }
 
@@ -111,7 +105,7 @@ Status Client::wait_idle(Duration limit) {
   const auto answer = impl_->call({{"op", "wait_idle"}}, milliseconds);
   if (answer) return {};
   if (answer.error().kind != ErrorKind::timeout) return pass(answer.error());
-  return fail(ErrorKind::timeout, "the cluster is still busy after {} ms", milliseconds.count());
+  return fail(ErrorKind::timeout, msg::client::cluster_busy(milliseconds.count()));
 }
 
 Status Client::watch(const std::function<bool(const Snapshot&)>& on_change, int wake_fd,
@@ -127,7 +121,7 @@ Status Client::watch(const std::function<bool(const Snapshot&)>& on_change, int 
     }
     if ((*frame)->type != frame_event) continue;
     const auto event = read_json((*frame)->payload);
-    if (!event) return in_context(event.error(), "an event of the daemon");
+    if (!event) return in_context(event.error(), msg::client::daemon_event());
     if (!on_change(snapshot_from(*event))) return {};
   }
 }

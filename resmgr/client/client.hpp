@@ -25,7 +25,7 @@ struct Snapshot {
   std::string local_node;  ///< this node's name
   std::string dc;          ///< the DC's name, or empty while there is none
   bool quorate = false;
-  std::string quorum_reason;
+  UserMessage quorum_reason;
   bool synced = false;     ///< the state is the cluster's, not only what this node had on disk
   bool idle = false;       ///< no transition is running and nothing is pending
   std::vector<Fence> fences{};  ///< what was fenced, the newest first, at most 500

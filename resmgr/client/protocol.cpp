@@ -7,6 +7,8 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "common/message/codec.hpp"
+#include "common/message/codes/client.hpp"
 #include "common/xml/chars.hpp"
 
 namespace relevo::resmgr {
@@ -51,6 +53,19 @@ const json* member(const json& object, const char* name) {
   return found == object.end() ? nullptr : &*found;
 }
 
+/// Stores a message as English text, and also encoded if it has a code. Earlier releases read only the text.
+void put_message(json& object, const char* text_name, const char* typed_name, const UserMessage& message) {
+  object[text_name] = message.text();
+  if (!message.code().empty()) object[typed_name] = message_to_json(message);
+}
+
+/// Reads what put_message() stores. Returns the text verbatim if the encoded message is missing or unknown.
+UserMessage get_message(const json& object, const char* text_name, const char* typed_name) {
+  const auto text = text_of(object, text_name);
+  const auto* typed = member(object, typed_name);
+  return typed != nullptr ? message_from_json(*typed, text) : verbatim(text);
+}
+
 Result<cib::Operation> operation_from(const json& value) {
   cib::Operation operation;
   const auto verb = text_of(value, "verb");
@@ -60,7 +75,7 @@ Result<cib::Operation> operation_from(const json& value) {
     operation.verb = v;
     known = true;
   }
-  if (!known) return fail(ErrorKind::invalid, "operations: unknown verb '{}'", verb);
+  if (!known) return fail(ErrorKind::invalid, msg::client::unknown_verb(verb));
   operation.target = text_of(value, "target");
   operation.xml = text_of(value, "xml");
   operation.allow_create = flag_of(value, "allow_create");
@@ -80,8 +95,8 @@ Result<json> read_json(std::string_view text) {
     return !is_too_deep;
   };
   auto value = json::parse(text, look, false);
-  if (is_too_deep) return fail(ErrorKind::invalid, "the JSON is nested more than {} levels", deepest);
-  if (value.is_discarded() || !value.is_object()) return fail(ErrorKind::invalid, "not a JSON object");
+  if (is_too_deep) return fail(ErrorKind::invalid, msg::client::json_too_deep(deepest));
+  if (value.is_discarded() || !value.is_object()) return fail(ErrorKind::invalid, msg::client::not_json_object());
   return value;
 }
 
@@ -90,8 +105,8 @@ Status check_readable(const json& value, const std::string& name) {
     const auto& text = value.get_ref<const std::string&>();
     const auto bad = xml::first_bad_character(text);
     if (bad == std::string::npos) return {};
-    return fail(ErrorKind::invalid, "the {} may not hold byte 0x{:02x} (at {}): it is a control character or no UTF-8",
-                name, static_cast<unsigned char>(text[bad]), bad);
+    return fail(ErrorKind::invalid,
+                msg::client::invalid_byte(name, fmt::format("0x{:02x}", static_cast<unsigned char>(text[bad])), bad));
   }
   if (!value.is_structured()) return {};
   for (const auto& [key, member] : value.items())
@@ -146,7 +161,7 @@ json to_json(const cib::Change& change) {
 Result<cib::Change> change_from(const json& value) {
   const auto* operations = member(value, "operations");
   if (operations == nullptr || !operations->is_array())
-    return fail(ErrorKind::invalid, "a change needs a list of operations");
+    return fail(ErrorKind::invalid, msg::client::operations_missing());
   cib::Change change;
   for (const auto& item : *operations) {
     auto operation = operation_from(item);
@@ -171,15 +186,12 @@ cib::Version version_from(const json& value) {
 
 json to_json(const Snapshot& snapshot) {
   auto fences = json::array();
-  for (const auto& fence : snapshot.fences) fences.push_back(to_json(fence));
-  return {{"cib", snapshot.cib},
-          {"local_node", snapshot.local_node},
-          {"dc", snapshot.dc},
-          {"quorate", snapshot.quorate},
-          {"quorum_reason", snapshot.quorum_reason},
-          {"synced", snapshot.synced},
-          {"idle", snapshot.idle},
-          {"fences", std::move(fences)}};
+  for (const auto& fence : snapshot.fences) fences.push_back(to_typed_json(fence));
+  json out{{"cib", snapshot.cib},         {"local_node", snapshot.local_node}, {"dc", snapshot.dc},
+           {"quorate", snapshot.quorate}, {"synced", snapshot.synced},         {"idle", snapshot.idle},
+           {"fences", std::move(fences)}};
+  put_message(out, "quorum_reason", "typed_quorum_reason", snapshot.quorum_reason);
+  return out;
 }
 
 Snapshot snapshot_from(const json& value) {
@@ -188,7 +200,7 @@ Snapshot snapshot_from(const json& value) {
   snapshot.local_node = text_of(value, "local_node");
   snapshot.dc = text_of(value, "dc");
   snapshot.quorate = flag_of(value, "quorate");
-  snapshot.quorum_reason = text_of(value, "quorum_reason");
+  snapshot.quorum_reason = get_message(value, "quorum_reason", "typed_quorum_reason");
   snapshot.synced = flag_of(value, "synced");
   snapshot.idle = flag_of(value, "idle");
   if (const auto* fences = member(value, "fences"); fences != nullptr && fences->is_array())
@@ -204,6 +216,12 @@ json to_json(const Fence& fence) {
           {"origin", fence.origin}, {"delegate", fence.delegate}, {"at", fence.at.seconds}, {"reason", fence.reason}};
 }
 
+json to_typed_json(const Fence& fence) {
+  auto out = to_json(fence);
+  if (!fence.typed_reason.code().empty()) out["typed_reason"] = message_to_json(fence.typed_reason);
+  return out;
+}
+
 Fence fence_from(const json& value) {
   Fence fence;
   fence.target = text_of(value, "target");
@@ -216,6 +234,7 @@ Fence fence_from(const json& value) {
   fence.delegate = text_of(value, "delegate");
   fence.at.seconds = signed_of(value, "at");
   fence.reason = text_of(value, "reason");
+  if (const auto* typed = member(value, "typed_reason")) fence.typed_reason = message_from_json(*typed, fence.reason);
   return fence;
 }
 
@@ -234,16 +253,16 @@ json to_json(const FenceOrder& order) {
 Result<FenceOrder> fence_order_from(const json& value) {
   FenceOrder order;
   order.node = text_of(value, "node");
-  if (order.node.empty()) return fail(ErrorKind::invalid, "node: which node shall be fenced?");
+  if (order.node.empty()) return fail(ErrorKind::invalid, msg::client::fence_node_missing());
   order.confirm = flag_of(value, "confirm");
   order.action = text_of(value, "action", order.confirm ? "off" : "");
   if (order.action != "reboot" && order.action != "off" && order.action != "on")
-    return fail(ErrorKind::invalid, "action: '{}' is none of reboot, off, on", order.action);
+    return fail(ErrorKind::invalid, msg::client::invalid_fence_action(order.action));
   for (const auto& [name, time] : {std::pair{"timeout_ms", &order.timeout}, std::pair{"delay_ms", &order.delay},
                                    std::pair{"tolerance_ms", &order.tolerance}})
     *time = std::chrono::milliseconds(std::clamp(signed_of(value, name), std::int64_t{-1}, longest_ms));
   if (order.timeout.count() < 0 || order.tolerance.count() < 0)
-    return fail(ErrorKind::invalid, "timeout_ms and tolerance_ms are not negative");
+    return fail(ErrorKind::invalid, msg::client::negative_fence_time());
   order.client = text_of(value, "client");
   return order;
 }
@@ -252,11 +271,16 @@ json to_json(const Error& error) {
   std::string_view word = "failed";
   for (const auto& [kind, name] : kinds)
     if (kind == error.kind) word = name;
-  return {{"kind", word}, {"message", error.message}};
+  auto out = json::object();
+  out["kind"] = word;
+  put_message(out, "message", "typed", error.reason);
+  return out;
 }
 
 Error error_from(const json& value) {
-  Error error{text_of(value, "message", "no reason given"), ErrorKind::failed};
+  const auto* text = member(value, "message");
+  const bool has_text = text != nullptr && text->is_string();
+  Error error(has_text ? get_message(value, "message", "typed") : msg::client::no_reason());
   const auto word = text_of(value, "kind");
   for (const auto& [kind, name] : kinds)
     if (name == word) error.kind = kind;

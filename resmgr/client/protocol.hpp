@@ -16,7 +16,7 @@ namespace relevo::resmgr {
 
 /// Frame types. Payloads are JSON in UTF-8.
 inline constexpr std::uint16_t frame_request = 1;  ///< {"id": N, "op": ..., ...}
-inline constexpr std::uint16_t frame_reply = 2;    ///< {"id": N, ...} or {"id": N, "error": {"kind", "message"}}
+inline constexpr std::uint16_t frame_reply = 2;    ///< {"id": N, ...} or {"id": N, "error": to_json(Error)}
 inline constexpr std::uint16_t frame_event = 3;    ///< a snapshot, to subscribers
 
 Result<nlohmann::json> read_json(std::string_view text);
@@ -38,13 +38,18 @@ Result<cib::Change> change_from(const nlohmann::json& value);
 [[nodiscard]] cib::Version version_from(const nlohmann::json& value);
 [[nodiscard]] nlohmann::json to_json(const Snapshot& snapshot);
 [[nodiscard]] Snapshot snapshot_from(const nlohmann::json& value);
+/// Returns the record as `status --json` prints it, with the reason only as text.
 [[nodiscard]] nlohmann::json to_json(const Fence& fence);
+/// Returns the record for the socket: to_json(), and `typed_reason` if the reason has a code.
+[[nodiscard]] nlohmann::json to_typed_json(const Fence& fence);
 [[nodiscard]] Fence fence_from(const nlohmann::json& value);
 /// The request `fence` without its id.
 [[nodiscard]] nlohmann::json to_json(const FenceOrder& order);
 /// Errors: invalid, naming the member.
 Result<FenceOrder> fence_order_from(const nlohmann::json& value);
+/// Returns the members `kind` and `message` (the English text), and `typed` if the reason has a code.
 [[nodiscard]] nlohmann::json to_json(const Error& error);
+/// Reads the result of to_json(). The reason is verbatim text if `typed` is missing or has an unknown code.
 [[nodiscard]] Error error_from(const nlohmann::json& value);
 
 }  // namespace relevo::resmgr

@@ -58,7 +58,7 @@ FenceRequest fence_request_of(const planner::Action& action, const std::string& 
   request.order.delay = parse_duration(meta("priority_fencing_delay")).value_or(std::chrono::milliseconds(0));
   request.origin = origin;
   request.at = at;
-  request.reason = action.reason;
+  request.reason = action.reason.text();
   return request;
 }
 

@@ -98,7 +98,7 @@ void Controller::Impl::check_alerts(Turn& turn) {
 }
 
 void Controller::Impl::on(AlertTrouble&& input, Turn&) {
-  alert_trouble = std::move(input.text);
+  alert_trouble = std::move(input.message);
   alert_trouble_told = false;
 }
 
@@ -106,9 +106,10 @@ void Controller::Impl::on(AlertTrouble&& input, Turn&) {
 void Controller::Impl::publish_alert_error(Turn& turn) {
   if (std::exchange(alert_trouble_told, true)) return;
   const auto known = attributes::transient(replica.cib(), replica.uuid_of(self), cib::alert_notice);
-  if (known.value_or("") == alert_trouble) return;
+  const auto value = alert_trouble.text();
+  if (known.value_or("") == value) return;
   AttributeRequest notice{name, std::string(cib::alert_notice), std::nullopt};
-  if (!alert_trouble.empty()) notice.value = alert_trouble;
+  if (!value.empty()) notice.value = value;
   commands.add(nobody, 0, Command{instance, 0, std::move(notice)}, turn.now + settings.request_limit);
 }
 

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "common/message/codes/controller.hpp"
 #include "resmgr/controller/impl.hpp"
 
 namespace relevo::controller {
@@ -45,9 +46,9 @@ Snapshot Controller::Impl::snapshot() const {
   if (const auto first = replica.leader(); synced && first) s.dc = replica.name_of(first->node);
   const bool is_old = !connected || (!synced && !why_cut_off.empty());
   s.quorate = !is_old && replica.quorum().quorate;
-  s.quorum_reason = !is_old ? replica.quorum().reason
-                    : why_cut_off.empty() ? "the membership daemon does not run on this node"
-                                          : "this node is cut off, and what is shown of the others is old: " + why_cut_off;
+  s.quorum_reason = !is_old               ? replica.quorum_reason()
+                    : why_cut_off.empty() ? msg::controller::membership_daemon_not_running()
+                                          : msg::controller::disconnected(why_cut_off);
   s.synced = synced;
   s.idle = synced && replica.is_idle();
   s.fences = replica.fences().records();

@@ -40,10 +40,7 @@ struct Turn {
   Output out;
   std::size_t looked_at = 0;  ///< of the notes: what is for the event log has been taken out
   Told ended{};               ///< what is known of the operation that the next of them is about
-  template <class... Args>
-  void say(Level level, fmt::format_string<Args...> format, Args&&... args) {
-    out.notes.push_back(note(level, format, std::forward<Args>(args)...));
-  }
+  void say(Level level, UserMessage message) { out.notes.push_back({level, std::move(message)}); }
 };
 
 struct Controller::Impl {
@@ -109,7 +106,7 @@ struct Controller::Impl {
   void tell_apart(Turn&);
   /// Everyone says hello again, but not over and over.
   void ask_resync(Turn&);
-  void leave_out(std::string why, Turn&);
+  void leave_out(UserMessage why, Turn&);
   void watch_left_out(Turn&);
   void watch_unheard(Turn&);
   void end_round(bool newcomer, Turn&);
@@ -139,7 +136,7 @@ struct Controller::Impl {
   void resume(Started& input, Turn&);
   void save_restart_state(Turn&);
   /// Returns why is_cut_off() is true, for the log.
-  [[nodiscard]] std::string cut_off_reason() const;
+  [[nodiscard]] UserMessage cut_off_reason() const;
 
   // ---- transient attributes of this node (on_attribute.cpp)
   void serve_own_attributes(Turn&);
@@ -175,7 +172,7 @@ struct Controller::Impl {
   /// To whom it may concern.
   void alert(const alerts::Event& event, Turn&);
   /// By this node itself, in the order in which a DC would do it; what is still there later, once more.
-  void stop_local_resources(const std::string& why, Turn&);
+  void stop_local_resources(const UserMessage& why, Turn&);
   /// Something runs or may run here that the cluster has to stop before this node leaves.
   [[nodiscard]] bool has_to_stop() const { return local.has_actives_besides(unmanaged); }
   [[nodiscard]] LocalView local_view(const Turn&) const;
@@ -200,7 +197,7 @@ struct Controller::Impl {
   [[nodiscard]] std::string view_mark() const;
 
   Settings settings;
-  std::string why_cut_off;  ///< how the last connection with the membership daemon ended
+  UserMessage why_cut_off;  ///< how the last connection with the membership daemon ended
   Replica replica;
   SyncRound round;
   LocalHistory local;
@@ -214,7 +211,7 @@ struct Controller::Impl {
   GracePeriod grace;
   Alerting alerting;
   std::map<std::string, std::string> alert_programs;  ///< as the shell knows them
-  std::string alert_trouble;                          ///< of this host
+  UserMessage alert_trouble;                          ///< of this host
   bool alert_trouble_told = false;
   Assembler assembler;
   OwnAttributes own_attributes;
@@ -250,10 +247,10 @@ struct Controller::Impl {
   std::optional<Instant> unheard_since;     ///< this node leads, and its state does not count before others have spoken
   std::optional<std::string> trouble_told;  ///< what the others know, or will soon, of this node's disk
   bool was_proven = false;                  ///< by its disk, see Details
-  std::string damage;                       ///< why this node's disk had no usable copy, until it gets one
+  UserMessage damage;                       ///< why this node's disk had no usable copy, until it gets one
 
   // ---- left out: the others go on from a state that this node does not have
-  std::string left_out;                   ///< why; it has to stop what it runs
+  UserMessage left_out;                   ///< why; it has to stop what it runs
   std::optional<Instant> left_out_since;  ///< they did not hear it in time
   Instant join_again;
   static constexpr Duration first_rejoin_delay = std::chrono::seconds(5),

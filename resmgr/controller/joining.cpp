@@ -2,6 +2,8 @@
 // docs/internals/controller.md, "Joining", tells why this is enough.
 #include <algorithm>
 
+#include "common/message/codes/controller.hpp"
+#include "common/message/codes/event.hpp"
 #include "resmgr/controller/impl.hpp"
 
 namespace relevo::controller {
@@ -69,7 +71,7 @@ void Controller::Impl::continue_round(Turn& turn) {
 void Controller::Impl::heard(const groups::Member& from, Hello&& m, Turn& turn) {
   if (!round.hear(from, m)) {
     // Everyone begins anew at this very message, the one that had been left out too.
-    turn.say(Level::notice, "node {} speaks again", replica.name_of(from.node));
+    turn.say(Level::notice, msg::event::node_responsive(replica.name_of(from.node)));
     begin_round(turn);
     round.take(from, std::move(m));
   }
@@ -80,8 +82,7 @@ void Controller::Impl::heard(const groups::Member&, GiveUp&& m, Turn& turn) {
   round.give_up(m);
   if (!round.is_active()) return;
   for (const auto& member : m.mute)
-    if (round.is_mute(member))
-      turn.say(Level::warning, "node {} does not answer: the others go on without it", replica.name_of(member.node));
+    if (round.is_mute(member)) turn.say(Level::warning, msg::event::node_unresponsive(replica.name_of(member.node)));
   round.wait_again(turn.now);
   if (!round.is_mute(me())) return continue_round(turn);
   // It does answer, only late: when this is heard all begin again.
@@ -90,8 +91,8 @@ void Controller::Impl::heard(const groups::Member&, GiveUp&& m, Turn& turn) {
 }
 
 /// The others go on from a state that this node does not have, and will start what runs here.
-void Controller::Impl::leave_out(std::string why, Turn& turn) {
-  turn.say(Level::error, "this node takes no part any more: {}; it stops what it runs and tries again later", why);
+void Controller::Impl::leave_out(UserMessage why, Turn& turn) {
+  turn.say(Level::error, msg::event::excluded(why));
   synced = false;
   replica.begin_sync();
   round.end();
@@ -101,7 +102,7 @@ void Controller::Impl::leave_out(std::string why, Turn& turn) {
 
 void Controller::Impl::watch_left_out(Turn& turn) {
   if (left_out.empty() && left_out_since && turn.now > *left_out_since + settings.unsynced_limit)
-    leave_out("the others are in sync without it", turn);
+    leave_out(msg::controller::synchronized_without_node(), turn);
   if (left_out.empty() || !joined || round.is_active() || has_to_stop() || !local.is_quiet()) return;
   // Only now, so that nobody starts again what is still being stopped here.
   turn.out.leave = true;
@@ -121,11 +122,9 @@ void Controller::Impl::heard(const groups::Member& from, Image&& m, Turn& turn) 
   reconcile_attributes(m);
   const auto loaded = replica.load(m, from, round.hellos());
   if (!loaded)
-    return leave_out(
-        fmt::format("it cannot read the state that {} sent: {}", replica.name_of(from.node), loaded.error().message),
-        turn);
+    return leave_out(msg::controller::state_unreadable(replica.name_of(from.node), loaded.error().reason), turn);
   if (!replica.is_member(self)) return react_to_own_fence(turn);
-  damage.clear();
+  damage = {};
   if (!replica.trail().contains(own_trail)) disks.set_apart({apart_file(before), std::move(own_text)});
   tell_apart(turn);
   const auto& kept = m.seniority;
@@ -135,18 +134,16 @@ void Controller::Impl::heard(const groups::Member& from, Image&& m, Turn& turn) 
 void Controller::Impl::tell_apart(Turn& turn) {
   for (const auto& [member, hello] : round.hellos())
     if (!replica.trail().contains(hello.details.trail))
-      turn.say(
-          Level::warning,
-          "{} comes with changes of its own, made while it was apart: version {} is kept, {}'s {} is saved there as {}",
-          replica.name_of(member.node), cib::to_string(on_disk(replica.cib().version())), replica.name_of(member.node),
-          cib::to_string(on_disk(hello.version)), apart_file(hello.version));
+      turn.say(Level::warning, msg::event::configuration_discarded(
+                                   replica.name_of(member.node), cib::to_string(on_disk(replica.cib().version())),
+                                   cib::to_string(on_disk(hello.version)), apart_file(hello.version)));
 }
 
 void Controller::Impl::end_round(bool newcomer, Turn& turn) {
   round.end();
   synced = was_synced = true;
-  why_cut_off.clear();
-  left_out.clear();
+  why_cut_off = {};
+  left_out = {};
   left_out_since.reset();
   rejoin_delay = first_rejoin_delay;
   shutdown_announced = has_claimed = false;
@@ -161,12 +158,12 @@ void Controller::Impl::end_round(bool newcomer, Turn& turn) {
   power_checks.send_again();
   for (auto& [from, message] : round.take_kept())
     std::visit([&, &sender = from](auto&& m) { heard(sender, std::forward<decltype(m)>(m), turn); }, std::move(message));
-  turn.say(Level::notice, "in sync with {} of {} members, CIB {}, the DC is {}", replica.seniority().size(),
-           members.size(), cib::to_string(replica.cib().version()),
-           replica.leader() ? replica.name_of(replica.leader()->node) : "nobody");
+  turn.say(Level::notice,
+           msg::event::synchronized(
+               replica.seniority().size(), members.size(), cib::to_string(replica.cib().version()),
+               replica.leader() ? verbatim(replica.name_of(replica.leader()->node)) : msg::event::no_dc()));
   if (const auto until = waits_for_others(turn.now); until && leads())
-    turn.say(Level::notice, "without quorum: waiting {} ms for other nodes before anything is started (dc-deadtime)",
-             to_ms(*until - turn.now));
+    turn.say(Level::notice, msg::event::waiting_for_nodes(to_ms(*until - turn.now)));
 }
 
 void Controller::Impl::heard(const groups::Member& from, Details&& m, Turn&) { round.hear(from, std::move(m)); }
@@ -176,8 +173,7 @@ void Controller::Impl::watch_unheard(Turn& turn) {
   if (missing.empty()) return unheard_since.reset();
   if (!unheard_since) {
     unheard_since = turn.now;
-    turn.say(Level::notice, "waiting for the resource manager of {}: it may know changes that this node does not",
-             replica.name_of(missing.front()));
+    turn.say(Level::notice, msg::event::waiting_for_resource_manager(replica.name_of(missing.front())));
   }
   if (turn.now < *unheard_since + replica.option("relevo-process-grace")) return;
   unheard_since = turn.now;
@@ -186,14 +182,13 @@ void Controller::Impl::watch_unheard(Turn& turn) {
 
 void Controller::Impl::heard(const groups::Member& from, Proceed&& m, Turn& turn) {
   if (!synced || !replica.follows(from) || !replica.apply(m)) return;
-  turn.say(Level::warning,
-           "going on without the resource managers that did not come: the configuration may be an old one");
+  turn.say(Level::warning, msg::event::continuing_without_nodes());
   leader.on_change();
   configuration_changed();
 }
 
 void Controller::Impl::heard(const groups::Member&, Resync&&, Turn& turn) {
-  turn.say(Level::warning, "states differ: everyone says hello again");
+  turn.say(Level::warning, msg::event::resynchronizing());
   begin_round(turn);
 }
 

@@ -4,6 +4,7 @@
 
 #include "common/base/address.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/event.hpp"
 #include "resmgr/controller/impl.hpp"
 #include "resmgr/controller/replica/history.hpp"
 
@@ -67,11 +68,11 @@ void Controller::Impl::on(LinksUp&& input, Turn& turn) {
 
 void Controller::Impl::clean_up_link_failures(Turn& turn) {
   if (!synced || shutdown_since || !replica.may_act() || !cables.is_due(turn.now)) return;
-  const auto failures = link_failures(replica.cib(), replica.uuid_of(self));
+  const auto failures = link_failures(replica.cib(), replica.uuid_of(self), local.failure_reasons());
   const bool alone = replica.seniority().size() < 2 && configured.size() > 1;
   const auto recovered = cables.take_recovered(failures, alone, turn.now);
   if (recovered.empty()) return;
-  turn.say(Level::notice, "the network is back: what {} failed with here is forgotten", join(recovered, ", "));
+  turn.say(Level::notice, msg::event::link_failures_cleared(join(recovered, ", ")));
   for (const auto& resource : recovered)
     commands.add(nobody, 0, Command{instance, 0, CleanupRequest{resource, name, false}},
                  turn.now + settings.request_limit);

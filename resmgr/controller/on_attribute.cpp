@@ -1,5 +1,7 @@
 // Transient attributes on a node that is not in sync. Agents write them in probes and stops, so a write must not wait
 // for the cluster: the node may have to finish that very operation before it can join.
+#include "common/message/codes/cib.hpp"
+#include "common/message/codes/controller.hpp"
 #include "resmgr/cib/attributes/private.hpp"
 #include "resmgr/cib/notices.hpp"
 #include "resmgr/controller/impl.hpp"
@@ -11,9 +13,7 @@ namespace {
 /// How long a plan waits after a private write that had to be stored in the CIB. Notifications take less time.
 constexpr auto private_write_delay = std::chrono::seconds(30);
 
-Error not_connected() {
-  return {"this node is not connected to the cluster: try again later, or on another node", ErrorKind::try_again};
-}
+Error not_connected() { return {msg::controller::not_connected(), ErrorKind::try_again}; }
 }  // namespace
 
 void Controller::Impl::serve_own_attributes(Turn& turn) {
@@ -108,8 +108,8 @@ void Controller::Impl::report_repeating_plan(Turn& turn) {
   const auto action = leads() ? leader.repeating_action() : std::nullopt;
   // Each write causes a plan, so the notice keeps the first action that it named.
   if (known.has_value() == action.has_value()) return;
-  own_attributes.write(notice, action);
-  if (action) turn.say(Level::warning, "{}", cib::repeating_plan_text(*action));
+  own_attributes.write(notice, action ? std::optional(action->text()) : std::nullopt);
+  if (action) turn.say(Level::warning, msg::cib::repeating_plan(*action));
 }
 
 }  // namespace relevo::controller

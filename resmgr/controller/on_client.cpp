@@ -1,4 +1,6 @@
 // What local clients ask for.
+#include "common/message/codes/controller.hpp"
+#include "common/message/codes/model.hpp"
 #include "resmgr/cib/limits.hpp"
 #include "resmgr/controller/impl.hpp"
 #include "resmgr/controller/replica/attribute_changes.hpp"
@@ -7,38 +9,33 @@
 namespace relevo::controller {
 namespace {
 
-Error membership_is_changing() {
-  return {"cannot check the change while this node is synchronizing with the cluster; try again", ErrorKind::try_again};
-}
+Error membership_is_changing() { return {msg::controller::synchronizing(), ErrorKind::try_again}; }
 
 /// Changes of the CIB are judged as XML where they are applied.
 Status check_text(const Request& request) {
   if (const auto* cleanup = std::get_if<CleanupRequest>(&request)) {
     if (!cleanup->resource.empty())
-      if (auto ok = model::check_name("the resource's name", cleanup->resource); !ok) return ok;
-    return cleanup->node.empty() ? Status{} : model::check_name("the node's name", cleanup->node);
+      if (auto ok = model::check_name(msg::model::resource_name(), cleanup->resource); !ok) return ok;
+    return cleanup->node.empty() ? Status{} : model::check_name(msg::model::node_name(), cleanup->node);
   }
   if (const auto* fence = std::get_if<FenceRequest>(&request)) {
-    if (auto ok = model::check_name("the node's name", fence->order.node); !ok) return ok;
-    return fence->order.client.empty() ? Status{} : model::check_name("the client's name", fence->order.client);
+    if (auto ok = model::check_name(msg::model::node_name(), fence->order.node); !ok) return ok;
+    return fence->order.client.empty() ? Status{} : model::check_name(msg::model::client_name(), fence->order.client);
   }
   if (const auto* cleanup = std::get_if<FenceCleanupRequest>(&request))
-    return cleanup->node.empty() ? Status{} : model::check_name("the node's name", cleanup->node);
+    return cleanup->node.empty() ? Status{} : model::check_name(msg::model::node_name(), cleanup->node);
   const auto* attribute = std::get_if<AttributeRequest>(&request);
   if (attribute == nullptr) return {};
   if (!attribute->node.empty())
-    if (auto ok = model::check_name("the node's name", attribute->node); !ok) return ok;
-  if (auto ok = model::check_name("the attribute's name", attribute->name); !ok) return ok;
-  return model::check_value("the attribute's value", attribute->value.value_or(""));
+    if (auto ok = model::check_name(msg::model::node_name(), attribute->node); !ok) return ok;
+  if (auto ok = model::check_name(msg::model::attribute_name(), attribute->name); !ok) return ok;
+  return model::check_value(msg::model::attribute_value(), attribute->value.value_or(""));
 }
 
 Error no_quorum_error(const Replica& replica) {
   if (const auto peer = replica.peer_that_may_be_ahead(); peer && replica.quorum().quorate)
-    return {fmt::format("cannot change the configuration: {0} may have a newer one. Start that node. If it is gone for "
-                        "good, run 'pcs stonith confirm {0}' and try again",
-                        replica.name_of(*peer)),
-            ErrorKind::no_quorum};
-  return {fmt::format("this partition has no quorum: {}", replica.quorum().reason), ErrorKind::no_quorum};
+    return {msg::controller::peer_may_be_newer(replica.name_of(*peer)), ErrorKind::no_quorum};
+  return {msg::controller::no_quorum(replica.quorum_reason()), ErrorKind::no_quorum};
 }
 
 }  // namespace
@@ -108,10 +105,7 @@ void Controller::Impl::send_commands(Turn& turn) {
   for (auto& late : commands.expire(turn.now)) {
     auto* error = std::get_if<Error>(&late.answer);
     if (const auto peer = replica.unfenced_peer(); peer && error != nullptr && error->kind == ErrorKind::try_again)
-      error->message = fmt::format(
-          "cannot change the configuration: {0} is lost and has not been fenced. If it is certainly off, run 'pcs "
-          "stonith confirm {0}' and try again",
-          replica.name_of(*peer));
+      *error = Error(msg::controller::peer_not_fenced(replica.name_of(*peer)), ErrorKind::try_again);
     turn.out.replies.push_back(std::move(late));
   }
   if (!synced) return;
@@ -127,7 +121,7 @@ void Controller::Impl::send_commands(Turn& turn) {
       for (auto& refused : commands.refuse_changes(no_quorum_error(replica)))
         turn.out.replies.push_back(std::move(refused));
   } else if (replica.may_act() && replica.misses_memory()) {
-    for (auto& refused : commands.refuse_changes({std::string(missing_memory), ErrorKind::no_quorum}))
+    for (auto& refused : commands.refuse_changes({msg::controller::absent_node_may_be_newer(), ErrorKind::no_quorum}))
       turn.out.replies.push_back(std::move(refused));
   }
   publish_disk_error(turn);
@@ -138,8 +132,7 @@ void Controller::Impl::send_commands(Turn& turn) {
     const bool is_fence =
         std::holds_alternative<FenceRequest>(command.what) || std::holds_alternative<FenceCleanupRequest>(command.what);
     if (const auto older = replica.member_without_fencing(); is_fence && older) {
-      Error refused{fmt::format("{} runs an older release, which cannot fence: update it first", *older),
-                    ErrorKind::unsupported};
+      Error refused{msg::controller::fence_needs_upgrade(*older), ErrorKind::unsupported};
       if (auto told = commands.finish(command.id, std::move(refused))) turn.out.replies.push_back(std::move(*told));
       continue;
     }

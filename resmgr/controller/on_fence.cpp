@@ -1,12 +1,14 @@
 // The controller's handlers for fence messages. They update the replica, inform the DC, log, send alerts, and answer
 // the clients that wait for a fence.
+#include "common/message/codes/controller.hpp"
+#include "common/message/codes/event.hpp"
 #include "resmgr/controller/impl.hpp"
 
 namespace relevo::controller {
 namespace {
 
-std::string delegate_suffix(const model::Fence& record) {
-  return record.delegate.empty() ? std::string() : " by " + record.delegate;
+UserMessage delegate_suffix(const model::Fence& record) {
+  return record.delegate.empty() ? UserMessage() : msg::event::fence_delegate(record.delegate);
 }
 
 }  // namespace
@@ -14,14 +16,16 @@ std::string delegate_suffix(const model::Fence& record) {
 void Controller::Impl::log_fence_request(std::uint64_t number, Turn& turn) {
   const auto* entry = replica.fences().find(number);
   if (entry == nullptr) return;
-  const auto& [target, action, state, client, origin, delegate, at, reason] = entry->record;
-  if (state == model::FenceState::pending)
-    turn.say(Level::notice, "{} is being fenced ({}): asked for by {} on {}{}{}", target, action, client, origin,
-             reason.empty() ? "" : ", ", reason);
-  else if (state == model::FenceState::success && delegate.empty()) {
+  const auto& record = entry->record;
+  const auto reason = record.reason_message();
+  if (record.state == model::FenceState::pending)
+    turn.say(Level::notice,
+             msg::event::fence_requested(record.target, record.action, record.client, record.origin,
+                                         reason.empty() ? UserMessage() : msg::event::fence_cause(reason)));
+  else if (record.state == model::FenceState::success && record.delegate.empty()) {
     // A success without a delegate is a manual confirmation. No Fenced message follows, so the alert is sent here.
-    turn.say(Level::notice, "{} counts as off: {} (by {} on {})", target, reason, client, origin);
-    alert(alerts::fencing_event(entry->record), turn);
+    turn.say(Level::notice, msg::event::fence_confirmed(record.target, reason, record.client, record.origin));
+    alert(alerts::fencing_event(record), turn);
   }
 }
 
@@ -31,7 +35,7 @@ void Controller::Impl::heard(const groups::Member& from, FencePlanned&& m, Turn&
   const bool known = replica.fences().is_pending(m.request.order.node);
   const auto number = replica.begin_fence(m.request, true);
   if (!number) {
-    turn.say(Level::warning, "{} is not fenced: {}", m.request.order.node, number.error().message);
+    turn.say(Level::warning, msg::event::fence_refused(m.request.order.node, number.error().reason));
     return leader.on_fence_dropped(m.request.order.node);
   }
   if (!known) log_fence_request(*number, turn);
@@ -44,10 +48,11 @@ void Controller::Impl::heard(const groups::Member&, Fenced&& m, Turn& turn) {
   const auto entry = *replica.fences().find(m.number);
   const auto& record = entry.record;
   if (effect == FenceEffect::failed)
-    turn.say(Level::error, "{} could not be fenced ({}): {}", record.target, record.action, m.reason);
+    turn.say(Level::error, msg::event::fence_failed(record.target, record.action, m.reason));
   else
-    turn.say(Level::notice, "{} was fenced ({}){}{}{}", record.target, record.action, delegate_suffix(record),
-             m.devices.empty() ? "" : " with ", m.devices);
+    turn.say(Level::notice,
+             msg::event::node_fenced(record.target, record.action, delegate_suffix(record),
+                                     m.devices.empty() ? UserMessage() : msg::event::fence_devices(m.devices)));
   alert(alerts::fencing_event(record), turn);
   leader.on_fenced(replica, entry, effect, turn.now);
   if (effect == FenceEffect::down && record.target == name) return react_to_own_fence(turn);
@@ -61,10 +66,9 @@ void Controller::Impl::heard(const groups::Member& from, PoweredOff&& m, Turn& t
   if (!number) return;
   const auto entry = *replica.fences().find(*number);
   const auto& record = entry.record;
-  turn.say(Level::notice, "{} was fenced ({}){}{}{}", record.target, record.action, delegate_suffix(record), " with ",
-           m.devices);
-  turn.say(Level::info, "{} had already lost power, so its resources are recovered without a grace period",
-           record.target);
+  turn.say(Level::notice, msg::event::node_fenced(record.target, record.action, delegate_suffix(record),
+                                                  msg::event::fence_devices(m.devices)));
+  turn.say(Level::info, msg::controller::grace_skipped(record.target));
   alert(alerts::fencing_event(record), turn);
   leader.on_fenced(replica, entry, FenceEffect::down, turn.now);
   // With stonith-action=reboot, the node is expected to come back. Only the sender powers it on, so that happens once.
@@ -93,13 +97,13 @@ void Controller::Impl::report_cancelled_fences(Turn& turn) {
   for (const auto& [target, cause] : replica.take_cancelled_fences()) {
     switch (cause) {
       case CancelledFence::Cause::target_returned:
-        turn.say(Level::notice, "fencing of {} is cancelled: the node has returned", target);
+        turn.say(Level::notice, msg::event::fence_cancelled_node_returned(target));
         break;
       case CancelledFence::Cause::quorum_lost:
-        turn.say(Level::notice, "fencing of {} is cancelled: this partition has lost quorum", target);
+        turn.say(Level::notice, msg::event::fence_cancelled_no_quorum(target));
         break;
       case CancelledFence::Cause::fencing_disabled:
-        turn.say(Level::notice, "fencing of {} is cancelled: stonith-enabled is false", target);
+        turn.say(Level::notice, msg::event::fence_cancelled_disabled(target));
         break;
     }
     leader.on_fence_dropped(target);
@@ -110,15 +114,13 @@ void Controller::Impl::react_to_own_fence(Turn& turn) {
   // The other nodes are starting this node's resources now, so the virtual IPs are removed without waiting for agents.
   turn.out.drop_addresses = true;
   turn.out.panic = cib::text_option(replica.cib(), "fence-reaction") == "panic";
-  turn.say(Level::error,
-           "this node was fenced and is still running: it stops its resources and leaves the cluster. Reboot it, or "
-           "run 'pcs cluster start' once you have checked it. If the fence device is a power switch, check that too");
+  turn.say(Level::error, msg::event::fenced_but_running());
   // The process leaves the group, never rejoins, and shuts down. It stops its resources without a DC.
   was_fenced = true;
   synced = false;
   replica.begin_sync();
   round.end();
-  why_cut_off = left_out = "this node was fenced";
+  why_cut_off = left_out = msg::controller::this_node_fenced();
   turn.out.leave = joined;
   joined = spoken = false;
   join_again = Instant::max();
@@ -150,16 +152,13 @@ void Controller::Impl::advance_fencing(Turn& turn) {
 
 std::optional<Answer> Controller::Impl::fence_answer(std::uint64_t number) const {
   // A disconnected node cannot learn the outcome. The error says that the fence may still take effect.
-  if (!connected || !left_out.empty())
-    return Error{"this node is cut off from the cluster: the fencing may go on, and the history will tell",
-                 ErrorKind::timeout};
+  if (!connected || !left_out.empty()) return Error{msg::controller::fence_outcome_unknown(), ErrorKind::timeout};
   const auto* entry = replica.fences().find(number);
-  if (entry == nullptr)
-    return Error{"nothing is known any more of the fence that was asked for: look at the node", ErrorKind::failed};
+  if (entry == nullptr) return Error{msg::controller::fence_record_missing(), ErrorKind::failed};
   const auto& record = entry->record;
   if (record.state == model::FenceState::pending) return std::nullopt;
   if (record.state == model::FenceState::success) return record;
-  return Error{fmt::format("{} could not be fenced: {}", record.target, record.reason), ErrorKind::failed};
+  return Error{msg::controller::fence_failed(record.target, record.reason_message()), ErrorKind::failed};
 }
 
 }  // namespace relevo::controller

@@ -1,4 +1,6 @@
 // This node itself: its executor, its disk, its end.
+#include "common/message/codes/controller.hpp"
+#include "common/message/codes/event.hpp"
 #include "resmgr/controller/impl.hpp"
 #include "resmgr/executor/fence_agent.hpp"
 
@@ -13,10 +15,9 @@ void Controller::Impl::on(Started&& input, Turn& turn) {
   alerting.start(input.goes_on, input.remembered);
   was_proven = input.proven && input.damage.empty();
   damage = std::move(input.damage);
-  if (!damage.empty())
-    why_cut_off = "what this node's disk has cannot be used (" + damage + "): another node's copy is needed";
+  if (!damage.empty()) why_cut_off = msg::controller::stored_cib_unusable(damage);
   auto trail = ConfigAncestry::parse(input.trail);
-  if (!trail) turn.say(Level::warning, "where the configuration has been is not known: {}", trail.error().message);
+  if (!trail) turn.say(Level::warning, msg::event::ancestry_unreadable(trail.error().reason));
   replica.start(std::move(input.cib), input.lineage, trail.value_or(ConfigAncestry{}));
   start_safe_mode(std::move(input.crash_loop), turn);
   resume(input, turn);
@@ -57,7 +58,7 @@ void Controller::Impl::on(Stored&& input, Turn& turn) {
 void Controller::Impl::on(ShutdownRequested&&, Turn& turn) {
   if (shutdown_since) return;
   shutdown_since = turn.now;
-  turn.say(Level::notice, "asked to stop: handing the resources over");
+  turn.say(Level::notice, msg::event::shutdown_requested());
 }
 
 Instant Controller::Impl::patience_ends() const {

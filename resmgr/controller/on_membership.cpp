@@ -1,6 +1,8 @@
 // What the membership daemon says: connection, rings, quorum, views of the group.
 #include <algorithm>
 
+#include "common/message/codes/controller.hpp"
+#include "common/message/codes/event.hpp"
 #include "resmgr/controller/impl.hpp"
 
 namespace relevo::controller {
@@ -10,7 +12,7 @@ void Controller::Impl::on(Connected&& input, Turn& turn) {
   if (connected && client == input.client && self == input.local) {
     configured = std::move(input.nodes);
     replica.set_node_list(configured);
-    return turn.say(Level::info, "the node list has changed: {} nodes", configured.size());
+    return turn.say(Level::info, msg::controller::node_list_changed(configured.size()));
   }
   connected = true;
   joined = spoken = false;
@@ -22,7 +24,7 @@ void Controller::Impl::on(Connected&& input, Turn& turn) {
   fencing.set_self(me(), instance);
   power_checks.set_self(self, instance);
   judged.reset();  // what may be stopped here was asked for a node without a name
-  turn.say(Level::info, "connected to the membership daemon as node {} ({})", self, name);
+  turn.say(Level::info, msg::controller::connected(self, name));
 }
 
 void Controller::Impl::on(FailureGrace&& timers, Turn&) {
@@ -33,7 +35,7 @@ void Controller::Impl::on(FailureGrace&& timers, Turn&) {
 
 void Controller::Impl::on(MembershipLost&& input, Turn& turn) {
   if (!connected) return;
-  turn.say(Level::error, "the membership daemon is gone ({}): this node is cut off", input.reason);
+  turn.say(Level::error, msg::event::membership_daemon_lost(input.reason));
   why_cut_off = std::move(input.reason);
   connected = joined = spoken = synced = was_synced = paused = false;
   shutdown_announced = false;
@@ -47,14 +49,14 @@ void Controller::Impl::on(MembershipLost&& input, Turn& turn) {
 }
 
 void Controller::Impl::on(PingAnswered&&, Turn& turn) {
-  if (std::exchange(paused, false)) turn.say(Level::info, "the membership daemon answers: leases are renewed again");
+  if (std::exchange(paused, false)) turn.say(Level::info, msg::controller::leases_resumed());
 }
 
 void Controller::Impl::on(Configuration&& input, Turn& turn) {
   comparable = false;
   if (input.kind != Configuration::Kind::regular) return replica.ring_breaks(input.members);
   for (const auto node : replica.set_ring(input)) {
-    turn.say(Level::warning, "node {} left the ring after its resource manager", replica.name_of(node));
+    turn.say(Level::warning, msg::event::node_left_ring(replica.name_of(node)));
     leader.on_departure(replica, node, Standing::lost, turn.now);
   }
 }
@@ -74,8 +76,8 @@ void Controller::Impl::on(QuorumView&& input, Turn& turn) {
     if (!was_in_doubt) fencing.on_quorum(turn.now);
   }
   if (before != input.quorate)
-    turn.say(input.quorate ? Level::notice : Level::warning, "quorum {}: {}", input.quorate ? "gained" : "lost",
-             input.reason);
+    turn.say(input.quorate ? Level::notice : Level::warning,
+             (input.quorate ? msg::event::quorum_gained : msg::event::quorum_lost)(replica.quorum_reason()));
   if (synced && on_disk(replica.cib().version()) != on_disk(version)) configuration_changed();
   leader.on_change();
 }
@@ -99,9 +101,12 @@ void Controller::Impl::on(groups::GroupView&& view, Turn& turn) {
 void Controller::Impl::depart(const groups::Departure& departure, Turn& turn) {
   const auto& member = departure.member;
   const auto who = replica.name_of(member.node);
-  constexpr const char* reasons[] = {"joined", "left", "came up", "is lost", "lost its resource manager"};
-  turn.say(departure.reason == groups::Reason::leave ? Level::notice : Level::warning, "node {} {}", who,
-           reasons[static_cast<std::size_t>(departure.reason)]);
+  // In the order of groups::Reason.
+  constexpr MessageCode<1> departure_events[] = {msg::event::node_joined, msg::event::node_left,
+                                                 msg::event::node_came_up, msg::event::node_lost,
+                                                 msg::event::resource_manager_lost};
+  turn.say(departure.reason == groups::Reason::leave ? Level::notice : Level::warning,
+           departure_events[static_cast<std::size_t>(departure.reason)](who));
   assembler.forget(member);
   disks.depart(member);
   round.depart(member);

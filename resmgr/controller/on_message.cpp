@@ -1,4 +1,6 @@
 // The group's messages as they are ordered, when this node is in sync. Joining has its own file.
+#include "common/message/codes/controller.hpp"
+#include "common/message/codes/event.hpp"
 #include "resmgr/controller/impl.hpp"
 #include "resmgr/controller/local/limits.hpp"
 #include "resmgr/controller/replica/history.hpp"
@@ -9,13 +11,19 @@ namespace relevo::controller {
 namespace {
 constexpr auto resync_spacing = std::chrono::seconds(5);
 
-/// What is told of an operation that worked; empty for those that change nothing.
-std::string_view done_text(std::string_view task) {
-  if (task == "start") return "started";
-  if (task == "stop") return "stopped";
-  if (task == "promote") return "promoted";
-  if (task == "demote") return "demoted";
-  return task == "migrate_from" ? "arrived live" : "";
+/// Returns the event for a successful operation. It is empty for an operation that changes nothing.
+UserMessage success_event(const executor::Operation& operation, const std::string& node) {
+  if (operation.task == "start") return msg::event::resource_started(operation.resource, node);
+  if (operation.task == "stop") return msg::event::resource_stopped(operation.resource, node);
+  if (operation.task == "promote") return msg::event::resource_promoted(operation.resource, node);
+  if (operation.task == "demote") return msg::event::resource_demoted(operation.resource, node);
+  return operation.task == "migrate_from" ? msg::event::resource_migrated(operation.resource, node) : UserMessage();
+}
+
+/// Returns the exit code of a failed operation, with its exit reason if it has one.
+UserMessage failure_cause(const executor::OperationResult& result) {
+  return result.exit_reason.empty() ? msg::event::result_code(result.rc)
+                                    : msg::event::result_code_and_reason(result.rc, result.exit_reason);
 }
 }  // namespace
 
@@ -29,11 +37,9 @@ void Controller::Impl::on(groups::GroupMessage&& input, Turn& turn) {
     if (is_newer && is_optional(input.payload)) return;
     // The others did read it, and their state is another one from here on.
     if (is_newer)
-      return leave_out(
-          fmt::format("it cannot read what {} said: {}", replica.name_of(input.from.node), message.error().message),
-          turn);
-    turn.say(Level::error, "a message of {} cannot be read: {}", replica.name_of(input.from.node),
-             message.error().message);
+      return leave_out(msg::controller::message_unsupported(replica.name_of(input.from.node), message.error().reason),
+                       turn);
+    turn.say(Level::error, msg::event::message_unreadable(replica.name_of(input.from.node), message.error().reason));
     return;
   }
   std::visit([&](auto&& m) { heard(input.from, std::forward<decltype(m)>(m), turn); }, std::move(*message));
@@ -86,7 +92,7 @@ void Controller::Impl::heard(const groups::Member& from, Command&& m, Turn& turn
   const auto* refused = std::get_if<Error>(&outcome.answer);
   const bool is_change = std::holds_alternative<cib::Change>(m.what);
   if (refused != nullptr && refused->kind == ErrorKind::no_quorum && is_change)
-    outcome.answer = in_doubt(refused->message);
+    outcome.answer = in_doubt(refused->reason);
   if (auto done = commands.finish(m.id, std::move(outcome.answer))) {
     turn.out.replies.push_back(std::move(*done));
   }
@@ -95,8 +101,7 @@ void Controller::Impl::heard(const groups::Member& from, Command&& m, Turn& turn
 void Controller::Impl::heard(const groups::Member& from, OnDisk&& m, Turn& turn) {
   if (!synced) return;
   if (!disks.heard(from, m)) {
-    turn.say(Level::error, "{} has another CIB {} than this node", replica.name_of(from.node),
-             cib::to_string(m.version));
+    turn.say(Level::error, msg::event::cib_differs(replica.name_of(from.node), cib::to_string(m.version)));
     if (leads()) ask_resync(turn);
     return;
   }
@@ -110,11 +115,9 @@ void Controller::Impl::heard(const groups::Member& from, OpRequest&& m, Turn& tu
           replica.level() >= safe_fencing_level ? find_limit_violation(replica.cib(), m) : std::nullopt) {
     const auto& op = m.operation;
     if (violation->found_by_probe)
-      turn.say(Level::warning, "refused to {} {} on {}: a probe has found it on {}", op.task, op.resource, m.node,
-               violation->nodes);
+      turn.say(Level::warning, msg::event::operation_refused_found(op.task, op.resource, m.node, violation->nodes));
     else
-      turn.say(Level::error, "refused to {} {} on {}: it may still be active on {}. This is a bug; please report it",
-               op.task, op.resource, m.node, violation->nodes);
+      turn.say(Level::error, msg::event::operation_refused_active(op.task, op.resource, m.node, violation->nodes));
     return leader.on_limit_violation(m, turn.now);
   }
   const bool accepted = replica.apply(m);
@@ -148,11 +151,11 @@ void Controller::Impl::heard(const groups::Member& from, OpResult&& m, Turn& tur
   const bool unexpected = replica.apply(m);
   const auto& result = m.result;
   if (is_failure(result))
-    turn.say(Level::warning, "{} of {} on {} failed: rc {}{}{}", result.operation.task, result.operation.resource,
-             m.node, result.rc, result.exit_reason.empty() ? "" : ", ", result.exit_reason);
-  else if (const auto done = done_text(result.operation.task);
-           !done.empty() && result.status == executor::OpStatus::done)
-    turn.say(Level::notice, "{} {} on {}", result.operation.resource, done, m.node);
+    turn.say(Level::warning, msg::event::operation_failed(result.operation.task, result.operation.resource, m.node,
+                                                          failure_cause(result)));
+  else if (auto event = success_event(result.operation, m.node);
+           !event.empty() && result.status == executor::OpStatus::done)
+    turn.say(Level::notice, std::move(event));
   if (turn.out.notes.size() > turn.looked_at) {
     turn.ended.took = result.exec_time;
     if (const auto choice = result.operation.meta.find(model::placement_reason_attribute);
@@ -169,7 +172,7 @@ void Controller::Impl::heard(const groups::Member& from, NodeShutdown&& m, Turn&
     if (round.is_active()) round.keep(from, std::move(m));
     return;
   }
-  turn.say(Level::notice, "node {} wants to leave", replica.name_of(m.node));
+  turn.say(Level::notice, msg::event::node_shutting_down(replica.name_of(m.node)));
   replica.apply(m);
   leader.on_change();
 }
@@ -195,7 +198,7 @@ void Controller::Impl::heard(const groups::Member& from, Checksum&& m, Turn& tur
   if (!synced || !replica.follows(from) || m.position != replica.position()) return;
   // What a new ring changes is no message, and its leader may have counted before it.
   if (!comparable || m.digest == replica.digest()) return;
-  turn.say(Level::error, "the status differs from {}'s: everyone says hello again", replica.name_of(from.node));
+  turn.say(Level::error, msg::event::status_differs(replica.name_of(from.node)));
   ask_resync(turn);
 }
 

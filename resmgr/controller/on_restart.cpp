@@ -1,5 +1,7 @@
 // Resumes from the state that the previous resource manager process saved, and saves that state for the next one.
 // docs/internals/daemons.md, "Restart of the resource manager", gives the reasons.
+#include "common/message/codes/controller.hpp"
+#include "common/message/codes/event.hpp"
 #include "resmgr/controller/impl.hpp"
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/executor/outcome.hpp"
@@ -27,7 +29,7 @@ executor::OperationResult last_known_state(const executor::Operation& probe, boo
   result.operation = probe;
   result.rc = promoted ? executor::ocf_promoted : executor::ocf_ok;
   result.status = executor::OpStatus::done;
-  result.exit_reason = "last known state; the probe is pending";
+  result.exit_reason = msg::controller::probe_pending();
   result.last_run = result.last_rc_change = now;
   return result;
 }
@@ -54,8 +56,9 @@ void Controller::Impl::resume(Started& input, Turn& turn) {
     const auto result = interrupted_result(operation, changes_role || promoted.contains(operation.resource), turn.wall);
     local.unsettled().inherit(operation);
     local.report(result);
-    turn.say(Level::warning, "{} of {} on {} failed: rc {}, {}", operation.task, operation.resource, name, result.rc,
-             result.exit_reason);
+    turn.say(Level::warning,
+             msg::event::operation_failed(operation.task, operation.resource, name,
+                                          msg::event::result_code_and_reason(result.rc, result.exit_reason)));
     if (const auto event = alerting.event_for_result(name, result)) alert(*event, turn);
   }
   std::erase_if(input.remembered, [&](const auto& operation) { return interrupted.contains(operation.resource); });
@@ -66,8 +69,7 @@ void Controller::Impl::resume(Started& input, Turn& turn) {
     // After a reboot or a clean stop the list is out of date, and the probe stays pending.
     if (input.goes_on) local.report(last_known_state(probe, promoted.contains(operation.resource), turn.wall));
   }
-  turn.say(Level::notice, "an earlier run had {} resources here: looking whether they still run",
-           input.remembered.size());
+  turn.say(Level::notice, msg::event::probing_after_restart(input.remembered.size()));
 }
 
 void Controller::Impl::save_restart_state(Turn& turn) {
@@ -77,11 +79,11 @@ void Controller::Impl::save_restart_state(Turn& turn) {
     turn.out.restart_state = RestartState{local.unsettled().operations(), own_attributes.values(), unmanaged};
 }
 
-std::string Controller::Impl::cut_off_reason() const {
+UserMessage Controller::Impl::cut_off_reason() const {
   if (!left_out.empty()) return left_out;
-  if (!connected) return "no membership daemon";
-  if (!replica.quorum().quorate) return "no quorum";
-  return "the resource manager has not synchronized with the other nodes in time";
+  if (!connected) return msg::controller::stop_no_membership_daemon();
+  if (!replica.quorum().quorate) return msg::controller::stop_no_quorum();
+  return msg::controller::stop_not_synchronized();
 }
 
 }  // namespace relevo::controller

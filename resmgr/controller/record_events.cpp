@@ -1,13 +1,15 @@
 // Turns the log notes of a step into events for the event history. Every node records its own copy of an event.
 // Each event carries a hash of the ordered input that caused it, so that the copies can be matched when they are
 // merged.
+#include "common/message/codes/event.hpp"
 #include "resmgr/controller/impl.hpp"
 #include "resmgr/controller/replica/digest.hpp"
 
 namespace relevo::controller {
 
 std::optional<std::uint64_t> Controller::Impl::event_id_of(const Input& input) {
-  // All members receive these inputs with the same content, so they compute the same hash.
+  // All members receive these inputs with the same content, so they compute the same hash. Earlier releases
+  // compute it too, so it must never include text that this node renders.
   if (const auto* message = std::get_if<groups::GroupMessage>(&input)) {
     const auto& from = message->from;
     const auto source = fmt::format("{} {} {}", to_string(replica.ring().ring), from.node, from.client);
@@ -36,11 +38,11 @@ void Controller::Impl::record_events(std::optional<std::uint64_t> event_id, bool
     // A partition without quorum reports the other nodes as lost, which is only its own view. Its events are therefore
     // not marked as true for the whole cluster. With no-quorum-policy=ignore, this applies only to the loss of quorum.
     const bool is_local_view =
-        !replica.quorum().quorate && (!replica.ignores_quorum() || note.text.starts_with("quorum lost"));
+        !replica.quorum().quorate && (!replica.ignores_quorum() || note.message.is(msg::event::quorum_lost));
     // An event without an ordered cause gets a mark that no other node computes.
     const auto local_key = fmt::format("{} {}", instance, turn.now.time_since_epoch().count());
     auto& event = turn.out.told.emplace_back(std::exchange(turn.ended, {}));
-    event.text = note.text;
+    event.message = note.message;
     event.mark = fmt::format("{:016x}", event_id.value_or(fingerprint(local_key)));
     event.by_all = is_cluster_wide && !is_local_view;
   }

@@ -2,14 +2,17 @@
 // stored.
 #include <algorithm>
 
-#include "common/base/text.hpp"
+#include "common/message/codes/controller.hpp"
+#include "common/message/codes/event.hpp"
 #include "resmgr/cib/notices.hpp"
 #include "resmgr/controller/impl.hpp"
 
 namespace relevo::controller {
 
 void Controller::Impl::send(const Message& message, Turn& turn, groups::Guarantee guarantee) {
-  for (auto& piece : to_pieces(encode(message), is_optional(message)))
+  // Until a sync has ended, the levels of the members are unknown.
+  const auto level = synced ? replica.level() : std::uint8_t{0};
+  for (auto& piece : to_pieces(encode(message, level), is_optional(message)))
     turn.out.multicasts.push_back({guarantee, std::move(piece)});
 }
 
@@ -41,7 +44,7 @@ void Controller::Impl::confirm_stored(Turn& turn) {
   auto writers = replica.seniority();
   std::erase_if(writers, [this](const auto& m) { return replica.disk_trouble(m.node).has_value(); });
   if (!replica.is_enough(writers)) {
-    const auto why = fmt::format("the change is made, but it is not safe: {}", join(cib::notices(replica.cib()), "; "));
+    const auto why = msg::controller::change_not_stored(join_messages(cib::notices(replica.cib()), "; "));
     for (auto& answered : commands.answer_applied({why, ErrorKind::timeout}))
       turn.out.replies.push_back(std::move(answered));
     return;
@@ -56,15 +59,15 @@ void Controller::Impl::publish_disk_error(Turn& turn) {
   if (!synced) return;
   const auto disk_error = disks.trouble(turn.now);
   if (!trouble_told) trouble_told = replica.disk_trouble(self).value_or("");
-  if (disk_error == *trouble_told) return;
-  trouble_told = disk_error;
+  const auto value = disk_error.text();
+  if (value == *trouble_told) return;
+  trouble_told = value;
   if (disk_error.empty())
-    turn.say(Level::notice, "the disk takes the configuration again");
+    turn.say(Level::notice, msg::event::disk_recovered());
   else
-    turn.say(Level::error, "the CIB cannot be written on this node, so only the other nodes store changes: {}",
-             disk_error);
+    turn.say(Level::error, msg::event::disk_failed(disk_error));
   AttributeRequest notice{name, std::string(cib::disk_notice), std::nullopt};
-  if (!disk_error.empty()) notice.value = disk_error;
+  if (!disk_error.empty()) notice.value = value;
   commands.add(nobody, 0, Command{instance, 0, std::move(notice)}, turn.now + settings.request_limit);
 }
 

@@ -1,6 +1,8 @@
 // Enters and leaves safe mode, reports it in the log and the status, and refuses fences while it lasts.
 #include "resmgr/controller/safe_mode.hpp"
 
+#include "common/message/codes/controller.hpp"
+#include "common/message/codes/event.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/notices.hpp"
 #include "resmgr/controller/impl.hpp"
@@ -20,22 +22,19 @@ bool SafeMode::update(const cib::Version& version, bool synced) {
   return false;
 }
 
-std::optional<std::string> SafeMode::cause() const { return loop_ ? std::optional(loop_->cause) : std::nullopt; }
+std::optional<UserMessage> SafeMode::cause() const { return loop_ ? std::optional(loop_->cause) : std::nullopt; }
 
 void Controller::Impl::start_safe_mode(std::optional<CrashLoop> loop, Turn& turn) {
   configuration_version = on_disk(replica.cib().version());
   safe_mode.enter(std::move(loop));
   if (!in_safe_mode()) return;
-  turn.say(Level::error,
-           "the resource manager is in safe mode: {}. It keeps resources running, but it does not plan, fence or send "
-           "alerts. Run 'relevo undo' or correct the configuration",
-           safe_mode.cause().value_or(""));
+  turn.say(Level::error, msg::event::safe_mode_entered(safe_mode.cause().value_or(UserMessage())));
 }
 
 void Controller::Impl::update_safe_mode(Turn& turn) {
   configuration_version = on_disk(replica.cib().version());
   if (safe_mode.update(configuration_version, synced)) {
-    turn.say(Level::notice, "the configuration has changed: the resource manager leaves safe mode");
+    turn.say(Level::notice, msg::event::safe_mode_ended());
     turn.out.left_safe_mode = true;
     // The search for unmanaged resources and the planning were suspended, so both are due now.
     judged.reset();
@@ -43,7 +42,9 @@ void Controller::Impl::update_safe_mode(Turn& turn) {
   }
   // The notice is also removed here when it was restored from a process that was in safe mode.
   const std::string notice(cib::safe_mode_notice);
-  if (const auto cause = safe_mode.cause(); own_attributes.value(notice) != cause) own_attributes.write(notice, cause);
+  const auto cause = safe_mode.cause();
+  const auto value = cause ? std::optional(cause->text()) : std::nullopt;
+  if (own_attributes.value(notice) != value) own_attributes.write(notice, value);
   if (!synced) refused_fences.clear();
   if (synced && in_safe_mode()) refuse_fences(turn);
 }
@@ -55,9 +56,7 @@ void Controller::Impl::refuse_fences(Turn& turn) {
     const bool is_pending = entry.record.state == model::FenceState::pending;
     if (!is_pending || replica.fencer_of(entry.record.target) != me()) continue;
     if (!refused_fences.insert(entry.number).second) continue;
-    send(
-        Fenced{entry.number, false, "", "", fmt::format("the resource manager on {} is in safe mode", name), turn.wall},
-        turn);
+    send(Fenced{entry.number, false, "", "", msg::controller::fence_safe_mode(name), turn.wall}, turn);
   }
 }
 

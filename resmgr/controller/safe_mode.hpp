@@ -22,7 +22,7 @@ class SafeMode {
   /// Follows the version of the local CIB. Returns true when safe mode ends.
   bool update(const cib::Version& version, bool synced);
   /// Returns why the process is in safe mode, or nothing.
-  [[nodiscard]] std::optional<std::string> cause() const;
+  [[nodiscard]] std::optional<UserMessage> cause() const;
 
  private:
   std::optional<CrashLoop> loop_;

@@ -1,6 +1,7 @@
 // What follows at the end of every step, in a fixed order, from the state that the input left behind.
 #include <algorithm>
 
+#include "common/message/codes/event.hpp"
 #include "resmgr/controller/impl.hpp"
 #include "resmgr/controller/replica/history.hpp"
 
@@ -17,8 +18,7 @@ void Controller::Impl::notice_pause(Turn& turn) {
     leader.on_pause(replica, last_step, turn.now);
     fencing.on_pause(turn.now - last_step, turn.now);
     turn.out.ping = true;
-    turn.say(Level::warning, "this process did not run for {} ms: no lease is renewed until the membership answers",
-             to_ms(turn.now - last_step));
+    turn.say(Level::warning, msg::event::process_paused(to_ms(turn.now - last_step)));
   }
   last_step = turn.now;
 }

@@ -1,5 +1,7 @@
 // Stops this node's resources when the node is cut off or shuts down, and decides when the process may exit.
 // Resources that are unmanaged or in maintenance mode keep running in both cases.
+#include "common/message/codes/controller.hpp"
+#include "common/message/codes/event.hpp"
 #include "resmgr/controller/impl.hpp"
 #include "resmgr/controller/replica/history.hpp"
 
@@ -40,20 +42,19 @@ void Controller::Impl::stop_if_cut_off(Turn& turn) {
   if (has_to_stop()) stop_local_resources(cut_off_reason(), turn);
 }
 
-void Controller::Impl::stop_local_resources(const std::string& why, Turn& turn) {
+void Controller::Impl::stop_local_resources(const UserMessage& why, Turn& turn) {
   const bool first = !stopping_since;
   if (first) {
     stop_rounds = 0;
     turn.out.unmanaged = unmanaged;  // the daemon must know which addresses to keep before it drops the others
-    turn.say(Level::warning, "stopping every resource on this node: {}", why);
+    turn.say(Level::warning, msg::event::stopping_all_resources(why));
   }
   // The stop is repeated for as long as a resource may be active, but never while an operation is still running.
   const bool is_retry =
       !first && own_stop.is_finished() && local.is_quiet() && turn.now >= *stopping_since + stop_retry_interval;
   if (is_retry)
     for (const auto& active : local.actives())
-      if (!unmanaged.contains(active.resource))
-        turn.say(Level::warning, "{} is still not known to be down: stopping it again", active.resource);
+      if (!unmanaged.contains(active.resource)) turn.say(Level::warning, msg::event::stop_retried(active.resource));
   if (first || is_retry) {
     stopping_since = turn.now;
     // The other nodes start the addresses after the guard time. Removing them after half of it leaves a margin.
@@ -89,7 +90,8 @@ void Controller::Impl::advance_shutdown(Turn& turn) {
   // A sync is short, so the node waits for it. The DC then moves the resources in the correct cluster-wide order.
   const bool is_syncing = connected && was_synced && round.is_active() && replica.quorum().quorate;
   if (has_resources && ((!can_hand_over && !is_syncing) || dc_stop_failed || stopping_since))
-    stop_local_resources(can_hand_over ? "the cluster could not stop them" : "no other node can take them over", turn);
+    stop_local_resources(
+        can_hand_over ? msg::controller::stop_by_cluster_failed() : msg::controller::stop_no_other_node(), turn);
   // The node leaves only after its results have been ordered. Otherwise its history would still show them as pending.
   const bool recorded = !is_announced || !has_pending(replica.cib(), replica.uuid_of(self));
   // The node also waits for a fence device that it has called. Its successor would not know what the device has done,
@@ -109,10 +111,11 @@ void Controller::Impl::advance_shutdown(Turn& turn) {
   for (const auto& active : local.actives()) {
     if (unmanaged.contains(active.resource)) continue;
     turn.out.left_running.push_back(active.resource);
-    turn.say(Level::error, "{} is not known to be down, and this node leaves: {}", active.resource,
-             timed_out ? "shutdown-escalation is over" : "its stop fails again and again");
+    turn.say(Level::error,
+             msg::event::resource_left_active(active.resource, timed_out ? msg::controller::shutdown_timed_out()
+                                                                         : msg::controller::stop_keeps_failing()));
   }
-  turn.say(Level::notice, "leaving");
+  turn.say(Level::notice, msg::event::leaving());
 }
 
 }  // namespace relevo::controller

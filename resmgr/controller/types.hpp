@@ -46,7 +46,7 @@ struct RestartState {
 /// Earlier processes have crashed repeatedly on one configuration.
 struct CrashLoop {
   cib::Version configuration;  ///< num_updates is 0
-  std::string cause;           ///< for the log and the status
+  UserMessage cause;           ///< for the log and the status
 };
 
 // ---- what comes in
@@ -59,7 +59,7 @@ struct Started {
   bool proven = false;         ///< stored beside it, see Details in messages.hpp
   /// Why what the disk had cannot be used, if so: then `cib` is empty and tells nothing, and another node's copy is
   /// needed.
-  std::string damage;
+  UserMessage damage;
   std::uint64_t instance = 0;  ///< a random number that names this start of the process
   /// What an earlier run left in its list of perhaps running resources: probed before the node joins.
   std::vector<executor::Operation> remembered;
@@ -79,7 +79,7 @@ struct Connected {
 };
 /// Its connection is gone: this node must be taken as cut off.
 struct MembershipLost {
-  std::string reason;
+  UserMessage reason;
 };
 struct PingAnswered {};
 /// The interfaces of this host that have a carrier, and the networks that they are in (`172.31.0.11/16`); told when
@@ -94,11 +94,11 @@ struct ClientGone {
 /// The write of Persist `ticket` ended.
 struct Stored {
   std::uint64_t ticket = 0;
-  std::string error;  ///< empty: it is on disk
+  UserMessage error;  ///< empty: it is on disk
 };
 /// Why programs of alerts cannot run on this host; empty when all can. Told when that changes.
 struct AlertTrouble {
-  std::string text;
+  UserMessage message;
 };
 struct ShutdownRequested {};
 /// Time went on.
@@ -131,7 +131,7 @@ struct FenceRequest {
   model::FenceOrder order;
   std::string origin{};  ///< the node that asks
   WallTime at{};
-  std::string reason{};  ///< why the cluster wants it
+  std::string reason{};  ///< why the cluster wants it, in English; every replica stores this text
 };
 /// The failed ones of a node, or of all when empty, are forgotten.
 struct FenceCleanupRequest {
@@ -200,7 +200,8 @@ using ExecutorCommand = std::variant<Execute, CancelRecurring, CancelFenceCalls>
 
 /// What a tool sees besides the CIB. The same fields as resmgr::Snapshot.
 struct Snapshot {
-  std::string cib, local_node, dc, quorum_reason;
+  std::string cib, local_node, dc;
+  UserMessage quorum_reason;
   bool quorate = false, synced = false, idle = false;
   std::vector<model::Fence> fences{};
   std::vector<attributes::PrivateAttribute> private_attributes{};  ///< only tools that ask for them read these
@@ -221,7 +222,7 @@ struct Reply {
 
 /// What people will ask for later, for the event log of each host.
 struct Told {
-  std::string text;
+  UserMessage message;
   std::string mark;     ///< of the input that it follows from: the same on every host that got it in the agreed order
   bool by_all = false;  ///< false: this host speaks of itself, or for a part of the cluster without quorum
   // ---- of an operation that has ended

@@ -7,6 +7,7 @@
 
 #include "common/base/bytes.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/resmgrd.hpp"
 
 namespace relevo::resmgr {
 namespace {
@@ -32,9 +33,9 @@ Status replace_private_file(const std::string& path, std::string_view text) {
     std::filesystem::permissions(temporary, owner_only, ignored);
     file.write(text.data(), static_cast<std::streamsize>(text.size()));
     file.flush();
-    if (!file) return fail("{}: cannot be written", temporary);
+    if (!file) return fail(msg::resmgrd::write_failed(temporary));
   }
-  if (std::rename(temporary.c_str(), path.c_str()) != 0) return fail("{}: cannot be replaced", path);
+  if (std::rename(temporary.c_str(), path.c_str()) != 0) return fail(msg::resmgrd::replace_failed(path));
   return {};
 }
 
@@ -52,7 +53,7 @@ Result<Actives> load_actives(const std::string& path) {
     if (!operation) return in_context(operation.error(), path);
     actives.operations.push_back(std::move(*operation));
   }
-  if (!known || !in.done()) return fail(ErrorKind::invalid, "{}: not a list of running resources", path);
+  if (!known || !in.done()) return fail(ErrorKind::invalid, msg::resmgrd::active_list_damaged(path));
   return actives;
 }
 

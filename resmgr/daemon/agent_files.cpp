@@ -7,11 +7,10 @@
 
 #include <array>
 
-#include <fmt/format.h>
-
 #include "common/base/text.hpp"
 #include "common/io/fd.hpp"
 #include "common/io/installation.hpp"
+#include "common/message/codes/resmgrd.hpp"
 
 namespace relevo::resmgr {
 namespace {
@@ -33,7 +32,7 @@ std::vector<std::string> default_ocf_folders() {
   return {io::installation().agents + "/resource.d", "/usr/lib/ocf/resource.d"};
 }
 
-std::string why_not_executed(const std::string& path, const std::string& system_words) {
+UserMessage why_not_executed(const std::string& path, const UserMessage& system_words) {
   const io::Fd fd(::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK));
   std::array<char, 256> head{};
   const auto size = fd.valid() ? ::read(fd.get(), head.data(), head.size()) : -1;
@@ -42,7 +41,7 @@ std::string why_not_executed(const std::string& path, const std::string& system_
   const auto line =
       words(text.substr(2, text.find('\n') == std::string_view::npos ? std::string_view::npos : text.find('\n') - 2));
   if (line.empty() || is_file(line[0])) return system_words;
-  return fmt::format("its interpreter {} is missing", line[0]);
+  return msg::resmgrd::interpreter_missing(line[0]);
 }
 
 AgentFile program_at(const std::string& path) {

@@ -4,6 +4,8 @@
 #include <string>
 #include <vector>
 
+#include "common/message/message.hpp"
+
 namespace relevo::resmgr {
 
 /// Ours, as this installation has them, then the system's.
@@ -25,6 +27,6 @@ struct AgentFile {
 [[nodiscard]] AgentFile program_at(const std::string& path);
 /// Why an agent that is there was not executed: names the interpreter that its first line asks for when that is what is
 /// missing.
-[[nodiscard]] std::string why_not_executed(const std::string& path, const std::string& system_words);
+[[nodiscard]] UserMessage why_not_executed(const std::string& path, const UserMessage& system_words);
 
 }  // namespace relevo::resmgr

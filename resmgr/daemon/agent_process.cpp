@@ -20,8 +20,7 @@ void AgentEnvironment::add_to(model::Environment& environment) {
   auto variables =
       model::read_agent_variables(root_.prefix, [](const std::string& path) { return io::read_file(path); });
   for (const auto& warning : variables.warnings)
-    if (std::ranges::find(logged_warnings_, warning) == logged_warnings_.end())
-      on_note_(note(Level::warning, "{}", warning));
+    if (std::ranges::find(logged_warnings_, warning) == logged_warnings_.end()) on_note_({Level::warning, warning});
   logged_warnings_ = std::move(variables.warnings);
   model::add_agent_variables(environment, variables.values, io::installation().links);
 }

@@ -24,7 +24,7 @@ class AgentEnvironment {
  private:
   io::Root root_;
   std::function<void(Note)> on_note_;
-  std::vector<std::string> logged_warnings_;
+  std::vector<UserMessage> logged_warnings_;
 };
 
 /// Sets the OOM score adjustment of this process to 0 while the object lives. Hold one around a spawn.

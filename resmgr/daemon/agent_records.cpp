@@ -13,6 +13,7 @@
 #include "common/base/text.hpp"
 #include "common/io/fd.hpp"
 #include "common/log/log.hpp"
+#include "common/message/codes/resmgrd.hpp"
 #include "resmgr/daemon/process_table.hpp"
 
 namespace relevo::resmgr {
@@ -59,8 +60,7 @@ std::unique_ptr<io::Child> AgentRecords::run(io::Loop& loop, io::ChildSpec spec,
       file, fmt::format("{} {} {}\n", tag, ::getsid(0), resource == spec.environment.end() ? "" : resource->second));
   // The agent runs even without a record: a full /run must not make every stop fail.
   if (!is_recorded && !is_failing_)
-    log::write(Level::error, "cannot write {}: {}. Agents will keep running if the resource manager dies", path,
-               io::errno_text(errno));
+    log::write(Level::error, msg::resmgrd::agent_record_failed(path, io::errno_text(errno)));
   is_failing_ = !is_recorded;
 
   // The pid is known only after the spawn, and this process may die in between. For that time the agent carries the

@@ -7,6 +7,7 @@
 #include "common/io/child.hpp"
 #include "common/io/file.hpp"
 #include "common/io/installation.hpp"
+#include "common/message/codes/resmgrd.hpp"
 #include "resmgr/daemon/agent_process.hpp"
 #include "resmgr/daemon/unit_runner.hpp"
 #include "resmgr/executor/agent_output.hpp"
@@ -134,7 +135,7 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
       done.found = !agent.path.empty();
       done.started = false;
       done.permitted = agent.path.empty();
-      if (done.found) done.error = agent.path + " is not executable";
+      if (done.found) done.error = msg::resmgrd::agent_not_executable(agent.path);
       return deliver([done](Impl& self) { self.step(done); });
     }
     io::ChildSpec spec;
@@ -178,8 +179,8 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
 AgentRunner::AgentRunner(io::Loop& loop, AgentRunnerOptions options)
     : impl_(std::make_shared<Impl>(loop, std::move(options))) {
   if (const auto made = io::make_directories(impl_->state_folder); !made) {
-    impl_->deliver([text = made.error().message](Impl& self) {
-      if (self.on_note) self.on_note(note(Level::error, "agents have no place for their state: {}", text));
+    impl_->deliver([why = made.error().reason](Impl& self) {
+      if (self.on_note) self.on_note(Note{Level::error, msg::resmgrd::agent_state_directory_failed(why)});
     });
   }
 }
@@ -202,7 +203,7 @@ void AgentRunner::cancel_fence_calls(const std::string& transition_key, bool kil
   impl_->step(executor::CancelFenceCalls{transition_key, kill_running});
 }
 
-void AgentRunner::observe(const std::string& resource, int rc, const std::string& reason) {
+void AgentRunner::observe(const std::string& resource, int rc, const UserMessage& reason) {
   impl_->step(executor::Observe{resource, rc, reason});
 }
 

@@ -60,7 +60,7 @@ class AgentRunner {
   void cancel_fence_calls(const std::string& transition_key, bool kill_running = false);
   /// Something seen from outside, such as a lost address: the resource's recurring monitor reports `rc` at once
   /// (or a one-shot monitor result when it has none).
-  void observe(const std::string& resource, int rc, const std::string& reason);
+  void observe(const std::string& resource, int rc, const UserMessage& reason);
 
   /// What was started or seen running and was not stopped since: the operation that said so, with its parameters.
   [[nodiscard]] std::vector<executor::Operation> actives() const;

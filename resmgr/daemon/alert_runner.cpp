@@ -6,6 +6,8 @@
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/log/log.hpp"
+#include "common/message/codes/general.hpp"
+#include "common/message/codes/resmgrd.hpp"
 #include "resmgr/events/alerts/run/child.hpp"
 
 namespace relevo::resmgr {
@@ -20,19 +22,19 @@ constexpr auto agent_recheck_interval = std::chrono::seconds(10);
 /// The number of output lines that are logged for each call.
 constexpr std::size_t max_logged_lines = 10;
 
-void log_alert_result(const std::string& name, Duration limit, const io::ChildResult& result) {
+void log_alert_result(const UserMessage& name, Duration limit, const io::ChildResult& result) {
   if (!result.started)
-    log::write(Level::error, "{}: {}", name, result.error);
+    log::write(Level::error, msg::general::context(name, result.error));
   else if (result.timed_out)
-    log::write(Level::warning, "{}: its program did not end within {} ms, and was ended", name, to_ms(limit));
+    log::write(Level::warning, msg::resmgrd::alert_timed_out(name, to_ms(limit)));
   else if (result.signal != 0)
-    log::write(Level::warning, "{}: its program was ended by signal {}", name, result.signal);
+    log::write(Level::warning, msg::resmgrd::alert_killed(name, result.signal));
   else if (result.exit_code != 0)
-    log::write(Level::warning, "{}: its program failed with code {}", name, result.exit_code);
+    log::write(Level::warning, msg::resmgrd::alert_failed(name, result.exit_code));
   std::size_t logged = 0;
   for (const auto& line : split(result.out + result.err, '\n'))
     if (!trim(line).empty() && ++logged <= max_logged_lines)
-      log::write(result.exit_code == 0 ? Level::info : Level::warning, "{}: {}", name, line);
+      log::write(result.exit_code == 0 ? Level::info : Level::warning, msg::general::context(name, line));
 }
 
 }  // namespace
@@ -58,8 +60,8 @@ void AlertRunner::save_sequence() const {
   (void)io::write_file_durably(file_, fmt::format("{}\n", sequence_), 0644);
 }
 
-void AlertRunner::log_once(const std::string& text) {
-  if (logged_errors_.insert(text).second) log::write(Level::error, "{}", text);
+void AlertRunner::log_once(const UserMessage& error) {
+  if (logged_errors_.insert(error).second) log::write(Level::error, error);
 }
 
 void AlertRunner::set_agents(std::map<std::string, std::string> programs) {
@@ -68,16 +70,16 @@ void AlertRunner::set_agents(std::map<std::string, std::string> programs) {
 }
 
 void AlertRunner::check_agents() {
-  std::vector<std::string> missing;
+  std::vector<UserMessage> missing;
   for (const auto& [alert, program] : programs_)
     if (const auto why = alerts::why_unusable(program); !why.empty())
-      missing.push_back(fmt::format("alert {}: {}", alert, why));
+      missing.push_back(msg::resmgrd::alert_error(alert, why));
   for (const auto& one : missing) log_once(one);
   if (missing.empty())
     recheck_timer_.cancel();
   else
     recheck_timer_.after(agent_recheck_interval, [this] { check_agents(); });
-  if (auto text = join(missing, ", "); text != errors_) on_errors_changed_(errors_ = std::move(text));
+  if (auto errors = join_messages(missing, ", "); errors != errors_) on_errors_changed_(errors_ = std::move(errors));
 }
 
 void AlertRunner::run(std::vector<alerts::Call> calls) {
@@ -85,19 +87,20 @@ void AlertRunner::run(std::vector<alerts::Call> calls) {
   const auto at = alerts::event_time_now();
   for (auto& call : calls) {
     const auto alert = call.alert;
-    const auto name = fmt::format("alert {}{}{}", alert, call.recipient.empty() ? "" : " for ", call.recipient);
+    const auto name = call.recipient.empty() ? msg::resmgrd::alert_name(alert)
+                                             : msg::resmgrd::alert_name_with_recipient(alert, call.recipient);
     auto spec = alerts::make_child_spec(std::move(call), ++sequence_, at, root_);
     if (spec) {
       queues_[name].waiting.push_back(std::move(*spec));
       start(name);
     } else {
-      log_once(fmt::format("alert {}: {}", alert, spec.error().message));
+      log_once(msg::resmgrd::alert_error(alert, spec.error().reason));
     }
   }
   save_sequence();
 }
 
-void AlertRunner::start(const std::string& name) {
+void AlertRunner::start(const UserMessage& name) {
   auto& queue = queues_[name];
   while (!queue.waiting.empty() && queue.running.size() < max_parallel_alerts) {
     auto spec = std::move(queue.waiting.front());
@@ -115,7 +118,7 @@ void AlertRunner::start(const std::string& name) {
   }
 }
 
-void AlertRunner::on_end(const std::string& name, std::uint64_t number) {
+void AlertRunner::on_end(const UserMessage& name, std::uint64_t number) {
   auto& queue = queues_[name];
   queue.running.erase(number);
   start(name);

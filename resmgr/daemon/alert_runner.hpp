@@ -30,8 +30,9 @@ class AlertRunner {
   [[nodiscard]] bool restore_sequence();
   /// Sets the configured agent paths, by alert ID, and checks that each is executable.
   void set_agents(std::map<std::string, std::string> programs);
-  /// Sets the handler for changes of that check's result. It gets the errors as text, which is empty if there are none.
-  void on_errors_changed(std::function<void(const std::string&)> handler) { on_errors_changed_ = std::move(handler); }
+  /// Sets the handler for changes of that check's result. It gets the errors as one message, which is empty if there
+  /// are none.
+  void on_errors_changed(std::function<void(const UserMessage&)> handler) { on_errors_changed_ = std::move(handler); }
   /// Starts the calls in the given order. Up to eight run at a time for each alert and recipient, so an agent that
   /// hangs delays only the calls for the same recipient.
   void run(std::vector<alerts::Call> calls);
@@ -47,9 +48,9 @@ class AlertRunner {
 
   /// Checks the agent paths, and schedules another check while any is unusable.
   void check_agents();
-  void log_once(const std::string& text);
-  void start(const std::string& queue);
-  void on_end(const std::string& queue, std::uint64_t number);
+  void log_once(const UserMessage& error);
+  void start(const UserMessage& queue);
+  void on_end(const UserMessage& queue, std::uint64_t number);
   void save_sequence() const;
 
   io::Loop& loop_;
@@ -57,11 +58,11 @@ class AlertRunner {
   AgentEnvironment environment_;
   std::string file_;  ///< stores the sequence number; exists until the daemon exits cleanly
   std::uint64_t sequence_ = 0, last_child_id_ = 0;
-  std::map<std::string, RecipientQueue> queues_;
-  std::set<std::string> logged_errors_;  ///< the errors that have been logged
+  std::map<UserMessage, RecipientQueue> queues_;
+  std::set<UserMessage> logged_errors_;  ///< the errors that have been logged
   std::map<std::string, std::string> programs_;
-  std::string errors_;
-  std::function<void(const std::string&)> on_errors_changed_ = [](const std::string&) {};
+  UserMessage errors_;
+  std::function<void(const UserMessage&)> on_errors_changed_ = [](const UserMessage&) {};
   std::function<void()> on_idle_;
   io::Timer recheck_timer_, exit_timer_;
 };

@@ -5,6 +5,7 @@
 
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/resmgrd.hpp"
 #include "resmgr/controller/replica/digest.hpp"
 
 namespace relevo::resmgr {
@@ -22,7 +23,7 @@ struct Signature {
   bool proven = false;
 };
 
-tl::unexpected<Error> no_signature() { return fail(ErrorKind::invalid, "not a signature"); }
+tl::unexpected<Error> no_signature() { return fail(ErrorKind::invalid, msg::resmgrd::invalid_signature()); }
 
 /// What a newer release adds stands behind the first two lines and is not looked at.
 Result<Signature> parse_signature(const std::string& text) {
@@ -57,7 +58,7 @@ Status link_over(const std::string& from, const std::string& to) {
   fs::remove(temporary, error);
   fs::create_hard_link(from, temporary, error);
   if (!error) fs::rename(temporary, to, error);
-  return error ? Status(fail("{}: cannot keep the older generation: {}", to, error.message())) : Status();
+  return error ? Status(fail(msg::resmgrd::backup_failed(to, error.message()))) : Status();
 }
 
 }  // namespace
@@ -70,12 +71,12 @@ Result<StoredCib> CibStore::read_generation(const std::string& file) const {
     auto signature = read_signature(signature_path(file));
     if (!signature) return pass(signature.error());
     if (signature->digest != controller::text_digest(*text))
-      return fail(ErrorKind::invalid, "{}: its content does not match its signature: torn or changed by hand", file);
+      return fail(ErrorKind::invalid, msg::resmgrd::signature_mismatch(file));
     stored.lineage = signature->lineage;
     stored.trail = std::move(signature->trail);
     stored.proven = signature->proven;
   } else {
-    stored.notes.push_back(note(Level::notice, "{}: no signature beside it: imported", file));
+    stored.notes.push_back(Note{Level::notice, msg::resmgrd::cib_imported(file)});
   }
   auto document = cib::Document::parse(*text);
   if (!document) return in_context(document.error(), file);
@@ -88,7 +89,7 @@ StoredCib CibStore::load() const {
   const bool any = io::file_exists(path_) || io::file_exists(backup_path()) || io::file_exists(path_ + ".bad");
   if (!any) {
     StoredCib fresh;
-    fresh.notes.push_back(note(Level::notice, "{}: not there: starting with an empty configuration", path_));
+    fresh.notes.push_back(Note{Level::notice, msg::resmgrd::cib_missing(path_)});
     return fresh;
   }
   auto newest = read_generation(path_);
@@ -96,20 +97,15 @@ StoredCib CibStore::load() const {
   auto older = read_generation(backup_path());
   set_aside(path_);
   if (older) {
-    older->notes.push_back(note(Level::error, "{}; set aside as {}.bad: going on with the older generation, version {}",
-                                newest.error().message, path_, cib::to_string(older->cib.version())));
+    older->notes.push_back(Note{
+        Level::error, msg::resmgrd::using_backup(newest.error().reason, path_, cib::to_string(older->cib.version()))});
     return std::move(*older);
   }
   StoredCib nothing;
-  nothing.damage = newest.error().message;
-  if (io::file_exists(backup_path()))
-    nothing.damage += fmt::format("; and the older generation: {}", older.error().message);
-  nothing.notes.push_back(
-      note(Level::error,
-           "{}; set aside as {}.bad: this node takes part when it reaches one that has a copy. Where there is "
-           "none, mend the file and place it as {} without {}, or remove all of them to begin with an empty "
-           "configuration, and start again",
-           nothing.damage, path_, path_, signature_path(path_)));
+  nothing.damage = io::file_exists(backup_path())
+                       ? msg::resmgrd::backup_unusable(newest.error().reason, older.error().reason)
+                       : newest.error().reason;
+  nothing.notes.push_back({Level::error, msg::resmgrd::cib_unusable(nothing.damage, path_, signature_path(path_))});
   return nothing;
 }
 

@@ -18,7 +18,7 @@ struct StoredCib {
   std::string trail;          ///< see controller/trail.hpp; empty for what the first release wrote
   bool proven = false;        ///< see controller/messages.hpp, Details
   /// Why nothing of what is there can be used: then `cib` is empty and says nothing about the cluster.
-  std::string damage;
+  UserMessage damage;
   Notes notes;
 };
 

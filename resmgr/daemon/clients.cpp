@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "common/io/file.hpp"
+#include "common/message/codes/resmgrd.hpp"
 #include "resmgr/client/protocol.hpp"
 
 namespace relevo::resmgr {
@@ -38,7 +39,7 @@ Result<controller::Request> request_from(const json& value, uid_t uid) {
     return controller::CleanupRequest{text_of(value, "resource"), text_of(value, "node"), flag_of(value, "refresh")};
   if (op == "attribute") {
     controller::AttributeRequest request{text_of(value, "node"), text_of(value, "name"), std::nullopt};
-    if (request.name.empty()) return fail(ErrorKind::invalid, "an attribute needs a name");
+    if (request.name.empty()) return fail(ErrorKind::invalid, msg::resmgrd::attribute_name_missing());
     if (value.contains("value") && value["value"].is_string()) request.value = text_of(value, "value");
     request.is_private = flag_of(value, "private");
     if (const auto delay = value.find("delay_ms"); delay != value.end() && delay->is_number_unsigned())
@@ -51,7 +52,7 @@ Result<controller::Request> request_from(const json& value, uid_t uid) {
     return controller::FenceRequest{std::move(*order)};
   }
   if (op == "fence_cleanup") return controller::FenceCleanupRequest{text_of(value, "node")};
-  if (op != "apply") return fail(ErrorKind::invalid, "unknown request '{}'", op);
+  if (op != "apply") return fail(ErrorKind::invalid, msg::resmgrd::unknown_request(op));
   auto change = change_from(value.value("change", json::object()));
   if (!change) return pass(change.error());
   const auto caller = user_name(uid);
@@ -72,7 +73,7 @@ struct AnswerWriter {
   json& out;
   void operator()(const controller::Done&) const { out["done"] = true; }
   void operator()(const controller::Snapshot& s) const { out["snapshot"] = snapshot_json(s); }
-  void operator()(const model::Fence& fence) const { out["fence"] = to_json(fence); }
+  void operator()(const model::Fence& fence) const { out["fence"] = to_typed_json(fence); }
   void operator()(const cib::Version& version) const { out["version"] = to_json(version); }
   void operator()(const controller::Cleaned& cleaned) const {
     auto list = json::array();
@@ -105,7 +106,7 @@ void Clients::accept(std::unique_ptr<io::Connection> connection) {
   auto& kept = connections_[id];
   kept = std::move(connection);
   kept->start([this, id](const io::Frame& frame) { take(id, frame); },
-              [this, id](const std::string&) {
+              [this, id](const UserMessage&) {
                 connections_.erase(id);
                 late_.erase(id);
                 watchful_.erase(id);

@@ -1,9 +1,9 @@
 // The rule for safe mode: three crashes on one configuration, each within five minutes of the one before.
 #include "resmgr/daemon/crash_count.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
+
+#include "common/message/codes/resmgrd.hpp"
 
 namespace relevo::resmgr {
 namespace {
@@ -27,12 +27,11 @@ CrashCount CrashCount::after_crash(const cib::Version& version, std::int32_t cau
 
 std::optional<controller::CrashLoop> CrashCount::crash_loop() const {
   if (!is_loop()) return std::nullopt;
-  const auto how = last_cause == hang        ? "it hung"
-                   : last_cause == exception ? "unhandled exception"
-                                             : fmt::format("signal {}", last_cause);
+  const auto how = last_cause == hang        ? msg::resmgrd::crash_hang()
+                   : last_cause == exception ? msg::resmgrd::crash_exception()
+                                             : msg::resmgrd::crash_signal(last_cause);
   return controller::CrashLoop{configuration,
-                               fmt::format("it crashed {} times on configuration version {}.{} ({})", crashes,
-                                           configuration.admin_epoch, configuration.epoch, how)};
+                               msg::resmgrd::crash_loop(crashes, configuration.admin_epoch, configuration.epoch, how)};
 }
 
 }  // namespace relevo::resmgr

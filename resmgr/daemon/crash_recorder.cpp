@@ -17,6 +17,7 @@
 
 #include "common/io/fd.hpp"
 #include "common/log/log.hpp"
+#include "common/message/codes/resmgrd.hpp"
 #include "resmgr/daemon/crash_count.hpp"
 
 namespace relevo::resmgr {
@@ -108,8 +109,7 @@ void start_timer() {
   event.sigev_signo = tick_signal;
   timer_t timer{};
   if (::timer_create(CLOCK_THREAD_CPUTIME_ID, &event, &timer) != 0)
-    return log::write(Level::warning, "cannot create a timer: {}. Hangs will not lead to safe mode",
-                      io::errno_text(errno));
+    return log::write(Level::warning, msg::resmgrd::crash_timer_failed(io::errno_text(errno)));
   recorder.timer = timer;
   const itimerspec period{{0, tick_nanoseconds}, {0, tick_nanoseconds}};
   ::timer_settime(timer, 0, &period, nullptr);
@@ -119,8 +119,7 @@ void start_timer() {
 
 CrashRecorder::CrashRecorder(const std::string& path, const controller::Controller& controller) {
   recorder.file.reset(::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600));
-  if (!recorder.file.valid())
-    log::write(Level::error, "cannot open {}: {}. Crashes will not lead to safe mode", path, io::errno_text(errno));
+  if (!recorder.file.valid()) log::write(Level::error, msg::resmgrd::crash_file_failed(path, io::errno_text(errno)));
   if (::pread(recorder.file.get(), &recorder.earlier, sizeof recorder.earlier, 0) != sizeof recorder.earlier)
     reset_count();
   recorder.controller = &controller;

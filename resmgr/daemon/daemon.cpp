@@ -13,6 +13,7 @@
 #include "common/io/installation.hpp"
 #include "common/io/local_time.hpp"
 #include "common/log/log.hpp"
+#include "common/message/codes/resmgrd.hpp"
 #include "resmgr/daemon/actives_file.hpp"
 
 namespace relevo::resmgr {
@@ -50,7 +51,7 @@ Daemon::Daemon(io::Loop& loop, io::Root root)
 Daemon::~Daemon() = default;
 
 Status Daemon::listen() {
-  if (::sodium_init() < 0) return fail("libsodium cannot be initialised");
+  if (::sodium_init() < 0) return fail(msg::resmgrd::libsodium_failed());
   for (const auto& folder : {root_.run_dir(), root_.state_dir()})
     if (auto made = io::make_directories(folder); !made) return made;
   return clients_.listen(root_.resmgr_socket());
@@ -58,9 +59,7 @@ Status Daemon::listen() {
 
 void Daemon::start() {
   if (const auto native = native_ipaddr2(); !io::file_exists(native))
-    log::write(Level::warning,
-               "{} is missing: another IPaddr2 gives addresses that stay when every daemon of this node is dead",
-               native);
+    log::write(Level::warning, msg::resmgrd::native_ipaddr2_missing(native));
   auto stored = store_.load();
   log::write(stored.notes);
   if (auto text = io::read_file(root_.cib_file())) journal_->record_configuration(std::move(*text), {});
@@ -75,12 +74,12 @@ void Daemon::start() {
   started.boot_id = io::boot_id();
   take_over(started);
   feed(std::move(started));
-  alerts_.on_errors_changed([this](const std::string& text) { feed(controller::AlertTrouble{text}); });
+  alerts_.on_errors_changed([this](const UserMessage& errors) { feed(controller::AlertTrouble{errors}); });
   auto links = LinkWatch::start(loop_, [this](const auto& up) { on_links(up); });
   if (links)
     links_ = std::move(*links);
   else
-    log::write(Level::warning, "{}", links.error().message);
+    log::write(Level::warning, links.error().reason);
   connect();
 }
 
@@ -95,10 +94,10 @@ void Daemon::take_over(controller::Started& started) {
   if (auto previous = restart_files_.load())
     started.previous = std::move(*previous);
   else
-    log::write(Level::error, "{}: interrupted operations and transient attributes are lost", previous.error().message);
+    log::write(Level::error, msg::resmgrd::restart_state_lost(previous.error().reason));
   auto actives = load_actives(actives_path(root_));
   if (!actives) {
-    log::write(Level::error, "{}: what ran here before is not known", actives.error().message);
+    log::write(Level::error, msg::resmgrd::active_list_lost(actives.error().reason));
     actives = Actives{};
   }
   const auto& unsettled = started.previous.unsettled;
@@ -173,14 +172,12 @@ void Daemon::perform(controller::Output& output) {
   log::write(output.notes);
   // fence-reaction=panic. Nothing is synced, because a fenced node must not write to shared storage any more.
   if (output.panic && ::reboot(RB_AUTOBOOT) != 0)
-    log::write(Level::error, "cannot reboot for fence-reaction=panic: {}. Stopping the resources instead",
-               io::errno_text(errno));
+    log::write(Level::error, msg::resmgrd::panic_failed(io::errno_text(errno)));
   write_down(output.told, output.change_number);
   if (output.persist) persist(std::move(*output.persist));
   if (output.remember) remember(*output.remember);
   if (output.restart_state)
-    if (auto saved = restart_files_.save(*output.restart_state); !saved)
-      log::write(Level::error, "{}", saved.error().message);
+    if (auto saved = restart_files_.save(*output.restart_state); !saved) log::write(Level::error, saved.error().reason);
   if (output.left_safe_mode) crashes_->reset_count();
   if (output.join && membership_) membership_->join(controller::group_name);
   if (output.ping && membership_) membership_->ping([this] { feed(controller::PingAnswered{}); });
@@ -249,9 +246,8 @@ void Daemon::make_executor(const std::string& node_name, const std::string& node
   lease_backup_ = std::make_unique<LeaseBackup>(root_.membership_socket(), runner_->state_folder());
   route_watch_ = std::make_unique<RouteWatch>(loop_, native_ipaddr2(), runner_->state_folder());
   leases_->on_note([](const Note& n) { log::write(n); });
-  leases_->on_lost([this](const std::string& resource, const std::string& reason) {
-    runner_->observe(resource, 7, reason);
-  });
+  leases_->on_lost(
+      [this](const std::string& resource, const UserMessage& reason) { runner_->observe(resource, 7, reason); });
   leases_->on_stranded([this](const std::string& resource) { ask_agent(resource); });
   if (links_up_) leases_->set_links(*links_up_);
 }
@@ -259,12 +255,12 @@ void Daemon::make_executor(const std::string& node_name, const std::string& node
 void Daemon::persist(controller::Persist what) {
   struct Job {
     controller::Persist what;
-    std::string error;
+    UserMessage error;
   };
   auto job = std::make_shared<Job>(Job{std::move(what), {}});
   loop_.offload(
       [job, store = store_] {
-        if (auto saved = store.save(job->what); !saved) job->error = saved.error().message;
+        if (auto saved = store.save(job->what); !saved) job->error = saved.error().reason;
       },
       [this, job, at = loop_.wall()] {
         auto& write = job->what;
@@ -293,7 +289,7 @@ void Daemon::write_down(const std::vector<controller::Told>& told, std::uint64_t
   if (told.empty()) return;
   const auto now_ms = to_ms(std::chrono::system_clock::now().time_since_epoch());
   for (const auto& one : told) {
-    auto& entry = held_events_.emplace_back(change_number, events::event_entry({now_ms / 1000}, {one.text})).second;
+    auto& entry = held_events_.emplace_back(change_number, events::event_entry({now_ms / 1000}, {one.message})).second;
     entry.ms = now_ms % 1000;
     entry.event_id = one.mark;
     entry.duration_ms = one.took.count();
@@ -320,7 +316,7 @@ void Daemon::append_events(std::uint64_t change_number) {
 
 void Daemon::remember(const std::vector<executor::Operation>& actives) {
   if (auto saved = save_actives(actives_path(root_), {node_name_, actives}); !saved)
-    log::write(Level::error, "{}", saved.error().message);
+    log::write(Level::error, saved.error().reason);
   if (!leases_) return;
   std::vector<std::string> resources;
   for (const auto& operation : actives) resources.push_back(operation.resource);

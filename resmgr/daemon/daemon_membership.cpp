@@ -3,6 +3,7 @@
 
 #include "common/base/quorum_line.hpp"
 #include "common/log/log.hpp"
+#include "common/message/codes/resmgrd.hpp"
 #include "resmgr/daemon/daemon.hpp"
 
 namespace relevo::resmgr {
@@ -32,7 +33,7 @@ void Daemon::connect() {
   auto client = membership::Client::connect(loop_, root_.membership_socket(), handlers());
   if (!client) {
     if (!std::exchange(told_unreachable_, true))
-      log::write(Level::warning, "{}; trying again until it answers", client.error().message);
+      log::write(Level::warning, msg::resmgrd::membership_retry(client.error().reason));
     return connect_later();
   }
   told_unreachable_ = false;
@@ -58,9 +59,9 @@ membership::Handlers Daemon::handlers() {
   h.on_message = [this](const groups::GroupMessage& message) { feed(message); };
   h.on_sign = [this] { tick(); };
   h.on_lost = [this](const std::string& reason) {
-    on_state_("relevo-membershipd does not answer");
+    on_state_(msg::resmgrd::membership_unresponsive().text());
     waiting_.clear();
-    feed(controller::MembershipLost{reason});
+    feed(controller::MembershipLost{verbatim(reason)});
     connect_later();
   };
   return h;
@@ -92,7 +93,7 @@ void Daemon::send_waiting() {
     }
     // Anything else means that the connection is ending: what was not sent is sent again after the next sync.
     if (!sent && sent.error().kind != ErrorKind::not_connected)
-      log::write(Level::error, "a message to the other nodes was refused: {}", sent.error().message);
+      log::write(Level::error, msg::resmgrd::multicast_refused(sent.error().reason));
     waiting_.pop_front();
   }
 }

@@ -16,6 +16,8 @@
 
 #include "common/io/alarm.hpp"
 #include "common/io/readable.hpp"
+#include "common/message/codes/general.hpp"
+#include "common/message/codes/resmgrd.hpp"
 #include "common/net/addresses.hpp"
 #include "common/net/lease.hpp"
 #include "common/net/prefix_route.hpp"
@@ -66,7 +68,7 @@ struct LeaseKeeper::Impl : std::enable_shared_from_this<LeaseKeeper::Impl> {
   std::map<std::string, net::LeaseRecord> seen;  // a stop removes the record before the address
   std::optional<std::set<std::string>> links;
   std::map<std::string, Instant> stranded;  // when last told
-  std::function<void(const std::string&, const std::string&)> on_lost;
+  std::function<void(const std::string&, const UserMessage&)> on_lost;
   std::function<void(const std::string&)> on_stranded;
   std::function<void(const Note&)> on_note;
 
@@ -115,7 +117,7 @@ struct LeaseKeeper::Impl : std::enable_shared_from_this<LeaseKeeper::Impl> {
     }
     if (held.empty()) return;
     const auto list = net::addresses();
-    if (!list) return say(note(Level::error, "addresses cannot be renewed: {}", list.error().message));
+    if (!list) return say(Note{Level::error, msg::resmgrd::renewal_failed(list.error().reason)});
     bool any = false;
     for (const auto& [resource, lease] : held) any = look_after(resource, lease.record(), *list) || any;
     if (any) undo_returns(held, *list);
@@ -135,14 +137,14 @@ struct LeaseKeeper::Impl : std::enable_shared_from_this<LeaseKeeper::Impl> {
     if (!wanted) return false;
     if (address->valid_lft == 0) {
       // This process slept through the lease, and the kernel is about to drop it. Another node may hold it already.
-      say(note(Level::warning, "{}: not renewed, the lease of {} is over", resource, ip_text(record.ip)));
+      say(Note{Level::warning, msg::resmgrd::lease_expired(resource, ip_text(record.ip))});
       return false;
     }
     auto changed = *address;
     changed.valid_lft = *wanted;
     if (address->preferred_lft != 0) changed.preferred_lft = *wanted;  // 0: deprecated on purpose
     if (const auto done = net::change_lifetime(*address, changed, record.interface_name); !done) {
-      say(note(Level::error, "{}: {}", resource, done.error().message));
+      say(Note{Level::error, msg::general::context(resource, done.error().reason)});
       return false;
     }
     renewed[resource] = loop.now();
@@ -165,7 +167,7 @@ struct LeaseKeeper::Impl : std::enable_shared_from_this<LeaseKeeper::Impl> {
 
   void drop_addresses() {
     const auto list = net::addresses();
-    if (!list) return say(note(Level::error, "addresses cannot be removed: {}", list.error().message));
+    if (!list) return say(Note{Level::error, msg::resmgrd::removal_failed(list.error().reason)});
     std::optional<std::vector<net::SourceRoute>> routes;
     for (const auto& resource : resources) {
       if (unmanaged && unmanaged->contains(resource)) continue;
@@ -175,13 +177,11 @@ struct LeaseKeeper::Impl : std::enable_shared_from_this<LeaseKeeper::Impl> {
       if (address == nullptr) continue;
       if (!routes) routes = net::source_routes().value_or(std::vector<net::SourceRoute>());
       if (const auto count = net::detach_routes(options.record_folder, *address, *routes); count > 0)
-        say(note(Level::notice, "{}: {} is no longer the source address of {} routes, so that they survive its removal",
-                 resource, ip_text(record->ip), count));
+        say(Note{Level::notice, msg::resmgrd::routes_detached(resource, ip_text(record->ip), count)});
       const auto done = net::remove_address(*address, record->interface_name);
       if (!done && done.error().kind == ErrorKind::not_found) continue;  // its agent was quicker
-      say(done ? note(Level::notice, "{}: {} removed before its agent did it: another node may have it now", resource,
-                      ip_text(record->ip))
-               : note(Level::error, "{}: {}", resource, done.error().message));
+      say(done ? Note{Level::notice, msg::resmgrd::address_removed(resource, ip_text(record->ip))}
+               : Note{Level::error, msg::general::context(resource, done.error().reason)});
     }
   }
 
@@ -217,7 +217,7 @@ struct LeaseKeeper::Impl : std::enable_shared_from_this<LeaseKeeper::Impl> {
   void report_lost(const std::string& resource, const net::LeaseRecord& record) {
     renewed.erase(resource);
     if (!lost.insert(resource).second) return;
-    const auto reason = fmt::format("{} is not on {} any more", ip_text(record.ip), record.interface_name);
+    const auto reason = msg::resmgrd::address_lost(ip_text(record.ip), record.interface_name);
     loop.post([weak = weak_from_this(), resource, reason] {
       const auto self = weak.lock();
       if (self && self->on_lost) self->on_lost(resource, reason);
@@ -262,7 +262,7 @@ void LeaseKeeper::set_links(std::set<std::string> up) {
 
 void LeaseKeeper::drop_addresses() { impl_->drop_addresses(); }
 
-void LeaseKeeper::on_lost(std::function<void(const std::string&, const std::string&)> handler) {
+void LeaseKeeper::on_lost(std::function<void(const std::string&, const UserMessage&)> handler) {
   impl_->on_lost = std::move(handler);
 }
 void LeaseKeeper::on_stranded(std::function<void(const std::string&)> handler) {

@@ -45,7 +45,7 @@ class LeaseKeeper {
   /// is there.
   void on_stranded(std::function<void(const std::string& resource)> handler);
   /// Called once when the address of an active resource is gone from the kernel; again only after it was back.
-  void on_lost(std::function<void(const std::string& resource, const std::string& reason)> handler);
+  void on_lost(std::function<void(const std::string& resource, const UserMessage& reason)> handler);
   void on_note(std::function<void(const Note&)> handler);
 
  private:

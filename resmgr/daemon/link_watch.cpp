@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "common/io/readable.hpp"
+#include "common/message/codes/resmgrd.hpp"
 #include "common/net/addresses.hpp"
 #include "common/net/links.hpp"
 
@@ -82,7 +83,7 @@ Result<std::unique_ptr<LinkWatch>> LinkWatch::start(io::Loop& loop, Handler hand
   to.nl_family = AF_NETLINK;
   to.nl_groups = RTMGRP_LINK;
   if (!fd.valid() || ::bind(fd.get(), reinterpret_cast<const sockaddr*>(&to), sizeof to) != 0)
-    return fail("changes of the interfaces are not heard of: {}", io::errno_text(errno));
+    return fail(msg::resmgrd::link_monitor_failed(io::errno_text(errno)));
   auto impl = std::make_shared<Impl>(loop, std::move(fd), std::move(handler));
   loop.post([weak = std::weak_ptr(impl)] {
     if (const auto self = weak.lock()) self->refresh();

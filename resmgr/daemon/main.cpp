@@ -5,6 +5,7 @@
 #include "common/io/loop.hpp"
 #include "common/io/notify.hpp"
 #include "common/log/log.hpp"
+#include "common/message/codes/resmgrd.hpp"
 #include "resmgr/daemon/actives_file.hpp"
 #include "resmgr/daemon/daemon.hpp"
 
@@ -12,7 +13,7 @@ namespace {
 
 int run(const std::string& root, const relevo::log::LogConfig& config) {
   using namespace relevo;
-  if (auto opened = log::init(config); !opened) log::write(Level::warning, "{}", opened.error().message);
+  if (auto opened = log::init(config); !opened) log::write(Level::warning, opened.error().reason);
   io::Loop loop;
   resmgr::Daemon daemon(loop, io::find_root(root));
   io::ServiceNotifier manager(loop);
@@ -20,12 +21,12 @@ int run(const std::string& root, const relevo::log::LogConfig& config) {
   loop.on_signals({SIGTERM, SIGINT, SIGHUP, SIGPIPE}, [&](int signal) {
     if (signal == SIGTERM || signal == SIGINT) daemon.stop();
     if (signal == SIGHUP) {
-      if (auto opened = log::init(config); !opened) log::write(Level::warning, "{}", opened.error().message);
-      log::write(Level::notice, "log reopened; the configuration of resources is the cluster's and needs no reload");
+      if (auto opened = log::init(config); !opened) log::write(Level::warning, opened.error().reason);
+      log::write(Level::notice, msg::resmgrd::log_reopened());
     }
   });
   if (auto started = daemon.listen(); !started) {
-    log::write(Level::error, "cannot start: {}", started.error().message);
+    log::write(Level::error, msg::resmgrd::cannot_start(started.error().reason));
     return 1;
   }
   manager.ready();
@@ -64,7 +65,7 @@ int main(int argc, char** argv) {
   if (only_left) return print_left(root);
   const auto parsed = relevo::log::parse_level(level);
   if (!parsed) {
-    relevo::log::write(relevo::Level::error, "unknown log level '{}'", level);
+    relevo::log::write(relevo::Level::error, relevo::msg::resmgrd::unknown_log_level(level));
     return 2;
   }
   config.level = *parsed;

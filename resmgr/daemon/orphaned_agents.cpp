@@ -11,6 +11,7 @@
 
 #include "common/io/file.hpp"
 #include "common/log/log.hpp"
+#include "common/message/codes/resmgrd.hpp"
 #include "resmgr/executor/outcome.hpp"
 
 namespace relevo::resmgr {
@@ -29,7 +30,7 @@ executor::OperationResult timeout_of(const executor::Operation& operation, WallT
   result.operation = operation;
   result.rc = executor::ocf_error;
   result.status = executor::OpStatus::timeout;
-  result.exit_reason = "an agent from before the restart of the resource manager cannot be killed";
+  result.exit_reason = msg::resmgrd::orphan_unkillable();
   result.last_run = result.last_rc_change = now;
   return result;
 }
@@ -95,8 +96,8 @@ void OrphanedAgents::kill_remaining() {
     }
     const auto& resource = orphan.processes.resource();
     if (!std::exchange(orphan.was_logged, true))
-      log::write(Level::warning, "killing process {}: the previous resource manager left {} running", found.front().pid,
-                 resource.empty() ? "a fence agent" : "the agent of " + resource);
+      log::write(Level::warning, resource.empty() ? msg::resmgrd::killing_fence_agent(found.front().pid)
+                                                  : msg::resmgrd::killing_resource_agent(found.front().pid, resource));
     // A signal to a whole group also reaches a process that was forked after the scan.
     for (const auto& process : found) ::kill(process.group == process.pid ? -process.pid : process.pid, SIGKILL);
     remaining.push_back(std::move(orphan));

@@ -9,6 +9,7 @@
 #include "common/io/boot_id.hpp"
 #include "common/io/file.hpp"
 #include "common/log/log.hpp"
+#include "common/message/codes/resmgrd.hpp"
 #include "resmgr/daemon/actives_file.hpp"
 
 namespace relevo::resmgr {
@@ -52,7 +53,7 @@ Result<controller::RestartState> decode_restart_state(BytesView bytes) {
       attributes[std::move(name)] = in.text();
     }
   }
-  if (!is_known || !in.ok()) return fail(ErrorKind::invalid, "the file is damaged");
+  if (!is_known || !in.ok()) return fail(ErrorKind::invalid, msg::resmgrd::restart_state_damaged());
   return state;
 }
 
@@ -68,7 +69,7 @@ bool RestartFiles::open(bool predecessor_died) const {
   if (!predecessor_died) clear();
   auto done = io::make_directories(agents_directory(), 0700);
   if (done) done = replace_private_file(boot_path, boot);
-  if (!done) log::write(Level::error, "{}", done.error().message);
+  if (!done) log::write(Level::error, done.error().reason);
   return predecessor_died && !rebooted;
 }
 

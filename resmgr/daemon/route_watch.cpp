@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/log/log.hpp"
+#include "common/message/codes/resmgrd.hpp"
 #include "common/net/lease.hpp"
 #include "common/net/source_routes.hpp"
 
@@ -65,9 +66,8 @@ void RouteWatch::check() {
         is_starter_running_ = false;
         if (result.exit_code != 0)
           log::write(Level::warning,
-                     "cannot start the route guard {} ({}). Routes with a virtual IP as their source are lost if its "
-                     "lease expires",
-                     agent_, result.started ? fmt::format("exit code {}", result.exit_code) : result.error);
+                     msg::resmgrd::route_guard_failed(
+                         agent_, result.started ? msg::resmgrd::exit_code(result.exit_code) : result.error));
       });
 }
 

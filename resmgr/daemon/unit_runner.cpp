@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "common/io/file.hpp"
+#include "common/message/codes/resmgrd.hpp"
 #include "resmgr/executor/outcome.hpp"
 #include "resmgr/model/unit_name.hpp"
 
@@ -49,7 +50,7 @@ void UnitRunner::run(const executor::Spawn& spawn, OnDone on_done) {
                                   std::move(on_done), now, io::Timer(loop_), io::Timer(loop_)});
   if (!systemd::is_running()) {
     const int rc = spawn.task == "stop" ? executor::ocf_ok : executor::ocf_not_installed;
-    run->end_timer.at(now, [this, token, rc] { finish(token, {rc, "this node does not run systemd", true}); });
+    run->end_timer.at(now, [this, token, rc] { finish(token, {rc, msg::resmgrd::systemd_not_running(), true}); });
     return;
   }
   if (spawn.timeout.count() > 0)
@@ -123,9 +124,8 @@ bool UnitRunner::set_drop_in(const std::string& unit, const std::string& content
   if (const auto current = io::read_file(path); current && *current == content) return true;
   auto written = io::make_directories(directory);
   if (written) written = io::write_file_durably(path, content, 0644);
-  if (!written && std::exchange(last_drop_in_error_, written.error().message) != written.error().message)
-    on_note_(note(Level::warning, "{}. systemd may restart {} by itself, and may stop it too early at shutdown",
-                  written.error().message, unit));
+  if (!written && std::exchange(last_drop_in_error_, written.error().reason) != written.error().reason)
+    on_note_(Note{Level::warning, msg::resmgrd::drop_in_failed(written.error().reason, unit)});
   return written.has_value();
 }
 
@@ -136,7 +136,7 @@ void UnitRunner::finish(executor::RunToken token, const Operation::Verdict& verd
   done.is_unit_result = true;
   done.timed_out = timed_out;
   done.exit_code = verdict.rc;
-  if (!verdict.reason.empty()) done.err = std::string(executor::exit_reason_prefix) + verdict.reason;
+  done.exit_reason = verdict.reason;
   done.run_time = loop_.now() - run->started;
   run->on_done(std::move(done), verdict.is_unit_missing);
 }

@@ -44,7 +44,7 @@ class UnitRunner {
   std::function<void(Note)> on_note_;
   systemd::Client client_;
   std::map<executor::RunToken, std::unique_ptr<Run>> runs_;
-  std::string last_drop_in_error_;
+  UserMessage last_drop_in_error_;
 };
 
 }  // namespace relevo::resmgr

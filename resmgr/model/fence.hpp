@@ -3,8 +3,10 @@
 
 #include <chrono>
 #include <string>
+#include <tuple>
 
 #include "common/base/time.hpp"
+#include "common/message/message.hpp"
 
 namespace relevo::model {
 
@@ -30,7 +32,16 @@ struct Fence {
   std::string delegate;  ///< the node that ran the device; empty if none did
   WallTime at;           ///< the time of the outcome, or of the request while the fence is pending
   std::string reason{};  ///< why the fence failed, or otherwise why it was requested
-  bool operator==(const Fence&) const = default;
+  /// `reason` as a code with arguments, or empty if this node knows only the text. It is not replicated.
+  UserMessage typed_reason{};
+
+  /// Returns the reason for display.
+  [[nodiscard]] UserMessage reason_message() const { return typed_reason.empty() ? verbatim(reason) : typed_reason; }
+  /// Compares the replicated fields, which exclude `typed_reason`.
+  friend bool operator==(const Fence& a, const Fence& b) {
+    return std::tie(a.target, a.action, a.state, a.client, a.origin, a.delegate, a.at, a.reason) ==
+           std::tie(b.target, b.action, b.state, b.client, b.origin, b.delegate, b.at, b.reason);
+  }
 };
 
 }  // namespace relevo::model

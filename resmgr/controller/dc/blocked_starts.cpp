@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <map>
 
-#include <fmt/format.h>
-
 #include "common/base/text.hpp"
+#include "common/message/codes/controller.hpp"
+#include "common/message/codes/event.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/controller/replica/status.hpp"
@@ -105,7 +105,7 @@ bool must_wait(const planner::Action& action, const AbsentCopy& absent) {
 
 }  // namespace
 
-void block_action(planner::Action& action, const std::string& why, planner::Plan& plan) {
+void block_action(planner::Action& action, const UserMessage& why, planner::Plan& plan) {
   action.runnable = false;
   action.reason = why;
   // migrate_to already moves the resource, so it must not run ahead of a migrate_from that has to wait.
@@ -118,7 +118,7 @@ void block_action(planner::Action& action, const std::string& why, planner::Plan
     if (placement.resource == action.instance) placement.blocked = true, placement.reason = why;
 }
 
-void block_starts(const std::string& why, planner::Plan& plan) {
+void block_starts(const UserMessage& why, planner::Plan& plan) {
   // Every resource is treated as if it were active and promoted on an unknown node.
   const AbsentCopy anywhere{"", true};
   for (auto& action : plan.actions)
@@ -134,13 +134,10 @@ void block_if_active_elsewhere(const cib::Document& cib, planner::Plan& plan) {
     const auto found = std::find_if(first, end, [&](const auto& copy) { return must_wait(action, copy.second); });
     if (found == end) continue;
     const auto& node = found->second.node;
-    const auto why = found->second.in_maintenance ? fmt::format("{} is in maintenance and may still run it", node)
-                                                  : fmt::format("it still ran on {} when that node left", node);
+    const auto why = found->second.in_maintenance ? msg::controller::blocked_by_maintenance(node)
+                                                  : msg::controller::blocked_by_departed_node(node);
     block_action(action, why, plan);
-    plan.warnings.push_back(
-        fmt::format("{0}: {2}: it is started nowhere else until {1} is back. If it is surely down there, say so: "
-                    "pcs resource refresh {0} node={1}",
-                    action.resource, node, why));
+    plan.warnings.push_back(msg::event::active_on_absent_node(action.resource, why, node));
   }
 }
 

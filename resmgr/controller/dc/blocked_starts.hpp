@@ -10,7 +10,7 @@
 namespace relevo::controller {
 
 /// Marks one action as not runnable, and its resource as blocked for that reason.
-void block_action(planner::Action& action, const std::string& why, planner::Plan& plan);
+void block_action(planner::Action& action, const UserMessage& why, planner::Plan& plan);
 /// Blocks the start or promotion of a resource that an absent node's history still shows as active.
 ///
 /// This applies to a node that left cleanly and to an absent node in maintenance mode. The scheduler assumes that
@@ -18,6 +18,6 @@ void block_action(planner::Action& action, const std::string& why, planner::Plan
 /// administrator confirms the stop by clearing its history. Each blocked action adds a warning to the plan.
 void block_if_active_elsewhere(const cib::Document& cib, planner::Plan& plan);
 /// Blocks all promotions, and all starts except those of anonymous clone instances. Stops remain runnable.
-void block_starts(const std::string& why, planner::Plan& plan);
+void block_starts(const UserMessage& why, planner::Plan& plan);
 
 }  // namespace relevo::controller

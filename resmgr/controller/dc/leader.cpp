@@ -1,10 +1,10 @@
 // What the DC does in each step: guard times, plans, actions. What it fires becomes true only when it is ordered.
 #include "resmgr/controller/dc/leader.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 
+#include "common/message/codes/controller.hpp"
+#include "common/message/codes/event.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/controller/action_requests.hpp"
 #include "resmgr/controller/dc/blocked_starts.hpp"
@@ -50,19 +50,50 @@ void hold_actions_behind_stops(const cib::Document& cib, planner::Plan& plan) {
       action.runnable = false;
 }
 
-bool is_active_work(const planner::Placement& placement) {
-  return placement.verdict != "Leave" && !placement.verdict.empty();
+/// Returns the end of a plan event: the reason for the change, and whether it is blocked.
+UserMessage plan_suffix(const planner::Placement& placement) {
+  if (placement.reason.empty()) return placement.blocked ? msg::event::plan_blocked() : UserMessage();
+  return placement.blocked ? msg::event::plan_reason_blocked(placement.reason)
+                           : msg::event::plan_reason(placement.reason);
 }
 
-/// What becomes of a resource, for the log: from where to where, or what role it gets.
-std::string text_of(const planner::Placement& p) {
-  const auto place = [](const std::string& node) { return node.empty() ? std::string("stopped") : node; };
-  if (p.verdict == "Stop" && !p.to.empty() && !p.blocked && (p.from != p.to || p.reason.empty()))
-    return fmt::format("{} runs on several nodes, and stays on {}", p.resource, p.to);
-  const bool role_changes = p.verdict == "Promote" || p.verdict == "Demote" || p.verdict == "Re-promote";
-  return fmt::format("{} {}: {}{}{}", p.verdict, p.resource,
-                     role_changes ? p.details : fmt::format("{} -> {}", place(p.from), place(p.to)),
-                     p.reason.empty() ? "" : " (" + p.reason + ")", p.blocked ? ", not now" : "");
+/// Returns the event for a planned change of a resource's node or role. It is empty if nothing changes.
+UserMessage plan_event(const planner::Placement& p) {
+  using scheduler::Verdict;
+  const auto place = [](const std::string& node) {
+    return node.empty() ? msg::event::place_stopped() : verbatim(node);
+  };
+  const auto node_change = [&](MessageCode<4> code) {
+    return code(p.resource, place(p.from), place(p.to), plan_suffix(p));
+  };
+  const auto role_change = [&](MessageCode<3> code) { return code(p.resource, p.details, plan_suffix(p)); };
+  switch (p.verdict) {
+    case Verdict::leave:
+      break;
+    case Verdict::start:
+      return node_change(msg::event::plan_start);
+    case Verdict::stop:
+      if (!p.to.empty() && !p.blocked && (p.from != p.to || p.reason.empty()))
+        return msg::event::plan_keep_one(p.resource, p.to);
+      return node_change(msg::event::plan_stop);
+    case Verdict::move:
+      return node_change(msg::event::plan_move);
+    case Verdict::migrate:
+      return node_change(msg::event::plan_migrate);
+    case Verdict::restart:
+      return node_change(msg::event::plan_restart);
+    case Verdict::recover:
+      return node_change(msg::event::plan_recover);
+    case Verdict::reload:
+      return node_change(msg::event::plan_reload);
+    case Verdict::promote:
+      return role_change(msg::event::plan_promote);
+    case Verdict::demote:
+      return role_change(msg::event::plan_demote);
+    case Verdict::repromote:
+      return role_change(msg::event::plan_repromote);
+  }
+  return {};
 }
 
 }  // namespace
@@ -235,8 +266,8 @@ void Leader::declare_lost(const Replica& replica, Instant now, Duties& duties) {
     if (absent.standing != Standing::process_gone || absent.told || now < absent.since + grace) continue;
     absent.told = true;
     duties.messages.emplace_back(NodeLost{node});
-    duties.notes.push_back(note(Level::warning, "the resource manager of {} did not come back within {} ms: recovering",
-                                replica.name_of(node), to_ms(grace)));
+    duties.notes.push_back(
+        Note{Level::warning, msg::event::resource_manager_timed_out(replica.name_of(node), to_ms(grace))});
   }
 }
 
@@ -289,14 +320,14 @@ void Leader::plan(const Replica& replica, Instant now, WallTime wall, Duties& du
   options.fencing_blockers = fencing_blockers(replica, delayed);
   auto plan = planner::plan(replica.cib(), wall, options);
   if (!plan) {
-    duties.notes.push_back(note(Level::error, "the CIB cannot be planned for: {}", plan.error().message));
+    duties.notes.push_back(Note{Level::error, msg::event::plan_failed(plan.error().reason)});
     return;
   }
   block_if_active_elsewhere(replica.cib(), *plan);
   delay_failing_starts(replica.cib(), wall, *plan);
   for (const auto& [node, absent] : absent_)
     if (const auto name = replica.name_of(node); absent.unseen && guarded_before_.contains(name))
-      block_starts(fmt::format("this node stood still, and {} may have taken over", name), *plan);
+      block_starts(msg::controller::blocked_by_pause(name), *plan);
   hold_unsafe_starts(replica, now, *plan);
   hold_actions_behind_stops(replica.cib(), *plan);
   replan_after_fence_delays(*plan, delayed, now);
@@ -319,9 +350,9 @@ void Leader::hold_unsafe_starts(const Replica& replica, Instant now, planner::Pl
     const bool starts = action.task == "start" || action.task == "promote" || action.task == "migrate_from";
     if (!starts || action.kind != planner::ActionKind::resource || !action.runnable) continue;
     if (replica.is_being_fenced(action.node))
-      block_action(action, fmt::format("{} is being fenced", action.node), plan);
+      block_action(action, msg::controller::blocked_by_fence(action.node), plan);
     else if (refused_.contains(action.resource))
-      block_action(action, "it may still be active on another node", plan);
+      block_action(action, msg::controller::blocked_by_other_instance(), plan);
   }
 }
 
@@ -369,7 +400,7 @@ void Leader::expire(Instant now, WallTime wall, Duties& duties) {
     late.result.operation.meta = action.meta;
     late.result.rc = 1;
     late.result.status = executor::OpStatus::timeout;
-    late.result.exit_reason = "no result from the node in time";
+    late.result.exit_reason = msg::controller::no_result();
     late.result.last_rc_change = late.result.last_run = wall;
     duties.messages.emplace_back(std::move(late));
   }
@@ -378,12 +409,12 @@ void Leader::expire(Instant now, WallTime wall, Duties& duties) {
 /// What the plan before this one said already is not said again.
 void Leader::tell_plan(const planner::Plan& plan, Duties& duties) {
   Notes notes;
-  for (const auto& warning : plan.warnings) notes.push_back(note(Level::warning, "{}", warning));
+  for (const auto& warning : plan.warnings) notes.push_back({Level::warning, warning});
   for (const auto& placement : plan.placements)
-    if (is_active_work(placement)) notes.push_back(note(Level::notice, "{}", text_of(placement)));
-  std::set<std::string> told;
+    if (auto event = plan_event(placement); !event.empty()) notes.push_back({Level::notice, std::move(event)});
+  std::set<UserMessage> told;
   for (const auto& line : notes)
-    if (told.insert(line.text).second && !told_.contains(line.text)) duties.notes.push_back(line);
+    if (told.insert(line.message).second && !told_.contains(line.message)) duties.notes.push_back(line);
   told_ = std::move(told);
 }
 

@@ -66,7 +66,7 @@ class Leader {
   /// The absent nodes that are given a grace period, each with its end. Nothing is planned while there are any.
   [[nodiscard]] std::map<NodeId, Instant> suspects(const Replica& replica, Instant now) const;
   /// Returns an action that plan after plan has sent without progress.
-  [[nodiscard]] std::optional<std::string> repeating_action() const { return repeated_.repeating(); }
+  [[nodiscard]] std::optional<UserMessage> repeating_action() const { return repeated_.repeating(); }
 
  private:
   struct Absent {
@@ -85,7 +85,7 @@ class Leader {
     std::int64_t times = 0;
     Instant again;         ///< not before
     bool goes_on = false;  ///< else only after something new has happened
-    std::string reason;    ///< of the last one
+    UserMessage reason;    ///< of the last one
   };
   /// Nodes that are not fenced before a certain time, and why.
   struct Delay {
@@ -130,7 +130,7 @@ class Leader {
   std::optional<Instant> recheck_;  ///< the plan's own
   std::optional<Instant> later_;    ///< a change that can wait is planned for
   std::optional<std::uint64_t> idle_told_;
-  std::set<std::string> told_;      ///< what the last plan said
+  std::set<UserMessage> told_;  ///< what the last plan said
 };
 
 }  // namespace relevo::controller

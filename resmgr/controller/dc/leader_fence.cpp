@@ -1,7 +1,6 @@
 // Decides when the DC may request a fence. A failed fence is retried after a pause. After stonith-max-attempts
 // failures in a row, it is retried only when another event causes a plan.
-#include <fmt/format.h>
-
+#include "common/message/codes/controller.hpp"
 #include "resmgr/controller/dc/leader.hpp"
 #include "resmgr/controller/replica/status.hpp"
 
@@ -18,21 +17,18 @@ std::int64_t max_fence_attempts(const cib::Document& cib) { return cib::number_o
 
 Leader::Delays Leader::delayed_fences(const Replica& replica, Instant now) const {
   Delays delays;
-  const auto advice = [](const std::string& name) {
-    return "If it is surely off, say so: pcs stonith confirm " + name;
-  };
+  const auto advice = [](const std::string& name) { return msg::controller::confirm_fence_advice(name); };
   // A node without a node_state has not been seen since the cluster started, and may still be booting. It gets
   // dc-deadtime before startup fencing. A delay is always safe: actions that depend on the fence stay blocked.
   const auto startup_deadline = arrived_ + replica.option("dc-deadtime");
   for (const auto& [node, name] : replica.names())
     if (now < startup_deadline && !has_standing(replica.cib(), replica.uuid_of(node)))
-      delays[name] = {startup_deadline,
-                      {"it has not come up yet, and is given the time to (dc-deadtime)", advice(name)}};
+      delays[name] = {startup_deadline, {msg::controller::node_still_starting(), advice(name)}};
   for (const auto& [name, failing] : failing_) {
     if (failing.goes_on && now >= failing.again) continue;
-    const auto* next = failing.goes_on ? "it is tried again soon" : "it is tried again when something changes";
-    delays[name] = {failing.goes_on ? std::optional(failing.again) : std::nullopt,
-                    {fmt::format("{} ({})", failing.reason, next), advice(name)}};
+    const auto why = failing.goes_on ? msg::controller::fence_retry_soon(failing.reason)
+                                     : msg::controller::fence_retry_on_change(failing.reason);
+    delays[name] = {failing.goes_on ? std::optional(failing.again) : std::nullopt, {why, advice(name)}};
   }
   return delays;
 }
@@ -43,9 +39,9 @@ std::map<std::string, planner::FencingBlocker> Leader::fencing_blockers(const Re
   const auto older = replica.member_without_fencing();
   for (const auto& [node, name] : replica.names()) {
     if (older)
-      all[name] = {fmt::format("{} runs an older release, which cannot fence", *older), "Update it first"};
+      all[name] = {msg::controller::release_without_fencing(*older), msg::controller::upgrade_advice()};
     else if (!replica.may_fence())
-      all[name] = {"this partition has no quorum"};
+      all[name] = {msg::controller::partition_without_quorum()};
     else if (const auto delay = delays.find(name); delay != delays.end())
       all[name] = delay->second.obstacle;
   }
@@ -81,7 +77,7 @@ void Leader::on_fenced(const Replica& replica, const FenceEntry& entry, FenceEff
   auto& failing = failing_[target];
   ++failing.times;
   failing.again = now + pause_between_attempts;
-  failing.reason = entry.record.reason;
+  failing.reason = entry.record.reason_message();
   failing.goes_on = failing.times < max_fence_attempts(replica.cib());
   if (failing.goes_on) on_change(now, pause_between_attempts);
 }

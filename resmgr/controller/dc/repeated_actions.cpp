@@ -1,9 +1,9 @@
 // Counts how often the DC has sent each action, to detect a plan that repeats without progress.
 #include "resmgr/controller/dc/repeated_actions.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
+
+#include "common/message/codes/controller.hpp"
 
 namespace relevo::controller {
 
@@ -27,10 +27,10 @@ void RepeatedActions::on_failure(const std::string& resource) {
   std::erase_if(counts_, [&](const auto& entry) { return entry.first.resource == resource; });
 }
 
-std::optional<std::string> RepeatedActions::repeating() const {
+std::optional<UserMessage> RepeatedActions::repeating() const {
   const auto found = std::ranges::find_if(counts_, [](const auto& entry) { return entry.second == limit; });
   if (found == counts_.end()) return std::nullopt;
-  return fmt::format("{} of {} on {}", found->first.task, found->first.resource, found->first.node);
+  return msg::controller::repeated_action(found->first.task, found->first.resource, found->first.node);
 }
 
 }  // namespace relevo::controller

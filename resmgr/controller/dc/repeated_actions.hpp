@@ -27,7 +27,7 @@ class RepeatedActions {
   /// Forgets everything, because the cluster is idle or has a new state.
   void clear() { counts_.clear(); }
   /// Returns one action that has reached the limit, such as "notify of db on node1".
-  [[nodiscard]] std::optional<std::string> repeating() const;
+  [[nodiscard]] std::optional<UserMessage> repeating() const;
 
  private:
   struct Key {

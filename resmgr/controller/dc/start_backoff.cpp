@@ -7,6 +7,7 @@
 #include <map>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/controller.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 
@@ -42,8 +43,7 @@ void delay_failing_starts(const cib::Document& cib, WallTime now, planner::Plan&
     const WallTime retry_at{failed_at + delay};
     plan.recheck_at = std::min(plan.recheck_at.value_or(retry_at), retry_at);
     action.runnable = false;
-    action.reason = fmt::format("its start has failed {} times on {}; the next attempt is delayed by {} s", failures,
-                                action.node, delay);
+    action.reason = msg::controller::start_delayed(failures, action.node, delay);
     for (auto& placement : plan.placements) {
       if (placement.resource != action.instance) continue;
       placement.blocked = true;

@@ -3,12 +3,9 @@
 
 #include <utility>
 
+#include "common/message/codes/controller.hpp"
+
 namespace relevo::controller {
-namespace {
-
-constexpr const char* target_has_returned = "it has come back in the meantime";
-
-}  // namespace
 
 bool Fencing::is_responsible(const Replica& replica, const FenceEntry& entry) const {
   return entry.record.state == model::FenceState::pending && replica.fencer_of(entry.record.target) == self_;
@@ -47,7 +44,7 @@ std::vector<Message> Fencing::perform(const Replica& replica, Instant now, WallT
       // The target has rejoined, and this node has no job for the entry. Another node may have begun the fence, but
       // its progress is unknown. A new job could power off a healthy member, so the fence is reported as failed.
       // That is safe, because a failed fence releases no resources.
-      messages.emplace_back(Fenced{entry.number, false, "", "", target_has_returned, wall});
+      messages.emplace_back(Fenced{entry.number, false, "", "", msg::controller::fence_target_returned(), wall});
       continue;
     }
     advance(known == tasks_.end() ? begin(replica, entry, now, wall) : known->second, entry, now, wall, messages);
@@ -75,7 +72,7 @@ void Fencing::advance(Task& task, const FenceEntry& entry, Instant now, WallTime
   // The fence then counts as canceled, unless a device has failed. That failure stays in the history.
   const bool is_obsolete = entry.planned && entry.returned && !job.has_fenced();
   if (is_obsolete && (outcome || job.is_about_to_fence())) {
-    const auto reason = outcome ? outcome->reason : std::string(target_has_returned);
+    const auto reason = outcome ? outcome->reason : msg::controller::fence_target_returned();
     messages.emplace_back(Fenced{entry.number, false, "", "", reason, wall, !job.has_failed_call()});
     task.reported = true;
   } else if (outcome) {

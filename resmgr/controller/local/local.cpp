@@ -169,6 +169,14 @@ std::vector<executor::OperationResult> LocalHistory::entries() const {
   return all;
 }
 
+std::map<std::string, UserMessage> LocalHistory::failure_reasons() const {
+  std::map<std::string, UserMessage> reasons;
+  for (const auto& [resource, entries] : entries_)
+    if (const auto failure = entries.find(resource + "_last_failure_0"); failure != entries.end())
+      reasons.emplace(resource, failure->second.exit_reason);
+  return reasons;
+}
+
 bool LocalHistory::has_actives_besides(const std::set<std::string>& others) const {
   return std::any_of(actives_.begin(), actives_.end(),
                      [&](const auto& active) { return !others.contains(active.first); });

@@ -40,6 +40,8 @@ class LocalHistory {
   /// Resources that are or may be active: the operation that started them, or `promote` where they are or may be
   /// promoted. Its timeout is long enough for every monitor of the resource, because a restarted process probes with it.
   [[nodiscard]] std::vector<executor::Operation> actives() const;
+  /// Returns the exit reason of each resource's last failure, as the local executor reported it.
+  [[nodiscard]] std::map<std::string, UserMessage> failure_reasons() const;
   [[nodiscard]] bool is_quiet() const { return in_flight_.empty(); }
   /// That one-shot operation was handed to the executor and has not ended.
   [[nodiscard]] bool is_in_flight(const std::string& resource, std::string_view task) const;

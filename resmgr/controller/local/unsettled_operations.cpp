@@ -1,12 +1,11 @@
 // Decides when an operation becomes settled, and builds the failure that reports an interrupted one.
 #include "resmgr/controller/local/unsettled_operations.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <array>
 #include <string_view>
 
+#include "common/message/codes/controller.hpp"
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/executor/fence_agent.hpp"
 #include "resmgr/executor/outcome.hpp"
@@ -76,7 +75,7 @@ executor::OperationResult interrupted_result(const executor::Operation& operatio
   }
   result.rc = may_be_promoted ? executor::ocf_failed_promoted : executor::ocf_error;
   result.status = executor::OpStatus::error;
-  result.exit_reason = fmt::format("the resource manager restarted before the {} was complete", operation.task);
+  result.exit_reason = msg::controller::operation_interrupted(operation.task);
   result.last_run = result.last_rc_change = now;
   return result;
 }

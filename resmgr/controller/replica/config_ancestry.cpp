@@ -7,6 +7,7 @@
 #include <charconv>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/controller.hpp"
 #include "resmgr/controller/replica/digest.hpp"
 
 namespace relevo::controller {
@@ -15,7 +16,7 @@ namespace {
 cib::Version without_updates(const cib::Version& version) { return {version.admin_epoch, version.epoch, 0}; }
 
 tl::unexpected<Error> invalid_step(std::string_view word) {
-  return fail(ErrorKind::invalid, "'{}' is no step of a trail", word);
+  return fail(ErrorKind::invalid, msg::controller::invalid_ancestry_step(word));
 }
 
 Result<cib::Version> parse_version(std::string_view word) {
@@ -91,7 +92,7 @@ Result<ConfigAncestry> ConfigAncestry::parse(std::string_view text) {
     ancestry.steps_.push_back(*step);
   }
   if (ancestry.steps_.empty() || ancestry.steps_.size() > max_steps)
-    return fail(ErrorKind::invalid, "a trail of {} steps", ancestry.steps_.size());
+    return fail(ErrorKind::invalid, msg::controller::invalid_ancestry_length(ancestry.steps_.size()));
   return ancestry;
 }
 

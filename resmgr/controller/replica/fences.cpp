@@ -108,6 +108,13 @@ bool Fences::remove_failed(const std::string& target) {
          }) > 0;
 }
 
+void Fences::keep_typed_reasons(const Fences& previous) {
+  for (auto& entry : entries_)
+    if (const auto* known = previous.find(entry.number);
+        known != nullptr && known->record.reason == entry.record.reason)
+      entry.record.typed_reason = known->record.typed_reason;
+}
+
 std::vector<model::Fence> Fences::records() const {
   std::vector<model::Fence> all;
   all.reserve(entries_.size());

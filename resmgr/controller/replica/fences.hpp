@@ -84,6 +84,9 @@ class Fences {
   bool take_departure_pending(const std::string& target);
   /// Removes the failed entries of `target`, or of all nodes if it is empty. Returns true if any were removed.
   bool remove_failed(const std::string& target);
+  /// Copies `typed_reason` from the entries of `previous` that have the same number and text. An Image carries only
+  /// text.
+  void keep_typed_reasons(const Fences& previous);
 
   [[nodiscard]] const std::vector<FenceEntry>& entries() const { return entries_; }  ///< oldest first
   /// Returns the history as the tools show it, newest first.

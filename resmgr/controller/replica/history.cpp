@@ -202,13 +202,17 @@ std::vector<std::string> recorded_resources(const cib::Document& cib, std::strin
   return names;
 }
 
-std::vector<LinkFailure> link_failures(const cib::Document& cib, std::string_view uuid) {
+std::vector<LinkFailure> link_failures(const cib::Document& cib, std::string_view uuid,
+                                       const std::map<std::string, UserMessage>& own_reasons) {
   std::vector<LinkFailure> found;
   for (auto resource : find_resources(cib, uuid).children("lrm_resource")) {
     const auto id = xml::attribute_or(resource, "id");
     const auto failure = xml::child(resource, "lrm_rsc_op", fmt::format("{}_last_failure_0", id));
-    if (const auto link = missing_link(xml::attribute_or(failure, "exit-reason")))
-      found.push_back({std::string(id), std::string(*link)});
+    const auto text = xml::attribute_or(failure, "exit-reason");
+    const auto own = own_reasons.find(std::string(id));
+    const bool is_own = own != own_reasons.end() && own->second.text() == text;
+    if (const auto link = missing_link(is_own ? own->second : verbatim(text)))
+      found.push_back({std::string(id), *link});
   }
   return found;
 }

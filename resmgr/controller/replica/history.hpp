@@ -3,6 +3,7 @@
 #pragma once
 
 #include <chrono>
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -71,8 +72,12 @@ struct LinkFailure {
   bool operator==(const LinkFailure&) const = default;
 };
 
-/// What failed on the node because an interface or a network was missing, by the words of our own IPaddr2.
-[[nodiscard]] std::vector<LinkFailure> link_failures(const cib::Document& cib, std::string_view uuid);
+/// Returns the resources that failed on the node because an interface or a network was missing.
+///
+/// `own_reasons` has the exit reasons that the node's executor reported, by resource. If one of them has the same text
+/// as the failure in the CIB, its code decides. Otherwise only the text is known: see missing_link().
+[[nodiscard]] std::vector<LinkFailure> link_failures(const cib::Document& cib, std::string_view uuid,
+                                                     const std::map<std::string, UserMessage>& own_reasons);
 /// The history holds a failure of the resource.
 [[nodiscard]] bool has_failure(const cib::Document& cib, std::string_view uuid, std::string_view resource);
 

@@ -36,7 +36,7 @@ void write_entry(pugi::xml_node entry, std::string_view id, std::string_view nod
   set("crm_feature_set", feature_set);
   set("transition-key", key_of(op));
   set("transition-magic", fmt::format("{}:{};{}", status, result.rc, key_of(op)));
-  set("exit-reason", result.exit_reason);
+  set("exit-reason", result.exit_reason.text());
   set("on_node", node);
   number("call-id", result.call_id);
   number("rc-code", result.rc);

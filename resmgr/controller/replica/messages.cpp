@@ -9,7 +9,10 @@
 #include <utility>
 
 #include "common/base/bytes.hpp"
+#include "common/message/codec.hpp"
+#include "common/message/codes/controller.hpp"
 #include "resmgr/controller/replica/digest.hpp"
+#include "resmgr/executor/outcome.hpp"
 #include "resmgr/model/text_validation.hpp"
 
 namespace relevo::controller {
@@ -17,6 +20,20 @@ namespace {
 
 constexpr std::size_t max_text = 64U << 20;
 constexpr std::size_t max_name = model::max_name_bytes;
+/// A reason with a longer encoding is sent only as text. Every release accepts a meta attribute of this size.
+constexpr std::size_t max_encoded_reason = 64U << 10;
+/// The meta attribute in which an OpResult carries its encoded exit reason. All earlier releases ignore it.
+///
+/// The reason cannot follow the last field. A queued OpResult can be delivered after a member of level 0 has joined.
+/// That member would reject the longer message while the others apply it, and the replicas would diverge.
+constexpr const char* encoded_reason_attribute = "#encoded-exit-reason";
+
+/// Returns the encoded reason, or an empty string if only its text is to be sent.
+std::string encoded_reason(const UserMessage& reason, std::uint8_t level) {
+  if (level < typed_reasons_level || reason.code().empty()) return {};
+  auto encoded = encode_message(reason);
+  return encoded.size() <= max_encoded_reason ? encoded : std::string();
+}
 
 void put(Writer& out, const cib::Version& v) {
   out.u64(v.admin_epoch);
@@ -310,7 +327,7 @@ Result<Message> get_command(Reader& in) {
   } else if (kind == 4) {
     m.what = FenceCleanupRequest{in.text(max_name)};
   } else {
-    return fail(ErrorKind::invalid, "unknown kind of command: {}", kind);
+    return fail(ErrorKind::invalid, msg::controller::unknown_command_kind(kind));
   }
   return m;
 }
@@ -341,9 +358,13 @@ Result<Message> get_op_request(Reader& in) {
   return m;
 }
 
-void put(Writer& out, const OpResult& m) {
+void put(Writer& out, const OpResult& m, std::uint8_t level) {
   out.text(m.node);
-  out.bytes(executor::encode(m.result));
+  auto encoded = encoded_reason(m.result.exit_reason, level);
+  if (encoded.empty()) return out.bytes(executor::encode(m.result));
+  auto result = m.result;
+  result.operation.meta[encoded_reason_attribute] = std::move(encoded);
+  out.bytes(executor::encode(result));
 }
 Result<Message> get_op_result(Reader& in) {
   OpResult m;
@@ -351,6 +372,8 @@ Result<Message> get_op_result(Reader& in) {
   auto result = executor::decode_result(in.bytes());
   if (!result) return pass(result.error());
   m.result = std::move(*result);
+  if (const auto encoded = m.result.operation.meta.extract(encoded_reason_attribute))
+    m.result.exit_reason = executor::decode_exit_reason(encoded.mapped(), m.result.exit_reason.text());
   return m;
 }
 
@@ -431,14 +454,17 @@ Result<Message> get_checksum(Reader& in) {
 void put(Writer& out, const FencePlanned& m) { put(out, m.request); }
 Result<Message> get_fence_planned(Reader& in) { return FencePlanned{get_fence_request(in)}; }
 
-void put(Writer& out, const Fenced& m) {
+void put(Writer& out, const Fenced& m, std::uint8_t level) {
   out.u64(m.number);
   out.boolean(m.success);
   out.text(m.delegate);
   out.text(m.devices);
-  out.text(m.reason);
+  out.text(m.reason.text());
   out.i64(m.at.seconds);
-  if (m.cancelled) out.boolean(true);
+  // Every release that knows this message ignores what follows, so a queued one is harmless after a membership change.
+  const auto encoded = encoded_reason(m.reason, level);
+  if (m.cancelled || !encoded.empty()) out.boolean(m.cancelled);
+  if (!encoded.empty()) out.text(encoded);
 }
 Result<Message> get_fenced(Reader& in) {
   Fenced m;
@@ -446,9 +472,12 @@ Result<Message> get_fenced(Reader& in) {
   m.success = in.boolean();
   m.delegate = in.text(max_name);
   m.devices = in.text(max_text);
-  m.reason = in.text(max_text);
+  const auto reason = in.text(max_text);
   m.at.seconds = in.i64();
   if (in.left() > 0) m.cancelled = in.u8() == 1;
+  // A copy reads the encoded reason, so that a missing or malformed one does not invalidate the outcome.
+  auto rest = in;
+  m.reason = executor::decode_exit_reason(rest.text(max_encoded_reason), reason);
   return m;
 }
 
@@ -471,6 +500,12 @@ Result<Message> get_powered_off(Reader& in) {
   m.devices = in.text(max_text);
   m.at.seconds = in.i64();
   return m;
+}
+
+/// The encoding of the other messages does not depend on the level in use.
+template <class T>
+void put(Writer& out, const T& m, std::uint8_t /*level*/) {
+  put(out, m);
 }
 
 /// The number of a type is for ever. `optional`: see is_optional().
@@ -510,10 +545,10 @@ std::uint64_t mark_instance(std::uint64_t random) {
 
 bool sends_details(std::uint64_t instance) { return instance == mark_instance(instance); }
 
-Bytes encode(const Message& message) {
+Bytes encode(const Message& message, std::uint8_t level) {
   Writer out;
   out.u8(types[message.index()].number);
-  std::visit([&out](const auto& m) { put(out, m); }, message);
+  std::visit([&out, level](const auto& m) { put(out, m, level); }, message);
   return out.take();
 }
 
@@ -522,9 +557,9 @@ Result<Message> decode(BytesView bytes) {
   const auto number = in.u8();
   const auto type = std::find_if(types.begin(), types.end(), [&](const Type& t) { return t.number == number; });
   if (!in.ok() || type == types.end())
-    return fail(ErrorKind::unsupported, "messages of type {} are of a newer release", number);
+    return fail(ErrorKind::unsupported, msg::controller::unknown_message_type(number));
   auto message = type->get(in);
-  if (message && !in.ok()) return fail(ErrorKind::invalid, "a message of type {} is cut short", number);
+  if (message && !in.ok()) return fail(ErrorKind::invalid, msg::controller::truncated_message(number));
   return message;
 }
 

@@ -24,6 +24,8 @@ inline constexpr std::uint8_t safe_fencing_level = 3;
 /// From this one on, a private attribute does not count as an update of the CIB, and a ticket can be revoked without
 /// quorum.
 inline constexpr std::uint8_t private_attributes_level = 3;
+/// From this one on, OpResult and Fenced carry their reason as a code with arguments, in addition to its text.
+inline constexpr std::uint8_t typed_reasons_level = 3;
 
 /// A transient node attribute.
 struct AttributeValue {
@@ -150,7 +152,7 @@ struct Fenced {
   std::uint64_t number = 0;  ///< of its entry
   bool success = false;
   std::string delegate, devices;  ///< the node that ran the last device, and the devices
-  std::string reason;             ///< why not
+  UserMessage reason;             ///< why it failed; after decode(), its English text is exactly the sender's
   WallTime at;
   bool cancelled = false;  ///< the target returned before any device had run; from safe_fencing_level on
 };
@@ -166,7 +168,8 @@ struct PoweredOff {
 using Message = std::variant<Hello, Image, GiveUp, Command, OnDisk, OpRequest, OpResult, NodeShutdown, Idle, NodeLost,
                              Resync, Details, Proceed, Checksum, FencePlanned, Fenced, PoweredOff>;
 
-[[nodiscard]] Bytes encode(const Message& message);
+/// `level` is the level in use. Below typed_reasons_level, reasons are sent only as text.
+[[nodiscard]] Bytes encode(const Message& message, std::uint8_t level = own_level);
 /// Total: any bytes give a message or an error. What a newer release has put behind the fields known here is ignored.
 /// Errors: unsupported (a type that this release does not know), invalid.
 Result<Message> decode(BytesView bytes);

@@ -19,11 +19,6 @@ namespace relevo::controller {
 
 class NamedResource;
 
-/// Why a change is refused, see Replica::misses_memory().
-inline constexpr std::string_view missing_memory =
-    "a node that is away may know changes that are lost here, since another one came with an empty disk: start it, or "
-    "take it out of the node list";
-
 /// The name of the file that keeps a configuration which was not taken over.
 [[nodiscard]] std::string apart_file(const cib::Version& version);
 
@@ -114,6 +109,10 @@ class Replica {
   [[nodiscard]] bool is_proven(NodeId node) const;
   [[nodiscard]] const Configuration& ring() const { return ring_; }
   [[nodiscard]] const QuorumView& quorum() const { return quorum_; }
+  /// Returns why the partition has or lacks quorum.
+  [[nodiscard]] UserMessage quorum_reason() const {
+    return quorum_.typed_reason.empty() ? verbatim(quorum_.reason) : quorum_.typed_reason;
+  }
   /// Synced members, oldest first.
   [[nodiscard]] const std::vector<groups::Member>& seniority() const { return seniority_; }
   [[nodiscard]] std::optional<groups::Member> leader() const;

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "common/message/codes/controller.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/attributes/private.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
@@ -92,10 +93,10 @@ TicketRevocations Replica::revocations_without_votes(const cib::Change& change) 
 Answer Replica::run(const cib::Change& change, bool& configuration_changed) {
   if (!may_change() && !(takes_only_attributes() && changes_only_attributes(cib_, change)) &&
       revocations_without_votes(change).empty()) {
-    return Error{misses_memory()   ? std::string(missing_memory)
-                 : unfenced_peer() ? fmt::format("{} is lost and has not been fenced yet", name_of(*unfenced_peer()))
-                 : quorum_.quorate ? "not enough resource managers are in the cluster to keep a change safe"
-                                   : fmt::format("this partition has no quorum: {}", quorum_.reason),
+    return Error{misses_memory()   ? msg::controller::absent_node_may_be_newer()
+                 : unfenced_peer() ? msg::controller::peer_not_fenced_yet(name_of(*unfenced_peer()))
+                 : quorum_.quorate ? msg::controller::too_few_resource_managers()
+                                   : msg::controller::no_quorum(quorum_reason()),
                  ErrorKind::no_quorum};
   }
   auto applied = cib::apply(cib_, change, feature_set());
@@ -116,7 +117,7 @@ Answer Replica::run(const cib::Change& change, bool& configuration_changed) {
 Answer Replica::run(const CleanupRequest& cleanup) {
   Cleaned cleaned;
   if (!cleanup.node.empty() && !node_of(cleanup.node))
-    return Error{fmt::format("node '{}' is not known", cleanup.node), ErrorKind::not_found};
+    return Error{msg::controller::unknown_node(cleanup.node), ErrorKind::not_found};
   const NamedResource named(cib_, cleanup.resource);
   // What is recorded of an absent node goes only when somebody names it, and so vouches for it.
   const auto node = node_of(cleanup.node);
@@ -143,7 +144,7 @@ void Replica::clean(NodeId node, const NamedResource& named, bool refresh, Clean
 
 Answer Replica::run(const AttributeRequest& attribute) {
   const auto node = node_of(attribute.node);
-  if (!node) return Error{fmt::format("node '{}' is not known", attribute.node), ErrorKind::not_found};
+  if (!node) return Error{msg::controller::unknown_node(attribute.node), ErrorKind::not_found};
   const auto uuid = uuid_of(*node);
   // The first release lets its clients send anything, and a control character would end every tool.
   const auto name = model::replace_invalid_bytes(attribute.name);

@@ -6,13 +6,21 @@
 #include <algorithm>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/controller.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/controller/replica/replica.hpp"
 #include "resmgr/executor/fence_agent.hpp"
+#include "resmgr/fencer/devices.hpp"
 
 namespace relevo::controller {
 namespace {
+
+// Each replica writes these texts into the replicated fence records by itself. They are part of the protocol: never
+// change them, and never take them from the message catalogue.
+constexpr const char* confirmed_reason = "a person has confirmed that it is off";
+constexpr const char* already_off_reason = "the fence device reported that it was already off";
+constexpr const char* quorum_lost_reason = "the partition lost quorum before a device was called";
 
 /// Returns whether the same action succeeded within the request's tolerance, so that it need not be repeated.
 bool is_within_tolerance(const FenceEntry& entry, const FenceRequest& request) {
@@ -144,10 +152,8 @@ void Replica::run(const FenceRequest& request, CommandOutcome& outcome) {
 Result<std::uint64_t> Replica::begin_fence(const FenceRequest& request, bool planned) {
   const auto& order = request.order;
   const auto node = node_of(order.node);
-  if (!node) return fail(ErrorKind::not_found, "node '{}' is not known", order.node);
-  if (!may_fence())
-    return fail(ErrorKind::no_quorum, "only a partition with quorum may fence, and this one has none: {}",
-                quorum_.reason);
+  if (!node) return fail(ErrorKind::not_found, msg::controller::unknown_node(order.node));
+  if (!may_fence()) return fail(ErrorKind::no_quorum, msg::controller::fence_needs_quorum(quorum_reason()));
   auto* pending = fences_.pending(order.node);
   if (order.confirm) return confirm_fence(request, *node, pending);
   // A node has at most one pending fence. A request for the same action joins it, so the node is not rebooted twice.
@@ -159,8 +165,8 @@ Result<std::uint64_t> Replica::begin_fence(const FenceRequest& request, bool pla
   }
   if (pending != nullptr)
     return fail(ErrorKind::try_again,
-                "'{}' of {} is at work already, asked for by {} on {}: try again when it has ended",
-                pending->record.action, order.node, pending->record.client, pending->record.origin);
+                msg::controller::fence_in_progress(pending->record.action, order.node, pending->record.client,
+                                                   pending->record.origin));
   if (const auto* last = fences_.newest(order.node); last != nullptr && is_within_tolerance(*last, request))
     return last->number;
   FenceEntry entry;
@@ -178,8 +184,7 @@ Result<std::uint64_t> Replica::confirm_fence(const FenceRequest& request, NodeId
   const auto& target = request.order.node;
   // A confirmation releases the node's resources without any check by a device. A node in the Totem ring is certainly
   // running, so the confirmation must be a mistake.
-  if (is_in_ring(node))
-    return fail("{0} is not off: the other nodes hear it. To switch it off: pcs stonith fence {0}", target);
+  if (is_in_ring(node)) return fail(msg::controller::fence_target_online(target));
   const model::Fence record{target,
                             "off",
                             model::FenceState::success,
@@ -187,7 +192,8 @@ Result<std::uint64_t> Replica::confirm_fence(const FenceRequest& request, NodeId
                             request.origin,
                             "",
                             request.at,
-                            "a person has confirmed that it is off"};
+                            confirmed_reason,
+                            msg::controller::fence_confirmed_manually()};
   // A pending entry is completed, which also answers the clients that wait for it.
   auto& entry = pending != nullptr ? *pending : fences_.add({}, ring_.ring.seq);
   // The administrator accepts the risk that the peer has newer changes, so a lone node may accept changes again.
@@ -240,7 +246,8 @@ std::optional<std::uint64_t> Replica::apply(const PoweredOff& proof) {
                   proof.origin,
                   proof.delegate,
                   proof.at,
-                  "the fence device reported that it was already off"};
+                  already_off_reason,
+                  msg::controller::fence_already_off()};
   mark_fenced(proof.node);
   touch();
   return entry.number;
@@ -268,7 +275,8 @@ void Replica::review_fences() {
       entry->returned = false;
       if (!has_lost_quorum) continue;
       entry->record.state = model::FenceState::failed;
-      entry->record.reason = "the partition lost quorum before a device was called";
+      entry->record.reason = quorum_lost_reason;
+      entry->record.typed_reason = msg::controller::fence_quorum_lost();
     } else {
       // A planned fence is canceled when its reason is gone. If it is needed again, a later plan requests it again.
       if (!has_lost_quorum && !entry->returned && is_fencing_enabled()) continue;
@@ -309,7 +317,10 @@ FenceEffect Replica::apply(const Fenced& fenced) {
   record.state = fenced.success ? model::FenceState::success : model::FenceState::failed;
   record.delegate = fenced.delegate;
   record.at = fenced.at;
-  if (!fenced.success) record.reason = fenced.reason;
+  if (!fenced.success) {
+    record.reason = fenced.reason.text();
+    record.typed_reason = fenced.reason;
+  }
   const auto node = node_of(record.target);
   if (fenced.success && node && record.action != "on")
     still_fencing_peer_ = can_still_fence(*node, fenced) ? node : std::nullopt;
@@ -391,7 +402,7 @@ void Replica::mark_fenced(NodeId node) {
 
 Answer Replica::run(const FenceCleanupRequest& cleanup) {
   if (!cleanup.node.empty() && !node_of(cleanup.node))
-    return Error{fmt::format("node '{}' is not known", cleanup.node), ErrorKind::not_found};
+    return Error{msg::controller::unknown_node(cleanup.node), ErrorKind::not_found};
   if (fences_.remove_failed(cleanup.node)) touch();
   return Done{};
 }

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "common/message/codes/controller.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/notices.hpp"
@@ -34,14 +35,15 @@ std::string apart_file(const cib::Version& version) {
 
 Status Replica::load(const Image& image, const groups::Member& chosen, const std::map<groups::Member, Hello>& all) {
   auto cib = cib::Document::parse(model::replace_invalid_bytes(image.cib));
-  if (!cib) return in_context(cib.error(), "the CIB sent by another member");
+  if (!cib) return in_context(cib.error(), msg::controller::received_cib());
   set_cib(std::move(*cib));
   lineage_ = image.lineage;
   trail_ = all.at(chosen).details.trail;
   established_ = image.established;
   commands_ = image.commands;
   orphaned_ = {image.orphaned.begin(), image.orphaned.end()};
-  fences_ = image.fences;
+  const auto previous_fences = std::exchange(fences_, image.fences);
+  fences_.keep_typed_reasons(previous_fences);
   incarnations_ = image.incarnations;
   // A fenced node that is still running, as after storage fencing, must not rejoin with its resources.
   auto hellos = all;

@@ -5,6 +5,7 @@
 #include <iterator>
 #include <utility>
 
+#include "common/message/codes/controller.hpp"
 #include "resmgr/controller/replica/digest.hpp"
 
 namespace relevo::controller {
@@ -52,7 +53,7 @@ std::optional<Persist> Disks::take_write(Instant now) {
   return writing_->write;
 }
 
-std::optional<OnDisk> Disks::written(std::uint64_t ticket, const std::string& error, Instant now) {
+std::optional<OnDisk> Disks::written(std::uint64_t ticket, const UserMessage& error, Instant now) {
   if (!writing_ || writing_->write.ticket != ticket) return std::nullopt;
   auto ended = std::exchange(writing_, std::nullopt);
   trouble_ = error;
@@ -71,8 +72,8 @@ std::optional<OnDisk> Disks::written(std::uint64_t ticket, const std::string& er
   return std::move(ended->what);
 }
 
-std::string Disks::trouble(Instant now) const {
-  if (trouble_.empty() && writing_ && now > began_ + stalls_after) return "a write does not come to an end";
+UserMessage Disks::trouble(Instant now) const {
+  if (trouble_.empty() && writing_ && now > began_ + stalls_after) return msg::controller::write_stalled();
   return trouble_;
 }
 

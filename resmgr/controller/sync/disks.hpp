@@ -30,9 +30,9 @@ class Disks {
   [[nodiscard]] std::optional<Persist> take_write(Instant now);
   /// A write ended: what to tell the others, nothing when it failed or was overtaken by a sync. What failed is written
   /// again.
-  [[nodiscard]] std::optional<OnDisk> written(std::uint64_t ticket, const std::string& error, Instant now);
+  [[nodiscard]] std::optional<OnDisk> written(std::uint64_t ticket, const UserMessage& error, Instant now);
   /// Why nothing gets on this node's disk: the last write failed, or takes far too long. Empty when all is well.
-  [[nodiscard]] std::string trouble(Instant now) const;
+  [[nodiscard]] UserMessage trouble(Instant now) const;
   /// False: that member wrote something else under the same version.
   [[nodiscard]] bool heard(const groups::Member& from, const OnDisk& message);
   /// The version that all of `members` have on disk, if any.
@@ -45,7 +45,7 @@ class Disks {
   };
   std::optional<Write> next_, writing_;
   std::optional<ApartFile> apart_;
-  std::string trouble_;
+  UserMessage trouble_;
   Instant try_again_, began_;
   std::uint64_t last_ticket_ = 0, change_number_ = 0;
   std::map<cib::Version, std::string> digests_;  ///< of the configurations since the sync

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <limits>
 
+#include "common/message/codes/controller.hpp"
+
 namespace relevo::controller {
 namespace {
 
@@ -14,10 +16,7 @@ bool is_attribute_write(const Command& command) { return std::holds_alternative<
 
 }  // namespace
 
-Error in_doubt(const std::string& why) {
-  return {why + "; the change had been sent before that and may have been applied by the other nodes",
-          ErrorKind::timeout};
-}
+Error in_doubt(const UserMessage& why) { return {msg::controller::change_in_doubt(why), ErrorKind::timeout}; }
 
 void PendingCommands::add(ConnectionId connection, std::uint64_t request, Command command, Instant deadline,
                           bool needs_votes) {
@@ -79,21 +78,19 @@ std::vector<Reply> PendingCommands::answer_applied(const Error& error) {
 std::vector<Reply> PendingCommands::expire(Instant now) {
   return take([now](const Pending& p) { return p.deadline <= now; },
               [](const Pending& p) {
-                if (p.was_sent())
-                  return Error{"no confirmation from every member in time: the change may have been applied",
-                               ErrorKind::timeout};
-                return Error{"the cluster is in a membership change and took nothing: try again", ErrorKind::try_again};
+    if (p.was_sent()) return Error{msg::controller::change_unconfirmed(), ErrorKind::timeout};
+    return Error{msg::controller::membership_changing(), ErrorKind::try_again};
               });
 }
 
 std::vector<Reply> PendingCommands::refuse_changes(const Error& error) {
   return take([](const Pending& p) { return !p.sent && is_change(p.command) && p.needs_votes; },
-              [&](const Pending& p) { return p.was_sent() ? in_doubt(error.message) : error; });
+              [&](const Pending& p) { return p.was_sent() ? in_doubt(error.reason) : error; });
 }
 
 std::vector<Reply> PendingCommands::refuse_unsent(const Error& error) {
   return take([](const Pending& p) { return !p.sent; },
-              [&](const Pending& p) { return p.was_sent() ? in_doubt(error.message) : error; });
+              [&](const Pending& p) { return p.was_sent() ? in_doubt(error.reason) : error; });
 }
 
 std::vector<PendingCommands::Pending> PendingCommands::take_attribute_writes(const std::string& node) {
@@ -109,7 +106,7 @@ std::vector<PendingCommands::Pending> PendingCommands::take_attribute_writes(con
 
 std::vector<Reply> PendingCommands::refuse_attribute_writes(const Error& error) {
   return take([](const Pending& p) { return is_attribute_write(p.command); },
-              [&](const Pending& p) { return p.was_sent() ? in_doubt(error.message) : error; });
+              [&](const Pending& p) { return p.was_sent() ? in_doubt(error.reason) : error; });
 }
 
 bool PendingCommands::has_attribute_write(ConnectionId connection) const {

@@ -11,7 +11,7 @@
 namespace relevo::controller {
 
 /// What is known of a change that was sent when the quorum went: those who have it may have taken it.
-[[nodiscard]] Error in_doubt(const std::string& why);
+[[nodiscard]] Error in_doubt(const UserMessage& why);
 
 /// Commands of this node. Each is answered exactly once, unless its client left.
 class PendingCommands {

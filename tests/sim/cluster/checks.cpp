@@ -1,6 +1,7 @@
 // Checks of resources and of the replicated CIB. The checks of fencing are in fence_checks.cpp.
 #include <algorithm>
 
+#include "common/message/codes/event.hpp"
 #include "resmgr/planner/planner.hpp"
 #include "tests/plan_check/plan_check.hpp"
 #include "tests/sim/cluster/world.hpp"
@@ -53,8 +54,10 @@ void World::check_operation(Host& host, const AgentRun& run) {
 }
 
 void World::check_note(const Host& host, const Note& note) {
-  if (note.text.starts_with("the status differs")) violation(Check::states_differ, host.name + ": " + note.text);
-  if (note.text.find("bug") != std::string::npos) violation(Check::controller_bug, host.name + ": " + note.text);
+  if (note.message.is(msg::event::status_differs))
+    violation(Check::states_differ, host.name + ": " + note.message.text());
+  if (note.message.is(msg::event::operation_refused_active))
+    violation(Check::controller_bug, host.name + ": " + note.message.text());
 }
 
 /// Runs when the DC sends a message. The controller does not expose its plan, so the check plans the same CIB again.

@@ -52,7 +52,7 @@ void World::perform(Host& host, controller::Output& output) {
   auto& process = *host.process;
   process.may_renew_leases = output.may_renew_leases;
   for (const auto& note : output.notes) {
-    log("  {}: {}", host.name, note.text);
+    log("  {}: {}", host.name, note.message);
     check_note(host, note);
   }
   if (output.persist) store(host, std::move(*output.persist));
@@ -78,7 +78,7 @@ void World::perform(Host& host, controller::Output& output) {
 
 void World::store(Host& host, controller::Persist persist) {
   on_process(host, between(1ms, 15ms), [this, &host, persist = std::move(persist)] {
-    if (host.disk.full) return feed(host, controller::Stored{persist.ticket, "No space left on device"});
+    if (host.disk.full) return feed(host, controller::Stored{persist.ticket, verbatim("No space left on device")});
     if (persist.apart) host.disk.saved_aside.push_back(persist.apart->text);
     if (!planted(PlantedBug::disk_drops_writes)) host.disk.stored = persist;
     feed(host, controller::Stored{persist.ticket, {}});

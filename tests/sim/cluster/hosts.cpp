@@ -81,7 +81,7 @@ void World::kill_membership(Host& host) {
   bus_.kill(host.id);
   after(arbiter_hold, [this] { bus_.end_hold(); });
   network_changed();
-  on_process(host, 0s, [this, &host] { feed(host, controller::MembershipLost{"killed"}); });
+  on_process(host, 0s, [this, &host] { feed(host, controller::MembershipLost{verbatim("killed")}); });
 }
 
 void World::start_process(Host& host) {

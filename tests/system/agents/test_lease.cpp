@@ -77,7 +77,7 @@ TEST_CASE("lease: the keeper holds the address while it is allowed to, and lets 
   io::Loop loop;
   resmgr::LeaseKeeper keeper(loop, {state.path(), 100ms});
   int lost = 0;
-  keeper.on_lost([&](const std::string&, const std::string&) { ++lost; });
+  keeper.on_lost([&](const std::string&, const UserMessage&) { ++lost; });
   keeper.set_resources({"other", "vip"});
   CHECK(run_agent(agent, "start", state, {{"ip", "10.9.0.100"}}, with_lease).exit_code == 0);
   keeper.allow(true);
@@ -141,7 +141,7 @@ TEST_CASE("lease: a lost address is told once, a stopped one never", "[agents]")
   resmgr::LeaseKeeper keeper(loop, {state.path(), 50ms});
   std::string told;
   keeper.on_lost(
-      [&](const std::string& resource, const std::string& reason) { told += resource + ": " + reason + "\n"; });
+      [&](const std::string& resource, const UserMessage& reason) { told += resource + ": " + reason.text() + "\n"; });
   keeper.set_resources({"vip"});
   keeper.allow(true);
   const Parameters vip{{"ip", "10.9.0.100"}};
@@ -165,7 +165,7 @@ TEST_CASE("lease: an address that is removed is missed at once, not in the next 
   io::Loop loop;
   resmgr::LeaseKeeper keeper(loop, {state.path(), std::chrono::hours(1)});
   int lost = 0;
-  keeper.on_lost([&](const std::string&, const std::string&) { ++lost; });
+  keeper.on_lost([&](const std::string&, const UserMessage&) { ++lost; });
   keeper.set_resources({"vip"});
   CHECK(run_agent(agent, "start", state, {{"ip", "10.9.0.100"}}, {{"RELEVO_LEASE_SECONDS", "60"}}).exit_code == 0);
   keeper.allow(true);

@@ -135,7 +135,7 @@ TEST_CASE("A plan that repeats without progress is reported until the cluster is
   REQUIRE(notifications_before_promotion(node, write) == 30);
   CHECK_THAT(node.log, Contains("repeats the notify of db:") && Contains("on n1 without progress"));
   REQUIRE(warnings().size() == 1);
-  CHECK_THAT(warnings()[0], Contains("repeats the notify of db:"));
+  CHECK_THAT(warnings()[0].text(), Contains("repeats the notify of db:"));
   CHECK_THAT(obey(node), Contains("promote db"));
   node.pass(5s);
   REQUIRE(node.core.snapshot().idle);
@@ -166,7 +166,7 @@ TEST_CASE("An agent that stops on a node without a membership daemon gets every 
   auto node = with_configuration(R"(<primitive id="db" class="ocf" provider="heartbeat" type="Dummy"/>)", "", 1);
   REQUIRE(obey(node) == "monitor db, start db");
   node.connected = false;
-  node.feed(MembershipLost{"killed"});
+  node.feed(MembershipLost{verbatim("killed")});
   node.pass(5s);
   REQUIRE(node.urgent() == "stop db");
   node.replies.clear();

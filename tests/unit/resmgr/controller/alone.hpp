@@ -39,7 +39,7 @@ struct Alone {
     if (out.persist) persist = out.persist;
     if (out.restart_state) saved = *out.restart_state;
     if (out.remember) actives = *out.remember;
-    for (const auto& line : out.notes) log += line.text + "\n";
+    for (const auto& line : out.notes) log += line.message.text() + "\n";
     joined = joined || out.join;
     exited = exited || out.exit;
     left = left || out.leave;

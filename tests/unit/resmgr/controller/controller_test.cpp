@@ -27,7 +27,7 @@ TEST_CASE("controller: a failed write is never acknowledged", "[controller]") {
   auto node = in_sync();
   node.ask(7, property("a", "1"));
   REQUIRE(node.persist.has_value());
-  node.feed(Stored{std::exchange(node.persist, std::nullopt)->ticket, "disk full"});
+  node.feed(Stored{std::exchange(node.persist, std::nullopt)->ticket, verbatim("disk full")});
   REQUIRE(node.replies.size() == 1);
   const auto& error = std::get<Error>(node.replies[0].answer);
   CHECK(error.kind == ErrorKind::timeout);
@@ -43,7 +43,7 @@ TEST_CASE("controller: a copy that was damaged is no empty configuration: the no
           "[controller]") {
   Alone node;
   Started started;
-  started.damage = "torn";
+  started.damage = verbatim("torn");
   node.feed(std::move(started));
   node.feed(Connected{NodeId(1), 1, {{NodeId(1), "n1"}}});
   node.feed(Configuration{Configuration::Kind::regular, {NodeId(1), 4}, {NodeId(1)}});
@@ -51,7 +51,7 @@ TEST_CASE("controller: a copy that was damaged is no empty configuration: the no
   node.view();
   node.pass(std::chrono::seconds(5));
   CHECK_FALSE(node.core.is_synced());
-  CHECK(node.core.snapshot().quorum_reason.find("torn") != std::string::npos);
+  CHECK(node.core.snapshot().quorum_reason.text().find("torn") != std::string::npos);
 }
 
 TEST_CASE("controller: text that nobody could read again is refused at once", "[controller]") {
@@ -193,7 +193,7 @@ TEST_CASE("controller: without its membership daemon it stops everything at once
   REQUIRE(node.last.may_renew_leases);
   node.commands.clear();
   node.connected = false;
-  node.feed(MembershipLost{"killed"});
+  node.feed(MembershipLost{verbatim("killed")});
   CHECK(node.stopped_everything());
   CHECK_FALSE(node.last.may_renew_leases);
   CHECK_FALSE(node.core.is_synced());
@@ -328,7 +328,7 @@ TEST_CASE("controller: cut off, it tries again what it could not stop", "[contro
   watch.task = "monitor";
   node.feed(done(watch, 0));
   node.connected = false;
-  node.feed(MembershipLost{"killed"});
+  node.feed(MembershipLost{verbatim("killed")});
   CHECK(node.urgent() == "stop VIP");
   node.pass(std::chrono::seconds(5));
   CHECK(node.urgent().empty());  // it is on its way

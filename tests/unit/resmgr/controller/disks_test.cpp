@@ -28,7 +28,7 @@ TEST_CASE("disks: one write at a time, the latest text next", "[controller]") {
   disks.changed({0, 2, 0}, text("b"));
   disks.changed({0, 3, 0}, text("c"));
   CHECK_FALSE(disks.take_write({}).has_value());
-  const auto told = disks.written(first->ticket, "", {});
+  const auto told = disks.written(first->ticket, {}, {});
   REQUIRE(told.has_value());
   CHECK(told->version == cib::Version{0, 1, 0});
   CHECK(disks.take_write({})->cib == "c");
@@ -39,8 +39,8 @@ TEST_CASE("disks: a failed write confirms nothing, is told, and comes again unti
   Instant now{};
   disks.changed({0, 1, 0}, text("a"));
   disks.set_apart({"cib.xml.apart-0.7", "theirs"});
-  CHECK_FALSE(disks.written(disks.take_write(now)->ticket, "disk full", now).has_value());
-  CHECK(disks.trouble(now) == "disk full");
+  CHECK_FALSE(disks.written(disks.take_write(now)->ticket, verbatim("disk full"), now).has_value());
+  CHECK(disks.trouble(now).text() == "disk full");
   CHECK_FALSE(disks.take_write(now).has_value());
   now += std::chrono::seconds(2);
   const auto again = disks.take_write(now);
@@ -48,7 +48,7 @@ TEST_CASE("disks: a failed write confirms nothing, is told, and comes again unti
   CHECK(again->cib == "a");
   REQUIRE(again->apart.has_value());
   CHECK(again->apart->text == "theirs");
-  CHECK(disks.written(again->ticket, "", now).has_value());
+  CHECK(disks.written(again->ticket, {}, now).has_value());
   CHECK(disks.trouble(now).empty());
   CHECK_FALSE(disks.take_write(now).has_value());
 }
@@ -59,7 +59,7 @@ TEST_CASE("disks: a write that never ends is trouble, too", "[controller]") {
   const auto write = disks.take_write({});
   CHECK(disks.trouble(Instant{} + std::chrono::seconds(1)).empty());
   CHECK_FALSE(disks.trouble(Instant{} + std::chrono::seconds(10)).empty());
-  CHECK(disks.written(write->ticket, "", {}).has_value());
+  CHECK(disks.written(write->ticket, {}, {}).has_value());
   CHECK(disks.trouble(Instant{} + std::chrono::seconds(10)).empty());
 }
 
@@ -69,7 +69,7 @@ TEST_CASE("disks: a write that a sync overtook confirms nothing", "[controller]"
   const auto write = disks.take_write({});
   disks.forget_members();
   disks.changed({0, 4, 0}, text("theirs"));
-  CHECK_FALSE(disks.written(write->ticket, "", {}).has_value());
+  CHECK_FALSE(disks.written(write->ticket, {}, {}).has_value());
 }
 
 TEST_CASE("disks: the lowest version counts, and only when everyone has spoken", "[controller]") {
@@ -136,7 +136,7 @@ TEST_CASE("commands: without quorum a change that was sent before is in doubt, a
   REQUIRE(commands.take_unsent(true).size() == 1);
   commands.resend_all();
   commands.add(ConnectionId(1), 12, Command{5, 0, cib::Change{}}, Instant{});
-  const auto refused = commands.refuse_changes({"no quorum", ErrorKind::no_quorum});
+  const auto refused = commands.refuse_changes({verbatim("no quorum"), ErrorKind::no_quorum});
   REQUIRE(refused.size() == 2);
   CHECK(std::get<Error>(refused[0].answer).kind == ErrorKind::timeout);
   CHECK(std::get<Error>(refused[0].answer).message.find("may have been applied") != std::string::npos);

@@ -39,7 +39,7 @@ std::string fence_calls(Alone& node, int rc) {
     const bool is_fence = op.klass == "stonith" && op.meta.contains("target");
     if (is_fence) text += (text.empty() ? "" : ", ") + op.task + " " + op.meta.at("target");
     auto result = done(op, is_fence ? rc : op.expected_rc);
-    if (is_fence && rc != 0) result.status = executor::OpStatus::error, result.exit_reason = "no power";
+    if (is_fence && rc != 0) result.status = executor::OpStatus::error, result.exit_reason = verbatim("no power");
     node.feed(std::move(result));
   }
   return text;
@@ -118,7 +118,7 @@ TEST_CASE("fence: whoever asks hears what came of it", "[controller]") {
   }
   SECTION("the membership daemon dies") {
     node.connected = false;
-    node.feed(MembershipLost{"killed"});
+    node.feed(MembershipLost{verbatim("killed")});
     REQUIRE(node.replies.size() == 1);
     CHECK(std::get<Error>(node.replies[0].answer).kind == ErrorKind::timeout);
   }

@@ -1,6 +1,7 @@
 // Tests for fences in the replicated state. They check the state of the target node after each possible outcome.
 #include <catch2/catch.hpp>
 
+#include "common/message/codes/controller.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/controller/replica/replica.hpp"
@@ -68,7 +69,7 @@ Standing standing_of(const Replica& replica, const char* uuid) { return standing
 /// Begins a fence and returns its number, or 0 if the request is refused.
 std::uint64_t begin(Replica& replica, const FenceRequest& asked) { return replica.begin_fence(asked).value_or(0); }
 
-Fenced success(std::uint64_t number) { return {number, true, "n1", "power", "", {1700000009}}; }
+Fenced success(std::uint64_t number) { return {number, true, "n1", "power", {}, {1700000009}}; }
 
 }  // namespace
 
@@ -88,7 +89,7 @@ TEST_CASE("fences: a lost node that was fenced is down, and nothing runs there",
     CHECK(replica.apply(success(*number)) == FenceEffect::none);
   }
   SECTION("it has failed") {
-    CHECK(replica.apply(Fenced{*number, false, "", "", "no power", {1700000009}}) == FenceEffect::failed);
+    CHECK(replica.apply(Fenced{*number, false, "", "", verbatim("no power"), {1700000009}}) == FenceEffect::failed);
     CHECK(standing_of(replica, "2") == Standing::lost);
     CHECK_FALSE(recorded_resources(replica.cib(), "2").empty());
     CHECK(replica.fences().records().at(0).reason == "no power");
@@ -224,4 +225,22 @@ TEST_CASE("fences: 500 are kept, and those at work longer than others", "[contro
   CHECK_FALSE(fences.remove_failed("n4"));
   CHECK(fences.remove_failed(""));
   CHECK(fences.entries().size() == 1);
+}
+
+TEST_CASE("fences: a typed reason is not replicated, and survives a sync on a node that knows it", "[controller]") {
+  const auto reason = msg::controller::fence_safe_mode("n1");
+  auto typed = three_nodes(), plain = three_nodes();
+  typed.apply(Fenced{begin(typed, request("n2")), false, "", "", reason, {1700000009}});
+  plain.apply(Fenced{begin(plain, request("n2")), false, "", "", verbatim(reason.text()), {1700000009}});
+  CHECK(typed.digest() == plain.digest());
+  CHECK(encode(typed.image(own_level)) == encode(plain.image(own_level)));
+  CHECK(typed.fences().records().at(0).reason_message() == reason);
+
+  const auto image = std::get<Image>(decode(encode(typed.image(own_level))).value());
+  std::map<groups::Member, Hello> hellos;
+  for (const auto node : {one, two, three}) hellos[{node, 1}] = hello_of(node, own_level);
+  REQUIRE(typed.load(image, {one, 1}, hellos));
+  REQUIRE(plain.load(image, {one, 1}, hellos));
+  CHECK(typed.fences().records().at(0).reason_message() == reason);
+  CHECK(plain.fences().records().at(0).reason_message() == verbatim(reason.text()));
 }

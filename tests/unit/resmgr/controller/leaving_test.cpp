@@ -49,7 +49,7 @@ Alone with(cib::Document cib, const std::vector<std::pair<executor::Operation, i
 
 void cut(Alone& node) {
   node.connected = false;
-  node.feed(MembershipLost{"killed"});
+  node.feed(MembershipLost{verbatim("killed")});
 }
 
 std::string group(const std::string& of) {
@@ -223,7 +223,7 @@ TEST_CASE("leaving: a live migration is held as a whole", "[controller]") {
     action.node = plan.actions.size() == 1 ? "n1" : "n2";
     action.task = task;
   }
-  block_starts("a node may have taken over", plan);
+  block_starts(verbatim("a node may have taken over"), plan);
   CHECK_FALSE(plan.actions[0].runnable);
   CHECK_FALSE(plan.actions[1].runnable);
 }

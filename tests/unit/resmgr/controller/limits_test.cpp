@@ -104,6 +104,6 @@ TEST_CASE("a node refuses the DC's request to start a second copy, and logs it a
   const auto out = executing.step(std::move(message), cluster.now, WallTime{1'700'004'000});
   CHECK(out.commands.empty());
   std::string logged;
-  for (const auto& line : out.notes) logged += line.text + "\n";
+  for (const auto& line : out.notes) logged += line.message.text() + "\n";
   CHECK_THAT(logged, Catch::Contains("refused to start S3 on n2: it may still be active on n3. This is a bug"));
 }

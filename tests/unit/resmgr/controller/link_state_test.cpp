@@ -2,6 +2,9 @@
 #include <catch2/catch.hpp>
 
 #include "common/message/codes/agent.hpp"
+#include "common/message/codes/controller.hpp"
+#include "resmgr/controller/replica/history.hpp"
+#include "resmgr/controller/replica/status.hpp"
 #include "tests/unit/resmgr/controller/alone.hpp"
 
 using namespace relevo;
@@ -67,4 +70,22 @@ TEST_CASE("cables: a node that reaches no other leaves them time to come back fi
   CHECK(is_banned(node, "VIP"));
   node.pass(std::chrono::seconds(10));
   CHECK_FALSE(is_banned(node, "VIP"));
+}
+
+TEST_CASE("link failures: the code of the local result decides if it has the same text as the CIB", "[controller]") {
+  const auto failures = [](const UserMessage& recorded, const UserMessage& own) {
+    auto result = done(running("VIP"), 5);
+    result.exit_reason = recorded;
+    cib::Document document;
+    set_standing(document, "1", "n1", Standing::member);
+    record(document, "1", "n1", result);
+    return link_failures(document, "1", {{"VIP", own}});
+  };
+  const auto link_down = msg::agent::link_down("eth0");
+  const std::vector<LinkFailure> expected{{"VIP", "eth0"}};
+  CHECK(failures(link_down, link_down) == expected);
+  CHECK(failures(verbatim("the link of eth0 is down"), msg::agent::link_down("eth1")) == expected);
+  CHECK(failures(verbatim("disk full"), link_down).empty());
+  const auto other_code = msg::controller::operation_interrupted("the link of eth0 is down");
+  CHECK(failures(other_code, other_code).empty());
 }

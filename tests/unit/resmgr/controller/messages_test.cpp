@@ -1,9 +1,11 @@
 // The group's messages as bytes and back, and long ones in pieces.
 #include <catch2/catch.hpp>
 
+#include <algorithm>
 #include <set>
 
 #include "common/base/rng.hpp"
+#include "common/message/codes/controller.hpp"
 #include "resmgr/controller/replica/messages.hpp"
 #include "resmgr/controller/sync/packets.hpp"
 
@@ -78,7 +80,7 @@ std::vector<Message> samples() {
       Proceed{{NodeId(2), 44}},
       Checksum{7, "abc"}};
   all.emplace_back(FencePlanned{fence});
-  all.emplace_back(Fenced{7, true, "nodo3", "power,switch", "", {1700000000}});
+  all.emplace_back(Fenced{7, true, "nodo3", "power,switch", {}, {1700000000}});
   all.emplace_back(Command{9, 5, fence});
   all.emplace_back(Command{9, 6, FenceCleanupRequest{"nodo2"}});
   all.emplace_back(Command{9, 1, change});
@@ -98,6 +100,71 @@ TEST_CASE("messages: each comes back as it was sent", "[controller]") {
     CHECK(back->index() == message.index());
     CHECK(encode(*back) == bytes);
   }
+}
+
+TEST_CASE("messages: an exit reason keeps its code from level 3 on", "[controller]") {
+  OpResult typed{"nodo2", some_result()};
+  const auto reason = typed.result.exit_reason = msg::controller::operation_interrupted("start");
+  auto plain = typed;
+  plain.result.exit_reason = verbatim(reason.text());
+  CHECK(encode(typed, typed_reasons_level - 1) == encode(plain));
+
+  const auto bytes = encode(typed, typed_reasons_level);
+  const auto back = std::get<OpResult>(decode(bytes).value());
+  CHECK(back.result.exit_reason == reason);
+  CHECK(back.result.operation.meta == typed.result.operation.meta);
+
+  // A queued message can reach a member of level 0, which reads these two fields and rejects any further bytes.
+  Reader in(bytes);
+  in.u8();
+  CHECK(in.text() == "nodo2");
+  CHECK(executor::decode_result(in.bytes()).value().exit_reason == plain.result.exit_reason);
+  CHECK(in.done());
+}
+
+TEST_CASE("messages: the reason of a fence outcome keeps its code from level 3 on", "[controller]") {
+  const auto reason = msg::controller::fence_safe_mode("nodo1");
+  for (const bool cancelled : {false, true}) {
+    const Fenced typed{7, false, "", "", reason, {1700000000}, cancelled};
+    auto plain = typed;
+    plain.reason = verbatim(reason.text());
+    const auto plain_bytes = encode(plain);
+    CHECK(encode(typed, typed_reasons_level - 1) == plain_bytes);
+
+    auto bytes = encode(typed, typed_reasons_level);
+    REQUIRE(bytes.size() > plain_bytes.size());
+    CHECK(std::equal(plain_bytes.begin(), plain_bytes.end(), bytes.begin()));
+    const auto back = std::get<Fenced>(decode(bytes).value());
+    CHECK(back.reason == reason);
+    CHECK(back.cancelled == cancelled);
+
+    bytes.pop_back();
+    CHECK(std::get<Fenced>(decode(bytes).value()).reason == plain.reason);
+  }
+}
+
+TEST_CASE("messages: the sender's text wins if its catalogue has another wording", "[controller]") {
+  const auto reason = msg::controller::no_result();
+  const auto reworded = [text = reason.text()](const Message& message) {
+    auto bytes = encode(message);
+    const auto at = as_text(bytes).find(text);
+    REQUIRE(at != std::string_view::npos);
+    bytes[at] = '!';
+    return decode(bytes).value();
+  };
+  const auto expected = verbatim("!" + reason.text().substr(1));
+  OpResult result{"nodo2", some_result()};
+  result.result.exit_reason = reason;
+  CHECK(std::get<OpResult>(reworded(result)).result.exit_reason == expected);
+  CHECK(std::get<Fenced>(reworded(Fenced{7, false, "", "", reason, {1700000000}})).reason == expected);
+}
+
+TEST_CASE("messages: the history in a Hello has exit reasons only as text", "[controller]") {
+  Hello typed, plain;
+  typed.history = plain.history = {some_result()};
+  typed.history[0].exit_reason = msg::controller::no_result();
+  plain.history[0].exit_reason = verbatim(msg::controller::no_result().text());
+  CHECK(encode(typed) == encode(plain));
 }
 
 TEST_CASE("messages: an absent attribute value is not an empty one", "[controller]") {

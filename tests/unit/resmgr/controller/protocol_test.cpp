@@ -3,6 +3,8 @@
 
 #include <nlohmann/json.hpp>
 
+#include "common/message/codes/client.hpp"
+#include "common/message/codes/controller.hpp"
 #include "resmgr/client/protocol.hpp"
 
 using namespace relevo;
@@ -25,10 +27,40 @@ TEST_CASE("protocol: errors keep their kind", "[client]") {
   for (const auto kind : {ErrorKind::failed, ErrorKind::invalid, ErrorKind::not_found, ErrorKind::exists,
                           ErrorKind::not_connected, ErrorKind::no_quorum, ErrorKind::permission, ErrorKind::timeout,
                           ErrorKind::unsupported, ErrorKind::try_again}) {
-    const auto back = error_from(to_json(Error{"why", kind}));
+    const auto back = error_from(to_json(Error{verbatim("why"), kind}));
     CHECK(back.kind == kind);
     CHECK(back.message == "why");
   }
+}
+
+TEST_CASE("protocol: an error keeps its code, and falls back to its text", "[client]") {
+  const auto reason = msg::controller::no_quorum(msg::controller::stop_no_quorum());
+  auto sent = to_json(Error{reason, ErrorKind::no_quorum});
+  CHECK(text_of(sent, "message") == reason.text());
+  CHECK(error_from(*read_json(write_json(sent))).reason == reason);
+  sent["typed"] = json::array({"controller.from_a_later_release"});
+  CHECK(error_from(sent).reason == verbatim(reason.text()));
+  sent.erase("typed");
+  CHECK(error_from(sent).reason == verbatim(reason.text()));
+  CHECK(error_from(json::object()).reason.is(msg::client::no_reason));
+}
+
+TEST_CASE("protocol: the reasons in a snapshot keep their codes, and fall back to their texts", "[client]") {
+  const auto reason = msg::controller::fence_safe_mode("nodo1");
+  Snapshot snapshot;
+  snapshot.quorum_reason = msg::controller::disconnected(msg::controller::this_node_fenced());
+  snapshot.fences = {{"nodo2", "off", FenceState::failed, "pcs", "nodo1", "", {1700000000}, reason.text(), reason}};
+  auto sent = to_json(snapshot);
+  const auto back = snapshot_from(*read_json(write_json(sent)));
+  CHECK(back.quorum_reason == snapshot.quorum_reason);
+  CHECK(back.fences.at(0).reason_message() == reason);
+
+  sent.erase("typed_quorum_reason");
+  sent["fences"][0].erase("typed_reason");
+  const auto from_old_daemon = snapshot_from(sent);
+  CHECK(from_old_daemon.quorum_reason == verbatim(snapshot.quorum_reason.text()));
+  CHECK(from_old_daemon.fences.at(0).reason_message() == verbatim(reason.text()));
+  CHECK_FALSE(to_json(snapshot.fences[0]).contains("typed_reason"));
 }
 
 TEST_CASE("protocol: members of the wrong type give the fallback", "[client]") {

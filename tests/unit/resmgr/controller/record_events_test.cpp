@@ -2,6 +2,7 @@
 // mark on all nodes. Any other event must be attributed to the node that observed it.
 #include <catch2/catch.hpp>
 
+#include "common/message/codes/event.hpp"
 #include "resmgr/model/placement_reason.hpp"
 #include "tests/unit/resmgr/controller/alone.hpp"
 
@@ -45,7 +46,8 @@ TEST_CASE("told: what a host says without quorum, or of itself, is its own", "[c
   other.now += std::chrono::seconds(3);
   const auto lost = told_of(one, no_quorum());
   REQUIRE_FALSE(lost.empty());
-  CHECK(lost[0].text == "quorum lost: too few votes");
+  CHECK(lost[0].message.text() == "quorum lost: too few votes");
+  CHECK(lost[0].message.is(msg::event::quorum_lost));
   CHECK_FALSE(lost[0].by_all);
   const auto asked = told_of(other, ShutdownRequested{});
   REQUIRE_FALSE(asked.empty());
@@ -69,7 +71,7 @@ TEST_CASE("told: a start says how long it took, and why it was on that node", "[
   REQUIRE(sent.size() == 1);
   const auto told = told_of(node, groups::GroupMessage{group_name, node.me, sent[0].guarantee, sent[0].payload});
   REQUIRE_FALSE(told.empty());
-  CHECK(told[0].text == "VIP started on n1");
+  CHECK(told[0].message.text() == "VIP started on n1");
   CHECK(told[0].took == 120ms);
   CHECK(told[0].choice == model::only_eligible.id);
 }

@@ -95,7 +95,7 @@ TEST_CASE("a node keeps its resources for the grace period when its membership d
   TestCluster cluster(3);
   CHECK(cluster.nodes[3].lease_extension == 3s);
   cluster.connect({{1, 2}});
-  cluster.input(3, MembershipLost{"it does not answer"});
+  cluster.input(3, MembershipLost{verbatim("it does not answer")});
   cluster.pass(2900ms);
   CHECK(cluster.holders("S3") == "n3");
   cluster.pass(200ms);

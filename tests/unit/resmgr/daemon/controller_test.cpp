@@ -92,7 +92,7 @@ Alone with_primary() {
 
 Alone in_safe_mode(const Alone& old) {
   auto started = after_death_of(old);
-  started.crash_loop = CrashLoop{old.core.configuration_version(), "it crashed"};
+  started.crash_loop = CrashLoop{old.core.configuration_version(), verbatim("it crashed")};
   auto node = launch(std::move(started));
   for (const auto& probe : std::exchange(node.commands, {})) node.feed(done(std::get<Execute>(probe).operation, 0));
   join(node);
@@ -265,7 +265,7 @@ TEST_CASE("restart: no request of an agent waits while a node without its member
   node.replies.clear();
   node.connected = false;
   node.ask(1, AttributeRequest{"", "in-flight", "1"});
-  node.feed(MembershipLost{"killed"});
+  node.feed(MembershipLost{verbatim("killed")});
   node.ask(2, AttributeRequest{"", "master-db", std::nullopt});
   node.ask(3, AttributeRequest{"n2", "master-db", "1"});
   node.ask(4, property("batch-limit", "3"));
@@ -323,7 +323,7 @@ TEST_CASE("safe mode: it ends when the correction gets the version number of a c
   auto started = after_death_of(with_configuration(database, "", 1));
   auto lost = started.cib.version();
   ++lost.epoch;
-  started.crash_loop = CrashLoop{lost, "it crashed"};
+  started.crash_loop = CrashLoop{lost, verbatim("it crashed")};
   auto node = launch(std::move(started));
   join(node);
   CHECK(node.commands.empty());
