@@ -67,7 +67,7 @@ TEST_CASE("IPaddr2: an IPv6 address that another host has is not taken", "[agent
   hosts.settle();
   const auto result = run_agent(agent, "start", state, {{"ip", "fd00:9::2"}});
   CHECK(result.exit_code == 1);
-  CHECK(result.err == "ocf-exit-reason:another host on va has fd00:9::2\n");
+  CHECK(result.err == "ocf-exit-reason:another host on the network of va already uses fd00:9::2\n");
   CHECK_FALSE(has(hosts.here("ip -o -6 addr show va"), "fd00:9::2/"));
 }
 
@@ -91,7 +91,7 @@ TEST_CASE("IPaddr2: interface, prefix, label, route and lifetime parameters reac
   other["iflabel"] = "db";
   const auto unlabelled = run_agent(agent, "monitor", state, other);
   CHECK(unlabelled.exit_code == 1);
-  CHECK(unlabelled.err == "ocf-exit-reason:10.77.0.1 on va has no label db\n");
+  CHECK(unlabelled.err == "ocf-exit-reason:10.77.0.1 on va does not have the label db\n");
   CHECK(run_agent(agent, "start", state, other).exit_code == 0);
   CHECK(run_agent(agent, "monitor", state, other).exit_code == 0);
   CHECK(run_agent(agent, "stop", state, other).exit_code == 0);
@@ -109,7 +109,7 @@ TEST_CASE("IPaddr2: an interface that is down is brought up, one without a carri
   hosts.peer("ip link set vb down");
   const auto watched = run_agent(agent, "monitor", state, vip, recurring);
   CHECK(watched.exit_code == 7);
-  CHECK(watched.err == "ocf-exit-reason:the link of va is down, 10.9.0.100 cannot be reached\n");
+  CHECK(watched.err == "ocf-exit-reason:the link of va is down, so 10.9.0.100 is unreachable\n");
   auto careless = vip;
   careless["check_link_status"] = "false";
   CHECK(run_agent(agent, "monitor", state, careless).exit_code == 0);
@@ -132,17 +132,17 @@ TEST_CASE("IPaddr2: a wrong parameter is named, and a stop with wrong parameters
       {{{"ip", "10.9.0"}}, 6, "parameter ip: '10.9.0' is not an IPv4 or IPv6 address"},
       {{{"ip", "10.9.0.9"}, {"cidr_netmask", "33"}},
        6,
-       "parameter cidr_netmask: '33' is no prefix length for 10.9.0.9"},
+       "parameter cidr_netmask: '33' is not a valid prefix length for 10.9.0.9"},
       {{{"ip", "10.9.0.9"}, {"cidr_netmask", "255.0.255.0"}},
        6,
-       "parameter cidr_netmask: '255.0.255.0' is no prefix length for 10.9.0.9"},
+       "parameter cidr_netmask: '255.0.255.0' is not a valid prefix length for 10.9.0.9"},
       {{{"ip", "10.9.0.9"}, {"nic", "eth7"}}, 5, "interface eth7 does not exist"},
       {{{"ip", "192.0.2.1"}},
        5,
        "no interface of this node has a network that contains 192.0.2.1: give nic and cidr_netmask"},
       {{{"ip", "10.9.0.9"}, {"lvs_support", "true"}},
        6,
-       "lvs_support=true needs the IPaddr2 of the package resource-agents: install that on every node"},
+       "lvs_support=true requires the IPaddr2 agent from the package resource-agents. Install that package on every node"},
       {{{"ip", "10.9.0.9"}, {"arp_count", "many"}},
        2,
        "parameter arp_count: 'many' is not a whole number from 0 to 1000"},
@@ -155,7 +155,7 @@ TEST_CASE("IPaddr2: a wrong parameter is named, and a stop with wrong parameters
        "label va:a-label-too-long is longer than 15 characters"},
       {{{"ip", "10.9.0.9"}, {"network_namespace", "nowhere"}},
        5,
-       "network namespace nowhere: No such file or directory"},
+       "cannot enter the network namespace nowhere: No such file or directory"},
   };
   for (const auto& wrong : cases) {
     INFO(wrong.reason);

@@ -126,13 +126,13 @@ TEST_CASE(
   b.agent("odd", "exit 77");
   const auto crash = b.run(Bench::operation("crash", "start"));
   CHECK(crash.status == OpStatus::error);
-  CHECK(crash.exit_reason.text() == "resource agent died of signal 11");
+  CHECK(crash.exit_reason.text() == "resource agent was killed by signal 11");
   const auto garbage = b.run(Bench::operation("garbage", "start"));
   CHECK(garbage.status == OpStatus::done);
   CHECK(garbage.rc == 1);
   CHECK(b.run(Bench::operation("early", "start")).exit_reason.text() == "the disk is on fire");
   CHECK(b.run(Bench::operation("odd", "start")).exit_reason.text() ==
-        "resource agent ended with 77, which is no OCF exit code");
+        "resource agent exited with 77, which is not an OCF exit code");
 }
 
 TEST_CASE(

@@ -37,7 +37,7 @@ def copy_here(lab, path=CONF):
 
 def open_the_door(lab):
     expect({code_of(lab, f"remote/{route}", "-d", "x=1") for route in ("auth", "check_auth", "cluster_destroy")} == {"404"}, "nothing of it is there by default")
-    expect("172.31.0.1 is not answered" in lab.sh("nodo1", "cat", "/var/log/relevo/hostd.log"), "and the log says what would change that")
+    expect("rejected a request from a pcs client at 172.31.0.1," in lab.sh("nodo1", "cat", "/var/log/relevo/hostd.log"), "and the log says what would change that")
     for node in lab.nodes():
         lab.sh(node, "sh", "-c", "echo 'hacluster:secret' | chpasswd; mkdir -p /etc/relevo; echo 'compat-pcsd: yes' > /etc/relevo/hostd.conf")
     lab.sh("client", "sh", "-c", f"mkdir -p /run/home; rm -f {CONF}")
@@ -53,7 +53,7 @@ def guests_need_no_password(lab):
     line = lab.sh("nodo1", "relevo", "host", "invite", "addr=172.31.0.11").split()[-1]
     expect(f"{ONE}: Authorized" in lab.sh("nodo2", "relevo", "host", "join", line), "an invitation is enough for another host")
     again = run(RELEVO, "lab", "exec", "--name", lab.name, "nodo2", "--", "relevo", "host", "join", line, check=False)
-    expect(again.returncode != 0 and "was used" in again.stderr, "and good once")
+    expect(again.returncode != 0 and "was already used" in again.stderr, "and good once")
     for node in lab.nodes():
         wait_until(f"{node} reaches both", lambda node=node: lab.sh(node, "pcs", "pcsd", "status", check=False).count("Online") == 2)
 

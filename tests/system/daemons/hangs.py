@@ -54,7 +54,7 @@ def alone(lab):
             if daemon == MEMBERSHIP:
                 expect(f"{daemon}: does not answer" in lab.sh(owner, "pcs", "status", check=False), "'pcs status' there says so")
             troubles = " ".join(status(lab, owner)["troubles"])
-            expect(f"{daemon} is running but does not respond" in troubles and "supervisor does not run" in troubles, f"its own status says so: {troubles}")
+            expect(f"{daemon} is running but does not respond" in troubles and "supervisor is not running" in troubles, f"its own status says so: {troubles}")
         finally:
             os.kill(victim, signal.SIGCONT)
         lab.sh(owner, "relevo", "cluster", "start")

@@ -93,7 +93,7 @@ def by_word(lab):
                lambda: "pcs stonith confirm" in lab.sh(asked, "crm_mon", "-1", check=False), 30)
     expect(lab.owners() == [], "without a device the address starts nowhere else")
     at_terminal = f"script -qec 'pcs stonith confirm {owner}' /dev/null"
-    expect("nothing was confirmed" in lab.sh(asked, "sh", "-c", f"echo {asked} | {at_terminal}", check=False), "another node's name confirms nothing")
+    expect("Fencing was not confirmed" in lab.sh(asked, "sh", "-c", f"echo {asked} | {at_terminal}", check=False), "another node's name confirms nothing")
     lab.sh(asked, "sh", "-c", f"echo {owner} | {at_terminal}")
     wait_moved(lab, owner, since)
 

@@ -53,11 +53,11 @@ def test():
         agent(lab, on[0], "-o", "reboot", "-n", on[0])
         wait_until("a node that reboots itself is on again", lambda: is_on_again(lab, on[0], before))
 
-        for words, reason in ((("-o", "off", "-n", "client"), "client is no node"),
+        for words, reason in ((("-o", "off", "-n", "client"), "client is not a cluster node"),
                               (("-o", "off", "-n", "nodo9"), "has no host 'nodo9'"),
-                              (("-o", "status", "-n", "client"), "client is no node"),
+                              (("-o", "status", "-n", "client"), "client is not a cluster node"),
                               (("-o", "status", "-n", "nodo9"), "has no host 'nodo9'"),
-                              (("-o", "status"), "which node"), (("-o", "explode", "-n", "nodo2"), "is not a valid action")):
+                              (("-o", "status"), "no node was specified"), (("-o", "explode", "-n", "nodo2"), "is not a valid action")):
             done = agent(lab, on[0], *words)
             expect(done.returncode == 1 and reason in done.stderr, f"{' '.join(words)} is refused: {reason}")
 

@@ -39,7 +39,7 @@ def refuse_a_taken_port(lab):
         expect(other.stdout.readline() == "held\n", "another program has the cluster's port on nodo2")
         taken = typed(lab, "nodo1", "", "pcs", "cluster", "setup", "cluster1", *HOSTS, check=False)
         other.stdin.close()
-    expect(taken.returncode != 0 and f"{TWO}: another program has the cluster's UDP port 5405" in taken.stderr, "that is told before anything changes")
+    expect(taken.returncode != 0 and f"{TWO}: another program is using the cluster's UDP port 5405" in taken.stderr, "that is told before anything changes")
 
 
 def lock_an_account(lab):
@@ -65,12 +65,12 @@ def greet(lab):
     key = lab.sh("nodo2", "relevo-hostd", "--key").strip()
     login = ["-u", "hacluster", "-p", "secret", "--fingerprint"]
     other = typed(lab, "nodo1", "", "pcs", "host", "auth", *HOSTS[2:], *login, key[::-1], check=False)
-    expect(other.returncode == 1 and f"{TWO} has the key {key}, not the one of --fingerprint. No password was sent" in other.stderr, "--fingerprint: a host with another key gets no password")
+    expect(other.returncode == 1 and f"{TWO} has the key {key}, which does not match --fingerprint. No password was sent" in other.stderr, "--fingerprint: a host with another key gets no password")
     expect(f"{TWO}: key {key}\n{TWO}: Authorized" in typed(lab, "nodo1", "", "pcs", "host", "auth", *HOSTS[2:], *login, key).stdout, "a new key is shown, as the host itself shows it")
     done = typed(lab, "nodo1", "hacluster\nsecret\n", "pcs", "host", "auth", *HOSTS)
     expect(f"{ONE}: Authorized" in done.stdout and f"{TWO}: Authorized" in done.stdout, "pcs host auth: both hosts")
     mistyped = typed(lab, "nodo1", "", "pcs", "cluster", "setup", "cluster1", *HOSTS[:3], "addr=172.31.0.13", check=False)
-    expect(mistyped.returncode != 0 and f"{TWO}: it does not have the address 172.31.0.13" in mistyped.stderr, "an address that its host does not have is told before anything changes")
+    expect(mistyped.returncode != 0 and f"{TWO}: the address 172.31.0.13 is not configured on that host" in mistyped.stderr, "an address that its host does not have is told before anything changes")
     refuse_a_taken_port(lab)
 
 
@@ -125,7 +125,7 @@ def exercise_one(lab):
     expect("two_node: 1" in lab.sh("nodo2", "cat", CONF), "a node leaves the running cluster, told there or elsewhere, and comes back into it")
     lab.sh("nodo2", "pcs", "cluster", "stop")
     alone = typed(lab, "nodo1", "", "pcs", "cluster", "node", "remove", "nodo1", check=False)
-    expect("runs on no other node" in alone.stderr and "1 of 2 nodes" in lab.sh("nodo1", "pcs", "cluster", "status"), "where nobody could tell the others nothing changes")
+    expect("is not running on any other node" in alone.stderr and "1 of 2 nodes" in lab.sh("nodo1", "pcs", "cluster", "status"), "where nobody could tell the others nothing changes")
     lab.sh("nodo2", "pcs", "cluster", "start")
     again = typed(lab, "nodo2", "", "pcs", "cluster", "setup", "other", *HOSTS, check=False)
     expect(again.returncode == 1 and "--force" in again.stderr, "a running cluster is not replaced without --force, asked for on the other host")
@@ -260,7 +260,7 @@ def take_another_port(lab):
     expect(codes == ["200", "000"], "port: 3333 in hostd.conf of all hosts: they find each other there, and the page is there")
     configure(lab, "port: 33333333")
     wrong = wait_until("a refusal", lambda: (s := typed(lab, "nodo1", "", "pcs", "pcsd", "status", check=False).stderr) and "line 1" in s and s)
-    expect("/etc/relevo/hostd.conf: line 1: 'port' is a number from 1 to 65535, not '33333333'" in wrong, "a mistyped port: the next command says where and what")
+    expect("/etc/relevo/hostd.conf: line 1: 'port' must be a number from 1 to 65535, not '33333333'" in wrong, "a mistyped port: the next command says where and what")
 
 
 def test():

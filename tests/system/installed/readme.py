@@ -74,7 +74,7 @@ def take_package(servers, lines):
     servers.type("nodo1", "systemctl enable --now relevo-membershipd relevo-resmgrd")
     expect(servers.what_is_there("nodo1")[2] == ["inactive"] * 3, "started before there is a cluster, nothing runs that could be in the way later")
     servers.type("nodo1", rest)
-    servers.fails("nodo1", f"relevo vip add {ADDRESS}", "only root", user="nobody")
+    servers.fails("nodo1", f"relevo vip add {ADDRESS}", "must be run as root", user="nobody")
     servers.fails("nodo1", f"relevo vip add {ADDRESS}0", "is not an IP address")
 
 

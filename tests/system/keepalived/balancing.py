@@ -97,14 +97,14 @@ def test():
     with Lab(nodes=2) as lab:
         write(lab, BALANCING)
         only = bring(lab)
-        expect(only.returncode == 0 and "no address to take over" in only.stdout and "goes on as it is" in only.stdout, "load balancing alone: nothing to import")
+        expect(only.returncode == 0 and "no address to take over" in only.stdout and "continues to provide load balancing" in only.stdout, "load balancing alone: nothing to import")
         write(lab, FILE + BALANCING)
         for node in lab.nodes():
             lab.sh(node, "keepalived", "--vrrp", "-f", "/etc/keepalived/keepalived.conf")
         lab.wait_owner("nodo1", address=ADDRESS)
         stand_in(lab)
         done = bring(lab, "--take-over")
-        expect(done.returncode == 0 and "balances no load" not in done.stderr, f"with an address it is taken over {done.stderr}")
+        expect(done.returncode == 0 and "load balancing is not running" not in done.stderr, f"with an address it is taken over {done.stderr}")
         lab.wait_owner("nodo1", address=ADDRESS)
         for node in lab.nodes():
             wait_until(f"keepalived balances load alone on {node}: {duties(lab, node)}", lambda n=node: balances_alone(lab, n))

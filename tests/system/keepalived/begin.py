@@ -45,7 +45,7 @@ def stopped_before():
         expect(first.returncode == 0 and "nodo2 has not joined" in first.stdout, f"one import on the first server {first.stderr}")
         lab.wait_owner("nodo1", address=ADDRESS)
         taken = bring_alone(lab)
-        expect(taken.returncode == 1 and "answers on this network" in taken.stderr and lab.owners(ADDRESS) == ["nodo1"],
+        expect(taken.returncode == 1 and "is in use by a host that is not in this cluster" in taken.stderr and lab.owners(ADDRESS) == ["nodo1"],
                f"the same on the second server, which knows nothing of the first: refused, the address is taken {taken.stderr}")
         join(lab, first.stdout)
         wait_until("both have a priority", lambda: "nodo1 150, nodo2 140" in lab.sh("nodo2", "relevo", "vip"))

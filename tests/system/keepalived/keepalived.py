@@ -134,7 +134,7 @@ def check_1_and_3(lab):
         conf = lab.sh("nodo1", "cat", "/tmp/3.conf").replace("priority 100", "priority 99")
         lab.sh("nodo3", "sh", "-c", 'printf %s "$1" > /tmp/3.conf', "sh", conf)
         alone = run(RELEVO, "lab", "exec", "--name", lab.name, "nodo3", "--", "relevo", "import", "keepalived", "nodo1=/tmp/3.conf", "nodo3=/tmp/3.conf", check=False)
-        expect(alone.returncode == 1 and "Start another one" in alone.stderr, f"alone among three it takes no other file, and says what to do {alone.stderr}")
+        expect(alone.returncode == 1 and "Start another node" in alone.stderr, f"alone among three it takes no other file, and says what to do {alone.stderr}")
         for node in ("nodo2", "nodo1"):
             lab.sh(node, "relevo", "cluster", "start")
             holder(lab, node, f"1: {node} comes back and takes it")
@@ -239,7 +239,7 @@ def check_6(lab):
     light = checked("chk_haproxy", "killall -0 haproxy", 2)
     write(lab, light, (150, 140, 130))
     said = bring(lab)
-    expect("chk_haproxy fails on nodo1, the address stays there (150 against 142)" in said, "6: a check too light to move the address is told")
+    expect("does not fail over when chk_haproxy fails on nodo1 (priority 150 versus 142)" in said, "6: a check too light to move the address is told")
     holder(lab, "nodo1", "6: the best server has it")
     bring(lab, "--checks-decide")
     end_haproxy(lab, "nodo1")

@@ -86,7 +86,7 @@ def test():
             prepare(lab, node)
         write(lab, "enable_script_security")
         refused = bring(lab)
-        expect(refused.returncode == 1 and "others than root may change /tmp/alive.sh" in refused.stderr and "chmod go-w" in refused.stderr,
+        expect(refused.returncode == 1 and "users other than root can modify /tmp/alive.sh" in refused.stderr and "chmod go-w" in refused.stderr,
                f"root does not run what others may change, where the file forbids it {refused.stderr}")
         expect(not lab.owners(ADDRESS) and "VI_1" not in lab.sh("nodo1", "pcs", "status"), "and nothing was changed")
         for node in lab.nodes():

@@ -97,7 +97,7 @@ def test() -> None:
 
         write(lab, CHECKS)
         done = files.bring(lab, "nodo1=/tmp/nodo1.conf", "nodo2=/tmp/nodo2.conf", "--take-over")
-        expect(done.returncode == 0 and "fails" not in done.stderr, f"the checks run with their user and group: {done.stderr}")
+        expect(done.returncode == 0 and "fails" not in done.stderr and "failing" not in done.stderr, f"the checks run with their user and group: {done.stderr}")
         expect(interface_with_address(lab, "nodo1") == "eth0", "the address of a VMAC interface is on the parent interface")
         if has_systemd:
             expect(unit_state(lab, "nodo1") == ["inactive", "disabled"], "a successful take-over stops and disables the unit")

@@ -52,12 +52,12 @@ def take_over(lab):
     expect(runs(lab, "nodo1") and runs(lab, "nodo2") and "VI_1" not in lab.sh("nodo1", "pcs", "status"), "and nothing was changed")
     end(lab, "nodo1")
     lab.wait_owner("nodo2", address=ADDRESS)
-    expect("still runs on nodo2," in bring(lab).stderr, "also when it runs on the other server only")
+    expect("still running on nodo2," in bring(lab).stderr, "also when it runs on the other server only")
     lab.sh("nodo1", "keepalived", "-f", "/etc/keepalived/keepalived.conf")
     lab.wait_owner("nodo1", address=ADDRESS)
     write(lab, script="/etc/keepalived/gone.sh")
     broken = bring(lab, "--take-over")
-    expect(broken.returncode == 1 and "its program is not there" in broken.stderr, "a check whose script is missing: told before anything ends")
+    expect(broken.returncode == 1 and "the program does not exist" in broken.stderr, "a check whose script is missing: told before anything ends")
     expect(runs(lab, "nodo1") and runs(lab, "nodo2") and lab.owners(ADDRESS) == ["nodo1"], "and keepalived goes on")
     write(lab)
     done = bring(lab, "--take-over")
@@ -89,12 +89,12 @@ def keeps_holder(lab):
 def unfit_servers(lab):
     write(lab, interface="ens192")
     said = bring(lab).stderr
-    expect("nodo1 has no interface ens192: eth0 is taken" in said, "an interface that the servers do not have: the right one is taken")
+    expect("nodo1 has no interface ens192. The import uses eth0" in said, "an interface that the servers do not have: the right one is taken")
     lab.wait_owner("nodo1", address=ADDRESS)
     expect("Nothing to do" in bring(lab).stdout, "and again there is nothing to do")
     write(lab, script="/usr/bin/test -e /tmp/well")
     said = bring(lab).stderr
-    expect("fails on every server" in said, "a check that fails on every server is told")
+    expect("fails on every node" in said, "a check that fails on every server is told")
     lab.wait_owner("nodo1", address=ADDRESS)
     for node in lab.nodes():
         lab.sh(node, "touch", "/tmp/well")

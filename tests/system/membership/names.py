@@ -52,7 +52,7 @@ def story(net):
         n.know({})
         n.start()
     wait_for("without a name server they start again and find each other", lambda: all(members(n) == [1, 2] for n in nodes))
-    must(re.search(r"taken to be where they were last: h1.example.com, h2.example.com", nodes[0].said()), "and say so")
+    must(re.search(r"using the cached addresses of these names, which do not resolve: h1.example.com, h2.example.com", nodes[0].said()), "and say so")
 
     # The second host gets another address while both are off; the first one still finds no names.
     for n in nodes:
@@ -66,7 +66,7 @@ def story(net):
     wait_for("a host that has moved is looked for at its old place", lambda: members(nodes[0]) == [1])
     nodes[0].know(moved)
     wait_for("until its name resolves again", lambda: all(members(n) == [1, 2] for n in nodes))
-    must("node 2 has moved from 10.76.0.2 to 10.76.0.22" in nodes[0].said(), "which the log tells")
+    must("the address of node 2 has changed from 10.76.0.2 to 10.76.0.22" in nodes[0].said(), "which the log tells")
 
 
 main(story, "nm")

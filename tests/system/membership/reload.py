@@ -42,7 +42,7 @@ class ReloadNode(Node):
         """A node whose disk is still busy with the change before says so, and means it."""
         for _ in range(50):
             yes, words = self.ask(CONTROL, "reload", timeout=15)
-            if yes or "is being written to its file: try again" not in words:
+            if yes or "is being written to its file. Try again" not in words:
                 break
             time.sleep(0.1)
         return yes, words
@@ -56,7 +56,7 @@ def test_timer(nodes):
     ring = nodes[0].status()["ring_id"]
     nodes[0].change(config(totem=["token: 5000"]))
     yes, words = nodes[0].reload()
-    must(yes and "in force on every node" in words, "a reload is answered when it is in force", words)
+    must(yes and "applied on all online nodes" in words, "a reload is answered when it is in force", words)
     wait_for("every node has the new token", lambda: all(str(n.cmap("runtime.config.totem.token")) == "5650" for n in nodes))
     must(all(n.status()["ring_id"] == ring for n in nodes), "and the ring is the same as before")
     wait_for("every node has the new file", lambda: all("token: 5000" in n.file() for n in nodes))
@@ -70,10 +70,10 @@ def test_refusals(nodes):
     before = [n.status()["configuration"] for n in nodes]
     good = nodes[0].file()
     for text, word in ((good.replace("token: 5000", "token: soon"), "milliseconds"),
-                       (good.replace("cluster_name: probe", "cluster_name: other"), "cannot change"),
+                       (good.replace("cluster_name: probe", "cluster_name: other"), "cannot be changed"),
                        (good.replace("10.70.0.2", "10.70.0.77"), "node 2 refused: ring0_addr of this node, 10.70.0.77"),
                        (good.replace("10.70.0.3", "nowhere.invalid"), "does not resolve"),
-                       (good.replace("nodeid: 3", "nodeid: 9"), "an id cannot change")):
+                       (good.replace("nodeid: 3", "nodeid: 9"), "cannot change the ID")):
         nodes[0].change(text)
         yes, words = nodes[0].reload()
         must(not yes and word in words, f"refused with a clear word: {words}")
@@ -96,10 +96,10 @@ def test_disk(net, nodes):
     """One node cannot write its file."""
     folder = os.path.dirname(nodes[0].etc("cluster.conf"))
     inside = lambda command: run("nsenter", "-t", nodes[0].process.pid, "-m", "sh", "-c", command)
-    trouble = "the configuration in force is not in its file"
+    trouble = "the active configuration could not be saved to its file"
     inside(f"mount --bind {folder} {folder} && mount -o remount,bind,ro {folder}")
     yes, words = nodes[1].ask(CONTROL, "node-votes 2 3", timeout=15)
-    must(not yes and "node 1 refused: it cannot be written" in words, "a node whose disk takes nothing says no for all", words)
+    must(not yes and "node 1 refused: the configuration cannot be written" in words, "a node whose disk takes nothing says no for all", words)
     must(all(n.status()["quorum"]["total_votes"] == 3 for n in nodes), "and nothing has changed")
     net.ip("n1", "link", "set", "eth0", "down")
     wait_for("two nodes go on", lambda: members(nodes[1]) == [2, 3])
@@ -110,7 +110,7 @@ def test_disk(net, nodes):
     must(not yes and words.startswith(trouble), "the next change is refused there with that, not with advice to bring the old file back", words)
     inside(f"umount {folder}")
     yes, words = nodes[0].reload()
-    must(yes and "in force stands in" in words, "with the disk writable a reload there mends the file", words)
+    must(yes and "the active configuration was written to" in words, "with the disk writable a reload there mends the file", words)
     must("quorum_votes: 3" in nodes[0].file() and "quorum_votes: 3" in nodes[2].file(), "and takes back nothing")
     yes, words = nodes[1].ask(CONTROL, "node-votes 2 1", timeout=15)
     must(yes, "another node changes them", words)
@@ -131,7 +131,7 @@ def test_names(net, nodes):
         n.know({"h1": "10.70.0.1", "h2": "10.70.0.2", "h3": "10.70.0.33"})
     nodes[2].start()
     yes, words = nodes[0].reload()
-    must(yes and "in force on every node" in words, "a reload finds the host that has moved, though no line has changed", words)
+    must(yes and "applied on all online nodes" in words, "a reload finds the host that has moved, though no line has changed", words)
     wait_for("it is back", lambda: all(members(n) == [1, 2, 3] for n in nodes))
 
     net.ip("n3", "link", "set", "eth0", "down")

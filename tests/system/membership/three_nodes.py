@@ -157,7 +157,7 @@ def test_reload(nodes, probes):
     text = nodes[0].read("cluster.conf")
     nodes[0].write("cluster.conf", text.replace("cluster_name: probe", "cluster_name: probe\n  token: 5000"))
     nodes[0].process.send_signal(signal.SIGHUP)
-    in_force = "in force on every node of the ring"
+    in_force = "applied on all online nodes"
     wait_for("a reload takes effect on every node", lambda: nodes[0].said().count(in_force) == 1)
     must("token: 5000" in nodes[1].read("cluster.conf"), "and stands in the file of the others")
     looked = lambda: run(*nodes[0].net.inside("n1", *nodes[0].options(), "--test"), check=False)
@@ -194,7 +194,7 @@ def test_keys(nodes, probes):
 
 def test_second_daemon(nodes):
     done = nodes[0].once()
-    must(done.returncode == 1 and "another process listens" in done.stderr, "a second daemon of the same root refuses to start")
+    must(done.returncode == 1 and "another process is already listening" in done.stderr, "a second daemon of the same root refuses to start")
 
 
 def test_damaged_state(nodes, probes):

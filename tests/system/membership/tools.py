@@ -52,14 +52,14 @@ def cfgtool(tool):
     for words in (["-a", "x"], ["-k", "0"], ["-Z"], ["-s", "-n"], ["--forse"]):
         tool("nodo1", "corosync-cfgtool", *words, code=1)
     _, err = tool("nodo1", "corosync-cfgtool", "-k", "77", code=1)
-    expect("node 77 is not in the ring" in err, "-k: a node that is not there is refused with a word")
+    expect("node 77 is not a member of this partition" in err, "-k: a node that is not there is refused with a word")
 
 
 def reload(tool):
     out, _ = tool("nodo1", "corosync-cfgtool", "-R")
     expect(out == "Reloading corosync.conf...\nDone\n", "-R says what it does")
     tool("nodo1", "relevo", "membership", "reload")
-    hint = "the file still says what was refused"
+    hint = "the file still contains the rejected configuration"
     spoil = "cp -p /etc/relevo/cluster.conf /tmp/good; sed -i 's/^totem {/&\\n  tokn: 1/' /etc/relevo/cluster.conf"
     _, err = tool("nodo1", "sh", "-c", spoil + "; corosync-cfgtool -R", code=1)
     expect("unknown key 'tokn'" in err and hint in err, "-R: what is wrong in the file, and that it still stands there")
@@ -102,9 +102,9 @@ def cmapctl_sets(tool):
     _, err = tool("nodo1", "corosync-cmapctl", "-s", "totem.token", "u32", "5000", code=1)
     expect("CS_ERR_ACCESS" in err and "corosync-cfgtool -R" in err, "-s of an option says what to do instead")
     for words, word in ((["-s", "a", "u99", "1"], "Unknown type u99"), (["-s", "a", "u8", "700"], "700 is not valid u8 integer"),
-                        (["-s", "uidgid.uid.65534", "str", "no"], "'no' is neither"), (["-s", "a"], "At least 3 parameters"), (["-m", "x"], "invalid map name"), (["-C", "x"], "argument to -C"),
-                        (["-g"], "a key is missing"), (["-d", "no.key"], "CS_ERR_NOT_EXIST"), (["-d", "totem.version"], "CS_ERR_ACCESS"),
-                        (["-g", "a", "-d", "b"], "at a time"), (["-p", "/nonexistent"], "/nonexistent"),
+                        (["-s", "uidgid.uid.65534", "str", "no"], "'no' is not a valid value"), (["-s", "a"], "At least 3 parameters"), (["-m", "x"], "invalid map name"), (["-C", "x"], "argument to -C"),
+                        (["-g"], "no key was specified"), (["-d", "no.key"], "CS_ERR_NOT_EXIST"), (["-d", "totem.version"], "CS_ERR_ACCESS"),
+                        (["-g", "a", "-d", "b"], "specify only one of"), (["-p", "/nonexistent"], "/nonexistent"),
                         (["-m", "stats", "-s", "stats.srp.mcast_tx", "u64", "1"], "CS_ERR_ACCESS"),
                         (["-s", "quorum.cancel_wait_for_all", "u8", "1"], "waiting")):
         _, err = tool("nodo1", "corosync-cmapctl", *words, code=1)
@@ -163,13 +163,13 @@ def report(tool):
     tool("nodo1", "pcs", "cluster", "report", "/tmp/all.tar.bz2", "--force")
     inside, _ = tool("nodo1", "tar", "-xjOf", "/tmp/all.tar.bz2")
     expect("hunter" not in inside and 'value="(not in this report)"' in inside, "a report has no passwords in it")
-    expect("Quorum    yes" in inside and 'id="door"' in inside and "passwd has another value" in inside, "but state, configuration and history")
+    expect("Quorum    yes" in inside and 'id="door"' in inside and "passwd set to a new value (hidden)" in inside, "but state, configuration and history")
     tool("nodo1", "pcs", "resource", "delete", "door")
 
 
 def votes(tool):
     _, err = tool("nodo1", "corosync-quorumtool", "-v", "3", "-n", "2")
-    expect("in force on every node" in err, "-v passes on what the daemon says to it")
+    expect("applied on all online nodes" in err, "-v passes on what the daemon says to it")
     for node in ("nodo1", "nodo3"):
         out, _ = tool(node, "corosync-quorumtool")
         expect(re.search(r"^ +2 +3 nodo2", out, re.M) and "Expected votes:   5\n" in out, f"-v: {node} counts the new votes")
@@ -259,7 +259,7 @@ def example(tool):
 def a_node_leaves(tool):
     out, _ = tool("nodo1", "corosync-cfgtool", "-k", "3")
     expect(out == "Killing node 3\n", "-k says what it does")
-    wait_until("node 3's daemon ended because it was asked to", lambda: "asked to by node 1" in tool.lab.sh(
+    wait_until("node 3's daemon ended because it was asked to", lambda: "requested by node 1" in tool.lab.sh(
         "nodo3", "sh", "-c", "cat /var/log/relevo/membershipd.log"), 20)
     daemons = ("relevo-membershipd", "relevo-resmgrd")
     wait_until("its resource manager ends, too", lambda: not any(tool.lab.pid_of("nodo3", d) for d in daemons), 20)

@@ -17,12 +17,12 @@ def stands_alone(bed):
 def refuses(bed):
     said = finish("nodo1", bed.type("nodo1", "check"), "check", code=2)
     expect("FAIL  stonith-enabled" in said, "fencing that is on speaks against a move")
-    expect("nothing was changed" in finish("nodo1", bed.type("nodo1", "go"), "go", code=1), "and 'go' refuses")
+    expect("Nothing was changed" in finish("nodo1", bed.type("nodo1", "go"), "go", code=1), "and 'go' refuses")
 
 
 def is_told(bed):
     """What is no reason to stay."""
-    warning = "WARN  nodo2 (172.31.0.12) answers no ping"
+    warning = "WARN  nodo2 (172.31.0.12) does not respond to ping"
     expect(warning not in finish("nodo1", bed.type("nodo1", "check"), "check"), "a sound cluster is ready")
     bed.script("nodo2", "nft 'add table ip quiet; add chain ip quiet in { type filter hook input priority 0; }; add rule ip quiet in icmp type echo-request drop'")
     expect(warning in finish("nodo1", bed.type("nodo1", "check"), "check", code=1), "a node that answers no ping is named")
@@ -40,7 +40,7 @@ def is_kept(bed):
 def is_given_up(bed):
     """One node types it, the other does not."""
     one = bed.type("nodo1", "go")
-    read_until(one, "Until then nothing changes")
+    read_until(one, "Nothing changes until then")
     bed.interrupt("nodo1")
     finish("nodo1", one, "go", code=1)
     expect("maintenance" not in bed.script("nodo1", "cibadmin --query"), "Ctrl-C before the other node has it: nothing has changed")

@@ -18,7 +18,7 @@ def test():
         process = bed.script(home, "cat /run/worker.pid")
         words = "go --without nodo3"
         said = finish("nodo1", bed.type("nodo1", "check"), "check", code=1)
-        expect("WARN  nodo3 is not in the cluster" in said and "ping" not in said, "'check' names the dead node, once")
+        expect("WARN  nodo3 is offline" in said and " ping" not in said, "'check' names the dead node, once")
         with bed.pinged():
             one, two = (bed.type(node, words) for node in BOTH)
             read_until(one, "Pacemaker has ended")

@@ -76,7 +76,7 @@ def work(lab):
     wait_for("standby", "y does it, and the screen shows it")
     lab.wait_owner(next(n for n in lab.nodes() if n != owner))
     press("u")
-    wait_for("standby is on", "u shows what it would take back")
+    wait_for("standby set to on", "u shows what it would take back")
     press("y")
     wait_until("the node is online again", lambda: "standby" not in lab.sh("nodo1", "crm_mon", "-1"))
     expect(True, "y takes it back")

@@ -72,7 +72,7 @@ def exercise_one(lab):
     wait_until("both nodes online", lambda: shows(lab, f"Online: [ {ONE} {TWO} ]"))
     key = lab.sh("nodo2", "sha256sum", "/etc/corosync/authkey")
     again = typed(lab, "corosync-keygen")
-    expect("exists already" in again.stderr and lab.sh("nodo1", "sha256sum", "/etc/corosync/authkey") == key,
+    expect("already exists" in again.stderr and lab.sh("nodo1", "sha256sum", "/etc/corosync/authkey") == key,
            "corosync-keygen does not take the key from a cluster that has one")
     for line in LOOK:
         looked_at(lab, line, ONE)

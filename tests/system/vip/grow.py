@@ -80,7 +80,7 @@ def check_move_of_colocated_resource(lab: Lab) -> None:
     shell(lab, "nodo1", f"pcs resource create web ocf:heartbeat:Dummy --with {address} --wait=30")
     target = next(node for node in lab.nodes() if node not in lab.owners(NEEDS_QUORUM))
     refused = shell(lab, "nodo1", f"pcs resource move web {target}", check=False)
-    expect(refused.returncode == 1 and f"move '{address}' instead" in refused.stderr,
+    expect(refused.returncode == 1 and f"Move '{address}' instead" in refused.stderr,
            f"a refused move names the resource to move instead: {refused.stderr}")
     shell(lab, "nodo1", "pcs resource delete web")
 
@@ -99,7 +99,7 @@ def check_private_parameter(lab: Lab) -> None:
     shell(lab, "nodo1", "pcs resource create safe ocf:test:vault pin=sesame3 options=username=u,password=sesame4 --disabled &&"
                         "pcs resource update safe pin=sesame5")
     shown = shell(lab, "nodo1", "relevo undo --plan && pcs config checkpoint && cd /tmp && pcs cluster report safe && tar -xjOf safe.tar.bz2").stdout
-    expect('name="pin"' in shown and "pin has another value" in shown and "sesame" not in shown,
+    expect('name="pin"' in shown and "pin set to a new value (hidden)" in shown and "sesame" not in shown,
            "the history and the cluster report hide a private parameter and a password inside a value")
     shell(lab, "nodo1", "pcs resource delete safe")
 
@@ -112,7 +112,7 @@ def check_limits_and_undo(lab: Lab) -> None:
         expect(refused.returncode != 0 and "not a valid regular expression" in refused.stderr, "the resource manager refuses a bad pattern")
     shell(lab, "nodo1", "pcs resource update db password=sesame1 --force && pcs resource update db password=sesame2 --force")
     shown = shell(lab, "nodo1", "relevo undo --plan; relevo history; relevo history --json; pcs config checkpoint").stdout
-    expect("password has another value" in shown and "sesame" not in shown, "the history hides passwords")
+    expect("password set to a new value (hidden)" in shown and "sesame" not in shown, "the history hides passwords")
 
     def configuration() -> str:
         return lab.sh("nodo1", "cibadmin", "-Q", "-o", "configuration")
