@@ -184,7 +184,7 @@ class Checker : public Observer {
   void after_step(std::uint32_t node) override;
   void on_boot(std::uint32_t node, Instant) override { views.on_boot(node); }
   void on_end(std::uint32_t, const stack::Status& status) override { coverage_.add_counters(status.counters); }
-  void on_note(std::uint32_t, const Note& note) override { coverage_.note(note.message.text()); }
+  void on_note(std::uint32_t, const Note& note) override { coverage_.note(note.message); }
   [[nodiscard]] const std::optional<std::string>& broken() const { return judge_.verdict(); }
   void on_key_answer(std::uint32_t, bool done) override { coverage_.hit(done ? "keys: a rotation was done" : "keys: a rotation failed"); }
   void on_reload(std::uint32_t, std::string_view how) override { coverage_.hit(fmt::format("change: {}", how)); }

@@ -34,7 +34,10 @@ void Coverage::hit(std::string_view kind, std::uint64_t times) {
   else kinds_.emplace(kind, times);
 }
 
-void Coverage::note(std::string_view text) { hit("note: " + without_numbers(text)); }
+void Coverage::note(const UserMessage& message) {
+  hit("note: " + without_numbers(message.text()));
+  if (!message.code().empty()) hit("message: " + std::string(message.code()));
+}
 
 void Coverage::add_counters(const std::map<std::string, std::uint64_t>& counters) {
   for (const auto& [name, count] : counters) hit("counter: " + name, count);

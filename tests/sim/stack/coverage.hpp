@@ -7,6 +7,8 @@
 #include <string_view>
 #include <vector>
 
+#include "common/message/message.hpp"
+
 namespace relevo::sim {
 
 /// The kinds that must be met by the seeds of `make test`.
@@ -16,8 +18,8 @@ class Coverage {
  public:
   /// One more of a named kind, e.g. `fault: crash`.
   void hit(std::string_view kind, std::uint64_t times = 1);
-  /// A note that a node gave: counted under its text without numbers.
-  void note(std::string_view text);
+  /// Counts a log note under its text without numbers, and under its code, such as `message: totem.link_up`.
+  void note(const UserMessage& message);
   /// The counters of one start of one node at its end, as `counter: ring.installs`.
   void add_counters(const std::map<std::string, std::uint64_t>& counters);
   /// The table, one kind a line, required ones first.

@@ -44,7 +44,7 @@ TEST_CASE("config: transport udp is accepted and a note says that relevo encrypt
   const auto config = parse_cluster_config(tutorial, "cluster.conf");
   REQUIRE(config);
   const auto said = std::any_of(config->notes.begin(), config->notes.end(), [](const Note& n) {
-    return n.message.text().find("always encrypted") != std::string::npos;
+    return n.message.text().find("always use encrypted") != std::string::npos;
   });
   CHECK(said);
 }
@@ -58,18 +58,18 @@ TEST_CASE("config: wrong types and impossible values say what is allowed", "[con
   CHECK(error_of(with("token: soon\n", node(1, "10.0.0.1"))).find("milliseconds from 10 to 600000") != std::string::npos);
   CHECK(error_of(with("token: 7\n", node(1, "10.0.0.1"))).find("line 3") != std::string::npos);
   CHECK(error_of(with("transport: tcp\n", node(1, "10.0.0.1"))).find("knet, udp, udpu") != std::string::npos);
-  CHECK(error_of(with("heartbeat_interval: 20\nlink_timeout: 39\n", node(1, "10.0.0.1"))).find("shorter than two heartbeats") != std::string::npos);
-  CHECK(error_of("totem {\nversion: 3\n}\n").find("allowed is 2") != std::string::npos);
+  CHECK(error_of(with("heartbeat_interval: 20\nlink_timeout: 39\n", node(1, "10.0.0.1"))).find("shorter than two heartbeat intervals") != std::string::npos);
+  CHECK(error_of("totem {\nversion: 3\n}\n").find("expected 2") != std::string::npos);
 }
 
 TEST_CASE("config: nodes that contradict each other are refused", "[config]") {
   CHECK(error_of(with("", node(1, "10.0.0.1") + node(1, "10.0.0.2"))).find("nodeid 1 is used twice") != std::string::npos);
-  CHECK(error_of(with("", node(1, "10.0.0.1") + node(2, "10.0.0.1"))).find("belongs to node 1 and node 2") !=
+  CHECK(error_of(with("", node(1, "10.0.0.1") + node(2, "10.0.0.1"))).find("is used by both node 1 and node 2") !=
         std::string::npos);
   CHECK(error_of(with("", node(1, "10.0.0.1", "ring1_addr: 10.1.0.1\n") + node(2, "10.0.0.2"))).find("same number") !=
         std::string::npos);
   CHECK_THAT(error_of(with("", node(1, "10.0.0.1") + "node {\nring0_addr: 10.0.0.2\n}\n")),
-             Catch::Contains("no 'nodeid': write a line 'nodeid: 2' into its section"));
+             Catch::Contains("no 'nodeid'. Add the line 'nodeid: 2' to its section"));
   CHECK(error_of("totem {\nversion: 2\n}\n").find("no nodes") != std::string::npos);
 }
 
@@ -81,23 +81,21 @@ TEST_CASE("config: one note names the nodes that have an IP address for want of 
   REQUIRE(config->notes.size() == 1);
   CHECK(config->notes[0].level == Level::warning);
   CHECK(config->notes[0].message.text() ==
-        "f: nodes without a name are called by their address here (node 2: 10.0.0.2, node 1: 10.0.0.1); "
-        "Pacemaker called them by their host names: write a line 'name: HOSTNAME' into the section of each");
+        "f: nodes without a name are identified by their address (node 2: 10.0.0.2, node 1: 10.0.0.1), whereas Pacemaker used their host names. Add a line 'name: HOSTNAME' to the section of each");
 }
 
 TEST_CASE("config: a gap in the link numbers is refused with what to write instead", "[config]") {
   CHECK(error_of(with("interface {\nlinknumber: 1\nmcastport: 5500\n}\n", "node {\nnodeid: 1\nring1_addr: 10.1.0.1\n}\n")) ==
-        "cluster.conf: line 9: node 1 has ring1_addr but no ring0_addr: links are numbered without a gap: on every node write "
-        "ring0_addr instead of ring1_addr, 'linknumber: 0' in line 4");
+        "cluster.conf: line 9: node 1 has ring1_addr but no ring0_addr: link numbers must be consecutive. On every node, write ring0_addr instead of ring1_addr, 'linknumber: 0' on line 4");
   CHECK_THAT(error_of(with("", node(1, "10.0.0.1", "ring2_addr: 10.2.0.1\nring3_addr: 10.3.0.1\n"))),
-             Catch::EndsWith("on every node write ring1_addr instead of ring2_addr, ring2_addr instead of ring3_addr"));
+             Catch::EndsWith("On every node, write ring1_addr instead of ring2_addr, ring2_addr instead of ring3_addr"));
   CHECK_THAT(error_of(with("", "node {\nnodeid: 1\nring1_addr: 10.1.0.1\n}\n" + node(2, "10.0.0.2", "ring1_addr: 10.1.0.2\n"))),
              Catch::EndsWith("no ring0_addr: other nodes have one, and every node needs an address for each link"));
 }
 
 TEST_CASE("config: broken syntax names the line", "[config]") {
   CHECK(error_of("totem {\nversion: 2\n").find("line 1: section 'totem' is never closed") != std::string::npos);
-  CHECK(error_of("}\n").find("line 1: '}' closes nothing") != std::string::npos);
+  CHECK(error_of("}\n").find("line 1: '}' has no matching '{'") != std::string::npos);
   CHECK(error_of("totem {\nversion 2\n}\n").find("line 2") != std::string::npos);
   CHECK(error_of("totm {\n}\n").find("did you mean 'totem'?") != std::string::npos);
   CHECK(error_of("resource {\n}\n").find("did you mean 'resources'?") != std::string::npos);

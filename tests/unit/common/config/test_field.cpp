@@ -60,7 +60,7 @@ TEST_CASE("field: without a provider votes are counted all the same", "[config]"
       "2\nname: b\nring0_addr: 10.0.0.2\n}\n}\n");
   CHECK(silent.quorum.configured);
   CHECK_THAT(warnings(silent),
-             Catch::Contains("of these two nodes none goes on alone: write that section, with 'two_node: 1'"));
+             Catch::Contains("neither of the two nodes has quorum alone. Add that section, with 'two_node: 1'"));
   const auto votes = parse("", 3, 1, "quorum {\nexpected_votes: 3\n}\n");
   REQUIRE(votes);
   CHECK(votes->quorum.configured);
@@ -76,9 +76,9 @@ TEST_CASE("field: of lines that stand twice the last counts, sections that stand
   CHECK(config->quorum.two_node);
   CHECK_FALSE(config->quorum.wait_for_all);
   CHECK(warnings(*config) ==
-        "cluster.conf: line 23: a second 'totem' section: its lines are taken as if they stood in that of line 1\n"
-        "cluster.conf: line 26: a second 'quorum' section: its lines are taken as if they stood in that of line 19\n"
-        "cluster.conf: line 5: 'token' stands in line 4, too: the last one counts, '2000'\n");
+        "cluster.conf: line 23: section 'totem' is repeated. It is merged into the section on line 1\n"
+        "cluster.conf: line 26: section 'quorum' is repeated. It is merged into the section on line 19\n"
+        "cluster.conf: line 5: 'token' is also set on line 4. The last value, '2000', is used\n");
 }
 
 TEST_CASE("field: with udp and udpu a node without an id has that of its IPv4 address", "[config]") {
@@ -87,8 +87,8 @@ TEST_CASE("field: with udp and udpu a node without an id has that of its IPv4 ad
   CHECK(config.nodes[1].id == NodeId(3232246028));
   CHECK(config.raw.at("nodelist.node.0.nodeid") == "168362241");
   CHECK(read(without_ids("transport: udp\nclear_node_high_bit: yes\n")).nodes[1].id == NodeId(1084762380));
-  CHECK_THAT(refusal(without_ids("")), Catch::Contains("write a line 'nodeid: 1'"));
-  CHECK_THAT(refusal(without_ids("transport: udpu\n", "fd00::1 fd00::2")), Catch::Contains("write a line 'nodeid: 1'"));
+  CHECK_THAT(refusal(without_ids("")), Catch::Contains("Add the line 'nodeid: 1'"));
+  CHECK_THAT(refusal(without_ids("transport: udpu\n", "fd00::1 fd00::2")), Catch::Contains("Add the line 'nodeid: 1'"));
 }
 
 TEST_CASE("field: the sample of Corosync's package is no cluster", "[config]") {
@@ -135,21 +135,22 @@ TEST_CASE("field: what Corosync passes over is passed over, but not what looks l
   INFO((config ? std::string{} : config.error().message));
   REQUIRE(config);
   CHECK(warnings(*config) ==
-        "cluster.conf: line 5: 'secauth' has no value: it is read as if it were not there\n"
+        "cluster.conf: line 5: 'secauth' has no value and is ignored\n"
         "cluster.conf: line 4: 'cluster_color' has no effect: there is no such option in totem\n"
-        "cluster.conf: line 19: section 'monitoring' has no effect: there is no such section in the file\n");
+        "cluster.conf: line 19: section 'monitoring' has no effect: there is no such section in the top level of the "
+        "file\n");
   CHECK_THAT(error_of("two_node: 1\n", 2),
-             Catch::Contains("'two_node' does not belong in totem but in quorum: move the line there"));
+             Catch::Contains("'two_node' belongs in quorum, not in totem. Move the line there"));
   CHECK_THAT(error_of("tokenn: 1\n", 2), Catch::Contains("did you mean 'token'?"));
-  CHECK_THAT(error_of("quorum {\n}\n", 2),
-             Catch::Contains("section 'quorum' stands in totem and belongs in the file: is a '}' missing before it"));
+  CHECK_THAT(error_of("quorum {\n}\n", 2), Catch::Contains("section 'quorum' is in totem but belongs in the top level "
+                                                           "of the file. Check for a missing or extra '}' before it"));
 }
 
 TEST_CASE("field: a remark behind a value is named as what it is", "[config]") {
   CHECK_THAT(
       refusal("totem {\nversion: 2\n}\nnodelist {\nnode {\nnodeid: 1\nring0_addr: 10.0.0.1 # first ring\n}\n}\n"),
-      Catch::Contains("line 7: '10.0.0.1 # first ring' is not a value for 'ring0_addr'") &&
-          Catch::Contains("a remark needs a line of its own"));
+      Catch::Contains("line 7: '10.0.0.1 # first ring' is not a valid value for 'ring0_addr'") &&
+          Catch::Contains("a comment must be on its own line"));
 }
 
 TEST_CASE("field: a long token says how long a silent node may still be alive", "[config]") {
@@ -161,7 +162,7 @@ TEST_CASE("field: a long token says how long a silent node may still be alive", 
   CHECK(t.hold == 3s);
   CHECK_FALSE(t.ask_hosts);
   CHECK_THAT(parse("token: 30000\n", 2)->notes.front().message.text(),
-             Catch::Contains("counts as dead after 27000 ms"));
+             Catch::Contains("is declared lost after 27000 ms"));
   const auto own = totem_of("token: 30000\nlink_timeout: 400\n", 2);
   CHECK(own.link_timeout == 400ms);
   CHECK(own.failure_grace.total == 30s);
@@ -199,7 +200,7 @@ TEST_CASE("field: what Windows editors and word processors save is the same file
     INFO(name);
     CHECK(read(variant).raw == as_written);
   }
-  CHECK_THAT(refusal(utf16(text, false, true) + "x"), Catch::Contains("save it as UTF-8"));
+  CHECK_THAT(refusal(utf16(text, false, true) + "x"), Catch::Contains("Save it as UTF-8"));
   CHECK_THAT(refusal(std::string("\xff\xfe\0\0t\0\0\0", 8)), Catch::Contains("UTF-32"));
   CHECK(config::normalize_text("\xe2\x82\xac \xf0\x9f\x98\x80\r\n", "f") == "\xe2\x82\xac \xf0\x9f\x98\x80\n");
   CHECK(config::normalize_text(std::string("\xff\xfe\xac\x20\x3d\xd8\x00\xde", 8), "f") ==

@@ -53,9 +53,9 @@ TEST_CASE("options: what is refused or has no effect says why", "[config]") {
   }
   CHECK_THAT(error_of("key: secret\n", 2), Catch::Contains("keyfile"));
   CHECK_THAT(parse("interface {\nknet_transport: sctp\n}\n", 2)->notes.front().message.text(),
-             Catch::Contains("links are UDP"));
-  CHECK_THAT(error_of("", 2, 1, "resources {\nwatchdog_device: /dev/watchdog\n}\n"), Catch::Contains("no watchdog"));
-  CHECK_THAT(error_of("", 2, 1, "resources {\nsystem {\nmemory_used {\nmax: 80\n}\n}\n}\n"), Catch::Contains("watches no resources"));
+             Catch::Contains("links always use UDP"));
+  CHECK_THAT(error_of("", 2, 1, "resources {\nwatchdog_device: /dev/watchdog\n}\n"), Catch::Contains("does not use a watchdog"));
+  CHECK_THAT(error_of("", 2, 1, "resources {\nsystem {\nmemory_used {\nmax: 80\n}\n}\n}\n"), Catch::Contains("does not monitor system resources"));
 }
 
 TEST_CASE("options: files that run under Corosync for years are taken as they are", "[config]") {
@@ -126,8 +126,8 @@ TEST_CASE("options: the device section is read, defaults included", "[config]") 
 TEST_CASE("options: a device that cannot work is refused with what is missing", "[config]") {
   CHECK_THAT(error_of("", 2, 1, quorum("device {\nmodel: net\n}\n")), Catch::Contains("host"));
   CHECK_THAT(error_of("", 2, 1, quorum("device {\nvotes: 1\n}\n")), Catch::Contains("model: net"));
-  CHECK_THAT(error_of("", 2, 1, quorum("device {\nmodel: disk\n}\n")), Catch::Contains("allowed is net"));
-  CHECK_THAT(error_of("", 2, 1, quorum("two_node: 1\n" + device)), Catch::Contains("two_node and a quorum device"));
+  CHECK_THAT(error_of("", 2, 1, quorum("device {\nmodel: disk\n}\n")), Catch::Contains("expected net"));
+  CHECK_THAT(error_of("", 2, 1, quorum("two_node: 1\n" + device)), Catch::Contains("two_node cannot be used with a quorum device"));
   CHECK_THAT(error_of("", 4, 1, quorum("last_man_standing: 1\n" + device)), Catch::Contains("lms"));
   CHECK_THAT(error_of("", 2, 1, quorum("device {\nmodel: net\nnet {\nhost: a\ntie_breaker: 9\n}\n}\n")),
              Catch::Contains("tie_breaker"));

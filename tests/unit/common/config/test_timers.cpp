@@ -66,9 +66,9 @@ TEST_CASE("timers: who asks for a number of tries gets Corosync's spread of them
 }
 
 TEST_CASE("timers: contradictions are refused with what to do", "[config]") {
-  CHECK_THAT(error_of("heartbeat_interval: 20\nlink_timeout: 39\n", 2), Catch::Contains("shorter than two heartbeats"));
-  CHECK_THAT(error_of("token: 150\nlink_timeout: 200\n", 2), Catch::Contains("not longer than link_timeout"));
-  CHECK_THAT(error_of("token_retransmit: 5000\n", 2), Catch::Contains("not shorter than token"));
+  CHECK_THAT(error_of("heartbeat_interval: 20\nlink_timeout: 39\n", 2), Catch::Contains("shorter than two heartbeat intervals"));
+  CHECK_THAT(error_of("token: 150\nlink_timeout: 200\n", 2), Catch::Contains("must be longer than link_timeout"));
+  CHECK_THAT(error_of("token_retransmit: 5000\n", 2), Catch::Contains("must be shorter than token"));
   CHECK_THAT(error_of("hold: 1501\n", 2), Catch::Contains("longer than half of token"));
   CHECK_THAT(error_of("consensus: 20\n", 2), Catch::Contains("shorter than join"));
   CHECK_THAT(error_of("profile: quick\n", 2), Catch::Contains("default, fast, wan"));
@@ -131,10 +131,10 @@ TEST_CASE("timers: a short token of an old corosync.conf makes the links' times 
   }
   const auto notes = parse("token: 250\n", 2)->notes;
   REQUIRE(notes.size() == 1);
-  CHECK_THAT(notes[0].message.text(), Catch::Contains("link_timeout is 200 ms and heartbeats go every 100 ms"));
+  CHECK_THAT(notes[0].message.text(), Catch::Contains("link_timeout is set to 200 ms and the heartbeat interval to 100 ms"));
   CHECK(parse("token: 1000\n", 2)->notes.empty());
   CHECK(totem_of("token: 2000\nprofile: wan\n", 2).heartbeat == 300ms);
-  CHECK_THAT(error_of("token: 140\nheartbeat_interval: 60\n", 2), Catch::Contains("shorter than two heartbeats"));
+  CHECK_THAT(error_of("token: 140\nheartbeat_interval: 60\n", 2), Catch::Contains("shorter than two heartbeat intervals"));
 }
 
 TEST_CASE("the failure grace is 3 s unless the file sets a timer") {

@@ -111,7 +111,7 @@ TEST_CASE("unix socket: the other side's end is told once, also in the middle of
   }
   REQUIRE(run_until(loop, [&] { return server.closed.size() == 2; }));
   std::sort(server.closed.begin(), server.closed.end());
-  CHECK(server.closed == std::vector<std::string>{"closed by the other side", "closed in the middle of a frame"});
+  CHECK(server.closed == std::vector<std::string>{"connection closed by peer", "connection closed in the middle of a message"});
   server.clients[0]->send(1, {});  // harmless
   run_until(loop, [] { return false; }, 5ms);
   CHECK(server.closed.size() == 2);
@@ -136,7 +136,7 @@ TEST_CASE("unix socket: what the other side said before it closed is read, altho
                      [&](const UserMessage& why) { seen.push_back(why.text()); });
     for (int i = 0; i < 3; ++i) (*client)->send(7, Bytes(size));
     CHECK(run_until(loop, [&] { return seen.size() == 3; }));
-    CHECK(seen == std::vector<std::string>{"xxxxxxx", "not you", "closed by the other side"});
+    CHECK(seen == std::vector<std::string>{"xxxxxxx", "not you", "connection closed by peer"});
     CHECK((*client)->queued() == 0);
   }
 }
@@ -170,7 +170,7 @@ TEST_CASE("unix socket: a peer that does not read is cut off instead of queued f
     CHECK(server.closed.empty());  // never from inside send()
   }
   REQUIRE(run_until(loop, [&] { return !server.closed.empty(); }));
-  CHECK(server.closed[0].find("does not read") != std::string::npos);
+  CHECK(server.closed[0].find("is not reading") != std::string::npos);
   CHECK(server.clients[0]->queued() == 0);
 }
 
@@ -209,7 +209,7 @@ TEST_CASE("unix socket: close sends what is queued first and calls nobody", "[io
   REQUIRE(run_until(loop, [&] { return server.closed.size() == 1; }));
   REQUIRE(server.frames.size() == 1);
   CHECK(server.frames[0].second.size() == 4U << 20);
-  CHECK(server.closed[0] == "closed by the other side");
+  CHECK(server.closed[0] == "connection closed by peer");
   CHECK_FALSE(told);
 }
 
@@ -342,7 +342,7 @@ TEST_CASE("unix socket: a frame longer than this server takes ends the connectio
   const auto fd = raw_client(dir / "s");
   write_raw(fd, {0xe9, 3, 0, 0, 1, 0});
   REQUIRE(run_until(loop, [&] { return !closed.empty(); }));
-  CHECK_THAT(closed, Catch::Contains("1001 bytes is longer than the 1000"));
+  CHECK_THAT(closed, Catch::Contains("1001 bytes, and the limit is 1000"));
 }
 
 TEST_CASE("unix socket: a closed connection whose peer never reads does not stay for ever", "[io]") {

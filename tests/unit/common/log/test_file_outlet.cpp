@@ -66,7 +66,7 @@ TEST_CASE("file outlet: a disk that takes nothing costs a bounded memory and no 
   for (ssize_t n = 0; (n = ::read(reader, piece, sizeof piece)) > 0;) taken.append(piece, static_cast<std::size_t>(n));
   ::close(reader);
   CHECK(std::count(taken.begin(), taken.end(), 'x') == 1023 * static_cast<std::ptrdiff_t>(FileOutlet::max_waiting / line.size()));
-  CHECK_THAT(taken, Catch::EndsWith("1024 log lines were dropped: the disk did not take them\n"));
+  CHECK_THAT(taken, Catch::EndsWith("1024 log lines were dropped because the disk was too slow or a write failed\n"));
 }
 
 TEST_CASE("file outlet: a file that cannot be opened is an error that names it", "[log]") {

@@ -27,24 +27,24 @@ TEST_CASE("xml: a declaration, comments, CDATA, references and UTF-8 are read", 
 }
 
 TEST_CASE("xml: what is not well-formed is refused with its line", "[xml]") {
-  CHECK(error_of("") == "line 1: there is no element");
-  CHECK(error_of("<a>\n<b>\n</a>") == "line 3: </a> where </b> must stand");
-  CHECK(error_of("<a>\n<b x='1'\n x='2'/></a>") == "line 3: attribute 'x' stands twice");
-  CHECK(error_of("<a/>\n<b/>") == "line 2: a second root element <b>");
-  CHECK(error_of("<a/>\nwords") == "line 1: text outside the root element");
-  CHECK(error_of("<a>\n\n") == "line 3: the text ends inside <a>");
+  CHECK(error_of("") == "line 1: the XML has no root element");
+  CHECK(error_of("<a>\n<b>\n</a>") == "line 3: found </a>, but expected </b>");
+  CHECK(error_of("<a>\n<b x='1'\n x='2'/></a>") == "line 3: attribute 'x' appears twice");
+  CHECK(error_of("<a/>\n<b/>") == "line 2: <b> is a second root element, and only one is allowed");
+  CHECK(error_of("<a/>\nwords") == "line 1: text is not allowed outside the root element");
+  CHECK(error_of("<a>\n\n") == "line 3: the XML ends before <a> is closed");
   CHECK(error_of("<a b=1/>") == "line 1: the value of attribute 'b' must be quoted");
   CHECK(error_of("<a b='1'c='2'/>") == "line 1: white space is missing between the attributes of <a>");
-  CHECK(error_of("<a b='<'/>") == "line 1: '<' in the value of attribute 'b'");
-  CHECK(error_of("</a>") == "line 1: </a> closes nothing");
-  CHECK(error_of("<a><!-- x -- y --></a>") == "line 1: '--' inside a comment");
+  CHECK(error_of("<a b='<'/>") == "line 1: '<' is not allowed in the value of attribute 'b'");
+  CHECK(error_of("</a>") == "line 1: </a> has no matching start tag");
+  CHECK(error_of("<a><!-- x -- y --></a>") == "line 1: '--' is not allowed inside a comment");
 }
 
 TEST_CASE("xml: an element may repeat the attributes of the one before, but none of its own", "[xml]") {
   CHECK(error_of("<a><b x='1' y='2'/><b x='1' y='2'/><b y='1' x='2'/><b xy='1' x='2'/></a>").empty());
-  CHECK(error_of("<a><b x='1' y='2'/>\n<b x='1' x='2'/></a>") == "line 2: attribute 'x' stands twice");
+  CHECK(error_of("<a><b x='1' y='2'/>\n<b x='1' x='2'/></a>") == "line 2: attribute 'x' appears twice");
   CHECK(error_of("<a><b x='1' y='2' z='3'/><b x='1'/>\n<b x='1' y='2' z='3' y='4'/></a>") ==
-        "line 2: attribute 'y' stands twice");
+        "line 2: attribute 'y' appears twice");
   CHECK(error_of("<a><b x='1' y='2'/>\n<b x='1' yz/></a>") == "line 2: attribute 'yz' has no value");
 }
 
@@ -53,15 +53,15 @@ TEST_CASE("xml: the values of repeated attributes are checked, too", "[xml]") {
     return error_of("<a><b x='1' y='2' z='3'/>\n<b x='1' y='" + y + "' z='3'/></a>");
   };
   CHECK(second("&amp;&#65;").empty());
-  CHECK(second("<") == "line 2: '<' in the value of attribute 'y'");
+  CHECK(second("<") == "line 2: '<' is not allowed in the value of attribute 'y'");
   CHECK(second("a & b") ==
         "line 2: '&' must begin one of &amp; &lt; &gt; &quot; &apos; or a valid character reference");
-  CHECK(error_of("<a><b x='1'/>\n<b x='1><c x='2'/></a>") == "line 2: '<' in the value of attribute 'x'");
-  CHECK(error_of("<a><b x='1'/>\n<b x='1") == "line 2: the value of attribute 'x' does not end");
+  CHECK(error_of("<a><b x='1'/>\n<b x='1><c x='2'/></a>") == "line 2: '<' is not allowed in the value of attribute 'x'");
+  CHECK(error_of("<a><b x='1'/>\n<b x='1") == "line 2: the value of attribute 'x' has no closing quote");
 }
 
 TEST_CASE("xml: entities, document types and processing instructions are refused", "[xml]") {
-  CHECK(error_of("<!DOCTYPE a [<!ENTITY x 'y'>]><a>&x;</a>") == "line 1: a document type is not allowed");
+  CHECK(error_of("<!DOCTYPE a [<!ENTITY x 'y'>]><a>&x;</a>") == "line 1: a DOCTYPE declaration is not allowed");
   CHECK_FALSE(error_of("<a>&x;</a>").empty());
   CHECK_FALSE(error_of("<a b='&#0;'/>").empty());
   CHECK_FALSE(error_of("<a b='&#xD800;'/>").empty());
@@ -80,7 +80,7 @@ TEST_CASE("xml: a document type without declarations of its own passes where it 
 }
 
 TEST_CASE("xml: bytes that are no UTF-8 and control characters are refused", "[xml]") {
-  CHECK(error_of("<a>\n\x01</a>") == "line 2: byte 0x01 is no valid UTF-8 or a control character");
+  CHECK(error_of("<a>\n\x01</a>") == "line 2: byte 0x01 is a control character or is not valid UTF-8");
   for (const auto* bad : {"\xff", "\xc0\x80", "\xc3", "\xed\xa0\x80", "\xe0\x80\x80", "\xf4\x90\x80\x80", "\xef\xbf\xbe", "\x80"})
     CHECK_FALSE(error_of(std::string("<a b='") + bad + "'/>").empty());
   CHECK_FALSE(error_of(std::string_view("<a b='\0'/>", 10)).empty());
@@ -104,7 +104,7 @@ TEST_CASE("xml: depth, size and the number of attributes have limits", "[xml]") 
   CHECK(error_of(wide + "/>") == "line 1: <a> has more than the 256 attributes allowed");
   xml::Limits limits;
   limits.max_bytes = 10;
-  CHECK(error_of("<a b='123'/>", limits) == "the text has 12 bytes, more than the 10 allowed");
+  CHECK(error_of("<a b='123'/>", limits) == "the XML has 12 bytes, and the limit is 10");
 }
 
 TEST_CASE("xml: what is read and printed reads as the same tree, for random trees", "[xml]") {

@@ -67,7 +67,7 @@ TEST_CASE("access: one user has a bounded number of connections, root has not", 
   const auto access = Access::load({{"4001"}, {}}, root_in(dir), notes);
   CHECK(access.refusal(peer(4001, 1), max_sessions_of_user - 1).empty());
   CHECK_THAT(access.refusal(peer(4001, 1), max_sessions_of_user).text(),
-             Catch::Contains("as many as one user can have"));
+             Catch::Contains("has reached the limit of"));
   CHECK(access.refusal(peer(0, 0), max_sessions_of_user).empty());
 }
 
@@ -137,7 +137,7 @@ TEST_CASE("reload: sockets are opened for new addresses only, and none for one t
   CHECK(third->contains(LinkId(2)));
   const auto first_removed = open_new_sockets(loop, two, settings({"127.0.0.2"}), NodeId(1));
   REQUIRE_FALSE(first_removed);
-  CHECK_THAT(first_removed.error().message, Catch::Contains("link 0 would use") && Catch::Contains("which link 1 has now: give link 0 another mcastport"));
+  CHECK_THAT(first_removed.error().message, Catch::Contains("link 0 cannot use") && Catch::Contains("because link 1 uses it. Set another mcastport for link 0"));
 }
 
 TEST_CASE("ring store: a disk that fails is survived until the reserved numbers are used up", "[daemon]") {

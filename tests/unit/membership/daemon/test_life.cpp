@@ -98,7 +98,7 @@ TEST_CASE("life: a daemon that hangs with its socket open counts as gone", "[dae
   handlers.on_lost = [&](const std::string& reason) { lost = reason; };
   client = membership::Client::connect(daemon.loop, daemon.dir / "s", handlers).value();
   REQUIRE(run_until(daemon.loop, [&] { return lost.has_value(); }));
-  CHECK(lost->find("it hangs") != std::string::npos);
+  CHECK(lost->find("is hung") != std::string::npos);
 }
 
 TEST_CASE("life: a daemon of an earlier release is not watched, and asked once only", "[daemon]") {
@@ -153,7 +153,7 @@ TEST_CASE("life: the daemon ends who agreed to a watch and reads nothing any mor
   hanging->pause_reading(false);
   run_until(loop, [] { return false; }, 300ms);
   CHECK(gone == std::vector<stack::ClientId>{2});
-  CHECK(told_hanging.find("it hangs") != std::string::npos);
+  CHECK(told_hanging.find("is hung") != std::string::npos);
   CHECK(told_old.empty());
   CHECK(sessions.count() == 2);
 }
@@ -184,5 +184,5 @@ TEST_CASE("life: a program sleeps while the daemon lives, and is woken when it h
   works = false;
   daemon.join();
   CHECK(run_until(programs, [&] { return !lost.empty(); }));
-  CHECK(lost.find("it hangs") != std::string::npos);
+  CHECK(lost.find("is hung") != std::string::npos);
 }

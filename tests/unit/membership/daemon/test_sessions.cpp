@@ -162,7 +162,7 @@ TEST_CASE("sessions: a group's name that is too long is rejected, and the progra
   client->join(std::string(129, 'g'));
   CHECK(why.empty());
   REQUIRE(f.until([&] { return !why.empty(); }));
-  CHECK(why == "a group's name has 1 to 128 bytes, not 129");
+  CHECK(why == "a group name must have 1 to 128 bytes, not 129");
   client->join("g");
   CHECK(f.until([&] { return f.asked.size() == 2; }));
 }
@@ -295,7 +295,7 @@ TEST_CASE("sessions: a program that does not read is bounded, told goodbye, and 
   (*deaf)->start(
       [&](const io::Frame& frame) {
         if (frame.type != static_cast<std::uint16_t>(ipc::MembershipFrame::goodbye)) return;
-        goodbye = ipc::decode_goodbye(frame.payload).value().reason.find("does not read") != std::string::npos;
+        goodbye = ipc::decode_goodbye(frame.payload).value().reason.find("is not reading") != std::string::npos;
       },
       [&](const UserMessage& reason) { lost = reason.text(); });
   CHECK(f.until([&] { return !lost.empty(); }));
@@ -421,7 +421,7 @@ TEST_CASE("client: the end of the daemon and what was told last can be asked for
   CHECK(client->configuration()->ring.seq == 16);
   f.sessions->close();
   REQUIRE(f.until([&] { return !lost.empty(); }));
-  CHECK(lost == "it was stopped");
+  CHECK(lost == "the daemon was stopped");
 }
 
 TEST_CASE("sessions: what was held while its program was behind is taken once it has read, without another reason to look", "[daemon]") {

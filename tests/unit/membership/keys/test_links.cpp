@@ -185,7 +185,7 @@ TEST_CASE("links: with only a retired key both sides say so every 10 s, and it c
   CHECK(net.texts(1).empty());
   CHECK(notes_with(net, 1, "node 2 (10.0.0.2) still uses key 1, which is retired: copy the key file of another node to it") >= 2);
   CHECK(notes_with(net, 1, "still uses key 1") <= 3);
-  CHECK(notes_with(net, 2, "this node has 1: when the others have changed their key, copy the key file of one of them here") >= 2);
+  CHECK(notes_with(net, 2, "this node uses key 1. Check authkey and cluster_name. If the other nodes have rotated the key, copy the key file from one of them") >= 2);
   CHECK(notes_with(net, 2, "cannot be authenticated") <= 3);
   CHECK(dropped(net, 1, seal::Drop::retired_key) > 100);
   CHECK(dropped(net, 2, seal::Drop::bad_key_id) > 100);

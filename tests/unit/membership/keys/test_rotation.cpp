@@ -168,7 +168,7 @@ TEST_CASE("rotation: what makes no sense is refused with the reason, and nothing
   CHECK(refused(bus, "no key 77"));
   bus.rotate(1);
   bus.rotate(1);
-  CHECK(refused(bus, "still runs"));
+  CHECK(refused(bus, "still in progress"));
   CHECK(bus.nodes.at(2).writes.empty());
 }
 
@@ -376,9 +376,9 @@ TEST_CASE("rotation: where all keys together are too many, the refusals name a w
   for (auto n : {1U, 2U}) bus.boot(n);
   bus.form({1, 2});
   while (bus.step()) REQUIRE(bus.all_hear());
-  CHECK(bus.said("8 keys are in use here already"));
+  CHECK(bus.said("this node already uses 8 keys"));
   bus.retire(1, 100, true);
-  CHECK(refused(bus, "copy the key file of one node to those that differ"));
+  CHECK(refused(bus, "copy the key file of one node to the nodes that differ"));
   bus.kill(2);
   bus.files[2] = bus.files[1];
   bus.boot(2);

@@ -25,7 +25,7 @@ TEST_CASE("attack: a node with another key is never up, and both sides say so on
   net.run(25s);
   CHECK(net.texts(1) == Texts{"up 2"});
   CHECK(net.texts(3).empty());
-  CHECK(notes_with(net, 1, "packets from 10.0.0.3 cannot be authenticated: different authkey") == 3);
+  CHECK(notes_with(net, 1, "packets from 10.0.0.3 cannot be authenticated. Check that authkey") == 3);
   CHECK(notes_with(net, 3, "packets from 10.0.0.1 cannot be authenticated") == 3);
   CHECK(notes_with(net, 3, "packets from 10.0.0.2 cannot be authenticated") == 3);
 }

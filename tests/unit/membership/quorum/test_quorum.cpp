@@ -42,7 +42,7 @@ TEST_CASE("quorum: it is withdrawn at the transitional configuration and granted
   CHECK(c.view(1).quorate);
   CHECK(c.transitional(1, {1}));
   CHECK_FALSE(c.view(1).quorate);
-  CHECK(c.view(1).reason == "not quorate: the ring broke up, 1 of 3 expected votes are left, 2 needed");
+  CHECK(c.view(1).reason == "not quorate: the membership changed, 1 of 3 expected votes are left, 2 needed");
   CHECK_FALSE(c.transitional(2, {2, 3}));
   CHECK(c.view(2).quorate);
   c.form({1});
@@ -88,7 +88,7 @@ TEST_CASE("quorum: wait_for_all is once after a start, not again after a loss of
   Cluster c(o);
   c.form({1, 2});
   CHECK_FALSE(c.view(1).quorate);
-  CHECK(c.view(1).reason.starts_with("not quorate: waiting for all nodes, 2 of 3 votes were seen since the start; "));
+  CHECK(c.view(1).reason.starts_with("not quorate: waiting for all nodes (wait_for_all), 2 of 3 votes have been seen since startup; "));
   c.form({1, 2, 3});
   CHECK(c.view(1).quorate);
   CHECK(c.transitional(1, {1}));

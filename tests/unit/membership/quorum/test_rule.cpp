@@ -144,7 +144,7 @@ TEST_CASE("quorum: the arbiter is not changed by those who would have no quorum 
   c.vote(part({1, 2}), 7);
   REQUIRE(c.quorate(1));
   for (const auto& fresh : {other, none})
-    CHECK_THAT(c.all.at(NodeId{1}).check_reconfigure(fresh).error().message, Catch::Contains("the arbiter cannot be changed or removed now"));
+    CHECK_THAT(c.all.at(NodeId{1}).check_reconfigure(fresh).error().message, Catch::Contains("cannot change or remove the arbiter"));
 }
 
 TEST_CASE("quorum: what the former arbiter has said does not count for the new one", "[quorum]") {

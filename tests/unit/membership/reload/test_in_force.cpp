@@ -95,9 +95,9 @@ TEST_CASE("in force: what makes it another cluster or another node is refused", 
   auto other = now;
   CHECK_THAT(refusal(now, other.replace(other.find("cluster_name: c"), 15, "cluster_name: d")), Catch::Contains("totem.cluster_name"));
   other = now;
-  CHECK_THAT(refusal(now, other.replace(other.find("nodeid: 2"), 9, "nodeid: 7")), Catch::Contains("an id cannot change"));
+  CHECK_THAT(refusal(now, other.replace(other.find("nodeid: 2"), 9, "nodeid: 7")), Catch::Contains("cannot change the ID"));
   other = now;
-  CHECK_THAT(refusal(now, other.replace(other.find("name: n2"), 8, "name: x2")), Catch::Contains("remove it"));
+  CHECK_THAT(refusal(now, other.replace(other.find("name: n2"), 8, "name: x2")), Catch::Contains("Remove the node"));
   CHECK_THAT(refusal(now, file_text("keyfile: /k\n", 2)), Catch::Contains("totem.keyfile"));
 }
 

@@ -66,15 +66,15 @@ TEST_CASE("keyring: a full ring of condensed raw keys fits into the largest key 
 TEST_CASE("keyring: every refusal names file, line and the way out", "[seal]") {
   const auto wrong_id = error_with("key 8 ", "key 800 ");
   CHECK(has(wrong_id, "/etc/relevo/authkey: line 5:"));
-  CHECK(has(wrong_id, "copy the key file of another node"));
+  CHECK(has(wrong_id, "Copy the key file from another node"));
   CHECK(has(wrong_id, "relevo keygen"));
-  CHECK(has(error_with("accept", "acept"), "'acept' is no state"));
-  CHECK(has(error_with("key 8 ", "kei 8 "), "`key ID STATE CREATED SECRET`"));
+  CHECK(has(error_with("accept", "acept"), "'acept' is not a valid key state"));
+  CHECK(has(error_with("key 8 ", "kei 8 "), "'key ID STATE CREATED SECRET'"));
   CHECK(has(error_with("accept", "active"), "both active"));
-  CHECK(has(error_with("active", "accept"), "no key of it is active"));
+  CHECK(has(error_with("active", "accept"), "no key is active"));
   CHECK(has(error_with("relevo-keyring 1", "relevo-keyring 2"), "line 1"));
   CHECK(has(error_with("=\n", "\n"), "base64"));
-  CHECK(has(error_with("key 8 accept 2024", "key 8 accept 2024x"), "is no time"));
+  CHECK(has(error_with("key 8 accept 2024", "key 8 accept 2024x"), "is not a timestamp"));
 }
 
 TEST_CASE("keyring: a key that stands twice, that protects nothing, or that is one too many is refused, and so is a file too large", "[seal]") {
@@ -93,7 +93,7 @@ TEST_CASE("keyring: a key that stands twice, that protects nothing, or that is o
   CHECK(refusal(full).empty());
   CHECK(has(refusal(full + line(9, 90)), "line 10: more than 8 keys"));
   CHECK(has(refusal("relevo-keyring 1\n" + line(1, 10) + line(2, 10)), "line 3: key 2 is the same as an earlier one"));
-  CHECK(has(refusal("relevo-keyring 1\nkey 1 active - " + std::string(43, 'A') + "=\n"), "one byte repeated"));
+  CHECK(has(refusal("relevo-keyring 1\nkey 1 active - " + std::string(43, 'A') + "=\n"), "one repeated byte"));
   CHECK(has(refusal(full + "#" + std::string(seal::max_key_file, 'x') + "\n"), "at most 4096 are allowed"));
 }
 
@@ -122,7 +122,7 @@ TEST_CASE("keyring: a secret in the place of another word is not shown either", 
   for (const auto& line : {"key " + secret + " active - x", "key 9 " + secret + " - x", "key 9 active " + secret + " -"}) {
     const auto read = seal::read_key_file(as_bytes("relevo-keyring 1\n" + line + "\n"), "k");
     REQUIRE_FALSE(read);
-    CHECK(has(read.error().message, "line 2: a word of 44 letters is no"));
+    CHECK(has(read.error().message, "line 2: a value of 44 characters is not"));
     CHECK_FALSE(has(read.error().message, secret));
   }
 }

@@ -71,7 +71,7 @@ TEST_CASE("cib: what is invalid only between two operations is fine", "[cib]") {
   const auto end = after(start, {{Verb::remove, "resources", "<primitive id=\"VIP\"/>"}, {Verb::remove, "constraints", "<rsc_location id=\"l\"/>"}});
   CHECK(section_text(end, "resources") == "<resources/>");
   CHECK(error_of(start, {{Verb::remove, "resources", "<primitive id=\"VIP\"/>"}}) ==
-        "/cib/configuration/constraints/rsc_location[@id='l']: rsc=\"VIP\" must name a resource, template or tag, but there is none");
+        "/cib/configuration/constraints/rsc_location[@id='l']: rsc=\"VIP\" must name a resource, template or tag, but no element has that id");
 }
 
 TEST_CASE("cib: create refuses what exists and what has no clear place", "[cib]") {
@@ -82,7 +82,7 @@ TEST_CASE("cib: create refuses what exists and what has no clear place", "[cib]"
   REQUIRE_FALSE(elsewhere);
   CHECK(elsewhere.error().kind == ErrorKind::exists);
   CHECK(error_of(document(), {{Verb::create, "", "<meta_attributes id=\"m\"/>"}}) ==
-        "create: it is not clear where <meta_attributes> belongs: name the section or the parent element");
+        "create: cannot determine where <meta_attributes> belongs. Specify the section or the parent element");
 }
 
 TEST_CASE("cib: create finds the section by the element, under a path, and from a whole section", "[cib]") {
@@ -123,7 +123,7 @@ TEST_CASE("cib: a part without an id does not land on a neighbour that has one",
   const auto start = document(wrap(configuration(
       "<primitive id=\"a\" class=\"lsb\" type=\"x\"><operations id=\"o\"><op id=\"m\" name=\"monitor\" interval=\"5s\"/></operations></primitive>")));
   CHECK(error_of(start, {{Verb::modify, "resources", "<primitive id=\"a\"><operations><op name=\"start\" interval=\"0\"/></operations></primitive>"}})
-            .find("it needs either 'id' or 'id-ref'") != std::string::npos);
+            .find("exactly one of 'id' and 'id-ref' is required") != std::string::npos);
   const auto end = after(start, {{Verb::modify, "resources", "<primitive id=\"a\"><operations><op id=\"s\" name=\"start\" interval=\"0\"/></operations></primitive>"}});
   CHECK(xml::print(xml::find(end.root(), "operations"), xml::Style::compact) ==
         "<operations id=\"o\"><op id=\"m\" name=\"monitor\" interval=\"5s\"/><op id=\"s\" name=\"start\" interval=\"0\"/></operations>");
@@ -165,7 +165,7 @@ TEST_CASE("cib: remove by xml, by path, one or all", "[cib]") {
   CHECK(section_text(after(start, {{Verb::remove, "", "<primitive id=\"WEB\"/>"}}), "resources") == "<resources>" + primitive + "</resources>");
   CHECK(section_text(after(start, {{Verb::remove, "", "<primitive type=\"nginx\"/>"}}), "resources") == "<resources>" + primitive + "</resources>");
   CHECK(section_text(after(start, {{Verb::remove, "//primitive[@id='VIP']", ""}}), "resources") == "<resources>" + other + "</resources>");
-  CHECK(error_of(start, {{Verb::remove, "//primitive", ""}}) == "remove in '//primitive': 2 elements match //primitive, but only one may");
+  CHECK(error_of(start, {{Verb::remove, "//primitive", ""}}) == "remove in '//primitive': 2 elements match //primitive, but exactly one is required");
   CHECK(section_text(after(start, {{Verb::remove, "//primitive", "", false, false, true}}), "resources") == "<resources/>");
 }
 
@@ -199,12 +199,12 @@ TEST_CASE("cib: erase empties the configuration, bump raises the epoch", "[cib]"
 
 TEST_CASE("cib: bad XML, bad paths and bad sections are refused", "[cib]") {
   CHECK(error_of(document(), {{Verb::modify, "resources", "<primitive"}}) ==
-        "modify in 'resources': the XML of the change: line 1: <primitive> does not end");
-  CHECK(error_of(document(), {{Verb::modify, "rescources", primitive}}).find("there is no section 'rescources'; there are: cib,") != std::string::npos);
+        "modify in 'resources': the XML of the change: line 1: the start tag of <primitive> is not terminated");
+  CHECK(error_of(document(), {{Verb::modify, "rescources", primitive}}).find("unknown section 'rescources'. The sections are: cib,") != std::string::npos);
   CHECK(error_of(document(), {{Verb::create, "//x", primitive}}) == "create in '//x': nothing matches //x");
-  CHECK(error_of(document(), {{Verb::modify, "resources", "<primitive id=\"VIP\">words</primitive>"}}).ends_with("text is not allowed in it"));
+  CHECK(error_of(document(), {{Verb::modify, "resources", "<primitive id=\"VIP\">words</primitive>"}}).ends_with("this element must not contain text"));
   CHECK(error_of(document(), {{Verb::modify, "status", "<node_stat id=\"1\"/>", true}}) ==
-        "modify in 'status': /cib/status/node_stat[@id='1']: such an element is not allowed there");
+        "modify in 'status': /cib/status/node_stat[@id='1']: this element is not allowed here");
 }
 
 TEST_CASE("cib: names that could not stand in the document are refused", "[cib]") {

@@ -146,8 +146,10 @@ TEST_CASE("patch: what it deletes may be gone; anything else must be there", "[c
   const std::string path = "path=\"/cib/configuration/resources/group[@id='g']\"";
   CHECK(error_of_patch("<change operation=\"delete\" " + path + "/>").empty());
   CHECK(error_of_patch("<change operation=\"create\" position=\"0\" " + path + ">" + dummy("x") + "</change>") ==
-        "there is no /cib/configuration/resources/group[@id='g']");
-  CHECK(error_of_patch("<change operation=\"delete\" path=\"/cib\"/>") == "/cib cannot be taken from where it is");
+        "/cib/configuration/resources/group[@id='g'] does not exist");
+  CHECK(error_of_patch("<change operation=\"delete\" path=\"/cib\"/>") ==
+        "a patch cannot delete or move the root element /cib");
   CHECK(error_of_patch("<version><source admin_epoch=\"0\" epoch=\"6\" num_updates=\"0\"/></version>") ==
-        "the patch is for the configuration 0.6, the present one is 0.7; crm_diff --no-version makes one for any");
+        "the patch is for configuration version 0.6, but the current version is 0.7. Use 'crm_diff --no-version' to "
+        "create a patch for any version");
 }

@@ -42,32 +42,32 @@ TEST_CASE("cib: an unknown attribute is refused with what is allowed", "[cib]") 
 }
 
 TEST_CASE("cib: text between elements is refused", "[cib]") {
-  CHECK(fault("some words") == resources_path + ": text is not allowed in it");
+  CHECK(fault("some words") == resources_path + ": this element must not contain text");
 }
 
 TEST_CASE("cib: required attributes and children must be there", "[cib]") {
   CHECK(fault("<primitive class=\"lsb\" type=\"x\"/>") == resources_path + "/primitive: attribute 'id' is missing");
-  CHECK(fault("<group id=\"g\"/>") == resources_path + "/group[@id='g']: <primitive> is missing in it");
-  CHECK(fault("<clone id=\"c\"/>") == resources_path + "/clone[@id='c']: it needs exactly one <primitive> or <group>");
+  CHECK(fault("<group id=\"g\"/>") == resources_path + "/group[@id='g']: the child element <primitive> is missing");
+  CHECK(fault("<clone id=\"c\"/>") == resources_path + "/clone[@id='c']: exactly one <primitive> or <group> is required");
   CHECK(fault("<primitive id=\"a\" class=\"ocf\" type=\"x\"/>") ==
         resources_path + "/primitive[@id='a']: class 'ocf' needs 'provider', such as 'heartbeat'");
-  CHECK(fault("<primitive id=\"a\"/>") == resources_path + "/primitive[@id='a']: it needs 'class' and 'type', or 'template'");
+  CHECK(fault("<primitive id=\"a\"/>") == resources_path + "/primitive[@id='a']: either 'class' and 'type', or 'template', is required");
 }
 
 TEST_CASE("cib: an id stands once, and is a name", "[cib]") {
   CHECK(fault(sample::primitive + sample::primitive) ==
-        resources_path + "/primitive[@id='VIP']: the id 'VIP' stands already on /cib/configuration/resources/primitive[@id='VIP']");
+        resources_path + "/primitive[@id='VIP']: the id 'VIP' is already used by /cib/configuration/resources/primitive[@id='VIP']");
   CHECK(fault("<primitive id=\"1 a\" class=\"lsb\" type=\"x\"/>") ==
         resources_path + "/primitive[@id='1 a']: id=\"1 a\" must be an id: letters, digits, '.', '-' and '_', not beginning with a digit");
 }
 
 TEST_CASE("cib: references must lead to something of the right kind", "[cib]") {
   CHECK(constraint_fault("<rsc_location id=\"l\" rsc=\"VIQ\" node=\"n1\" score=\"1\"/>") ==
-        constraints_path + "/rsc_location[@id='l']: rsc=\"VIQ\" must name a resource, template or tag, but there is none");
+        constraints_path + "/rsc_location[@id='l']: rsc=\"VIQ\" must name a resource, template or tag, but no element has that id");
   CHECK(constraint_fault("<rsc_location id=\"l\" rsc=\"l\" node=\"n1\" score=\"1\"/>") ==
-        constraints_path + "/rsc_location[@id='l']: rsc=\"l\" must name a resource, template or tag, but that is <rsc_location>");
+        constraints_path + "/rsc_location[@id='l']: rsc=\"l\" must name a resource, template or tag, but that id belongs to a <rsc_location>");
   CHECK(fault("<primitive id=\"a\" template=\"t\"/>") ==
-        resources_path + "/primitive[@id='a']: template=\"t\" must name a template, but there is none");
+        resources_path + "/primitive[@id='a']: template=\"t\" must name a template, but no element has that id");
 }
 
 TEST_CASE("cib: scores, numbers, booleans and words are checked", "[cib]") {
@@ -87,13 +87,13 @@ TEST_CASE("cib: scores, numbers, booleans and words are checked", "[cib]") {
 
 TEST_CASE("cib: choices between attributes are checked", "[cib]") {
   CHECK(constraint_fault("<rsc_location id=\"l\" rsc=\"VIP\" node=\"n1\"/>").ends_with("attribute 'score' is missing"));
-  CHECK(constraint_fault("<rsc_location id=\"l\" rsc=\"VIP\"/>").ends_with("it needs 'node' and 'score', or a <rule>"));
+  CHECK(constraint_fault("<rsc_location id=\"l\" rsc=\"VIP\"/>").ends_with("either 'node' and 'score', or a <rule>, is required"));
   CHECK(constraint_fault("<rsc_location id=\"l\" rsc=\"VIP\" rsc-pattern=\"V.*\" node=\"n1\" score=\"1\"/>")
-            .ends_with("it needs exactly one of 'rsc', 'rsc-pattern' and <resource_set>"));
-  CHECK(constraint_fault("<rsc_colocation id=\"c\" rsc=\"VIP\"/>").ends_with("it needs 'rsc' and 'with-rsc', or <resource_set>"));
-  CHECK(constraint_fault("<rsc_order id=\"o\" first=\"VIP\" then=\"VIP\" kind=\"Optional\" score=\"1\"/>").ends_with("'kind' excludes 'score'"));
+            .ends_with("exactly one of 'rsc', 'rsc-pattern' and <resource_set> is required"));
+  CHECK(constraint_fault("<rsc_colocation id=\"c\" rsc=\"VIP\"/>").ends_with("either 'rsc' and 'with-rsc', or <resource_set>, is required"));
+  CHECK(constraint_fault("<rsc_order id=\"o\" first=\"VIP\" then=\"VIP\" kind=\"Optional\" score=\"1\"/>").ends_with("'kind' cannot be used together with 'score'"));
   CHECK(constraint_fault("<rsc_location id=\"l\" rsc=\"VIP\"><rule id=\"r\" score=\"1\"/></rsc_location>")
-            .ends_with("it needs an expression or a <rule>"));
+            .ends_with("an expression or a nested <rule> is required"));
 }
 
 TEST_CASE("cib: with validate-with none, unknown words pass but unknown elements do not", "[cib]") {
@@ -107,5 +107,5 @@ TEST_CASE("cib: with validate-with none, unknown words pass but unknown elements
 
 TEST_CASE("cib: a section stands once", "[cib]") {
   CHECK(Document::parse("<cib><configuration><nodes/><nodes/></configuration></cib>").error().message ==
-        "line 1: /cib/configuration: <nodes> may stand in it only once");
+        "line 1: /cib/configuration: the child element <nodes> may appear only once");
 }

@@ -139,7 +139,7 @@ TEST_CASE("commands: without quorum a change that was sent before is in doubt, a
   const auto refused = commands.refuse_changes({verbatim("no quorum"), ErrorKind::no_quorum});
   REQUIRE(refused.size() == 2);
   CHECK(std::get<Error>(refused[0].answer).kind == ErrorKind::timeout);
-  CHECK(std::get<Error>(refused[0].answer).message.find("may have been applied") != std::string::npos);
+  CHECK(std::get<Error>(refused[0].answer).message.find("may have applied it") != std::string::npos);
   CHECK(std::get<Error>(refused[1].answer).kind == ErrorKind::no_quorum);
 }
 

@@ -29,15 +29,16 @@ std::vector<std::string> refusals(const Pairs& parameters, const AddressProbe& l
 
 TEST_CASE("addresses: one that a resource has is refused, however it is written", "[cli]") {
   CHECK(refusals({{"ip", "10.0.0.9"}}) ==
-        std::vector<std::string>{"10.0.0.9 is the address of resource VIP already, use --force to override"});
+        std::vector<std::string>{"10.0.0.9 is already used by resource VIP, use --force to override"});
   CHECK(refusals({{"ip", "10.0.0.10"}}).empty());
   CHECK(refusals({{"ip", "10.0.0.9"}}, {}, {"ocf", "heartbeat", "Dummy"}).empty());
 }
 
 TEST_CASE("addresses: a prefix or a typing error in the address is named", "[cli]") {
-  CHECK(refusals({{"ip", "10.0.0.10/16"}})
-            .front()
-            .starts_with("'10.0.0.10/16' is an address with its prefix: write ip=10.0.0.10 cidr_netmask=16"));
+  CHECK(
+      refusals({{"ip", "10.0.0.10/16"}})
+          .front()
+          .starts_with("'10.0.0.10/16' includes a prefix length. Specify it separately: ip=10.0.0.10 cidr_netmask=16"));
   CHECK(refusals({{"ip", "10.0.0.300"}}).front().starts_with("'10.0.0.300' is not an IPv4 or IPv6 address"));
 }
 
@@ -54,8 +55,8 @@ TEST_CASE("addresses: what the network says of an address is an objection", "[cl
   CHECK(say({}).empty());
   CHECK(say({.owner = verbatim("node n2 itself (ring0_addr)")})
             .starts_with("10.0.0.10 is the address of node n2 itself"));
-  CHECK(say({.reserved = verbatim("the broadcast address of the network 10.0.0.0/24")}).find("no host can have it") !=
-        std::string::npos);
+  CHECK(say({.reserved = verbatim("the broadcast address of the network 10.0.0.0/24")})
+            .find("cannot be assigned to a host") != std::string::npos);
   CHECK(say({.responder_mac = "02:00:00:00:00:01"}).find("already in use") != std::string::npos);
 }
 
@@ -64,5 +65,5 @@ TEST_CASE("addresses: with --force the objection is a warning", "[cli]") {
   EditResult change;
   check_address({document, true}, "new", ip_agent, {{"ip", "10.0.0.9"}}, {}, change);
   CHECK(change.errors.empty());
-  CHECK(texts_of(change.warnings) == std::vector<std::string>{"10.0.0.9 is the address of resource VIP already"});
+  CHECK(texts_of(change.warnings) == std::vector<std::string>{"10.0.0.9 is already used by resource VIP"});
 }

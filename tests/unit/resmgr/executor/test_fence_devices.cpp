@@ -108,7 +108,7 @@ TEST_CASE("executor: an agent is told the node as it calls it, on its standard i
 TEST_CASE("executor: what an agent does not know is not tried", "[executor]") {
   Asked s;
   CHECK(s.execute(of_device("reboot")) == "power reboot rc=3 status=3");
-  CHECK(s.results.back().exit_reason.text() == "fence_pdu knows no action 'reboot'");
+  CHECK(s.results.back().exit_reason.text() == "fence_pdu does not support the action 'reboot'");
   Asked silent("no XML");
   CHECK(silent.execute(of_device("reboot")) == "run power reboot");  // requests the metadata again
   CHECK(silent.done(1) == "run power reboot");

@@ -64,11 +64,11 @@ TEST_CASE("executor: time-outs and signals are failures of their own", "[executo
   auto crashed = ended(-1);
   crashed.signal = 11;
   CHECK(outcome_of(crashed, start).status == OpStatus::error);
-  CHECK(outcome_of(crashed, start).reason.text() == "resource agent died of signal 11");
+  CHECK(outcome_of(crashed, start).reason.text() == "resource agent was killed by signal 11");
 }
 
 TEST_CASE("executor: an exit code that OCF does not know is reported with its number", "[executor]") {
   CHECK(outcome_of(ended(77), start).rc == 77);
-  CHECK(outcome_of(ended(77), start).reason.text() == "resource agent ended with 77, which is no OCF exit code");
+  CHECK(outcome_of(ended(77), start).reason.text() == "resource agent exited with 77, which is not an OCF exit code");
   CHECK(outcome_of(ended(190), start).reason.empty());
 }

@@ -97,7 +97,7 @@ TEST_CASE("executor: a service that is not there has surely stopped", "[executor
 TEST_CASE("executor: what no service can do is said, and a name is no path", "[executor]") {
   Script s;
   CHECK(s.execute(service("systemd", "nginx", "promote")) == "web promote rc=3 status=3");
-  CHECK(s.results.back().exit_reason.text() == "'promote' is no operation on the service systemd:nginx");
+  CHECK(s.results.back().exit_reason.text() == "the service systemd:nginx does not support the operation 'promote'");
   CHECK(command(service("lsb", "../../bin/sh", "start")).empty());
   CHECK(s.execute(service("lsb", "nginx", "start")) == "run web start");
   CHECK(s.spawned.back().program == "/etc/init.d/nginx");

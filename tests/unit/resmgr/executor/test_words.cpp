@@ -38,5 +38,5 @@ TEST_CASE("agent words: a flood is cut and counted", "[executor]") {
   for (int i = 0; i < 1000; ++i) flood += "line\n";
   const auto notes = words.filter("web", "start", false, flood);
   REQUIRE(notes.size() == 41);
-  CHECK(notes.back().message.text() == "web (start): 960 more lines");
+  CHECK(notes.back().message.text() == "web (start): 960 more lines of output were not logged");
 }

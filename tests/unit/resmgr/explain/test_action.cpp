@@ -39,7 +39,7 @@ TEST_CASE("action: a start waits for what is ordered before it, and names the co
   CHECK(start.key == "web_start_0");
   CHECK(start.state.text() == "in the plan");
   REQUIRE(start.reasons.size() == 1);
-  CHECK(start.reasons[0].message.text() == "web shall be Started on n1 and is not active");
+  CHECK(start.reasons[0].message.text() == "web should be Started on n1, but is not active");
   const auto* db = find(start.waits_for, "db_start_0");
   REQUIRE(db != nullptr);
   CHECK(db->constraint == "db-then-web");
@@ -64,7 +64,7 @@ TEST_CASE("action: what is not needed says why", "[advice]") {
   const auto told = ask(document, "web_start");
   REQUIRE(told.has_value());
   CHECK(told->front().state.text() == "not needed");
-  CHECK(told->front().reasons[0].message.text() == "web is Started on n1 already");
+  CHECK(told->front().reasons[0].message.text() == "web is already Started on n1");
 }
 
 TEST_CASE("action: what cannot be done names what is missing", "[advice]") {
@@ -84,8 +84,8 @@ TEST_CASE("action: a group stands for its members, an unknown key names the near
   CHECK(both->size() == 2);
   const auto wrong = ask(document, "a_strt_0");
   REQUIRE_FALSE(wrong.has_value());
-  CHECK(wrong.error().message == "nothing is planned as 'a_strt_0'; did you mean 'a_start_0'?");
+  CHECK(wrong.error().message == "the plan has no action 'a_strt_0'; did you mean 'a_start_0'?");
   const auto elsewhere = ask(document, "a_start@n2");
   REQUIRE_FALSE(elsewhere.has_value());
-  CHECK(elsewhere.error().message == "nothing is planned as 'a_start' on n2, but elsewhere");
+  CHECK(elsewhere.error().message == "action 'a_start' applies to another node, not to n2");
 }

@@ -95,7 +95,7 @@ TEST_CASE("verify: orders in a circle are told with the way round, groups includ
   const auto* found = find(findings, FindingCode::order_loop);
   REQUIRE(found != nullptr);
   CHECK(found->message.text().find(
-            "rsc_order \"o1\", \"o2\": they wait for each other in a circle: start of b -> start of c (\"o1\")") !=
+            "rsc_order \"o1\", \"o2\": the order constraints form a cycle: start of b -> start of c (\"o1\")") !=
         std::string::npos);
   const auto fine = small_cib(dummy("a") + dummy("b"), R"(<rsc_order id="o1" first="a" then="b"/>)");
   CHECK(find(verify(fine.text(), here), FindingCode::order_loop) == nullptr);

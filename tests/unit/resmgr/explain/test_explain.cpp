@@ -48,7 +48,7 @@ TEST_CASE("explain: contributions add up to the score and name their constraint"
   REQUIRE(told.size() == 1);
   const auto& web = told.front();
   CHECK(web.verdict.text() == "it stays on n1");
-  CHECK(web.decision_details.text() == "n1: the only node that can run it");
+  CHECK(web.decision_details.text() == "n1: the only node that can run the resource");
   REQUIRE(web.nodes.size() == 2);
   CHECK(web.nodes[0].chosen);
   CHECK(web.nodes[1].score.is_minus_infinity());
@@ -57,7 +57,7 @@ TEST_CASE("explain: contributions add up to the score and name their constraint"
   CHECK(web.nodes[1].reasons[0].message.text() == "colocation web-with-db with db, which is on n1");
   CHECK(text_of(web) ==
         "web: it stays on n1\n"
-        "  decided by: n1: the only node that can run it\n"
+        "  decided by: n1: the only node that can run the resource\n"
         "  n1: 0 <- it stays here\n"
         "            0  nothing speaks for or against it\n"
         "  n2: -INFINITY\n"
@@ -75,7 +75,7 @@ TEST_CASE("explain: a mistyped name is answered with the near one", "[advice]") 
   REQUIRE(situation.has_value());
   const auto told = explain::explain(*situation, "webb");
   REQUIRE_FALSE(told.has_value());
-  CHECK(told.error().message == "there is no resource 'webb'; did you mean 'web'?");
+  CHECK(told.error().message == "resource 'webb' does not exist; did you mean 'web'?");
 }
 
 TEST_CASE("explain: a member of a group goes with the one before it, and no constraint is named", "[advice]") {
@@ -107,7 +107,7 @@ TEST_CASE("explain: a failure is told in the agent's own words", "[advice]") {
   REQUIRE(inject_result(document, *parse_operation_spec("a_monitor_10000@n1=7"), now).has_value());
   const auto told = ask(document, "a");
   CHECK(told.front().verdict.text() == "it is recovered on n1");
-  CHECK(texts_of(told.front().failures) == Texts{"monitor on n1 said: not running (7): Simulated action result"});
+  CHECK(texts_of(told.front().failures) == Texts{"monitor on n1 returned: not running (7): Simulated action result"});
 }
 
 TEST_CASE("explain: a node that takes nothing says why", "[advice]") {
@@ -160,11 +160,11 @@ TEST_CASE("remedy: a disabled resource is enabled, and a node that is down must 
   REQUIRE(apply_event(document, {EventKind::disable, "a"}, here).has_value());
   REQUIRE(apply_event(document, {EventKind::kill, "n1"}, here).has_value());
   CHECK(commands(remedy(document, "a", "n1")) ==
-        Texts{"relevo resource enable a", "n1 must come up (relevo cluster start, there)"});
+        Texts{"relevo resource enable a", "n1 must be online (run 'relevo cluster start' on that node)"});
 }
 
 TEST_CASE("remedy: where a copy of the same clone is, no command brings another one", "[advice]") {
   const auto found = remedy(at_rest(small_cib(R"(<clone id="c">)" + dummy("a") + "</clone>")), "a", "n2");
   CHECK_FALSE(found.works);
-  CHECK(texts_of(found.obstacles) == Texts{"another instance is there, and one is as good as the other"});
+  CHECK(texts_of(found.obstacles) == Texts{"another instance of the clone is already assigned to this node"});
 }

@@ -85,11 +85,12 @@ TEST_CASE("simulated event: each has a description, and an error names the expec
   CHECK(told(document, {EventKind::standby, "n1"}) == "node n1 is put in standby");
   CHECK(told(document, {EventKind::fail, "web"}) == "the monitor of web fails on n1");
   CHECK(told(document, {EventKind::location, "web=n2:500"}) == "a location constraint gives web a score of 500 on n2");
-  CHECK(told(document, {EventKind::standby, "n4"}) == "Error: there is no node 'n4'; did you mean 'n1'?");
-  CHECK(told(document, {EventKind::disable, "webb"}) == "Error: there is no resource 'webb'; did you mean 'web'?");
-  CHECK(told(document, {EventKind::fail, "web@n2"}) == "Error: web is not active on n2: it cannot fail");
-  CHECK(told(document, {EventKind::remove, "c"}) == "Error: there is no constraint 'c'");
-  CHECK(told(document, {EventKind::grant, "T"}) == "Error: there is no ticket 'T'");
+  CHECK(told(document, {EventKind::standby, "n4"}) == "Error: node 'n4' does not exist; did you mean 'n1'?");
+  CHECK(told(document, {EventKind::disable, "webb"}) == "Error: resource 'webb' does not exist; did you mean 'web'?");
+  CHECK(told(document, {EventKind::fail, "web@n2"}) ==
+        "Error: cannot simulate a failure of web: the resource is not active on n2");
+  CHECK(told(document, {EventKind::remove, "c"}) == "Error: constraint 'c' does not exist");
+  CHECK(told(document, {EventKind::grant, "T"}) == "Error: ticket 'T' does not exist");
   CHECK(told(document, {EventKind::location, "web=n2:much"}) ==
         "Error: 'much' is not a valid score. Use a number, INFINITY or -INFINITY");
   CHECK(told(document, {EventKind::location, "web"}) ==

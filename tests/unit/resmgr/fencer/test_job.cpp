@@ -73,10 +73,10 @@ TEST_CASE("job: where the agent is missing another node runs it, and that is no 
 TEST_CASE("job: without a device it fails at once and says why") {
   Carrier none(cluster(""), reboot());
   CHECK(none.run([](const Call&) { return works; }) == "");
-  CHECK(none.job.outcome()->reason.text() == "there is no fence device");
+  CHECK(none.job.outcome()->reason.text() == "no fence device is configured");
   Carrier other(cluster(device("a", "pcmk_host_list=n1") + device("b", "", "target-role=Stopped")), reboot());
   other.run([](const Call&) { return works; });
-  CHECK(other.job.outcome()->reason.text() == "a names other nodes; b is disabled");
+  CHECK(other.job.outcome()->reason.text() == "the node is not in pcmk_host_list or pcmk_host_map of a; b is disabled");
 }
 
 TEST_CASE("job: when the node that runs the agent is lost another one runs it") {
@@ -109,7 +109,7 @@ TEST_CASE("job: who never answers is given up") {
   CHECK(it.job.on_time(*end - 1ms).empty());
   CHECK_FALSE(it.job.outcome());
   CHECK(it.job.on_time(*end).empty());
-  CHECK(it.job.outcome()->reason.text() == "a: n1 did not answer");
+  CHECK(it.job.outcome()->reason.text() == "a: n1 did not report the result of the fence agent in time");
   CHECK_FALSE(it.job.next_deadline());
 }
 

@@ -66,5 +66,6 @@ TEST_CASE("setup: wrong words are named", "[hosts]") {
   CHECK(message({"c", "a", "transport", "tcp"}).find("'tcp'") != std::string::npos);
   CHECK(message({"c", "a", "adr=1"}).find("'adr=1'") != std::string::npos);
   CHECK(message({"c", "a", "totem", "token"}).find("'token'") != std::string::npos);
-  CHECK(message({"c", "a", "totem", "token=1\n}\nevil {"}).find("cannot stand") != std::string::npos);
+  CHECK(message({"c", "a", "totem", "token=1\n}\nevil {"}).find("contains a brace or a line break") !=
+        std::string::npos);
 }

@@ -22,7 +22,7 @@ TEST_CASE("membership status: ring, quorum and why, timers, keys, programs, and 
   CHECK(has(text, "Keys      7 (active); settled\n"));
   CHECK(has(text, "relevo-resmgrd (77)"));
   CHECK(has(text, "  * three is not reachable\n"));
-  CHECK(has(text, "  * link 1 to two is down: the other links carry on\n"));
+  CHECK(has(text, "  * link 1 to two is down. Traffic uses the other links\n"));
   CHECK_FALSE(status_text(nlohmann::json::object(), {}));
 }
 
@@ -40,7 +40,7 @@ TEST_CASE("membership status: no quorum comes first, with what is waited for and
   report["quorum"]["waiting_for_all"] = true;
   const auto list = advice(report, {});
   REQUIRE_FALSE(list.empty());
-  CHECK(has(list[0].problem.text(), "may not act"));
+  CHECK(has(list[0].problem.text(), "does not have quorum"));
   CHECK(has(list[0].action.text(), "relevo quorum unblock"));
 }
 
@@ -54,7 +54,7 @@ TEST_CASE("membership status: a healthy cluster of one network is advised a seco
   }
   auto list = advice(report, {});
   REQUIRE(list.size() == 1);
-  CHECK(has(list[0].problem.text(), "one link only"));
+  CHECK(has(list[0].problem.text(), "only one link"));
 }
 
 TEST_CASE("membership status: why the arbiter gives no vote is told in the daemon's words", "[tools]") {

@@ -42,7 +42,7 @@ TEST_CASE("quorum device words: heuristics and other models are refused as what 
 
 TEST_CASE("quorum device words: each mistake is named", "[quorumdevice]") {
   CHECK(refusal({"model", "net", "hots=q"}).find("did you mean 'host'?") != std::string::npos);
-  CHECK(refusal({"model", "net", "host=q", "host=r"}) == "host is given twice");
+  CHECK(refusal({"model", "net", "host=q", "host=r"}) == "host is specified more than once");
   CHECK(refusal({"model", "net", "host="}) == "host cannot be empty");
   CHECK(refusal({"model", "net", "host"}).find("missing value of 'host' option") == 0);
   CHECK(refusal({"model", "net", "port=1"}).find("'host' is missing") != std::string::npos);

@@ -53,7 +53,7 @@ TEST_CASE("cmapctl -s: orders become commands, everything else says where it is 
   CHECK_FALSE(command_to_delete("uidgid.config.uid.500"));
   CHECK(command_to_set("quorum.cancel_wait_for_all", "1").value() == "cancel-wait-for-all");
   CHECK_FALSE(command_to_set("quorum.cancel_wait_for_all", "0"));
-  CHECK(command_to_delete("logging.debug").error().message.find("set it to off") == 0);
+  CHECK(command_to_delete("logging.debug").error().message.find("Set it to off") == 0);
   for (const auto* key : {"totem.token", "nodelist.node.0.name", "runtime.config.totem.token", "stats.srp.mcast_tx", "my.own"}) {
     const auto refused = command_to_set(key, "1");
     REQUIRE_FALSE(refused);

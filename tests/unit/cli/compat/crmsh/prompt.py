@@ -42,7 +42,7 @@ def main():
                              ("show addr\t\r", "primitive address Dummy"),
                              ("\x1b[A", "show address "),
                              ("\x15primitive more Dummy\r", "configure# "),
-                             ("quit\r", "Commit it? [y/N] "),
+                             ("quit\r", "Commit them? [y/N] "),
                              ("y\r", "y")):
             os.write(ours, keys.encode())
             read_until(ours, answer)

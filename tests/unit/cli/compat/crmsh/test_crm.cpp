@@ -94,12 +94,12 @@ TEST_CASE("crm: members leave and join their group", "[crm]") {
 
 TEST_CASE("crm: what is wrong is refused with its reason", "[crm]") {
   const auto document = read("primitive a Dummy\n");
-  CHECK_THAT(refusal("primitive a Dummy", document), Catch::Contains("of that name already"));
+  CHECK_THAT(refusal("primitive a Dummy", document), Catch::Contains("already has this ID"));
   CHECK_THAT(refusal("primitve b Dummy", document), Catch::Contains("did you mean 'primitive'?"));
   CHECK_THAT(refusal("group g nosuch", document), Catch::Contains("nosuch"));
   CHECK_THAT(refusal("location l a often: n1", document), Catch::Contains("is not a valid score"));
   CHECK_THAT(refusal("primitive b Dummy params x", document), Catch::Contains("not in the form NAME=VALUE"));
-  CHECK_THAT(refusal("primitive b \"Dummy", document), Catch::Contains("has no end"));
+  CHECK_THAT(refusal("primitive b \"Dummy", document), Catch::Contains("is missing in:"));
 }
 
 TEST_CASE("crm: resource sets keep their boundaries and options", "[crm]") {

@@ -33,7 +33,7 @@ TEST_CASE("lowlevel: long options take their value after a sign or as the next w
 
 TEST_CASE("lowlevel: a wrong option is named, with the near one", "[cli]") {
   CHECK(error_of({"--scop3", "x"}) == "unknown option '--scop3' (did you mean '--scope'?)");
-  CHECK(error_of({"--x"}) == "option '--x' may be --xpath or --xml-text");
+  CHECK(error_of({"--x"}) == "option '--x' is ambiguous: it matches --xpath and --xml-text");
   CHECK(error_of({"-Z"}) == "unknown option '-Z'");
   CHECK(error_of({"-o"}) == "option '-o' needs a value");
   CHECK(error_of({"--query=1"}) == "option '--query' takes no value");

@@ -44,10 +44,10 @@ events::Entry change(std::int64_t at, const std::string& version, const std::str
 }  // namespace
 
 TEST_CASE("past: passwords that were changed are told without them", "[hostd_page]") {
-  CHECK(without_secrets("fence1: passwd is hunter2, was hunter1") == "fence1: passwd has another value");
-  CHECK(without_secrets("fence1: password is a is b") == "fence1: password has another value");
-  CHECK(without_secrets("fence1: passwd is not set any more, was hunter1") == "fence1: passwd is not set any more");
-  CHECK(without_secrets("VIP: ip is 10.0.0.1, was 10.0.0.2") == "VIP: ip is 10.0.0.1, was 10.0.0.2");
+  CHECK(without_secrets("fence1: passwd is hunter2, was hunter1") == "fence1: passwd set to a new value (hidden)");
+  CHECK(without_secrets("fence1: password is a is b") == "fence1: password set to a new value (hidden)");
+  CHECK(without_secrets("fence1: passwd is not set any more, was hunter1") == "fence1: passwd removed");
+  CHECK(without_secrets("VIP: ip is 10.0.0.1, was 10.0.0.2") == "VIP: ip set to 10.0.0.1 (was 10.0.0.2)");
   CHECK(without_secrets("VIP started on n1") == "VIP started on n1");
 }
 
@@ -64,10 +64,10 @@ TEST_CASE("past: so is what an agent calls private, also of a resource that is g
                                         change(5, "0.8", "deleted old (stonith:fence_ipmilan)")};
   const auto events = events_of(past, {}, {}, cli::session::secrets_in(ask, &document, past))["events"];
   REQUIRE(events.size() == 5);
-  CHECK(events[4]["what"][0] == "VIP: seed has another value");
-  CHECK(events[3]["what"][0] == "old: seed has another value");
-  CHECK(events[2]["what"][0] == "web: seed is 1");  // not private for this agent
-  CHECK(events[1]["what"][0] == "l: seed is 1");    // not a resource
+  CHECK(events[4]["what"][0] == "VIP: seed set to a new value (hidden)");
+  CHECK(events[3]["what"][0] == "old: seed set to a new value (hidden)");
+  CHECK(events[2]["what"][0] == "web: seed set to 1");  // not private for this agent
+  CHECK(events[1]["what"][0] == "l: seed set to 1");    // not a resource
   (void)events_of(past, {}, {}, cli::session::secrets_in(ask, &document, past));
   CHECK(asked == 3);
 }
@@ -77,7 +77,7 @@ TEST_CASE("past: the newest events come first, and pages never tear a second apa
                                         change(4, "0.5", "VIP: ip is 2")};
   const auto first = events_of(past, {0, 3})["events"];
   REQUIRE(first.size() == 4);
-  CHECK(first[0]["what"][0] == "VIP: ip is 2");
+  CHECK(first[0]["what"][0] == "VIP: ip set to 2");
   CHECK(first[0]["can_undo"] == true);
   CHECK(first[1]["can_undo"] == false);
   CHECK(first[3]["what"][0] == "b");
@@ -109,15 +109,15 @@ TEST_CASE("past: what stopped here and started there is one event, with its reas
   past[3].placement_reason = model::only_eligible.id;
   const auto moves = moves_in(past, {});
   REQUIRE(moves.size() == 1);
-  CHECK(moves[0].from + " " + moves[0].to + " " + moves[0].cause_message.text() == "n1 n2 n1: standby is on");
+  CHECK(moves[0].from + " " + moves[0].to + " " + moves[0].cause_message.text() == "n1 n2 n1: standby set to on");
   const auto events = events_of(past, {}, 300ms)["events"];
   REQUIRE(events.size() == 5);
   const auto& moved = events[2];
   CHECK(moved["at"] == 102);
   CHECK(moved["user"] == "ana");
-  CHECK(moved["what"] == nlohmann::json::array({"VIP moved from n1 to n2", "about 0.4 s without it",
-                                                "because of: n1: standby is on", "n2 was the only one left"}));
-  CHECK(moved["move"]["why_there"] == "n2 was the only one left");
+  CHECK(moved["what"] == nlohmann::json::array({"VIP moved from n1 to n2", "about 0.4 s of downtime",
+                                                "cause: n1: standby set to on", "n2 was the only eligible node"}));
+  CHECK(moved["move"]["why_there"] == "n2 was the only eligible node");
   CHECK(moved["move"]["out_ms"] == 420);
   CHECK(changed_at(past, "n1") == 100);
   CHECK(changed_at(past, "n2") == 0);

@@ -32,16 +32,17 @@ TEST_CASE("settings: an error names the file, the line, the word and what fits",
     const auto read = parse_settings(text, "hostd.conf");
     return read ? std::string() : read.error().message;
   };
-  CHECK(error("# ports\nport: 70000\n") == "hostd.conf: line 2: 'port' is a number from 1 to 65535, not '70000'");
-  CHECK(error("bind: nodo1") == "hostd.conf: line 1: 'bind' is an IP address of this host, or 'all', not 'nodo1'");
-  CHECK(error("compat-pcsd: maybe") == "hostd.conf: line 1: 'compat-pcsd' is 'yes' or 'no', not 'maybe'");
-  CHECK(error("change-for: 1s") == "hostd.conf: line 1: 'change-for' is a time from 2min to 24h, not '1s'");
-  CHECK(error("watch-for: ever") == "hostd.conf: line 1: 'watch-for' is a time from 5min to 720h, not 'ever'");
+  CHECK(error("# ports\nport: 70000\n") == "hostd.conf: line 2: 'port' must be a number from 1 to 65535, not '70000'");
+  CHECK(error("bind: nodo1") == "hostd.conf: line 1: 'bind' must be an IP address of this host, or 'all', not 'nodo1'");
+  CHECK(error("compat-pcsd: maybe") == "hostd.conf: line 1: 'compat-pcsd' must be 'yes' or 'no', not 'maybe'");
+  CHECK(error("change-for: 1s") == "hostd.conf: line 1: 'change-for' must be a time from 2min to 24h, not '1s'");
+  CHECK(error("watch-for: ever") == "hostd.conf: line 1: 'watch-for' must be a time from 5min to 720h, not 'ever'");
   CHECK(error("prot: 3333") ==
-        "hostd.conf: line 1: unknown word 'prot' (did you mean 'port'?): port, bind, compat-pcsd, change-for, "
-        "watch-for are known");
+        "hostd.conf: line 1: unknown option 'prot' (did you mean 'port'?). The valid options are: port, bind, "
+        "compat-pcsd, change-for, watch-for");
   CHECK(error("port 3333").starts_with("hostd.conf: line 1: "));
-  CHECK(error("port: 3333\nweb {\n}\n") == "hostd.conf: line 2: 'web' begins a section, and this file has none");
+  CHECK(error("port: 3333\nweb {\n}\n") ==
+        "hostd.conf: line 2: 'web' starts a section, but this file does not allow sections");
 }
 
 TEST_CASE("settings: a running daemon follows the file, and keeps to what it said while it is wrong", "[hostd]") {

@@ -71,12 +71,12 @@ TEST_CASE("set-up: where all is well it goes on, without a word", "[hostd]") {
 TEST_CASE("set-up: each thing that would keep a cluster from running is told before anything changes", "[hostd]") {
   io::Loop loop;
   const auto now = loop.wall().seconds;
-  check_refused(try_setup({{"time", now - 60}}), "s behind this host's: set it first");
+  check_refused(try_setup({{"time", now - 60}}), "s behind this host's. Synchronize the clocks");
   check_refused(try_setup({{"time", now + 60}}, true), "s ahead of this host's");
-  check_refused(try_setup({{"addresses", {"172.31.0.12"}}}), "it does not have the address 172.31.0.11");
+  check_refused(try_setup({{"addresses", {"172.31.0.12"}}}), "the address 172.31.0.11 is not configured on that host");
   check_refused(try_setup({{"running", true}}), "--force");
   check_refused(try_setup({{"configured", true}}), "--force");
-  check_refused(try_setup({{"taken", {5405, 5405}}}), "nodo1: another program has the cluster's UDP port 5405");
+  check_refused(try_setup({{"taken", {5405, 5405}}}), "nodo1: another program is using the cluster's UDP port 5405");
   check_refused(try_setup({{"taken", {5405}}}, true), "UDP port 5405");
   check_refused(try_setup(json::object(), false, "totem {\n"), "line 1");
 }
@@ -107,11 +107,12 @@ TEST_CASE("set-up: hosts of neighbouring releases make a cluster with a warning,
   const auto near = with_a_newer(1, false);
   CHECK(near.reply.ok());
   CHECK(near.lines.front() ==
-        "Warning: the hosts have different releases of Relevo (nodo1: 1.2.0, nodo2: 1.5.0): bring all to the newest");
+        "Warning: the hosts run different releases of Relevo (nodo1: 1.2.0, nodo2: 1.5.0). Upgrade all hosts to the "
+        "newest release");
   for (const bool force : {false, true})
     check_refused(with_a_newer(2, force),
-                  "nodo1 has Relevo 1.2.0 and nodo2 has Relevo 1.5.0: releases so far apart do not work together. "
-                  "Update nodo1 first");
+                  "nodo1 runs Relevo 1.2.0 and nodo2 runs Relevo 1.5.0. These releases are not compatible. "
+                  "Upgrade nodo1 first");
 }
 
 TEST_CASE("set-up: a host that joins is compared with the one that lets it in", "[hostd]") {
@@ -123,7 +124,7 @@ TEST_CASE("set-up: a host that joins is compared with the one that lets it in", 
   host.book.put("host/nodo2", other.entry(other.port()), "nodo1");
   host.start();
   check_refused(run_setup(loop, host, {{"hosts", {"nodo2"}}, {"config", config_text}, {"join", true}}),
-                "nodo2 has Relevo 9.0: releases so far apart do not work together. Update nodo1 first");
+                "nodo2 runs Relevo 9.0. These releases are not compatible. Upgrade nodo1 first");
 }
 
 TEST_CASE("setup: a node name that resolves to a loopback address is refused, even with --force", "[hostd]") {

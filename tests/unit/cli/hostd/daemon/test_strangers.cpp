@@ -72,7 +72,8 @@ TEST_CASE("strangers: where another program answers nothing is said to it", "[ho
   });
   REQUIRE(other);
   const auto reply = ask(loop, peers, {"nodo2", "127.0.0.1", (*other)->port(), ""}, "trust", {{"password", "x"}});
-  CHECK(reply.message().starts_with("nodo2 (127.0.0.1) cannot be reached: no relevo-hostd answers there"));
+  CHECK(
+      reply.message().starts_with("nodo2 (127.0.0.1) cannot be reached: the service on that port is not relevo-hostd"));
   CHECK(reply.message().find("TCP port") != std::string::npos);
   CHECK_FALSE(has_heard);
 }

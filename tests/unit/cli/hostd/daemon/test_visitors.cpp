@@ -141,7 +141,7 @@ TEST_CASE("visitors: a request that is not read any further is answered as all o
   const auto refused = answer(length(11));
   CHECK(refused.starts_with("HTTP/1.1 413 "));
   CHECK(refused.find("X-Own: yes\r\n") != std::string::npos);
-  CHECK(refused.ends_with("the request is too long"));
+  CHECK(refused.ends_with("the request body is too large"));
   // This client sends the whole body before it reads the response.
   CHECK(answer(length(300'000) + std::string(300'000, 'x')).starts_with("HTTP/1.1 413 "));
   CHECK(answer(std::string(21'000, 'a')).starts_with("HTTP/1.1 431 "));

@@ -47,17 +47,17 @@ TEST_CASE("keepalived: the priority follows from state only where none is given"
   CHECK(values(instance("state MASTER\npriority 7")).instances.at(0).priority == 7);
   const auto quoted = values(instance("priority '200'"));
   CHECK(quoted.instances.at(0).priority == 200);
-  CHECK(said(quoted.findings, 5).find("no number, because of its quotes") != std::string::npos);
+  CHECK(said(quoted.findings, 5).find("as a number, because of the quotes") != std::string::npos);
   const auto wrong = values(instance("priority 300"));
   CHECK(wrong.instances.at(0).priority == 100);
-  CHECK(said(wrong.findings, 5).find("no number from 1 to 255") != std::string::npos);
+  CHECK(said(wrong.findings, 5).find("not a number from 1 to 255") != std::string::npos);
   CHECK(values(instance("priority $PRIORITY")).findings.has_errors());
 }
 
 TEST_CASE("keepalived: state MASTER cancels nopreempt, and the line is named", "[keepalived]") {
   const auto dropped = values(instance("nopreempt\nstate MASTER"));
   CHECK_FALSE(dropped.instances.at(0).nopreempt);
-  CHECK(said(dropped.findings, 5).starts_with("nopreempt never counted"));
+  CHECK(said(dropped.findings, 5).starts_with("nopreempt has no effect"));
   CHECK(values(instance("nopreempt\nstate BACKUP")).instances.at(0).nopreempt);
 }
 
@@ -74,10 +74,10 @@ TEST_CASE("keepalived: routes that the holder has, as far as they can be carried
 
 TEST_CASE("keepalived: every word is carried, told or named as unknown", "[keepalived]") {
   const auto read = values(instance("use_vmac\nlvs_sync_daemon_inteface eth0\ngarp_master_delay 5\nnotify /a ; /b"));
-  CHECK(said(read.findings, 5).starts_with("use_vmac: the address now uses the node's own MAC"));
+  CHECK(said(read.findings, 5).starts_with("use_vmac: the virtual IP now uses the node's own MAC"));
   CHECK(said(read.findings, 6).starts_with("'lvs_sync_daemon_inteface' is not a keepalived keyword"));
   CHECK(said(read.findings, 7).starts_with("garp_master_delay: this timing is not imported"));
-  CHECK(said(read.findings, 8).starts_with("keepalived never ran this: it takes ';' for the name of a user"));
+  CHECK(said(read.findings, 8).starts_with("keepalived never ran this command, because it reads ';' as a user name"));
 }
 
 TEST_CASE("keepalived: addresses have their length, interface and label", "[keepalived]") {
@@ -144,7 +144,7 @@ TEST_CASE("keepalived: instances of several servers belong together by address o
   const auto common = plan_of({a, b});
   REQUIRE(common.services.size() == 1);
   CHECK(common.services[0].name == "A");
-  CHECK(said(common.findings, 1).find("never understood each other") != std::string::npos);
+  CHECK(said(common.findings, 1).find("both nodes held the virtual IP") != std::string::npos);
   const auto by_id = plan_of({a, c});
   REQUIRE(by_id.services.size() == 1);
   CHECK(by_id.services[0].addresses.size() == 2);
@@ -157,8 +157,10 @@ TEST_CASE("keepalived: a check that moves nothing is told, with the weight that 
            instance("priority " + std::to_string(priority) + "\ntrack_script {\nc\n}");
   };
   const auto plan = plan_of({text(150), text(140), text(130)});
-  CHECK(said(plan.findings, 11).find("(150 against 142), and on n2 (140 against 132)") != std::string::npos);
-  CHECK(said(plan.findings, 11).find("weight -20 on all servers") != std::string::npos);
+  CHECK(said(plan.findings, 11)
+            .find("(priority 150 versus 142), or when the same happens on n2 (priority 140 versus 132)") !=
+        std::string::npos);
+  CHECK(said(plan.findings, 11).find("'weight -20' on all nodes") != std::string::npos);
   const auto decided = plan_of({text(150), text(140), text(130)}, true);
   CHECK(said(decided.findings, 11).empty());
 }
@@ -184,14 +186,14 @@ TEST_CASE("keepalived: words behind a script", "[keepalived]") {
   };
   CHECK(check("\"/c a\"") == std::pair<std::string, std::string>("/c a", ""));
   const auto [one_line, passed_over] = check("\"/c a\" interval 5 weight 2");
-  CHECK((one_line == "/c a" && passed_over.find("'interval 5 weight 2' never counted") != std::string::npos));
+  CHECK((one_line == "/c a" && passed_over.find("'interval 5 weight 2' has no effect") != std::string::npos));
   const auto [open, told] = check("/c a");
-  CHECK((open == "/c a" && told.find("without arguments") != std::string::npos));
+  CHECK((open == "/c a" && told.find("without its arguments") != std::string::npos));
 }
 
 TEST_CASE("keepalived: a port that only bash can ask for is told", "[keepalived]") {
   const auto read = values("vrrp_script c {\nscript \"</dev/tcp/10.0.0.1/80\"\n}\n");
-  CHECK(said(read.findings, 1).find("where sh is dash") != std::string::npos);
+  CHECK(said(read.findings, 1).find("if sh is dash") != std::string::npos);
 }
 
 TEST_CASE("keepalived: a backslash before a quote is for this file, and no part of the command", "[keepalived]") {

@@ -354,7 +354,7 @@ TEST_CASE("keepalived: what no import made is left alone", "[keepalived]") {
   const auto refused = build_import_change(document, imported({{"nodo1", file_with(3)}}));
   CHECK(refused.operations.empty());
   REQUIRE(refused.conflicts.size() == 1);
-  CHECK(refused.conflicts[0].text().starts_with("there is something called VI_1 already"));
+  CHECK(refused.conflicts[0].text().starts_with("the ID VI_1 is already used"));
 }
 
 TEST_CASE("keepalived: an address that was shared by hand before is taken over, not doubled", "[keepalived]") {
@@ -413,7 +413,7 @@ TEST_CASE("keepalived: a plan is fitted to what the servers say of themselves", 
   CHECK(forbidden_program(imported({{"a", text}}), {{"a", open}}).empty());
   CHECK(forbidden_program(imported({{"a", "global_defs {\nenable_script_security\n}\n" + text}}), {{"a", open}})
             .text()
-            .starts_with("others than root may change /opt/c on a, and enable_script_security (a:2)"));
+            .starts_with("users other than root can modify /opt/c on a, so enable_script_security (a:2)"));
   const auto one_fails =
       apply_preflight_results(imported({{"a", text}, {"b", text}}), {{"a", report}, {"b", {}}}, news);
   REQUIRE(news.size() == 3);

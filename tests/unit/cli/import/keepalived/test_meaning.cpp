@@ -138,7 +138,8 @@ TEST_CASE("keepalived: empty files and missing includes are reported", "[keepali
   CHECK_THAT(output_for({instance, "global_defs {\n}\n"}), Contains("n2 cannot hold any address"));
   CHECK(findings_for_files({{"main.conf", "include d/*\n"}, {"d/a", "include e/b\n"}, {"d/e/b", instance}}) ==
         "1 instances");
-  CHECK(findings_for_files({{"main.conf", instance + "include x\n"}}) == "1 instances; there is no file x");
-  CHECK(findings_for_files({{"main.conf", instance + "includem x\n"}}) == "1 instances; error: there is no file x");
+  CHECK(findings_for_files({{"main.conf", instance + "include x\n"}}) == "1 instances; the file x does not exist");
+  CHECK(findings_for_files({{"main.conf", instance + "includem x\n"}}) ==
+        "1 instances; error: the file x does not exist");
   CHECK_THAT(findings_for_files({{"main.conf", instance + "include x\n"}, {"x", ""}}), Contains("/x is empty"));
 }

@@ -56,7 +56,7 @@ TEST_CASE("keepalived: lines are for one server or for all others", "[keepalived
   const std::string text = "@n1 a\n@^n1 b\n@n2 c\nd";
   CHECK(outline(read(text, "n1.example.com").statements) == "a;d");
   CHECK(outline(read(text, "n2").statements) == "b;c;d");
-  CHECK(first_error(read(text, "")).starts_with("dir/main.conf:1 this line is only for some servers"));
+  CHECK(first_error(read(text, "")).starts_with("dir/main.conf:1 this line applies only to some nodes"));
 }
 
 TEST_CASE("keepalived: names are replaced when they are used", "[keepalived]") {
@@ -65,17 +65,18 @@ TEST_CASE("keepalived: names are replaced when they are used", "[keepalived]") {
   CHECK(outline(read("x ${_PWD} ${_HASH} ${_INSTANCE}").statements) == "x dir # n1");
   CHECK(outline(read("$I= \\\n v V${N} { \\\n  p 1 \\\n }\n$N=0\n$I\n$N=1\n$I").statements) == "v V0{p 1};v V1{p 1}");
   CHECK(first_error(read("\n$A=${A}${A}\nx ${A}")).starts_with("dir/main.conf:3 "));
-  CHECK(first_error(read("x ${_RANDOM 1 2}")).starts_with("dir/main.conf:1 ${_RANDOM} is known only"));
+  CHECK(first_error(read("x ${_RANDOM 1 2}"))
+            .starts_with("dir/main.conf:1 only a running keepalived can expand ${_RANDOM}"));
 }
 
 TEST_CASE("keepalived: sequences and lists repeat a line", "[keepalived]") {
   CHECK(outline(read("~SEQ(S, 0, 2) ip 10.${S}").statements) == "ip 10.0;ip 10.1;ip 10.2");
   CHECK(outline(read("~SEQx(S, 0x90, 0x10, 0xa0) ip ${S}").statements) == "ip 90;ip a0");
   CHECK(outline(read("~LST({A, B}, {1,2}, {3,4}) ip ${A}.${B}").statements) == "ip 1.2;ip 3.4");
-  CHECK(first_error(read("~SEQ(S, 1, 0, 5) x")) == "dir/main.conf:1 a sequence with the step 0 never ends");
+  CHECK(first_error(read("~SEQ(S, 1, 0, 5) x")) == "dir/main.conf:1 the step of a sequence cannot be 0");
   // The parser must stop early when a short line expands to a huge number of lines.
-  CHECK(first_error(read("~SEQ(A,1,65000) ~SEQ(B,1,65000) ~SEQ(C,1,65000) x")).find("reading ends here") !=
-        std::string::npos);
+  CHECK(first_error(read("~SEQ(A,1,65000) ~SEQ(B,1,65000) ~SEQ(C,1,65000) x"))
+            .find("The rest of the file was not read") != std::string::npos);
 }
 
 TEST_CASE("keepalived: included files stand where they are named", "[keepalived]") {
@@ -84,28 +85,29 @@ TEST_CASE("keepalived: included files stand where they are named", "[keepalived]
   CHECK(to_string(text.statements.at(0).at) == "dir/x:2");
   CHECK(first_error(read("include x", "n1", {{"x", "include x\ninclude x"}})).find("include each other") !=
         std::string::npos);
-  CHECK(read("include gone").findings.list().at(0).message.text() == "there is no file gone");
+  CHECK(read("include gone").findings.list().at(0).message.text() == "the file gone does not exist");
 }
 
 TEST_CASE("keepalived: what a template left behind is an error with its line", "[keepalived]") {
-  const std::string not_filled = "a template was not filled in here: give the file that it makes";
+  const std::string not_filled =
+      "this line contains an unexpanded template placeholder. Import the file that the template generates";
   for (const std::string line : {"state {{STATE}}", "interface <interface>", "x <interface>:1", "p {$X}", "{% if a %}",
                                  "script \"{{ path }}/x\""}) {
     INFO(line);
     CHECK(first_error(read("a {\n" + line + "\n}")) == "dir/main.conf:2 " + not_filled);
   }
   CHECK(first_error(read("s \"docker inspect -f '{{.State.Running}}' x\"")).empty());
-  CHECK(first_error(read("a\n<<<<<<< HEAD\nb")).starts_with("dir/main.conf:2 the mark of a merge"));
+  CHECK(first_error(read("a\n<<<<<<< HEAD\nb")).starts_with("dir/main.conf:2 this line is a merge conflict marker"));
 }
 
 TEST_CASE("keepalived: limits are kept and unclosed blocks told", "[keepalived]") {
   CHECK(first_error(read(std::string(max_file_size + 1, 'a'))).find("larger than the limit of 1 MiB") !=
         std::string::npos);
   CHECK(first_error(read("a\nb {\nc")) == "dir/main.conf:2 the block that begins here is not closed");
-  CHECK(first_error(read("# one comment\ra {\r}\r")).find("carriage return") != std::string::npos);
+  CHECK(first_error(read("# one comment\ra {\r}\r")).find("CR line endings") != std::string::npos);
   std::string deep;
   for (int i = 0; i < 100'000; ++i) deep += "a{";
-  CHECK(first_error(read(deep)).find("reading ends here") != std::string::npos);
+  CHECK(first_error(read(deep)).find("The rest of the file was not read") != std::string::npos);
   CHECK(outline(read("}\n{ x }\na").statements) == "{x};a");
 }
 

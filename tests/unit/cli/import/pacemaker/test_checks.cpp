@@ -93,7 +93,7 @@ TEST_CASE("migrate: a node must have one name in both files", "[migrate]") {
   const auto config = config::parse_cluster_config(ring, "corosync.conf");
   REQUIRE(config);
   const auto found = check_corosync_conf(*config, "corosync.conf", cluster(no_fencing));
-  CHECK(has(found, Severity::fail, "calls node 2 'nodo2'"));
+  CHECK(has(found, Severity::fail, "node 2 is named 'nodo2' in the CIB"));
   CHECK_FALSE(has(found, Severity::fail, "node 1"));
 }
 

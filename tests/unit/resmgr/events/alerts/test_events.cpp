@@ -132,7 +132,7 @@ TEST_CASE("alerts: what cannot run on a host is among the cluster's notices unti
   CHECK(notices().empty());
   node.feed(AlertTrouble{"alert a: /p does not exist"});
   node.pass(std::chrono::seconds(1));
-  CHECK(notices() == std::vector<std::string>{"n1 cannot tell what happens there: alert a: /p does not exist"});
+  CHECK(notices() == std::vector<std::string>{"n1 cannot send alerts: alert a: /p does not exist"});
   node.feed(AlertTrouble{""});
   node.pass(std::chrono::seconds(1));
   CHECK(notices().empty());

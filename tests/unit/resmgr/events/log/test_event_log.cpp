@@ -48,8 +48,8 @@ TEST_CASE("journal: a change is told in words, whatever tool made it", "[journal
   const auto two = changed(one, "resources", stopped, cib::Verb::modify);
   const auto three = changed(two, "resources", R"(<primitive id="VIP"/>)", cib::Verb::remove);
   CHECK(texts_of(describe(empty, one)) == std::vector<std::string>{"created VIP (ocf:heartbeat:IPaddr2)"});
-  CHECK(texts_of(describe(one, two)) == std::vector<std::string>{"VIP: target-role is Stopped"});
-  CHECK(texts_of(describe(two, one)) == std::vector<std::string>{"VIP: target-role is not set any more, was Stopped"});
+  CHECK(texts_of(describe(one, two)) == std::vector<std::string>{"VIP: target-role set to Stopped"});
+  CHECK(texts_of(describe(two, one)) == std::vector<std::string>{"VIP: target-role removed (was Stopped)"});
   CHECK(texts_of(describe(two, three)) == std::vector<std::string>{"deleted VIP (ocf:heartbeat:IPaddr2)"});
   const auto entry = change_entry(one, two);
   CHECK(entry.user + "@" + entry.origin + " " + entry.client == "root@nodo1 pcs");

@@ -51,7 +51,8 @@ TEST_CASE("undo: a change of a tag's members is recorded", "[journal]") {
   cluster.apply({create_resource("a"), {cib::Verb::create, "tags", R"(<tag id="t"><obj_ref id="a"/></tag>)"}});
   cluster.apply({create_resource("db")});
   cluster.apply({{cib::Verb::create, "//tag", R"(<obj_ref id="db"/>)"}});
-  CHECK(texts_of(cluster.history.back().description) == std::vector<std::string>{"t: member list is a, db, was a"});
+  CHECK(texts_of(cluster.history.back().description) ==
+        std::vector<std::string>{"t: member list set to a, db (was a)"});
   SECTION("and reverted") {
     cluster.undo();
     CHECK(has_resource(cluster, "db"));

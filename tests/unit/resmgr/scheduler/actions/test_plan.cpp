@@ -421,7 +421,7 @@ TEST_CASE("plan: people read why something leaves a node") {
   c.standby = "n1";
   const Plan plan = c.plan();
   CHECK(done(plan) == Names{"A start n2", "A stop n1"});
-  CHECK(text_of(plan, plan.placements[0].because) == "n1 being in standby");
+  CHECK(text_of(plan, plan.placements[0].because) == "standby mode on n1");
 }
 
 TEST_CASE("plan: people read what blocks the promotion of a copy that can only start") {

@@ -67,7 +67,7 @@ TEST_CASE("options: an unreadable one is told and counts as its default", "[sche
   const auto facts = read_cluster_state(document, {});
   REQUIRE(facts.notes.size() == 1);
   CHECK(facts.notes[0].message.text().starts_with("'perhaps' is not a valid stonith-enabled value, use "));
-  CHECK(facts.notes[0].message.text().ends_with("; the default 'true' is taken"));
+  CHECK(facts.notes[0].message.text().ends_with("; the default 'true' is used instead"));
   CHECK(facts.options.fencing);
 }
 
