@@ -14,7 +14,7 @@ class DependencyTest(unittest.TestCase):
                                ("membership/totem", "membership/daemon/main.hpp"),
                                ("resmgr/cib", "membership/client/client.hpp"),
                                ("resmgr/cib", "tests/support/x.hpp"),
-                               ("resmgr/scheduler/scores", "resmgr/scheduler/placement/placer.hpp"),
+                               ("resmgr/scheduler/scores", "resmgr/scheduler/placement/placement.hpp"),
                                ("resmgr/controller/replica", "resmgr/controller/impl.hpp"),
                                ("resmgr/edit", "cli/support/output.hpp"),
                                ("cli/session", "cli/compat/pcs/arguments.hpp"),

@@ -2,10 +2,10 @@
 // resource operations, probes, monitors, notifications and cleanups. These stages never choose a node.
 #pragma once
 
-#include <array>
 #include <set>
 #include <vector>
 
+#include "resmgr/scheduler/actions/instance_states.hpp"
 #include "resmgr/scheduler/actions/rules.hpp"
 #include "resmgr/scheduler/placement/placement.hpp"
 #include "resmgr/scheduler/plan.hpp"
@@ -34,10 +34,10 @@ using InstanceDiffs = Table<InstanceIndex, InstanceDiff>;
 [[nodiscard]] InstanceDiffs diff_instances(const ClusterState& cluster, const PlacementResult& placement,
                                            bool secrets_masked);
 
-/// Return the indexes of an instance's two states in Rules::states. Instance i has 2i (running) and 2i + 1 (promoted).
-/// Compound states follow, starting at twice the number of instances.
-[[nodiscard]] constexpr StateIndex running_state(InstanceIndex i) { return StateIndex(i.value * 2); }
-[[nodiscard]] constexpr StateIndex promoted_state(InstanceIndex i) { return StateIndex(i.value * 2 + 1); }
+/// Returns the index of a resource in Plan::resources, which lists all instances first and then all resources.
+[[nodiscard]] inline std::uint32_t plan_resource_index(const ClusterState& cluster, ResourceIndex resource) {
+  return cluster.instances.next().value + resource.value;
+}
 
 /// Translates groups, clones, bundles, connections and constraints into states and rules.
 [[nodiscard]] Rules make_rules(const ClusterState& cluster, const PlacementResult& placement,
@@ -71,9 +71,17 @@ struct NotifyMilestones {
   ActionId actions_done = no_entry;  ///< The actions have completed.
   ActionId post_done = no_entry;     ///< The post-notifications have completed.
 };
-/// The kinds of actions that have notifications, in execution order. The values are indexes into NotifyPhases.
-enum class NotifiedAction : std::uint8_t { demote, stop, start, promote };
-using NotifyPhases = std::array<NotifyMilestones, 4>;
+
+/// The milestones for each kind of action that has notifications.
+struct NotifyPhases {
+  NotifyMilestones demote, stop, start, promote;
+
+  /// Returns true if no action has notifications.
+  [[nodiscard]] bool empty() const {
+    return demote.post_done == no_entry && stop.post_done == no_entry && start.post_done == no_entry &&
+           promote.post_done == no_entry;
+  }
+};
 
 /// The action graph under construction. It is not sorted and can contain cycles.
 struct ActionGraph {

@@ -5,6 +5,7 @@
 
 #include "resmgr/scheduler/actions/actions.hpp"
 #include "resmgr/scheduler/input/history_queries.hpp"
+#include "resmgr/scheduler/placement/resource_queries.hpp"
 
 namespace relevo::scheduler {
 namespace {
@@ -108,14 +109,13 @@ Because because_of(const ClusterState& cluster, const Assignment& assignment) {
     if (node.standby) return {Why::node_standby, Task::start, assignment.current->value, no_entry};
     if (node.shutdown) return {Why::node_leaves, Task::start, assignment.current->value, no_entry};
   }
-  // Plan::resources lists all instances first and then all resources, so a ResourceIndex needs this offset.
-  const auto whole = static_cast<std::uint32_t>(cluster.instances.size());
-  return {why, Task::start, assignment.because_of ? whole + assignment.because_of->value : no_entry, no_entry};
+  return {why, Task::start, assignment.because_of ? plan_resource_index(cluster, *assignment.because_of) : no_entry,
+          no_entry};
 }
 
 /// Creates the running and the promoted state of each instance. The promoted state depends on the running state.
 void RuleBuilder::add_states() {
-  rules_.states = Table<StateIndex, State>(cluster_.instances.size() * 2);
+  rules_.states = Table<StateIndex, State>(InstanceState::count(cluster_));
   for (const InstanceIndex i : cluster_.instances.indexes()) {
     const Assignment& assignment = placement_.assignments[i];
     const InstanceDiff& diff = diffs_[i];
@@ -160,7 +160,7 @@ StateIndex RuleBuilder::compound_state(std::vector<StateIndex> members, std::siz
   State state;
   state.min_members = static_cast<std::uint32_t>(std::max<std::size_t>(min_members, 1));
   state.members = std::move(members);
-  state.subject = static_cast<std::uint32_t>(cluster_.instances.size()) + subject.value;
+  state.subject = plan_resource_index(cluster_, subject);
   state.task = Task::milestone;
   for (const StateIndex member : state.members) state.now |= rules_.states[member].now;
   return it->second = rules_.states.add(std::move(state));
@@ -171,7 +171,7 @@ StateIndex RuleBuilder::never_state(ResourceIndex subject) {
   const auto [it, is_new] = cache_.try_emplace(std::pair(std::vector<std::uint32_t>(), std::size_t{subject.value}));
   if (!is_new) return it->second;
   State state;
-  state.subject = static_cast<std::uint32_t>(cluster_.instances.size()) + subject.value;
+  state.subject = plan_resource_index(cluster_, subject);
   return it->second = rules_.states.add(std::move(state));
 }
 
@@ -211,10 +211,7 @@ void RuleBuilder::collect(ResourceIndex resource, std::uint32_t instance, bool p
     for (const ResourceIndex child : row.children) collect(child, instance, promotion, as_first, to);
     return;
   }
-  std::optional<ResourceIndex> parts[5];  // Indexed by BundlePart.
-  for (const ResourceIndex child : row.children)
-    parts[static_cast<std::size_t>(cluster_.resources[child].part)] = child;
-  const auto& [none, content, address, container, connection] = parts;
+  const auto [content, address, container, connection] = bundle_primitives(cluster_, resource);
   if (container) {
     InstanceStates host;
     collect(*container, instance, false, as_first, host);
@@ -273,12 +270,14 @@ void RuleBuilder::add_replica_rules() {
   for (const ResourceIndex r : cluster_.resources.indexes()) {
     const Resource& row = cluster_.resources[r];
     if (row.kind != ResourceKind::bundle) continue;
+    const BundlePrimitives parts = bundle_primitives(cluster_, r);
     for (std::uint32_t k = 0; k < instance_count(r); ++k) {
-      std::optional<InstanceIndex> parts[5];  // Indexed by BundlePart.
-      for (const ResourceIndex child : row.children)
-        if (const Resource& c = cluster_.resources[child]; k < c.instances.count)
-          parts[static_cast<std::size_t>(c.part)] = c.instances[k];
-      const auto& [none, content, address, container, connection] = parts;
+      const auto instance_of = [&](std::optional<ResourceIndex> part) -> std::optional<InstanceIndex> {
+        if (!part || k >= cluster_.resources[*part].instances.count) return std::nullopt;
+        return cluster_.resources[*part].instances[k];
+      };
+      const auto content = instance_of(parts.content), address = instance_of(parts.address),
+                 container = instance_of(parts.container);
       if (address && container) require(running_state(*address), running_state(*container));
       if (container && content) stop_before(running_state(*container), running_state(*content));
     }

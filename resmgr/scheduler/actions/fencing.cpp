@@ -1,6 +1,5 @@
 // Creates the fence and unfence actions for cluster nodes and remote nodes, and applies priority-fencing-delay.
 #include <algorithm>
-#include <array>
 #include <set>
 
 #include "resmgr/scheduler/actions/action_helpers.hpp"
@@ -12,17 +11,42 @@
 namespace relevo::scheduler {
 namespace {
 
-/// Translates a FenceCause into the reason that the plan reports. The array is indexed by FenceCause.
+/// Translates a FenceCause into the reason that the plan reports.
+Why fence_reason(FenceCause cause) {
+  switch (cause) {
+    case FenceCause::controller_down:
+      return Why::process_gone;
+    case FenceCause::banned:
+      return Why::join_refused;
+    case FenceCause::pending_too_long:
+    case FenceCause::never_seen:
+      return Why::never_seen;
+    case FenceCause::may_be_active:
+      return Why::active_there;
+    case FenceCause::resource_failed:
+      return Why::failed_there;
+    case FenceCause::requested:
+      return Why::asked_to_terminate;
+    case FenceCause::ticket_lost:
+      return Why::ticket_lost;
+    case FenceCause::no_quorum:
+      return Why::quorum_panic;
+    case FenceCause::connection_lost:
+      return Why::connection_lost;
+    case FenceCause::guest_unclean:
+      return Why::guest_unclean;
+    case FenceCause::none:
+    case FenceCause::left_membership:
+      break;
+  }
+  return Why::peer_gone;
+}
+
+/// Returns the reason why the node is fenced, with the instance or node that the reason refers to.
 Because why_fenced(const NodeDecision& decision, NodeIndex node) {
   // With the node as its subject, Why::never_seen means that the node has exceeded node-pending-timeout.
   if (decision.cause == FenceCause::pending_too_long) return {Why::never_seen, Task::start, node.value, no_entry};
-  constexpr std::array reasons{Why::peer_gone,          Why::peer_gone,   Why::process_gone, Why::join_refused,
-                               Why::never_seen,         Why::never_seen,  Why::active_there, Why::failed_there,
-                               Why::asked_to_terminate, Why::ticket_lost, Why::quorum_panic, Why::connection_lost,
-                               Why::guest_unclean};
-  static_assert(reasons.size() == static_cast<std::size_t>(FenceCause::guest_unclean) + 1);
-  return {reasons[static_cast<std::size_t>(decision.cause)], Task::start,
-          decision.subject ? decision.subject->value : no_entry, no_entry};
+  return {fence_reason(decision.cause), Task::start, decision.subject ? decision.subject->value : no_entry, no_entry};
 }
 
 /// Returns true if a fence device fences this node. Guest and bundle nodes are fenced by stopping their container.

@@ -1,7 +1,6 @@
 // Compares each instance with its placement and its configured parameters, and decides whether it needs a recovery,
 // restart, reload or move.
 #include <algorithm>
-#include <array>
 #include <map>
 #include <string>
 
@@ -41,14 +40,35 @@ bool InstanceComparer::can_live_migrate(InstanceIndex i, const ResourceHistory& 
          history.pending != AgentTask::start && is_active(history.role) && !is_known_stopped(cluster_, &history);
 }
 
+/// Returns the task that the plan names for a failed agent action. Task::milestone means that it names none.
+Task failed_task(AgentTask task) {
+  switch (task) {
+    case AgentTask::start:
+      return Task::start;
+    case AgentTask::stop:
+      return Task::stop;
+    case AgentTask::promote:
+      return Task::promote;
+    case AgentTask::demote:
+      return Task::demote;
+    case AgentTask::monitor:
+      return Task::monitor;
+    case AgentTask::migrate_to:
+      return Task::migrate_to;
+    case AgentTask::migrate_from:
+      return Task::migrate_from;
+    case AgentTask::none:
+    case AgentTask::notify:
+    case AgentTask::reload:
+    case AgentTask::other:
+      break;
+  }
+  return Task::milestone;
+}
+
 /// Returns the reason for a recovery, with the failed operation and its node.
 Because failure_of(const ClusterState& cluster, const ResourceHistory& history, InstanceIndex i) {
-  constexpr std::array tasks{Task::milestone, Task::start,     Task::stop,       Task::promote,
-                             Task::demote,    Task::monitor,   Task::migrate_to, Task::migrate_from,
-                             Task::milestone, Task::milestone, Task::milestone};
-  static_assert(tasks.size() == static_cast<std::size_t>(AgentTask::other) + 1);
-  const auto task = static_cast<std::size_t>(cluster.entries[*history.failure].task);
-  return {Why::failed, tasks[task], i.value, no_entry, history.node.value};
+  return {Why::failed, failed_task(cluster.entries[*history.failure].task), i.value, no_entry, history.node.value};
 }
 
 /// Handles an instance that is active only on its assigned node. In order of precedence, it checks for a failure, a

@@ -50,9 +50,7 @@ class LimitCheck {
           admitted.emplace_back(*arrival, role);
     for (const auto& [arrival, role] : admitted)
       if (const auto primary = missing_primary(arrival, role))
-        // In Plan::resources, the resources follow the instances.
-        block(arrival.instance, role, Why::together_with,
-              static_cast<std::uint32_t>(cluster_.instances.size()) + primary->value);
+        block(arrival.instance, role, Why::together_with, plan_resource_index(cluster_, *primary));
     repeat_awaited_operations();
     keep_required_instances();
     break_migration_loops();

@@ -10,7 +10,16 @@
 namespace relevo::scheduler {
 namespace {
 
-constexpr std::array kinds{Task::demote, Task::stop, Task::start, Task::promote};  // Same order as NotifiedAction.
+/// A kind of action that has notifications, and the member of NotifyPhases that holds its milestones.
+struct NotifiedTask {
+  Task task;
+  NotifyMilestones NotifyPhases::* milestones;
+};
+
+/// The phases run in this order.
+constexpr std::array notified_tasks{
+    NotifiedTask{Task::demote, &NotifyPhases::demote}, NotifiedTask{Task::stop, &NotifyPhases::stop},
+    NotifiedTask{Task::start, &NotifyPhases::start}, NotifiedTask{Task::promote, &NotifyPhases::promote}};
 
 /// Builds the notifications of one clone or bundle.
 class NotifyBuilder {
@@ -103,7 +112,7 @@ Attributes NotifyBuilder::lists() const {
       if (history.role == Role::unpromoted || is_starting) put("unpromoted", i, history.node.value);
     }
     if (instance.active.empty() && !fenced_only_) put("inactive", i, no_entry);
-    for (const Task kind : kinds)
+    for (const auto& [kind, milestones] : notified_tasks)
       for (const ActionId id : actions_of(kind, i)) put(operation_name(kind), i, graph_.actions[id].node);
   }
   std::string all, available;
@@ -164,15 +173,14 @@ void NotifyBuilder::run() {
   lists_ = graph_.add(lists());
   NotifyPhases phases;
   ActionId last = no_entry;
-  for (std::size_t k = 0; k < kinds.size(); ++k) {
-    const Task kind = kinds[k];
+  for (const auto& [kind, milestones] : notified_tasks) {
     Ids all;
     for (const InstanceIndex i : instances_) {
       const Ids actions = actions_of(kind, i);
       all.insert(all.end(), actions.begin(), actions.end());
     }
     if (all.empty()) continue;
-    NotifyMilestones& milestone = phases[k];
+    NotifyMilestones& milestone = phases.*milestones;
     const ActionId pre_begin = milestone.pre_begin = graph_.add(Action{}),
                    pre_done = milestone.pre_done = graph_.add(Action{});
     graph_.add_dependency(last, pre_begin);
@@ -199,7 +207,7 @@ void NotifyBuilder::run() {
   if (last == no_entry) return;
   // The actions themselves get the notify_* attributes too. Recurring monitors start after the last notification.
   for (const InstanceIndex i : instances_)
-    for (const Task kind : kinds)
+    for (const auto& [kind, milestones] : notified_tasks)
       for (const ActionId id : actions_of(kind, i))
         if (graph_.actions[id].task == kind) graph_.actions[id].told = lists_;
   for (const InstanceIndex i : instances_)

@@ -41,6 +41,10 @@ class OrderingBuilder {
   void order_shutdowns();
 
   [[nodiscard]] bool migrates(StateIndex state) const { return ctx_.changes[state].migrates; }
+  /// Returns the instance state that has this index, or nothing for a compound state.
+  [[nodiscard]] std::optional<InstanceState> instance_state(StateIndex state) const {
+    return InstanceState::at(ctx_.cluster, state);
+  }
   bool collect_notify_milestone(InstanceIndex i, bool promoted, Edge edge, EventContext context, Ids& to) const;
   [[nodiscard]] std::optional<ResourceIndex> clone_of(StateIndex state) const;
   void collect(StateIndex state, Edge edge, EventContext context, Ids& to) const;
@@ -69,17 +73,14 @@ bool OrderingBuilder::collect_notify_milestone(InstanceIndex i, bool promoted, E
                                                Ids& to) const {
   const ResourceIndex resource = ctx_.cluster.instances[i].resource;
   const NotifyPhases& phases = graph_.notify_phases[resource];
-  if (std::all_of(phases.begin(), phases.end(), [](const NotifyMilestones& g) { return g.post_done == no_entry; }))
-    return false;
+  if (phases.empty()) return false;
   if (context.common_clone == enclosing_clone(ctx_.cluster, resource)) return false;
   const InstanceActions& actions = graph_.instances[i];
   const Ids& ends = promoted ? actions.demotes : actions.stops;
   const bool happens = edge == Edge::ends ? !ends.empty() : (promoted ? actions.promote : actions.start) != no_entry;
   if (!happens) return false;
-  const NotifiedAction kind = edge == Edge::ends ? (promoted ? NotifiedAction::demote : NotifiedAction::stop)
-                              : promoted         ? NotifiedAction::promote
-                                                 : NotifiedAction::start;
-  const NotifyMilestones& phase = phases[static_cast<std::size_t>(kind)];
+  const NotifyMilestones& phase =
+      edge == Edge::ends ? (promoted ? phases.demote : phases.stop) : (promoted ? phases.promote : phases.start);
   if (context.as_first)
     to.push_back(phase.post_done);
   else if (edge == Edge::ends && is_fence(ends.front()))
@@ -100,15 +101,15 @@ void OrderingBuilder::collect(StateIndex state, Edge edge, EventContext context,
   const auto add = [&](ActionId id) {
     if (id != no_entry) to.push_back(id);
   };
-  // A compound state is represented by the actions of its members. The lower indexes are 2i for the running state and
-  // 2i + 1 for the promoted state of instance i.
-  if (state.value >= ctx_.cluster.instances.size() * 2) {
+  const auto own = instance_state(state);
+  // A compound state is represented by the actions of its members.
+  if (!own) {
     for (const StateIndex member : ctx_.rules.states[state].members) collect(member, edge, context, to);
     return;
   }
-  const InstanceIndex i(state.value / 2);
+  const InstanceIndex i = own->instance();
   const InstanceActions& actions = graph_.instances[i];
-  const bool promoted = state.value % 2 == 1;
+  const bool promoted = own->is_promoted();
   if (collect_notify_milestone(i, promoted, edge, context, to)) return;
   if (promoted) {
     if (edge == Edge::begins)
@@ -160,19 +161,18 @@ Ids OrderingBuilder::actions_of(StateEvent event, EventContext context) const {
 
 /// Returns the clone or bundle that a state belongs to. For a compound state, the first member decides.
 std::optional<ResourceIndex> OrderingBuilder::clone_of(StateIndex state) const {
-  while (state.value >= ctx_.cluster.instances.size() * 2) {
-    if (ctx_.rules.states[state].members.empty()) return std::nullopt;
-    state = ctx_.rules.states[state].members.front();
-  }
-  return enclosing_clone(ctx_.cluster, ctx_.cluster.instances[InstanceIndex(state.value / 2)].resource);
+  if (const auto own = instance_state(state))
+    return enclosing_clone(ctx_.cluster, ctx_.cluster.instances[own->instance()].resource);
+  const std::vector<StateIndex>& members = ctx_.rules.states[state].members;
+  return members.empty() ? std::nullopt : clone_of(members.front());
 }
 
-/// Returns the probes that could find the state to hold. There are none for connections and for promoted states (odd
-/// indexes), because the plan does not expect a probe to find a promoted instance.
+/// Returns the probes that could find the state to hold. There are none for connections. There are none for promoted
+/// states either, because the plan does not expect a probe to find a promoted instance.
 Ids OrderingBuilder::probes_of(StateIndex state) const {
-  if (state.value < ctx_.cluster.instances.size() * 2) {
-    const InstanceIndex i(state.value / 2);
-    return state.value % 2 == 1 || ctx_.cluster.instances[i].remote_node ? Ids{} : graph_.instances[i].probes;
+  if (const auto own = instance_state(state)) {
+    const InstanceIndex i = own->instance();
+    return own->is_promoted() || ctx_.cluster.instances[i].remote_node ? Ids{} : graph_.instances[i].probes;
   }
   Ids all;
   for (const StateIndex member : ctx_.rules.states[state].members) {
@@ -205,13 +205,13 @@ void OrderingBuilder::add_dependencies_between(const Ids& first, const Ids& then
 /// Such a rule is skipped, and order_connections() makes the stop wait for the connection instead.
 /// A live migration off the node is the exception. It keeps using the old connection until it has finished.
 bool OrderingBuilder::is_stop_before_migration(const Rule& rule) const {
-  const std::size_t own = ctx_.cluster.instances.size() * 2;
-  if (rule.then.edge != Edge::ends || rule.then.state.value >= own || rule.first.state.value >= own) return false;
-  const auto& remote_node = ctx_.cluster.instances[InstanceIndex(rule.then.state.value / 2)].remote_node;
+  const auto first = instance_state(rule.first.state), then = instance_state(rule.then.state);
+  if (rule.then.edge != Edge::ends || !first || !then) return false;
+  const auto& remote_node = ctx_.cluster.instances[then->instance()].remote_node;
   if (!remote_node || ctx_.cluster.nodes[*remote_node].kind != NodeKind::remote || !migrates(rule.then.state))
     return false;
   if (migrates(rule.first.state)) return false;
-  const std::vector<HistoryIndex>& active = ctx_.cluster.instances[InstanceIndex(rule.first.state.value / 2)].active;
+  const std::vector<HistoryIndex>& active = ctx_.cluster.instances[first->instance()].active;
   return std::any_of(active.begin(), active.end(),
                      [&](HistoryIndex r) { return ctx_.cluster.histories[r].node == *remote_node; });
 }
@@ -241,10 +241,10 @@ void OrderingBuilder::order_by_rules() {
     const Ids then = actions_of(rule.then, {false, first_moves, rule.weak, common_clone});
     if (then.empty()) continue;
     // Many rules can refer to one compound state. A shared milestone keeps the number of dependencies linear.
-    const bool shared = first.size() > 2 && rule.first.state.value >= ctx_.cluster.instances.size() * 2;
+    const bool shared = first.size() > 2 && !instance_state(rule.first.state);
     const auto is_connection = [&](StateIndex state) {
-      return state.value < ctx_.cluster.instances.size() * 2 &&
-             ctx_.cluster.instances[InstanceIndex(state.value / 2)].remote_node;
+      const auto own = instance_state(state);
+      return own && ctx_.cluster.instances[own->instance()].remote_node;
     };
     // A dependency on a connection must survive any cycle, because no action can run on a disconnected node.
     const Strength strength = rule.weak                                                           ? Strength::optional
@@ -275,10 +275,10 @@ void OrderingBuilder::order_after_probes() {
         if (id != no_entry) then.push_back(id);
     }
     // The post-stop notifications also wait for the probes, so that all active instances are known.
-    const ActionId stopped = graph_.notify_phases[r][static_cast<std::size_t>(NotifiedAction::stop)].actions_done;
+    const ActionId stopped = graph_.notify_phases[r].stop.actions_done;
     if (stopped != no_entry) then.push_back(stopped);
     add_dependencies_between(probes, then);
-    const ActionId pre_start_done = graph_.notify_phases[r][static_cast<std::size_t>(NotifiedAction::start)].pre_done;
+    const ActionId pre_start_done = graph_.notify_phases[r].start.pre_done;
     if (pre_start_done != no_entry) add_dependencies_between(probes, {pre_start_done}, Strength::soft);
   }
   // A virtual machine migrates only after the connection of its guest node has been probed.
@@ -363,9 +363,8 @@ void OrderingBuilder::order_within_collectives() {
           stops.insert(stops.end(), actions.stops.begin(), actions.stops.end());
         // With stop notifications, the promote itself waits for the stops. Otherwise its pre-notifications wait too.
         const NotifyPhases& phases = graph_.notify_phases[part];
-        const bool notifies_stop = phases[static_cast<std::size_t>(NotifiedAction::stop)].pre_begin != no_entry;
-        const ActionId pre_promote =
-            notifies_stop ? no_entry : phases[static_cast<std::size_t>(NotifiedAction::promote)].pre_begin;
+        const bool notifies_stop = phases.stop.pre_begin != no_entry;
+        const ActionId pre_promote = notifies_stop ? no_entry : phases.promote.pre_begin;
         if (actions.promote != no_entry) promotes.push_back(pre_promote == no_entry ? actions.promote : pre_promote);
       }
     add_dependencies_between(stops, promotes);

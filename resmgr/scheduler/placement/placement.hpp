@@ -55,9 +55,12 @@ struct Assignment {
   }
 };
 
+/// One row for each row of ClusterState::instances.
+using Assignments = Table<InstanceIndex, Assignment>;
+
 /// The decisions about one node.
 struct NodeDecision {
-  bool available = false;  ///< The node is available. See Placer::is_available().
+  bool available = false;  ///< The node is available. See is_available().
   /// The node is fenced in this plan. It is unclean, or it is a remote node whose connection cannot be recovered.
   bool fence = false;
   FenceCause cause = FenceCause::none;
@@ -66,8 +69,8 @@ struct NodeDecision {
 
 /// The result of placement.
 struct PlacementResult {
-  Table<InstanceIndex, Assignment> assignments;  ///< One row for each row of ClusterState::instances.
-  Table<NodeIndex, NodeDecision> nodes;          ///< One row for each row of ClusterState::nodes.
+  Assignments assignments;
+  Table<NodeIndex, NodeDecision> nodes;  ///< One row for each row of ClusterState::nodes.
   ScoreLog score_log;
   Notes notes;
 };

@@ -229,7 +229,7 @@ void BaseScoreBuilder::add_tickets() {
     const auto& constraint = cluster_.ticket_constraints[t];
     const auto& ticket = cluster_.tickets[constraint.ticket];
     if (ticket.granted && !ticket.standby) continue;
-    // A constraint for the promoted role only prevents promotion (see Placer::lacks_ticket()). The exception is an
+    // A constraint for the promoted role only prevents promotion (see placement/promotion.cpp). The exception is an
     // explicit loss-policy=stop, which stops all instances.
     if (constraint.role == Role::promoted && !(constraint.has_loss_policy && constraint.loss == LossPolicy::stop))
       continue;

@@ -255,3 +255,15 @@ TEST_CASE("facts: a value that cannot be read is told with the id of its element
   REQUIRE(facts.notes.size() == 1);
   CHECK(facts.notes[0].message.text().find("A: resource-stickiness=\"much\"") == 0);
 }
+
+TEST_CASE("places: the preference of a dependent passes through at most 100 colocations") {
+  const auto chain = [](int links) {
+    Cluster cluster(2);
+    cluster.primitive("R0");
+    for (int i = 1; i <= links; ++i)
+      cluster.primitive(fmt::format("R{}", i)).with(fmt::format("R{} R{} INFINITY", i, i - 1));
+    return cluster.prefers(fmt::format("R{} n2 5", links)).totals("R0");
+  };
+  CHECK(chain(100) == "0 5");
+  CHECK(chain(101) == "0 0");
+}
