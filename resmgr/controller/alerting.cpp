@@ -12,6 +12,7 @@
 #include "resmgr/controller/impl.hpp"
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/executor/fence_agent.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::controller {
 namespace {
@@ -37,7 +38,7 @@ void Alerting::start(bool is_restart, const std::vector<executor::Operation>& fo
 std::optional<alerts::Event> Alerting::event_for_result(std::string_view node,
                                                         const executor::OperationResult& result) {
   const auto& op = result.operation;
-  const bool has_ended = result.status != executor::OpStatus::pending && result.status != executor::OpStatus::cancelled;
+  const bool has_ended = result.status != model::OpStatus::pending && result.status != model::OpStatus::cancelled;
   if (!has_ended || !is_recorded(op.task) || executor::is_fence_call(op)) return std::nullopt;
   const bool is_healthy = op.task == "monitor" && !is_failure(result);
   if (is_healthy && (op.interval.count() == 0 || !healthy_.insert(op.resource).second)) return std::nullopt;

@@ -5,6 +5,7 @@
 #include "resmgr/controller/local/limits.hpp"
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/executor/fence_agent.hpp"
+#include "resmgr/model/ocf.hpp"
 #include "resmgr/model/placement_reason.hpp"
 
 namespace relevo::controller {
@@ -154,7 +155,7 @@ void Controller::Impl::heard(const groups::Member& from, OpResult&& m, Turn& tur
     turn.say(Level::warning, msg::event::operation_failed(result.operation.task, result.operation.resource, m.node,
                                                           failure_cause(result)));
   else if (auto event = success_event(result.operation, m.node);
-           !event.empty() && result.status == executor::OpStatus::done)
+           !event.empty() && result.status == model::OpStatus::done)
     turn.say(Level::notice, std::move(event));
   if (turn.out.notes.size() > turn.looked_at) {
     turn.ended.took = result.exec_time;

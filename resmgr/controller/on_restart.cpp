@@ -5,6 +5,7 @@
 #include "resmgr/controller/impl.hpp"
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/executor/outcome.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::controller {
 namespace {
@@ -15,7 +16,7 @@ executor::Operation probe_of(const executor::Operation& saved) {
   probe.task = "monitor";
   probe.interval = std::chrono::milliseconds(0);
   probe.start_delay = std::chrono::milliseconds(0);
-  probe.expected_rc = executor::ocf_not_running;
+  probe.expected_rc = model::ocf_not_running;
   probe.transition_key = "0:0:7:00000000-0000-4000-8000-000000000000";
   return probe;
 }
@@ -27,8 +28,8 @@ executor::Operation probe_of(const executor::Operation& saved) {
 executor::OperationResult last_known_state(const executor::Operation& probe, bool promoted, WallTime now) {
   executor::OperationResult result;
   result.operation = probe;
-  result.rc = promoted ? executor::ocf_promoted : executor::ocf_ok;
-  result.status = executor::OpStatus::done;
+  result.rc = promoted ? model::ocf_promoted : model::ocf_ok;
+  result.status = model::OpStatus::done;
   result.exit_reason = msg::controller::probe_pending();
   result.last_run = result.last_rc_change = now;
   return result;

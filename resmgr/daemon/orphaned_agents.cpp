@@ -13,6 +13,7 @@
 #include "common/log/log.hpp"
 #include "common/message/codes/resmgrd.hpp"
 #include "resmgr/executor/outcome.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::resmgr {
 namespace {
@@ -28,8 +29,8 @@ std::string resource_of(const controller::ExecutorCommand& command) {
 executor::OperationResult timeout_of(const executor::Operation& operation, WallTime now) {
   executor::OperationResult result;
   result.operation = operation;
-  result.rc = executor::ocf_error;
-  result.status = executor::OpStatus::timeout;
+  result.rc = model::ocf_error;
+  result.status = model::OpStatus::timeout;
   result.exit_reason = msg::resmgrd::orphan_unkillable();
   result.last_run = result.last_rc_change = now;
   return result;

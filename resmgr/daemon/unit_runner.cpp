@@ -9,6 +9,7 @@
 #include "common/io/file.hpp"
 #include "common/message/codes/resmgrd.hpp"
 #include "resmgr/executor/outcome.hpp"
+#include "resmgr/model/ocf.hpp"
 #include "resmgr/model/unit_name.hpp"
 
 namespace relevo::resmgr {
@@ -49,20 +50,20 @@ void UnitRunner::run(const executor::Spawn& spawn, OnDone on_done) {
   run = std::make_unique<Run>(Run{Operation(unit_task_of(spawn), model::full_unit_name(spawn.type), deadline),
                                   std::move(on_done), now, io::Timer(loop_), io::Timer(loop_)});
   if (!systemd::is_running()) {
-    const int rc = spawn.task == "stop" ? executor::ocf_ok : executor::ocf_not_installed;
+    const int rc = spawn.task == "stop" ? model::ocf_ok : model::ocf_not_installed;
     run->end_timer.at(now, [this, token, rc] { finish(token, {rc, msg::resmgrd::systemd_not_running(), true}); });
     return;
   }
   if (spawn.timeout.count() > 0)
     run->end_timer.at(deadline, [this, token] {
-      finish(token, {executor::ocf_error, runs_.at(token)->operation.timeout_reason()}, true);
+      finish(token, {model::ocf_error, runs_.at(token)->operation.timeout_reason()}, true);
     });
   step(token, Operation::Tick{});
 }
 
 void UnitRunner::cancel(executor::RunToken token) {
   if (const auto run = runs_.find(token); run != runs_.end())
-    run->second->end_timer.at(loop_.now(), [this, token] { finish(token, {executor::ocf_error, {}}); });
+    run->second->end_timer.at(loop_.now(), [this, token] { finish(token, {model::ocf_error, {}}); });
 }
 
 void UnitRunner::step_all(const Operation::Input& input) {

@@ -10,6 +10,7 @@
 #include "resmgr/executor/fence_agent.hpp"
 #include "resmgr/executor/outcome.hpp"
 #include "resmgr/executor/services.hpp"
+#include "resmgr/model/ocf.hpp"
 #include "resmgr/model/unsupported_agents.hpp"
 
 namespace relevo::executor {
@@ -112,7 +113,7 @@ void Core::on(const Execute& in, Turn& turn) {
     // Probes, monitors and stops still run: the resource may be active, and most agents need no secret for them.
     const auto& task = in.operation.task;
     if (task == "start" || task == "migrate_from" || task.starts_with("reload") || is_fence_call(in.operation))
-      return answer(job, ocf_not_configured, OpStatus::done, std::move(reason), turn);
+      return answer(job, model::ocf_not_configured, model::OpStatus::done, std::move(reason), turn);
     turn.out.notes.push_back({Level::warning, msg::general::context(in.operation.resource, reason)});
   }
   if (is_fence_call(in.operation)) return fence_calls_[in.operation.resource].queue.push_back(std::move(job));
@@ -132,9 +133,9 @@ void Core::on(const Execute& in, Turn& turn) {
 /// What nobody can start is surely not active: only what would make it so fails.
 void Core::refuse(const Job& job, Turn& turn) {
   const auto& op = job.operation;
-  if (op.task == "stop") return answer(job, ocf_ok, OpStatus::done, {}, turn);
-  if (op.task == "monitor" && op.interval.count() == 0) return answer(job, ocf_not_running, OpStatus::done, {}, turn);
-  answer(job, ocf_unimplemented, OpStatus::not_supported, why_unsupported(op), turn);
+  if (op.task == "stop") return answer(job, model::ocf_ok, model::OpStatus::done, {}, turn);
+  if (op.task == "monitor" && op.interval.count() == 0) return answer(job, model::ocf_not_running, model::OpStatus::done, {}, turn);
+  answer(job, model::ocf_unimplemented, model::OpStatus::not_supported, why_unsupported(op), turn);
 }
 
 void Core::on(const Cancel& in, Turn& turn) {
@@ -161,9 +162,9 @@ void Core::execute_cancel(Resource& resource, Job job, Turn& turn) {
   if (waits != resource.queue.end()) {
     const auto dropped = std::move(*waits);
     resource.queue.erase(waits);
-    answer(dropped, ocf_unknown, OpStatus::cancelled, {}, turn);
+    answer(dropped, model::ocf_unknown, model::OpStatus::cancelled, {}, turn);
   }
-  answer(job, ocf_ok, OpStatus::done, {}, turn);
+  answer(job, model::ocf_ok, model::OpStatus::done, {}, turn);
 }
 
 void Core::add_recurring(Resource& resource, Job job, Turn& turn) {
@@ -174,7 +175,7 @@ void Core::add_recurring(Resource& resource, Job job, Turn& turn) {
   entry.call_id = job.call_id;
   entry.report = true;
   entry.cancelled = false;
-  for (const auto& cancel : std::exchange(entry.waiting_cancels, {})) answer(cancel, ocf_ok, OpStatus::done, {}, turn);
+  for (const auto& cancel : std::exchange(entry.waiting_cancels, {})) answer(cancel, model::ocf_ok, model::OpStatus::done, {}, turn);
   if (waits) entry.due = job.ready_at;
   turn.out.actives_changed = true;
 }
@@ -191,7 +192,7 @@ void Core::end_recurring(Resource& resource, const Key& key, std::optional<Job> 
     std::erase_if(resource.queue, [&](const Job& job) { return job.recurring == key; });
     resource.recurring.erase(it);
   }
-  if (waiting) answer(*waiting, ocf_ok, OpStatus::done, {}, turn);
+  if (waiting) answer(*waiting, model::ocf_ok, model::OpStatus::done, {}, turn);
 }
 
 void Core::cancel_all_recurring(Resource& resource, Turn& turn) {

@@ -15,6 +15,7 @@
 #include "common/base/note.hpp"
 #include "common/base/time.hpp"
 #include "resmgr/executor/operation.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::executor {
 
@@ -58,7 +59,7 @@ struct ChildDone {
 /// A state seen from outside, to be reported as if a monitor had found it.
 struct Observe {
   std::string resource;
-  int rc = 7;
+  int rc = model::ocf_not_running;
   UserMessage reason;
 };
 /// What an earlier run of the daemon had.
@@ -155,8 +156,8 @@ class Core {
     int call_id = 0;
     std::optional<Instant> due;  ///< none while queued or running
     bool report = true;          ///< the next result is reported whatever it is
-    int last_rc = 0;
-    OpStatus last_status = OpStatus::pending;
+    int last_rc = model::ocf_ok;
+    model::OpStatus last_status = model::OpStatus::pending;
     WallTime last_change;
     bool cancelled = false;            ///< goes when its run has ended
     std::vector<Job> waiting_cancels;  ///< answered then
@@ -184,8 +185,8 @@ class Core {
   };
   /// Why a fence agent is not run.
   struct Refusal {
-    int rc = 0;
-    OpStatus status = OpStatus::done;
+    int rc = model::ocf_ok;
+    model::OpStatus status = model::OpStatus::done;
     UserMessage reason;
   };
   struct Turn {  // one step: its time and its output
@@ -216,7 +217,7 @@ class Core {
   void run_device(Resource& resource, Turn& turn);
   /// The next run of the same operation has begun.
   bool continue_device(Resource& resource, Run& run, const ChildDone& done, Turn& turn);
-  void end_device(Resource& resource, int rc, OpStatus status, UserMessage reason, Turn& turn);
+  void end_device(Resource& resource, int rc, model::OpStatus status, UserMessage reason, Turn& turn);
   void note_automatic_unfencing(OperationResult& result) const;
   [[nodiscard]] std::optional<FenceAgent> known_agent(const std::string& type) const;
   /// Caches the metadata that `done` printed, and returns what is known about the agent afterwards.
@@ -231,7 +232,7 @@ class Core {
   void finish(Resource& resource, const Run& run, OperationResult result, Turn& turn);
   void finish_recurring(Resource& resource, const Key& key, OperationResult result, Turn& turn);
   void learn(Resource& resource, const OperationResult& result, Turn& turn);
-  void answer(const Job& job, int rc, OpStatus status, UserMessage reason, Turn& turn);
+  void answer(const Job& job, int rc, model::OpStatus status, UserMessage reason, Turn& turn);
   /// Such a task is queued or running.
   static bool has(const Resource& resource, std::string_view task);
 

@@ -8,6 +8,7 @@
 #include "resmgr/executor/fence_agent.hpp"
 #include "resmgr/executor/outcome.hpp"
 #include "resmgr/model/fence_agent_traits.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::executor {
 namespace {
@@ -38,9 +39,9 @@ std::optional<Core::Refusal> Core::spawn_fence_agent(Run& run, Turn& turn) {
   Spawn spawn{RunToken{next_token_++}, op.klass, op.provider, op.type, op.task, fence_environment(options_)};
   if (run.agent) {
     if (auto usable = check_action(op, *run.agent, options_.node_name); !usable)
-      return Refusal{ocf_unimplemented, OpStatus::not_supported, usable.error().reason};
+      return Refusal{model::ocf_unimplemented, model::OpStatus::not_supported, usable.error().reason};
     if (auto prepared = prepare_call(op, *run.agent, spawn); !prepared)
-      return Refusal{ocf_not_configured, OpStatus::done, prepared.error().reason};
+      return Refusal{model::ocf_not_configured, model::OpStatus::done, prepared.error().reason};
     ++run.attempt;
   } else {
     spawn.arguments = {"-o", "metadata"};
@@ -61,7 +62,7 @@ std::optional<Core::Refusal> Core::spawn_fence_agent(Run& run, Turn& turn) {
 void Core::start_device(Resource& resource, Job job, Turn& turn) {
   auto& run = resource.run.emplace(Run{RunToken{}, std::move(job), turn.now, turn.wall});
   const auto& op = run.job.operation;
-  if (op.task == "stop") return end_device(resource, ocf_ok, OpStatus::done, {}, turn);
+  if (op.task == "stop") return end_device(resource, model::ocf_ok, model::OpStatus::done, {}, turn);
   // A start reads the metadata again, because the agent may have been upgraded. Fence calls use the old copy meanwhile.
   if (op.task != "start" || model::is_glue_plugin(op.type)) run.agent = known_agent(op.type);
   run_device(resource, turn);
@@ -71,7 +72,7 @@ void Core::run_device(Resource& resource, Turn& turn) {
   auto& run = *resource.run;
   // Every node probes every device. The probe only caches the metadata, so that a fence call need not wait for it.
   if (is_probe(run.job.operation) && run.agent)
-    return end_device(resource, resource.active ? ocf_ok : ocf_not_running, OpStatus::done, {}, turn);
+    return end_device(resource, resource.active ? model::ocf_ok : model::ocf_not_running, model::OpStatus::done, {}, turn);
   if (auto refusal = spawn_fence_agent(run, turn))
     return end_device(resource, refusal->rc, refusal->status, std::move(refusal->reason), turn);
   runs_[run.token] = run.job.operation.resource;
@@ -93,7 +94,7 @@ bool Core::continue_device(Resource& resource, Run& run, const ChildDone& done, 
   return true;
 }
 
-void Core::end_device(Resource& resource, int rc, OpStatus status, UserMessage reason, Turn& turn) {
+void Core::end_device(Resource& resource, int rc, model::OpStatus status, UserMessage reason, Turn& turn) {
   const auto run = std::move(*resource.run);
   resource.run.reset();
   OperationResult result;
@@ -109,7 +110,7 @@ void Core::end_device(Resource& resource, int rc, OpStatus status, UserMessage r
 void Core::note_automatic_unfencing(OperationResult& result) const {
   // The scheduler cannot read metadata, so the flag is passed to it in the operation history.
   const auto& op = result.operation;
-  const bool succeeded = result.status == OpStatus::done && (result.rc == ocf_ok || result.rc == ocf_not_running);
+  const bool succeeded = result.status == model::OpStatus::done && (result.rc == model::ocf_ok || result.rc == model::ocf_not_running);
   if (!is_fence_device(op) || !succeeded || op.interval.count() > 0) return;
   if (const auto agent = known_agent(op.type); agent && agent->automatic)
     result.exit_reason = verbatim(model::automatic_unfencing_reason);

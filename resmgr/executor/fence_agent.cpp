@@ -14,6 +14,7 @@
 #include "resmgr/model/cluster_options.hpp"
 #include "resmgr/model/fence_agent_traits.hpp"
 #include "resmgr/model/fence_parameters.hpp"
+#include "resmgr/model/ocf.hpp"
 #include "resmgr/model/secret.hpp"
 
 namespace relevo::executor {
@@ -230,15 +231,15 @@ ChildDone fence_to_ocf_result(ChildDone done, const Operation& op) {
   if (!done.found || !done.started || done.timed_out || done.signal != 0) return done;
   if (done.exit_code == 0) {
     if (op.task != "list" || lists_target(done.out, op)) return done;
-    done.exit_code = ocf_not_running;
+    done.exit_code = model::ocf_not_running;
     // Truncated output does not show that the target is absent.
     if (done.out.size() >= fence_output_limit) {
-      done.exit_code = ocf_error;
+      done.exit_code = model::ocf_error;
       done.exit_reason = msg::fencing::list_too_long(fence_output_limit >> 20);
     }
     return done;
   }
-  done.exit_code = op.task == "status" && done.exit_code == fence_status_off ? ocf_not_running : ocf_error;
+  done.exit_code = op.task == "status" && done.exit_code == fence_status_off ? model::ocf_not_running : model::ocf_error;
   done.err = fmt::format("{}{}", exit_reason_prefix, reason_in(done.err));
   return done;
 }

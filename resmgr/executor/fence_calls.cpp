@@ -10,6 +10,7 @@
 #include "resmgr/executor/outcome.hpp"
 #include "resmgr/executor/power_status.hpp"
 #include "resmgr/model/fence_parameters.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::executor {
 namespace {
@@ -24,7 +25,7 @@ void Core::on(const CancelFenceCalls& in, Turn& turn) {
   };
   for (auto& [device, calls] : fence_calls_) {
     for (const auto& job : calls.queue)
-      if (is_selected(job)) answer(job, ocf_unknown, OpStatus::cancelled, msg::fencing::call_cancelled(), turn);
+      if (is_selected(job)) answer(job, model::ocf_unknown, model::OpStatus::cancelled, msg::fencing::call_cancelled(), turn);
     std::erase_if(calls.queue, is_selected);
     // A call that is still reading the agent's metadata has not reached the device either.
     for (auto& run : calls.runs)
@@ -71,7 +72,7 @@ bool Core::end_fence_call(const ChildDone& done, Turn& turn) {
     calls.runs.erase(found);
     const auto& op = run.job.operation;
     if (run.killed) {
-      answer(run.job, ocf_unknown, OpStatus::cancelled, msg::fencing::call_cancelled(), turn);
+      answer(run.job, model::ocf_unknown, model::OpStatus::cancelled, msg::fencing::call_cancelled(), turn);
     } else if (!run.agent && done.found && done.started && !done.timed_out) {
       // This run was the metadata query. The action itself follows.
       run.agent = remember_agent(op.type, done);

@@ -4,6 +4,7 @@
 #include "resmgr/executor/fence_agent.hpp"
 #include "resmgr/executor/outcome.hpp"
 #include "resmgr/executor/services.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::executor {
 namespace {
@@ -45,7 +46,7 @@ void Core::on(const ChildDone& in, Turn& turn) {
                             : is_fence_device(op) ? fence_to_ocf_result(in, op)
                                                   : in,
                             op);
-  if (run.killed) outcome = {ocf_unknown, OpStatus::cancelled, msg::executor::killed_for_urgent_stop()};
+  if (run.killed) outcome = {model::ocf_unknown, model::OpStatus::cancelled, msg::executor::killed_for_urgent_stop()};
   finish(resource, run, result_of(run, in, std::move(outcome)), turn);
 }
 
@@ -63,7 +64,7 @@ void Core::finish_recurring(Resource& resource, const Key& key, OperationResult 
   if (entry.cancelled) {
     const auto waiting = std::move(entry.waiting_cancels);
     resource.recurring.erase(it);
-    for (const auto& job : waiting) answer(job, ocf_ok, OpStatus::done, {}, turn);
+    for (const auto& job : waiting) answer(job, model::ocf_ok, model::OpStatus::done, {}, turn);
     return;
   }
   const bool changed = result.rc != entry.last_rc || result.status != entry.last_status;
@@ -83,26 +84,26 @@ void Core::finish_recurring(Resource& resource, const Key& key, OperationResult 
 void Core::learn(Resource& resource, const OperationResult& result, Turn& turn) {
   const auto& op = result.operation;
   const bool had = resource.active.has_value();
-  const bool nothing_there = result.status == OpStatus::not_installed || result.rc == ocf_not_installed;
+  const bool nothing_there = result.status == model::OpStatus::not_installed || result.rc == model::ocf_not_installed;
   if (op.task == "stop" || op.task == "migrate_to") {
-    if (result.status == OpStatus::done && result.rc == ocf_ok) resource.active.reset();
+    if (result.status == model::OpStatus::done && result.rc == model::ocf_ok) resource.active.reset();
   } else if (op.task == "monitor" || op.task == "status") {
-    if (result.status == OpStatus::done && result.rc == ocf_not_running) {
+    if (result.status == model::OpStatus::done && result.rc == model::ocf_not_running) {
       resource.active.reset();
-    } else if (means_running(result.rc) || result.rc == ocf_error || result.rc == ocf_failed_promoted) {
+    } else if (model::means_running(result.rc) || result.rc == model::ocf_error || result.rc == model::ocf_failed_promoted) {
       // A monitor that cannot tell leaves the doubt: it may run, so an emergency stop must not pass it by.
       // What it was started with stays known: a stop needs it.
-      if (!nothing_there && result.status != OpStatus::cancelled && !had) resource.active = op;
+      if (!nothing_there && result.status != model::OpStatus::cancelled && !had) resource.active = op;
     }
   } else if (op.task == "start" || op.task == "migrate_from") {
     if (!nothing_there) resource.active = op;  // also when it failed: half of it may be there
   } else if (op.task == "reload" || op.task == "reload-agent") {
-    if (means_running(result.rc)) resource.active = op;
+    if (model::means_running(result.rc)) resource.active = op;
   }
   if (had != resource.active.has_value()) turn.out.actives_changed = true;
 }
 
-void Core::answer(const Job& job, int rc, OpStatus status, UserMessage reason, Turn& turn) {
+void Core::answer(const Job& job, int rc, model::OpStatus status, UserMessage reason, Turn& turn) {
   OperationResult result;
   result.operation = job.operation;
   result.call_id = job.call_id;

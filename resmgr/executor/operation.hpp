@@ -8,6 +8,7 @@
 #include "common/base/bytes.hpp"
 #include "common/base/result.hpp"
 #include "common/base/time.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::executor {
 
@@ -21,21 +22,15 @@ struct Operation {
   std::chrono::milliseconds start_delay{0};
   std::map<std::string, std::string> parameters;
   std::map<std::string, std::string> meta;  ///< CRM_meta_* without the prefix
-  int expected_rc = 0;
+  int expected_rc = model::ocf_ok;
   std::string transition_key;  ///< `action:transition:expected-rc:DC-uuid`, copied into the result
-};
-
-/// How an operation ended. The numbers are those of `op-status` in the CIB.
-enum class OpStatus : int {
-  pending = -1, done = 0, cancelled = 1, timeout = 2, not_supported = 3, error = 4, error_hard = 5, error_fatal = 6,
-  not_installed = 7, not_connected = 8, invalid = 9, no_fence_device = 10, no_secrets = 11,
 };
 
 struct OperationResult {
   Operation operation;
   int call_id = 0;
-  int rc = 193;
-  OpStatus status = OpStatus::pending;
+  int rc = model::ocf_unknown;
+  model::OpStatus status = model::OpStatus::pending;
   UserMessage exit_reason;
   std::chrono::milliseconds exec_time{0}, queue_time{0};
   WallTime last_rc_change, last_run;

@@ -1,6 +1,7 @@
 // Operations and results as bytes. Decoding is total: any input gives a value or an error.
 #include "common/message/codes/executor.hpp"
 #include "resmgr/executor/operation.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::executor {
 namespace {
@@ -61,7 +62,9 @@ Status check(const Operation& op) {
   return {};
 }
 
-bool known(OpStatus status) { return status >= OpStatus::pending && status <= OpStatus::no_secrets; }
+bool known(model::OpStatus status) {
+  return status >= model::OpStatus::pending && status <= model::OpStatus::no_secrets;
+}
 
 }  // namespace
 
@@ -101,7 +104,7 @@ Result<OperationResult> decode_result(BytesView bytes) {
   result.operation = get_operation(in);
   result.call_id = static_cast<int>(in.i64());
   result.rc = static_cast<int>(in.i64());
-  result.status = static_cast<OpStatus>(static_cast<int>(in.i64()));
+  result.status = static_cast<model::OpStatus>(static_cast<int>(in.i64()));
   result.exit_reason = verbatim(in.text(longest_text));
   for (auto* time : {&result.exec_time, &result.queue_time}) *time = milliseconds(in.i64());
   for (auto* time : {&result.last_rc_change, &result.last_run}) time->seconds = in.i64();

@@ -6,6 +6,7 @@
 #include "common/base/text.hpp"
 #include "common/message/codec.hpp"
 #include "common/message/codes/executor.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::executor {
 namespace {
@@ -37,7 +38,10 @@ std::string agent_name(const Operation& op) {
   return op.provider.empty() ? op.klass + ":" + op.type : op.klass + ":" + op.provider + ":" + op.type;
 }
 
-bool is_defined(int rc) { return (rc >= 0 && rc <= 9) || rc == ocf_degraded || rc == ocf_degraded_promoted; }
+bool is_defined(int rc) {
+  return (rc >= model::ocf_ok && rc <= model::ocf_failed_promoted) || rc == model::ocf_degraded ||
+         rc == model::ocf_degraded_promoted;
+}
 
 /// Returns `message` if its English text is `text`, and otherwise `text` verbatim.
 UserMessage message_or_text(const UserMessage& message, std::string_view text) {
@@ -95,34 +99,30 @@ UserMessage exit_reason_in(std::string_view text) {
   return decode_exit_reason(encoded, fit_for_document(reason));
 }
 
-bool means_running(int rc) {
-  return rc == ocf_ok || rc == ocf_promoted || rc == ocf_degraded || rc == ocf_degraded_promoted;
-}
-
 Outcome outcome_of(const ChildDone& done, const Operation& operation) {
   if (!done.found) {
     // Also one that is there and cannot run on this host: it is as good as none.
-    return {ocf_not_installed, OpStatus::not_installed,
+    return {model::ocf_not_installed, model::OpStatus::not_installed,
             done.error.empty() ? msg::executor::agent_not_installed(agent_name(operation))
                                : msg::executor::agent_cannot_run(agent_name(operation), exec_error_of(done))};
   }
   if (!done.started) {
     const auto reason = msg::executor::agent_not_started(agent_name(operation), exec_error_of(done));
-    return {done.permitted ? ocf_error : ocf_no_permission, OpStatus::error, reason};
+    return {done.permitted ? model::ocf_error : model::ocf_no_permission, model::OpStatus::error, reason};
   }
   auto reason = exit_reason_of(done);
   if (done.timed_out) {
     if (reason.empty()) {
       reason = msg::executor::agent_timed_out(duration_text(operation.timeout));
     }
-    return {ocf_error, OpStatus::timeout, std::move(reason)};
+    return {model::ocf_error, model::OpStatus::timeout, std::move(reason)};
   }
-  if (done.signal != 0) return {ocf_error, OpStatus::error, msg::executor::agent_killed(done.signal)};
+  if (done.signal != 0) return {model::ocf_error, model::OpStatus::error, msg::executor::agent_killed(done.signal)};
   if (reason.empty() && !is_defined(done.exit_code)) {
     reason = msg::executor::invalid_exit_code(done.exit_code);
   }
-  if (done.exit_code == ocf_ok) reason = {};
-  return {done.exit_code, OpStatus::done, std::move(reason)};
+  if (done.exit_code == model::ocf_ok) reason = {};
+  return {done.exit_code, model::OpStatus::done, std::move(reason)};
 }
 
 }  // namespace relevo::executor

@@ -7,6 +7,7 @@
 #include "resmgr/executor/outcome.hpp"
 #include "resmgr/model/fence_agent_traits.hpp"
 #include "resmgr/model/fence_parameters.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::executor {
 namespace {
@@ -59,8 +60,8 @@ bool reports_off(const ChildDone& done) {
 }
 
 void mark_power_off(OperationResult& result) {
-  result.rc = ocf_not_running;
-  result.status = OpStatus::done;
+  result.rc = model::ocf_not_running;
+  result.status = model::OpStatus::done;
   result.operation.meta[model::power_off_mark] = "true";
 }
 

@@ -4,6 +4,7 @@
 
 #include "common/base/text.hpp"
 #include "resmgr/executor/outcome.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::executor {
 namespace {
@@ -14,8 +15,8 @@ bool is_status_query(const Operation& op) { return op.task == "monitor" || op.ta
 /// Translates the exit code of `status`. LSB defines 1 to 3 as kinds of "not running", and 4 as "unknown".
 /// service(8) returns 4 for a unit that does not exist.
 int lsb_status_to_ocf(int exit_code, bool is_script) {
-  if (exit_code == 4 && !is_script) return ocf_not_installed;
-  return exit_code >= 1 && exit_code <= 3 ? ocf_not_running : exit_code == 0 ? ocf_ok : ocf_error;
+  if (exit_code == 4 && !is_script) return model::ocf_not_installed;
+  return exit_code >= 1 && exit_code <= 3 ? model::ocf_not_running : exit_code == 0 ? model::ocf_ok : model::ocf_error;
 }
 
 /// Returns whether the result shows that the service is not installed on this host.
@@ -53,7 +54,7 @@ ChildDone to_ocf_result(ChildDone done, const Operation& op) {
   if (done.is_unit_result || !done.found || !done.started || done.timed_out || done.signal != 0) return done;
   if (is_not_installed(done, op)) {
     // A service that is not installed is not running, so its stop succeeds. A failed stop would get the node fenced.
-    done.exit_code = op.task == "stop" ? ocf_ok : ocf_not_installed;
+    done.exit_code = op.task == "stop" ? model::ocf_ok : model::ocf_not_installed;
   } else if (is_status_query(op)) {
     done.exit_code = lsb_status_to_ocf(done.exit_code, op.klass == "lsb");
   }

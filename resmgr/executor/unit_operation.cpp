@@ -11,6 +11,7 @@
 
 #include "common/message/codes/executor.hpp"
 #include "resmgr/executor/outcome.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::executor {
 namespace {
@@ -164,9 +165,10 @@ void UnitOperation::on_error(const systemd::CallError& error, Instant now, Outpu
     query(out);
   } else if (error.kind == systemd::CallError::Kind::no_such_unit) {
     // A unit that does not exist is stopped. To fail its stop would get the node fenced.
-    out.verdict = Verdict{task_ == Task::stop ? ocf_ok : ocf_not_installed, error.message, call == Call::query};
+    out.verdict =
+        Verdict{task_ == Task::stop ? model::ocf_ok : model::ocf_not_installed, error.message, call == Call::query};
   } else {
-    out.verdict = Verdict{ocf_error, error.message};
+    out.verdict = Verdict{model::ocf_error, error.message};
   }
   if (out.verdict && call == Call::start) out.drop_in = "";
 }
@@ -174,8 +176,8 @@ void UnitOperation::on_error(const systemd::CallError& error, Instant now, Outpu
 void UnitOperation::on_state(const UnitState& state, Instant now, Output& out) {
   if (phase_ == Phase::inspecting && is_missing(state)) {
     out.drop_in = "";
-    out.verdict =
-        Verdict{task_ == Task::stop ? ocf_ok : ocf_not_installed, msg::executor::unit_not_installed(unit_), true};
+    out.verdict = Verdict{task_ == Task::stop ? model::ocf_ok : model::ocf_not_installed,
+                          msg::executor::unit_not_installed(unit_), true};
   } else if (task_ == Task::probe || task_ == Task::monitor) {
     monitor(state, out);
   } else if (task_ == Task::stop) {
@@ -192,12 +194,12 @@ void UnitOperation::monitor(const UnitState& state, Output& out) const {
     out.notes.push_back({Level::warning, msg::executor::unit_enabled(unit_)});
   if (awaits_restart(state)) {
     // "Not running" would let the cluster start a second instance, just before systemd restarts this one.
-    out.verdict =
-        Verdict{ocf_error, with_journal_hint(msg::executor::unit_restarting(unit_, failure_cause(state)), state)};
+    out.verdict = Verdict{model::ocf_error,
+                          with_journal_hint(msg::executor::unit_restarting(unit_, failure_cause(state)), state)};
   } else if (is_down(state)) {
     const bool has_failed = task_ == Task::monitor && state.active_state == "failed";
     out.verdict = Verdict{
-        ocf_not_running,
+        model::ocf_not_running,
         has_failed ? with_journal_hint(msg::executor::unit_failed(unit_, failure_cause(state)), state) : UserMessage()};
     if (task_ != Task::probe) return;
     out.drop_in = "";
@@ -280,7 +282,7 @@ UnitOperation::Verdict UnitOperation::failed_start(const UnitState& state) const
     why = msg::executor::unit_skipped_or_exited();
   const auto reason = phase_ == Phase::settling ? msg::executor::unit_stopped_after_start(unit_, why)
                                                 : msg::executor::unit_start_failed(unit_, why);
-  return {ocf_error, with_journal_hint(reason, state)};
+  return {model::ocf_error, with_journal_hint(reason, state)};
 }
 
 void UnitOperation::check_stop(const UnitState& state, Instant now, Output& out) {
@@ -306,7 +308,7 @@ void UnitOperation::check_stop(const UnitState& state, Instant now, Output& out)
     out.call = Call::stop_unordered_at_shutdown;
   } else if (!job_result_.empty() && job_result_ != "done" && job_result_ != "canceled") {
     const auto reason = msg::executor::unit_stop_failed(unit_, msg::executor::unit_job_result(job_result_));
-    out.verdict = Verdict{ocf_error, with_journal_hint(reason, state)};
+    out.verdict = Verdict{model::ocf_error, with_journal_hint(reason, state)};
   } else {
     // If the job has ended, something has started the unit again. It gets another stop after the wait.
     if (!state.has_job || !job_result_.empty()) job_.clear();

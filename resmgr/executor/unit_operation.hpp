@@ -12,6 +12,7 @@
 #include "common/base/note.hpp"
 #include "common/base/time.hpp"
 #include "common/systemd/types.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::executor {
 
@@ -52,7 +53,7 @@ class UnitOperation {
   enum class Call : std::uint8_t { none, query, start, stop, reload, stop_unordered_at_shutdown };
   /// The result of the operation.
   struct Verdict {
-    int rc = 0;  ///< an OCF exit code
+    int rc = model::ocf_ok;  ///< an OCF exit code
     UserMessage reason;
     bool is_unit_missing = false;  ///< systemd has no such unit, so a `service:` resource may be an init script
   };

@@ -4,6 +4,7 @@
 #include "common/message/codes/executor.hpp"
 #include "resmgr/executor/core.hpp"
 #include "resmgr/executor/outcome.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::executor {
 
@@ -25,7 +26,7 @@ void Core::drop_queue(Resource& resource, Turn& turn) {
       job.ready_at = std::min(job.ready_at, turn.now);
       kept.push_back(std::move(job));
     } else if (!job.recurring) {
-      answer(job, ocf_unknown, OpStatus::cancelled, msg::executor::dropped_for_urgent_stop(), turn);
+      answer(job, model::ocf_unknown, model::OpStatus::cancelled, msg::executor::dropped_for_urgent_stop(), turn);
     }
   }
   resource.queue = std::move(kept);
@@ -37,7 +38,7 @@ void Core::on(const Observe& in, Turn& turn) {
   auto& resource = it->second;
   OperationResult result;
   result.rc = in.rc;
-  result.status = OpStatus::done;
+  result.status = model::OpStatus::done;
   result.exit_reason = in.reason;
   result.last_run = result.last_rc_change = turn.wall;
   for (auto& [key, entry] : resource.recurring) {
@@ -45,7 +46,7 @@ void Core::on(const Observe& in, Turn& turn) {
     result.operation = entry.operation;
     result.call_id = entry.call_id;
     entry.last_rc = in.rc;
-    entry.last_status = OpStatus::done;
+    entry.last_status = model::OpStatus::done;
     entry.last_change = turn.wall;
     break;
   }

@@ -11,12 +11,13 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/model/fence_parameters.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::fencer {
 namespace {
 
 using executor::OperationResult;
-using executor::OpStatus;
+using model::OpStatus;
 using std::chrono::milliseconds;
 
 /// The time that a call and its result may spend between the nodes.

@@ -11,6 +11,7 @@
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/controller/replica/status.hpp"
 #include "resmgr/executor/outcome.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::controller {
 namespace {
@@ -28,7 +29,7 @@ std::int64_t entry_number(const pugi::xml_node& entry, const char* name) {
 
 bool reports_promoted(const pugi::xml_node& entry) {
   const auto rc = entry_number(entry, "rc-code");
-  return rc == executor::ocf_promoted || rc == executor::ocf_failed_promoted || rc == executor::ocf_degraded_promoted;
+  return rc == model::ocf_promoted || rc == model::ocf_failed_promoted || rc == model::ocf_degraded_promoted;
 }
 
 /// Returns whether the resource may be active after its last non-recurring operation. A pending or failed operation
@@ -36,12 +37,12 @@ bool reports_promoted(const pugi::xml_node& entry) {
 bool may_be_active_after(const pugi::xml_node& last) {
   const auto task = xml::attribute_or(last, "operation");
   const auto rc = entry_number(last, "rc-code");
-  const bool pending = entry_number(last, "op-status") == static_cast<int>(executor::OpStatus::pending);
-  if (task == "stop") return rc != executor::ocf_ok;
+  const bool pending = entry_number(last, "op-status") == static_cast<int>(model::OpStatus::pending);
+  if (task == "stop") return rc != model::ocf_ok;
   if (task == "monitor")
-    return !pending && (rc == executor::ocf_ok || rc == executor::ocf_error || rc == executor::ocf_degraded ||
-                        reports_promoted(last));
-  return pending || (rc != executor::ocf_not_running && rc != executor::ocf_not_installed);
+    return !pending &&
+           (rc == model::ocf_ok || rc == model::ocf_error || rc == model::ocf_degraded || reports_promoted(last));
+  return pending || (rc != model::ocf_not_running && rc != model::ocf_not_installed);
 }
 
 /// Returns whether a resource that may be active may also be promoted.
@@ -49,7 +50,7 @@ bool may_be_promoted(const pugi::xml_node& record, const std::string& id, const 
   const auto task = xml::attribute_or(last, "operation");
   // A failed stop replaces the entry of the demote before it, so the role is unknown.
   if (task == "promote" || task == "stop" || reports_promoted(last)) return true;
-  if (task == "demote" && entry_number(last, "rc-code") != executor::ocf_ok) return true;
+  if (task == "demote" && entry_number(last, "rc-code") != model::ocf_ok) return true;
   const auto failure = xml::child(record, "lrm_rsc_op", id + "_last_failure_0");
   return reports_promoted(failure) && entry_number(failure, "call-id") > entry_number(last, "call-id");
 }

@@ -12,6 +12,7 @@
 #include "resmgr/controller/local/grace_period.hpp"
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/executor/core.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::controller {
 namespace {
@@ -188,7 +189,7 @@ void Leader::on_limit_violation(const OpRequest& request, Instant now) {
 void Leader::on_result(const OpResult& message, bool unexpected, Instant) {
   const auto& result = message.result;
   const auto& op = result.operation;
-  const bool executed = result.status != executor::OpStatus::cancelled;
+  const bool executed = result.status != model::OpStatus::cancelled;
   // A node can stop a resource on its own. That result does not answer a request that has not even been ordered.
   const auto verdict = is_unordered(op, message.node)
                            ? transition::Verdict::foreign
@@ -399,7 +400,7 @@ void Leader::expire(Instant now, WallTime wall, Duties& duties) {
     late.result.operation.expected_rc = action.expected_rc;
     late.result.operation.meta = action.meta;
     late.result.rc = 1;
-    late.result.status = executor::OpStatus::timeout;
+    late.result.status = model::OpStatus::timeout;
     late.result.exit_reason = msg::controller::no_result();
     late.result.last_rc_change = late.result.last_run = wall;
     duties.messages.emplace_back(std::move(late));

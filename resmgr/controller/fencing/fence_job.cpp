@@ -1,6 +1,7 @@
 // Tracks which calls of a fencer::Job have been sent, ordered and answered.
 #include "resmgr/controller/fencing/fence_job.hpp"
 #include "resmgr/executor/fence_agent.hpp"
+#include "resmgr/model/ocf.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -42,8 +43,8 @@ void FenceJob::on_request(const OpRequest& request) {
 void FenceJob::on_result(const OpResult& message, Instant now) {
   const auto& result = message.result;
   if (result.operation.transition_key != key_) return;
-  if (executor::is_off_or_reboot(result.operation) && result.status != executor::OpStatus::cancelled) {
-    const bool succeeded = result.status == executor::OpStatus::done && result.rc == 0;
+  if (executor::is_off_or_reboot(result.operation) && result.status != model::OpStatus::cancelled) {
+    const bool succeeded = result.status == model::OpStatus::done && result.rc == 0;
     (succeeded ? has_fenced_ : has_failed_call_) = true;
   }
   queue(job_.on_result(message.node, result, now));

@@ -5,6 +5,7 @@
 
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/executor/core.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::controller {
 namespace {
@@ -47,7 +48,7 @@ void LocalHistory::ended(const executor::OperationResult& result) {
   }
   unsettled_.ended(result);
   if (is_outdated(result)) return;
-  if (result.status == executor::OpStatus::cancelled) return cancelled(op.resource, op.task, op.interval);
+  if (result.status == model::OpStatus::cancelled) return cancelled(op.resource, op.task, op.interval);
   write(result);
   learn(result);
 }
@@ -62,7 +63,7 @@ void LocalHistory::cancelled(const std::string& resource, const std::string& tas
   }
   const auto last = entries.find(resource + "_last_0");
   const bool same = last != entries.end() && last->second.operation.task == task;
-  if (same && last->second.status == executor::OpStatus::pending) entries.erase(last);
+  if (same && last->second.status == model::OpStatus::pending) entries.erase(last);
 }
 
 std::vector<executor::Operation> LocalHistory::forget(const std::string& resource) {
@@ -73,7 +74,7 @@ std::vector<executor::Operation> LocalHistory::forget(const std::string& resourc
   for (const auto& [id, result] : entries) {
     const auto& op = result.operation;
     const auto own = entries.find(resource + "_" + operation_name(op.task, op.interval));
-    const bool is_pending = own != entries.end() && own->second.status == executor::OpStatus::pending;
+    const bool is_pending = own != entries.end() && own->second.status == model::OpStatus::pending;
     if (is_recurring(op) && !is_pending) recurring.push_back(op);
   }
   return recurring;
@@ -109,17 +110,17 @@ void LocalHistory::write(const executor::OperationResult& result) {
   const auto& op = result.operation;
   if (!is_recorded(op.task)) return;
   auto& entries = entries_[op.resource];
-  if (op.task == "stop" || (result.status == executor::OpStatus::pending && executor::ends_recurring(op.task))) {
+  if (op.task == "stop" || (result.status == model::OpStatus::pending && executor::ends_recurring(op.task))) {
     std::erase_if(entries, [](const auto& entry) {
       return is_recurring(entry.second.operation) && !entry.first.ends_with("_last_failure_0");
     });
   }
   const auto own = entries.find(op.resource + "_" + operation_name(op.task, op.interval));
-  const bool was_pending = own != entries.end() && own->second.status == executor::OpStatus::pending;
+  const bool was_pending = own != entries.end() && own->second.status == model::OpStatus::pending;
   if (is_failure(result) && was_pending) entries.erase(own);
   for (const auto& id : entry_ids(result)) {
     const auto there = entries.find(id);
-    const bool pending_there = there != entries.end() && there->second.status == executor::OpStatus::pending;
+    const bool pending_there = there != entries.end() && there->second.status == model::OpStatus::pending;
     if (pending_there && hides(there->second.operation.task, true, result)) continue;
     entries.insert_or_assign(id, result);
   }
@@ -127,12 +128,12 @@ void LocalHistory::write(const executor::OperationResult& result) {
 
 void LocalHistory::learn(const executor::OperationResult& result) {
   const auto& op = result.operation;
-  const bool stopped = op.task == "stop" && result.rc == rc_ok && result.status == executor::OpStatus::done;
+  const bool stopped = op.task == "stop" && result.rc == rc_ok && result.status == model::OpStatus::done;
   const bool seen_down = op.task == "monitor" && result.rc == rc_not_running;
   if (shows_activity(result)) {
     assume_active(op);
     if (!is_in_flight(op.resource, "promote")) set_promoted(op.resource, tells_promoted(result.rc));
-  } else if (op.task == "demote" && result.rc == rc_ok && result.status == executor::OpStatus::done) {
+  } else if (op.task == "demote" && result.rc == rc_ok && result.status == model::OpStatus::done) {
     set_promoted(op.resource, false);
   } else if ((stopped || seen_down) && !is_starting(op.resource)) {
     changed_ = actives_.erase(op.resource) > 0 || changed_;

@@ -9,6 +9,7 @@
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/controller/replica/status.hpp"
+#include "resmgr/model/ocf.hpp"
 #include "resmgr/planner/planner.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
 
@@ -60,7 +61,7 @@ cib::Document single_node_cib(const LocalView& view, const std::string& name, bo
     result.operation.transition_key.clear();
     result.call_id = static_cast<int>(history.size());
     result.rc = 0;
-    result.status = executor::OpStatus::done;
+    result.status = model::OpStatus::done;
     result.last_run = result.last_rc_change = view.now;
   }
   replace_history(cib, uuid, name, history);

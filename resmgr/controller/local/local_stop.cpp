@@ -2,6 +2,7 @@
 #include "resmgr/controller/local/local_stop.hpp"
 
 #include "resmgr/controller/action_requests.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::controller {
 namespace {
@@ -40,7 +41,7 @@ std::vector<Execute> LocalStop::next(Instant now) {
 
 void LocalStop::on_result(const executor::OperationResult& result) {
   const auto& op = result.operation;
-  const bool executed = result.status != executor::OpStatus::cancelled;
+  const bool executed = result.status != model::OpStatus::cancelled;
   engine_.on_result(op.resource, node_, op.task, op.interval, result.rc, executed, op.transition_key);
 }
 

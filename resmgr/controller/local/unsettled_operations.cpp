@@ -9,6 +9,7 @@
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/executor/fence_agent.hpp"
 #include "resmgr/executor/outcome.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::controller {
 namespace {
@@ -38,7 +39,7 @@ void UnsettledOperations::ended(const executor::OperationResult& result) {
   const bool is_change = changes_resource(operation);
   if (is_change && entry.in_flight > 0) --entry.in_flight;
   // Only a successful result shows the state of the resource, and only if no other change is still running.
-  if (entry.in_flight > 0 || result.status != executor::OpStatus::done || is_failure(result)) return;
+  if (entry.in_flight > 0 || result.status != model::OpStatus::done || is_failure(result)) return;
   // After migrate_to the resource may run on the target, and only the history of this node says so. The migration
   // stays unsettled until the stop on this node, or until a cleanup has the resource probed again.
   const bool is_migrating = entry.operation.task == "migrate_to";
@@ -71,10 +72,10 @@ executor::OperationResult interrupted_result(const executor::Operation& operatio
     // A failed stop would have the node fenced, although the agent has reported no failure. After a failed probe the
     // DC repeats the stop, and fences the node only if that stop fails.
     result.operation.task = "monitor";
-    result.operation.expected_rc = executor::ocf_not_running;
+    result.operation.expected_rc = model::ocf_not_running;
   }
-  result.rc = may_be_promoted ? executor::ocf_failed_promoted : executor::ocf_error;
-  result.status = executor::OpStatus::error;
+  result.rc = may_be_promoted ? model::ocf_failed_promoted : model::ocf_error;
+  result.status = model::OpStatus::error;
   result.exit_reason = msg::controller::operation_interrupted(operation.task);
   result.last_run = result.last_rc_change = now;
   return result;

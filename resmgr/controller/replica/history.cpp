@@ -8,12 +8,13 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/controller/replica/history_entry.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::controller {
 namespace {
 
 using executor::OperationResult;
-using executor::OpStatus;
+using model::OpStatus;
 
 pugi::xml_node find_resources(const cib::Document& cib, std::string_view uuid) {
   return attributes::node_state(cib, uuid).child("lrm").child("lrm_resources");

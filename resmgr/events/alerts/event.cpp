@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "resmgr/model/agent_result.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::alerts {
 namespace {
@@ -11,7 +12,7 @@ namespace {
 /// Returns the name of the exit code, such as `not running`. After a timeout, or if the agent could not be reached or
 /// is not installed, returns the name of the operation status instead.
 std::string_view outcome(const executor::OperationResult& result) {
-  using executor::OpStatus;
+  using model::OpStatus;
   const bool has_ended = result.status != OpStatus::timeout && result.status < OpStatus::not_connected;
   return has_ended ? model::agent_result(result.rc) : model::status_text(static_cast<int>(result.status));
 }

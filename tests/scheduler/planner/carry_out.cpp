@@ -8,6 +8,7 @@
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/controller/replica/status.hpp"
+#include "resmgr/model/ocf.hpp"
 #include "resmgr/transition/engine.hpp"
 #include "tests/scheduler/planner/support.hpp"
 
@@ -41,7 +42,7 @@ executor::OperationResult success(const transition::Firing& firing) {
       fmt::format("{}:{}:{}:66666666-2222-3333-4444-555555555555", action.id, later, action.expected_rc);
   result.call_id = later + static_cast<int>(firing.serial);
   result.rc = action.expected_rc;
-  result.status = executor::OpStatus::done;
+  result.status = model::OpStatus::done;
   result.last_rc_change = result.last_run = some_time;
   return result;
 }

@@ -1,14 +1,15 @@
 // Agent processes, and the resource agents: what each operation does to the true state of a service.
 #include "resmgr/executor/outcome.hpp"
+#include "resmgr/model/ocf.hpp"
 #include "tests/sim/cluster/world.hpp"
 
 namespace relevo::sim {
 namespace {
 
-using executor::ocf_error;
-using executor::ocf_not_running;
-using executor::ocf_ok;
-using executor::ocf_promoted;
+using model::ocf_error;
+using model::ocf_not_running;
+using model::ocf_ok;
+using model::ocf_promoted;
 
 /// An agent that hangs gives up after this time, unless it has been killed.
 constexpr Duration hang_time = 10min;
@@ -93,7 +94,7 @@ void World::end_operation(Host& host, RunId id, bool succeeds) {
   const bool is_database = run.resource == database;
   if (run.action == "monitor") {
     const int result = monitor_result(host, run.resource);
-    if (is_database && executor::means_running(result) && host.services.at(run.resource).score_missing)
+    if (is_database && model::means_running(result) && host.services.at(run.resource).score_missing)
       return set_promotion_score(host, id, false, result);
     return exit_agent(host, id, result);
   }

@@ -9,13 +9,14 @@
 #include <fstream>
 
 #include "resmgr/daemon/agent_runner.hpp"
+#include "resmgr/model/ocf.hpp"
 #include "tests/system/agents/hosts.hpp"
 
 using namespace relevo;
 using namespace relevo::test;
 using executor::Operation;
 using executor::OperationResult;
-using executor::OpStatus;
+using model::OpStatus;
 
 namespace {
 

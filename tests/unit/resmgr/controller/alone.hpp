@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "resmgr/controller/controller.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::controller::testing {
 
@@ -105,7 +106,7 @@ struct Alone {
     executor::OperationResult result;
     result.operation = orders.at(order);
     result.rc = rc;
-    result.status = executor::OpStatus::done;
+    result.status = model::OpStatus::done;
     feed(std::move(result));
   }
   [[nodiscard]] bool stopped_everything() const {
@@ -139,7 +140,7 @@ inline executor::OperationResult done(const executor::Operation& op, int rc) {
   executor::OperationResult result;
   result.operation = op;
   result.rc = rc;
-  result.status = executor::OpStatus::done;
+  result.status = model::OpStatus::done;
   return result;
 }
 

@@ -1,6 +1,7 @@
 // Tests for fencing in the controller: when it starts, which device is called, retries, and the replies to clients.
 #include <catch2/catch.hpp>
 
+#include "resmgr/model/ocf.hpp"
 #include "tests/unit/resmgr/controller/alone.hpp"
 
 using namespace relevo;
@@ -39,7 +40,7 @@ std::string fence_calls(Alone& node, int rc) {
     const bool is_fence = op.klass == "stonith" && op.meta.contains("target");
     if (is_fence) text += (text.empty() ? "" : ", ") + op.task + " " + op.meta.at("target");
     auto result = done(op, is_fence ? rc : op.expected_rc);
-    if (is_fence && rc != 0) result.status = executor::OpStatus::error, result.exit_reason = verbatim("no power");
+    if (is_fence && rc != 0) result.status = model::OpStatus::error, result.exit_reason = verbatim("no power");
     node.feed(std::move(result));
   }
   return text;

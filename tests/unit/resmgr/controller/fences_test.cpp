@@ -5,6 +5,7 @@
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/controller/replica/replica.hpp"
+#include "resmgr/model/ocf.hpp"
 
 using namespace relevo;
 using namespace relevo::controller;
@@ -19,7 +20,7 @@ executor::OperationResult started_there() {
   result.operation.task = "start";
   result.operation.transition_key = "1:2:0:00000001-0000-4000-8000-000000000001";
   result.rc = 0;
-  result.status = executor::OpStatus::done;
+  result.status = model::OpStatus::done;
   return result;
 }
 

@@ -6,10 +6,11 @@
 #include "resmgr/controller/local/local.hpp"
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/controller/replica/status.hpp"
+#include "resmgr/model/ocf.hpp"
 
 using namespace relevo;
 using namespace relevo::controller;
-using executor::OpStatus;
+using model::OpStatus;
 
 namespace {
 
@@ -78,7 +79,7 @@ TEST_CASE("a resource that was restored as promoted is not remembered as promote
   REQUIRE(local.actives().front().task == "promote");
   result.operation.task = "demote";
   result.rc = 0;
-  result.status = executor::OpStatus::done;
+  result.status = model::OpStatus::done;
   local.began(result.operation, {});
   local.ended(result);
   CHECK(local.actives().front().task == "start");

@@ -8,6 +8,7 @@
 #include "common/message/codes/controller.hpp"
 #include "resmgr/controller/replica/messages.hpp"
 #include "resmgr/controller/sync/packets.hpp"
+#include "resmgr/model/ocf.hpp"
 
 using namespace relevo;
 using namespace relevo::controller;
@@ -25,7 +26,7 @@ executor::OperationResult some_result() {
   result.operation.parameters = {{"ip", "172.31.0.100"}};
   result.call_id = 7;
   result.rc = 0;
-  result.status = executor::OpStatus::done;
+  result.status = model::OpStatus::done;
   return result;
 }
 

@@ -4,6 +4,7 @@
 
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/controller/replica/replica.hpp"
+#include "resmgr/model/ocf.hpp"
 
 using namespace relevo;
 using namespace relevo::controller;
@@ -26,7 +27,7 @@ Replica with_absent_failure(std::uint8_t level) {
   failure.operation.task = "start";
   failure.operation.transition_key = "1:2:0:00000001-0000-4000-8000-000000000001";
   failure.rc = 1;
-  failure.status = executor::OpStatus::error;
+  failure.status = model::OpStatus::error;
   record(cib, "2", "n2", failure);
   Image image;
   image.level = level;
@@ -70,7 +71,7 @@ TEST_CASE("replica: a pending promote survives an earlier result only if all mem
     replica.apply(OpResult{"n1", pending(result.operation, {})});
     REQUIRE(has_pending(replica.cib(), "1"));
     result.operation.task = "start";
-    result.status = executor::OpStatus::done;
+    result.status = model::OpStatus::done;
     replica.apply(OpResult{"n1", result});
     return has_pending(replica.cib(), "1");
   };

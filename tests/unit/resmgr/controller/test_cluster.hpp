@@ -16,6 +16,7 @@
 #include "resmgr/controller/controller.hpp"
 #include "resmgr/executor/fence_agent.hpp"
 #include "resmgr/executor/power_status.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::controller::testing {
 
@@ -154,7 +155,7 @@ class TestCluster {
     result.operation = operation;
     result.rc = rc;
     result.call_id = ++calls_;
-    result.status = executor::OpStatus::done;
+    result.status = model::OpStatus::done;
     return result;
   }
   [[nodiscard]] groups::Member member(std::uint32_t id) const { return {NodeId(id), nodes.at(id).process}; }

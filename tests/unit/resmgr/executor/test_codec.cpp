@@ -2,6 +2,7 @@
 #include <catch2/catch.hpp>
 
 #include "common/base/rng.hpp"
+#include "resmgr/model/ocf.hpp"
 #include "tests/unit/resmgr/executor/script.hpp"
 
 using namespace relevo;
@@ -18,7 +19,7 @@ OperationResult sample() {
   result.operation.transition_key = "1:2:7:x";
   result.call_id = 12;
   result.rc = 0;
-  result.status = OpStatus::pending;
+  result.status = model::OpStatus::pending;
   result.exit_reason = verbatim("why");
   result.exec_time = std::chrono::milliseconds(3);
   result.last_run = WallTime{1700000000};
@@ -34,7 +35,7 @@ TEST_CASE("executor codec: what was written is what is read", "[executor]") {
   REQUIRE(back);
   CHECK(encode(*back) == bytes);
   CHECK(back->operation.parameters == result.operation.parameters);
-  CHECK(back->status == OpStatus::pending);
+  CHECK(back->status == model::OpStatus::pending);
   CHECK(back->last_run.seconds == 1700000000);
   const auto op = decode_operation(encode(result.operation));
   REQUIRE(op);

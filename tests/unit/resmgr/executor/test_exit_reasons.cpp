@@ -9,6 +9,7 @@
 #include "resmgr/executor/agent_output.hpp"
 #include "resmgr/executor/environment.hpp"
 #include "resmgr/executor/outcome.hpp"
+#include "resmgr/model/ocf.hpp"
 #include "tests/unit/resmgr/executor/script.hpp"
 
 using namespace relevo;
@@ -49,7 +50,7 @@ TEST_CASE("exit reasons: a typed reason cannot bring control characters or long 
 TEST_CASE("exit reasons: the executor's own reason keeps its code and has the same limits", "[executor]") {
   const auto operation = executor::testing::operation("web", "start");
   ChildDone done;
-  done.exit_code = ocf_error;
+  done.exit_code = model::ocf_error;
   done.exit_reason = msg::executor::unit_not_installed("web.service");
   CHECK(outcome_of(done, operation).reason == done.exit_reason);
   done.exit_reason = verbatim("first\x01 \nsecond");

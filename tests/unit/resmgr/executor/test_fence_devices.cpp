@@ -5,6 +5,7 @@
 #include "resmgr/executor/fence_agent.hpp"
 #include "resmgr/executor/outcome.hpp"
 #include "resmgr/model/fence_parameters.hpp"
+#include "resmgr/model/ocf.hpp"
 #include "tests/unit/resmgr/executor/script.hpp"
 
 using namespace relevo;
@@ -123,14 +124,14 @@ TEST_CASE("executor: a list says whether the node is in it, a status whether it 
     const auto op = of_device(task);
     return outcome_of(fence_to_ocf_result(d, op), op).rc;
   };
-  CHECK(answer("list", "6,n1\n7,other\n", 0) == ocf_ok);
-  CHECK(answer("list", "a1b2, N2 ,ON\n", 0) == ocf_ok);
-  CHECK(answer("list", "6,n1\n77,n22\n", 0) == ocf_not_running);
-  CHECK(answer("list", "7\n", 1) == ocf_error);
-  CHECK(answer("status", "", 0) == ocf_ok);
-  CHECK(answer("status", "", 2) == ocf_not_running);
-  CHECK(answer("status", "", 1) == ocf_error);
-  CHECK(answer("off", "", 2) == ocf_error);
+  CHECK(answer("list", "6,n1\n7,other\n", 0) == model::ocf_ok);
+  CHECK(answer("list", "a1b2, N2 ,ON\n", 0) == model::ocf_ok);
+  CHECK(answer("list", "6,n1\n77,n22\n", 0) == model::ocf_not_running);
+  CHECK(answer("list", "7\n", 1) == model::ocf_error);
+  CHECK(answer("status", "", 0) == model::ocf_ok);
+  CHECK(answer("status", "", 2) == model::ocf_not_running);
+  CHECK(answer("status", "", 1) == model::ocf_error);
+  CHECK(answer("off", "", 2) == model::ocf_error);
 }
 
 TEST_CASE("executor: the reason of a failed fence agent is its first error, or its last words", "[executor]") {

@@ -2,6 +2,7 @@
 #include <catch2/catch.hpp>
 
 #include "resmgr/executor/outcome.hpp"
+#include "resmgr/model/ocf.hpp"
 #include "tests/unit/resmgr/executor/script.hpp"
 
 using namespace relevo;
@@ -24,7 +25,7 @@ TEST_CASE("executor: the last exit reason line explains a failure, whatever else
   const auto outcome =
       outcome_of(ended(1, "\x01\xff noise\nocf-exit-reason:a guess\nocf-exit-reason: no  disk \nmore noise\n"), start);
   CHECK(outcome.rc == 1);
-  CHECK(outcome.status == OpStatus::done);
+  CHECK(outcome.status == model::OpStatus::done);
   CHECK(outcome.reason.text() == "no  disk");
   CHECK(outcome_of(ended(0, "ocf-exit-reason:all is well\n"), start).reason.empty());
 }
@@ -42,7 +43,7 @@ TEST_CASE("executor: a missing agent is not installed, one that cannot be execut
   ChildDone missing;
   missing.found = false;
   CHECK(outcome_of(missing, start).rc == 5);
-  CHECK(outcome_of(missing, start).status == OpStatus::not_installed);
+  CHECK(outcome_of(missing, start).status == model::OpStatus::not_installed);
   CHECK(outcome_of(missing, start).reason.text() == "resource agent ocf:pacemaker:Dummy is not installed on this node");
   missing.error = verbatim("its interpreter /usr/bin/python9 is missing");
   CHECK(outcome_of(missing, start).rc == 5);
@@ -51,19 +52,19 @@ TEST_CASE("executor: a missing agent is not installed, one that cannot be execut
   ChildDone forbidden;
   forbidden.started = forbidden.permitted = false;
   CHECK(outcome_of(forbidden, start).rc == 4);
-  CHECK(outcome_of(forbidden, start).status == OpStatus::error);
+  CHECK(outcome_of(forbidden, start).status == model::OpStatus::error);
 }
 
 TEST_CASE("executor: time-outs and signals are failures of their own", "[executor]") {
   auto late = ended(-1);
   late.timed_out = true;
   late.signal = 15;
-  CHECK(outcome_of(late, start).status == OpStatus::timeout);
+  CHECK(outcome_of(late, start).status == model::OpStatus::timeout);
   CHECK(outcome_of(late, start).rc == 1);
   CHECK(outcome_of(late, start).reason.text() == "resource agent did not finish within 20s");
   auto crashed = ended(-1);
   crashed.signal = 11;
-  CHECK(outcome_of(crashed, start).status == OpStatus::error);
+  CHECK(outcome_of(crashed, start).status == model::OpStatus::error);
   CHECK(outcome_of(crashed, start).reason.text() == "resource agent died of signal 11");
 }
 

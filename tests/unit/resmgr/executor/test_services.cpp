@@ -4,6 +4,7 @@
 
 #include "resmgr/executor/outcome.hpp"
 #include "resmgr/executor/services.hpp"
+#include "resmgr/model/ocf.hpp"
 #include "tests/unit/resmgr/executor/script.hpp"
 
 using namespace relevo;
@@ -42,8 +43,8 @@ TEST_CASE("executor: a unit needs no program, and its result is not translated",
   CHECK(s.spawned.back().program.empty());
   ChildDone done;
   done.is_unit_result = true;
-  done.exit_code = ocf_error;
-  CHECK(to_ocf_result(done, service("service", "nginx", "monitor")).exit_code == ocf_error);
+  done.exit_code = model::ocf_error;
+  CHECK(to_ocf_result(done, service("service", "nginx", "monitor")).exit_code == model::ocf_error);
 }
 
 TEST_CASE("executor: a cibsecret placeholder fails a start and a fence call, but not a stop", "[executor]") {
@@ -64,19 +65,19 @@ TEST_CASE("executor: an init script's status is told in the codes of OCF", "[exe
   const auto look = service("lsb", "nginx", "monitor");
   CHECK(command(look) == "/etc/init.d/nginx status");
   CHECK(command(service("lsb", "nginx", "start")) == "/etc/init.d/nginx start");
-  CHECK(code(look, 0) == ocf_ok);
-  for (const int down : {1, 2, 3}) CHECK(code(look, down) == ocf_not_running);
-  CHECK(code(look, 4) == ocf_error);
-  CHECK(code(service("lsb", "nginx", "start"), 5) == ocf_not_installed);
+  CHECK(code(look, 0) == model::ocf_ok);
+  for (const int down : {1, 2, 3}) CHECK(code(look, down) == model::ocf_not_running);
+  CHECK(code(look, 4) == model::ocf_error);
+  CHECK(code(service("lsb", "nginx", "start"), 5) == model::ocf_not_installed);
 }
 
 TEST_CASE("executor: the class service is whichever there is, a script or a unit", "[executor]") {
   const auto look = service("service", "nginx", "monitor");
   CHECK(command(look) == "/usr/sbin/service nginx status");
   CHECK(command(service("service", "nginx", "stop")) == "/usr/sbin/service nginx stop");
-  CHECK(code(look, 0) == ocf_ok);
-  CHECK(code(look, 3) == ocf_not_running);
-  CHECK(code(look, 4) == ocf_not_installed);
+  CHECK(code(look, 0) == model::ocf_ok);
+  CHECK(code(look, 3) == model::ocf_not_running);
+  CHECK(code(look, 4) == model::ocf_not_installed);
   CHECK(command(service("service", "--status-all", "start")).empty());
 }
 
@@ -88,10 +89,10 @@ TEST_CASE("executor: a service that is not there has surely stopped", "[executor
     const auto op = service(klass, "nginx", task);
     return outcome_of(to_ocf_result(done, op), op).rc;
   };
-  CHECK(end("service", "stop", 5, "Failed to stop nginx.service: Unit nginx.service not loaded.\n") == ocf_ok);
-  CHECK(end("service", "stop", 1, "Job for nginx.service failed.\n") == ocf_error);
-  CHECK(end("service", "monitor", 1, "nginx: unrecognized service\n") == ocf_not_installed);
-  CHECK(end("service", "stop", 1, "nginx: unrecognized service\n") == ocf_ok);
+  CHECK(end("service", "stop", 5, "Failed to stop nginx.service: Unit nginx.service not loaded.\n") == model::ocf_ok);
+  CHECK(end("service", "stop", 1, "Job for nginx.service failed.\n") == model::ocf_error);
+  CHECK(end("service", "monitor", 1, "nginx: unrecognized service\n") == model::ocf_not_installed);
+  CHECK(end("service", "stop", 1, "nginx: unrecognized service\n") == model::ocf_ok);
 }
 
 TEST_CASE("executor: what no service can do is said, and a name is no path", "[executor]") {

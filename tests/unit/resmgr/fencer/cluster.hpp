@@ -10,6 +10,7 @@
 
 #include "common/base/text.hpp"
 #include "resmgr/fencer/fencer.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::fencer::testing {
 
@@ -60,12 +61,12 @@ inline std::string topology(const std::string& levels) {
 /// The result of an agent call, as the executor reports it.
 struct End {
   int rc = 0;
-  executor::OpStatus status = executor::OpStatus::done;
+  model::OpStatus status = model::OpStatus::done;
   std::string reason{};
 };
-inline const End works{}, fails{1, executor::OpStatus::done, "no answer"}, is_no{7};
-inline const End cannot{3, executor::OpStatus::not_supported, "it knows no such action"};
-inline const End missing{5, executor::OpStatus::not_installed, "is not installed on this node"};
+inline const End works{}, fails{1, model::OpStatus::done, "no answer"}, is_no{7};
+inline const End cannot{3, model::OpStatus::not_supported, "it knows no such action"};
+inline const End missing{5, model::OpStatus::not_installed, "is not installed on this node"};
 
 /// Drives a fencing job with a simulated clock. An Answer supplies the result of each call.
 class Carrier {

@@ -1,6 +1,8 @@
 // Tests for a fencing job: the order of its agent calls, retries, delays and timeouts.
 #include "cluster.hpp"
 
+#include "resmgr/model/ocf.hpp"
+
 using namespace relevo::fencer::testing;
 using namespace std::chrono_literals;
 using relevo::fencer::Call;
@@ -206,7 +208,7 @@ TEST_CASE("job: time in the device's queue does not cost the second attempt") {
   relevo::executor::OperationResult result;
   result.operation = first.operation;
   result.rc = 1;
-  result.status = relevo::executor::OpStatus::done;
+  result.status = relevo::model::OpStatus::done;
   result.queue_time = 100s;
   it.now += 110s;
   CHECK(it.job.on_result(first.node, result, it.now).empty());

@@ -2,6 +2,7 @@
 #include <catch2/catch.hpp>
 
 #include "resmgr/events/alerts/calls.hpp"
+#include "resmgr/model/ocf.hpp"
 
 using namespace relevo;
 using namespace relevo::alerts;
@@ -37,7 +38,7 @@ executor::OperationResult failed_monitor() {
   result.operation.task = "monitor";
   result.operation.interval = std::chrono::seconds(10);
   result.rc = 7;
-  result.status = executor::OpStatus::done;
+  result.status = model::OpStatus::done;
   result.exec_time = std::chrono::milliseconds(42);
   return result;
 }
@@ -85,7 +86,7 @@ TEST_CASE("alerts: an operation that did not end in time says so", "[alerts]") {
   auto result = failed_monitor();
   result.rc = 1;
   CHECK(resource_event("n1", result).variables.at("desc") == "error");
-  result.status = executor::OpStatus::timeout;
+  result.status = model::OpStatus::timeout;
   CHECK(resource_event("n1", result).variables.at("desc") == "Timed Out");
 }
 
