@@ -11,6 +11,7 @@
 #include "cli/hostd/core/identity.hpp"
 #include "common/base/bytes.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/api.hpp"
 
 namespace relevo::cli::hostd::api {
 namespace {
@@ -74,15 +75,15 @@ void Authenticator::lookup_role(const std::string& user, const std::function<voi
 void Authenticator::authorize(const io::HttpRequest& request, const ResponseChannel& channel, Role required,
                               std::function<void(const AuthenticatedUser&)> on_authorized) {
   const auto session = session_of(request);
-  if (!session) return channel.answer(error_response(401, "no_session", "Log in first"));
+  if (!session) return channel.answer(error_response(401, "no_session", msg::api::login_required()));
   lookup_role(session->user, [session = *session, channel, required,
                               on_authorized = std::move(on_authorized)](const Result<Role>& answer) {
     if (!answer) return channel.answer(error_response(answer.error()));
     const auto role = *answer;
-    if (role == Role::none) return channel.answer(error_response(401, "no_session", "Log in first"));
+    if (role == Role::none) return channel.answer(error_response(401, "no_session", msg::api::login_required()));
     if (role < required)
-      return channel.answer(error_response(
-          403, "role", fmt::format("Your role is '{}', this needs '{}'", role_name(role), role_name(required))));
+      return channel.answer(
+          error_response(403, "role", msg::api::role_insufficient(role_name(role), role_name(required))));
     on_authorized({session, role});
   });
 }
@@ -92,8 +93,7 @@ void Authenticator::check_password(const std::string& user, const std::string& p
   const auto address = ip_text(request.peer);
   if (const auto wait = services_.login_limiter.begin(user, address, services_.loop.now()); wait > Duration{}) {
     const auto seconds = std::chrono::ceil<std::chrono::seconds>(wait).count();
-    auto answer =
-        error_response(429, "too_many", fmt::format("Too many tries: wait {} s", seconds), {{"wait", seconds}});
+    auto answer = error_response(429, "too_many", msg::api::too_many_logins(seconds), {{"wait", seconds}});
     answer.headers.emplace_back("Retry-After", fmt::format("{}", seconds));
     return channel.answer(std::move(answer));
   }
@@ -106,7 +106,7 @@ void Authenticator::check_password(const std::string& user, const std::string& p
         services_.login_limiter.record_result(user, address, is_accepted, services_.loop.now());
         if (is_accepted) return on_success(*role);
         if (!role && role.error().kind != ErrorKind::permission) return channel.answer(error_response(role.error()));
-        channel.answer(error_response(401, "wrong_password", "Wrong name or password"));
+        channel.answer(error_response(401, "wrong_password", msg::api::login_failed()));
       });
 }
 
@@ -185,18 +185,15 @@ void Authenticator::list_roles(const ResponseChannel& channel) const {
 
 void Authenticator::assign_role(const AuthenticatedUser& caller, const ResponseChannel& channel, const json& body) {
   const auto user = string_member(body, "user"), role = string_member(body, "role");
-  if (!may_change(caller))
-    return channel.answer(error_response(403, "confirm", "Type your password again to change something"));
+  if (!may_change(caller)) return channel.answer(error_response(403, "confirm", msg::api::password_required()));
   const auto is_plain = [](char c) { return c > ' ' && c != '/' && c != ':' && c != '\x7f'; };
   if (user.empty() || user.size() > max_user_length || !std::all_of(user.begin(), user.end(), is_plain))
-    return channel.answer(error_response(400, "invalid", "The user name is not valid"));
+    return channel.answer(error_response(400, "invalid", msg::api::user_name_invalid()));
   // These two accounts are always administrators, which prevents a lockout from role management.
   if (user == "root" || user == "hacluster")
-    return channel.answer(error_response(400, "invalid", user + " may always do everything"));
+    return channel.answer(error_response(400, "invalid", msg::api::role_fixed(user)));
   const auto wanted = role_from(role);
-  if (!role.empty() && !wanted)
-    return channel.answer(
-        error_response(400, "invalid", "The role must be 'viewer', 'operating', 'admin' or 'nobody'"));
+  if (!role.empty() && !wanted) return channel.answer(error_response(400, "invalid", msg::api::role_invalid()));
   services_.write(std::string(role_entry) + user, wanted ? json{{"role", role_name(*wanted)}} : json());
   roles_.invalidate(user);
   list_roles(channel);

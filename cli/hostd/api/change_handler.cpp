@@ -1,14 +1,13 @@
 // Plans, authorizes and applies the changes that the web UI requests, and runs its queries on a worker thread.
 #include "cli/hostd/api/change_handler.hpp"
 
-#include <fmt/format.h>
-
 #include "cli/hostd/api/preview.hpp"
 #include "cli/hostd/api/responses.hpp"
 #include "cli/hostd/core/reply.hpp"
 #include "cli/session/address_conflicts.hpp"
 #include "common/io/local_time.hpp"
 #include "common/log/log.hpp"
+#include "common/message/codes/api.hpp"
 #include "resmgr/client/protocol.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/status/text.hpp"
@@ -21,7 +20,6 @@ using nlohmann::json;
 constexpr Duration request_timeout = 60s, announce_timeout = 1s;
 /// A move or a deletion may take as long as the slowest resource needs to stop and start.
 constexpr Duration idle_timeout = std::chrono::minutes(30);
-constexpr const char* client_name = "web page";
 /// Fence devices are slow, and they are tried one after another.
 constexpr Duration fence_timeout = 140s;
 /// Reading agent metadata can be slow, so this work does not share the thread that builds the cluster state.
@@ -37,28 +35,21 @@ std::map<std::string, std::string> moved_by(const json& actions) {
 }
 
 io::HttpResponse role_error_response(Role role, Role needed) {
-  return error_response(403, "role",
-                        fmt::format("Your role is '{}', this needs '{}'", role_name(role), role_name(needed)));
+  return error_response(403, "role", msg::api::role_insufficient(role_name(role), role_name(needed)));
 }
 
 io::HttpResponse rejection_response(const Rejection& rejection) {
   if (rejection.fields.empty()) return error_response(rejection);
-  return error_response(rejection, {{"fields", rejection.fields}, {"rest", rejection.other_errors}});
+  auto index = rejection.index;
+  json details{{"fields", rejection.fields}, {"rest", index.add(rejection.other_errors)}};
+  return error_response(rejection, std::move(details), std::move(index));
 }
 
 /// Logs that the second step of a move or a deletion was not applied. The browser has already received its response.
-void log_unfinished(const ChangeRequest& request, const std::string& reason) {
+void log_unfinished(const ChangeRequest& request, const UserMessage& reason) {
   const auto resource = request.arg("resource");
-  if (request.action == "move")
-    log::write(Level::error,
-               fmt::format("could not complete the move of {0}: {1}. Its temporary location constraint remains. "
-                           "Run 'pcs resource clear {0}' after the resource has moved",
-                           resource, reason));
-  else
-    log::write(Level::error,
-               fmt::format("could not complete the deletion of {0}: {1}. Check the resource with 'pcs status', "
-                           "and run 'pcs resource delete {0}'",
-                           resource, reason));
+  log::write(Level::error, request.action == "move" ? msg::api::log_move_incomplete(resource, reason)
+                                                    : msg::api::log_deletion_incomplete(resource, reason));
 }
 
 }  // namespace
@@ -154,7 +145,7 @@ void ChangeHandler::apply(const AuthenticatedUser& caller, const ResponseChannel
   if (caller.role < minimum_role(*request))
     return channel.answer(role_error_response(caller.role, minimum_role(*request)));
   const auto ask_password = [channel] {
-    channel.answer(error_response(403, "confirm", "Type your password again to change something"));
+    channel.answer(error_response(403, "confirm", msg::api::password_required()));
   };
   if (!authenticator_.may_change(caller)) return ask_password();
   const auto digest = body.value("digest", json()).is_string() ? body["digest"].get<std::string>() : std::string();
@@ -163,7 +154,7 @@ void ChangeHandler::apply(const AuthenticatedUser& caller, const ResponseChannel
     if ((*job)->planned.writes_secret && !authenticator_.has_recent_password(caller)) return ask_password();
     if ((*job)->preview.digest != digest)
       return channel.answer(
-          error_response(409, "changed", "The cluster has changed meanwhile: look again", (*job)->preview.body));
+          error_response(409, "changed", msg::api::preview_outdated(), (*job)->preview.body, (*job)->preview.index));
     execute(caller, channel, **job);
   });
 }
@@ -190,7 +181,7 @@ void ChangeHandler::execute(const AuthenticatedUser& caller, const ResponseChann
     resmgr::FenceOrder fence;
     fence.node = job.planned.node;
     fence.confirm = request.action == "fence_confirm";
-    fence.client = fmt::format("{} (web page)", user);
+    fence.client = user + web_client_suffix;
     return cluster_.request(resmgr::to_json(fence), fence_timeout, respond);
   }
   const bool has_more = job.planned.has_second_step;
@@ -199,7 +190,7 @@ void ChangeHandler::execute(const AuthenticatedUser& caller, const ResponseChann
     if (has_more) apply_second_step(user, request, "");
     return;
   }
-  send(user, {client_name, "", job.planned.reverts}, job.planned.operations, [=, this](const Result<json>& answer) {
+  send(user, {web_client_name, "", job.planned.reverts}, job.planned.operations, [=, this](const Result<json>& answer) {
     respond(answer);
     if (!answer || !has_more) return;
     apply_second_step(user, request,
@@ -212,19 +203,18 @@ void ChangeHandler::apply_second_step(const std::string& user, const ChangeReque
   cluster_.request({{"op", "wait_idle"}}, idle_timeout, [=, this](const Result<json>& idle) {
     // Removing the constraint too early would cancel the move. For a deletion, second_step() checks the resource state.
     if (!idle && request.action == "move")
-      return log_unfinished(request,
-                            fmt::format("could not wait for the cluster to become idle ({})", idle.error().message));
+      return log_unfinished(request, msg::api::log_wait_failed(idle.error().reason));
     fetch_snapshot([=, this](const Result<std::string>& snapshot_json) {
       const auto parsed =
           snapshot_json ? parse_snapshot(*snapshot_json) : Result<ParsedSnapshot>(pass(snapshot_json.error()));
-      if (!parsed) return log_unfinished(request, parsed.error().message);
+      if (!parsed) return log_unfinished(request, parsed.error().reason);
       const auto operations = second_step(request, parsed->document, io::local_time(services_.loop.wall()));
       if (!operations.empty())
-        return send(user, {client_name, first_step}, operations, [request](const Result<json>& applied) {
-          if (!applied) log_unfinished(request, applied.error().message);
+        return send(user, {web_client_name, first_step}, operations, [request](const Result<json>& applied) {
+          if (!applied) log_unfinished(request, applied.error().reason);
         });
       if (request.action == "delete" && edit::find_resource(parsed->document, request.arg("resource")))
-        log_unfinished(request, "the resource has not stopped");
+        log_unfinished(request, msg::api::log_resource_not_stopped());
     });
   });
 }
@@ -256,7 +246,7 @@ void ChangeHandler::build_events(std::shared_ptr<const std::string> journal, con
   const auto work = [journal = std::move(journal), range, load_metadata = agents_, snapshot_json = cluster_.latest(),
                      root = services_.root] {
     const auto parsed =
-        snapshot_json ? parse_snapshot(*snapshot_json) : Result<ParsedSnapshot>(fail("the cluster does not run here"));
+        snapshot_json ? parse_snapshot(*snapshot_json) : Result<ParsedSnapshot>(fail(msg::api::cluster_not_running()));
     const auto history = events::decode(*journal);
     return events_of(history, range, detection_time(root),
                      session::secrets_in(load_metadata, parsed ? &parsed->document : nullptr, history));

@@ -13,6 +13,8 @@
 #include "cli/session/move_simulation.hpp"
 #include "cli/session/secrets.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/api.hpp"
+#include "common/message/codes/general.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/limits.hpp"
 #include "resmgr/cib/patch.hpp"
@@ -28,10 +30,10 @@
 #include "resmgr/edit/update.hpp"
 #include "resmgr/events/log/undo.hpp"
 #include "resmgr/explain/inject.hpp"
-#include "resmgr/explain/simulate.hpp"
 #include "resmgr/explain/simulated_event.hpp"
 #include "resmgr/metadata/catalogue.hpp"
 #include "resmgr/metadata/services.hpp"
+#include "resmgr/scheduler/input/cluster_state.hpp"
 
 namespace relevo::cli::hostd::api {
 namespace {
@@ -173,7 +175,7 @@ edit::EditResult create_change(const ChangeRequest& request, const edit::EditCon
   const auto agent = metadata::parse_agent(request.arg("agent"));
   edit::EditResult change;
   if (!agent) {
-    change.add_error(agent.error().message);
+    change.add_error(agent.error().reason);
     return change;
   }
   edit::NewResource wanted;
@@ -192,7 +194,7 @@ edit::EditResult colocation_change(const ChangeRequest& request, const edit::Edi
   const auto score = request.arg("score");
   auto change = edit::colocate(edit_context, {request.arg("resource"), ""}, {request.arg("other"), ""}, score, {});
   if ((request.action == "apart") != score.starts_with('-'))
-    change.add_error("a score below zero keeps them apart, any other brings them together", "score");
+    change.add_error(msg::api::colocation_score_sign(), "score");
   return change;
 }
 
@@ -248,60 +250,56 @@ Status plan_undo_change(const cib::Document& document, const PlanningContext& co
   return {};
 }
 
-/// Removes the `--force` hint from a message, because the web UI has no such option.
-std::string without_force_hint(std::string text) {
-  constexpr std::string_view hint = ", use --force to override";
-  for (auto at = text.find(hint); at != std::string::npos; at = text.find(hint, at)) text.erase(at, hint.size());
-  return text;
-}
-
 /// Checks the values against the types of their form fields. The code in resmgr/edit does not, because commands accept
 /// such values.
-json field_errors_of(const ChangeRequest& request, const cib::Document& document, const edit::Agent& agent,
-                     const PlanningContext& context) {
+FieldErrors field_errors_of(const ChangeRequest& request, const cib::Document& document, const edit::Agent& agent,
+                            const PlanningContext& context) {
   const bool is_new = request.action == "create";
   if (request.action == "meta") {
     const auto resource = edit::find_resource(document, request.arg("resource"));
     return resource ? validate_fields(meta_attribute_fields(resource->name()), pairs_of(request.args), false)
-                    : json::object();
+                    : FieldErrors();
   }
-  if ((!is_new && request.action != "update") || agent.type.empty()) return json::object();
+  if ((!is_new && request.action != "update") || agent.type.empty()) return {};
   const auto metadata = context.load_metadata(agent);
-  return metadata ? validate_fields(metadata->parameters, pairs_of(request.args), is_new) : json::object();
+  return metadata ? validate_fields(metadata->parameters, pairs_of(request.args), is_new) : FieldErrors();
 }
 
 /// Converts warnings about invalid durations to field errors. Commands only warn about them for compatibility, but a
 /// form can reject the field.
-json duration_errors(const ChangeRequest& request, const edit::EditResult& change) {
-  auto errors = json::object();
+FieldErrors duration_errors(const ChangeRequest& request, const edit::EditResult& change) {
+  FieldErrors errors;
   for (const auto& [name, value] : pairs_of(request.args))
     if (std::find(change.warnings.begin(), change.warnings.end(), edit::invalid_duration_message(name, value)) !=
         change.warnings.end())
-      errors[name] = {{"id", "time"}, {"values", json::object()}, {"text", "This must be a time, such as 20s or 2min"}};
+      errors[name] = {"time", msg::api::field_time()};
   return errors;
 }
 
-Rejection rejection_of(json errors) {
-  std::vector<std::string> texts;
-  for (const auto& [name, field_error] : errors.items())
-    texts.push_back(fmt::format("{}: {}", name, field_error["text"].get<std::string>()));
-  Rejection rejection(Error{join(texts, "\n"), ErrorKind::invalid});
-  rejection.fields = std::move(errors);
+json field_error_json(std::string_view id, std::string text) {
+  return {{"id", id}, {"values", json::object()}, {"text", std::move(text)}};
+}
+
+Rejection rejection_of(const FieldErrors& errors) {
+  std::vector<UserMessage> lines;
+  for (const auto& [name, error] : errors) lines.push_back(msg::general::context(name, error.message));
+  Rejection rejection(Error{join_messages(lines, "\n"), ErrorKind::invalid});
+  for (const auto& [name, error] : errors) rejection.fields[name] = field_error_json(error.id, error.message.text());
   return rejection;
 }
 
+/// Removes the `--force` hints from the errors, because the web UI has no such option.
 Rejection rejection_of(const edit::EditResult& change) {
-  Rejection rejection(Error{without_force_hint(join(change.errors, "\n")), ErrorKind::invalid});
-  std::vector<std::string> rest;
-  for (const auto& text : change.errors) {
-    const auto field = change.option_of_error.find(text);
+  Rejection rejection(Error{edit::without_force_hint(join_messages(change.errors, "\n")), ErrorKind::invalid});
+  std::vector<UserMessage> rest;
+  for (const auto& error : change.errors) {
+    const auto field = change.option_of_error.find(error);
     if (field == change.option_of_error.end())
-      rest.push_back(without_force_hint(text));
+      rest.push_back(edit::without_force_hint(error));
     else
-      rejection.fields[field->second] = {
-          {"id", "said"}, {"values", json::object()}, {"text", without_force_hint(text)}};
+      rejection.fields[field->second] = field_error_json("said", rejection.index.add(edit::without_force_hint(error)));
   }
-  rejection.other_errors = join(rest, "\n");
+  rejection.other_errors = join_messages(rest, "\n");
   return rejection;
 }
 
@@ -319,10 +317,10 @@ bool still_runs(const cib::Document& document, const std::string& resource, Loca
   if (!found) return false;
   std::vector<std::string> parts;
   for (const auto& primitive : edit::primitives_in(*found)) parts.emplace_back(xml::attribute_or(primitive, "id"));
-  const auto positions = relevo::explain::positions(document, now);
-  return std::any_of(positions.begin(), positions.end(), [&](const relevo::explain::Position& one) {
-    return one.state != "Stopped" &&
-           std::find(parts.begin(), parts.end(), one.resource.substr(0, one.resource.find(':'))) != parts.end();
+  const auto cluster = scheduler::read_cluster_state(document, now.at, now.utc_offset);
+  return std::ranges::any_of(cluster.instances, [&](const scheduler::Instance& instance) {
+    const std::string_view name = instance.history_name;
+    return !instance.active.empty() && std::ranges::find(parts, name.substr(0, name.find(':'))) != parts.end();
   });
 }
 
@@ -347,18 +345,20 @@ Result<ChangeRequest> parse_change_request(const json& body) {
   ChangeRequest request{"", json::object()};
   const auto what = body.find("do");
   const auto* known = what != body.end() && what->is_string() ? find_request_type(what->get<std::string>()) : nullptr;
-  if (known == nullptr) return fail(ErrorKind::invalid, "'do' does not say what to do");
+  if (known == nullptr) return fail(ErrorKind::invalid, msg::api::request_action_unknown());
   request.action = known->name;
   for (const auto& [name, value] : body.items()) {
     if (name == "do" || name == "digest") continue;
     if (std::find(known->members.begin(), known->members.end(), name) == known->members.end())
-      return fail(ErrorKind::invalid, "'{}' has no '{}'", request.action, name);
+      return fail(ErrorKind::invalid, msg::api::request_action_member_unknown(request.action, name));
     const bool is_map = name == "parameters";
     const bool is_valid_type =
         is_map ? value.is_object() &&
                      std::all_of(value.begin(), value.end(), [](const json& one) { return one.is_string(); })
                : value.is_string();
-    if (!is_valid_type) return fail(ErrorKind::invalid, "'{}' is {}", name, is_map ? "an object of texts" : "a text");
+    if (!is_valid_type)
+      return fail(ErrorKind::invalid,
+                  is_map ? msg::api::request_string_map_expected(name) : msg::api::request_string_expected(name));
     request.args[name] = value;
   }
   for (const auto& name : known->members) {
@@ -366,7 +366,7 @@ Result<ChangeRequest> parse_change_request(const json& body) {
                              name == "kind" || request.action == "cleanup" ||
                              (request.action == "constraint" && name == "node");
     if (!is_optional && request.arg(std::string(name).c_str()).empty())
-      return fail(ErrorKind::invalid, "'{}' needs '{}'", request.action, name);
+      return fail(ErrorKind::invalid, msg::api::request_action_member_missing(request.action, name));
   }
   const bool has_score = request.action == "prefer" || request.action == "together" || request.action == "apart";
   if (has_score && request.arg("score").empty())
@@ -414,14 +414,14 @@ tl::expected<PlannedChange, Rejection> plan_change(const ChangeRequest& wanted, 
     planned.after = std::move(*after);
     return planned;
   }
-  if (auto errors = field_errors_of(request, document, agent, context); !errors.empty())
-    return tl::unexpected(rejection_of(std::move(errors)));
+  if (const auto errors = field_errors_of(request, document, agent, context); !errors.empty())
+    return tl::unexpected(rejection_of(errors));
   auto change = change_of(request, {document, false, true}, context);
   if (!change) return pass(change.error());
   if (!change->errors.empty()) return tl::unexpected(rejection_of(*change));
-  if (auto errors = duration_errors(request, *change); !errors.empty())
-    return tl::unexpected(rejection_of(std::move(errors)));
-  if (request.action == "bring") planned.equivalent_command = join(change->info, " && ");
+  if (const auto errors = duration_errors(request, *change); !errors.empty())
+    return tl::unexpected(rejection_of(errors));
+  if (request.action == "bring") planned.equivalent_command = join_messages(change->info, " && ").text();
   if (request.action == "move") {
     if (auto checked = check_move(request, document, *change, context.now); !checked) return pass(checked.error());
     change->warnings.clear();

@@ -7,6 +7,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "cli/hostd/api/said.hpp"
 #include "cli/hostd/daemon/accounts.hpp"
 #include "common/base/local_time.hpp"
 #include "resmgr/cib/apply.hpp"
@@ -43,12 +44,12 @@ struct PlannedChange {
   cib::Document after;                     ///< the CIB as it would be after the change
   std::vector<cib::Operation> operations;  ///< empty for `cleanup` and fencing, which are not CIB changes
   std::string node;                        ///< the full name of the node, if the request names one
-  std::vector<std::string> warnings;
+  std::vector<UserMessage> warnings;
   std::string equivalent_command;  ///< the equivalent command
   // Only for `undo`:
   std::string reverts;                ///< the version of the change that is reverted
-  std::vector<std::string> reverted;  ///< the history's description of that change
-  std::vector<std::string> deletes;   ///< the objects that the undo deletes
+  std::vector<UserMessage> reverted;  ///< the history's description of that change
+  std::vector<UserMessage> deletes;   ///< the objects that the undo deletes
   /// True for a move and a deletion. `operations` is then only the first step; see second_step().
   bool has_second_step = false;
   bool writes_secret = false;  ///< the change sets a secret value, which requires a recent password entry
@@ -59,7 +60,8 @@ struct Rejection : Error {
   Rejection(Error error) : Error(std::move(error)) {}
   /// Maps the name of each invalid form field to its error: `id`, `values` and `text`.
   nlohmann::json fields = nlohmann::json::object();
-  std::string other_errors{};  ///< the errors that concern no field; used only if `fields` is not empty
+  MessageIndex index{};        ///< the messages whose texts are in `fields`
+  UserMessage other_errors{};  ///< the errors that concern no field; used only if `fields` is not empty
 };
 /// Validates a request against the CIB and plans the change. Does not modify the cluster.
 tl::expected<PlannedChange, Rejection> plan_change(const ChangeRequest& request, const cib::Document& document,

@@ -5,6 +5,8 @@
 
 #include <fmt/format.h>
 
+#include "common/message/codes/api.hpp"
+#include "common/message/codes/explain.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/constraint_checks.hpp"
 
@@ -32,42 +34,44 @@ json describe_constraint(const pugi::xml_node& constraint) {
   const auto word = [&](const char* name, const char* otherwise = "") {
     return std::string(xml::attribute_or(constraint, name, otherwise));
   };
-  const auto sentence = [](const char* id, json values, std::string text) {
-    return json{{"id", id}, {"values", std::move(values)}, {"text", std::move(text)}};
+  const auto sentence = [](const char* id, json values, const UserMessage& message) {
+    return json{{"id", id}, {"values", std::move(values)}, {"text", message.text()}};
   };
   const std::string_view type = constraint.name();
   const auto resource = word(type == "rsc_order" ? "then" : "rsc", word("rsc-pattern").c_str());
   if (constraint.child("resource_set"))
-    return sentence("sets", {{"kind", type.substr(4)}}, fmt::format("{} of several resources", type.substr(4)));
+    return sentence("sets", {{"kind", type.substr(4)}}, msg::api::constraint_with_sets(type.substr(4)));
   if (constraint.child("rule"))
-    return sentence("rule", {{"resource", resource}}, fmt::format("{} goes where a rule says", resource));
+    return sentence("rule", {{"resource", resource}}, msg::api::constraint_with_rule(resource));
   const auto score = word("score", "INFINITY");
   const bool is_negative = score.starts_with('-'), is_mandatory = score.ends_with("INFINITY");
   if (type == "rsc_location") {
     const auto amount = is_negative ? score.substr(1) : score;
-    return sentence(
-        is_negative ? "avoids" : "prefers", {{"resource", resource}, {"node", word("node")}, {"score", amount}},
-        fmt::format("{} {} {} with {}", resource, is_negative ? "avoids" : "prefers", word("node"), amount));
+    return sentence(is_negative ? "avoids" : "prefers",
+                    {{"resource", resource}, {"node", word("node")}, {"score", amount}},
+                    is_negative ? msg::api::constraint_avoids(resource, word("node"), amount)
+                                : msg::api::constraint_prefers(resource, word("node"), amount));
   }
   if (type == "rsc_colocation") {
-    const auto text = fmt::format("{} runs {} {}", resource, is_negative ? "apart from" : "with", word("with-rsc"));
+    const auto message = is_negative ? msg::api::constraint_apart(resource, word("with-rsc"))
+                                     : msg::api::constraint_together(resource, word("with-rsc"));
     return sentence(is_negative    ? is_mandatory ? "apart" : "rather_apart"
                     : is_mandatory ? "with"
                                    : "rather_with",
                     {{"resource", resource}, {"other", word("with-rsc")}, {"score", score}},
-                    is_mandatory ? text : fmt::format("{} if it can ({})", text, score));
+                    is_mandatory ? message : msg::api::constraint_optional(message, score));
   }
   if (type == "rsc_order") {
     const auto strength = kind_of(constraint), action = word("then-action", "start");
-    const auto text = fmt::format("{} {}s after {}", resource, action, word("first"));
+    const auto message = msg::api::constraint_order(resource, action, word("first"));
     return sentence(action != "start"         ? "order"
                     : strength == "Mandatory" ? "after"
                                               : "rather_after",
                     {{"resource", resource}, {"other", word("first")}, {"kind", strength}},
-                    strength == "Mandatory" ? text : fmt::format("{} ({})", text, strength));
+                    strength == "Mandatory" ? message : msg::api::constraint_order_kind(message, strength));
   }
   return sentence("ticket", {{"resource", resource}, {"ticket", word("ticket")}},
-                  fmt::format("{} needs the ticket {}", resource, word("ticket")));
+                  msg::api::constraint_ticket(resource, word("ticket")));
 }
 
 json editable_attributes(const cib::Document& document, const std::string& id) {
@@ -88,7 +92,7 @@ edit::EditResult edit_constraint(const edit::EditContext& context, const std::st
   edit::Draft draft(context.document);
   auto constraint = find_constraint(draft.document(), id);
   if (!constraint) {
-    change.add_error(fmt::format("there is no constraint '{}'", id));
+    change.add_error(msg::explain::constraint_not_found(id));
     return change;
   }
   const auto known = editable_attributes(context.document, id);
@@ -97,9 +101,9 @@ edit::EditResult edit_constraint(const edit::EditContext& context, const std::st
     if (word == args.end()) continue;
     const auto value = word->get<std::string>();
     if (!known.contains(name))
-      change.add_error(fmt::format("'{}' has no {} that could be changed", id, name));
+      change.add_error(msg::api::attribute_not_editable(id, name));
     else if (value.empty())
-      change.add_error(fmt::format("'{}' cannot be without a {}", id, name), name);
+      change.add_error(msg::api::attribute_required(id, name), name);
     else
       edit::check_options(change, {{name, value}}, {{"node", ""}, {"score", ""}, {"kind", kinds}});
     if (std::string_view(name) == "kind") constraint.remove_attribute("score");

@@ -9,6 +9,8 @@
 #include "cli/hostd/api/said.hpp"
 #include "cli/session/secrets.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/api.hpp"
+#include "common/message/codes/general.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/constraints.hpp"
 #include "resmgr/edit/lookup.hpp"
@@ -22,26 +24,27 @@ using nlohmann::json;
 
 json score_json(const scheduler::Score& score) { return model::to_string(score); }
 
-json remedy_json(const relevo::explain::NodeExplanation& node) {
-  auto steps = json::array();
+/// Returns the steps that would make the resource run on the node.
+std::vector<UserMessage> remedy_steps(const relevo::explain::NodeExplanation& node) {
+  std::vector<UserMessage> steps;
   if (node.remedy && node.remedy->works)
-    for (const auto& step : node.remedy->steps) steps.push_back(step.text);
+    for (const auto& step : node.remedy->steps) steps.push_back(step.message);
   return steps;
 }
 
-json node_json(const cib::Document& document, const relevo::explain::NodeExplanation& node) {
+json node_json(const cib::Document& document, const relevo::explain::NodeExplanation& node, MessageIndex& index) {
   auto reasons = json::array();
   for (const auto& reason : node.reasons)
-    reasons.push_back({{"text", reason.text},
+    reasons.push_back({{"text", index.add(reason.message)},
                        {"amount", score_json(reason.score)},
                        {"constraint", reason.constraint},
                        {"edit", editable_attributes(document, reason.constraint)}});
   return {{"name", node.node},
           {"score", score_json(node.score)},
           {"reasons", std::move(reasons)},
-          {"unusable", node.unusable},
+          {"unusable", index.add(node.unusable)},
           {"runs_here", node.runs_here},
-          {"change", remedy_json(node)},
+          {"change", index.add_all(remedy_steps(node))},
           {"can_bring", node.remedy && is_configuration_only(*node.remedy)}};
 }
 
@@ -95,27 +98,27 @@ Result<json> explanation_of(const cib::Document& document, const std::string& re
   if (!explanations) return pass(explanations.error());
   relevo::explain::add_remedies(*scheduler_run, *explanations);
   auto parts = json::array();
+  MessageIndex index;
   for (const auto& one : *explanations) {
     auto nodes = json::array(), change = json::array();
     std::string current_node;
     for (const auto& node : one.nodes) {
-      nodes.push_back(node_json(document, node));
+      nodes.push_back(node_json(document, node, index));
       if (node.runs_here) current_node = node.node;
-      for (const auto& step : nodes.back()["change"])
-        change.push_back(fmt::format("{}: {}", node.node, step.get<std::string>()));
+      for (const auto& step : remedy_steps(node)) change.push_back(index.add(msg::general::context(node.node, step)));
     }
     parts.push_back({{"id", one.resource},
                      {"node", current_node},
-                     {"verdict", one.verdict},
-                     {"decided_by", one.decided_by},
-                     {"failures", one.failures},
+                     {"verdict", index.add(one.verdict)},
+                     {"decided_by", index.add(one.decided_by)},
+                     {"failures", index.add_all(one.failures)},
                      {"nodes", std::move(nodes)},
                      {"change", std::move(change)}});
   }
-  if (parts.empty()) return fail(ErrorKind::not_found, "nothing is known of '{}'", resource);
+  if (parts.empty()) return fail(ErrorKind::not_found, msg::api::no_explanation(resource));
   auto answer = parts.front();
   answer["parts"] = std::move(parts);
-  return with_said(std::move(answer));
+  return index.with_said(std::move(answer));
 }
 
 Result<json> settings_of(const cib::Document& document, const std::string& id,
@@ -133,14 +136,16 @@ Result<json> settings_of(const cib::Document& document, const std::string& id,
                            {"edit", editable_attributes(document, name)}});
   }
   const bool is_primitive = std::string_view(found->name()) == "primitive";
-  return with_said(
+  MessageIndex index;
+  auto options = meta_attribute_fields_json(found->name(), index);
+  return index.with_said(
       {{"id", id},
        {"class", is_primitive ? std::string(xml::attribute_or(*found, "class")) : std::string(found->name())},
        {"agent", is_primitive ? edit::to_string(edit::agent_of(*found)) : std::string()},
        {"parameters", pairs_json(*found, "instance_attributes", load_metadata)},
        {"operations", operations_json(*found)},
        {"meta", pairs_json(*found, "meta_attributes", load_metadata)},
-       {"options", fields_json(meta_attribute_fields(found->name()))},
+       {"options", std::move(options)},
        {"constraints", std::move(constraints)},
        {"xml", redacted_xml(document, id, load_metadata)}});
 }

@@ -9,6 +9,8 @@
 
 #include "cli/hostd/api/moves.hpp"
 #include "cli/hostd/api/said.hpp"
+#include "common/message/codes/api.hpp"
+#include "common/message/codes/event.hpp"
 
 namespace relevo::cli::hostd::api {
 namespace {
@@ -17,17 +19,22 @@ using events::Entry;
 
 bool is_change(const Entry& entry) { return !entry.version.empty(); }
 
-/// Matches sentences such as `node n1 is lost` and `n1: standby is on`.
-bool is_about_node(const std::string& sentence, const std::string& node) {
-  for (const auto* what : {"is lost", "left", "came up", "joined", "lost its resource manager", "speaks again"})
-    if (sentence == fmt::format("node {} {}", node, what)) return true;
-  return sentence.starts_with(node + ": standby ") || sentence.starts_with(node + ": maintenance ");
+/// Returns whether an item reports that the node joined or left, or that its standby or maintenance state changed.
+bool is_about_node(const UserMessage& item, const std::string& node) {
+  if (item.is_any_of({msg::event::node_lost, msg::event::node_left, msg::event::node_came_up, msg::event::node_joined,
+                      msg::event::resource_manager_lost, msg::event::node_responsive}))
+    return item.argument("node") == verbatim(node);
+  if (item.argument("object") != verbatim(node)) return false;
+  return item.argument("name") == verbatim("standby") || item.argument("name") == verbatim("maintenance");
 }
 
-nlohmann::json event_json(const Entry& entry, bool can_undo, const model::IsSecret& is_secret) {
-  nlohmann::json what = events::without_secrets(entry, is_secret).description;
-  return {{"at", entry.at.seconds}, {"what", std::move(what)},  {"user", entry.user},   {"client", entry.client},
-          {"host", entry.origin},   {"version", entry.version}, {"can_undo", can_undo}, {"move", nullptr}};
+/// `cause` is the entry that names the responsible user, client and host.
+nlohmann::json event_json(const Entry& entry, const std::vector<UserMessage>& description, const Entry& cause,
+                          MessageIndex& index) {
+  return {{"at", entry.at.seconds}, {"what", index.add_all(description)},
+          {"user", cause.user},     {"client", index.add_client(cause.client)},
+          {"host", cause.origin},   {"version", entry.version},
+          {"can_undo", false},      {"move", nullptr}};
 }
 
 /// Returns the index of the change that an undo would revert, or `history.size()` if there is none. For a change in
@@ -44,20 +51,20 @@ std::size_t undoable_in(const std::vector<Entry>& history) {
   return static_cast<std::size_t>(at - history.begin());
 }
 
-std::string downtime_text(std::int64_t ms) {
-  return ms < 100 ? "less than 0.1 s without it"
-                  : fmt::format("about {:.1f} s without it", static_cast<double>(ms) / 1000);
+UserMessage downtime_message(std::int64_t ms) {
+  return ms < 100 ? msg::api::downtime_negligible()
+                  : msg::api::downtime(fmt::format("{:.1f}", static_cast<double>(ms) / 1000));
 }
 
-void add_move(const Move& move, nlohmann::json& event) {
-  event["move"] = move_json(move);
+nlohmann::json move_event_json(const std::vector<Entry>& history, const Move& move, MessageIndex& index) {
+  std::vector<UserMessage> description{msg::api::resource_moved(move.resource, move.from, move.to)};
+  if (move.downtime_ms > 0) description.push_back(downtime_message(move.downtime_ms));
+  if (!move.cause_message.empty()) description.push_back(msg::api::move_cause(move.cause_message));
+  if (!move.placement_reason.empty()) description.push_back(move.placement_reason);
+  auto event = event_json(history[move.start], description, history[move.cause.value_or(move.start)], index);
+  event["move"] = move_json(move, index);
   event["move"]["resource"] = move.resource;
-  auto what = nlohmann::json::array();
-  what.push_back(fmt::format("{} moved from {} to {}", move.resource, move.from, move.to));
-  if (move.downtime_ms > 0) what.push_back(downtime_text(move.downtime_ms));
-  if (!move.cause_text.empty()) what.push_back(fmt::format("because of: {}", move.cause_text));
-  if (!move.placement_reason.empty()) what.push_back(move.placement_reason);
-  event["what"] = std::move(what);
+  return event;
 }
 
 }  // namespace
@@ -75,6 +82,7 @@ nlohmann::json events_of(const std::vector<Entry>& history, const EventRange& ra
     if (move.stop && history[*move.stop].description.size() == 1) merged_stops.insert(*move.stop);
   }
   auto list = nlohmann::json::array();
+  MessageIndex index(history);
   std::int64_t last = 0;
   for (std::size_t i = history.size(); i-- > 0;) {
     const auto& entry = history[i];
@@ -82,27 +90,21 @@ nlohmann::json events_of(const std::vector<Entry>& history, const EventRange& ra
     if (list.size() >= range.limit && entry.at.seconds != last) break;
     last = entry.at.seconds;
     const auto move = moved.find(i);
-    if (move == moved.end()) {
-      list.push_back(event_json(entry, i == undoable, is_secret));
-      continue;
-    }
-    const auto& what = *move->second;
-    const auto& cause = what.cause ? history[*what.cause] : entry;
-    list.push_back(event_json(entry, false, is_secret));
-    add_move(what, list.back());
-    list.back()["user"] = cause.user;
-    list.back()["client"] = cause.client;
-    list.back()["host"] = cause.origin;
+    auto event = move == moved.end()
+                     ? event_json(entry, events::without_secrets(entry, is_secret).description, entry, index)
+                     : move_event_json(history, *move->second, index);
+    event["can_undo"] = i == undoable;
+    list.push_back(index.with_said(std::move(event)));
+    index.clear();
   }
-  for (auto& event : list) event = with_said(std::move(event));
   return {{"events", std::move(list)}};
 }
 
 std::int64_t changed_at(const std::vector<Entry>& history, const std::string& node, bool is_inquorate) {
   for (auto entry = history.rbegin(); entry != history.rend(); ++entry)
     if (is_inquorate || !events::is_node_local_event(*entry))
-      for (const auto& sentence : entry->description)
-        if (is_about_node(sentence, node)) return entry->at.seconds;
+      for (const auto& item : entry->description)
+        if (is_about_node(item, node)) return entry->at.seconds;
   return 0;
 }
 

@@ -5,6 +5,7 @@
 #include <array>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/api.hpp"
 #include "resmgr/model/meta_attributes.hpp"
 #include "resmgr/model/secret.hpp"
 
@@ -29,7 +30,35 @@ bool is_boolean_text(const std::string& text) {
   return std::any_of(words.begin(), words.end(), [&](const char* word) { return equals_ignoring_case(text, word); });
 }
 
-json field_error(const char* id, const char* text) { return {{"id", id}, {"values", json::object()}, {"text", text}}; }
+/// Returns the description of a meta attribute for forms, or an empty message if the catalogue has none.
+UserMessage description_of(std::string_view meta_attribute) {
+  static const std::map<std::string_view, MessageCode<0>> descriptions{
+      {"allow-migrate", msg::api::meta_allow_migrate},
+      {"allow-unhealthy-nodes", msg::api::meta_allow_unhealthy_nodes},
+      {"clone-max", msg::api::meta_clone_max},
+      {"clone-min", msg::api::meta_clone_min},
+      {"clone-node-max", msg::api::meta_clone_node_max},
+      {"critical", msg::api::meta_critical},
+      {"failure-timeout", msg::api::meta_failure_timeout},
+      {"globally-unique", msg::api::meta_globally_unique},
+      {"interleave", msg::api::meta_interleave},
+      {"is-managed", msg::api::meta_is_managed},
+      {"maintenance", msg::api::meta_maintenance},
+      {"migration-threshold", msg::api::meta_migration_threshold},
+      {"multiple-active", msg::api::meta_multiple_active},
+      {"notify", msg::api::meta_notify},
+      {"ordered", msg::api::meta_ordered},
+      {"priority", msg::api::meta_priority},
+      {"promotable", msg::api::meta_promotable},
+      {"promoted-max", msg::api::meta_promoted_max},
+      {"promoted-node-max", msg::api::meta_promoted_node_max},
+      {"relevo-start-alone", msg::api::meta_relevo_start_alone},
+      {"requires", msg::api::meta_requires},
+      {"resource-stickiness", msg::api::meta_resource_stickiness},
+  };
+  const auto found = descriptions.find(meta_attribute);
+  return found == descriptions.end() ? UserMessage() : found->second();
+}
 
 }  // namespace
 
@@ -69,19 +98,27 @@ json fields_json(const Fields& fields) {
   return list;
 }
 
-json validate_fields(const Fields& fields, const edit::Pairs& entered, bool is_new) {
-  auto errors = json::object();
+json meta_attribute_fields_json(std::string_view kind, MessageIndex& index) {
+  auto fields = meta_attribute_fields(kind);
+  for (auto& field : fields)
+    if (const auto description = description_of(field.name); !description.empty())
+      field.longdesc = index.add(description);
+  return fields_json(fields);
+}
+
+FieldErrors validate_fields(const Fields& fields, const edit::Pairs& entered, bool is_new) {
+  FieldErrors errors;
   for (const auto& field : fields) {
     const auto found =
         std::find_if(entered.begin(), entered.end(), [&](const auto& pair) { return pair.first == field.name; });
     const bool is_missing = found == entered.end() ? is_new : found->second.empty();
     if (is_missing && field.required && field.default_value.empty())
-      errors[field.name] = field_error("required", "A value is needed");
+      errors[field.name] = {"required", msg::api::field_required()};
     if (is_missing || found == entered.end()) continue;
     if (field.type == "integer" && !is_whole_number(found->second))
-      errors[field.name] = field_error("integer", "This must be a whole number");
+      errors[field.name] = {"integer", msg::api::field_integer()};
     if (field.type == "boolean" && !is_boolean_text(found->second))
-      errors[field.name] = field_error("boolean", "This must be true or false");
+      errors[field.name] = {"boolean", msg::api::field_boolean()};
   }
   return errors;
 }

@@ -10,27 +10,26 @@
 #include "resmgr/explain/simulate.hpp"
 #include "resmgr/explain/simulated_event.hpp"
 #include "resmgr/planner/planner.hpp"
+#include "resmgr/scheduler/input/cluster_state.hpp"
 
 namespace relevo::cli::hostd::api {
 namespace {
 
-/// Returns the node on which a resource runs or is promoted: `Started n1` and `Promoted n1; Unpromoted n2` yield `n1`.
-/// Returns an empty string for a resource that is stopped or runs on several nodes, and so depends on no single node.
-std::string only_node(const std::string& position) {
-  const auto first = position.substr(0, position.find(';'));
-  const auto space = first.find(' ');
-  if (space == std::string::npos || first.find(',') != std::string::npos || first.starts_with("Unpromoted")) return {};
-  return first.substr(space + 1);
-}
-
-/// Maps each resource to the result of only_node().
-using ActiveNodes = std::map<std::string, std::string>;
-
-ActiveNodes active_nodes(const cib::Document& document, LocalTime now) {
-  ActiveNodes out;
-  for (const auto& position : relevo::explain::positions(document, now))
-    if (auto node = only_node(position.state); !node.empty()) out.emplace(position.resource, std::move(node));
-  return out;
+/// Maps each resource to the node on which it runs or is promoted. Omits a resource that is stopped, is only
+/// unpromoted, or runs on several nodes, because it depends on no single node.
+std::map<std::string, std::string> active_nodes(const cib::Document& document, LocalTime now) {
+  const auto cluster = scheduler::read_cluster_state(document, now.at, now.utc_offset);
+  std::map<std::string_view, std::vector<std::string_view>> candidates;
+  for (const auto& instance : cluster.instances)
+    for (const auto at : instance.active) {
+      const auto& record = cluster.histories[at];
+      if (record.role == scheduler::Role::promoted || !cluster.resources[instance.resource].clone.promotable)
+        candidates[instance.history_name].push_back(cluster.nodes[record.node].name);
+    }
+  std::map<std::string, std::string> active;
+  for (const auto& [resource, nodes] : candidates)
+    if (nodes.size() == 1) active.emplace(resource, nodes.front());
+  return active;
 }
 
 }  // namespace

@@ -1,9 +1,9 @@
 // Summarizes the link report of the membership daemon for each node.
 #include "cli/hostd/api/links.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
+
+#include "common/message/codes/api.hpp"
 
 namespace relevo::cli::hostd::api {
 
@@ -34,7 +34,7 @@ void add_links(nlohmann::json& state, std::string_view report) {
     state["troubles"].push_back(
         {{"id", "link_down"},
          {"values", {{"node", node["name"]}, {"addresses", down}}},
-         {"text", fmt::format("{} of {} links to {} are down", all - up, all, node["name"].get<std::string>())}});
+         {"text", msg::api::problem_links_down(all - up, all, node["name"].get<std::string>()).text()}});
     auto& verdict = state["cluster"]["verdict"];
     if (verdict == "ok") verdict = "attention";
   }

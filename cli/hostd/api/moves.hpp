@@ -9,6 +9,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "cli/hostd/api/said.hpp"
 #include "resmgr/events/log/event_log.hpp"
 
 namespace relevo::cli::hostd::api {
@@ -19,8 +20,8 @@ struct Move {
   std::size_t start = 0;              ///< the start on the new node
   std::optional<std::size_t> stop{};  ///< the stop on the old node; not set if that node was lost
   std::optional<std::size_t> cause{};
-  std::string cause_text{};        ///< the text of the cause
-  std::string placement_reason{};  ///< why the new node was chosen: `n2 was the only one left`; empty if unknown
+  UserMessage cause_message{};     ///< the description of the cause, with secrets hidden
+  UserMessage placement_reason{};  ///< why the new node was chosen: `n2 was the only one left`; empty if unknown
   /// The downtime, or 0 if it is unknown. It lasts from the resource failure, the node failure or the beginning of the
   /// stop until the end of the start.
   std::int64_t downtime_ms = 0;
@@ -32,7 +33,7 @@ struct Move {
 /// `detection_delay` is the time from a node failure to its detection. The history records only the detection.
 [[nodiscard]] std::vector<Move> moves_in(const std::vector<events::Entry>& history, Duration detection_delay);
 
-/// Returns the move in the format of the HTTP API, without the resource ID.
-[[nodiscard]] nlohmann::json move_json(const Move& move);
+/// Returns the move in the format of the HTTP API, without the resource ID. Adds its messages to `index`.
+[[nodiscard]] nlohmann::json move_json(const Move& move, MessageIndex& index);
 
 }  // namespace relevo::cli::hostd::api

@@ -8,8 +8,9 @@
 #include <fmt/format.h>
 
 #include "cli/hostd/api/forecast.hpp"
-#include "cli/hostd/api/said.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codec.hpp"
+#include "common/message/codes/api.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/virtual_addresses.hpp"
@@ -18,6 +19,7 @@
 #include "resmgr/model/digest.hpp"
 #include "resmgr/planner/planner.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
+#include "resmgr/status/plan_text.hpp"
 
 namespace relevo::cli::hostd::api {
 namespace {
@@ -25,13 +27,11 @@ namespace {
 using nlohmann::json;
 using planner::Placement;
 
-std::string describe_action(const Placement& p) {
-  const auto why = p.reason.empty() ? std::string() : fmt::format("  ({})", p.reason);
-  if (p.verdict == "Start") return fmt::format("start {} on {}{}", p.resource, p.to, why);
-  if (p.verdict == "Stop") return fmt::format("stop {} on {}{}", p.resource, p.from, why);
-  if (!p.from.empty() && !p.to.empty() && p.from != p.to)
-    return fmt::format("{} {} from {} to {}{}", to_lower(p.verdict), p.resource, p.from, p.to, why);
-  return fmt::format("{} {} on {}{}", to_lower(p.verdict), p.resource, p.to.empty() ? p.from : p.to, why);
+/// Returns what an action contributes to the digest. It has no text from the catalogue, because a host of another
+/// release may receive the confirmation.
+std::string digest_line(const Placement& p) {
+  return fmt::format("\n{} {} {} {} {}", scheduler::word(p.verdict), p.resource, p.from, p.to,
+                     encode_message(p.reason));
 }
 
 /// Returns the resource ID without the instance number of a clone.
@@ -58,13 +58,13 @@ Result<Consequences> consequences(const cib::Document& before, const cib::Docume
     const auto old = old_placements.find(p.resource);
     const bool is_same = old != old_placements.end() && old->second->verdict == p.verdict && old->second->to == p.to &&
                          old->second->details == p.details;
-    return is_same || p.verdict == "Leave";
+    return is_same || p.verdict == scheduler::Verdict::leave;
   });
   return Consequences{std::move(new_plan->placements), std::move(running)};
 }
 
-json warning(std::string_view id, json values, std::string text) {
-  return {{"id", id}, {"values", std::move(values)}, {"text", std::move(text)}};
+json warning(std::string_view id, json values, const UserMessage& message) {
+  return {{"id", id}, {"values", std::move(values)}, {"text", message.text()}};
 }
 
 /// Returns the primitive whose `ip` parameter is this address, or an empty string.
@@ -102,14 +102,14 @@ std::vector<std::string> ready_nodes(const cib::Document& document, LocalTime no
 }
 
 /// Returns the findings about contradictory constraints, ordering loops and resources that cannot run on any node.
-std::set<std::string> contradictions(const cib::Document& document, LocalTime now) {
-  std::set<std::string> texts;
+std::set<UserMessage> contradictions(const cib::Document& document, LocalTime now) {
+  std::set<UserMessage> messages;
   for (const auto& finding : relevo::explain::verify(document.text(), now))
     if (finding.code == relevo::explain::FindingCode::contradiction ||
         finding.code == relevo::explain::FindingCode::order_loop ||
         finding.code == relevo::explain::FindingCode::unplaceable)
-      texts.insert(finding.text);
-  return texts;
+      messages.insert(finding.message);
+  return messages;
 }
 
 bool makes_constraint(const ChangeRequest& request) {
@@ -139,6 +139,8 @@ Result<Preview> preview_of(const ChangeRequest& request, const cib::Document& do
                            const std::vector<events::Entry>& history) {
   const auto moves = consequences(document, planned.after, now);
   if (!moves) return pass(moves.error());
+  Preview preview;
+  auto& index = preview.index;
   auto actions = json::array(), warnings = json::array();
   std::vector<std::string> stopping;
   // `digest_input` collects the input of the digest.
@@ -148,66 +150,56 @@ Result<Preview> preview_of(const ChangeRequest& request, const cib::Document& do
   const auto web_ui_vip = resource_with(document, address);
   for (const auto& p : moves->placements) {
     const auto id = base_resource_id(p);
-    digest_input += "\n" + describe_action(p);
-    actions.push_back({{"text", describe_action(p)},
+    digest_input += digest_line(p);
+    actions.push_back({{"text", index.add(status::placement_message(p))},
                        {"resource", id},
                        {"from", p.from},
                        {"to", p.to},
                        {"about_ms", p.from.empty() || p.to.empty() ? 0 : downtime.ms(id, false)}});
     if (!p.from.empty() && !moves->running.contains(id)) stopping.push_back(id);
     if (id == web_ui_vip && p.from != p.to)
-      warnings.push_back(warning("page_moves", {{"address", address}, {"to", p.to}},
-                                 p.to.empty()
-                                     ? fmt::format("This page comes from {}, which will be gone", address)
-                                     : fmt::format("This page comes from {}: it will reconnect by itself", address)));
+      warnings.push_back(
+          warning("page_moves", {{"address", address}, {"to", p.to}},
+                  p.to.empty() ? msg::api::warning_address_stops(address) : msg::api::warning_address_moves(address)));
   }
   const auto node = drained_node(request);
   const bool stops_service = !node.empty() && !stopping.empty();
   if (stops_service)
-    warnings.push_back(warning("runs_nowhere", {{"resources", stopping}},
-                               fmt::format("No other node can run {}", join(stopping, ", "))));
-  for (const auto& text : planned.reverted)
-    warnings.push_back(warning("reverts", {{"why", text}}, "This reverts: " + text));
+    warnings.push_back(
+        warning("runs_nowhere", {{"resources", stopping}}, msg::api::warning_no_other_node(join(stopping, ", "))));
+  for (const auto& change : planned.reverted)
+    warnings.push_back(warning("reverts", {{"why", index.add(change)}}, msg::api::warning_reverts(change)));
   for (const auto& object : planned.deletes)
-    warnings.push_back(warning("deletes", {{"object", object}}, "This deletes " + object));
+    warnings.push_back(warning("deletes", {{"object", index.add(object)}}, msg::api::warning_deletes(object)));
   digest_input += planned.reverts;  // the confirmation holds for this change only
   if (request.action == "fence")
-    warnings.push_back(
-        warning("power_cut", {{"node", planned.node}},
-                fmt::format("{} loses its power at once, with what it has not written to disk", planned.node)));
+    warnings.push_back(warning("power_cut", {{"node", planned.node}}, msg::api::warning_power_cut(planned.node)));
   if (request.action == "fence_confirm")
-    warnings.push_back(
-        warning("vouch", {{"node", planned.node}},
-                fmt::format("Continue only if you have verified that {} is powered off. Its resources will start on "
-                            "other nodes, which corrupts shared data if it is still running",
-                            planned.node)));
+    warnings.push_back(warning("vouch", {{"node", planned.node}}, msg::api::warning_fence_confirmation(planned.node)));
   const auto ready = ready_nodes(planned.after, now);
   if (ready.size() == 1 && ready_nodes(document, now).size() > 1)
-    warnings.push_back(warning("no_spare", {{"node", ready.front()}},
-                               fmt::format("Afterwards only {} can run anything: no spare is left", ready.front())));
+    warnings.push_back(warning("no_spare", {{"node", ready.front()}}, msg::api::warning_last_node(ready.front())));
   if (makes_constraint(request)) {
     const auto known = contradictions(document, now);
-    for (const auto& text : contradictions(planned.after, now))
-      if (!known.contains(text)) warnings.push_back(warning("contradiction", {{"text", text}}, text));
+    for (const auto& finding : contradictions(planned.after, now))
+      if (!known.contains(finding))
+        warnings.push_back(warning("contradiction", {{"text", index.add(finding)}}, finding));
   }
   for (const auto& one : missing_from_certificate(document, planned.after, certificate_names))
-    warnings.push_back(warning("uncertified", {{"address", one}},
-                               fmt::format("Browsers will ask before they show this page at {}, which its certificate "
-                                           "does not have yet: 'relevo host certificate new' makes one that has it",
-                                           one)));
-  for (const auto& text : planned.warnings) warnings.push_back(warning("said", {{"text", text}}, text));
+    warnings.push_back(warning("uncertified", {{"address", one}}, msg::api::warning_address_not_in_certificate(one)));
+  for (const auto& message : planned.warnings)
+    warnings.push_back(warning("said", {{"text", index.add(message)}}, message));
   const auto confirm_name =
       stops_service || is_fence(request) ? planned.node.substr(0, planned.node.find('.')) : std::string();
-  Preview preview;
   preview.digest = model::md5_hex(digest_input);
   const bool in_effect = is_in_effect(request, document, planned.after, !moves->placements.empty());
-  preview.body = with_said({{"in_force", in_effect},
-                            {"digest", preview.digest},
-                            {"version", cib::to_string(document.version())},
-                            {"actions", std::move(actions)},
-                            {"warnings", std::move(warnings)},
-                            {"same_as", planned.equivalent_command},
-                            {"confirm_name", confirm_name}});
+  preview.body = index.with_said({{"in_force", in_effect},
+                                  {"digest", preview.digest},
+                                  {"version", cib::to_string(document.version())},
+                                  {"actions", std::move(actions)},
+                                  {"warnings", std::move(warnings)},
+                                  {"same_as", planned.equivalent_command},
+                                  {"confirm_name", confirm_name}});
   return preview;
 }
 

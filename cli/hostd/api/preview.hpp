@@ -13,6 +13,7 @@ namespace relevo::cli::hostd::api {
 struct Preview {
   std::string digest;   ///< covers the request and its actions, so a confirmation applies only to them
   nlohmann::json body;  ///< the response to `POST plan`; see docs/guide/page.md
+  MessageIndex index;   ///< the messages whose texts are in `body`
 };
 
 /// Builds the preview of a planned change.

@@ -3,8 +3,7 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-
+#include "common/message/codes/api.hpp"
 #include "resmgr/edit/draft.hpp"
 
 namespace relevo::cli::hostd::api {
@@ -39,15 +38,14 @@ edit::EditResult change_from_remedy(const cib::Document& document, const std::st
   edit::EditResult change;
   const auto remedy = relevo::explain::find_remedy(document, now, resource, node);
   if (!remedy || !is_configuration_only(*remedy)) {
-    change.add_error(remedy ? fmt::format("no change of the configuration brings {} to {}", resource, node)
-                            : remedy.error().message);
+    change.add_error(remedy ? msg::api::no_remedy(resource, node) : remedy.error().reason);
     return change;
   }
   auto after = document.clone();
   for (const auto& step : remedy->steps) {
     if (const auto done = relevo::explain::apply_event(after, step.event, now); !done)
-      change.add_error(done.error().message);
-    change.info.push_back(step.text);
+      change.add_error(done.error().reason);
+    change.info.push_back(step.message);
   }
   // Put the simulated configuration into a draft, which computes the CIB operations from the difference.
   const edit::Draft draft(document);

@@ -1,6 +1,7 @@
 // Maintains the subscription to the resource manager, and matches its replies to pending requests.
 #include "cli/hostd/api/resmgr_connection.hpp"
 
+#include "common/message/codes/api.hpp"
 #include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hostd::api {
@@ -28,7 +29,7 @@ void ResmgrConnection::connect() {
   retry_.cancel();
   connection_ = std::move(*connection);
   connection_->start([this](const io::Frame& frame) { on_frame(frame); },
-                     [this](const std::string&) { on_disconnect(); });
+                     [this](const UserMessage&) { on_disconnect(); });
   request({{"op", "subscribe"}, {"before_stops", true}}, 60s, [](const auto&) {});
 }
 
@@ -37,8 +38,7 @@ void ResmgrConnection::on_disconnect() {
   latest_.reset();
   retry_.after(retry_after, [this] { connect(); });
   auto pending = std::exchange(pending_, {});
-  for (auto& [id, one] : pending)
-    one.done(fail(ErrorKind::timeout, "the resource manager of this host has gone; the change may have been applied"));
+  for (auto& [id, one] : pending) one.done(fail(ErrorKind::timeout, msg::api::resmgr_disconnected()));
   on_change_();
 }
 
@@ -72,14 +72,11 @@ void ResmgrConnection::complete(std::uint64_t id, Result<json> answer) {
 void ResmgrConnection::request(json request, Duration limit, Done done) {
   if (auto readable = resmgr::check_readable(request); !readable) return done(pass(readable.error()));
   reconnect_now();
-  if (!connection_) return done(fail(ErrorKind::not_connected, "the cluster does not run on this host"));
+  if (!connection_) return done(fail(ErrorKind::not_connected, msg::api::cluster_not_running()));
   const auto id = ++last_id_;
   request["id"] = id;
   auto& pending = pending_.emplace(id, PendingRequest{std::move(done), io::Timer(loop_)}).first->second;
-  pending.timer.after(limit, [this, id] {
-    complete(id,
-             fail(ErrorKind::timeout, "no answer of the resource manager in time; the change may have been applied"));
-  });
+  pending.timer.after(limit, [this, id] { complete(id, fail(ErrorKind::timeout, msg::api::resmgr_timeout())); });
   connection_->send(resmgr::frame_request, as_bytes(resmgr::write_json(request)));
 }
 

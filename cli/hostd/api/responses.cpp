@@ -3,8 +3,6 @@
 
 #include <fmt/format.h>
 
-#include "cli/hostd/api/said.hpp"
-
 namespace relevo::cli::hostd::api {
 namespace {
 
@@ -63,14 +61,15 @@ io::HttpResponse text_response(std::string text) {
   return {200, common_headers("text/plain; charset=utf-8"), std::move(text)};
 }
 
-io::HttpResponse error_response(unsigned status, std::string_view id, std::string_view message, json details) {
-  return json_response({{"error", with_said({{"id", id}, {"message", message}, {"details", std::move(details)}})}},
-                       status);
+io::HttpResponse error_response(unsigned status, std::string_view id, const UserMessage& message, json details,
+                                MessageIndex index) {
+  json error{{"id", id}, {"message", index.add(message)}, {"details", std::move(details)}};
+  return json_response({{"error", index.with_said(std::move(error))}}, status);
 }
 
-io::HttpResponse error_response(const Error& error, json details) {
+io::HttpResponse error_response(const Error& error, json details, MessageIndex index) {
   const auto kind = http_error_of(error.kind);
-  return error_response(kind.status, kind.id, error.message, std::move(details));
+  return error_response(kind.status, kind.id, error.reason, std::move(details), std::move(index));
 }
 
 std::string event_text(std::string_view name, const json& value) {

@@ -6,6 +6,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "cli/hostd/api/said.hpp"
 #include "common/base/result.hpp"
 #include "common/io/http.hpp"
 
@@ -20,11 +21,14 @@ namespace relevo::cli::hostd::api {
 /// Returns a JSON response.
 [[nodiscard]] io::HttpResponse json_response(const nlohmann::json& value, unsigned status = 200);
 [[nodiscard]] io::HttpResponse text_response(std::string text);
-/// Returns an error response. `id` is the error code, which programs evaluate and the web UI translates.
-[[nodiscard]] io::HttpResponse error_response(unsigned status, std::string_view id, std::string_view message,
-                                              nlohmann::json details = nlohmann::json::object());
+/// Returns an error response. `id` is the error code, which programs evaluate and the web UI translates. `index` has
+/// the messages whose texts are in `details`.
+[[nodiscard]] io::HttpResponse error_response(unsigned status, std::string_view id, const UserMessage& message,
+                                              nlohmann::json details = nlohmann::json::object(),
+                                              MessageIndex index = {});
 /// Returns an error response whose status and code follow from the kind of the error.
-[[nodiscard]] io::HttpResponse error_response(const Error& error, nlohmann::json details = nlohmann::json::object());
+[[nodiscard]] io::HttpResponse error_response(const Error& error, nlohmann::json details = nlohmann::json::object(),
+                                              MessageIndex index = {});
 
 /// Formats one server-sent event.
 [[nodiscard]] std::string event_text(std::string_view name, const nlohmann::json& value);

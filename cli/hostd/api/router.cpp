@@ -1,8 +1,6 @@
 // Routes the requests of the web UI to their handlers. routes.cpp has the routes and their minimum roles.
 #include "cli/hostd/api/router.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 
 #include "cli/hostd/api/authenticator.hpp"
@@ -19,6 +17,7 @@
 #include "cli/supervisor/preflight.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
+#include "common/message/codes/api.hpp"
 #include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hostd::api {
@@ -69,15 +68,15 @@ void Router::handle(const io::HttpRequest& request, const ResponseChannel& chann
   if (!target->path.starts_with(api_prefix)) return serve_file(request, channel, target->path);
   const auto found = find_route(request.method, target->path);
   if (found.route == nullptr && found.allowed.empty())
-    return channel.answer(error_response(404, "not_found", "There is no such address"));
+    return channel.answer(error_response(404, "not_found", msg::api::request_path_unknown()));
   if (found.route == nullptr) {
-    auto answer = error_response(405, "method", "This address takes " + found.allowed);
+    auto answer = error_response(405, "method", msg::api::request_method_not_allowed(found.allowed));
     answer.headers.emplace_back("Allow", found.allowed);
     return channel.answer(std::move(answer));
   }
   const auto& route = *found.route;
   if (route.method != "GET" && !is_same_origin(request))
-    return channel.answer(error_response(403, "origin", "Changes are taken from this host's own page only"));
+    return channel.answer(error_response(403, "origin", msg::api::request_origin_rejected()));
   auto body = route.method == "GET" ? Result<json>(json::object()) : read_body(request.body);
   if (body && route.endpoint != Endpoint::plan && route.endpoint != Endpoint::apply)
     if (const auto known = check_members(*body, route.members); !known) body = pass(known.error());
@@ -146,7 +145,7 @@ void Router::handle_authenticated(const AuthenticatedUser& caller, const Call& c
       return change_handler_.apply(caller, channel, call.body, address_of(call.request.header("host")));
     case Endpoint::cluster:
       if (!authenticator_.may_change(caller))
-        return channel.answer(error_response(403, "confirm", "Type your password again to change something"));
+        return channel.answer(error_response(403, "confirm", msg::api::password_required()));
       return start_or_stop_cluster(caller, call);
     case Endpoint::roles:
       return authenticator_.list_roles(channel);
@@ -168,13 +167,11 @@ void Router::start_or_stop_cluster(const AuthenticatedUser& caller, const Call& 
   auto hosts = json::array();
   if (const auto nodes = call.body.find("nodes"); nodes != call.body.end()) {
     if (!nodes->is_array() || nodes->empty())
-      return call.channel.answer(
-          error_response(400, "invalid", "'nodes' is a list of names; without it all are meant"));
+      return call.channel.answer(error_response(400, "invalid", msg::api::request_nodes_invalid()));
     for (const auto& node : *nodes) {
       const auto name = node.is_string() ? node.get<std::string>() : std::string();
       const auto found = host_of_node(known, name);
-      if (!found)
-        return call.channel.answer(error_response(404, "not_found", "No host is known by the name '" + name + "'"));
+      if (!found) return call.channel.answer(error_response(404, "not_found", msg::api::host_unknown(name)));
       hosts.push_back(*found);
     }
   } else {
@@ -198,14 +195,14 @@ void Router::run_admin_request(const AuthenticatedUser& caller, const ResponseCh
   services_.execute(
       caller.session.user, operation, args, [channel, done = std::move(done)](unsigned status, const json& answer) {
         if (status == 200) return done(answer);
-        channel.answer(
-            error_response(status, "host", resmgr::text_of(answer.value("error", json::object()), "message")));
+        channel.answer(error_response(status, "host", stored_message(object_of(answer, "error"), "message")));
       });
 }
 
 void Router::get_hosts(const AuthenticatedUser& caller, const ResponseChannel& channel) {
   run_admin_request(caller, channel, "states", {{"hosts", json::array()}}, [this, channel](const json& states) {
     auto list = json::array();
+    MessageIndex index;
     for (const auto& [name, state] : states.items()) {
       const auto& entry = services_.shared_store().get("host/" + name);
       const auto info = object_of(state, "answer");
@@ -215,16 +212,16 @@ void Router::get_hosts(const AuthenticatedUser& caller, const ResponseChannel& c
                       {"key", fingerprint(resmgr::text_of(entry, "key"))},
                       {"version", resmgr::text_of(info, "version")},
                       {"running", resmgr::flag_of(info, "running")},
-                      {"trouble", resmgr::text_of(state, "message")}});
+                      {"trouble", index.add(stored_message(state, "message"))}});
     }
-    channel.answer(json_response(with_said({{"hosts", std::move(list)}})));
+    channel.answer(json_response(index.with_said({{"hosts", std::move(list)}})));
   });
 }
 
 /// Creates a join token. The host that uses it gains full control of the cluster, so this counts as a change.
 void Router::create_join_token(const AuthenticatedUser& caller, const Call& call) {
   if (!authenticator_.may_change(caller))
-    return call.channel.answer(error_response(403, "confirm", "Type your password again to change something"));
+    return call.channel.answer(error_response(403, "confirm", msg::api::password_required()));
   run_admin_request(caller, call.channel, "invite", {{"address", resmgr::text_of(call.body, "address")}},
                     [channel = call.channel](const json& answer) { channel.answer(json_response(answer)); });
 }
@@ -251,7 +248,7 @@ void Router::get_events(const Call& call) {
   EventRange range;
   for (const auto* name : {"before", "limit"})
     if (const auto value = call.target.value(name); !value.empty() && !parse_int(value))
-      return call.channel.answer(error_response(400, "invalid", fmt::format("'{}' is a number", name)));
+      return call.channel.answer(error_response(400, "invalid", msg::api::request_number_expected(name)));
   range.before = parse_int(call.target.value("before")).value_or(0);
   const auto limit = parse_int(call.target.value("limit")).value_or(100);
   range.limit = static_cast<std::size_t>(std::clamp<std::int64_t>(limit, 1, max_events));
@@ -265,14 +262,14 @@ void Router::get_events(const Call& call) {
 
 void Router::serve_file(const io::HttpRequest& request, const ResponseChannel& channel, const std::string& path) {
   if (request.method != "GET" && request.method != "HEAD")
-    return channel.answer(error_response(405, "method", "This address takes GET"));
+    return channel.answer(error_response(405, "method", msg::api::request_method_not_allowed("GET")));
   if (path == "/" || path == "/ui" || path == "/ui/" || path == "/manage/") {
     auto answer = io::HttpResponse{303, common_headers("text/plain"), ""};
     answer.headers.emplace_back("Location", "/manage");
     return channel.answer(std::move(answer));
   }
   const auto* file = web::find_file(path);
-  if (file == nullptr) return channel.answer(error_response(404, "not_found", "There is no such address"));
+  if (file == nullptr) return channel.answer(error_response(404, "not_found", msg::api::request_path_unknown()));
   auto answer = io::HttpResponse{200, common_headers(file->type), ""};
   const bool use_gzip = request.header("accept-encoding").find("gzip") != std::string_view::npos;
   if (use_gzip) answer.headers.emplace_back("Content-Encoding", "gzip");

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/api.hpp"
 
 namespace relevo::cli::hostd::api {
 namespace {
@@ -25,7 +26,7 @@ Result<std::string> unescaped(std::string_view text) {
     }
     const int high = i + 2 < text.size() ? hex_digit(text[i + 1]) : -1;
     const int low = i + 2 < text.size() ? hex_digit(text[i + 2]) : -1;
-    if (high < 0 || low < 0) return fail(ErrorKind::invalid, "the address has a wrong escape");
+    if (high < 0 || low < 0) return fail(ErrorKind::invalid, msg::api::request_escape_invalid());
     out += static_cast<char>(high * 16 + low);
     i += 2;
   }
@@ -106,7 +107,7 @@ Result<nlohmann::json> read_body(std::string_view text) {
   constexpr int max_depth = 32;
   // Parsed JSON takes up to a hundred times the memory of its text. No request of the web UI comes near this size.
   constexpr std::size_t max_size = 128U << 10;
-  if (text.size() > max_size) return fail(ErrorKind::invalid, "the JSON is longer than {} bytes", max_size);
+  if (text.size() > max_size) return fail(ErrorKind::invalid, msg::api::request_too_long(max_size));
   if (trim(text).empty()) return json::object();
   bool too_deep = false, has_duplicate = false;
   std::vector<std::set<std::string>> names;  // the member names of each object that is still open
@@ -119,16 +120,16 @@ Result<nlohmann::json> read_body(std::string_view text) {
     return !too_deep;
   };
   auto value = json::parse(text, check_event, false);
-  if (too_deep) return fail(ErrorKind::invalid, "the JSON is nested more than {} levels", max_depth);
-  if (has_duplicate) return fail(ErrorKind::invalid, "a key occurs twice in the JSON");
-  if (!value.is_object()) return fail(ErrorKind::invalid, "the body is not a JSON object");
+  if (too_deep) return fail(ErrorKind::invalid, msg::api::request_too_deep(max_depth));
+  if (has_duplicate) return fail(ErrorKind::invalid, msg::api::request_duplicate_key());
+  if (!value.is_object()) return fail(ErrorKind::invalid, msg::api::request_not_an_object());
   return value;
 }
 
 Status check_members(const nlohmann::json& body, std::span<const std::string_view> known) {
   for (const auto& [name, value] : body.items())
     if (std::find(known.begin(), known.end(), name) == known.end())
-      return fail(ErrorKind::invalid, "'{}' is not known here", name);
+      return fail(ErrorKind::invalid, msg::api::request_member_unknown(name));
   return {};
 }
 

@@ -1,171 +1,136 @@
-// See said.hpp and said_table.hpp.
+// Converts messages to the entries of `said`, and finds the codes of reasons that are stored only as text.
 #include "cli/hostd/api/said.hpp"
 
-#include <algorithm>
-#include <array>
-#include <map>
-#include <string>
-#include <vector>
+#include <string_view>
 
-#include "cli/hostd/api/said_table.hpp"
+#include "common/message/catalogue.hpp"
+#include "common/message/codec.hpp"
+#include "common/message/codes/api.hpp"
+#include "common/message/codes/change.hpp"
 
 namespace relevo::cli::hostd::api {
 namespace {
 
 using nlohmann::json;
 
-/// Sentences hold others, and lists of others, but not without end. What is longer than that, an agent has said.
-constexpr int deepest = 6, deepest_list = 2;
-constexpr std::size_t longest = 8000, most_breaks = 12;
-
-struct Part {
-  std::string_view before;  ///< what stands between it and the part before it
-  std::string_view name;
-  char kind = ' ';
-};
-
-struct Pattern {
-  std::string_view id;
-  std::vector<Part> parts;
-  std::string_view end;
-  std::size_t fixed = 0;  ///< how much of it is no part: the more, the less can be taken for it by mistake
-};
-
-Pattern read_pattern(const Sentence& sentence) {
-  Pattern pattern{sentence.id, {}, sentence.pattern};
-  for (auto open = pattern.end.find('{'); open != std::string_view::npos; open = pattern.end.find('{')) {
-    const auto close = pattern.end.find('}', open);
-    Part part{pattern.end.substr(0, open), pattern.end.substr(open + 1, close - open - 1)};
-    if (std::string_view("*+!?").find(part.name.back()) != std::string_view::npos) {
-      part.kind = part.name.back();
-      part.name.remove_suffix(1);
-    }
-    pattern.fixed += part.before.size();
-    pattern.parts.push_back(part);
-    pattern.end.remove_prefix(close + 1);
-  }
-  pattern.fixed += pattern.end.size();
-  return pattern;
+/// Other arguments can hold names. A name must not be translated, even if it equals the text of a message.
+bool holds_reason(std::string_view argument) {
+  return argument == "reason" || argument == "cause" || argument == "why";
 }
 
-std::vector<Pattern> read_patterns(std::initializer_list<std::span<const Sentence>> tables) {
-  std::vector<Pattern> patterns;
-  for (const auto& table : tables)
-    for (const auto& sentence : table) patterns.push_back(read_pattern(sentence));
-  std::stable_sort(patterns.begin(), patterns.end(),
-                   [](const Pattern& a, const Pattern& b) { return a.fixed > b.fixed; });
-  return patterns;
+/// Adds a message and the messages that are nested in it.
+void add_by_text(const UserMessage& message, int depth, std::map<std::string, UserMessage>& by_text) {
+  if (message.code().empty() || depth == max_message_depth) return;
+  by_text.try_emplace(message.text(), message);
+  for (const auto& argument : message.arguments()) add_by_text(argument, depth + 1, by_text);
 }
 
-std::size_t end_of_word(std::string_view text) { return std::min(text.find_first_of(" \t\n,;()'\""), text.size()); }
-
-json understand_one(std::string_view text, int depth);
-json understand_any(std::string_view text, int depth);
-
-/// Null: this cannot be that part.
-json value_of(const Part& part, std::string_view text, int depth) {
-  if (part.kind == ' ') return !text.empty() && end_of_word(text) == text.size() ? json(text) : json();
-  if (part.kind == '*' || (part.kind == '?' && text.empty())) return text;
-  if (text.empty()) return {};
-  auto inner = part.kind == '?' ? understand_one(text, depth + 1) : understand_any(text, depth + 1);
-  return inner.is_null() && part.kind == '+' ? json(text) : inner;
-}
-
-/// Each part ends where what follows it stands first. Null: this is another sentence.
-json values_in(const Pattern& pattern, std::string_view text, int depth) {
-  if (text.size() < pattern.fixed || !text.ends_with(pattern.end)) return {};
-  auto values = json::object();
-  for (std::size_t i = 0; i < pattern.parts.size(); ++i) {
-    const auto& part = pattern.parts[i];
-    if (!text.starts_with(part.before)) return {};
-    text.remove_prefix(part.before.size());
-    const bool is_last = i + 1 == pattern.parts.size();
-    if (is_last && text.size() < pattern.end.size()) return {};
-    const auto size = is_last                               ? text.size() - pattern.end.size()
-                      : pattern.parts[i + 1].before.empty() ? end_of_word(text)
-                                                            : text.find(pattern.parts[i + 1].before);
-    if (size == std::string_view::npos) return {};
-    auto value = value_of(part, text.substr(0, size), depth);
-    if (value.is_null()) return {};
-    values[std::string(part.name)] = std::move(value);
-    text.remove_prefix(size);
-  }
-  return text == pattern.end ? values : json();
-}
-
-json find_sentence(const std::vector<Pattern>& patterns, std::string_view text, int depth) {
-  for (const auto& pattern : patterns)
-    if (auto values = values_in(pattern, text, depth); !values.is_null())
-      return {{"id", pattern.id}, {"values", std::move(values)}, {"text", text}};
+/// Returns the message for a client name of the web UI, or an empty message for any other client.
+UserMessage web_client_message(std::string_view client) {
+  constexpr std::string_view suffix = web_client_suffix;
+  if (client == web_client_name) return msg::api::client_web_ui();
+  if (client.ends_with(suffix)) return msg::api::client_web_ui_user(client.substr(0, client.size() - suffix.size()));
   return {};
 }
 
-json understand_one(std::string_view text, int depth) {
-  static const auto patterns =
-      read_patterns({said_of_events(), said_of_reasons(), said_of_refusals(), said_of_options()});
-  return depth > deepest || text.size() > longest ? json() : find_sentence(patterns, text, depth);
+bool is_switched_on(const UserMessage& value) { return value == verbatim("on") || value == verbatim("true"); }
+bool is_switched_off(const UserMessage& value) { return value == verbatim("off") || value == verbatim("false"); }
+
+UserMessage summarize_mode_change(const UserMessage& change) {
+  const bool is_standby = change.argument("name") == verbatim("standby");
+  if (!is_standby && change.argument("name") != verbatim("maintenance")) return change;
+  const auto node = change.argument("object"), value = change.argument("value"), previous = change.argument("previous");
+  if (is_switched_on(value) && (previous.empty() || is_switched_off(previous)))
+    return is_standby ? msg::api::change_standby_on(node) : msg::api::change_maintenance_on(node);
+  if ((is_switched_off(value) || change.is(msg::change::unset)) && (previous.empty() || is_switched_on(previous)))
+    return is_standby ? msg::api::change_standby_off(node) : msg::api::change_maintenance_off(node);
+  return change;
 }
 
-/// Refusals stand in a line each, reasons behind semicolons, and either may have some of its own.
-json understand_several(std::string_view text, std::string_view between, int depth) {
-  std::vector<std::size_t> breaks{text.size()};
-  for (auto at = text.find(between); at != std::string_view::npos; at = text.find(between, at + 1))
-    breaks.push_back(at);
-  if (breaks.size() == 1 || breaks.size() > most_breaks) return {};
-  std::sort(breaks.begin(), breaks.end());
-  auto parts = json::array();
-  for (std::size_t begin = 0; begin < text.size();) {
-    json part;
-    auto end = breaks.rbegin();
-    for (; end != breaks.rend() && *end > begin; ++end)
-      if (part = understand_one(text.substr(begin, *end - begin), depth + 1); !part.is_null()) break;
-    if (part.is_null()) return {};
-    parts.push_back(std::move(part));
-    begin = *end + between.size();
+/// The IDs of these constraints are `cli-prefer-RESOURCE` and `cli-ban-RESOURCE-on-NODE`.
+UserMessage summarize_constraint_change(const UserMessage& change) {
+  constexpr std::string_view prefer = "cli-prefer-", ban = "cli-ban-", on = "-on-";
+  const auto id = change.argument("object").text();
+  const bool is_created = change.is(msg::change::created);
+  if (id.starts_with(prefer)) {
+    const auto resource = id.substr(prefer.size());
+    return is_created ? msg::api::change_move_requested(resource) : msg::api::change_move_cleared(resource);
   }
-  return {{"id", "several"}, {"values", {{"parts", std::move(parts)}, {"between", between}}}, {"text", text}};
-}
-
-json understand_any(std::string_view text, int depth) {
-  auto said = understand_one(text, depth);
-  for (const auto* between : {"\n", "; ", ", "})
-    if (said.is_null() && depth <= deepest_list) said = understand_several(text, between, depth);
-  return said;
-}
-
-/// Under these names stand sentences; under others what people and agents call their things.
-bool is_for_sentences(std::string_view name) {
-  constexpr std::array names{"about",   "change",   "client",  "message", "rest", "text",
-                             "trouble", "unusable", "verdict", "what",    "why",  "why_there"};
-  return std::find(names.begin(), names.end(), name) != names.end();
-}
-
-void collect(const json& value, std::string_view name, std::map<std::string, json>& said) {
-  if (value.is_object() || value.is_array())
-    for (const auto& [inner, one] : value.items()) {
-      if (inner != "said") collect(one, value.is_object() ? inner : name, said);
-    }
-  if (!value.is_string() || !is_for_sentences(name)) return;
-  const auto& text = value.get_ref<const std::string&>();
-  if (said.contains(text)) return;
-  if (auto known = understand(text, name == "what" || name == "why"); !known.is_null()) said[text] = std::move(known);
+  const auto end = id.starts_with(ban) ? id.find(on, ban.size()) : std::string::npos;
+  if (end == std::string::npos) return change;
+  const auto resource = id.substr(ban.size(), end - ban.size());
+  return is_created ? msg::api::change_ban_requested(resource, id.substr(end + on.size()))
+                    : msg::api::change_move_cleared(resource);
 }
 
 }  // namespace
 
-json understand(std::string_view text, bool is_past) {
-  static const auto changes = read_patterns({said_of_changes()});
-  auto said = understand_any(text, 0);
-  return said.is_null() && is_past ? find_sentence(changes, text, 0) : said;
+UserMessage summarize_change(const UserMessage& change) {
+  if (change.is_any_of({msg::change::set, msg::change::changed, msg::change::unset}))
+    return summarize_mode_change(change);
+  if (change.is_any_of({msg::change::created, msg::change::deleted}) &&
+      change.argument("kind").is(msg::change::location_constraint))
+    return summarize_constraint_change(change);
+  return change;
 }
 
-json with_said(json answer) {
-  std::map<std::string, json> said;
-  collect(answer, "", said);
+std::string MessageIndex::add(const UserMessage& message) {
+  auto text = message.text();
+  if (!message.code().empty() && !said_.contains(text)) said_.emplace(text, describe(message, 0));
+  return text;
+}
+
+std::vector<std::string> MessageIndex::add_all(const std::vector<UserMessage>& messages) {
+  std::vector<std::string> texts;
+  texts.reserve(messages.size());
+  for (const auto& message : messages) texts.push_back(add(message));
+  return texts;
+}
+
+std::string MessageIndex::add_client(const std::string& client) {
+  if (const auto message = web_client_message(client); !message.empty()) {
+    said_[client] = describe(message, 0);
+    said_[client]["text"] = client;
+  }
+  return client;
+}
+
+UserMessage MessageIndex::with_code(const UserMessage& reason) {
+  if (reason.empty() || !reason.code().empty()) return reason;
+  if (!history_by_text_) {
+    history_by_text_.emplace();
+    for (const auto& entry : history_)
+      if (entry.version.empty())
+        for (const auto& event : entry.description) add_by_text(event, 0, *history_by_text_);
+  }
+  const auto found = history_by_text_->find(reason.text());
+  return found == history_by_text_->end() ? reason : found->second;
+}
+
+json MessageIndex::describe(const UserMessage& message, int depth) {
+  if (message.code().empty() || depth == max_message_depth) return message.text();
+  const auto shown = summarize_change(message);
+  const auto arguments = shown.arguments();
+  auto values = json::object();
+  if (shown.code() == UserMessage::list_code) {
+    values["between"] = arguments.front().text();
+    for (const auto& part : arguments.subspan(1)) values["parts"].push_back(describe(part, depth + 1));
+  } else if (const auto entry = find_in_catalogue(shown.code())) {
+    for (const auto name : entry->argument_names()) {
+      const auto argument = shown.argument(name);
+      const auto client = name == "client" ? web_client_message(argument.text()) : UserMessage();
+      const auto& value = client.empty() ? argument : client;
+      values[std::string(name)] = describe(holds_reason(name) ? with_code(value) : value, depth + 1);
+    }
+  }
+  return {{"id", shown.code()}, {"values", std::move(values)}, {"text", message.text()}};
+}
+
+json MessageIndex::with_said(json response) const {
   auto list = json::array();
-  for (auto& [text, one] : said) list.push_back(std::move(one));
-  answer["said"] = std::move(list);
-  return answer;
+  for (const auto& [text, entry] : said_) list.push_back(entry);
+  response["said"] = std::move(list);
+  return response;
 }
 
 }  // namespace relevo::cli::hostd::api

@@ -7,14 +7,17 @@
 #include <optional>
 #include <set>
 
-#include <fmt/format.h>
-
 #include "cli/hostd/api/events.hpp"
 #include "cli/hostd/api/moves.hpp"
 #include "cli/hostd/api/said.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/api.hpp"
+#include "common/message/codes/event.hpp"
+#include "common/message/codes/quorum.hpp"
+#include "common/message/codes/status.hpp"
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/cib/quorum_exemptions.hpp"
+#include "resmgr/events/log/legacy_text.hpp"
 #include "resmgr/model/score.hpp"
 #include "resmgr/status/dashboard.hpp"
 
@@ -60,9 +63,9 @@ struct PendingOperation {
 /// Returns whether an offline node left without a clean shutdown.
 bool was_lost(const std::vector<events::Entry>& history, const std::string& node) {
   for (auto entry = history.rbegin(); entry != history.rend(); ++entry)
-    for (const auto& sentence : entry->description) {
-      if (sentence == fmt::format("node {} is lost", node)) return true;
-      if (sentence == fmt::format("node {} left", node)) return false;
+    for (const auto& event : entry->description) {
+      if (event.is_any_of({msg::event::node_lost, msg::event::node_left}) && event.argument("node") == verbatim(node))
+        return event.is(msg::event::node_lost);
     }
   return false;
 }
@@ -70,9 +73,33 @@ bool was_lost(const std::vector<events::Entry>& history, const std::string& node
 /// Returns when quorum was last lost, or 0 if the history records no such event.
 std::int64_t quorum_lost_at(const std::vector<events::Entry>& history) {
   for (auto entry = history.rbegin(); entry != history.rend(); ++entry)
-    for (const auto& sentence : entry->description)
-      if (sentence.starts_with("quorum lost: ")) return entry->at.seconds;
+    for (const auto& event : entry->description)
+      if (event.is(msg::event::quorum_lost)) return entry->at.seconds;
   return 0;
+}
+
+/// Returns the quorum reason with its codes. The daemons of an earlier release send only the text, in the wording that
+/// their history has too. They can still be running after an upgrade of this host.
+UserMessage typed_quorum_reason(const UserMessage& reason) {
+  if (!reason.code().empty()) return reason;
+  const auto event = events::read_legacy_event(events::legacy_text(msg::event::quorum_gained(reason)));
+  return event.is(msg::event::quorum_gained) ? event.argument("why") : reason;
+}
+
+/// The vote counts in a quorum reason. A count that the reason does not give is 0.
+struct VoteCounts {
+  std::int64_t present = 0, expected = 0, needed = 0;
+};
+
+VoteCounts vote_counts_in(const UserMessage& reason) {
+  for (const auto code : std::initializer_list<MessageId>{msg::quorum::votes, msg::quorum::votes_with_arbiter,
+                                                          msg::quorum::votes_two_node, msg::quorum::votes_after_split,
+                                                          msg::quorum::waiting_for_all})
+    if (const auto votes = reason.find(code); !votes.empty()) {
+      const auto count = [&](std::string_view name) { return parse_int(votes.argument(name).text()).value_or(0); };
+      return {count("votes"), count("expected"), count("needed")};
+    }
+  return {};
 }
 
 /// Builds one state. Problems are collected while the nodes and resources are serialized, so cluster_json() runs last.
@@ -93,21 +120,24 @@ class StateBuilder {
         resources.push_back(resource_json(*resource, row));
     find_uncleared_failures();
     find_cluster_problems();
-    return {{"revision", cib::to_string(inputs_.document.version())},
-            {"host", inputs_.snapshot.local_node},
-            {"build", RELEVO_VERSION},
-            {"now", inputs_.cluster.now.seconds},
-            {"cluster", cluster_json()},
-            {"troubles", std::move(problems_)},
-            {"fail_counts", fail_counts()},
-            {"nodes", std::move(nodes)},
-            {"resources", std::move(resources)}};
+    json state{{"revision", cib::to_string(inputs_.document.version())},
+               {"host", inputs_.snapshot.local_node},
+               {"build", RELEVO_VERSION},
+               {"now", inputs_.cluster.now.seconds},
+               {"cluster", cluster_json()},
+               {"troubles", std::move(problems_)},
+               {"fail_counts", fail_counts()},
+               {"nodes", std::move(nodes)},
+               {"resources", std::move(resources)}};
+    return index_.with_said(std::move(state));
   }
 
  private:
-  void add_problem(std::string_view id, json values, std::string text) {
-    problems_.push_back({{"id", id}, {"values", std::move(values)}, {"text", std::move(text)}});
+  void add_problem(std::string_view id, json values, const UserMessage& message) {
+    problems_.push_back({{"id", id}, {"values", std::move(values)}, {"text", message.text()}});
   }
+
+  void add_warning(const UserMessage& warning) { add_problem("warning", {{"text", index_.add(warning)}}, warning); }
 
   /// Returns the fail counts of the resources that have a finite migration-threshold.
   [[nodiscard]] json fail_counts() const {
@@ -137,7 +167,7 @@ class StateBuilder {
     if (!node.online)
       add_problem(
           "node_lost", {{"node", node.name}, {"since", since}},
-          fmt::format("{} is {}", node.name, state == "offline" ? "offline" : "lost, and may still run something"));
+          state == "offline" ? msg::api::problem_node_offline(node.name) : msg::api::problem_node_unclean(node.name));
     json out{{"name", node.name},   {"short", short_name(node.name)},   {"state", state}, {"since", since},
              {"is_dc", node.is_dc}, {"running", node.resources_running}};
     if (!node.online && was_lost(inputs_.history, node.name)) out["is_lost"] = true;
@@ -173,7 +203,7 @@ class StateBuilder {
              {"since", resource.nodes.empty() ? 0
                        : pending_op           ? pending_op->since
                                               : row.since},
-             {"about", row.detail},
+             {"about", index_.add(row.detail)},
              {"last_move", nullptr},
              {"if_fails", is_unknown ? json::array() : failover_json(id, resource)}};
     if (move != inputs_.moves.end()) out["moves_to"] = move->second;
@@ -182,10 +212,10 @@ class StateBuilder {
     return out;
   }
 
-  void add_last_move(const std::string& id, json& out) const {
+  void add_last_move(const std::string& id, json& out) {
     const auto move = std::find_if(moves_.rbegin(), moves_.rend(), [&](const Move& one) { return one.resource == id; });
     if (move == moves_.rend()) return;
-    out["last_move"] = move_json(*move);
+    out["last_move"] = move_json(*move, index_);
     out["last_move"]["at"] = inputs_.history[move->start].at.seconds;
   }
 
@@ -215,15 +245,15 @@ class StateBuilder {
   }
 
   /// Records a problem for a resource that has failed or should be running, and updates the cluster health.
-  void check_resource(const status::ResourceLine& resource, std::string_view state, const std::string& what) {
+  void check_resource(const status::ResourceLine& resource, std::string_view state, const UserMessage& detail) {
     const bool wanted = !resource.disabled;
     is_down_ = is_down_ || state == "unknown";
     if (state == "failed" || state == "blocked") {
-      add_problem("resource_failed", {{"resource", resource.id}, {"why", what}},
-                  fmt::format("{} has failed: {}", resource.id, what));
+      add_problem("resource_failed", {{"resource", resource.id}, {"why", index_.add(detail)}},
+                  msg::api::problem_resource_failed(resource.id, detail));
       is_down_ = is_down_ || resource.nodes.empty() || resource.blocked;
     } else if (state == "stopped" && wanted && !has_running_instance(resource)) {
-      add_problem("resource_stopped", {{"resource", resource.id}}, fmt::format("{} runs nowhere", resource.id));
+      add_problem("resource_stopped", {{"resource", resource.id}}, msg::api::problem_resource_stopped(resource.id));
       is_down_ = true;
     }
   }
@@ -263,9 +293,10 @@ class StateBuilder {
     for (const auto& failure : inputs_.cluster.failed) {
       const auto id = plain_id(failure.resource);
       if (reported.contains(id) || !reported.insert(id + " " + failure.node).second) continue;
-      const auto why = failure.exit_reason.empty() ? failure.task : failure.task + ": " + failure.exit_reason;
-      add_problem("failure_not_cleared", {{"resource", id}, {"node", failure.node}, {"why", why}},
-                  fmt::format("{} has failed: {} (on {})", id, why, failure.node));
+      const auto why = failure.exit_reason.empty() ? verbatim(failure.task)
+                                                   : msg::status::failure_reason(failure.task, failure.exit_reason);
+      add_problem("failure_not_cleared", {{"resource", id}, {"node", failure.node}, {"why", index_.add(why)}},
+                  msg::api::problem_failure_not_cleared(id, why, failure.node));
     }
   }
 
@@ -274,31 +305,29 @@ class StateBuilder {
     // List a root cause before the problems that result from it.
     const auto put_first = [this] { std::rotate(problems_.begin(), std::prev(problems_.end()), problems_.end()); };
     if (cluster.fencing_enabled && !cluster.has_fence_device) {
-      add_problem("fencing_on", json::object(),
-                  "Fencing is switched on without a fence device: no resource starts, and what a lost node ran starts "
-                  "nowhere else");
+      add_problem("fencing_on", json::object(), msg::api::problem_no_fence_device());
       put_first();
     }
     const auto fences = failed_fences();
     for (const auto& fence : fences) {
-      add_problem("fence_failed", {{"node", fence.target}, {"why", fence.reason}},
-                  fmt::format("{} could not be fenced: {}", fence.target, fence.reason));
+      const auto reason = index_.with_code(fence.reason_message());
+      add_problem("fence_failed", {{"node", fence.target}, {"why", index_.add(reason)}},
+                  msg::api::problem_fencing_failed(fence.target, reason));
       put_first();
     }
     if (!cluster.quorate) {
-      constexpr std::string_view known = "not quorate: ";
-      const auto& reason = cluster.quorum_reason;
-      add_problem("no_quorum", {{"why", reason.starts_with(known) ? reason.substr(known.size()) : reason}}, reason);
+      const auto why = quorum_reason_.is(msg::quorum::not_quorate) ? quorum_reason_.argument("reason") : quorum_reason_;
+      add_problem("no_quorum", {{"why", index_.add(why)}}, quorum_reason_);
       put_first();
     }
-    if (!cluster.fencing_enabled)
-      add_problem("no_fencing", json::object(), "Fencing is off: a host that hangs is not forced off");
-    for (const auto& warning : cluster.safety_warnings) add_problem("warning", {{"text", warning}}, warning);
+    if (!cluster.fencing_enabled) add_problem("no_fencing", json::object(), msg::api::problem_fencing_disabled());
+    for (const auto& warning : cluster.safety_warnings) add_warning(warning);
     for (const auto& warning : cluster.warnings)
       if (std::none_of(fences.begin(), fences.end(), [&](const auto& fence) {
-            return warning.starts_with(fmt::format("what may run on {} ", fence.target));  // reported above
+            // Such a warning repeats the problem `fence_failed`.
+            return warning.is(msg::status::node_not_fenced) && warning.argument("node") == verbatim(fence.target);
           }))
-        add_problem("warning", {{"text", warning}}, warning);
+        add_warning(warning);
   }
 
   /// Returns the latest fencing attempt for each offline or unclean node, if that attempt failed.
@@ -324,7 +353,7 @@ class StateBuilder {
     return names;
   }
 
-  [[nodiscard]] json cluster_json() const {
+  [[nodiscard]] json cluster_json() {
     const auto& cluster = inputs_.cluster;
     const bool needs_attention =
         std::any_of(problems_.begin(), problems_.end(), [](const json& one) { return one["id"] != "no_fencing"; });
@@ -333,23 +362,15 @@ class StateBuilder {
                         : needs_attention            ? "attention"
                                                      : "ok"},
             {"quorate", cluster.quorate},
-            {"quorum", cluster.quorum_reason},
+            {"quorum", index_.add(quorum_reason_)},
             {"no_quorum_since", cluster.quorate ? 0 : quorum_lost_at(inputs_.history)},
             {"dc", cluster.dc},
             {"synced", inputs_.snapshot.synced},
-            {"votes", number_before("of")},
-            {"all_votes", number_before("expected")},
+            {"votes", votes_.present},
+            {"all_votes", votes_.expected},
             {"may_fail", tolerated_failures()},
             {"can_fence", cluster.has_fence_device},
             {"maintenance", cluster.maintenance_mode}};
-  }
-
-  /// Returns the number before `word` in the quorum reason, such as `quorate: 3 of 3 expected votes, 2 needed`.
-  [[nodiscard]] std::int64_t number_before(std::string_view word) const {
-    const auto tokens = words(inputs_.cluster.quorum_reason);
-    for (std::size_t i = 1; i < tokens.size(); ++i)
-      if (tokens[i].starts_with(word)) return parse_int(tokens[i - 1]).value_or(0);
-    return 0;
   }
 
   /// Returns how many more nodes can fail before quorum is lost, assuming one vote per node.
@@ -357,12 +378,14 @@ class StateBuilder {
     if (!inputs_.cluster.quorate) return 0;
     std::int64_t online = 0;
     for (const auto& node : inputs_.cluster.nodes) online += node.online ? 1 : 0;
-    const auto needed = number_before("needed"), votes = number_before("of");
-    if (needed == 0) return std::max<std::int64_t>(0, online - 1);
-    return std::clamp<std::int64_t>(votes - needed, 0, std::max<std::int64_t>(0, online - 1));
+    if (votes_.needed == 0) return std::max<std::int64_t>(0, online - 1);
+    return std::clamp<std::int64_t>(votes_.present - votes_.needed, 0, std::max<std::int64_t>(0, online - 1));
   }
 
   const StateInputs& inputs_;
+  MessageIndex index_{inputs_.history};
+  UserMessage quorum_reason_ = typed_quorum_reason(inputs_.cluster.quorum_reason);
+  VoteCounts votes_ = vote_counts_in(quorum_reason_);
   // relevo-start-alone is left out: in two-node mode, the survivor of a failure keeps quorum anyway.
   std::set<std::string> exempt_from_quorum_ = cib::resources_exempt_from_quorum(inputs_.document, false);
   status::Dashboard dashboard_;
@@ -376,10 +399,10 @@ class StateBuilder {
 
 }  // namespace
 
-json state_of(const StateInputs& inputs) { return with_said(StateBuilder(inputs).build()); }
+json state_of(const StateInputs& inputs) { return StateBuilder(inputs).build(); }
 
 json state_without_cluster(const std::string& host, WallTime now, bool has_cluster) {
-  const auto* text = has_cluster ? "The cluster does not run on this host" : "This host belongs to no cluster yet";
+  const auto text = (has_cluster ? msg::api::problem_not_running() : msg::api::problem_no_cluster()).text();
   auto problems = json::array();
   problems.push_back(
       {{"id", has_cluster ? "not_running" : "no_cluster"}, {"values", {{"host", host}}}, {"text", text}});

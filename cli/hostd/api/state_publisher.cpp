@@ -8,6 +8,7 @@
 #include "cli/hostd/api/responses.hpp"
 #include "cli/hostd/api/state_diff.hpp"
 #include "common/io/local_time.hpp"
+#include "common/message/codes/api.hpp"
 
 namespace relevo::cli::hostd::api {
 namespace {
@@ -46,7 +47,7 @@ void StatePublisher::on_change() {
 /// loop and does not wait for the worker thread. It runs when a transition begins, and again before a local stop.
 void StatePublisher::announce_planned_moves() {
   const auto parsed = resmgr_.latest() ? parse_snapshot(*resmgr_.latest())
-                                       : Result<ParsedSnapshot>(fail("the cluster does not run here"));
+                                       : Result<ParsedSnapshot>(fail(msg::api::cluster_not_running()));
   if (!parsed || parsed->snapshot.idle) return;
   was_idle_ = false;
   if (const auto moves = planned_moves(parsed->document, io::local_time(services_.loop.wall())); !moves.empty())
@@ -196,7 +197,7 @@ void StatePublisher::stream(const AuthenticatedUser& caller, const ResponseChann
   const auto is_same_user = [&](const Stream& one) { return one.caller.session.user == caller.session.user; };
   if (std::count_if(streams_.begin(), streams_.end(), is_same_user) >=
       static_cast<std::ptrdiff_t>(max_streams_per_user))
-    return channel.answer(error_response(429, "too_many_pages", "This user has 8 pages open on this host"));
+    return channel.answer(error_response(429, "too_many_pages", msg::api::too_many_streams(max_streams_per_user)));
   resmgr_.reconnect_now();
   channel.begin({200, common_headers("text/event-stream"), ""});
   if (streams_.empty()) {

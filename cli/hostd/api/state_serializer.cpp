@@ -7,6 +7,7 @@
 #include "common/config/cluster_config.hpp"
 #include "common/io/file.hpp"
 #include "common/io/local_time.hpp"
+#include "common/message/codes/api.hpp"
 #include "resmgr/client/protocol.hpp"
 #include "resmgr/status/membership_settings.hpp"
 
@@ -22,7 +23,7 @@ std::uint32_t history_hash(const std::string& journal) {
 Result<config::ClusterConfig> configuration_in(const io::Root& root) {
   const auto path = io::file_exists(root.cluster_conf()) ? root.cluster_conf() : root.corosync_conf();
   const auto text = io::read_file(path);
-  if (!text) return fail(ErrorKind::not_found, "no file");
+  if (!text) return fail(ErrorKind::not_found, text.error().reason);
   return config::parse_cluster_config(*text, path);
 }
 
@@ -47,14 +48,14 @@ Result<ParsedSnapshot> parse_snapshot(const std::string& snapshot_json) {
   if (!json) return pass(json.error());
   ParsedSnapshot parsed{resmgr::snapshot_from(*json), {}};
   auto document = cib::Document::parse(parsed.snapshot.cib);
-  if (!document) return in_context(document.error(), "the cluster's CIB");
+  if (!document) return in_context(document.error(), msg::api::cluster_cib());
   parsed.document = std::move(*document);
   return parsed;
 }
 
 nlohmann::json StateSerializer::serialize(const SharedText& snapshot_json, const SharedText& journal, WallTime now) {
   auto parsed = snapshot_json ? parse_snapshot(*snapshot_json)
-                              : Result<ParsedSnapshot>(fail(ErrorKind::not_connected, "the cluster does not run here"));
+                              : Result<ParsedSnapshot>(fail(ErrorKind::not_connected, msg::api::cluster_not_running()));
   if (!parsed) {
     parsed_.reset();
     return state_without_cluster(host_, now, has_cluster());

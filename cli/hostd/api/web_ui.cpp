@@ -25,7 +25,7 @@ void WebUi::handle(io::HttpRequest request, const io::HttpExchange& exchange) {
 io::HttpLimits WebUi::limits() const {
   io::HttpLimits limits;
   limits.body_limit_for = [this](const io::HttpRequest& request) { return impl_->router.max_body_size(request); };
-  limits.error_response = [](unsigned status, const std::string& why) {
+  limits.error_response = [](unsigned status, const UserMessage& why) {
     return api::error_response(status, status < 500 ? "invalid" : "failed", why);
   };
   return limits;

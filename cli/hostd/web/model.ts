@@ -7,7 +7,10 @@ export type ResourceState =
   | "started" | "promoted" | "unpromoted" | "stopped" | "disabled" | "failed"
   | "starting" | "stopping" | "blocked" | "unmanaged" | "unknown";
 
-/** A sentence that the page has in other languages: `id` and `values` are for its own words, `text` is English. A value may be such a sentence. */
+/**
+ * A translatable message. `text` is its English form, and a value can be another message. In a `said` list, `id` is a code of the
+ * message catalogue. Elsewhere it selects a key in the files of `words`.
+ */
 export interface Said {
   id: string;
   values: Record<string, unknown>;

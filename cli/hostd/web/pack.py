@@ -7,6 +7,8 @@ import json
 import os
 import sys
 
+from translations import patterns_by_language
+
 # Everything that a browser loads, compressed: the page must also arrive where the network is in trouble.
 BUDGET = 60 * 1024
 FILES = [
@@ -23,19 +25,22 @@ def array(name, data):
     return f"constexpr unsigned char {name}[] = {{\n" + ",\n".join(rows) + "};\n"
 
 
+def compact_json(value):
+    return json.dumps(value, ensure_ascii=False, separators=(",", ":"))
+
+
 def main():
     out, licence, folder = sys.argv[1:]
-    spanish = {}
-    for name in ("words/said.es.json", "words/refused.es.json"):
-        with open(name, encoding="utf-8") as file:
-            spanish |= json.load(file)
+    patterns = patterns_by_language()
     with open(os.path.join(folder, "sentences.es.json"), "w", encoding="utf-8") as file:
-        json.dump(spanish, file, ensure_ascii=False, separators=(",", ":"))
+        file.write(compact_json(patterns["es"]))
+    # words.ts declares this constant. The directive must be the first statement of the script.
+    english = f'"use strict";const ENGLISH_PATTERNS={compact_json(patterns["en"])};\n'.encode()
     arrays, entries, total = [], [], 0
     for number, (path, name, kind) in enumerate(FILES):
         data = open(os.path.join(folder, name), "rb").read()
         if name == "app.js":  # the library's licence asks for it
-            data = b"/*! Contains Preact.\n" + open(licence, "rb").read() + b"*/\n" + data
+            data = b"/*! Contains Preact.\n" + open(licence, "rb").read() + b"*/\n" + english + data
         packed = gzip.compress(data, 9, mtime=0)
         total += len(packed)
         arrays += [array(f"plain_{number}", data), array(f"gzip_{number}", packed)]

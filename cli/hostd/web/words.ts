@@ -2,7 +2,6 @@
 import type { ComponentChildren } from "preact";
 import en from "./words/en.json";
 import es from "./words/es.json";
-import saidEn from "./words/said.en.json";
 import type { Said } from "./model";
 import { redraw } from "./store";
 
@@ -58,10 +57,12 @@ const filled = (words: string, values: Record<string, ComponentChildren>): Compo
 /** The same with elements as values. */
 export const say = (key: Word, values: Record<string, ComponentChildren> = {}): ComponentChildren => filled(all[language][key], values);
 
-/** For sentences of the server, by their ids. In English they are good as they come, but for some. */
-const sentences: Record<Language, Record<string, string>> = { en: saidEn, es: {} };
+/** The `web_en` forms of the catalogue. pack.py defines this constant. */
+declare const ENGLISH_PATTERNS: Record<string, string>;
+/** The patterns of the server's messages, by their codes. translations.py selects them from the catalogue. */
+const sentences: Record<Language, Record<string, string>> = { en: ENGLISH_PATTERNS, es: {} };
 
-/** The Spanish sentences are a fifth of the web UI, so they are fetched only when needed. English is shown until then. */
+/** The Spanish sentences are almost a third of the web UI, so they are fetched only when needed. English is shown until then. */
 export async function loadSentences() {
   while (language === "es" && Object.keys(sentences.es).length === 0) {
     try {
@@ -75,17 +76,23 @@ export async function loadSentences() {
   }
 }
 
-export const saySentence = (said: Said, values: Record<string, ComponentChildren>): ComponentChildren => {
-  const words = sentences[language][said.id];
-  return words === undefined ? visible(said.text) : filled(words, values);
-};
+/** Returns the pattern of a message. Its text is at the even indexes, and the names of its values are at the odd ones. */
+export const patternOf = (said: Said) => sentences[language][said.id]?.split(/\{([a-z]\w*)\}/);
 
-const plain = ({ id, values, text }: Said): string => {
-  const { parts, between } = values as { parts?: Said[]; between?: string };
-  if (parts) return parts.map(plain).join(between);
-  const inner = (value: unknown) => (typeof value === "object" && value ? plain(value as Said) : visible(String(value ?? "")));
-  return sentences[language][id]?.replace(/\{(\w+)\}/g, (_, name) => inner(values[name])) ?? visible(text);
-};
+/** Returns the items and the separator of a list of messages, or null for any other message. */
+export const listOf = ({ values }: Said) => (Array.isArray(values.parts) ? (values as { parts: unknown[]; between: string }) : null);
+
+/** Returns whether the Spanish patterns are in use and have none for this message. */
+export const isUntranslated = (said: Said) =>
+  language === "es" && !listOf(said) && !patternOf(said) && Object.keys(sentences.es).length > 0;
+
+function plain(value: unknown): string {
+  if (typeof value !== "object" || !value) return visible(String(value ?? ""));
+  const said = value as Said;
+  const list = listOf(said);
+  if (list) return list.parts.map(plain).join(list.between);
+  return patternOf(said)?.map((piece, index) => (index % 2 ? plain(said.values[piece]) : piece)).join("") ?? visible(said.text);
+}
 
 /** What the server has said so far. Each of its answers explains the sentences that are in it. */
 const heard = new Map<string, Said>();

@@ -1,5 +1,5 @@
 add_test(NAME page.rules COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/rules.py ${CMAKE_SOURCE_DIR}/cli/hostd/web)
-add_test(NAME page.sentences COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/sentences.py ${CMAKE_SOURCE_DIR})
+add_test(NAME page.sentences COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/sentences.py ${CMAKE_SOURCE_DIR})
 add_test(NAME page.types COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/type_check.py ${CMAKE_SOURCE_DIR}/cli/hostd/web)
 set_tests_properties(page.types PROPERTIES SKIP_RETURN_CODE 77)
 add_test(NAME system.page COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/page.py)

@@ -206,7 +206,7 @@ def speaks_spanish(browser):
         left = english_left(browser)
         expect(left == [], f"14: {view} is Spanish throughout {left or ''}")
     go(browser, "timeline")
-    for told in ("falló en", "stonith-enabled es false, era true"):
+    for told in ("falló en", "stonith-enabled se estableció en false (antes true)"):
         browser.wait_text(told, ".timeline")
     expect(True, "14: so are failures and changes of the configuration")
     browser.click("button[lang=en]")

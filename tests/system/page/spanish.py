@@ -75,7 +75,7 @@ def refuses(lab, browser):
     browser.wait_text("No se puede mover", "dialog [role=alert]")
     expect(browser.run("!document.querySelector('.unsaid')"), "a move that is refused says so in Spanish")
     browser.click("dialog .choice input:not(:disabled, [value='nodo2.example.com'])")
-    browser.wait("what it would do, and why", "document.querySelector('dialog .actions li')?.title.startsWith('pasa de ')")
+    browser.wait("what it would do, and why", "document.querySelector('dialog .actions li')?.title.startsWith('se mueve de ')")
     browser.press("Escape")
 
 
@@ -103,7 +103,7 @@ def fences(lab, browser):
     lab.lab("pause", "nodo3")
     lab.sh("nodo1", "pcs", "stonith", "fence", "nodo3.example.com")
     browser.run("location.hash = '#/timeline'")
-    browser.wait_text("nodo3 fue aislado", ".timeline", 60)
+    browser.wait_text("aplicó fencing a nodo3", ".timeline", 60)
     look(browser, "after fencing")
     browser.run("location.hash = '#/map'")
     browser.wait("the node to be back", "document.querySelector(`[data-node='nodo3.example.com'] .good`)", 60)

@@ -4,26 +4,45 @@ import type { ComponentChildren } from "preact";
 import type { Move, Said } from "../model";
 import { English, joined, Name, NodeName } from "./names";
 import { serverNow } from "../store";
-import { meaning, say, saySentence, seconds, span, visible, wordFor } from "../words";
+import { isUntranslated, listOf, meaning, patternOf, say, seconds, span, visible, wordFor } from "../words";
 
-const nodes = ["node", "place", "from", "to", "host"];
+/** The names of the values that hold a node name. */
+const nodes = ["node", "from", "to", "host", "origin", "target"];
+/** Matches a pattern that ends inside a quoted command. A command needs the full name of a node. */
+const IN_COMMAND = /'(pcs|relevo|crm)[^']*$/;
 
-function Value({ name, value }: { name: string; value: unknown }) {
-  if (typeof value === "object" && value) return <Words said={value as Said} />;
+/** Capitalizes an ordinary first word, but not the name of an option or a command. */
+const capitalized = (text: string) => text.replace(/^(?!relevo |pcs )\p{Ll}(?=\p{Ll}*( |: |$))/u, (letter) => letter.toUpperCase());
+
+/** `isFirst`, here and below: the message begins a sentence. The messages of the catalogue begin in lower case. */
+function Value({ name, value, isFirst = false }: { name: string; value: unknown; isFirst?: boolean }) {
+  if (typeof value === "object" && value) return <Words said={value as Said} isFirst={isFirst} />;
+  if (value === "" || value === undefined) return null;
   return nodes.includes(name) ? <NodeName of={String(value)} /> : <Name of={String(value)} />;
 }
 
-function Words({ said }: { said: Said }) {
-  const { parts, between } = said.values as { parts?: Said[]; between?: string };
-  if (parts) return <span>{parts.map((one, index) => <Fragment>{index > 0 && between}<Words said={one} /></Fragment>)}</span>;
-  const values = Object.entries(said.values).map(([name, value]) => [name, value === "" ? "" : <Value name={name} value={value} />]);
-  return <span>{saySentence(said, Object.fromEntries(values))}</span>;
+function Words({ said, isFirst = false }: { said: Said; isFirst?: boolean }) {
+  const list = listOf(said);
+  if (list)
+    return <span>{list.parts.map((one, index) => <Fragment>{index > 0 && list.between}<Value name="" value={one} isFirst={isFirst && !index} /></Fragment>)}</span>;
+  const pieces = patternOf(said);
+  if (!pieces) return <English text={said.text} />;
+  return (
+    <span>
+      {pieces.map((piece, index) => {
+        const before = pieces.slice(0, index).join("");
+        const begins = isFirst && !before;
+        if (index % 2 === 0) return begins ? capitalized(piece) : piece;
+        return <Value name={IN_COMMAND.test(before) ? "" : piece} value={said.values[piece]} isFirst={begins} />;
+      })}
+    </span>
+  );
 }
 
-/** A sentence of the server. One without words is marked: there should be none. */
-export function Told({ text }: { text: string }) {
+/** Displays a message of the server. A message without a translation gets the class `unsaid`, for which tests search. */
+export function Told({ text, isFirst = false }: { text: string; isFirst?: boolean }) {
   const said = meaning(text);
-  return said ? <Words said={said} /> : <span class="unsaid" lang="en" dir="auto">{visible(text)}</span>;
+  return said && !isUntranslated(said) ? <Words said={said} isFirst={isFirst} /> : <span class="unsaid" lang="en" dir="auto">{visible(text)}</span>;
 }
 
 /** The same where an agent or a program may have said it: that stays as it is. */
@@ -41,9 +60,9 @@ const asText = (name: string, value: unknown): ComponentChildren => {
 
 /** What has an id of its own, and values for the words of that. */
 export function Sentence({ prefix, said }: { prefix: string; said: Said | string }) {
-  if (typeof said === "string") return <Told text={said} />;
+  if (typeof said === "string") return <Told text={said} isFirst />;
   const key = wordFor(prefix, said);
-  if (!key) return <Told text={said.text} />;
+  if (!key) return <Told text={said.text} isFirst />;
   const values = Object.entries(said.values).map(([name, value]) => [name, asText(name, value)]);
   return <span>{say(key, Object.fromEntries(values))}</span>;
 }

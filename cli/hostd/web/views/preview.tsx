@@ -65,7 +65,7 @@ export function Preview({ order }: { order: Order }) {
       <form onSubmit={submit}>
         {node !== undefined && !isOver && <Choice resource={order.resource ?? ""} node={node} choose={(node) => choose({ ...chosen, node })} />}
         {!isOver && <Strength isBond={order.do !== "prefer" && order.node === undefined} score={score} kind={kind} faults={faults} choose={(part) => choose({ ...chosen, ...part })} />}
-        {problem && <p class="note bad" role="alert">{problem.word ? say(problem.word) : <Told text={problem.text} />}</p>}
+        {problem && <p class="note bad" role="alert">{problem.word ? say(problem.word) : <Told text={problem.text} isFirst />}</p>}
         {phase === "planning" && <p role="status">{say("plan.planning")}</p>}
         {plan && <Actions plan={plan} isSent={isOver} />}
         {plan && !isOver && (

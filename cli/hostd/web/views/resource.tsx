@@ -46,7 +46,7 @@ function Why({ explanation, constraints }: { explanation: Explanation; constrain
   return (
     <section>
       <h2 id="why">{say("resource.why")}</h2>
-      {explanation.verdict && <p><Told text={explanation.verdict} /></p>}
+      {explanation.verdict && <p><Told text={explanation.verdict} isFirst /></p>}
       <div class="scroll" tabIndex={0} role="region" aria-labelledby="why">
         <table class="why">
           <tbody>
@@ -57,7 +57,7 @@ function Why({ explanation, constraints }: { explanation: Explanation; constrain
                 <td>
                   {node.unusable && <p><Told text={node.unusable} /></p>}
                   {node.reasons.map((one) => (
-                    <p>{sentenceOf(one.constraint) ? <Sentence prefix="constraint" said={sentenceOf(one.constraint)!} /> : <Told text={one.text} />}
+                    <p>{sentenceOf(one.constraint) ? <Sentence prefix="constraint" said={sentenceOf(one.constraint)!} /> : <Told text={one.text} isFirst />}
                       {String(one.amount) !== one.edit.score && <small class="aside" title={one.constraint}> {visible(String(one.amount))}</small>}
                       {one.constraint && <ConstraintActs id={one.constraint} edit={one.edit} />}
                     </p>

@@ -19,10 +19,11 @@ const spans: [string, Word, number][] = [
 /** What a sentence is about, where it has one of these ids. */
 const subject = (text: string, ids: string[]) => {
   const said = meaning(text);
-  return said && ids.includes(said.id) ? (said.values as { resource?: string; place?: string }) : undefined;
+  return said && ids.includes(said.id) ? (said.values as { resource?: string; node?: string }) : undefined;
 };
-const failure = (text: string) => subject(text, ["failed"]);
-const isFailure = (event: Happening) => !event.move && event.what.some((one) => subject(one, ["failed", "lost", "manager_lost", "not_fenced"]));
+const failure = (text: string) => subject(text, ["event.operation_failed"]);
+const failureIds = ["event.operation_failed", "event.node_lost", "event.resource_manager_lost", "event.fence_failed"];
+const isFailure = (event: Happening) => !event.move && event.what.some((one) => subject(one, failureIds));
 const kinds: [string, Word, (event: Happening) => boolean][] = [
   ["all", "kind.all", () => true],
   ["change", "kind.change", (event) => Boolean(event.user) && !event.move],
@@ -53,13 +54,16 @@ function useEvents() {
 
 const CONSEQUENCE_S = 10;
 /** What the cluster did, not what somebody wanted of it. */
-const isConsequence = (event: Happening) => !event.user || Boolean(event.move) || subject(event.what[0] ?? "", ["let_go"]) !== undefined;
+const isConsequence = (event: Happening) => !event.user || Boolean(event.move) || subject(event.what[0] ?? "", ["api.change_move_cleared"]) !== undefined;
 
 /** The resource of an announcement: `Move VIP: nodo1 -> nodo2`. What came of it follows, mostly. */
-const plans = ["start", "stop", "move", "restart", "recover", "promote", "demote", "reload"].map((one) => `plan_${one}`);
+const plans = [
+  "event.plan_start", "event.plan_stop", "event.plan_move", "event.plan_restart", "event.plan_recover", "event.plan_promote",
+  "event.plan_demote", "event.plan_reload",
+];
 const announced = (event: Happening) => subject(event.what[0] ?? "", plans)?.resource;
 
-const outcomeIds = ["started", "stopped", "promoted", "demoted", "arrived"];
+const outcomeIds = ["event.resource_started", "event.resource_stopped", "event.resource_promoted", "event.resource_demoted", "event.resource_migrated"];
 const isAbout = (event: Happening, resource: string) =>
   event.move ? event.move.resource === resource : event.what.some((one) => subject(one, outcomeIds)?.resource === resource);
 
@@ -72,16 +76,16 @@ const outcomes = (events: Happening[]) =>
 
 /** Which of the failures that count it is, and how many make the resource leave the node. */
 function FailCount({ event, text }: { event: Happening; text: string }) {
-  const { resource, place: node } = failure(text) ?? {};
+  const { resource, node } = failure(text) ?? {};
   const counted = app.state!.fail_counts?.find((one) => one.node === node && (one.resource === resource || one.resource === resource?.replace(/:.*/, "")));
-  const isSame = (other: string) => failure(other)?.resource === resource && failure(other)?.place === node;
+  const isSame = (other: string) => failure(other)?.resource === resource && failure(other)?.node === node;
   const later = (app.state!.events ?? []).filter((one) => one.what.some(isSame)).indexOf(event);
   if (!counted || later < 0 || later >= counted.count) return null;
   return <Fragment> {say("timeline.count", { count: counted.count - later, limit: counted.limit })}</Fragment>;
 }
 
 /** What only one host saw, as that it lost quorum, begins with its name. */
-const Line = ({ event, text }: { event: Happening; text: string }) => <Fragment>{event.host && !event.version && !event.move && <Fragment><NodeName of={event.host} />: </Fragment>}<Told text={text} /><FailCount event={event} text={text} /></Fragment>;
+const Line = ({ event, text }: { event: Happening; text: string }) => <Fragment>{event.host && !event.version && !event.move && <Fragment><NodeName of={event.host} />: </Fragment>}<Told text={text} isFirst /><FailCount event={event} text={text} /></Fragment>;
 
 const FEW = 5;
 
@@ -140,7 +144,7 @@ function Block({ events }: { events: Happening[] }) {
         {shown.some((one) => one.move) && (
           <details>
             <summary>{say("timeline.details")}</summary>
-            {events.map((one) => <span class="also">{time(one.at)} {one.what.map((text) => <Fragment><Told text={text} />. </Fragment>)}</span>)}
+            {events.map((one) => <span class="also">{time(one.at)} {one.what.map((text) => <Fragment><Told text={text} isFirst />. </Fragment>)}</span>)}
           </details>
         )}
       </div>

@@ -4,18 +4,23 @@
 #include "cli/hostd/api/events.hpp"
 #include "cli/hostd/api/forecast.hpp"
 #include "cli/hostd/api/moves.hpp"
-#include "cli/hostd/api/said.hpp"
 #include "cli/session/secrets.hpp"
+#include "resmgr/events/log/legacy_text.hpp"
 #include "resmgr/model/placement_reason.hpp"
 #include "tests/unit/cli/hostd/api/cluster.hpp"
 
 using namespace relevo;
 using namespace relevo::cli::hostd::api;
-using model::without_secrets;
 
 namespace {
 
-events::Entry event(std::int64_t at, const std::string& sentence) { return events::event_entry({at}, {sentence}); }
+events::Entry event(std::int64_t at, const std::string& sentence) {
+  return events::event_entry({at}, {events::read_legacy_event(sentence)});
+}
+
+std::string without_secrets(std::string_view sentence) {
+  return events::without_secrets(events::read_legacy_change(sentence)).text();
+}
 
 /// Returns an event with millisecond timestamps, which the first release did not record.
 events::Entry timed(std::int64_t at_ms, const std::string& sentence, std::int64_t took_ms = 0) {
@@ -26,7 +31,7 @@ events::Entry timed(std::int64_t at_ms, const std::string& sentence, std::int64_
 }
 
 events::Entry change(std::int64_t at, const std::string& version, const std::string& sentence) {
-  auto entry = event(at, sentence);
+  auto entry = events::event_entry({at}, {events::read_legacy_change(sentence)});
   entry.version = version;
   entry.user = "ana";
   entry.client = "web page";
@@ -104,7 +109,7 @@ TEST_CASE("past: what stopped here and started there is one event, with its reas
   past[3].placement_reason = model::only_eligible.id;
   const auto moves = moves_in(past, {});
   REQUIRE(moves.size() == 1);
-  CHECK(moves[0].from + " " + moves[0].to + " " + moves[0].cause_text == "n1 n2 n1: standby is on");
+  CHECK(moves[0].from + " " + moves[0].to + " " + moves[0].cause_message.text() == "n1 n2 n1: standby is on");
   const auto events = events_of(past, {}, 300ms)["events"];
   REQUIRE(events.size() == 5);
   const auto& moved = events[2];
@@ -163,11 +168,28 @@ TEST_CASE("past: the next move takes as long as the last one that waited for nob
 
 TEST_CASE("past: each reason for a node is a sentence that the page has in its languages", "[hostd_page]") {
   for (const auto& choice : model::placement_reasons) {
-    const auto said = understand(model::placement_reason_text(choice.id, "n2"));
-    REQUIRE(said.is_object());
-    CHECK(said["id"] == "chosen_" + std::string(choice.id));
+    Move move;
+    move.placement_reason = model::placement_reason_message(choice.id, "n2");
+    MessageIndex index;
+    const auto body = index.with_said(move_json(move, index));
+    CHECK(body.at("said").at(0).at("id") == std::string(choice.message.name));
+    CHECK(body.at("said").at(0).at("text") == body.at("why_there"));
   }
-  CHECK(model::placement_reason_text("of a later release", "n2").empty());
+  CHECK(model::placement_reason_message("of a later release", "n2").empty());
+}
+
+TEST_CASE("events: no value in `said` contains a secret", "[hostd_page]") {
+  const std::vector<events::Entry> history{
+      event(1, "VIP started on n1"),
+      change(100, "0.4", "VIP: passwd is hunter2, was hunter1"),
+      event(101, "VIP stopped on n1"),
+      event(102, "VIP started on n2"),
+      event(200, "monitor of VIP on n2 failed: rc 1, cannot log in with password=hunter3"),
+      event(201, "VIP stopped on n2"),
+      event(202, "VIP started on n1")};
+  const auto body = events_of(history, {});
+  for (const auto& one : body.at("events")) CHECK_FALSE(one.at("said").empty());
+  CHECK(body.dump().find("hunter") == std::string::npos);
 }
 
 TEST_CASE("past: a lost node is a reason, an old change is none; copies of a clone do not move", "[hostd_page]") {
@@ -177,9 +199,9 @@ TEST_CASE("past: a lost node is a reason, an old change is none; copies of a clo
                                         event(902, "C started on n1"),   event(902, "C started on n2")};
   const auto moves = moves_in(past, {});
   REQUIRE(moves.size() == 2);
-  CHECK(moves[0].cause_text == "node n1 is lost");
+  CHECK(moves[0].cause_message.text() == "node n1 is lost");
   CHECK_FALSE(moves[0].stop);
-  CHECK(moves[1].cause_text.empty());
+  CHECK(moves[1].cause_message.empty());
 }
 
 TEST_CASE("past: a resource that follows a failed one has that failure as its cause", "[hostd_page]") {
@@ -189,5 +211,5 @@ TEST_CASE("past: a resource that follows a failed one has that failure as its ca
       moves_in({event(1, "vip started on n1"), change(100, "0.2.0", "vip2: priority is 3"), event(110, failure),
                 event(111, "vip stopped on n1"), event(111, "vip started on n2"), event(112, "web started on n2")},
                std::chrono::milliseconds(0));
-  CHECK(moves.at(0).cause_text == failure);
+  CHECK(moves.at(0).cause_message.text() == failure);
 }

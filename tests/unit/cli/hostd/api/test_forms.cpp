@@ -115,5 +115,5 @@ TEST_CASE("forms: what is wrong with a value names its field; the rest is told a
   CHECK(intended(operation({{"interval", "PT10S"}, {"timeout", "2min"}}), document));
   const auto unknown = said(update({{"color", "red"}}));
   CHECK(unknown.fields.empty());
-  CHECK(unknown.other_errors.find("color") != std::string::npos);
+  CHECK(unknown.other_errors.text().find("color") != std::string::npos);
 }

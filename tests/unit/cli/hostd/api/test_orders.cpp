@@ -14,7 +14,7 @@ using test::today;
 
 namespace {
 
-Result<edit::AgentMetadata> no_agent(const edit::Agent&) { return fail("no agents here"); }
+Result<edit::AgentMetadata> no_agent(const edit::Agent&) { return fail(verbatim("no agents here")); }
 
 struct Planned {
   PlannedChange intention;

@@ -80,7 +80,7 @@ TEST_CASE("answers: the headers that keep other pages out, and none that holds f
 }
 
 TEST_CASE("answers: each kind of error has its code", "[hostd_page]") {
-  const auto status = [](ErrorKind kind) { return error_response(Error{"no", kind}).status; };
+  const auto status = [](ErrorKind kind) { return error_response(Error{verbatim("no"), kind}).status; };
   for (const auto kind : {ErrorKind::no_quorum, ErrorKind::not_connected, ErrorKind::try_again, ErrorKind::timeout})
     CHECK(status(kind) == 503);
   CHECK(status(ErrorKind::permission) == 403);

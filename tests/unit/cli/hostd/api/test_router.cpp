@@ -4,6 +4,7 @@
 #include "cli/hostd/api/routes.hpp"
 #include "cli/hostd/settings/settings.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/event.hpp"
 #include "tests/unit/cli/hostd/api/world.hpp"
 
 using namespace relevo;
@@ -252,7 +253,7 @@ TEST_CASE("front: a change brings what has happened, without a request", "[hostd
   const auto login = world.log_in("vera");
   CHECK(world.get("live", login).status == 200);
   world.await("\"events\":[]");
-  world.journal = events::encode(events::event_entry({1766000000}, {"node nodo2 is lost"})) + "\n";
+  world.journal = events::encode(events::event_entry({1766000000}, {msg::event::node_lost("nodo2")})) + "\n";
   world.manager->tell();
   world.await("node nodo2 is lost");
   const auto change = world.streamed.rfind("event: change");
@@ -283,6 +284,7 @@ TEST_CASE("front: a value that is refused names its field", "[hostd_page]") {
   CHECK(answer.status == 400);
   const auto error = json::parse(answer.body)["error"];
   CHECK(error["details"]["fields"]["score"]["text"] == error["message"]);
+  CHECK(error.at("said").at(0).at("id") == "edit.invalid_score");
 }
 
 TEST_CASE("front: nobody in particular learns that this host takes over, and nothing else", "[hostd_page]") {
@@ -372,7 +374,7 @@ TEST_CASE("front: how long a request may be depends on who sends it, and a refus
   CHECK(limits.body_limit_for(world.request("plan", json::object())) == 64U << 10);
   CHECK(limits.body_limit_for(world.request("plan", json::object(), login)) == 128U << 10);
   CHECK(limits.body_limit_for(world.request("confirm", json::object(), login)) == 32U << 10);
-  const auto refused = limits.error_response(413, "the request is too long");
+  const auto refused = limits.error_response(413, verbatim("the request is too long"));
   CHECK(refused.status == 413);
   CHECK(id_of(refused) == "invalid");
   CHECK(refused.headers == world.get("nothing").headers);

@@ -1,95 +1,128 @@
-// Tests for matching English messages to their IDs and placeholder values, which the web UI uses for translation.
+// Tests for the member `said`, which gives the web UI the code and the arguments of each English text in a response.
 #include <catch2/catch.hpp>
 #include <string>
 
+#include "cli/hostd/api/fields.hpp"
+#include "cli/hostd/api/responses.hpp"
 #include "cli/hostd/api/said.hpp"
-#include "cli/hostd/api/said_table.hpp"
+#include "common/message/codec.hpp"
+#include "common/message/codes/api.hpp"
+#include "common/message/codes/change.hpp"
+#include "common/message/codes/event.hpp"
+#include "common/message/codes/general.hpp"
+#include "common/message/codes/status.hpp"
 
+using namespace relevo;
 using namespace relevo::cli::hostd::api;
 using nlohmann::json;
 
 namespace {
 
-std::string sample(std::string_view part) {
-  const char kind = part.back();
-  if (kind == '*') return "any text";
-  if (kind == '+') return "Connection refused";
-  if (kind == '!') return "there is no fence device";
-  return kind == '?' ? "" : "x1";
-}
+json said_of(const MessageIndex& index) { return index.with_said(json::object())["said"]; }
 
-/// Returns an example message for the pattern, with a sample value for each placeholder.
-std::string example(std::string_view pattern) {
-  std::string text;
-  for (auto open = pattern.find('{'); open != std::string_view::npos; open = pattern.find('{')) {
-    const auto close = pattern.find('}', open);
-    text += std::string(pattern.substr(0, open)) + sample(pattern.substr(open + 1, close - open - 1));
-    pattern.remove_prefix(close + 1);
-  }
-  return text + std::string(pattern);
-}
-
-std::string id_of(std::string_view text, bool is_past = false) {
-  const auto said = understand(text, is_past);
-  return said.is_null() ? "" : said["id"].get<std::string>();
+/// Returns the entry of `said` for one message.
+json entry_for(const UserMessage& message, const std::vector<events::Entry>& history = {}) {
+  MessageIndex index(history);
+  CHECK(index.add(message) == message.text());
+  const auto said = said_of(index);
+  REQUIRE(said.size() == 1);
+  CHECK(said[0]["text"] == message.text());
+  return said[0];
 }
 
 }  // namespace
 
-TEST_CASE("said: each sentence of the table is taken for itself", "[hostd_page]") {
-  for (const auto& table : {said_of_events(), said_of_reasons(), said_of_refusals(), said_of_options()})
-    for (const auto& sentence : table) {
-      INFO(sentence.pattern);
-      CHECK(id_of(example(sentence.pattern)) == sentence.id);
-    }
-  for (const auto& sentence : said_of_changes()) {
-    INFO(sentence.pattern);
-    CHECK(id_of(example(sentence.pattern), true) == sentence.id);
-    CHECK(id_of(example(sentence.pattern)).empty());
-  }
+TEST_CASE("said: an entry has the code and the arguments, including nested messages", "[hostd_page]") {
+  const auto started = msg::event::resource_started("VIP", "n1");
+  CHECK(entry_for(started) == json{{"id", "event.resource_started"},
+                                   {"values", {{"resource", "VIP"}, {"node", "n1"}}},
+                                   {"text", started.text()}});
+  const auto failed = entry_for(
+      msg::event::operation_failed("monitor", "VIP", "n1", msg::event::result_code_and_reason(1, "no route")));
+  CHECK(failed.at("values").at("why").at("values") == json{{"rc", "1"}, {"why", "no route"}});
+  CHECK(entry_for(msg::event::node_fenced("n1", "off", UserMessage(), UserMessage())).at("values").at("delegate") ==
+        "");
 }
 
-TEST_CASE("said: a sentence gives its values, and what is said in it", "[hostd_page]") {
-  CHECK(understand("VIP started on n1") ==
-        json{{"id", "started"}, {"values", {{"resource", "VIP"}, {"place", "n1"}}}, {"text", "VIP started on n1"}});
-  const auto failed = understand("monitor of VIP on n1 failed: rc 1, no route to host");
-  CHECK(failed["values"]["task"] == "monitor");
-  CHECK(failed["values"]["why"]["values"] == json{{"code", "1"}, {"reason", "no route to host"}});
-  const auto unknown = understand("Resource 'VIPP' does not exist (did you mean 'VIP'?)");
-  CHECK(unknown["values"]["hint"]["values"]["name"] == "VIP");
-  CHECK(understand("Resource 'x' does not exist")["values"]["hint"] == "");
-  const auto quorum = understand(
-      "quorum lost: not quorate: 1 of 3 expected votes, 2 needed; too few of the last quorate partition are here, it "
-      "may run elsewhere");
-  CHECK(quorum["values"]["why"]["values"]["why"]["values"]["more"]["id"] == "few_of_last");
+TEST_CASE("said: a list has parts and a separator", "[hostd_page]") {
+  const auto list = entry_for(join_messages({msg::event::node_lost("n1"), verbatim("other")}, "\n"));
+  CHECK(list.at("id") == "list");
+  CHECK(list.at("values").at("between") == "\n");
+  CHECK(list.at("values").at("parts") == json::array({entry_for(msg::event::node_lost("n1")), "other"}));
 }
 
-TEST_CASE("said: several sentences in one text are several", "[hostd_page]") {
-  const auto lines = understand(
-      "VIP cannot be empty\nUnable to find resource: x\nHint: it is a group: use 'pcs "
-      "resource meta x'\nthere is no change to undo");
-  REQUIRE(lines["id"] == "several");
-  REQUIRE(lines["values"]["parts"].size() == 3);
-  CHECK(lines["values"]["parts"][1]["values"]["hint"]["id"] == "update_hint");
-  CHECK(understand("VIP cannot be empty\nnobody knows this").is_null());
+TEST_CASE("said: each text is listed once, and verbatim text is not listed", "[hostd_page]") {
+  MessageIndex index;
+  const auto lost = msg::event::node_lost("n1");
+  const json response{
+      {"what", index.add_all({lost, lost, verbatim(msg::event::node_lost("n2").text()), UserMessage()})},
+      {"name", json::array({"event.node_lost", "n3"})}};
+  auto result = index.with_said(response);
+  CHECK(result["said"].size() == 1);
+  result.erase("said");
+  CHECK(result == response);
+  index.clear();
+  CHECK(said_of(index) == json::array());
 }
 
-TEST_CASE("said: what people and agents write is no sentence of ours", "[hostd_page]") {
-  for (const auto* text : {"", "IPaddr2", "connection refused", "Error: the file is missing", "a; b; c", "x: y: z"})
-    CHECK(id_of(text).empty());
-  const auto change = understand("VIP: description is <b>it is, was</b>", true);
-  CHECK(change["values"] == json{{"thing", "VIP"}, {"name", "description"}, {"value", "<b>it is, was</b>"}});
-  CHECK(id_of(std::string(100'000, ';') + " ", true).empty());
+TEST_CASE("said: a deeply nested message ends in its text", "[hostd_page]") {
+  auto message = msg::event::node_lost("n1");
+  for (int i = 0; i < 2 * max_message_depth; ++i) message = msg::general::context("a", message);
+  int depth = 0;
+  for (auto entry = entry_for(message); entry.is_object(); entry = json(entry["values"]["cause"])) ++depth;
+  CHECK(depth == max_message_depth);
 }
 
-TEST_CASE("said: an answer explains its sentences, and keeps them as they are", "[hostd_page]") {
-  const json answer{{"what", {"VIP stopped on n1", "VIP: ip is 10.0.0.1"}},
-                    {"name", "VIP started on n1"},
-                    {"move", {{"why", "node n1 is lost"}}}};
-  auto explained = with_said(answer);
-  std::vector<std::string> ids;
-  for (const auto& one : explained["said"]) ids.push_back(one["id"]);
-  CHECK(ids == std::vector<std::string>{"stopped", "set", "lost"});
-  explained.erase("said");
-  CHECK(explained == answer);
+TEST_CASE("said: a reason that is stored as text gets the code of an equal message in the history", "[hostd_page]") {
+  const auto reason = msg::event::result_code(7);
+  const std::vector history{events::event_entry({1}, {msg::event::operation_failed("start", "VIP", "n1", reason)})};
+  MessageIndex index(history);
+  CHECK(index.with_code(verbatim(reason.text())) == reason);
+  CHECK(index.with_code(verbatim(reason.text() + "0")).code().empty());
+  const auto values = entry_for(msg::status::failure_reason(reason.text(), reason.text()), history)["values"];
+  CHECK(values.at("reason").at("id") == "event.result_code");
+  CHECK(values.at("operation") == reason.text());  // only reasons are looked up
+}
+
+TEST_CASE("said: changes of standby, maintenance and move constraints have summaries", "[hostd_page]") {
+  const auto location = msg::change::location_constraint();
+  CHECK(entry_for(msg::change::set("n1", "standby", "on"))["id"] == "api.change_standby_on");
+  CHECK(summarize_change(msg::change::unset("n1", "standby", "on")) == msg::api::change_standby_off("n1"));
+  CHECK(summarize_change(msg::change::changed("n1", "maintenance", "true", "false")) ==
+        msg::api::change_maintenance_on("n1"));
+  CHECK(summarize_change(msg::change::set("n1", "maintenance", "off")) == msg::api::change_maintenance_off("n1"));
+  CHECK(summarize_change(msg::change::created("cli-prefer-VIP", location)) == msg::api::change_move_requested("VIP"));
+  CHECK(summarize_change(msg::change::created("cli-ban-VIP-on-n1", location)) ==
+        msg::api::change_ban_requested("VIP", "n1"));
+  CHECK(summarize_change(msg::change::deleted("cli-ban-VIP-on-n1", location)) == msg::api::change_move_cleared("VIP"));
+  for (const auto& other :
+       {msg::change::set("n1", "rack", "on"), msg::change::unset("n1", "standby", "off"),
+        msg::change::created("cli-prefer-VIP", "group"), msg::change::created("cli-ban-x", location)})
+    CHECK(summarize_change(other) == other);
+}
+
+TEST_CASE("said: only the client names of the web UI are translated", "[hostd_page]") {
+  MessageIndex index;
+  CHECK(index.add_client("pcs") == "pcs");
+  CHECK(index.add_client("web page") == "web page");
+  CHECK(said_of(index) ==
+        json::array({{{"id", "api.client_web_ui"}, {"values", json::object()}, {"text", "web page"}}}));
+  const auto fence = entry_for(msg::event::fence_requested("n2", "off", "ana (web page)", "n1", UserMessage()));
+  CHECK(fence.at("values").at("client").at("values").at("user") == "ana");
+}
+
+TEST_CASE("said: an error response lists its message and the messages of its details", "[hostd_page]") {
+  MessageIndex index;
+  const json details{{"rest", index.add(msg::api::no_explanation("VIP"))}};
+  const auto error =
+      json::parse(error_response(400, "invalid", msg::api::role_invalid(), details, index).body)["error"];
+  CHECK(error.at("message") == msg::api::role_invalid().text());
+  CHECK(error.at("details") == details);
+  CHECK(error.at("said").size() == 2);
+}
+
+TEST_CASE("said: each meta attribute of a form has a translatable description", "[hostd_page]") {
+  MessageIndex index;
+  const auto fields = meta_attribute_fields_json("clone", index);
+  CHECK(said_of(index).size() == fields.size());
 }

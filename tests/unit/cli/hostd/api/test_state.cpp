@@ -10,6 +10,8 @@
 #include "cli/hostd/api/state.hpp"
 #include "cli/hostd/api/state_serializer.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/quorum.hpp"
+#include "resmgr/events/log/legacy_text.hpp"
 #include "tests/unit/cli/hostd/api/cluster.hpp"
 
 using namespace relevo;
@@ -29,7 +31,7 @@ json picture(const cib::Document& document, bool is_idle = true, const std::stri
   snapshot.quorate = quorum.starts_with("quorate");
   snapshot.synced = true;
   snapshot.idle = is_idle;
-  snapshot.quorum_reason = quorum;
+  snapshot.quorum_reason = verbatim(quorum);  // as the daemon of an earlier release sends it
   snapshot.fences = fences;
   const auto cluster = status::build(document, snapshot, today);
   REQUIRE(cluster);
@@ -134,12 +136,29 @@ TEST_CASE("state: without quorum that is the first thing to know", "[hostd_page]
   CHECK(state["troubles"][0]["values"]["why"] == "1 of 3 expected votes, 2 needed");
   CHECK(state["cluster"]["verdict"] == "down");
   CHECK(state["cluster"]["no_quorum_since"] == 0);
-  const std::vector<events::Entry> past{events::event_entry({5}, {"quorum lost: not quorate: old"}),
-                                        events::event_entry({7}, {"quorum gained: quorate: all"}),
-                                        events::event_entry({9}, {"node x is lost", "quorum lost: not quorate: now"})};
+  const std::vector<events::Entry> past{
+      events::event_entry({5}, {events::read_legacy_event("quorum lost: not quorate: old")}),
+      events::event_entry({7}, {events::read_legacy_event("quorum gained: quorate: all")}),
+      events::event_entry({9}, {events::read_legacy_event("node x is lost"),
+                                events::read_legacy_event("quorum lost: not quorate: now")})};
   CHECK(picture(*document, true, "not quorate: 1 of 3 expected votes, 2 needed", past)["cluster"]["no_quorum_since"] ==
         9);
   CHECK(picture(*document, true, "quorate: 3 of 3 expected votes, 2 needed", past)["cluster"]["no_quorum_since"] == 0);
+}
+
+TEST_CASE("state: the vote counts come from the arguments of the quorum reason", "[hostd_page]") {
+  const auto document = test::cluster();
+  resmgr::Snapshot snapshot;
+  snapshot.quorate = true;
+  snapshot.quorum_reason =
+      msg::quorum::quorate(join_messages({msg::quorum::votes(2, 4, 3), msg::quorum::has_tie_breaker()}, "; "));
+  const auto view = status::build(document, snapshot, today);
+  REQUIRE(view);
+  auto state = state_of({document, snapshot, *view, {}, {}});
+  CHECK(state["cluster"]["votes"] == 2);
+  CHECK(state["cluster"]["all_votes"] == 4);
+  CHECK(state["cluster"]["may_fail"] == 0);
+  CHECK(state["cluster"]["quorum"] == snapshot.quorum_reason.text());
 }
 
 TEST_CASE("state: a copy for a node that is not there is not missed", "[hostd_page]") {

@@ -31,11 +31,11 @@ class Accounts : public cli::hostd::Accounts {
   void log_in(const std::string& user, const std::string& password, const std::string& /*address*/,
               std::function<void(Result<Role>)> done) override {
     const auto found = roles.find(user);
-    if (found == roles.end() || password != user + user) return done(fail(ErrorKind::permission, "no"));
+    if (found == roles.end() || password != user + user) return done(fail(ErrorKind::permission, verbatim("no")));
     done(found->second);
   }
   void role_of(const std::string& user, std::function<void(Result<Role>)> done) override {
-    if (is_busy) return done(fail(ErrorKind::try_again, "busy"));
+    if (is_busy) return done(fail(ErrorKind::try_again, verbatim("busy")));
     const auto found = roles.find(user);
     done(found == roles.end() ? Role::none : found->second);
   }
@@ -55,7 +55,7 @@ class ResourceManager {
     auto server = io::UnixServer::listen(loop, socket, 0600, [this](std::unique_ptr<io::Connection> connection) {
       connections_.push_back(std::move(connection));
       auto* one = connections_.back().get();
-      one->start([this, one](const io::Frame& frame) { take(*one, frame); }, [](const std::string&) {});
+      one->start([this, one](const io::Frame& frame) { take(*one, frame); }, [](const UserMessage&) {});
     });
     REQUIRE(server);
     server_ = std::move(*server);
@@ -68,8 +68,8 @@ class ResourceManager {
 
  private:
   [[nodiscard]] json snapshot() const {
-    return resmgr::to_json(
-        resmgr::Snapshot{document.text(), "nodo1.example.com", "nodo1.example.com", true, "quorate", true, true});
+    return resmgr::to_json(resmgr::Snapshot{document.text(), "nodo1.example.com", "nodo1.example.com", true,
+                                            verbatim("quorate"), true, true});
   }
   void take(io::Connection& connection, const io::Frame& frame) {
     if (is_stuck) return;
@@ -78,13 +78,14 @@ class ResourceManager {
     json answer{{"id", (*request)["id"]}};
     const auto op = resmgr::text_of(*request, "op");
     if (op == "snapshot") answer["snapshot"] = snapshot();
-    if (op == "wait_idle" && fails_wait_idle) answer["error"] = resmgr::to_json(Error{"busy", ErrorKind::timeout});
+    if (op == "wait_idle" && fails_wait_idle)
+      answer["error"] = resmgr::to_json(Error{verbatim("busy"), ErrorKind::timeout});
     if (op == "fence") {
       fences.push_back(*resmgr::fence_order_from(*request));
       if (fence_trouble.empty())
         answer["fence"] = resmgr::to_json(resmgr::Fence{});
       else
-        answer["error"] = resmgr::to_json(Error{fence_trouble, ErrorKind::failed});
+        answer["error"] = resmgr::to_json(Error{verbatim(fence_trouble), ErrorKind::failed});
     }
     if (op == "apply") {
       before_change();
