@@ -16,6 +16,7 @@
 #include "cli/commands/quorum/quorum.hpp"
 #include "cli/commands/vip/vip.hpp"
 #include "cli/compat/corosync/programs.hpp"
+#include "cli/compat/corosync/quorumtool.hpp"
 #include "cli/compat/crmsh/crm.hpp"
 #include "cli/compat/pacemaker/crm_mon/mon.hpp"
 #include "cli/compat/pacemaker/crm_simulate/simulate.hpp"
@@ -84,10 +85,18 @@ int run_pcs_cluster(Args args) {
   return run_cluster(std::move(args));
 }
 
+/// `quorum status` is an alias of corosync-quorumtool, and accepts all of its options.
+int run_quorum(const Args& args) {
+  auto table = quorum::commands();
+  table.insert(table.begin(),
+               Command{"status", "votes and members, as corosync-quorumtool shows them", corosync::quorumtool});
+  return run_command("relevo quorum", table, args);
+}
+
 int run_as(const std::string& name, const Args& args) {
   if (name == "pcs" && !args.empty() && args[0] == "cluster") return run_pcs_cluster({args.begin() + 1, args.end()});
-  if (name == "pcs" && args == Args{"quorum"}) return quorum::run({"config"});
-  if (name == "pcs" && !args.empty() && args[0] == "quorum") return quorum::run({args.begin() + 1, args.end()});
+  if (name == "pcs" && args == Args{"quorum"}) return run_quorum({"config"});
+  if (name == "pcs" && !args.empty() && args[0] == "quorum") return run_quorum({args.begin() + 1, args.end()});
   if (name == "pcs" && !args.empty() && args[0] == "host") return hosts::host_main({args.begin() + 1, args.end()});
   if (name == "pcs" && !args.empty() && args[0] == "pcsd") return hosts::pcsd_main({args.begin() + 1, args.end()});
   if (name == "pcs") return run_pcs(args);
@@ -151,7 +160,7 @@ CommandTable verbs() {
       {"cluster", "start, stop and look at this node's daemons; the configuration as XML", run_cluster},
   };
   table.push_back({"membership", "ring, quorum and links: status, a table, a live view", membership_view::run});
-  table.push_back({"quorum", "votes, expected votes, the end of a wait; the arbiter", quorum::run});
+  table.push_back({"quorum", "votes, expected votes, the end of a wait; the arbiter", run_quorum});
   add_pcs_verbs(table);
   table.push_back({"explain", "why a resource is where it is, why an action is planned", explain::explain});
   table.push_back({"simulate", "what if: a node fails, a constraint goes ...", explain::simulate});

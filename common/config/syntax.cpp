@@ -59,6 +59,7 @@ class Parser {
 
   Status close() {
     if (open_.size() == 1) return fail(ErrorKind::invalid, msg::config::unmatched_brace(file_, line_));
+    open_.back()->closing_line = line_;
     open_.pop_back();
     return {};
   }

@@ -22,6 +22,7 @@ struct Section {
   std::size_t line = 0;
   std::vector<Entry> entries;
   std::vector<Section> sections;
+  std::size_t closing_line = 0;  ///< the line of the closing brace
 };
 
 /// Deepest nesting that is read; more is an error.

@@ -2,6 +2,8 @@
 #include "membership/daemon/reload.hpp"
 
 #include "common/base/text.hpp"
+#include "common/config/edit/config_version.hpp"
+#include "common/config/edit/node_list.hpp"
 #include "common/config/normalize_text.hpp"
 #include "common/io/file.hpp"
 #include "common/log/log.hpp"
@@ -9,7 +11,6 @@
 #include "common/message/codes/reload.hpp"
 #include "membership/daemon/config_file.hpp"
 #include "membership/daemon/daemon.hpp"
-#include "membership/reload/edit.hpp"
 #include "membership/reload/in_force.hpp"
 
 namespace relevo::membership {
@@ -90,7 +91,7 @@ void Daemon::change_votes(NodeId node, std::uint32_t votes, Reply reply) {
     return refuse(Error(msg::reload::rewrite_file_first(file_trouble_)), reply);
   if (!now->changed.empty())
     return refuse(Error(msg::reload::unapplied_changes(setup_.config_path, now->changed.front())), reply);
-  auto edited = reload::with_votes(now->text, node, votes);
+  auto edited = config::set_node_votes(now->text, node, votes);
   auto wanted = edited ? compared(std::move(*edited)) : Result<Candidate>(pass(edited.error()));
   if (!wanted) return refuse(wanted.error(), reply);
   if (wanted->changed.empty()) return reply(msg::reload::votes_unchanged(node, votes).text());
@@ -128,7 +129,8 @@ void Daemon::propose(Candidate wanted, Reply reply) {
   if (failed_ || stopping_) return reply(fail(ErrorKind::not_connected, msg::reload::daemon_stopping()));
   const auto in_force = stack_->status().configuration.in_force;
   if (wanted.config.totem.config_version <= in_force.version) {
-    auto newer = compared(reload::with_version(wanted.text, in_force.version + 1));
+    auto text = config::set_config_version(wanted.text, in_force.version + 1);
+    auto newer = text ? compared(std::move(*text)) : Result<Candidate>(pass(text.error()));
     if (!newer) return refuse(newer.error(), reply);
     wanted = std::move(*newer);
   }

@@ -15,7 +15,7 @@ TOP_DIRECTORIES = ("agents", "cli", "common", "membership", "resmgr")
 INCLUDE = re.compile(r'\s*#\s*include\s*"([^"]+)"')
 
 MESSAGES = ["common/message", "common/message/codes"]  # every module may include these; the second is generated
-PURE_COMMON = ["common/base", "common/xml", "common/config", "common/ipc"]
+PURE_COMMON = ["common/base", "common/xml", "common/config", "common/config/edit", "common/ipc"]
 COMMON = [*PURE_COMMON, "common/io", "common/io/http", "common/io/tls", "common/log", "common/net", "common/systemd"]
 GROUP_TYPES = "membership/groups/types.hpp"  # plain values that the clients of a process group also use
 MEMBERSHIP_CORES = [f"membership/{name}" for name in
@@ -35,7 +35,7 @@ SERVICES = [*COMMON, *SCHEDULER, "membership/client", GROUP_TYPES, "resmgr/clien
             "resmgr/events/alerts/run", "resmgr/explain", "resmgr/edit", "resmgr/edit/vip", "resmgr/metadata",
             "resmgr/status", "resmgr/status/pacemaker"]
 SHARED = [*SERVICES, "cli/support", "cli/terminal", "cli/supervisor", "cli/session", "cli/hostd/protocol",
-          "cli/hostd/settings", "cli/hostd/client"]
+          "cli/hostd/settings", "cli/hostd/client", "cli/cluster_admin", "cli/reports"]
 LEVEL = "membership/stack/level.hpp"  # a cluster setup checks that the releases of its hosts are compatible
 AGENT = [*COMMON, "resmgr/model", "agents/lib"]
 
@@ -45,6 +45,7 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "common/base": [],
     "common/xml": ["common/base"],
     "common/config": ["common/base"],
+    "common/config/edit": ["common/base", "common/config"],
     "common/ipc": ["common/base", GROUP_TYPES],
     "common/io": ["common/base"],
     "common/io/tls": ["common/base", "common/io"],
@@ -103,6 +104,9 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "cli/hostd/protocol": PURE_COMMON,
     "cli/hostd/settings": [*COMMON, "cli/hostd/protocol"],
     "cli/hostd/client": [*COMMON, "resmgr/client", "cli/support", "cli/hostd/protocol", "cli/hostd/settings"],
+    "cli/cluster_admin": [*SERVICES, "cli/support", "cli/supervisor", "cli/session", "cli/hostd/protocol",
+                          "cli/hostd/client"],
+    "cli/reports": [*SERVICES, "cli/support", "cli/session"],
     "cli/compat/tool": SHARED,
     # Front ends
     "cli/commands/cluster": [*SHARED, "membership/seal"],  # writes key files
@@ -145,17 +149,11 @@ MAY_INCLUDE["cli"] = [*SHARED, "cli/lab",
 # A front end should not call another one. These calls remain. Do not add to them: move the code to a shared module.
 KNOWN_VIOLATIONS: dict[str, list[str]] = {
     "cli/commands/hosts": ["cli/compat/pacemaker/programs.hpp"],
-    "cli/commands/quorum": ["cli/compat/corosync/cmap_text.hpp", "cli/compat/corosync/quorumtool.hpp"],
-    "cli/commands/vip": ["cli/commands/hosts/membership_check.hpp", "cli/commands/hosts/new_cluster.hpp"],
     "cli/compat/crmsh": ["cli/commands/cluster/cluster.hpp", "cli/compat/corosync/programs.hpp",
                          "cli/compat/pacemaker/crm_mon/mon.hpp",
                          "cli/compat/pacemaker/crm_simulate/simulate.hpp", "cli/compat/pacemaker/programs.hpp",
                          "cli/compat/pcs/pcs.hpp", "cli/compat/pcs/usage_match.hpp"],
-    "cli/compat/pcs": ["cli/commands/hosts/credentials.hpp", "cli/commands/membership/membership.hpp",
-                       "cli/commands/quorum/config_text.hpp", "cli/compat/corosync/quorumtool.hpp",
-                       "cli/compat/pacemaker/programs.hpp"],
-    "cli/import/keepalived": ["cli/commands/vip/cluster_setup.hpp", "cli/commands/vip/status.hpp",
-                              "cli/commands/vip/vip.hpp"],
+    "cli/compat/pcs": ["cli/compat/pacemaker/programs.hpp"],
 }
 
 

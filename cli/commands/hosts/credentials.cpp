@@ -2,9 +2,6 @@
 // credentials.
 #include "cli/commands/hosts/credentials.hpp"
 
-#include <unistd.h>
-
-#include <algorithm>
 #include <ctime>
 
 #include "cli/hostd/client/client.hpp"
@@ -12,6 +9,7 @@
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
+#include "common/io/root.hpp"
 #include "common/message/codes/command.hpp"
 #include "common/message/codes/hosts.hpp"
 #include "resmgr/client/protocol.hpp"
@@ -71,14 +69,6 @@ int certificate_main(const std::vector<std::string>& args) {
     fmt::print(stderr, "{}\n", msg::hosts::certificate_names_missing(join(missing, ", ")));
   fmt::print("{}", text_of(*reply, "certificate"));
   return exit_ok;
-}
-
-void warn_if_not_in_certificate(const io::Root& root, const std::string& address) {
-  if (address.empty() || ::isatty(STDERR_FILENO) == 0) return;
-  const auto reply = hostd::client::request_hostd(root, "shown-certificate", nlohmann::json::object(), false);
-  const auto names = reply ? reply->value("names", std::vector<std::string>()) : std::vector<std::string>();
-  if (names.empty() || std::find(names.begin(), names.end(), address) != names.end()) return;
-  fmt::print(stderr, "{}\n", msg::hosts::certificate_address_missing(address));
 }
 
 int tokens_main(const std::vector<std::string>& args) {

@@ -5,8 +5,6 @@
 #include <string>
 #include <vector>
 
-#include "common/io/root.hpp"
-
 namespace relevo::cli::hosts {
 
 /// `host invite`: prints a command with a join token for another host.
@@ -15,9 +13,6 @@ int invite_main(const std::vector<std::string>& args);
 int join_main(const std::vector<std::string>& args);
 /// `host certificate [new [NAME|ADDRESS]...]`: prints the web certificate, or creates a new one.
 int certificate_main(const std::vector<std::string>& args);
-/// Prints a note if the self-signed web certificate does not cover a new address. Prints only if standard error is a
-/// terminal, so scripts are not affected.
-void warn_if_not_in_certificate(const io::Root& root, const std::string& address);
 /// `host tokens [end NAME|all]`: lists or revokes the login tokens of pcs clients.
 int tokens_main(const std::vector<std::string>& args);
 

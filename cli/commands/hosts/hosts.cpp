@@ -8,15 +8,16 @@
 #include <array>
 #include <cstdio>
 
+#include "cli/cluster_admin/membership_check.hpp"
+#include "cli/cluster_admin/new_cluster.hpp"
 #include "cli/commands/hosts/credentials.hpp"
 #include "cli/commands/hosts/default_address.hpp"
 #include "cli/commands/hosts/links.hpp"
-#include "cli/commands/hosts/membership_check.hpp"
 #include "cli/commands/hosts/names.hpp"
-#include "cli/commands/hosts/new_cluster.hpp"
 #include "cli/commands/hosts/nodes.hpp"
 #include "cli/commands/hosts/quorum_loss.hpp"
 #include "cli/commands/hosts/renew.hpp"
+#include "cli/commands/hosts/setup_arguments.hpp"
 #include "cli/hostd/client/client.hpp"
 #include "cli/hostd/protocol/wire.hpp"
 #include "cli/supervisor/preflight.hpp"
@@ -288,7 +289,7 @@ int setup(const Args& args) {
     node.addresses.push_back(address.empty() ? node.name : default_node_address(root, node.name, address, names));
     say("No addresses specified for host '{}', using '{}'", node.name, node.addresses.back());
   }
-  const auto text = config_text(*cluster);
+  const auto text = cluster_admin::config_text(*cluster);
   if (auto valid = config::parse_cluster_config(text, msg::hosts::configuration().text()); !valid)
     return hostd::client::print_errors(valid.error());
   if (!opts->file.empty()) {
@@ -301,7 +302,7 @@ int setup(const Args& args) {
   if (cluster->transport != "knet")
     say("Note: 'transport {}' asks for no encryption; this cluster encrypts always.", cluster->transport);
   if (opts->enable) code = std::max(code, hostd::client::run_on_hosts(root, "enable", names));
-  if (opts->start) code = std::max(code, start_and_verify(root, names, opts->seconds));
+  if (opts->start) code = std::max(code, cluster_admin::start_and_verify(root, names, opts->seconds));
   return code;
 }
 

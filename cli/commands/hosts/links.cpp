@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
-#include "cli/commands/hosts/link_list.hpp"
+#include "cli/cluster_admin/new_cluster.hpp"
 #include "cli/commands/hosts/names.hpp"
-#include "cli/commands/hosts/new_cluster.hpp"
+#include "cli/commands/hosts/setup_arguments.hpp"
 #include "cli/hostd/client/client.hpp"
 #include "cli/session/config_change.hpp"
 #include "cli/support/commands.hpp"
@@ -14,6 +14,7 @@
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
+#include "common/config/edit/link_list.hpp"
 #include "common/config/options.hpp"
 #include "common/message/codes/hosts.hpp"
 
@@ -23,8 +24,8 @@ namespace {
 using Args = std::vector<std::string>;
 
 /// Parses `NODE=ADDRESS... [options NAME=VALUE...]`. Errors: invalid; not_found, for an unknown node.
-Result<LinkChange> read_change(const Args& words, const Links& links) {
-  LinkChange change;
+Result<config::LinkChange> read_change(const Args& words, const config::LinkList& links) {
+  config::LinkChange change;
   bool in_options = false;
   for (const auto& word : words) {
     if (word == "options" && !in_options) {
@@ -36,13 +37,13 @@ Result<LinkChange> read_change(const Args& words, const Links& links) {
     if (equals == std::string::npos || equals == 0)
       return fail(ErrorKind::invalid, msg::hosts::option_value_missing(word));
     auto name = word.substr(0, equals), value = word.substr(equals + 1);
-    if (in_options && config::find_option("totem.interface", link_option(name)) == nullptr)
+    if (in_options && config::find_option("totem.interface", cluster_admin::link_option(name)) == nullptr)
       return fail(ErrorKind::invalid,
                   msg::hosts::link_option_invalid(name,
                                                   "'link_priority', 'linknumber', 'mcastport', 'ping_interval', "
                                                   "'ping_precision', 'ping_timeout', 'pong_count', 'transport'"));
     if (in_options) {
-      change.options.emplace_back(link_option(name), std::move(value));
+      change.options.emplace_back(cluster_admin::link_option(name), std::move(value));
       continue;
     }
     name = full_name(name, links.nodes);
@@ -54,7 +55,7 @@ Result<LinkChange> read_change(const Args& words, const Links& links) {
 }
 
 /// Moves the option `linknumber`, if it is given, to `change.number`.
-Status extract_link_number(LinkChange& change) {
+Status extract_link_number(config::LinkChange& change) {
   const auto found = std::find_if(change.options.begin(), change.options.end(),
                                   [](const auto& one) { return one.first == "linknumber"; });
   if (found == change.options.end()) return {};
@@ -66,7 +67,7 @@ Status extract_link_number(LinkChange& change) {
 }
 
 /// Parses the arguments of `link add`. The link number defaults to the lowest unused one.
-Result<LinkChange> new_link(const Args& words, const Links& links) {
+Result<config::LinkChange> new_link(const Args& words, const config::LinkList& links) {
   auto change = read_change(words, links);
   if (!change) return change;
   while (std::find(links.numbers.begin(), links.numbers.end(), change->number) != links.numbers.end()) ++change->number;
@@ -84,11 +85,11 @@ Result<LinkChange> new_link(const Args& words, const Links& links) {
 
 /// Returns the configuration text after the subcommand `verb`: add, update or delete.
 Result<std::string> edited_config(const std::string& verb, const Args& words, const std::string& text) {
-  const auto links = links_in(text);
+  const auto links = config::links_in(text);
   if (!links) return pass(links.error());
   if (verb == "add") {
     const auto change = new_link(words, *links);
-    return change ? change_link(text, *change) : pass(change.error());
+    return change ? config::change_link(text, *change) : pass(change.error());
   }
   Args rest(words.begin(), words.end());
   auto result = text;
@@ -101,9 +102,9 @@ Result<std::string> edited_config(const std::string& verb, const Args& words, co
       auto change = read_change(rest, *links);
       if (!change) return pass(change.error());
       change->number = *number;
-      return change_link(text, *change);
+      return config::change_link(text, *change);
     }
-    auto without = remove_link(result, *number);
+    auto without = config::remove_link(result, *number);
     if (!without) return without;
     result = std::move(*without);
   }

@@ -4,10 +4,9 @@
 
 #include <algorithm>
 
+#include "cli/cluster_admin/membership_check.hpp"
 #include "cli/commands/hosts/default_address.hpp"
-#include "cli/commands/hosts/membership_check.hpp"
 #include "cli/commands/hosts/names.hpp"
-#include "cli/commands/hosts/node_list.hpp"
 #include "cli/commands/hosts/quorum_loss.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
 #include "cli/hostd/client/client.hpp"
@@ -19,6 +18,7 @@
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
 #include "common/config/cluster_config.hpp"
+#include "common/config/edit/node_list.hpp"
 #include "common/message/codes/hosts.hpp"
 #include "resmgr/client/protocol.hpp"
 
@@ -96,7 +96,7 @@ int add(const Args& args) {
   const auto file = session::read_config_file(root);
   if (!file) return hostd::client::print_errors(file.error());
   const bool is_replacement = replaces_offline_node(root, name, addresses);
-  const auto text = is_replacement ? Result<std::string>(file->text) : add_node(file->text, name, addresses);
+  const auto text = is_replacement ? Result<std::string>(file->text) : config::add_node(file->text, name, addresses);
   if (!text && text.error().kind == ErrorKind::exists)
     return hostd::client::print_errors({msg::hosts::node_exists_remove_first(name), ErrorKind::exists});
   if (!text) return hostd::client::print_errors(text.error());
@@ -112,7 +112,7 @@ int add(const Args& args) {
   }
   say("{}: in the cluster now", name);
   int code = enable ? hostd::client::run_on_hosts(root, "enable", {name}) : exit_ok;
-  if (start) code = std::max(code, start_and_verify(root, {name}, seconds));
+  if (start) code = std::max(code, cluster_admin::start_and_verify(root, {name}, seconds));
   return code;
 }
 
@@ -140,7 +140,7 @@ int remove(const Args& args) {
       continue;
     }
     const auto file = session::read_config_file(root);
-    const auto text = file ? remove_node(file->text, name) : pass(file.error());
+    const auto text = file ? config::remove_node(file->text, name) : pass(file.error());
     if (!text) return hostd::client::print_errors(text.error());
     // A destroyed node cannot be restored, so check first that the cluster can accept the new configuration.
     if (const auto valid = config::parse_cluster_config(*text, file->path); !valid)

@@ -3,6 +3,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "cli/cluster_admin/reload.hpp"
 #include "cli/commands/membership/top.hpp"
 #include "cli/commands/membership/view.hpp"
 #include "cli/session/membership_query.hpp"
@@ -97,15 +98,7 @@ int reload_main(const Args& args) {
   Common common;
   Options options("relevo membership reload [--root DIR]", "The whole cluster takes over the configuration file of this node, or nobody.");
   if (const auto ended = parse(options, common, args)) return *ended;
-  auto daemon = RingDaemon::connect(common.root, std::chrono::seconds(60));
-  if (!daemon) return not_there(daemon.error());
-  const auto done = (*daemon)->command("reload");
-  if (!done) return print_error(done.error(), refused_file_hint(done.error()));
-  if (common.json)
-    print_json({{"reloaded", true}, {"text", *done}});
-  else
-    print_line(done->empty() ? "the configuration is in force" : *done);
-  return exit_ok;
+  return cluster_admin::reload_config(common.root, common.json);
 }
 
 }  // namespace

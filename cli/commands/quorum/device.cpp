@@ -1,7 +1,6 @@
 // add and remove: the words, the edited text, the change on all nodes, and what is to be done next. See device.hpp.
 #include "cli/commands/quorum/device.hpp"
 
-#include "cli/commands/quorum/edit.hpp"
 #include "cli/commands/quorum/words.hpp"
 #include "cli/session/config_change.hpp"
 #include "cli/support/exit_codes.hpp"
@@ -9,6 +8,7 @@
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
 #include "common/config/cluster_config.hpp"
+#include "common/config/edit/quorum_device.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/quorum_command.hpp"
 
@@ -66,7 +66,7 @@ int device_add(const std::vector<std::string>& args) {
   const auto root = io::find_root(common.root);
   const auto file = session::read_config_file(root);
   if (!file) return print_error(file.error());
-  const auto edited = add_device(file->text, *device);
+  const auto edited = config::add_device(file->text, file->path, *device);
   if (!edited) return print_error(edited.error());
   if (const auto token = check_token(root, *file); !token && !common.force) return print_error(token.error());
   const auto code = change(common, *file, edited->text);
@@ -83,10 +83,10 @@ int device_remove(const std::vector<std::string>& args) {
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   const auto file = session::read_config_file(io::find_root(common.root));
   if (!file) return print_error(file.error());
-  const auto edited = remove_device(file->text);
+  const auto edited = config::remove_device(file->text, file->path);
   if (!edited) return print_error(edited.error());
-  const auto code = change(common, *file, edited->text);
-  const auto config = config::parse_cluster_config(edited->text, file->path);
+  const auto code = change(common, *file, *edited);
+  const auto config = config::parse_cluster_config(*edited, file->path);
   if (code == exit_ok && config && config->nodes.size() == 2 && !config->quorum.two_node)
     say("Two nodes without an arbiter: the death of one now stops both. Only with fencing, set quorum.two_node: 1 in {} and run "
         "'relevo membership reload'.",

@@ -1,10 +1,9 @@
 // The tables of `relevo quorum` and `relevo quorum device`.
 #include "cli/commands/quorum/quorum.hpp"
 
-#include "cli/commands/quorum/config_text.hpp"
 #include "cli/commands/quorum/device.hpp"
 #include "cli/commands/quorum/votes.hpp"
-#include "cli/compat/corosync/quorumtool.hpp"
+#include "cli/reports/quorum_config.hpp"
 #include "cli/session/config_change.hpp"
 #include "cli/support/commands.hpp"
 #include "cli/support/exit_codes.hpp"
@@ -46,21 +45,19 @@ int config(const Args& args) {
   if (!file) return print_error(file.error());
   const auto sections = config::parse_sections(file->text, file->path);
   if (!sections) return print_error(sections.error());
-  fmt::print("{}", config_text(*sections));
+  fmt::print("{}", reports::quorum_config_text(*sections));
   return exit_ok;
 }
 
 }  // namespace
 
-int run(const Args& args) {
-  static const CommandTable table = {
-      {"status", "votes and members, as corosync-quorumtool shows them", corosync::quorumtool},
+CommandTable commands() {
+  return {
       {"config", "the quorum options of the configuration", config},
       {"expected-votes", "change the expected votes of the running cluster", expected_votes},
       {"unblock", "wait no longer for nodes that are off for certain", unblock},
       {"device", "the arbiter: add, remove, status", device},
   };
-  return run_command("relevo quorum", table, args);
 }
 
 }  // namespace relevo::cli::quorum

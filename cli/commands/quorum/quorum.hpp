@@ -1,11 +1,11 @@
-// `relevo quorum`: the quorum as corosync-quorumtool shows it, orders about its votes, the arbiter in the cluster's configuration.
+// The command `relevo quorum`: shows the quorum options, changes the expected votes, and manages the quorum device.
 #pragma once
 
-#include <string>
-#include <vector>
+#include "cli/support/commands.hpp"
 
 namespace relevo::cli::quorum {
 
-int run(const std::vector<std::string>& args);
+/// Returns the subcommands other than `status`. That one is an alias of corosync-quorumtool, which cli/main.cpp adds.
+[[nodiscard]] CommandTable commands();
 
 }  // namespace relevo::cli::quorum

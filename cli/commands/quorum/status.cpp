@@ -3,7 +3,7 @@
 
 #include "cli/commands/quorum/device.hpp"
 #include "cli/commands/quorum/device_text.hpp"
-#include "cli/compat/corosync/cmap_text.hpp"
+#include "cli/reports/cmap.hpp"
 #include "cli/session/membership_query.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
@@ -19,7 +19,7 @@ Result<DeviceFacts> ask(const std::string& root) {
   if (!report) return pass(report.error());
   const auto keys = (*daemon)->report("cmap");
   if (!keys) return pass(keys.error());
-  const auto entries = corosync::read_cmap(*keys);
+  const auto entries = reports::read_cmap(*keys);
   if (!entries) return pass(entries.error());
   const auto value = [&](const char* key, const char* otherwise) {
     const auto found = entries->find(std::string("quorum.device.net.") + key);

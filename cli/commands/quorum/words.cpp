@@ -26,13 +26,13 @@ bool fits_a_line(const std::string& value) {
   return std::all_of(value.begin(), value.end(), [](char c) { return c > 0x20 && c < 0x7f && c != '{' && c != '}'; });
 }
 
-const std::string* find(const NamedValues& values, const std::string& name) {
+const std::string* find(const config::NamedValues& values, const std::string& name) {
   const auto found = std::find_if(values.begin(), values.end(), [&](const auto& it) { return it.first == name; });
   return found == values.end() ? nullptr : &found->second;
 }
 
 /// `unknown_option` takes the name, a suggestion and the known names.
-Status add(NamedValues& values, const std::string& word, MessageCode<3> unknown_option,
+Status add(config::NamedValues& values, const std::string& word, MessageCode<3> unknown_option,
            const std::vector<std::string>& known) {
   const auto sign = word.find('=');
   const auto name = word.substr(0, sign);
@@ -52,8 +52,8 @@ Status add(NamedValues& values, const std::string& word, MessageCode<3> unknown_
 
 }  // namespace
 
-Result<DeviceWords> read_device_words(const std::vector<std::string>& words) {
-  DeviceWords out;
+Result<config::DeviceOptions> read_device_words(const std::vector<std::string>& words) {
+  config::DeviceOptions out;
   const auto model = std::find(words.begin(), words.end(), "model");
   for (auto word = words.begin(); word != model; ++word)
     if (auto ok = add(out.device, *word, msg::quorum_command::unknown_device_option, device_options()); !ok)

@@ -8,10 +8,10 @@
 #include <ctime>
 #include <nlohmann/json.hpp>
 
-#include "cli/commands/vip/cluster_setup.hpp"
-#include "cli/commands/vip/status.hpp"
+#include "cli/cluster_admin/vip_cluster.hpp"
 #include "cli/hostd/client/client.hpp"
 #include "cli/hostd/protocol/loopback.hpp"
+#include "cli/reports/vip_status.hpp"
 #include "cli/session/address_conflicts.hpp"
 #include "cli/session/session.hpp"
 #include "cli/support/exit_codes.hpp"
@@ -32,7 +32,6 @@
 #include "resmgr/edit/vip/checks.hpp"
 #include "resmgr/edit/vip/elements.hpp"
 #include "resmgr/edit/vip/quorum_settings.hpp"
-#include "resmgr/explain/verify_safety.hpp"
 #include "resmgr/metadata/resource_agents.hpp"
 #include "resmgr/status/cluster_view.hpp"
 
@@ -41,33 +40,20 @@ namespace {
 
 using Words = std::vector<std::string>;
 
-/// Connects to the local cluster, and replaces the usual connection errors by advice for users of `relevo vip`.
-Result<session::Session> open_cluster() {
-  auto session = session::Session::open({});
-  if (!session && session.error().kind == ErrorKind::not_connected)
-    return fail(ErrorKind::not_connected, msg::vip_command::cluster_not_running());
-  if (!session && session.error().kind == ErrorKind::permission && ::geteuid() != 0)
-    return fail(ErrorKind::permission, msg::vip_command::root_required());
-  return session;
-}
-
 int show(const Words& args) {
   bool as_json = false;
   Options options("relevo vip [--json]", "Which server has which address, and since when.");
   options.flag("--json", "for programs", as_json);
   if (const auto early_exit = options.words(0, 0).parse_or_end(args)) return *early_exit;
-  auto session = open_cluster();
+  auto session = cluster_admin::open_cluster();
   if (!session) return print_error(session.error());
-  const auto all = vip_statuses(*session);
   if (as_json) {
     auto list = nlohmann::json::array();
-    for (const auto& one : all) list.push_back(to_json(one));
+    for (const auto& one : reports::vip_statuses(*session)) list.push_back(reports::to_json(one));
     print_json(list);
     return exit_ok;
   }
-  if (all.empty()) say("No address is shared yet: 'relevo vip add ADDRESS'");
-  for (const auto& line : status_lines(all, std::time(nullptr))) print_line(line);
-  if (const auto warning = relevo::explain::legacy_vip_warning(session->document())) print_warning(*warning);
+  reports::print_vip_status(*session);
   return exit_ok;
 }
 
@@ -102,8 +88,9 @@ Words online_nodes(session::Session& session) {
 int invite(const Words& args) {
   Options options("relevo vip invite", "Prints what another server joins with: once, within 10 minutes.");
   if (const auto early_exit = options.words(0, 0).parse_or_end(args)) return *early_exit;
-  if (!has_cluster_config()) return print_error({msg::vip_command::not_configured(), ErrorKind::not_found});
-  const auto line = create_join_command();
+  if (!cluster_admin::has_cluster_config())
+    return print_error({msg::vip_command::not_configured(), ErrorKind::not_found});
+  const auto line = cluster_admin::create_join_command();
   if (!line) return hostd::client::print_errors(line.error());
   say("Type this on another server within 10 minutes, as root, and it takes over when this one fails:\n{}", *line);
   return exit_ok;
@@ -190,11 +177,11 @@ int mark_complete(session::Session& session, const std::string& id) {
 
 /// Prints what `vip add` would do on a host without a cluster. Returns the exit code.
 int plan_first_address(const Address& address) {
-  const auto own = node_address_for(address);
+  const auto own = cluster_admin::node_address_for(address);
   if (!own) return print_error(own.error());
-  say("Would create a one-node cluster of {} ({}) with fencing disabled, and start it now and at boot.", host_name(),
-      *own);
-  say("Would start {} on {}.\nNothing was changed.", ip_text(address), host_name());
+  say("Would create a one-node cluster of {} ({}) with fencing disabled, and start it now and at boot.",
+      cluster_admin::host_name(), *own);
+  say("Would start {} on {}.\nNothing was changed.", ip_text(address), cluster_admin::host_name());
   return exit_ok;
 }
 
@@ -242,18 +229,19 @@ int add(const Words& args) {
     return print_error({msg::vip_command::address_invalid(words[0]), ErrorKind::invalid});
   if (hostd::protocol::is_loopback_address(ip_text(*address)))
     return print_error({msg::vip_command::address_is_loopback(text), ErrorKind::invalid});
-  const bool is_first = needs_setup();
+  const bool is_first = cluster_admin::needs_setup();
   if (is_first && plan) return plan_first_address(*address);
   if (is_first && ::geteuid() != 0) return print_error({msg::vip_command::root_required(), ErrorKind::permission});
   if (is_first)
-    if (const auto created = create_cluster(*address); !created) return hostd::client::print_errors(created.error());
-  auto session = open_cluster();
+    if (const auto created = cluster_admin::create_cluster(*address); !created)
+      return hostd::client::print_errors(created.error());
+  auto session = cluster_admin::open_cluster();
   if (!session) return print_error(session.error());
   edit::NewResource wanted;
   wanted.id = "address-" + text;
   std::replace(wanted.id.begin(), wanted.id.end(), ':', '-');
   const bool is_resumed = is_incomplete(session->document(), wanted.id);
-  if (!is_resumed && find_address(vip_statuses(*session), text) != nullptr)
+  if (!is_resumed && reports::find_address(reports::vip_statuses(*session), text) != nullptr)
     return print_error({msg::vip_command::address_exists(text), ErrorKind::exists});
   wanted.agent = {"ocf", "heartbeat", "IPaddr2"};
   wanted.parameters = {{"ip", text}};
@@ -270,7 +258,7 @@ int add(const Words& args) {
   const int code = commit_and_wait(*session, std::move(creation));
   if (code != exit_ok) {
     // Destroy the cluster that this command created, so that the host can still join another one.
-    if (is_first) destroy_cluster();
+    if (is_first) cluster_admin::destroy_cluster();
     if (is_first && !force) print_warning(msg::vip_command::address_in_use_hint());
     return code;
   }
@@ -288,13 +276,13 @@ int add(const Words& args) {
       print_warning(msg::vip_command::added_without_checks(text));
       return failure;
     }
-  for (const auto& one : vip_statuses(*session)) {
+  for (const auto& one : reports::vip_statuses(*session)) {
     if (one.address != text) continue;
     say("{}: {}", text, one.node.empty() ? "not yet active on any node" : one.node + " has it");
-    const auto lines = status_lines({one}, std::time(nullptr));
+    const auto lines = reports::status_lines({one}, std::time(nullptr));
     for (std::size_t i = 1; i < lines.size(); ++i) print_line(lines[i]);
   }
-  warn_if_fencing_blocks(*session);
+  reports::warn_if_fencing_blocks(*session);
   if (is_first) say("Created a cluster with fencing disabled. Configure fencing before you add shared storage.");
   if (edit::node_names(session->document()).size() <= 1) {
     say("This server is alone.");
@@ -307,7 +295,7 @@ int repair(const Words& args) {
   Options options("relevo vip repair",
                   "Replace the cluster properties that earlier releases set with settings of each virtual IP.");
   if (const auto early_exit = options.words(0, 0).parse_or_end(args)) return *early_exit;
-  auto session = open_cluster();
+  auto session = cluster_admin::open_cluster();
   if (!session) return print_error(session.error());
   edit::Draft draft(session->document());
   const auto removed = edit::vip::replace_legacy_properties(draft);
@@ -330,10 +318,11 @@ int join_cluster(const Words& args) {
   if (std::count(words[0].begin(), words[0].end(), ',') != 4 ||
       words[0].size() - words[0].rfind(',') - 1 != secret_length)
     return print_error({msg::vip_command::join_token_invalid(), ErrorKind::invalid});
-  if (has_cluster_config() && words[0].starts_with(host_name() + ","))
+  if (cluster_admin::has_cluster_config() && words[0].starts_with(cluster_admin::host_name() + ","))
     return print_error({msg::vip_command::join_token_local(), ErrorKind::invalid});
-  if (has_cluster_config()) return print_error({msg::vip_command::already_in_cluster(), ErrorKind::exists});
-  const auto name = join(words[0]);
+  if (cluster_admin::has_cluster_config())
+    return print_error({msg::vip_command::already_in_cluster(), ErrorKind::exists});
+  const auto name = cluster_admin::join_cluster(words[0]);
   if (!name) return hostd::client::print_errors(name.error());
   // The configuration arrives just after the membership has formed.
   const auto has_configuration = [] {
@@ -349,18 +338,18 @@ int join_cluster(const Words& args) {
 /// Commits the change that `make_change` returns for each selected address, and prints the status. Returns the exit
 /// code. `words` can name an address and a node, in any order. The defaults are all addresses and the local node.
 int change_addresses(const Words& words,
-                     const std::function<edit::EditResult(session::Session&, const VipStatus&,
+                     const std::function<edit::EditResult(session::Session&, const reports::VipStatus&,
                                                           const std::string& server)>& make_change) {
-  auto session = open_cluster();
+  auto session = cluster_admin::open_cluster();
   if (!session) return print_error(session.error());
-  const auto all = vip_statuses(*session);
+  const auto all = reports::vip_statuses(*session);
   auto server = session->snapshot().local_node;
   std::string address;
   for (const auto& word : words) {
     const auto node = edit::find_node(session->document(), word);
     if (node)
       server = xml::attribute_or(*node, "uname");
-    else if (const auto* found = find_address(all, word))
+    else if (const auto* found = reports::find_address(all, word))
       address = found->address;
     else
       return print_error({parse_ip(word)
@@ -385,16 +374,17 @@ int release(const Words& args) {
                   "that.");
   Words words;
   if (const auto early_exit = options.words(0, 2).parse_or_end(args, words)) return *early_exit;
-  return change_addresses(words, [](session::Session& session, const VipStatus& one, const std::string& server) {
-    edit::EditResult refused;
-    refused.add_error(msg::vip_command::no_takeover_node(one.address));
-    const auto online = online_nodes(session);
-    const auto can_take_over = [&](const std::string& other) {
-      return other != server && !edit::is_banned(session.document(), {one.id, other});
-    };
-    if (std::none_of(online.begin(), online.end(), can_take_over)) return refused;
-    return edit::ban({session.document(), false, true}, {one.id, server});
-  });
+  return change_addresses(words,
+                          [](session::Session& session, const reports::VipStatus& one, const std::string& server) {
+                            edit::EditResult refused;
+                            refused.add_error(msg::vip_command::no_takeover_node(one.address));
+                            const auto online = online_nodes(session);
+                            const auto can_take_over = [&](const std::string& other) {
+                              return other != server && !edit::is_banned(session.document(), {one.id, other});
+                            };
+                            if (std::none_of(online.begin(), online.end(), can_take_over)) return refused;
+                            return edit::ban({session.document(), false, true}, {one.id, server});
+                          });
 }
 
 /// Runs `relevo vip take`, which moves addresses to a node by a location constraint.
@@ -404,12 +394,13 @@ int take(const Words& args) {
                   "ends that.");
   Words words;
   if (const auto early_exit = options.words(0, 2).parse_or_end(args, words)) return *early_exit;
-  return change_addresses(words, [](session::Session& session, const VipStatus& one, const std::string& server) {
-    const auto online = online_nodes(session);
-    if (std::find(online.begin(), online.end(), server) == online.end())
-      print_warning(msg::vip_command::target_node_offline(server, one.address));
-    return edit::prefer({session.document(), false, true}, edit::MoveRequest{one.id, server});
-  });
+  return change_addresses(words,
+                          [](session::Session& session, const reports::VipStatus& one, const std::string& server) {
+                            const auto online = online_nodes(session);
+                            if (std::find(online.begin(), online.end(), server) == online.end())
+                              print_warning(msg::vip_command::target_node_offline(server, one.address));
+                            return edit::prefer({session.document(), false, true}, edit::MoveRequest{one.id, server});
+                          });
 }
 
 int prefer(const Words& args) {
@@ -422,13 +413,14 @@ int prefer(const Words& args) {
   const auto is_ip = [](const std::string& word) { return parse_ip(word.substr(0, word.find('/'))).has_value(); };
   if (is_ip(words[1])) std::swap(words[0], words[1]);
   if (!is_ip(words[0])) return print_error({msg::vip_command::address_invalid(words[0]), ErrorKind::invalid});
-  return change_addresses({words[0]}, [&](session::Session& session, const VipStatus& one, const std::string&) {
-    edit::EditResult refused;
-    refused.add_error(msg::vip_command::priorities_imported(one.address));
-    return edit::vip::is_imported(session.document(), one.unit_id)
-               ? std::move(refused)
-               : prefer_nodes(session, one.id, split(words[1], ','), no_failback);
-  });
+  return change_addresses({words[0]},
+                          [&](session::Session& session, const reports::VipStatus& one, const std::string&) {
+                            edit::EditResult refused;
+                            refused.add_error(msg::vip_command::priorities_imported(one.address));
+                            return edit::vip::is_imported(session.document(), one.unit_id)
+                                       ? std::move(refused)
+                                       : prefer_nodes(session, one.id, split(words[1], ','), no_failback);
+                          });
 }
 
 int check(const Words& args) {
@@ -443,10 +435,10 @@ int check(const Words& args) {
     if (inputs[0] == kind) inputs = {relevo::join(inputs, " ")};
   const auto scripts = inputs == Words{"none"} ? Result<Words>(Words{}) : scripts_for(inputs);
   if (!scripts) return print_error(scripts.error());
-  auto session = open_cluster();
+  auto session = cluster_admin::open_cluster();
   if (!session) return print_error(session.error());
-  const auto all = vip_statuses(*session);
-  const auto* found = find_address(all, words[0]);
+  const auto all = reports::vip_statuses(*session);
+  const auto* found = reports::find_address(all, words[0]);
   if (found == nullptr) return print_error({msg::vip_command::address_unknown(words[0]), ErrorKind::not_found});
   const auto id = edit::vip::failover_unit_id(session->document(), found->id);
   if (edit::vip::is_imported(session->document(), id))
@@ -461,13 +453,13 @@ int clear_moves(const Words& args) {
   Options options("relevo vip return [ADDRESS]", "Ends what 'release' and 'take' began.");
   Words words;
   if (const auto early_exit = options.words(0, 1).parse_or_end(args, words)) return *early_exit;
-  return change_addresses(words, [](session::Session& session, const VipStatus& one, const std::string&) {
+  return change_addresses(words, [](session::Session& session, const reports::VipStatus& one, const std::string&) {
     return edit::clear_move_constraints({session.document(), false, true}, {one.id});
   });
 }
 
 /// Stops and deletes a virtual IP. `is_last` means that its group has no other address. Returns the exit code.
-int remove_address(session::Session& session, const VipStatus& status, bool is_last) {
+int remove_address(session::Session& session, const reports::VipStatus& status, bool is_last) {
   const auto instance = edit::vip::instance_of(session.document(), status.unit_id);
   // Removing the last address of an imported instance removes its whole group, including the routes.
   const auto id = !instance.empty() && is_last ? status.unit_id : status.id;
@@ -502,24 +494,18 @@ int remove(const Words& args) {
   Options options("relevo vip remove ADDRESS", "Nobody has the address any more.");
   Words words;
   if (const auto early_exit = options.words(1, 1).parse_or_end(args, words)) return *early_exit;
-  auto session = open_cluster();
+  auto session = cluster_admin::open_cluster();
   if (!session) return print_error(session.error());
-  const auto all = vip_statuses(*session);
-  const auto* found = find_address(all, words[0]);
+  const auto all = reports::vip_statuses(*session);
+  const auto* found = reports::find_address(all, words[0]);
   if (found == nullptr) return print_error({msg::vip_command::address_unknown(words[0]), ErrorKind::not_found});
-  const auto is_same_unit = [&](const VipStatus& one) { return one.unit_id == found->unit_id; };
+  const auto is_same_unit = [&](const reports::VipStatus& one) { return one.unit_id == found->unit_id; };
   const int code = remove_address(*session, *found, std::count_if(all.begin(), all.end(), is_same_unit) == 1);
   if (code == exit_ok) say("{}: removed from all nodes", found->address);
   return code;
 }
 
 }  // namespace
-
-void warn_if_fencing_blocks(session::Session& session) {
-  const auto cluster = status::build(session.document(), session.snapshot(), io::local_now());
-  if (cluster && cluster->fencing_enabled && !cluster->has_fence_device)
-    print_warning(msg::vip_command::fence_device_missing());
-}
 
 int run(const Words& args) {
   static const std::array<std::pair<const char*, int (*)(const Words&)>, 10> commands = {{{"add", add},

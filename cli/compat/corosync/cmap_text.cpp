@@ -2,7 +2,6 @@
 #include "cli/compat/corosync/cmap_text.hpp"
 
 #include <limits>
-#include <nlohmann/json.hpp>
 
 #include "common/base/text.hpp"
 #include "common/message/codes/corosync_tool.hpp"
@@ -45,16 +44,6 @@ std::string whom(const std::string& key) {
 }
 
 }  // namespace
-
-Result<CmapEntries> read_cmap(const nlohmann::json& report) {
-  CmapEntries out;
-  for (const auto& [key, entry] : report.items()) {
-    if (!entry.is_object() || !entry.contains("type") || !entry["type"].is_string() || !entry.contains("value") || !entry["value"].is_string())
-      return fail(ErrorKind::invalid, msg::corosync_tool::cmap_entry_invalid(key));
-    out[key] = {entry["type"].get<std::string>(), entry["value"].get<std::string>()};
-  }
-  return out;
-}
 
 std::string cmap_line(const std::string& key, const CmapEntry& entry, bool value_only) {
   if (value_only) return entry.value + "\n";

@@ -2,25 +2,17 @@
 // may be set at all. No I/O: cmapctl.cpp does that.
 #pragma once
 
-#include <map>
-#include <nlohmann/json_fwd.hpp>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "cli/reports/cmap.hpp"
 #include "common/base/result.hpp"
 
 namespace relevo::cli::corosync {
 
-struct CmapEntry {
-  std::string type;  ///< i8 .. u64, flt, dbl, str
-  std::string value;
-  bool operator==(const CmapEntry&) const = default;
-};
-using CmapEntries = std::map<std::string, CmapEntry>;
-
-/// From the reports `cmap` and `cmap-stats`. Errors: invalid, the report is not one of ours.
-Result<CmapEntries> read_cmap(const nlohmann::json& report);
+using reports::CmapEntries;
+using reports::CmapEntry;
 
 /// `KEY (TYPE) = VALUE`, or the value alone.
 [[nodiscard]] std::string cmap_line(const std::string& key, const CmapEntry& entry, bool value_only = false);

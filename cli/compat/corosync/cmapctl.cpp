@@ -68,7 +68,7 @@ class Tool {
   Result<CmapEntries> entries() {
     const auto report = daemon_.report(stats_ ? "cmap-stats" : "cmap");
     if (!report) return pass(report.error());
-    return read_cmap(*report);
+    return reports::read_cmap(*report);
   }
 
   int command(const std::string& text) {

@@ -2,16 +2,16 @@
 #include "cli/compat/corosync/quorumtool.hpp"
 
 #include <cstdio>
-#include <ctime>
-#include <nlohmann/json.hpp>
 
-#include "cli/compat/corosync/quorum_text.hpp"
 #include "cli/compat/tool/command_line.hpp"
+#include "cli/reports/quorum_text.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/corosync_tool.hpp"
 
 namespace relevo::cli::corosync {
 namespace {
+
+using reports::QuorumTextStyle;
 
 constexpr int quorate = 0;
 constexpr int not_quorate = 2;
@@ -47,14 +47,6 @@ constexpr tool::CommandLine line{"corosync-quorumtool", usage, options, tool::co
 
 int complain(const UserMessage& what) { return line.complain(what); }
 
-std::string date_now() {
-  const auto now = std::time(nullptr);
-  char text[64];
-  tm parts{};
-  localtime_r(&now, &parts);
-  return std::string(text, std::strftime(text, sizeof text, "%a %b %e %H:%M:%S %Y", &parts));
-}
-
 Result<QuorumTextStyle> style_of(const tool::Arguments& arguments) {
   QuorumTextStyle style;
   style.qdevice_column = arguments.has("parseable");
@@ -81,7 +73,7 @@ class Tool {
     if (arguments_.has("votes")) return set_votes(arguments_.value("votes"));
     if (arguments_.has("watch")) return watch(arguments_.value("watch") == "q");
     if (arguments_.has("monitor")) return monitor();
-    const auto text = ask();
+    const auto text = reports::query_quorum_text(daemon_, style_);
     if (!text) return complain(text.error().reason);
     if (arguments_.has("list")) {
       fmt::print("{}", text->members);
@@ -92,12 +84,6 @@ class Tool {
   }
 
  private:
-  Result<QuorumText> ask() {
-    const auto report = daemon_.report("status");
-    if (!report) return pass(report.error());
-    return quorum_text(report->dump(), date_now(), style_);
-  }
-
   int expect(const std::string& votes) {
     const auto done = daemon_.command("expected-votes " + votes);
     if (done) return quorate;
@@ -123,7 +109,7 @@ class Tool {
 
   int monitor() {
     for (std::string last;;) {
-      const auto text = ask();
+      const auto text = reports::query_quorum_text(daemon_, style_);
       if (!text) return complain(text.error().reason);
       const auto now = text->status.substr(text->status.find("Quorum provider")) + text->members;
       if (now != last) fmt::print("{}{}", text->status, text->members);
@@ -139,7 +125,7 @@ class Tool {
 
   int watch(bool wanted) {
     for (;;) {
-      const auto text = ask();
+      const auto text = reports::query_quorum_text(daemon_, style_);
       if (!text) return complain(text.error().reason);
       if (text->quorate == wanted) {
         fmt::print("{}{}", text->status, text->members);

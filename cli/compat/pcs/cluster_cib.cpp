@@ -13,7 +13,7 @@
 
 #include <fmt/format.h>
 
-#include "cli/commands/membership/membership.hpp"
+#include "cli/cluster_admin/reload.hpp"
 #include "cli/compat/pcs/cluster_report.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/node.hpp"
@@ -239,9 +239,7 @@ Status print_cluster_config(Arguments arguments) {
 /// Runs `cluster reload` and `cluster sync` as `relevo membership reload`.
 Status reload_membership(const Arguments& arguments) {
   if (auto ok = need_live(arguments); !ok) return ok;
-  std::vector<std::string> words{"reload"};
-  if (!arguments.root.empty()) words.insert(words.end(), {"--root", arguments.root});
-  return membership_view::run(words) == 0 ? Status{} : fail(msg::pcs::reload_failed());
+  return cluster_admin::reload_config(arguments.root, false) == 0 ? Status{} : fail(msg::pcs::reload_failed());
 }
 
 Status as_node_command(const char* verb, Arguments arguments) {

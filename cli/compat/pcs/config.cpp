@@ -3,7 +3,6 @@
 
 #include <fmt/format.h>
 
-#include "cli/commands/quorum/config_text.hpp"
 #include "cli/compat/pcs/checkpoint.hpp"
 #include "cli/compat/pcs/config_backup.hpp"
 #include "cli/compat/pcs/constraint_text.hpp"
@@ -12,6 +11,7 @@
 #include "cli/compat/pcs/resource_parts.hpp"
 #include "cli/compat/pcs/stonith.hpp"
 #include "cli/compat/pcs/tag_alert_acl_text.hpp"
+#include "cli/reports/quorum_config.hpp"
 #include "common/base/text.hpp"
 #include "common/config/cluster_config.hpp"
 #include "common/io/file.hpp"
@@ -72,7 +72,7 @@ MembershipConfig read_membership(const Arguments& arguments) {
     out.name = config->totem.cluster_name;
     for (const auto& node : config->nodes) out.nodes += " " + node.name;
   }
-  if (const auto sections = config::parse_sections(*text, path)) out.quorum = quorum::config_text(*sections);
+  if (const auto sections = config::parse_sections(*text, path)) out.quorum = reports::quorum_config_text(*sections);
   return out;
 }
 

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "cli/commands/hosts/credentials.hpp"
+#include "cli/cluster_admin/web_certificate.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/resource_arguments.hpp"
 #include "cli/compat/pcs/run_edit.hpp"
@@ -90,7 +90,7 @@ Status resource_create(Arguments arguments) {
   };
   auto created = run_edit(arguments, verb, {wanted.id}, !wanted.disabled);
   if (created && arguments.file.empty() && !arguments.plan && edit::is_virtual_address(wanted.agent, "ip"))
-    hosts::warn_if_not_in_certificate(io::find_root(arguments.root), edit::value_or(wanted.parameters, "ip"));
+    cluster_admin::warn_if_not_in_certificate(io::find_root(arguments.root), edit::value_or(wanted.parameters, "ip"));
   return created;
 }
 

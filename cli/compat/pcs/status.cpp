@@ -5,9 +5,9 @@
 
 #include <fmt/format.h>
 
-#include "cli/compat/corosync/quorumtool.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/status_filter.hpp"
+#include "cli/reports/quorum_text.hpp"
 #include "cli/session/membership_query.hpp"
 #include "cli/session/session.hpp"
 #include "cli/supervisor/ring.hpp"
@@ -27,6 +27,20 @@
 
 namespace relevo::cli::pcs {
 namespace {
+
+/// Prints the members, after the quorum status if `with_quorum` is set. A partition without quorum is not an error.
+/// The output and the error lines are those of corosync-quorumtool.
+Status print_membership(const std::string& root, bool with_quorum) {
+  const auto daemon = RingDaemon::connect(root);
+  if (!daemon) fmt::print(stderr, "Cannot initialize CMAP service\n");
+  const auto text = daemon ? reports::query_quorum_text(**daemon, {}) : pass(daemon.error());
+  if (!text) {
+    fmt::print(stderr, "corosync-quorumtool: {}\n", text.error().reason);
+    return fail(msg::pcs::membership_status_failed());
+  }
+  fmt::print("{}{}", with_quorum ? text->status : "", text->members);
+  return {};
+}
 
 Result<status::ClusterView> read_view(const Arguments& arguments) {
   auto session = Session::open(arguments);
@@ -218,10 +232,7 @@ Status status_command(Arguments arguments) {
   if (what == "pcsd") return reachable_nodes(arguments);
   if (what == "corosync" || what == "quorum") {
     if (auto ok = need_live(arguments); !ok) return ok;
-    std::vector<std::string> words{what == "quorum" ? "-s" : "-l"};
-    if (!arguments.root.empty()) words.insert(words.end(), {"--root", arguments.root});
-    // That program says itself what is wrong; that there is no quorum is no failure of showing it.
-    return corosync::quorumtool(words) == 1 ? fail(msg::pcs::membership_status_failed()) : Status{};
+    return print_membership(arguments.root, what == "quorum");
   }
   if (what == "xml") {
     auto cluster = read_view(arguments);

@@ -7,13 +7,13 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "cli/commands/vip/status.hpp"
-#include "cli/commands/vip/vip.hpp"
+#include "cli/cluster_admin/vip_cluster.hpp"
 #include "cli/import/keepalived/balancing.hpp"
 #include "cli/import/keepalived/import_change.hpp"
 #include "cli/import/keepalived/preflight.hpp"
 #include "cli/import/keepalived/rollback.hpp"
 #include "cli/import/keepalived/timers.hpp"
+#include "cli/reports/vip_status.hpp"
 #include "cli/session/address_conflicts.hpp"
 #include "cli/session/resource_location.hpp"
 #include "cli/support/exit_codes.hpp"
@@ -175,7 +175,7 @@ Status verify_take_over(session::Session& session, const ImportPlan& plan, const
 /// Returns an empty string if there is none. The result is meaningful only if no node runs keepalived.
 std::string address_in_use(session::Session& session, const ImportPlan& plan) {
   std::set<std::string> known;
-  for (const auto& status : vip::vip_statuses(session)) known.insert(status.address);
+  for (const auto& status : reports::vip_statuses(session)) known.insert(status.address);
   const auto probe = session::address_checker("");
   for (const auto& service : plan.services)
     for (const auto& address : service.addresses)
@@ -311,7 +311,7 @@ int apply_import(session::Session& session, ImportPlan plan, const ImportOptions
   if (session.refresh())
     for (const auto& server : nodes_missing_load_balancer(session, plan))
       print_warning(msg::keepalived::load_balancing_inactive(server));
-  vip::warn_if_fencing_blocks(session);
+  reports::warn_if_fencing_blocks(session);
   (void)apply_heartbeat_interval(plan);
   if (!stopped.empty() && !settings.as_json)
     say("keepalived has ended on {} and does not start at boot any more. The way back: 'relevo vip remove ADDRESS', "
@@ -322,7 +322,11 @@ int apply_import(session::Session& session, ImportPlan plan, const ImportOptions
     say("When the network between the servers breaks, both sides have the address, as with keepalived. To have it only "
         "where most servers are: pcs resource meta RESOURCE requires=quorum");
   const int code = finish_import(plan, settings, true, "Done. Who has which address:");
-  return settings.as_json ? code : vip::run({});
+  if (settings.as_json) return code;
+  auto current = cluster_admin::open_cluster();
+  if (!current) return print_error(current.error());
+  reports::print_vip_status(*current);
+  return exit_ok;
 }
 
 }  // namespace relevo::cli::keepalived

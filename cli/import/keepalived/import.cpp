@@ -11,7 +11,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "cli/commands/vip/cluster_setup.hpp"
+#include "cli/cluster_admin/vip_cluster.hpp"
 #include "cli/hostd/client/client.hpp"
 #include "cli/hostd/settings/settings.hpp"
 #include "cli/import/keepalived/apply.hpp"
@@ -76,7 +76,7 @@ Result<std::vector<SourceFile>> read_included_files(const std::string& name, con
 
 /// Returns the local host name without its domain.
 std::string this_host() {
-  const auto whole = vip::host_name();
+  const auto whole = cluster_admin::host_name();
   return whole.substr(0, whole.find('.'));
 }
 
@@ -153,7 +153,7 @@ Status create_first_node(const ImportPlan& plan) {
   for (const auto& service : plan.services)
     for (const auto& address : service.addresses)
       if (const auto ip = parse_ip(address.ip); ip && !created && created.error().kind == ErrorKind::not_found)
-        created = vip::create_cluster(*ip);
+        created = cluster_admin::create_cluster(*ip);
   return created;
 }
 
@@ -182,7 +182,7 @@ std::vector<std::string> nodes_without_file(const session::Session& session, con
 Result<std::map<std::string, std::string>> join_commands(const std::vector<std::string>& servers) {
   std::map<std::string, std::string> out;
   for (const auto& server : servers) {
-    const auto line = vip::create_join_command();
+    const auto line = cluster_admin::create_join_command();
     if (!line) return pass(line.error());
     out[server] = *line;
   }
@@ -240,9 +240,9 @@ int import_keepalived(const std::vector<std::string>& args) {
   }
   auto session = session::Session::open(settings.target);
   // True if this host has no cluster yet, or if an earlier attempt to create one was interrupted.
-  const bool is_new =
-      (session ? session->live() && vip::has_cluster_config() : session.error().kind == ErrorKind::not_connected) &&
-      vip::needs_setup();
+  const bool is_new = (session ? session->live() && cluster_admin::has_cluster_config()
+                               : session.error().kind == ErrorKind::not_connected) &&
+                      cluster_admin::needs_setup();
   const bool has_nodes = session && !edit::node_names(session->document()).empty();
   const auto named = has_nodes ? match_files_to_nodes(servers, hosts_of(*session), session->snapshot().local_node)
                                : assign_node_names(servers, words.size() == 1);
@@ -279,7 +279,7 @@ int import_keepalived(const std::vector<std::string>& args) {
   const int code = apply_and_invite(*session, std::move(plan), settings);
   // If the import failed and the new cluster is empty, destroy it so that this host can still join another cluster.
   if (is_new && code != exit_ok && session->refresh() && edit::resource_ids(session->document()).empty())
-    vip::destroy_cluster();
+    cluster_admin::destroy_cluster();
   return code;
 }
 

@@ -6,7 +6,7 @@
 
 #include "cli/session/config_change.hpp"
 #include "common/base/text.hpp"
-#include "common/config/syntax.hpp"
+#include "common/config/edit/editor.hpp"
 
 namespace relevo::cli::keepalived {
 namespace {
@@ -28,17 +28,17 @@ std::vector<std::string> timer_lines(milliseconds interval) {
           fmt::format("    link_timeout: {}", 2 * interval.count())};
 }
 
-/// Returns the lines of cluster.conf without those that an import has written.
-std::vector<std::string> without_imported_timers(const std::string& text) {
-  auto lines = split(text, '\n');
-  const auto own =
-      std::find_if(lines.begin(), lines.end(), [](const auto& line) { return line.starts_with(import_marker); });
-  if (own == lines.end()) return lines;
-  auto end = own + 1;
+/// Returns the text of cluster.conf without the lines that an import has written.
+Result<std::string> without_imported_timers(const std::string& text) {
+  auto editor = config::Editor::parse(text, "the configuration");
+  if (!editor) return pass(editor.error());
+  std::size_t number = 1;
+  while (number <= editor->last_line() && !editor->line(number).starts_with(import_marker)) ++number;
+  if (number > editor->last_line()) return text;
+  editor->erase(number++);
   for (const auto* name : {"profile:", "heartbeat_interval:", "link_timeout:"})
-    if (end != lines.end() && trim(*end).starts_with(name)) ++end;
-  lines.erase(own, end);
-  return lines;
+    if (number <= editor->last_line() && trim(editor->line(number)).starts_with(name)) editor->erase(number++);
+  return editor->text();
 }
 
 }  // namespace
@@ -54,19 +54,17 @@ std::optional<milliseconds> wanted_heartbeat_interval(const std::vector<Service>
 
 Result<std::string> with_heartbeat_interval(const std::string& text, std::optional<milliseconds> interval) {
   constexpr std::array timer_keys = {"profile", "token", "link_timeout", "heartbeat_interval"};
-  auto lines = without_imported_timers(text);
-  const auto file = config::parse_sections(join(lines, "\n"), "the configuration");
-  if (!file) return pass(file.error());
-  for (const auto& section : file->sections) {
-    if (section.name != "totem" || !interval) continue;
-    const bool has_timers = std::any_of(section.entries.begin(), section.entries.end(), [&](const auto& entry) {
-      return std::find(timer_keys.begin(), timer_keys.end(), entry.key) != timer_keys.end();
-    });
-    const auto own = has_timers ? std::vector<std::string>() : timer_lines(*interval);
-    lines.insert(lines.begin() + static_cast<std::ptrdiff_t>(section.line), own.begin(), own.end());
-    break;
-  }
-  return join(lines, "\n");
+  const auto cleaned = without_imported_timers(text);
+  if (!cleaned) return pass(cleaned.error());
+  auto editor = config::Editor::parse(*cleaned, "the configuration");
+  if (!editor) return pass(editor.error());
+  const auto is_timer = [&timer_keys](const config::Entry& entry) {
+    return std::find(timer_keys.begin(), timer_keys.end(), entry.key) != timer_keys.end();
+  };
+  const auto* totem = config::find_section(editor->root(), "totem");
+  if (interval && totem != nullptr && std::ranges::none_of(totem->entries, is_timer))
+    editor->prepend(*totem, timer_lines(*interval));
+  return editor->text();
 }
 
 Result<bool> set_heartbeat_interval(std::optional<milliseconds> interval) {

@@ -3,28 +3,23 @@
 
 #include <algorithm>
 
-#include "common/base/text.hpp"
-#include "common/config/syntax.hpp"
+#include "common/config/edit/editor.hpp"
 #include "common/message/codes/migrate.hpp"
 
 namespace relevo::cli::migrate {
 
 Result<std::string> with_explicit_token(const std::string& text, std::string_view file) {
-  const auto top = config::parse_sections(text, file);
-  if (!top) return pass(top.error());
-  std::size_t opening_line = 0;
-  for (const auto& section : top->sections) {
-    if (section.name != "totem") continue;
-    const bool sets_timer = std::any_of(section.entries.begin(), section.entries.end(), [](const config::Entry& entry) {
-      return entry.key == "token" || entry.key == "profile" || entry.key == "link_timeout";
-    });
-    if (sets_timer) return text;
-    opening_line = section.line;
-  }
-  if (opening_line == 0) return fail(ErrorKind::invalid, msg::migrate::totem_section_missing(file));
-  auto lines = split(text, '\n');
-  lines.insert(lines.begin() + static_cast<std::ptrdiff_t>(opening_line), "    token: 3000");
-  return join(lines, "\n");
+  auto editor = config::Editor::parse(text, file);
+  if (!editor) return pass(editor.error());
+  const auto totem_sections = config::find_sections(editor->root(), "totem");
+  if (totem_sections.empty()) return fail(ErrorKind::invalid, msg::migrate::totem_section_missing(file));
+  const auto is_timer = [](const config::Entry& entry) {
+    return entry.key == "token" || entry.key == "profile" || entry.key == "link_timeout";
+  };
+  for (const auto* totem : totem_sections)
+    if (std::ranges::any_of(totem->entries, is_timer)) return text;
+  editor->prepend(*totem_sections.back(), {"    token: 3000"});
+  return editor->text();
 }
 
 }  // namespace relevo::cli::migrate

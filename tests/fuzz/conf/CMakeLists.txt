@@ -1,3 +1,3 @@
 relevo_fuzz(cluster_conf SOURCES fuzz_cluster_conf.cpp DEPS relevo_common_config)
-relevo_fuzz(reload SOURCES fuzz_reload.cpp DEPS relevo_membership_stack)
+relevo_fuzz(reload SOURCES fuzz_reload.cpp DEPS relevo_common_config_edit relevo_membership_stack)
 relevo_fuzz(state_file SOURCES fuzz_state_file.cpp DEPS relevo_membership_arbiter relevo_membership_daemon)

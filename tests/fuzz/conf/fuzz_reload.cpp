@@ -7,8 +7,8 @@
 #include <iterator>
 #include <utility>
 
+#include "common/config/edit/config_version.hpp"
 #include "common/config/syntax.hpp"
-#include "membership/reload/edit.hpp"
 #include "membership/stack/stack.hpp"
 #include "tests/support/secrets.hpp"
 
@@ -38,8 +38,9 @@ stack::SettingsPtr settings_of(std::string_view text) {
 
 /// What names a configuration names it again after the change of its version, and compares as the same.
 void check_names(std::string_view text, const config::ClusterConfig& config) {
-  const auto changed = reload::with_version(text, config.totem.config_version + 1);
-  const auto again = config::parse_cluster_config(changed, "f");
+  const auto changed = config::set_config_version(text, config.totem.config_version + 1);
+  if (!changed) std::abort();
+  const auto again = config::parse_cluster_config(*changed, "f");
   if (!again) return;  // a number at its very end
   if (again->totem.config_version != config.totem.config_version + 1) std::abort();
   const auto difference = reload::compare(config, *again, config.nodes.front().id);

@@ -2,7 +2,6 @@
 #include <catch2/catch.hpp>
 
 #include "common/base/rng.hpp"
-#include "membership/reload/edit.hpp"
 #include "membership/reload/messages.hpp"
 #include "membership/reload/settle.hpp"
 #include "tests/unit/common/config/files.hpp"
@@ -47,22 +46,6 @@ TEST_CASE("in force: another version of the same is another version, with the sa
   const auto two = in_force_of(read(file_text("config_version: 2\n", 2)));
   CHECK(one.digest == two.digest);
   CHECK(two.version == 2);
-}
-
-TEST_CASE("in force: a file gets another version in its own line, or as the first line of totem", "[reload]") {
-  CHECK(with_version("totem {\n  config_version: 7\n}\n", 8) == "totem {\n  config_version: 8\n}\n");
-  CHECK(read(with_version(file_text("", 2), 9)).totem.config_version == 9);
-  CHECK(read(with_version(file_text("config_version : 3\n", 2), 9)).totem.config_version == 9);
-}
-
-TEST_CASE("in force: a node gets other votes in its own lines, and nothing else is touched", "[reload]") {
-  const std::string text = "nodelist {\n  # quorum_votes: 9\n  node {\n    nodeid: 1\n  }\n  node {\n    quorum_votes: 2\n    nodeid: 21\n  }\n}\n";
-  CHECK(with_votes(text, NodeId(1), 3).value() ==
-        "nodelist {\n  # quorum_votes: 9\n  node {\n    nodeid: 1\n    quorum_votes: 3\n  }\n  node {\n    quorum_votes: 2\n    nodeid: 21\n  }\n}\n");
-  CHECK(with_votes(text, NodeId(21), 0).value() ==
-        "nodelist {\n  # quorum_votes: 9\n  node {\n    nodeid: 1\n  }\n  node {\n    quorum_votes: 0\n    nodeid: 21\n  }\n}\n");
-  CHECK(with_votes(text, NodeId(2), 1).error().kind == ErrorKind::not_found);
-  CHECK(read(with_votes(file_text("", 3), NodeId(2), 5).value()).nodes[1].votes == 5);
 }
 
 TEST_CASE("in force: a change names its keys, nodes, and what needs a restart", "[reload]") {

@@ -1,12 +1,12 @@
 // Tests for the arguments of `pcs cluster setup` and the configuration file that is generated from them.
 #include <catch2/catch.hpp>
 
-#include "cli/commands/hosts/new_cluster.hpp"
+#include "cli/commands/hosts/setup_arguments.hpp"
 #include "common/config/cluster_config.hpp"
 #include "tests/unit/common/config/tutorial.hpp"
 
 using namespace relevo;
-using cli::hosts::config_text;
+using cli::cluster_admin::config_text;
 using cli::hosts::read_setup;
 
 TEST_CASE("setup: the tutorial's words give the tutorial's file", "[hosts]") {

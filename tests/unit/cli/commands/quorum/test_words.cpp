@@ -25,8 +25,8 @@ std::string refusal(const std::vector<std::string>& words) {
 TEST_CASE("quorum device words: options of the device stand before the model, those of the model after it", "[quorumdevice]") {
   const auto words = read_device_words({"timeout=5000", "model", "net", "host=q", "algorithm=lms", "port=99"});
   REQUIRE(words.has_value());
-  CHECK(words->device == cli::quorum::NamedValues{{"timeout", "5000"}});
-  CHECK(words->net == cli::quorum::NamedValues{{"host", "q"}, {"algorithm", "lms"}, {"port", "99"}});
+  CHECK(words->device == config::NamedValues{{"timeout", "5000"}});
+  CHECK(words->net == config::NamedValues{{"host", "q"}, {"algorithm", "lms"}, {"port", "99"}});
 }
 
 TEST_CASE("quorum device words: without an algorithm the even split is decided by ffsplit", "[quorumdevice]") {

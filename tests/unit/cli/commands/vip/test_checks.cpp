@@ -2,14 +2,14 @@
 #include <catch2/catch.hpp>
 
 #include "agents/tracker/score_calculator.hpp"
-#include "cli/commands/vip/status.hpp"
+#include "cli/reports/vip_status.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/vip/checks.hpp"
 
 using namespace relevo;
 using namespace relevo::cli;
-using namespace relevo::cli::vip;
+using namespace relevo::cli::reports;
 
 namespace {
 

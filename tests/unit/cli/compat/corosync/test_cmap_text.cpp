@@ -74,7 +74,8 @@ TEST_CASE("cmapctl -p: keys to set and to delete, comments, and a line that lack
 }
 
 TEST_CASE("cmapctl: a report that is no map of typed values is an error", "[tools]") {
-  CHECK(read_cmap(nlohmann::json::parse(R"({"k": {"type": "u8", "value": "1"}})")).value().at("k") == CmapEntry{"u8", "1"});
-  CHECK_FALSE(read_cmap(nlohmann::json::parse(R"({"k": 1})")));
-  CHECK_FALSE(read_cmap(nlohmann::json::parse(R"({"k": {"type": 1, "value": "1"}})")));
+  CHECK(cli::reports::read_cmap(nlohmann::json::parse(R"({"k": {"type": "u8", "value": "1"}})")).value().at("k") ==
+        CmapEntry{"u8", "1"});
+  CHECK_FALSE(cli::reports::read_cmap(nlohmann::json::parse(R"({"k": 1})")));
+  CHECK_FALSE(cli::reports::read_cmap(nlohmann::json::parse(R"({"k": {"type": 1, "value": "1"}})")));
 }

@@ -1,0 +1,25 @@
+// Sends the reload command to the membership daemon, and prints its answer.
+#include "cli/cluster_admin/reload.hpp"
+
+#include <chrono>
+#include <nlohmann/json.hpp>
+
+#include "cli/session/membership_query.hpp"
+#include "cli/support/exit_codes.hpp"
+#include "cli/support/output.hpp"
+
+namespace relevo::cli::cluster_admin {
+
+int reload_config(const std::string& root, bool as_json) {
+  auto daemon = RingDaemon::connect(root, std::chrono::seconds(60));
+  if (!daemon) return print_error(daemon.error(), start_hint(daemon.error()));
+  const auto done = (*daemon)->command("reload");
+  if (!done) return print_error(done.error(), refused_file_hint(done.error()));
+  if (as_json)
+    print_json({{"reloaded", true}, {"text", *done}});
+  else
+    print_line(done->empty() ? "the configuration is in force" : *done);
+  return exit_ok;
+}
+
+}  // namespace relevo::cli::cluster_admin

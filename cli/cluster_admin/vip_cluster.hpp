@@ -1,0 +1,37 @@
+// Cluster setup for `relevo vip` and the keepalived import. The first node creates a one-node cluster, and each
+// further node joins with one command.
+#pragma once
+
+#include <string>
+
+#include "cli/session/session.hpp"
+#include "common/base/address.hpp"
+#include "common/base/result.hpp"
+
+namespace relevo::cli::cluster_admin {
+
+/// Connects to the local cluster, and replaces the usual connection errors by advice for users of `relevo vip`.
+Result<session::Session> open_cluster();
+/// Returns the local host name, as `hostname` prints it.
+[[nodiscard]] std::string host_name();
+/// Returns whether this host has a cluster configuration. A file with only loopback addresses, such as the default
+/// from the Corosync package, does not count.
+[[nodiscard]] bool has_cluster_config();
+/// Returns whether this host has no cluster yet, or an earlier create_cluster() was interrupted.
+[[nodiscard]] bool needs_setup();
+/// Returns this host's own IP address on the network of the virtual IP.
+/// Errors: not_found (no local subnet contains the address), invalid (the address is the host's own).
+Result<std::string> node_address_for(const Address& address);
+/// Creates and starts a one-node cluster on the network of `address`, or completes an interrupted attempt.
+/// Errors: those of node_address_for() and of relevo-hostd.
+Status create_cluster(const Address& address);
+/// Destroys the cluster that create_cluster() created. Used if the first virtual IP cannot be added. Errors are
+/// ignored.
+void destroy_cluster();
+/// Returns a `relevo vip join ...` command to run on another host. Each command can be used once.
+Result<std::string> create_join_command();
+/// Joins this host to a cluster. `line` is the argument of the join command.
+/// Returns the name of the inviting node once this host is a cluster member. After a failure, tries to undo the join.
+Result<std::string> join_cluster(const std::string& line);
+
+}  // namespace relevo::cli::cluster_admin

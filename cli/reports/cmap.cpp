@@ -1,0 +1,21 @@
+// Parses the cmap reports of the membership daemon.
+#include "cli/reports/cmap.hpp"
+
+#include <nlohmann/json.hpp>
+
+#include "common/message/codes/corosync_tool.hpp"
+
+namespace relevo::cli::reports {
+
+Result<CmapEntries> read_cmap(const nlohmann::json& report) {
+  CmapEntries out;
+  for (const auto& [key, entry] : report.items()) {
+    if (!entry.is_object() || !entry.contains("type") || !entry["type"].is_string() || !entry.contains("value") ||
+        !entry["value"].is_string())
+      return fail(ErrorKind::invalid, msg::corosync_tool::cmap_entry_invalid(key));
+    out[key] = {entry["type"].get<std::string>(), entry["value"].get<std::string>()};
+  }
+  return out;
+}
+
+}  // namespace relevo::cli::reports

@@ -1,0 +1,169 @@
+// Collects the status of the virtual IPs and formats it as text or JSON.
+#include "cli/reports/vip_status.hpp"
+
+#include <algorithm>
+#include <ctime>
+#include <nlohmann/json.hpp>
+
+#include "cli/support/output.hpp"
+#include "common/base/address.hpp"
+#include "common/base/text.hpp"
+#include "common/io/local_time.hpp"
+#include "common/message/codes/vip_command.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/edit/lookup.hpp"
+#include "resmgr/edit/vip/checks.hpp"
+#include "resmgr/edit/vip/elements.hpp"
+#include "resmgr/explain/verify_safety.hpp"
+#include "resmgr/status/cluster_view.hpp"
+#include "resmgr/status/dashboard.hpp"
+
+namespace relevo::cli::reports {
+namespace {
+
+/// Formats an age in the largest unit of which it has at least two, such as `90 s` or `3 min`.
+std::string age_text(std::int64_t seconds) {
+  if (seconds < 120) return fmt::format("{} s", std::max<std::int64_t>(seconds, 0));
+  if (seconds < 7200) return fmt::format("{} min", seconds / 60);
+  return seconds < 172'800 ? fmt::format("{} h", seconds / 3600) : fmt::format("{} days", seconds / 86'400);
+}
+
+/// Describes the effect of one check: `+100 chk_http`, `-20 chk_http fails for 12 s`, `interface eth0 fails for 3 min`.
+/// A weighted tracked file has a value instead of a result, so its text omits "fails".
+std::string check_effect_text(const vip_score::CheckEffect& part, std::int64_t now) {
+  const auto points = part.points.value_or(0) == 0 ? "" : fmt::format("{:+} ", *part.points);
+  if (part.failed_since == 0) return points + part.check;
+  const bool is_number = part.check.starts_with("file ") && !points.empty();
+  return fmt::format("{}{}{} for {}", points, part.check, is_number ? "" : " fails", age_text(now - part.failed_since));
+}
+
+/// Explains a node's priority, such as `3, +100 chk_releasevip`. The configured priority is shown first if any check
+/// changes it.
+std::string priority_explanation(const edit::vip::NodePriority& one, std::int64_t now) {
+  std::vector<std::string> why;
+  if (one.reasons) {
+    const auto& parts = one.reasons->effects;
+    if (std::any_of(parts.begin(), parts.end(), [](const auto& part) { return part.points.value_or(0) != 0; }))
+      why.push_back(std::to_string(one.reasons->base));
+    for (const auto& part : parts) why.push_back(check_effect_text(part, now));
+  }
+  if (one.is_waiting) why.emplace_back("waits before it takes the address from another");
+  return relevo::join(why, ", ");
+}
+
+/// Returns the single line `priorities: node1 150, node2 140`.
+/// If any priority has an explanation, returns one line for each node instead.
+std::vector<std::string> priority_lines(const std::vector<edit::vip::NodePriority>& priorities, std::int64_t now) {
+  std::vector<std::string> plain, explained;
+  for (const auto& one : priorities) {
+    const auto why = priority_explanation(one, now);
+    plain.push_back(fmt::format("{} {}", one.node, one.priority ? std::to_string(*one.priority) : "none"));
+    explained.push_back(plain.back() + (why.empty() ? "" : " (" + why + ")"));
+  }
+  if (plain.empty() || plain != explained) return explained;
+  return {"priorities: " + relevo::join(plain, ", ")};
+}
+
+/// Returns the lines below an address: its `relevo vip check` checks and their failures, or else its priorities.
+std::vector<std::string> detail_lines(const VipStatus& status, std::int64_t now) {
+  if (status.checks.empty()) return priority_lines(status.priorities, now);
+  std::vector<std::string> out = {"checked: " + relevo::join(status.checks, ", ")};
+  for (const auto& one : status.priorities) {
+    if (!one.reasons) continue;
+    std::vector<std::string> failed;
+    for (const auto& part : one.reasons->effects)
+      failed.push_back(check_effect_text({part.check, 0, part.failed_since}, now));
+    out.push_back(fmt::format("{}: {}", one.node, relevo::join(failed, ", ")));
+  }
+  return out;
+}
+
+}  // namespace
+
+std::vector<VipStatus> vip_statuses(session::Session& session) {
+  std::vector<VipStatus> out;
+  const auto& document = session.document();
+  const auto cluster = status::build(document, session.snapshot(), io::local_now());
+  if (!cluster) return out;
+  const auto board = status::make_dashboard(*cluster, document, {});
+  for (const auto& row : board.resources) {
+    const auto resource = edit::find_resource(document, row.id);
+    if (!resource) continue;
+    const bool is_address = xml::attribute_or(*resource, "type") == "IPaddr2";
+    // An imported instance without addresses is a Dummy resource, and is listed by its name.
+    if (!is_address && !(xml::attribute_or(*resource, "type") == "Dummy" && edit::vip::is_imported(document, row.id)))
+      continue;
+    VipStatus one{is_address ? edit::vip::parameter_of(*resource, "ip") : row.id, row.id, row.node, row.state,
+                  row.since};
+    one.unit_id = edit::vip::failover_unit_id(document, row.id);
+    for (const auto& script : edit::vip::checks_of(document, one.unit_id))
+      one.checks.push_back(edit::vip::check_display_name(script));
+    one.priorities = edit::vip::node_priorities(document, row.id);
+    for (auto& entry : one.priorities)
+      for (const auto& node : board.nodes)
+        if (node.full_name == entry.node) entry.node = node.name;
+    out.push_back(std::move(one));
+  }
+  return out;
+}
+
+const VipStatus* find_address(const std::vector<VipStatus>& all, const std::string& input) {
+  const auto ip = parse_ip(input.substr(0, input.find('/')));
+  const auto found = std::find_if(all.begin(), all.end(), [&](const VipStatus& one) {
+    return ip ? parse_ip(one.address) == ip : one.address == input;
+  });
+  return found == all.end() ? nullptr : &*found;
+}
+
+std::vector<std::string> status_lines(const std::vector<VipStatus>& all, std::int64_t now) {
+  std::vector<std::string> out;
+  std::string previous_unit;
+  for (const auto& one : all) {
+    const auto holder = one.node.empty() ? "not active on any node (" + one.state + ")"
+                        : one.since > 0  ? fmt::format("{}, for {}", one.node, age_text(now - one.since))
+                                         : one.node;
+    out.push_back(fmt::format("{:<18} {}", one.address, holder));
+    // The addresses of a group share their checks and priorities, so show those only for the first address.
+    if (one.unit_id == previous_unit) continue;
+    for (const auto& line : detail_lines(one, now)) out.push_back(fmt::format("{:<18} {}", "", line));
+    previous_unit = one.unit_id;
+  }
+  return out;
+}
+
+nlohmann::json to_json(const VipStatus& status) {
+  nlohmann::json out = {
+      {"address", status.address}, {"server", status.node}, {"state", status.state}, {"since", status.since}};
+  if (!status.checks.empty()) out["checks"] = status.checks;
+  for (const auto& one : status.priorities) {
+    auto& server = out["priorities"][one.node];
+    server = {{"priority", one.priority ? nlohmann::json(*one.priority) : nlohmann::json()},
+              {"waits", one.is_waiting},
+              {"failed", nlohmann::json::array()},
+              {"parts", nlohmann::json::array()}};
+    if (!one.reasons) continue;
+    server["base"] = one.reasons->base;
+    for (const auto& part : one.reasons->effects) {
+      if (part.failed_since != 0) server["failed"].push_back(part.check);
+      server["parts"].push_back({{"check", part.check},
+                                 {"points", part.points ? nlohmann::json(*part.points) : nlohmann::json()},
+                                 {"failed_since", part.failed_since}});
+    }
+  }
+  return out;
+}
+
+void print_vip_status(session::Session& session) {
+  const auto all = vip_statuses(session);
+  if (all.empty()) say("No address is shared yet: 'relevo vip add ADDRESS'");
+  for (const auto& line : status_lines(all, std::time(nullptr))) print_line(line);
+  if (const auto warning = relevo::explain::legacy_vip_warning(session.document())) print_warning(*warning);
+}
+
+void warn_if_fencing_blocks(session::Session& session) {
+  const auto cluster = status::build(session.document(), session.snapshot(), io::local_now());
+  if (cluster && cluster->fencing_enabled && !cluster->has_fence_device)
+    print_warning(msg::vip_command::fence_device_missing());
+}
+
+}  // namespace relevo::cli::reports

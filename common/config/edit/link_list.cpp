@@ -1,0 +1,118 @@
+// Edits the `ringN_addr` entries and the `interface` sections.
+#include "common/config/edit/link_list.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "common/base/text.hpp"
+#include "common/config/edit/editor.hpp"
+#include "common/config/edit/node_list.hpp"
+#include "common/message/codes/hosts.hpp"
+
+namespace relevo::config {
+namespace {
+
+constexpr std::uint64_t link_number_limit = 8;
+
+std::string address_key(std::uint64_t number) { return fmt::format("ring{}_addr", number); }
+
+/// Sets one `key: value` line of a section. An empty value removes the line.
+void set_entry(Editor& editor, const Section& section, const std::string& key, const std::string& value,
+               std::string_view indent) {
+  std::size_t position = section.line + 1;
+  for (const auto& entry : section.entries) {
+    // Insert a new address after the existing addresses.
+    if (entry.key.starts_with("ring") && key.starts_with("ring")) position = entry.line + 1;
+    if (entry.key != key) continue;
+    editor.erase(entry.line);
+    position = entry.line;
+    break;
+  }
+  if (!value.empty()) editor.insert_before(position, {fmt::format("{}{}: {}", indent, key, value)});
+}
+
+/// Returns the `interface` section of a link. A section without `linknumber` is link 0. Source: corosync.conf(5).
+const Section* interface_of(const Section& totem, std::uint64_t number) {
+  for (const auto* section : find_sections(totem, "interface"))
+    if (parse_uint(first_value(*section, "linknumber")).value_or(0) == number) return section;
+  return nullptr;
+}
+
+void set_link_options(Editor& editor, const Section& totem, const LinkChange& change) {
+  if (const auto* known = interface_of(totem, change.number)) {
+    for (const auto& [name, value] : change.options) set_entry(editor, *known, name, value, "        ");
+    return;
+  }
+  std::vector<std::string> lines = {"    interface {", fmt::format("        linknumber: {}", change.number)};
+  for (const auto& [name, value] : change.options)
+    if (!value.empty()) lines.push_back(fmt::format("        {}: {}", name, value));
+  lines.emplace_back("    }");
+  if (lines.size() == 3) return;  // no option has a value, so the section is not needed
+  editor.prepend(totem, lines);
+}
+
+/// Sets an explicit transport to knet for any link other than 0, so that the file stays valid for Corosync. Corosync
+/// supports several links only with knet. Relevo treats all transports alike.
+void adjust_transport(Editor& editor, const Section& totem, std::uint64_t number) {
+  if (number > 0 && !first_value(totem, "transport").empty()) set_entry(editor, totem, "transport", "knet", "    ");
+}
+
+LinkList links_of(const Section& nodelist) {
+  LinkList links;
+  std::set<std::uint64_t> numbers;
+  for (const auto& node : nodelist.sections) {
+    links.nodes.push_back(node_name(node));
+    for (std::uint64_t number = 0; number < link_number_limit; ++number)
+      if (!first_value(node, address_key(number)).empty()) numbers.insert(number);
+  }
+  links.numbers.assign(numbers.begin(), numbers.end());
+  return links;
+}
+
+}  // namespace
+
+Result<LinkList> links_in(std::string_view text) {
+  const auto root = parse_sections(text, msg::hosts::configuration().text());
+  if (!root) return pass(root.error());
+  const auto* nodelist = find_section(*root, "nodelist");
+  if (nodelist == nullptr) return fail(ErrorKind::not_found, msg::hosts::nodelist_missing());
+  return links_of(*nodelist);
+}
+
+Result<std::string> change_link(std::string_view text, const LinkChange& change) {
+  auto editor = Editor::parse(text, msg::hosts::configuration().text());
+  if (!editor) return pass(editor.error());
+  const auto* nodelist = find_section(editor->root(), "nodelist");
+  if (nodelist == nullptr) return fail(ErrorKind::not_found, msg::hosts::nodelist_missing());
+  const auto names = links_of(*nodelist).nodes;
+  for (const auto& [name, address] : change.addresses)
+    if (std::ranges::find(names, name) == names.end())
+      return fail(ErrorKind::not_found, msg::hosts::node_not_in_cluster(name));
+  for (const auto& node : nodelist->sections)
+    if (const auto wanted = change.addresses.find(node_name(node)); wanted != change.addresses.end())
+      set_entry(*editor, node, address_key(change.number), wanted->second, "        ");
+  if (const auto* totem = find_section(editor->root(), "totem")) {
+    set_link_options(*editor, *totem, change);
+    adjust_transport(*editor, *totem, change.number);
+  }
+  return editor->text();
+}
+
+Result<std::string> remove_link(std::string_view text, std::uint64_t number) {
+  auto editor = Editor::parse(text, msg::hosts::configuration().text());
+  if (!editor) return pass(editor.error());
+  const auto* nodelist = find_section(editor->root(), "nodelist");
+  if (nodelist == nullptr) return fail(ErrorKind::not_found, msg::hosts::nodelist_missing());
+  const auto numbers = links_of(*nodelist).numbers;
+  if (std::ranges::find(numbers, number) == numbers.end())
+    return fail(ErrorKind::not_found, msg::hosts::link_missing(number));
+  if (numbers.size() == 1) return fail(ErrorKind::invalid, msg::hosts::last_link(number));
+  for (const auto& node : nodelist->sections)
+    for (const auto& entry : node.entries)
+      if (entry.key == address_key(number)) editor->erase(entry.line);
+  if (const auto* totem = find_section(editor->root(), "totem"))
+    if (const auto* known = interface_of(*totem, number)) editor->erase(*known);
+  return editor->text();
+}
+
+}  // namespace relevo::config

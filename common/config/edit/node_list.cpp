@@ -1,0 +1,110 @@
+// Edits the nodelist, and the `two_node` option that depends on it.
+#include "common/config/edit/node_list.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <set>
+
+#include "common/base/text.hpp"
+#include "common/config/edit/editor.hpp"
+#include "common/message/codes/hosts.hpp"
+#include "common/message/codes/membership.hpp"
+
+namespace relevo::config {
+namespace {
+
+/// Returns the nodes of all `nodelist` sections. A file may repeat that section.
+std::vector<const Section*> listed_nodes(const Section& root) {
+  std::vector<const Section*> out;
+  for (const auto* list : find_sections(root, "nodelist"))
+    for (const auto& node : list->sections) out.push_back(&node);
+  return out;
+}
+
+/// Adds or removes `two_node`, because a two-node cluster has its own quorum rule. Source: votequorum(5), "two_node".
+/// A quorum device replaces that rule, and the two cannot be combined.
+void adjust_two_node(Editor& editor, std::size_t node_count) {
+  const auto quorum_sections = find_sections(editor.root(), "quorum");
+  std::optional<std::size_t> two_node_line;
+  bool has_device = false;
+  for (const auto* quorum : quorum_sections) {
+    for (const auto& entry : quorum->entries)
+      if (entry.key == "two_node") two_node_line = entry.line;
+    for (const auto* device : find_sections(*quorum, "device"))
+      if (!first_value(*device, "model").empty()) has_device = true;
+  }
+  if (node_count == 2 && !two_node_line && !has_device && !quorum_sections.empty())
+    editor.append(*quorum_sections.back(), {"    two_node: 1"});
+  if (node_count != 2 && two_node_line) editor.erase(*two_node_line);
+}
+
+}  // namespace
+
+std::string node_name(const Section& node) {
+  const auto name = first_value(node, "name");
+  return name.empty() ? first_value(node, "ring0_addr") : name;
+}
+
+Result<std::string> add_node(std::string_view text, const std::string& name,
+                             const std::vector<std::string>& addresses) {
+  auto editor = Editor::parse(text, msg::hosts::configuration().text());
+  if (!editor) return pass(editor.error());
+  const auto lists = find_sections(editor->root(), "nodelist");
+  if (lists.empty()) return fail(ErrorKind::not_found, msg::hosts::nodelist_missing());
+  const auto nodes = listed_nodes(editor->root());
+  std::set<std::uint64_t> ids;
+  for (const auto* node : nodes) {
+    if (node_name(*node) == name) return fail(ErrorKind::exists, msg::hosts::node_exists(name));
+    ids.insert(parse_uint(first_value(*node, "nodeid")).value_or(0));
+  }
+  std::uint64_t id = 1;
+  while (ids.contains(id)) ++id;
+  std::vector<std::string> lines = {"", "    node {"};
+  for (std::size_t i = 0; i < addresses.size(); ++i)
+    lines.push_back(fmt::format("        ring{}_addr: {}", i, addresses[i]));
+  lines.push_back("        name: " + name);
+  lines.push_back(fmt::format("        nodeid: {}", id));
+  lines.emplace_back("    }");
+  editor->append(*lists.back(), lines);
+  adjust_two_node(*editor, nodes.size() + 1);
+  return editor->text();
+}
+
+Result<std::string> remove_node(std::string_view text, const std::string& name) {
+  auto editor = Editor::parse(text, msg::hosts::configuration().text());
+  if (!editor) return pass(editor.error());
+  if (find_section(editor->root(), "nodelist") == nullptr)
+    return fail(ErrorKind::not_found, msg::hosts::nodelist_missing());
+  const auto nodes = listed_nodes(editor->root());
+  const auto found = std::ranges::find_if(nodes, [&name](const Section* node) { return node_name(*node) == name; });
+  if (found == nodes.end()) return fail(ErrorKind::not_found, msg::hosts::node_not_in_cluster(name));
+  if (nodes.size() == 1) return fail(ErrorKind::invalid, msg::hosts::last_node(name));
+  // add_node() writes an empty line before the section. Delete that line too.
+  if (const auto previous = (*found)->line - 1; trim(editor->line(previous)).empty()) editor->erase(previous);
+  editor->erase(**found);
+  adjust_two_node(*editor, nodes.size() - 1);
+  return editor->text();
+}
+
+Result<std::string> set_node_votes(std::string_view text, NodeId id, std::uint32_t votes) {
+  auto editor = Editor::parse(text, msg::hosts::configuration().text());
+  if (!editor) return pass(editor.error());
+  for (const auto* node : listed_nodes(editor->root())) {
+    if (node->name != "node") continue;
+    std::optional<std::size_t> id_line, votes_line;
+    for (const auto& entry : node->entries) {
+      if (entry.key == "nodeid" && parse_uint(entry.value) == id.value) id_line = entry.line;
+      if (entry.key == "quorum_votes") votes_line = entry.line;
+    }
+    if (!id_line) continue;
+    const auto line = fmt::format("{}quorum_votes: {}", editor->indent(*id_line), votes);
+    if (votes_line)
+      editor->replace(*votes_line, line);
+    else
+      editor->insert_before(*id_line + 1, {line});
+    return editor->text();
+  }
+  return fail(ErrorKind::not_found, msg::membership::node_not_listed(id));
+}
+
+}  // namespace relevo::config

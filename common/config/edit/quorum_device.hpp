@@ -1,0 +1,34 @@
+// Adds and removes the quorum device in the text of cluster.conf. All other lines, including comments, are preserved.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "common/base/result.hpp"
+
+namespace relevo::config {
+
+/// Option names and their values, in the order in which they are written.
+using NamedValues = std::vector<std::pair<std::string, std::string>>;
+
+/// The options of a quorum device with the model `net`.
+struct DeviceOptions {
+  NamedValues device;  ///< for the section `quorum.device`, such as `timeout`
+  NamedValues net;     ///< for the section `quorum.device.net`, such as `host`
+};
+
+/// The result of add_device().
+struct AddedDevice {
+  std::string text;
+  std::vector<std::string> removed;  ///< the deleted options that conflict with a device, such as `two_node: 1`
+};
+
+/// Adds the device at the end of the quorum section. `file` is the name for error messages.
+/// Errors: a syntax error; exists, if there is a device; not_found, if there is no quorum section.
+Result<AddedDevice> add_device(std::string_view text, std::string_view file, const DeviceOptions& options);
+/// Removes the device, and returns the new text. Errors: a syntax error; not_found, if there is no device.
+Result<std::string> remove_device(std::string_view text, std::string_view file);
+
+}  // namespace relevo::config
