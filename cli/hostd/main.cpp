@@ -63,11 +63,11 @@ Status drop_privileges(const passwd& user) {
 hostd::DaemonServices daemon_services_of(io::Loop& loop, const io::Root& root, hostd::Host& host) {
   return {loop,
           root,
-          host.own_name(),
-          host,
+          host.shared_data().own_name(),
+          host.accounts(),
           host.login_limiter(),
-          [&host]() -> const hostd::SharedStore& { return host.shared_store(); },
-          [&host](const std::string& name, nlohmann::json value) { host.write(name, std::move(value)); },
+          [&host]() -> const hostd::SharedStore& { return host.shared_data().store(); },
+          [&host](const std::string& name, nlohmann::json value) { host.shared_data().write(name, std::move(value)); },
           [&host](const auto& done) { host.read_history(done); },
           [&host](const std::string&, const std::string& operation, const nlohmann::json& args, const auto& done) {
             host.execute(
@@ -91,7 +91,7 @@ int run_network_process(const hostd::HostSettings& settings) {
         helper_client.request(operation, args, {{}, done});
       });
   const auto handle = [&](const io::HttpRequest& request, const io::HttpExchange& exchange) {
-    (*host)->after_initial_sync([&, request, exchange] {
+    (*host)->replicator().after_initial_sync([&, request, exchange] {
       if (hostd::pcsd::is_pcsd_path(request.target))
         return pcsd.handle(request, [exchange](io::HttpResponse answer) { exchange.answer(std::move(answer)); });
       ui.handle(request, exchange);
@@ -99,7 +99,7 @@ int run_network_process(const hostd::HostSettings& settings) {
   };
   (*host)->serve_web(io::make_http_service(handle, ui.limits()));
   loop.on_signals({SIGTERM, SIGINT}, [&](int) { loop.stop(); });
-  const auto where = msg::hostd::listening((*host)->own_name(), (*host)->server().port());
+  const auto where = msg::hostd::listening((*host)->shared_data().own_name(), (*host)->server().port());
   log::write(Level::notice, where);
   notifier.status(where.text());
   notifier.ready();

@@ -1,8 +1,11 @@
-// Authenticates the nodes of one cluster to each other with the cluster key, so that they need no password. Each side
-// sends a proof (`proof`): the digest of its own public key, keyed with the cluster key.
+// Sends and verifies the proofs that a host has the cluster key.
+#include "cli/hostd/daemon/cluster_key_auth.hpp"
+
 #include <sodium.h>
 
-#include "cli/hostd/daemon/host.hpp"
+#include <memory>
+#include <utility>
+
 #include "common/message/codes/hostd.hpp"
 #include "resmgr/client/protocol.hpp"
 
@@ -18,72 +21,77 @@ bool proofs_match(const std::string& a, const std::string& b) {
 
 }  // namespace
 
-void Host::authenticate_cluster_nodes() {
-  node_auth_timer_.after(node_auth_interval, [this] { authenticate_cluster_nodes(); });
-  helper_.request(
-      "node", nlohmann::json::object(),
-      {{}, [this](const Reply& state) {
-         const auto nodes = state.body.value("nodes", nlohmann::json::array());
-         bool is_member = false, all_known = true;
-         for (const auto& node : nodes) {
-           if (resmgr::text_of(node, "name") == settings_.name) {
-             is_member = true;
-             publish_own_address(resmgr::text_of(node, "address"));
-           }
-           all_known = all_known && shared_store_.contains_or_removed("host/" + resmgr::text_of(node, "name"));
-         }
-         if (!is_member || all_known) return;
-         helper_.request(
-             "vouch", {{"key", identity_.key()}},
-             {{}, [this, nodes](const Reply& reply) {
-                if (!reply.ok()) return;
-                for (const auto& node : nodes) {
-                  const auto name = resmgr::text_of(node, "name"), address = resmgr::text_of(node, "address");
-                  // This also skips a host that `pcs host deauth` removed.
-                  if (shared_store_.contains_or_removed("host/" + name)) continue;
-                  if (name == settings_.name)
-                    write("host/" + name, {{"key", identity_.key()}, {"address", address}, {"port", own_port()}});
-                  else
-                    authenticate_node(name, address, resmgr::text_of(reply.body, "word"));
-                }
-              }});
-       }});
+void ClusterKeyAuth::authenticate_cluster_nodes() {
+  timer_.after(node_auth_interval, [this] { authenticate_cluster_nodes(); });
+  helper_.request("node", nlohmann::json::object(),
+                  {{}, [this](const Reply& state) {
+                     const auto nodes = state.body.value("nodes", nlohmann::json::array());
+                     bool is_member = false, all_known = true;
+                     for (const auto& node : nodes) {
+                       if (resmgr::text_of(node, "name") == shared_data_.system_name()) {
+                         is_member = true;
+                         publish_own_address(resmgr::text_of(node, "address"));
+                       }
+                       all_known = all_known &&
+                                   shared_data_.store().contains_or_removed("host/" + resmgr::text_of(node, "name"));
+                     }
+                     if (!is_member || all_known) return;
+                     helper_.request("vouch", {{"key", shared_data_.own_key()}},
+                                     {{}, [this, nodes](const Reply& reply) {
+                                        if (!reply.ok()) return;
+                                        for (const auto& node : nodes) {
+                                          const auto name = resmgr::text_of(node, "name"),
+                                                     address = resmgr::text_of(node, "address");
+                                          // This also skips a host that `pcs host deauth` removed.
+                                          if (shared_data_.store().contains_or_removed("host/" + name)) continue;
+                                          if (name == shared_data_.system_name())
+                                            shared_data_.write("host/" + name, {{"key", shared_data_.own_key()},
+                                                                                {"address", address},
+                                                                                {"port", shared_data_.own_port()}});
+                                          else
+                                            authenticate_node(name, address, resmgr::text_of(reply.body, "word"));
+                                        }
+                                      }});
+                   }});
 }
 
 /// Fills in a missing address in this host's entry. If `pcs host auth` named only the other hosts, they know this
 /// host's key but not its address.
-void Host::publish_own_address(const std::string& address) {
-  auto own = shared_store_.get("host/" + settings_.name);
-  if (resmgr::text_of(own, "key") != identity_.key() || !resmgr::text_of(own, "address").empty() || address.empty())
+void ClusterKeyAuth::publish_own_address(const std::string& address) {
+  auto own = shared_data_.store().get("host/" + shared_data_.system_name());
+  if (resmgr::text_of(own, "key") != shared_data_.own_key() || !resmgr::text_of(own, "address").empty() ||
+      address.empty())
     return;
   own["address"] = address;
-  write("host/" + settings_.name, std::move(own));
+  shared_data_.write("host/" + shared_data_.system_name(), std::move(own));
 }
 
-void Host::authenticate_node(const std::string& name, const std::string& address, const std::string& proof) {
+void ClusterKeyAuth::authenticate_node(const std::string& name, const std::string& address, const std::string& proof) {
   const auto key = std::make_shared<std::string>();
   // The port of the other node is unknown, but the nodes of a cluster usually use the same one.
-  peers_.request({name, address, own_port(), ""}, "meet",
-                 {{"word", proof}, {"name", settings_.name}, {"port", own_port()}}, node_auth_timeout,
-                 {{},
-                  [this, name, address, key](const Reply& reply) {
-                    if (!reply.ok()) return;
-                    verify_key_proof(
-                        *key, resmgr::text_of(reply.body, "word"),
-                        [this, name, address, key, text = resmgr::text_of(reply.body, "text")] {
-                          if (!shared_store_.contains_or_removed("host/" + name))
-                            write("host/" + name, {{"key", *key}, {"address", address}, {"port", own_port()}});
-                          merge_shared_store(text);
-                        },
-                        [] {});
-                  }},
-                 [key](const std::string& found) { *key = found; });
+  peers_.request(
+      {name, address, shared_data_.own_port(), ""}, "meet",
+      {{"word", proof}, {"name", shared_data_.system_name()}, {"port", shared_data_.own_port()}}, node_auth_timeout,
+      {{},
+       [this, name, address, key](const Reply& reply) {
+         if (!reply.ok()) return;
+         verify_key_proof(
+             *key, resmgr::text_of(reply.body, "word"),
+             [this, name, address, key, text = resmgr::text_of(reply.body, "text")] {
+               if (!shared_data_.store().contains_or_removed("host/" + name))
+                 shared_data_.write("host/" + name,
+                                    {{"key", *key}, {"address", address}, {"port", shared_data_.own_port()}});
+               shared_data_.merge(text);
+             },
+             [] {});
+       }},
+      [key](const std::string& found) { *key = found; });
 }
 
 /// Calls `on_valid` if `proof` is the proof for the public key `key`, which shows that the peer has the cluster key.
 /// Otherwise calls `on_invalid`. The helper computes the expected proof, because only root can read the cluster key.
-void Host::verify_key_proof(const std::string& key, const std::string& proof, std::function<void()> on_valid,
-                            std::function<void()> on_invalid) {
+void ClusterKeyAuth::verify_key_proof(const std::string& key, const std::string& proof, std::function<void()> on_valid,
+                                      std::function<void()> on_invalid) {
   helper_.request("vouch", {{"key", key}},
                   {{}, [proof, on_valid = std::move(on_valid), on_invalid = std::move(on_invalid)](const Reply& reply) {
                      if (reply.ok() && proofs_match(resmgr::text_of(reply.body, "word"), proof))
@@ -93,17 +101,19 @@ void Host::verify_key_proof(const std::string& key, const std::string& proof, st
                    }});
 }
 
-void Host::handle_cluster_key_auth(const Peers::Peer& from, const nlohmann::json& args, const Responder& responder) {
+void ClusterKeyAuth::handle_request(const Peers::Peer& from, const nlohmann::json& args, const Responder& responder) {
   verify_key_proof(
       from.key, resmgr::text_of(args, "word"),
       [this, from, name = resmgr::text_of(args, "name"), port = destination_of("", args).port, responder] {
-        if (!name.empty() && !shared_store_.contains_or_removed("host/" + name))
-          write("host/" + name, {{"key", from.key}, {"address", from.address}, {"port", port}});
-        if (name_of(from.key).empty()) return responder.end(error_reply(403, msg::hostd::requester_deauthenticated()));
+        if (!name.empty() && !shared_data_.store().contains_or_removed("host/" + name))
+          shared_data_.write("host/" + name, {{"key", from.key}, {"address", from.address}, {"port", port}});
+        if (shared_data_.name_of(from.key).empty())
+          return responder.end(error_reply(403, msg::hostd::requester_deauthenticated()));
         helper_.request(
-            "vouch", {{"key", identity_.key()}},
+            "vouch", {{"key", shared_data_.own_key()}},
             {{}, [this, responder](const Reply& reply) {
-               responder.end({200, {{"word", resmgr::text_of(reply.body, "word")}, {"text", shared_store_.text()}}});
+               responder.end(
+                   {200, {{"word", resmgr::text_of(reply.body, "word")}, {"text", shared_data_.store().text()}}});
              }});
       },
       [responder] { responder.end(error_reply(401, msg::hostd::cluster_key_mismatch())); });

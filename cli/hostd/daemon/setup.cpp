@@ -1,4 +1,4 @@
-// The coordinator of a cluster setup: run_preflight(), prepare(), decide() and commit_setup(). See
+// The coordinator of a cluster setup: run_preflight(), prepare(), decide() and commit(). See
 // docs/internals/hostd.md.
 #include "cli/hostd/daemon/setup.hpp"
 
@@ -10,6 +10,7 @@
 #include <filesystem>
 #include <set>
 
+#include "cli/hostd/core/identity.hpp"
 #include "cli/hostd/protocol/loopback.hpp"
 #include "common/base/address.hpp"
 #include "common/base/text.hpp"
@@ -22,6 +23,15 @@
 #include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hostd {
+
+struct SetupState {
+  Responder responder;
+  std::vector<std::string> hosts;
+  std::string id, text, key;  ///< the setup ID, the configuration text, and the cluster key in base64
+  bool force = false, joins = false;
+  config::ClusterConfig config{};
+};
+
 namespace {
 
 using protocol::is_loopback_address;
@@ -30,27 +40,10 @@ constexpr Duration preflight_timeout = 5s, prepare_timeout = 20s, commit_timeout
 constexpr std::int64_t max_clock_skew = 5;
 constexpr std::size_t key_size = 256;
 
-/// The state of one setup, which its asynchronous steps share.
-struct SetupState {
-  Host& host;
-  Responder responder;
-  std::vector<std::string> hosts;
-  std::string id, text, key;  ///< the setup ID, the configuration text, and the cluster key in base64
-  bool force = false, joins = false;
-  config::ClusterConfig config{};
-
-  /// Sends a request to all hosts of the setup, and calls `done` with all replies.
-  void request_each(const char* operation, const nlohmann::json& args, Duration limit,
-                    std::function<void(std::map<std::string, Reply>)> done) const {
-    request_all(
-        hosts,
-        [&](const std::string& name, std::function<void(Reply)> end) {
-          host.request_host(name, operation, args, limit, {{}, std::move(end)});
-        },
-        std::move(done));
-  }
-};
-using SetupPtr = std::shared_ptr<SetupState>;
+/// Validates a setup ID. The ID comes from another host and becomes part of a file name.
+bool is_setup_id(const std::string& text) {
+  return !text.empty() && text.size() <= 64 && text.find_first_not_of("0123456789abcdef") == std::string::npos;
+}
 
 std::string random_bytes(std::size_t size) {
   std::string bytes(size, '\0');
@@ -154,13 +147,14 @@ UserMessage version_of(const Reply& state) {
   return version.empty() ? msg::hostd::version_unknown() : verbatim(version);
 }
 
-std::vector<Release> releases_of(const SetupState& setup, const std::map<std::string, Reply>& states) {
+std::vector<Release> releases_of(const SetupState& setup, const std::map<std::string, Reply>& states,
+                                 const std::string& own_name) {
   std::vector<Release> out;
   for (const auto& [name, state] : states)
     if (state.ok())
       out.push_back({static_cast<unsigned>(resmgr::number_of(state.body, "level")), version_of(state), name});
   // The existing nodes are not queried. They run the same release as this host, or an adjacent one.
-  if (setup.joins) out.push_back({stack::own_level, verbatim(RELEVO_VERSION), setup.host.own_name()});
+  if (setup.joins) out.push_back({stack::own_level, verbatim(RELEVO_VERSION), own_name});
   std::sort(out.begin(), out.end());
   return out;
 }
@@ -218,66 +212,49 @@ std::vector<UserMessage> preflight_errors(const SetupState& setup, const std::ma
   return out;
 }
 
-/// Sends `commit` to all hosts.
-void commit_setup(const SetupPtr& setup) {
-  setup->request_each(
-      "commit", {{"id", setup->id}}, commit_timeout, [setup](const std::map<std::string, Reply>& replies) {
-        bool all = true;
-        for (const auto& [name, reply] : replies) {
-          if (reply.ok()) continue;
-          all = false;
-          setup->responder.warn(msg::hostd::commit_pending(reply.message_of(name)));
-        }
-        std::error_code ignored;
-        // Keep the decision while any host has not committed, because that host will ask for the outcome.
-        if (all) std::filesystem::remove(setup->host.decision_file(setup->id), ignored);
-        if (all && !setup->joins) setup->responder.progress("Cluster has been successfully set up.");
-        std::vector<std::string> names;
-        for (const auto& node : setup->config.nodes) {
-          names.push_back(node.name);
-          names.insert(names.end(), node.addresses.begin(), node.addresses.end());
-        }
-        const auto result = all || setup->joins ? Reply{} : error_reply(503, msg::hostd::setup_incomplete());
-        setup->host.extend_certificate(names, [setup, result] { setup->responder.end(result); });
-      });
+}  // namespace
+
+std::string initial_cib(const std::string& host) {
+  constexpr const char* defaults =
+      R"(<meta_attributes id="build-resource-defaults"><nvpair id="build-resource-stickiness" name="resource-stickiness" value="1"/></meta_attributes>)";
+  const cib::Change change{
+      {{cib::Verb::create, "rsc_defaults", defaults}}, host, "pcs", "root", WallTime{std::time(nullptr)}};
+  const auto made = cib::apply(cib::Document(), change);
+  return made ? made->document.disk_text() : std::string();
 }
 
-/// Commits the setup if all hosts have staged the files, and aborts it otherwise.
-void decide(const SetupPtr& setup, const std::map<std::string, Reply>& replies) {
-  std::vector<UserMessage> errors;
-  for (const auto& [name, reply] : replies)
-    if (!reply.ok()) errors.push_back(reply.message_of(name));
-  Status decided;
-  // This write is the commit point. After it, the setup completes even if the coordinator or another host restarts.
-  if (errors.empty()) decided = io::write_file_durably(setup->host.decision_file(setup->id), "commit", 0600);
-  setup->host.undecided_setups.erase(setup->id);
-  if (errors.empty() && decided) return commit_setup(setup);
-  if (!decided) errors.push_back(decided.error().reason);
-  setup->request_each("abort", {{"id", setup->id}}, prepare_timeout,
-                      [setup, errors](const std::map<std::string, Reply>&) {
-                        setup->responder.end(error_reply(409, msg::hostd::setup_aborted(join_messages(errors, "\n"))));
-                      });
-}
-
-void prepare(const SetupPtr& setup) {
-  setup->host.undecided_setups.insert(setup->id);
-  const nlohmann::json args = {{"id", setup->id},
-                               {"from", setup->host.own_name()},
-                               {"config", setup->text},
-                               {"key", setup->key},
-                               {"cib", setup->joins ? std::string() : initial_cib(setup->host.own_name())},
-                               {"force", setup->force}};
-  setup->request_each("prepare", args, prepare_timeout,
-                      [setup](const std::map<std::string, Reply>& replies) { decide(setup, replies); });
+void SetupCoordinator::set_up(const nlohmann::json& args, const Responder& responder) {
+  const auto setup = std::make_shared<SetupState>(SetupState{responder,
+                                                             {},
+                                                             new_id(),
+                                                             resmgr::text_of(args, "config"),
+                                                             to_base64(random_bytes(key_size)),
+                                                             resmgr::flag_of(args, "force"),
+                                                             resmgr::flag_of(args, "join")});
+  for (const auto& name : args.value("hosts", nlohmann::json::array()))
+    if (name.is_string()) setup->hosts.push_back(name.get<std::string>());
+  if (setup->hosts.empty()) return responder.end(error_reply(400, msg::hostd::setup_without_hosts()));
+  const auto source = msg::hostd::configuration();
+  auto config = config::parse_cluster_config(setup->text, source.text());
+  if (!config) return responder.end(error_reply(400, config.error().reason.with_argument("file", source)));
+  setup->config = std::move(*config);
+  if (!setup->joins) return run_preflight(setup);
+  // Hosts that join this host's cluster need its existing key instead of a new one.
+  hosts_.request(shared_data_.own_name(), "key", nlohmann::json::object(), preflight_timeout,
+                 {{}, [this, setup](const Reply& reply) {
+                    if (!reply.ok()) return setup->responder.end(reply);
+                    setup->key = resmgr::text_of(reply.body, "key");
+                    run_preflight(setup);
+                  }});
 }
 
 /// Runs the preflight checks on all hosts, and continues with prepare() if they pass.
-void run_preflight(const SetupPtr& setup) {
-  setup->request_each(
-      "node", {{"ports", ring_ports(setup->config)}, {"resolve", address_names(setup->config)}}, preflight_timeout,
-      [setup](const std::map<std::string, Reply>& states) {
+void SetupCoordinator::run_preflight(const SetupPtr& setup) {
+  request_each(
+      *setup, "node", {{"ports", ring_ports(setup->config)}, {"resolve", address_names(setup->config)}},
+      preflight_timeout, [this, setup](const std::map<std::string, Reply>& states) {
         auto errors = preflight_errors(*setup, states, std::time(nullptr));
-        const auto releases = releases_of(*setup, states);
+        const auto releases = releases_of(*setup, states, shared_data_.own_name());
         const auto mismatch = release_mismatch_message(releases);
         if (!are_compatible_releases(releases)) errors.push_back(mismatch);
         if (!errors.empty()) return setup->responder.end(error_reply(409, join_messages(errors, "\n")));
@@ -294,41 +271,78 @@ void run_preflight(const SetupPtr& setup) {
       });
 }
 
-}  // namespace
-
-std::string initial_cib(const std::string& host) {
-  constexpr const char* defaults =
-      R"(<meta_attributes id="build-resource-defaults"><nvpair id="build-resource-stickiness" name="resource-stickiness" value="1"/></meta_attributes>)";
-  const cib::Change change{
-      {{cib::Verb::create, "rsc_defaults", defaults}}, host, "pcs", "root", WallTime{std::time(nullptr)}};
-  const auto made = cib::apply(cib::Document(), change);
-  return made ? made->document.disk_text() : std::string();
+void SetupCoordinator::prepare(const SetupPtr& setup) {
+  undecided_.insert(setup->id);
+  const nlohmann::json args = {{"id", setup->id},
+                               {"from", shared_data_.own_name()},
+                               {"config", setup->text},
+                               {"key", setup->key},
+                               {"cib", setup->joins ? std::string() : initial_cib(shared_data_.own_name())},
+                               {"force", setup->force}};
+  request_each(*setup, "prepare", args, prepare_timeout,
+               [this, setup](const std::map<std::string, Reply>& replies) { decide(setup, replies); });
 }
 
-void set_up(Host& host, const nlohmann::json& args, const Responder& responder) {
-  const auto setup = std::make_shared<SetupState>(SetupState{host,
-                                                             responder,
-                                                             {},
-                                                             new_id(),
-                                                             resmgr::text_of(args, "config"),
-                                                             to_base64(random_bytes(key_size)),
-                                                             resmgr::flag_of(args, "force"),
-                                                             resmgr::flag_of(args, "join")});
-  for (const auto& name : args.value("hosts", nlohmann::json::array()))
-    if (name.is_string()) setup->hosts.push_back(name.get<std::string>());
-  if (setup->hosts.empty()) return responder.end(error_reply(400, msg::hostd::setup_without_hosts()));
-  const auto source = msg::hostd::configuration();
-  auto config = config::parse_cluster_config(setup->text, source.text());
-  if (!config) return responder.end(error_reply(400, config.error().reason.with_argument("file", source)));
-  setup->config = std::move(*config);
-  if (!setup->joins) return run_preflight(setup);
-  // Hosts that join this host's cluster need its existing key instead of a new one.
-  host.request_host(host.own_name(), "key", nlohmann::json::object(), preflight_timeout,
-                    {{}, [setup](const Reply& reply) {
-                       if (!reply.ok()) return setup->responder.end(reply);
-                       setup->key = resmgr::text_of(reply.body, "key");
-                       run_preflight(setup);
-                     }});
+/// Commits the setup if all hosts have staged the files, and aborts it otherwise.
+void SetupCoordinator::decide(const SetupPtr& setup, const std::map<std::string, Reply>& replies) {
+  std::vector<UserMessage> errors;
+  for (const auto& [name, reply] : replies)
+    if (!reply.ok()) errors.push_back(reply.message_of(name));
+  Status decided;
+  // This write is the commit point. After it, the setup completes even if the coordinator or another host restarts.
+  if (errors.empty()) decided = io::write_file_durably(decision_file(setup->id), "commit", 0600);
+  undecided_.erase(setup->id);
+  if (errors.empty() && decided) return commit(setup);
+  if (!decided) errors.push_back(decided.error().reason);
+  request_each(*setup, "abort", {{"id", setup->id}}, prepare_timeout,
+               [setup, errors](const std::map<std::string, Reply>&) {
+                 setup->responder.end(error_reply(409, msg::hostd::setup_aborted(join_messages(errors, "\n"))));
+               });
+}
+
+/// Sends `commit` to all hosts.
+void SetupCoordinator::commit(const SetupPtr& setup) {
+  request_each(*setup, "commit", {{"id", setup->id}}, commit_timeout,
+               [this, setup](const std::map<std::string, Reply>& replies) {
+                 bool all = true;
+                 for (const auto& [name, reply] : replies) {
+                   if (reply.ok()) continue;
+                   all = false;
+                   setup->responder.warn(msg::hostd::commit_pending(reply.message_of(name)));
+                 }
+                 std::error_code ignored;
+                 // Keep the decision while any host has not committed, because that host will ask for the outcome.
+                 if (all) std::filesystem::remove(decision_file(setup->id), ignored);
+                 if (all && !setup->joins) setup->responder.progress("Cluster has been successfully set up.");
+                 std::vector<std::string> names;
+                 for (const auto& node : setup->config.nodes) {
+                   names.push_back(node.name);
+                   names.insert(names.end(), node.addresses.begin(), node.addresses.end());
+                 }
+                 const auto result = all || setup->joins ? Reply{} : error_reply(503, msg::hostd::setup_incomplete());
+                 certificate_.extend(names, [setup, result] { setup->responder.end(result); });
+               });
+}
+
+Reply SetupCoordinator::outcome_of(const std::string& id) const {
+  if (!is_setup_id(id)) return error_reply(400, msg::hostd::setup_id_invalid());
+  // An unknown setup counts as aborted. This covers a coordinator that restarted before it recorded a decision.
+  const auto* outcome = io::file_exists(decision_file(id)) ? "commit" : undecided_.contains(id) ? "open" : "abort";
+  return {200, {{"outcome", outcome}}};
+}
+
+void SetupCoordinator::request_each(const SetupState& setup, const char* operation, const nlohmann::json& args,
+                                    Duration limit, std::function<void(std::map<std::string, Reply>)> done) {
+  request_all(
+      setup.hosts,
+      [&](const std::string& name, std::function<void(Reply)> end) {
+        hosts_.request(name, operation, args, limit, {{}, std::move(end)});
+      },
+      std::move(done));
+}
+
+std::string SetupCoordinator::decision_file(const std::string& id) const {
+  return root_.hostd_dir() + "/decided-" + id;
 }
 
 }  // namespace relevo::cli::hostd

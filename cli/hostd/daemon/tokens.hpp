@@ -14,7 +14,7 @@
 
 namespace relevo::cli::hostd {
 
-/// Sets an entry of the shared data, like Host::write().
+/// Sets an entry of the shared data, like SharedData::write().
 using StoreWriter = std::function<void(const std::string& name, nlohmann::json value)>;
 
 /// Issues a token that is valid for 90 days. `host` is the issuing host, and `address` is the client's address.

@@ -1,9 +1,10 @@
-// Manages the TLS certificate of the web UI. All hosts present the same certificate, which is either self-signed or
-// installed by the administrator (the "site" certificate).
+// Decides when the web UI needs a new certificate and which names it has, and handles the certificate commands.
+#include "cli/hostd/daemon/web_certificate.hpp"
+
 #include <algorithm>
 #include <iterator>
+#include <utility>
 
-#include "cli/hostd/daemon/host.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/hostd.hpp"
 #include "resmgr/client/protocol.hpp"
@@ -29,114 +30,118 @@ bool is_certificate_name(const std::string& name) {
 
 }  // namespace
 
-void Host::load_certificate() {
-  const auto& entry = shared_store_.get(certificate_entry);
+WebCertificate::WebCertificate(io::Loop& loop, SharedData& shared_data, HelperClient& helper, Replicator& replicator,
+                               Activate activate)
+    : loop_(loop),
+      shared_data_(shared_data),
+      helper_(helper),
+      replicator_(replicator),
+      activate_(std::move(activate)),
+      retry_timer_(loop) {}
+
+void WebCertificate::load() {
+  const auto& entry = shared_data_.store().get(certificate_entry);
   const auto certificate = text_of(entry, "certificate");
   if (certificate.empty() || certificate == active_certificate_) return;
-  if (auto used = server_->use_certificate({certificate, text_of(entry, "key")}); !used)
+  if (auto used = activate_({certificate, text_of(entry, "key")}); !used)
     return log::write(Level::error, used.error().reason);
   active_certificate_ = certificate;
 }
 
 /// Each new certificate makes browsers warn again, so a self-signed one is renewed only shortly before it expires.
 /// Each host waits one day longer than the previous host in the list, so that only one of them creates it.
-bool Host::needs_certificate() const {
-  const auto& entry = shared_store_.get(certificate_entry);
+bool WebCertificate::needs_certificate() const {
+  const auto& entry = shared_data_.store().get(certificate_entry);
   if (entry.is_null()) return true;
   const auto info = io::read_certificate(text_of(entry, "certificate"));
   if (!info || !info->is_generated) return false;
-  const auto hosts = shared_store_.names("host/");
-  const auto host_index = std::find(hosts.begin(), hosts.end(), own_name()) - hosts.begin();
+  const auto hosts = shared_data_.store().names("host/");
+  const auto host_index = std::find(hosts.begin(), hosts.end(), shared_data_.own_name()) - hosts.begin();
   return loop_.wall().seconds >=
          info->expires_at.seconds - std::max<std::int64_t>(renewal_days - host_index, 1) * day_seconds;
 }
 
-bool Host::has_custom_certificate() const {
-  const auto info = io::read_certificate(text_of(shared_store_.get(certificate_entry), "certificate"));
+bool WebCertificate::is_custom() const {
+  const auto info = io::read_certificate(text_of(shared_data_.store().get(certificate_entry), "certificate"));
   return info && !info->is_generated;
 }
 
-void Host::ensure_certificate() {
-  if (!initial_sync_done_ || is_making_certificate_ || !needs_certificate()) return;
-  is_making_certificate_ = true;
-  make_certificate([this](const Status& made) {
-    is_making_certificate_ = false;
+void WebCertificate::create_if_needed() {
+  if (is_creating_ || !needs_certificate()) return;
+  is_creating_ = true;
+  create([this](const Status& made) {
+    is_creating_ = false;
     if (made) return;
     log::write(Level::warning, msg::hostd::certificate_not_created(made.error().reason));
-    certificate_timer_.after(certificate_retry_delay, [this] { ensure_certificate(); });
+    retry_timer_.after(certificate_retry_delay, [this] { create_if_needed(); });
   });
 }
 
-void Host::make_certificate(std::function<void(Status)> done) {
+void WebCertificate::create(std::function<void(Status)> done) {
   helper_.request("names", json::object(),
                   {{}, [this, done = std::move(done)](const Reply& reply) {
                      const auto names = texts_of(reply.body.value("names", json()));
-                     done(reply.ok() ? issue_certificate(all_reachable_names(names)) : fail(reply.reason()));
+                     done(reply.ok() ? issue(all_reachable_names(names)) : fail(reply.reason()));
                    }});
 }
 
 /// When hosts form a cluster, all certificates but one are replaced, so browsers warn again anyway. That makes it the
 /// best time to add the names of all hosts. The names in an installed certificate are the administrator's choice.
-void Host::extend_certificate(const std::vector<std::string>& nodes, std::function<void()> done) {
-  helper_.request(
-      "names", json::object(),
-      {{}, [this, nodes, done = std::move(done)](const Reply& reply) {
-         auto names = texts_of(reply.body.value("names", json()));
-         names.insert(names.end(), nodes.begin(), nodes.end());
-         names = all_reachable_names(std::move(names));
-         const auto covered = certificate_names();
-         if (!has_custom_certificate() && !std::includes(covered.begin(), covered.end(), names.begin(), names.end()))
-           if (const auto made = issue_certificate(names); !made) log::write(Level::warning, made.error().reason);
-         done();
-       }});
+void WebCertificate::extend(const std::vector<std::string>& nodes, std::function<void()> done) {
+  helper_.request("names", json::object(),
+                  {{}, [this, nodes, done = std::move(done)](const Reply& reply) {
+                     auto names = texts_of(reply.body.value("names", json()));
+                     names.insert(names.end(), nodes.begin(), nodes.end());
+                     names = all_reachable_names(std::move(names));
+                     const auto covered = certificate_names();
+                     if (!is_custom() && !std::includes(covered.begin(), covered.end(), names.begin(), names.end()))
+                       if (const auto made = issue(names); !made) log::write(Level::warning, made.error().reason);
+                     done();
+                   }});
 }
 
 /// Extends `names` to all names and addresses by which a browser can reach a host or the cluster. The result is sorted.
-std::vector<std::string> Host::all_reachable_names(std::vector<std::string> names) const {
-  for (const auto& name : texts_of(shared_store_.get("web/names"))) names.push_back(name);
-  for (const auto& name : shared_store_.names("host/"))
-    names.insert(names.end(), {name, text_of(shared_store_.get("host/" + name), "address")});
-  names.insert(names.end(), {settings_.name, "localhost"});
+std::vector<std::string> WebCertificate::all_reachable_names(std::vector<std::string> names) const {
+  for (const auto& name : texts_of(shared_data_.store().get("web/names"))) names.push_back(name);
+  for (const auto& name : shared_data_.store().names("host/"))
+    names.insert(names.end(), {name, text_of(shared_data_.store().get("host/" + name), "address")});
+  names.insert(names.end(), {shared_data_.system_name(), "localhost"});
   std::erase_if(names, [](const std::string& name) { return !is_certificate_name(name); });
   std::sort(names.begin(), names.end());
   names.erase(std::unique(names.begin(), names.end()), names.end());
   return names;
 }
 
-Status Host::issue_certificate(const std::vector<std::string>& names) {
+Status WebCertificate::issue(const std::vector<std::string>& names) {
   const auto made = io::make_certificate(names, certificate_days);
   if (!made) return pass(made.error());
-  write(certificate_entry, {{"certificate", made->certificate}, {"key", made->key}, {"names", names}});
-  load_certificate();
+  shared_data_.write(certificate_entry, {{"certificate", made->certificate}, {"key", made->key}, {"names", names}});
+  load();
   return {};
 }
 
-/// Creates a new self-signed certificate on request, with the given names in addition to the usual ones. Later
-/// certificates also include these names, until a request gives other names.
-void Host::renew_certificate(const nlohmann::json& args, const Responder& responder) {
+void WebCertificate::renew(const nlohmann::json& args, const Responder& responder) {
   const auto names = texts_of(args.value("names", json()));
   for (const auto& name : names)
     if (!is_certificate_name(name) || (name.find(':') != std::string::npos && !parse_ip(name)))
       return responder.end(error_reply(400, msg::hostd::certificate_name_invalid(name)));
-  if (!names.empty()) write("web/names", names);
-  make_certificate([this, responder](const Status& made) {
+  if (!names.empty()) shared_data_.write("web/names", names);
+  create([this, responder](const Status& made) {
     responder.end(made ? certificate_reply() : error_reply(503, made.error().reason));
   });
 }
 
 /// Returns the names in the current certificate, or none if the administrator installed it.
-std::vector<std::string> Host::certificate_names() const {
-  const auto& entry = shared_store_.get(certificate_entry);
+std::vector<std::string> WebCertificate::certificate_names() const {
+  const auto& entry = shared_data_.store().get(certificate_entry);
   return entry.is_object() ? texts_of(entry.value("names", json())) : std::vector<std::string>();
 }
 
-Reply Host::certificate_reply() const {
+Reply WebCertificate::certificate_reply() const {
   return {200, {{"certificate", active_certificate_}, {"names", certificate_names()}}};
 }
 
-/// Returns the certificate, and in `missing` the names that it lacks. A name that appears later does not cause a
-/// renewal, because each new certificate makes browsers warn again.
-void Host::describe_certificate(const Responder& responder) {
+void WebCertificate::describe(const Responder& responder) {
   helper_.request("names", json::object(), {{}, [this, responder](const Reply& reply) {
                                               const auto wanted =
                                                   all_reachable_names(texts_of(reply.body.value("names", json())));
@@ -151,29 +156,25 @@ void Host::describe_certificate(const Responder& responder) {
                                             }});
 }
 
-/// Installs the administrator's certificate and key on all hosts.
-void Host::replace_certificate(const nlohmann::json& args, const Responder& responder) {
+void WebCertificate::install(const nlohmann::json& args, const Responder& responder) {
   const io::Certificate wanted{text_of(args, "certificate"), text_of(args, "key")};
   if (!io::read_certificate(wanted.certificate))
     return responder.end(error_reply(400, msg::hostd::certificate_not_pem()));
-  if (const auto used = server_->use_certificate(wanted); !used)
+  if (const auto used = activate_(wanted); !used)
     return responder.end(error_reply(400, msg::hostd::certificate_rejected(used.error().reason)));
   active_certificate_ = wanted.certificate;
-  write(certificate_entry, {{"certificate", wanted.certificate}, {"key", wanted.key}});
-  distribute_certificate(responder);
+  shared_data_.write(certificate_entry, {{"certificate", wanted.certificate}, {"key", wanted.key}});
+  distribute(responder);
 }
 
-void Host::distribute_certificate(const Responder& responder) {
-  request_all(
-      other_hosts(),
-      [this](const std::string& name, std::function<void(Reply)> done) { sync_with(name, std::move(done)); },
-      [responder](const std::map<std::string, Reply>& replies) {
-        std::vector<UserMessage> failures;
-        for (const auto& [name, reply] : replies)
-          if (!reply.ok()) failures.push_back(reply.message_of(name));
-        if (failures.empty()) return responder.end({});
-        responder.end(error_reply(503, msg::hostd::certificate_partly_distributed(join_messages(failures, "\n"))));
-      });
+void WebCertificate::distribute(const Responder& responder) {
+  replicator_.sync_once([responder](const std::map<std::string, Reply>& replies) {
+    std::vector<UserMessage> failures;
+    for (const auto& [name, reply] : replies)
+      if (!reply.ok()) failures.push_back(reply.message_of(name));
+    if (failures.empty()) return responder.end({});
+    responder.end(error_reply(503, msg::hostd::certificate_partly_distributed(join_messages(failures, "\n"))));
+  });
 }
 
 }  // namespace relevo::cli::hostd

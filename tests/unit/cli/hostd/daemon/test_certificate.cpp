@@ -8,7 +8,7 @@ using namespace relevo::test;
 namespace {
 
 std::string shown(const Neighbour& host) {
-  return resmgr::text_of(host.host->shared_store().get("web/certificate"), "certificate");
+  return resmgr::text_of(host.host->shared_data().store().get("web/certificate"), "certificate");
 }
 
 /// Returns a self-signed certificate that expires in `days` days, as an entry for the shared data.
@@ -59,7 +59,7 @@ TEST_CASE("certificate: another one is made 30 days before the end, for the name
       CHECK(std::count(host.asked.begin(), host.asked.end(), "names") == 1);
     } else {
       bool is_in = false;
-      host.host->after_initial_sync([&] { loop.post([&] { is_in = true; }); });
+      host.host->replicator().after_initial_sync([&] { loop.post([&] { is_in = true; }); });
       run_until(loop, [&] { return is_in; });
       CHECK(shown(host) == before);
       CHECK(std::count(host.asked.begin(), host.asked.end(), "names") == 0);
@@ -76,13 +76,13 @@ TEST_CASE("certificate: a host that joins others takes theirs, and the session k
   old.book.put("session/key", "old", "nodo1");
   old.start();
   guest.start();
-  guest.host->write("session/key", "new");
+  guest.host->shared_data().write("session/key", "new");
   run_until(loop, [&] { return !shown(guest).empty(); });
   CHECK(shown(guest) != shown(old));
-  guest.host->write("host/nodo1", old.entry(old.port()));
+  guest.host->shared_data().write("host/nodo1", old.entry(old.port()));
   run_until(loop, [&] { return shown(guest) == shown(old); });
-  CHECK(guest.host->shared_store().get("session/key") == "old");
-  CHECK(old.host->shared_store().get("session/key") == "old");
+  CHECK(guest.host->shared_data().store().get("session/key") == "old");
+  CHECK(old.host->shared_data().store().get("session/key") == "old");
 }
 
 TEST_CASE(
@@ -95,17 +95,17 @@ TEST_CASE(
   host.start();
   const auto after_joining = [&](const std::vector<std::string>& nodes) {
     bool is_over = false;
-    host.host->extend_certificate(nodes, [&] { is_over = true; });
+    host.host->certificate().extend(nodes, [&] { is_over = true; });
     run_until(loop, [&] { return is_over; });
     return shown(host);
   };
   const auto first = after_joining({"nodo2", "172.31.0.12"});
-  const auto names = host.host->shared_store().get("web/certificate")["names"];
+  const auto names = host.host->shared_data().store().get("web/certificate")["names"];
   for (const auto* name : {"172.31.0.100", "172.31.0.12", "localhost", "nodo1", "nodo2"})
     CHECK(std::find(names.begin(), names.end(), name) != names.end());
   CHECK(after_joining({"nodo2"}) == first);
   CHECK(after_joining({"nodo3"}) != first);
-  host.host->write("web/certificate", {{"certificate", site_certificate}});
+  host.host->shared_data().write("web/certificate", {{"certificate", site_certificate}});
   CHECK(after_joining({"nodo4"}) == site_certificate);
 }
 

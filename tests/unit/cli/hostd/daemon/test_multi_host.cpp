@@ -104,7 +104,7 @@ TEST_CASE(
   host.book.put("session/key", "old", "nodo1");
   host.start();
   const auto certificate = [&] {
-    return resmgr::text_of(host.host->shared_store().get("web/certificate"), "certificate");
+    return resmgr::text_of(host.host->shared_data().store().get("web/certificate"), "certificate");
   };
   run_until(loop, [&] { return !certificate().empty(); });
   const auto before = certificate();
@@ -112,8 +112,8 @@ TEST_CASE(
   host.host->execute("part", {{"hosts", {"nodo2"}}}, {{}, [&](hostd::Reply reply) { end = std::move(reply); }});
   run_until(loop, [&] { return end.has_value(); });
   CHECK(end->ok());
-  CHECK(host.host->shared_store().names("host/") == std::vector<std::string>{"nodo1"});
-  CHECK(host.host->shared_store().get("session/key") != "old");
+  CHECK(host.host->shared_data().store().names("host/") == std::vector<std::string>{"nodo1"});
+  CHECK(host.host->shared_data().store().get("session/key") != "old");
   CHECK(certificate() != before);
   using std::filesystem::perms;
   constexpr auto own = perms::owner_read | perms::owner_write, group = perms::group_read | perms::group_write;
@@ -129,11 +129,11 @@ TEST_CASE("together: a host that stands under another one's name is forgotten li
   for (const auto* name : {"nodo1", "nodo1.example.com", "nodo2"})
     host.book.put(std::string("host/") + name, host.entry(1), "");
   host.start();
-  CHECK(host.host->own_name() == "nodo1.example.com");
+  CHECK(host.host->shared_data().own_name() == "nodo1.example.com");
   bool is_over = false;
   host.host->execute("part", {{"hosts", json::array()}}, {{}, [&](const hostd::Reply&) { is_over = true; }});
   run_until(loop, [&] { return is_over; });
-  CHECK(host.host->shared_store().names("host/") == std::vector<std::string>{"nodo1", "nodo1.example.com"});
+  CHECK(host.host->shared_data().store().names("host/") == std::vector<std::string>{"nodo1", "nodo1.example.com"});
 }
 
 TEST_CASE("together: a host that lets a new one in stays known by its address", "[hostd]") {
@@ -150,8 +150,8 @@ TEST_CASE("together: a host that lets a new one in stays known by its address", 
                     {{}, [&](hostd::Reply reply) { end = std::move(reply); }});
   run_until(loop, [&] { return end.has_value(); });
   REQUIRE(end->body["nodo3"]["status"] == 200);
-  CHECK(old.host->shared_store().get("host/nodo1") == old.entry(old.port()));
-  CHECK(fresh.host->shared_store().get("host/nodo1") == old.entry(old.port()));
+  CHECK(old.host->shared_data().store().get("host/nodo1") == old.entry(old.port()));
+  CHECK(fresh.host->shared_data().store().get("host/nodo1") == old.entry(old.port()));
 }
 
 TEST_CASE("together: a node that the others know by its key alone tells them its address", "[hostd]") {
@@ -160,7 +160,7 @@ TEST_CASE("together: a node that the others know by its key alone tells them its
   host.book.put("host/nodo1", {{"key", host.key}, {"address", ""}}, "nodo2");
   host.answers["node"] = {{"nodes", json::array({{{"name", "nodo1"}, {"address", "127.0.0.1"}}})}};
   host.start();
-  run_until(loop, [&] { return host.host->shared_store().get("host/nodo1")["address"] == "127.0.0.1"; });
+  run_until(loop, [&] { return host.host->shared_data().store().get("host/nodo1")["address"] == "127.0.0.1"; });
 }
 
 TEST_CASE("together: a host does not accept the invitation of another one with its name", "[hostd]") {
@@ -177,5 +177,5 @@ TEST_CASE("together: a host does not accept the invitation of another one with i
   const auto invited = ask(first, "invite", {{"address", "127.0.0.1"}});
   REQUIRE(invited.ok());
   CHECK(ask(copy, "accept", {{"line", invited.body["line"]}}).message().starts_with("both hosts are called debian"));
-  CHECK(first.host->shared_store().get("host/debian").dump().find(copy.key) == std::string::npos);
+  CHECK(first.host->shared_data().store().get("host/debian").dump().find(copy.key) == std::string::npos);
 }

@@ -18,11 +18,11 @@ TEST_CASE("sharing: a host that was away hears what it missed before it lets any
   stayed.start();
   away.book.put("host/nodo1", stayed.entry(stayed.port()), "nodo1");
   away.start();
-  CHECK(away.host->shared_store().get("session/ended/ana").is_null());
+  CHECK(away.host->shared_data().store().get("session/ended/ana").is_null());
   bool has_ended = false, is_in = false;
-  away.host->after_initial_sync([&] {
+  away.host->replicator().after_initial_sync([&] {
     is_in = true;
-    has_ended = away.host->shared_store().get("session/ended/ana").is_object();
+    has_ended = away.host->shared_data().store().get("session/ended/ana").is_object();
   });
   CHECK_FALSE(is_in);
   run_until(loop, [&] { return is_in; });
@@ -42,7 +42,7 @@ TEST_CASE("sharing: a host whose neighbours say nothing does not wait for them f
                 {{"key", "another"}, {"address", "127.0.0.1"}, {"port", io::from_sockaddr(name.get()).port}}, "nodo1");
   host.start();
   bool is_in = false;
-  host.host->after_initial_sync([&] { is_in = true; });
+  host.host->replicator().after_initial_sync([&] { is_in = true; });
   CHECK_FALSE(is_in);
   run_until(loop, [&] { return is_in; });
   // The connection to the silent host must still be open, because its timeout is longer than the wait at startup.
@@ -63,7 +63,7 @@ TEST_CASE("sharing: hosts that were all given another port find each other again
   one.start();
   two.start(one.port());
   const auto knows = [&](const Neighbour& host, const char* name) {
-    return host.host->shared_store().get(std::string("host/") + name)["port"] == one.port();
+    return host.host->shared_data().store().get(std::string("host/") + name)["port"] == one.port();
   };
   run_until(loop, [&] { return knows(one, "nodo2") && knows(two, "nodo1"); });
 }

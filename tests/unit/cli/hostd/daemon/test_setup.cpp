@@ -36,7 +36,7 @@ Outcome run_setup(io::Loop& loop, Neighbour& host, const json& words) {
                                 outcome.reply = std::move(reply);
                                 is_over = true;
                               }};
-  hostd::set_up(*host.host, words, talk);
+  host.host->execute("setup", words, talk);
   run_until(loop, [&] { return is_over; });
   outcome.has_changed = std::count(host.asked.begin(), host.asked.end(), "prepare") > 0;
   return outcome;

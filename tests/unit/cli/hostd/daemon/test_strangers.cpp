@@ -24,7 +24,7 @@ TEST_CASE("strangers: a host that is not known is refused whatever it asks, and 
   REQUIRE(identity);
   host.start();
   bool is_in = false;
-  host.host->after_initial_sync([&] { is_in = true; });
+  host.host->replicator().after_initial_sync([&] { is_in = true; });
   run_until(loop, [&] { return is_in; });
   hostd::Peers peers(loop, *identity);
   const hostd::Destination to{"nodo1", "127.0.0.1", host.port(), host.key};
@@ -35,7 +35,7 @@ TEST_CASE("strangers: a host that is not known is refused whatever it asks, and 
     CHECK(ask(loop, peers, to, what, json::object()).status == 401);
   for (const auto& what : host.asked)
     CHECK((what == "node" || what == "names" || what == "known-past"));  // requests that the daemon makes on its own
-  CHECK(host.host->shared_store().names("host/").empty());
+  CHECK(host.host->shared_data().store().names("host/").empty());
 }
 
 TEST_CASE("strangers: a known host may ask, but not for the cluster's key, and names no file", "[hostd]") {

@@ -1,0 +1,82 @@
+// Sends the shared data to the other hosts, and merges the copies that they return.
+#include "cli/hostd/daemon/replicator.hpp"
+
+#include <utility>
+
+#include "cli/hostd/daemon/host_client.hpp"
+#include "resmgr/client/protocol.hpp"
+
+namespace relevo::cli::hostd {
+namespace {
+
+constexpr Duration sync_delay = std::chrono::milliseconds(20), sync_interval = 60s, initial_sync_timeout = 2s,
+                   sync_timeout = 5s;
+
+}  // namespace
+
+Replicator::Replicator(io::Loop& loop, SharedData& shared_data, Peers& peers, std::function<void()> on_sync)
+    : shared_data_(shared_data),
+      peers_(peers),
+      on_sync_(std::move(on_sync)),
+      sync_delay_timer_(loop),
+      periodic_sync_timer_(loop),
+      initial_sync_timer_(loop) {}
+
+void Replicator::start() {
+  periodic_sync_timer_.after(sync_interval, [this] { sync_with_all(); });
+  // Publish the current port, in case it changed in hostd.conf.
+  if (auto own = shared_data_.store().get("host/" + shared_data_.own_name());
+      own.is_object() && own.value("port", 0) != shared_data_.own_port()) {
+    own["port"] = shared_data_.own_port();
+    shared_data_.write("host/" + shared_data_.own_name(), std::move(own));
+  }
+  const auto end = [this] {
+    if (std::exchange(initial_sync_done_, true)) return;
+    initial_sync_timer_.cancel();
+    on_sync_();
+    for (const auto& callback : std::exchange(after_sync_callbacks_, {})) callback();
+  };
+  initial_sync_timer_.after(initial_sync_timeout, end);
+  sync_once([end](const std::map<std::string, Reply>&) { end(); });
+}
+
+void Replicator::after_initial_sync(std::function<void()> callback) {
+  if (initial_sync_done_) return callback();
+  after_sync_callbacks_.push_back(std::move(callback));
+}
+
+void Replicator::schedule_sync() {
+  sync_delay_timer_.after(sync_delay, [this] { sync_with_all(); });
+}
+
+void Replicator::sync_with_all() {
+  periodic_sync_timer_.after(sync_interval, [this] { sync_with_all(); });
+  if (initial_sync_done_) on_sync_();
+  for (const auto& name : shared_data_.other_hosts()) sync_with(name, [](const Reply&) {});
+}
+
+void Replicator::sync_once(std::function<void(std::map<std::string, Reply>)> done) {
+  request_all(
+      shared_data_.other_hosts(),
+      [this](const std::string& name, std::function<void(Reply)> end) { sync_with(name, std::move(end)); },
+      std::move(done));
+}
+
+void Replicator::sync_with(const std::string& name, std::function<void(Reply)> done) {
+  const auto to = destination_of(name, shared_data_.store().get("host/" + name));
+  const auto on_reply = [this, done = std::move(done)](const Reply& reply) {
+    if (reply.ok()) shared_data_.merge(resmgr::text_of(reply.body, "text"));
+    done(reply);
+  };
+  peers_.request(to, "book", {{"text", shared_data_.store().text()}}, sync_timeout,
+                 {{}, [this, to, on_reply](const Reply& reply) {
+                    if (reply.ok() || to.port == shared_data_.own_port()) return on_reply(reply);
+                    // The port may have changed on all hosts at once.
+                    auto fallback = to;
+                    fallback.port = shared_data_.own_port();
+                    peers_.request(fallback, "book", {{"text", shared_data_.store().text()}}, sync_timeout,
+                                   {{}, on_reply});
+                  }});
+}
+
+}  // namespace relevo::cli::hostd

@@ -1,0 +1,49 @@
+// Replicates the shared data. A host synchronizes with all other hosts after each change, and also once a minute.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "cli/hostd/core/reply.hpp"
+#include "cli/hostd/daemon/peers.hpp"
+#include "cli/hostd/daemon/shared_data.hpp"
+#include "common/io/loop.hpp"
+
+namespace relevo::cli::hostd {
+
+/// Exchanges the shared data with the other hosts.
+class Replicator {
+ public:
+  /// `on_sync` is called when the initial synchronization ends, and then at the start of each sync_with_all(). It is
+  /// never called earlier, because the local copy can be out of date until then.
+  Replicator(io::Loop& loop, SharedData& shared_data, Peers& peers, std::function<void()> on_sync);
+  Replicator(const Replicator&) = delete;
+  Replicator& operator=(const Replicator&) = delete;
+
+  /// Starts the initial synchronization and the periodic one. Call it once, after the TLS port is open.
+  void start();
+  /// Calls `callback` after the first synchronization with the other hosts, which takes at most 2 s. Logins and
+  /// sessions wait for it, because a session or a role may have been revoked while this host was down.
+  void after_initial_sync(std::function<void()> callback);
+  /// Calls sync_with_all() after a short delay, which combines consecutive changes into one synchronization.
+  void schedule_sync();
+  /// Synchronizes with all other hosts, and repeats that every minute.
+  void sync_with_all();
+  /// Synchronizes with all other hosts once, and calls `done` with their replies.
+  void sync_once(std::function<void(std::map<std::string, Reply>)> done);
+
+ private:
+  /// Sends the shared data to one host, and merges the copy that the host returns.
+  void sync_with(const std::string& name, std::function<void(Reply)> done);
+
+  SharedData& shared_data_;
+  Peers& peers_;
+  std::function<void()> on_sync_;
+  io::Timer sync_delay_timer_, periodic_sync_timer_, initial_sync_timer_;
+  bool initial_sync_done_ = false;
+  std::vector<std::function<void()>> after_sync_callbacks_;  ///< the pending callbacks of after_initial_sync()
+};
+
+}  // namespace relevo::cli::hostd
