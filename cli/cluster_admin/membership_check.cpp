@@ -6,6 +6,7 @@
 
 #include "cli/hostd/client/client.hpp"
 #include "cli/hostd/protocol/loopback.hpp"
+#include "cli/hostd/protocol/stored_message.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/supervisor/ring.hpp"
 #include "cli/support/exit_codes.hpp"
@@ -40,7 +41,7 @@ Result<json> remote_report(const io::Root& root, const std::string& node) {
   const auto states = hostd::client::request_hostd(root, "states", {{"hosts", {node}}, {"ring", true}}, false);
   if (!states) return pass(states.error());
   const auto state = states->value(node, json::object());
-  if (resmgr::number_of(state, "status") != 200) return fail(hostd::client::message_in(state, "message"));
+  if (resmgr::number_of(state, "status") != 200) return fail(hostd::protocol::stored_message(state, "message"));
   const auto answer = state.value("answer", json::object());
   if (answer.contains("outdated") && !answer.contains("ring")) return fail(msg::hosts::membership_unreachable(node));
   return answer.value("ring", json());

@@ -19,6 +19,7 @@
 #include "cli/commands/hosts/renew.hpp"
 #include "cli/commands/hosts/setup_arguments.hpp"
 #include "cli/hostd/client/client.hpp"
+#include "cli/hostd/protocol/stored_message.hpp"
 #include "cli/hostd/protocol/wire.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/support/commands.hpp"
@@ -118,7 +119,7 @@ Status show_keys(const nlohmann::json& found, nlohmann::json& hosts, const std::
   std::vector<UserMessage> errors;
   for (const auto& [name, host] : found.items()) {
     const auto state = text_of(host, "state"), key_fingerprint = text_of(host, "fingerprint");
-    if (const auto error = hostd::client::message_in(host, "error"); !error.empty()) {
+    if (const auto error = hostd::protocol::stored_message(host, "error"); !error.empty()) {
       errors.push_back(error);
       hosts.erase(name);
     } else if (state == "changed") {
@@ -167,7 +168,7 @@ int auth(const Args& args) {
       say("{}: Authorized", name);
     else
       code = print_error(
-          {msg::general::context(name, hostd::client::message_in(answer, "message")), ErrorKind::permission});
+          {msg::general::context(name, hostd::protocol::stored_message(answer, "message")), ErrorKind::permission});
   }
   return code;
 }
@@ -323,7 +324,7 @@ int show_hosts(const Args& args) {
     if (!is_online) code = 2;
     // The host is reachable, but authentication failed. Print the reason.
     if (const auto status = resmgr::number_of(state, "status"); status == 401 || status == 403)
-      print_warning(hostd::client::message_in(state, "message"));
+      print_warning(hostd::protocol::stored_message(state, "message"));
   }
   return code;
 }
@@ -338,7 +339,7 @@ int show_clusters(const Args& names) {
     const bool runs = resmgr::flag_of(answer, "running");
     if (!runs) code = exit_failed;
     // Each line starts with the host name. It is not repeated if the error already starts with it.
-    if (const auto host_error = hostd::client::message_in(state, "message").text(); !host_error.empty())
+    if (const auto host_error = hostd::protocol::stored_message(state, "message").text(); !host_error.empty())
       say("  {}{}", host_error.starts_with(name) ? "" : name + ": ", host_error);
     else
       say("  {}: {}{}", name, runs ? "the cluster runs" : "the cluster does not run",

@@ -1,6 +1,7 @@
 // A blocking client for the local socket of relevo-hostd.
 #include "cli/hostd/client/client.hpp"
 
+#include "cli/hostd/protocol/stored_message.hpp"
 #include "cli/hostd/protocol/wire.hpp"
 #include "cli/hostd/settings/settings.hpp"
 #include "cli/support/exit_codes.hpp"
@@ -9,7 +10,6 @@
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/io/installation.hpp"
-#include "common/message/codec.hpp"
 #include "common/message/codes/hostd_client.hpp"
 #include "resmgr/client/line.hpp"
 #include "resmgr/client/protocol.hpp"
@@ -39,12 +39,6 @@ ErrorKind kind_of(std::uint64_t status) {
 
 }  // namespace
 
-UserMessage message_in(const nlohmann::json& object, const char* text_member, const UserMessage& fallback) {
-  const auto text = object.find(text_member);
-  if (text == object.end() || !text->is_string()) return fallback;
-  return message_from_json(object.value("typed", nlohmann::json()), text->get_ref<const std::string&>());
-}
-
 Result<nlohmann::json> request_hostd(const io::Root& root, const std::string& operation, const nlohmann::json& args,
                                      bool print_progress) {
   auto line = resmgr::Line::connect(root.hostd_socket());
@@ -71,7 +65,7 @@ Result<nlohmann::json> request_hostd(const io::Root& root, const std::string& op
     const auto message = resmgr::read_json(frame->payload);
     if (!message || !message->is_object()) return fail(msg::hostd_client::reply_unreadable());
     if (frame->type == protocol::frame_progress) {
-      const auto host_error = message_in(*message, "trouble");
+      const auto host_error = protocol::stored_message(*message, "trouble");
       if (print_progress && host_error.empty()) print_line(resmgr::text_of(*message, "line"));
       if (print_progress && !host_error.empty()) (void)print_errors({host_error, ErrorKind::failed});
       continue;
@@ -81,7 +75,7 @@ Result<nlohmann::json> request_hostd(const io::Root& root, const std::string& op
     if (status == 200) return answer;
     if (print_progress && resmgr::flag_of(answer, "told")) return fail(kind_of(status), UserMessage());
     const auto error = answer.is_object() ? answer.value("error", nlohmann::json::object()) : nlohmann::json::object();
-    return fail(kind_of(status), message_in(error, "message", msg::hostd_client::request_refused()));
+    return fail(kind_of(status), protocol::stored_message(error, "message", msg::hostd_client::request_refused()));
   }
 }
 

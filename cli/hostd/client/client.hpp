@@ -11,11 +11,6 @@
 
 namespace relevo::cli::hostd::client {
 
-/// Returns the message in an object from relevo-hostd. The member `text_member` holds its English text, and the
-/// optional member "typed" holds its code and arguments. Returns `fallback` if the text is missing.
-[[nodiscard]] UserMessage message_in(const nlohmann::json& object, const char* text_member,
-                                     const UserMessage& fallback = {});
-
 /// Sends the request `operation` with the arguments `args`, and waits for the answer. Prints progress lines as they
 /// arrive, unless `print_progress` is false.
 ///

@@ -1,2 +1,2 @@
 relevo_library(cli_hostd_core SHELL DEPS relevo_cli_hostd_protocol relevo_common_base relevo_common_io
-  relevo_resmgr_client nlohmann_json::nlohmann_json PkgConfig::SODIUM)
+  nlohmann_json::nlohmann_json PkgConfig::SODIUM)

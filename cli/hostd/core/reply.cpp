@@ -4,10 +4,8 @@
 #include <algorithm>
 #include <string_view>
 
-#include "common/message/codec.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/hostd.hpp"
-#include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hostd {
 namespace {
@@ -37,17 +35,6 @@ UserMessage Reply::message_of(const std::string& host) const {
 
 Reply error_reply(unsigned status, const UserMessage& message) {
   return {status, {{"error", with_message(nlohmann::json::object(), "message", message)}}};
-}
-
-nlohmann::json with_message(nlohmann::json object, const char* text_member, const UserMessage& message) {
-  object[text_member] = message.text();
-  if (!message.code().empty()) object["typed"] = message_to_json(message);
-  return object;
-}
-
-UserMessage stored_message(const nlohmann::json& object, const char* text_member) {
-  const auto text = resmgr::text_of(object, text_member);
-  return text.empty() ? UserMessage() : message_from_json(object.value("typed", nlohmann::json()), text);
 }
 
 void Responder::warn(const UserMessage& message) const {

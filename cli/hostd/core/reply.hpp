@@ -8,6 +8,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "cli/hostd/protocol/stored_message.hpp"
 #include "cli/hostd/protocol/wire.hpp"
 #include "common/base/result.hpp"
 
@@ -17,6 +18,8 @@ using protocol::default_port;
 using protocol::frame_progress;
 using protocol::frame_reply;
 using protocol::frame_request;
+using protocol::stored_message;
+using protocol::with_message;
 
 /// The result of a request. `status` is an HTTP code: 200 success, 400 invalid arguments, 401 not authenticated,
 /// 403 forbidden, 404 not found, 409 conflict, 500 failed, 503 unreachable.
@@ -34,12 +37,6 @@ struct Reply {
 };
 /// Returns an error reply.
 [[nodiscard]] Reply error_reply(unsigned status, const UserMessage& message);
-
-/// Returns `object` with the English text of `message` in `text_member`, and its code and arguments in "typed". Earlier
-/// releases read only the text. Verbatim text needs no "typed".
-[[nodiscard]] nlohmann::json with_message(nlohmann::json object, const char* text_member, const UserMessage& message);
-/// Returns the message that with_message() stored. It is empty if the text is missing. Safe for untrusted input.
-[[nodiscard]] UserMessage stored_message(const nlohmann::json& object, const char* text_member);
 
 /// Returns the member `name`, or an empty object if it is missing or not an object. Safe for untrusted input.
 [[nodiscard]] nlohmann::json object_of(const nlohmann::json& from, const char* name);

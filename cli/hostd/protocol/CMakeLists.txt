@@ -1,2 +1,1 @@
-add_library(relevo_cli_hostd_protocol INTERFACE)
-target_link_libraries(relevo_cli_hostd_protocol INTERFACE relevo_common_base)
+relevo_library(cli_hostd_protocol PURE DEPS relevo_common_base nlohmann_json::nlohmann_json)
