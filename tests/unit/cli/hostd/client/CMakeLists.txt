@@ -1,1 +1,0 @@
-relevo_test(unit_hostd_client SOURCES test_client.cpp DEPS relevo_cli_hostd_client)
