@@ -97,6 +97,11 @@ void Writer::attribute(std::string_view name, std::string_view value) {
   put(odd.text());
 }
 
+void Writer::end_start_tag() {
+  RELEVO_ASSERT(!open_.empty());
+  if (!std::exchange(open_.back().has_children, true)) put(">\n");
+}
+
 void Writer::close() {
   RELEVO_ASSERT(!open_.empty());
   const Open element = open_.back();

@@ -43,6 +43,8 @@ class Writer {
     attribute(name, std::string_view(digits.data(), static_cast<std::size_t>(end - digits.data())));
   }
   void attributes(const AttributeText& kept) { put(kept.text()); }
+  /// Ends the start tag, so that close() writes a separate end tag even if the element has no children.
+  void end_start_tag();
   void close();
   /// What was written, or nothing when a sink has got it: it has all of it then. All elements must be closed.
   [[nodiscard]] std::string take();

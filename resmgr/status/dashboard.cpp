@@ -8,6 +8,7 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/status.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::status {
 namespace {
@@ -56,7 +57,7 @@ std::int64_t since(const ClusterView& cluster, const ResourceLine& resource) {
     if (history.resource.substr(0, history.resource.find(':')) != recorded) continue;
     if (std::find(resource.nodes.begin(), resource.nodes.end(), history.node) == resource.nodes.end()) continue;
     for (const auto& operation : history.operations)
-      if (operation.rc == 0 &&
+      if (operation.rc == model::ocf_ok &&
           (operation.task == "start" || operation.task == "promote" || operation.task == "migrate_from"))
         at = std::max(at, operation.at);
   }
@@ -97,7 +98,7 @@ ResourceRow resource_row(const ClusterView& cluster, const ResourceLine& resourc
   ResourceRow row;
   row.id = resource.id;
   row.node = strip_domain(join(resource.nodes, " "), domain);
-  row.state = !resource.pending.empty() ? resource.pending : resource.role;
+  row.state = resource.role_or_pending();
   row.row_style = resource.nodes.empty() ? RowStyle::warning : RowStyle::good;
   row.since = since(cluster, resource);
   row.detail = verbatim(address_or_agent(resource, document));

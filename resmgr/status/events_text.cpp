@@ -3,17 +3,20 @@
 #include <fmt/format.h>
 
 #include "resmgr/model/agent_result.hpp"
+#include "resmgr/model/ocf.hpp"
+#include "resmgr/status/pacemaker/status_text.hpp"
 #include "resmgr/status/text_parts.hpp"
 #include "resmgr/status/time_format.hpp"
 
 namespace relevo::status {
 namespace {
 
-std::string last_failure_text(const std::string& at) { return at.empty() ? "" : fmt::format(" last-failure='{}'", at); }
+/// Returns whether the agent ran to completion and reported the failure with its exit code.
+bool has_agent_exited(const FailedAction& f) { return static_cast<model::OpStatus>(f.status) == model::OpStatus::done; }
 
 /// Describes a failure: "returned ..." if the agent completed, and otherwise "could not be executed ...".
 std::string outcome(const FailedAction& f) {
-  if (f.status == 0)
+  if (has_agent_exited(f))
     return fmt::format("returned '{}'{}", model::agent_result(f.rc),
                        f.exit_reason.empty() ? "" : fmt::format(" ({})", f.exit_reason));
   return fmt::format("could not be executed ({}{})", status_text(f.status),
@@ -42,22 +45,12 @@ std::string failure_details(const FailedAction& f) {
 
 void put_attribute_text(StatusLines& out, const ClusterView& cluster) {
   add_title(out, "Node Attributes");
-  for (const auto& node : cluster.nodes) {
-    if (node.attributes.empty()) continue;
-    out.push_back(list_item(1, fmt::format("Node: {}:", node.name)));
-    for (const auto& [name, value] : node.attributes)
-      out.push_back(list_item(2, fmt::format("{:<32}\t: {:<10}", name, value)));
-  }
+  for (auto& line : pacemaker::attribute_items(cluster, 1, OutputFormat::crm_mon)) out.push_back(std::move(line));
 }
 
 void put_fail_counts_text(StatusLines& out, const ClusterView& cluster) {
   add_title(out, "Migration Summary");
-  std::string node;
-  for (const auto& line : cluster.fail_counts) {
-    if (line.node != node) out.push_back(list_item(1, fmt::format("Node: {}:", node = line.node)));
-    out.push_back(list_item(2, fmt::format("{}: migration-threshold={} fail-count={}{}", line.resource, line.threshold,
-                                           line.fail_count, last_failure_text(line.last_failure))));
-  }
+  for (auto& line : pacemaker::fail_count_items(cluster.fail_counts, 1, date_text)) out.push_back(std::move(line));
 }
 
 void put_operations_text(StatusLines& out, const ClusterView& cluster, bool timing) {
@@ -68,7 +61,7 @@ void put_operations_text(StatusLines& out, const ClusterView& cluster, bool timi
     out.push_back(list_item(
         2, fmt::format("{}: {}migration-threshold={}{}{}:", history.resource, history.orphan ? "orphan: " : "",
                        history.threshold, history.fail_count.empty() ? "" : " fail-count=" + history.fail_count,
-                       last_failure_text(history.last_failure))));
+                       pacemaker::last_failure_text(history.last_failure, date_text))));
     for (const auto& op : history.operations) {
       std::string more = op.interval_ms > 0 ? fmt::format(" interval=\"{}ms\"", op.interval_ms) : "";
       if (timing)
@@ -84,7 +77,7 @@ void put_failed_text(StatusLines& out, const ClusterView& cluster, bool detail) 
   for (const auto& failed : cluster.failed)
     items.push_back(
         detail ? list_item(1, failure_details(failed))
-               : list_item(1, failure_sentence(failed), failed.status == 0 ? LineStyle::bad : LineStyle::plain));
+               : list_item(1, failure_sentence(failed), has_agent_exited(failed) ? LineStyle::bad : LineStyle::plain));
   add_section(out, "Failed Resource Actions", items);
 }
 

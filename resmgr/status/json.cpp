@@ -16,9 +16,10 @@ json node(const NodeLine& n) {
           {"dc", n.is_dc},        {"resources_running", n.resources_running}};
 }
 
+/// `failed` is always false, as in crm_mon's XML. The members show their own failures.
 json collection(const CollectionLine& c) {
-  return {{"kind", c.kind},         {"id", c.id},           {"managed", c.managed},       {"disabled", c.disabled},
-          {"members", c.members},   {"unique", c.unique},   {"promotable", c.promotable}, {"failed", c.failed}};
+  return {{"kind", c.kind},       {"id", c.id},         {"managed", c.managed},       {"disabled", c.disabled},
+          {"members", c.members}, {"unique", c.unique}, {"promotable", c.promotable}, {"failed", false}};
 }
 
 json resource(const ResourceLine& r) {

@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 
 #include "common/base/text.hpp"
-#include "resmgr/status/pacemaker/status_text.hpp"
+#include "resmgr/status/pacemaker/resource_lines.hpp"
 #include "resmgr/status/text_parts.hpp"
 
 namespace relevo::status {
@@ -23,14 +23,14 @@ std::string state_suffix(const ResourceLine& r) {
 }
 
 std::string state_text(const ResourceLine& r) {
-  if (!r.failed) return r.pending.empty() ? r.role : r.pending;
+  if (!r.failed) return r.role_or_pending();
   return r.role == "Promoted" || r.role == "Unpromoted" ? "FAILED " + r.role : "FAILED";
 }
 
 LineStyle resource_style(const ResourceLine& r) {
   if (r.failed) return LineStyle::bad;
   if (r.blocked || r.maintenance || !r.managed) return LineStyle::warning;
-  return pacemaker::role_style(r.pending.empty() ? r.role : r.pending);
+  return pacemaker::role_style(r.role_or_pending());
 }
 
 /// Returns the line for one clone instance.

@@ -5,6 +5,7 @@
 
 #include "common/base/text.hpp"
 #include "resmgr/model/feature_set.hpp"
+#include "resmgr/status/pacemaker/status_text.hpp"
 #include "resmgr/status/text_parts.hpp"
 
 namespace relevo::status {
@@ -72,29 +73,14 @@ void put_warning_lines(StatusLines& out, const ClusterView& cluster) {
   }
 }
 
-const char* node_state(const NodeLine& node) {
-  if (node.unclean) return node.online ? "UNCLEAN (online)" : "UNCLEAN (offline)";
-  if (node.pending) return "pending";
-  if (node.standby && node.online) return node.resources_running > 0 ? "standby (with active resources)" : "standby";
-  if (node.standby) return "OFFLINE (standby)";
-  if (node.maintenance) return node.online ? "maintenance" : "OFFLINE (maintenance)";
-  return node.online ? "online" : "OFFLINE";
-}
-
-LineStyle node_style(const NodeLine& node) {
-  if (node.unclean) return LineStyle::bad;
-  if (node.pending) return LineStyle::plain;
-  if (!node.online) return LineStyle::bad;
-  return node.standby || node.maintenance ? LineStyle::warning : LineStyle::plain;
-}
-
 }  // namespace
 
 StatusLine node_item(const ClusterView& cluster, const NodeLine& node, bool detail) {
+  const auto state = pacemaker::node_state(node, pacemaker::NodeListForm::per_node);
   return list_item(1,
-                   fmt::format("Node {}: {}{}", node_title(cluster, node.name, detail), node_state(node),
+                   fmt::format("Node {}: {}{}", node_title(cluster, node.name, detail), state.text,
                                detail && node.online ? fmt::format(", feature set {}", model::feature_set) : ""),
-                   node_style(node));
+                   state.style);
 }
 
 StatusLines status_lines(const ClusterView& cluster, const TextOptions& options) {

@@ -12,7 +12,7 @@
 namespace relevo::cli::crm_simulate {
 
 /// Writes the cluster status. `element` is `cluster_status` or `revised_cluster_status`.
-void put_status(xml::Writer& out, std::string_view element, const scheduler::ClusterState& cluster,
+void put_status(xml::Writer& out, std::string_view element, const status::ClusterStatus& cluster,
                 const status::pacemaker::StatusOptions& options);
 /// Writes the allocation scores and the utilization, as far as `options` selects them.
 void put_scores(xml::Writer& out, const scheduler::ClusterState& cluster, const scheduler::PlacementResult& placement,
