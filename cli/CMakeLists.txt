@@ -6,7 +6,7 @@ target_link_libraries(relevo PRIVATE relevo_cli_commands_cluster relevo_cli_comm
   relevo_cli_commands_quorum relevo_cli_commands_vip relevo_cli_compat_corosync relevo_cli_compat_crmsh
   relevo_cli_compat_pacemaker relevo_cli_compat_pacemaker_crm_mon relevo_cli_compat_pacemaker_crm_simulate
   relevo_cli_compat_pcs relevo_cli_import_keepalived relevo_cli_import_pacemaker relevo_cli_lab relevo_cli_support
-  relevo_common_base relevo_common_io)
+  relevo_cli_session relevo_common_base relevo_common_io)
 
 # The one list of these names: the program reads it, too.
 set(RELEVO_FIELD_NAMES

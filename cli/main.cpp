@@ -28,6 +28,7 @@
 #include "cli/import/keepalived/import.hpp"
 #include "cli/import/pacemaker/migrate.hpp"
 #include "cli/lab/lab.hpp"
+#include "cli/session/cib_source.hpp"
 #include "cli/support/commands.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/output.hpp"
@@ -180,7 +181,7 @@ CommandTable verbs() {
 }
 
 int dispatch(const std::string& called_as, const Args& args) {
-  pacemaker::use_shadow();
+  session::select_shadow_file();
   if (is_field_name(called_as)) return run_as(called_as, args);
   if (args.size() == 1 && (args[0] == "--version" || args[0] == "version")) {
     say("relevo {}", RELEVO_VERSION);

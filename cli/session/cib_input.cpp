@@ -1,4 +1,4 @@
-// Reads a CIB from a file, a bzip2 file, standard input or the running cluster, and writes output files.
+// Reads a CIB from a file, a bzip2 file or standard input, and writes output files.
 #include "cli/session/cib_input.hpp"
 
 #include <fcntl.h>
@@ -11,17 +11,15 @@
 #include <array>
 #include <cerrno>
 #include <cstdio>
-#include <cstdlib>
 #include <cstring>
 #include <sstream>
 
 #include <pugixml.hpp>
 
 #include "common/io/file.hpp"
-#include "common/io/root.hpp"
+#include "common/message/codes/pacemaker_tool.hpp"
 #include "common/message/codes/session.hpp"
 #include "common/xml/tree.hpp"
-#include "resmgr/client/client.hpp"
 
 namespace relevo::cli::session {
 namespace {
@@ -70,13 +68,19 @@ Result<std::string> read_input(const std::string& path) {
   return text && text->starts_with("BZh") ? unpack(*text, path) : std::move(text);
 }
 
-Result<std::string> running_cib(const std::string& root) {
-  if (const auto* file = std::getenv("CIB_file"); file != nullptr && *file != 0) return read_input(file);
-  auto client = resmgr::Client::connect(io::find_root(root).resmgr_socket());
-  if (!client) return pass(client.error());
-  auto snapshot = client->snapshot();
-  if (!snapshot) return pass(snapshot.error());
-  return std::move(snapshot->cib);
+Result<std::string> read_xml_argument() {
+  constexpr std::size_t limit = 64U << 20;
+  std::string text;
+  std::array<char, 1U << 16> buffer;
+  for (;;) {
+    const auto n = ::read(STDIN_FILENO, buffer.data(), buffer.size());
+    if (n < 0 && errno == EINTR) continue;
+    if (n < 0) return fail(msg::pacemaker_tool::stdin_unreadable());
+    if (n == 0) break;
+    text.append(buffer.data(), static_cast<std::size_t>(n));
+    if (text.size() > limit) return fail(ErrorKind::invalid, msg::pacemaker_tool::stdin_too_large(limit));
+  }
+  return text;
 }
 
 namespace {

@@ -1,5 +1,4 @@
-// Input and output of CIB text for crm_simulate and related tools. The input can be a plain or bzip2-compressed file,
-// standard input, or the running cluster.
+// Input and output of CIB text. The input can be a plain file, a bzip2-compressed file, or standard input.
 #pragma once
 
 #include <string>
@@ -13,9 +12,9 @@ namespace relevo::cli::session {
 /// Reads a file, or standard input for `-`, and decompresses bzip2 data.
 /// Errors: not_found, permission, invalid (corrupt bzip2 data), or input larger than 256 MiB.
 Result<std::string> read_input(const std::string& path);
-/// Returns the CIB of the cluster on this host, or of the cluster whose files are below `root`.
-/// If CIB_file is set, reads that file instead. Errors: not_connected.
-Result<std::string> running_cib(const std::string& root = {});
+/// Reads the XML argument of cibadmin, crm_diff or crm_rule from standard input. Does not decompress it.
+/// Errors: invalid (larger than 64 MiB), failed (a read error).
+Result<std::string> read_xml_argument();
 /// Writes a file, or standard output for `-`. A new file gets mode 0600.
 /// The file is not synced to disk, because the output can be generated again.
 Status write_output(const std::string& path, std::string_view text);

@@ -1,31 +1,57 @@
 // Reads and changes the CIB for one command, through the resource manager's socket or in a file.
 #include "cli/session/session.hpp"
 
+#include <algorithm>
 #include <ctime>
 #include <filesystem>
-#include <tuple>
+#include <random>
+#include <thread>
 
 #include <fmt/format.h>
+#include <nlohmann/json.hpp>
 
+#include "cli/session/cib_input.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/general.hpp"
+#include "common/message/codes/pacemaker_tool.hpp"
 #include "common/message/codes/session.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/limits.hpp"
-#include "resmgr/cib/patch.hpp"
+#include "resmgr/client/protocol.hpp"
 #include "resmgr/status/plan_text.hpp"
 
 namespace relevo::cli::session {
 namespace {
 
+/// How long update() retries. The limit is a time and not a count, because only one of N concurrent callers succeeds
+/// in each round, so the last one can need N attempts.
+constexpr auto conflict_retry_limit = std::chrono::seconds(60);
+
 WallTime wall_now() { return WallTime{std::time(nullptr)}; }
+
+/// Sleeps for a random time that grows with the number of conflicts, so that concurrent callers stop colliding.
+void pause_after_conflict(int conflicts) {
+  constexpr int step_ms = 10, longest_ms = 200;
+  std::random_device random;
+  std::uniform_int_distribution<int> pause_ms(0, std::min(conflicts * step_ms, longest_ms));
+  std::this_thread::sleep_for(std::chrono::milliseconds(pause_ms(random)));
+}
 
 }  // namespace
 
-Result<Session> Session::open(const CibSource& source) {
+Result<Session> Session::open(const CibSource& source) { return open(source, FileConvention::pcs); }
+
+Result<Session> Session::open_for_tool(const std::string& root, const std::string& file) {
+  return open({file, root}, FileConvention::pacemaker);
+}
+
+Result<Session> Session::open(const CibSource& source, FileConvention convention) {
   Session session;
   session.file_ = source.file;
+  session.convention_ = convention;
   if (session.file_.empty()) {
-    auto client = resmgr::Client::connect(io::find_root(source.root).resmgr_socket());
+    auto client = connect_to_cluster(source.root);
     if (!client) return pass(client.error());
     session.client_.emplace(std::move(*client));
   }
@@ -34,44 +60,95 @@ Result<Session> Session::open(const CibSource& source) {
 }
 
 Status Session::refresh() {
-  if (client_) {
-    auto snapshot = client_->snapshot();
-    if (!snapshot) return pass(snapshot.error());
-    snapshot_ = std::move(*snapshot);
-  } else {
-    auto text = io::read_file(file_);
-    if (!text) return in_context(text.error(), msg::session::reading_cib());
-    snapshot_.cib = std::move(*text);
-  }
+  if (auto read = client_ ? read_cluster() : read_file(); !read) return read;
   auto document = cib::Document::parse(snapshot_.cib);
   if (!document) return in_context(document.error(), file_.empty() ? msg::session::live_cib() : verbatim(file_));
   document_ = std::move(*document);
   return {};
 }
 
+Status Session::read_cluster() {
+  // Client::snapshot() would drop the private attributes, which are in the same answer.
+  auto answer = client_->request({{"op", "snapshot"}});
+  if (!answer) return pass(answer.error());
+  const auto& snapshot = (*answer)["snapshot"];
+  snapshot_ = resmgr::snapshot_from(snapshot);
+  private_attributes_.clear();
+  if (const auto listed = snapshot.find("private_attributes"); listed != snapshot.end())
+    for (const auto& one : *listed)
+      private_attributes_.push_back(
+          {resmgr::text_of(one, "node"), resmgr::text_of(one, "name"), resmgr::text_of(one, "value")});
+  return {};
+}
+
+Status Session::read_file() {
+  auto text = io::read_file(file_);
+  if (!text && convention_ == FileConvention::pcs) return in_context(text.error(), msg::session::reading_cib());
+  if (!text) return pass(text.error());
+  snapshot_.cib = std::move(*text);
+  return {};
+}
+
 Status Session::commit(std::vector<cib::Operation> operations, const CommitOptions& options) {
-  cib::Change change{std::move(operations), snapshot_.local_node, options.client, "root", wall_now()};
-  if (options.plan) return show_plan(change);
-  if (client_) {
-    const auto read = document_.version();
-    // Some operations rewrite whole elements, and would overwrite a concurrent change. The guard makes them fail with
-    // not_found if the configuration version has changed since it was read.
-    const bool is_guarded = cib::add_version_guard(document_, change.operations);
-    change.client = steps_.client_name(options.client);
-    auto version = client_->apply(change);
-    if (!version && is_guarded && version.error().kind == ErrorKind::not_found && refresh() && has_changed(read))
+  if (options.plan) return show_plan(std::move(operations), options.client);
+  if (options.wait && !client_) return fail(ErrorKind::invalid, msg::session::file_with_wait());
+  const auto change = prepare({std::move(operations), cib::Guard::rewrites}, options.client);
+  auto done = write(change.change());
+  if (!done && is_conflict(change, done.error())) return fail(ErrorKind::try_again, msg::session::concurrent_change());
+  if (!done || !options.wait) return done;
+  fmt::print(stderr, "Waiting for the cluster to apply configuration changes (timeout: {} seconds)...\n",
+             to_ms(*options.wait) / 1000);
+  return client_->wait_idle(*options.wait);
+}
+
+Status Session::update(const std::string& client, const EditBuilder& build) {
+  const auto deadline = std::chrono::steady_clock::now() + conflict_retry_limit;
+  for (int conflicts = 0;; ++conflicts) {
+    auto edit = build();
+    if (!edit) return pass(edit.error());
+    if (edit->operations.empty()) return {};
+    const auto change = prepare(std::move(*edit), client);
+    const auto done = write(change.change());
+    if (done) return {};
+    // Only a conflict is retried. After a timeout, for example, the change may have been applied.
+    if (!is_conflict(change, done.error())) return pass(change.error_without_guard(document_, done.error()));
+    if (std::chrono::steady_clock::now() >= deadline)
       return fail(ErrorKind::try_again, msg::session::concurrent_change());
-    if (!version) return pass(version.error());
-    steps_.record(read, *version);
-    if (!options.wait) return {};
-    fmt::print(stderr, "Waiting for the cluster to apply configuration changes (timeout: {} seconds)...\n",
-               to_ms(*options.wait) / 1000);
-    return client_->wait_idle(*options.wait);
+    // is_conflict() has just read the CIB, so the first retry starts at once.
+    if (conflicts == 0) continue;
+    pause_after_conflict(conflicts);
+    if (auto read = refresh(); !read) return read;
   }
-  if (options.wait) return fail(ErrorKind::invalid, msg::session::file_with_wait());
+}
+
+Status Session::apply(std::vector<cib::Operation> operations, const std::string& client) {
+  return write(prepare({std::move(operations), cib::Guard::none}, client).change());
+}
+
+Result<cib::Applied> Session::preview(std::vector<cib::Operation> operations, const std::string& client) const {
+  return cib::apply_within_limits(document_, prepare({std::move(operations), cib::Guard::none}, client).change());
+}
+
+cib::GuardedChange Session::prepare(cib::Edit edit, const std::string& client) const {
+  // A change to a file is applied to document_ itself, so a guard could never fail.
+  if (!client_) edit.guard = cib::Guard::none;
+  return {document_, std::move(edit), {snapshot_.local_node, steps_.client_name(client), calling_user()}, wall_now()};
+}
+
+Status Session::write(const cib::Change& change) {
+  if (!client_) return write_file(change);
+  const auto version = client_->apply(change);
+  if (!version) return pass(version.error());
+  steps_.record(document_.version(), *version);
+  return {};
+}
+
+Status Session::write_file(const cib::Change& change) {
   auto applied = cib::apply_within_limits(document_, change);
   if (!applied) return pass(applied.error());
   document_ = std::move(applied->document);
+  if (convention_ == FileConvention::pacemaker)
+    return applied->changed ? write_output(file_, document_.text()) : Status{};
   std::error_code error;
   // The file belongs to the user. Keep its permissions, and write to the target of a symbolic link instead of replacing
   // the link.
@@ -81,13 +158,12 @@ Status Session::commit(std::vector<cib::Operation> operations, const CommitOptio
   return io::write_file_durably(file, document_.text(), static_cast<mode_t>(mode));
 }
 
-bool Session::has_changed(const cib::Version& since) const {
-  const auto now = document_.version();
-  return std::tie(now.admin_epoch, now.epoch) != std::tie(since.admin_epoch, since.epoch);
+bool Session::is_conflict(const cib::GuardedChange& change, const Error& refusal) {
+  return change.may_be_conflict(refusal) && refresh() && change.conflicts_with(document_);
 }
 
-Status Session::show_plan(const cib::Change& change) {
-  auto applied = cib::apply_within_limits(document_, change);
+Status Session::show_plan(std::vector<cib::Operation> operations, const std::string& client) const {
+  const auto applied = preview(std::move(operations), client);
   if (!applied) return pass(applied.error());
   auto text = status::plan_difference(document_, applied->document, wall_now());
   if (!text) return pass(text.error());
@@ -95,9 +171,28 @@ Status Session::show_plan(const cib::Change& change) {
   return {};
 }
 
-Status need_live(const CibSource& source) {
-  if (source.file.empty()) return {};
-  return fail(ErrorKind::invalid, msg::session::file_unsupported());
+Status Session::set_transient(const std::string& node, const std::string& name, const std::optional<std::string>& value,
+                              std::chrono::milliseconds delay, bool is_private) {
+  if (!client_ && is_private) return fail(ErrorKind::unsupported, msg::pacemaker_tool::private_attribute_in_file());
+  if (!client_) return set_transient_in_file(node, name, value);
+  nlohmann::json request{{"op", "attribute"}, {"node", node}, {"name", name}};
+  if (value) request["value"] = *value;
+  if (is_private) request["private"] = true;
+  if (delay.count() > 0) request["delay_ms"] = static_cast<std::uint64_t>(delay.count());
+  auto answer = client_->request(request);
+  return answer ? Status{} : pass(answer.error());
+}
+
+Status Session::set_transient_in_file(const std::string& node, const std::string& name,
+                                      const std::optional<std::string>& value) {
+  const auto state = document_.section("status").find_child_by_attribute("node_state", "uname", node.c_str());
+  if (!state) return fail(ErrorKind::not_found, msg::pacemaker_tool::node_not_in_cluster(node));
+  const std::string id(xml::attribute_or(state, "id"));
+  auto changed = document_.clone();
+  if (!(value ? attributes::set_transient(changed, id, name, *value) : attributes::remove_transient(changed, id, name)))
+    return {};
+  const auto text = xml::print(attributes::node_state(changed, id), xml::Style::compact);
+  return apply({{cib::Verb::replace, "status", text}}, "crm_attribute");
 }
 
 }  // namespace relevo::cli::session

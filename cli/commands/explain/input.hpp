@@ -7,6 +7,7 @@
 #include "common/base/local_time.hpp"
 #include "common/base/result.hpp"
 #include "resmgr/cib/document.hpp"
+#include "resmgr/client/client.hpp"
 
 namespace relevo::cli::explain {
 
@@ -28,7 +29,8 @@ struct InputOptions {
 struct Input {
   cib::Document document;
   LocalTime now;
-  bool is_saved;  ///< the CIB comes from a file, in which private parameters may be masked
+  bool is_saved;              ///< the CIB comes from a file, in which private parameters may be masked
+  resmgr::Snapshot snapshot;  ///< the state of the running cluster; for a file, only the CIB text is set
 };
 /// Reads the CIB from the file in `options`, or from the running cluster if no file is given.
 Result<Input> read_input(const InputOptions& options);

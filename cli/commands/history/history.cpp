@@ -17,7 +17,6 @@
 #include "common/base/text.hpp"
 #include "common/io/root.hpp"
 #include "common/message/codes/history.hpp"
-#include "resmgr/cib/limits.hpp"
 #include "resmgr/cib/notices.hpp"
 #include "resmgr/events/log/event_log.hpp"
 #include "resmgr/events/log/file/file.hpp"
@@ -166,8 +165,7 @@ int undo(const std::vector<std::string>& args) {
   if (!undo) return print_error(undo.error());
   const WallTime now{std::time(nullptr)};
   const auto client = to_string(cib::ClientName{"undo", "", undo->change.version});
-  const cib::Change change{undo->operations, session->snapshot().local_node, client, "root", now};
-  const auto applied = cib::apply_within_limits(session->document(), change);
+  const auto applied = session->preview(undo->operations, client);
   if (!applied) return print_error(applied.error());
   const auto is_private =
       session::secrets_in(session::with_metadata_cache(metadata::ask_agent), &session->document(), history);
@@ -183,7 +181,8 @@ int undo(const std::vector<std::string>& args) {
     say("Nothing was changed.");
     return exit_ok;
   }
-  const auto done = session->client().apply(change);
+  // The operations start with their own version guard. There is no retry, because the user confirmed this undo only.
+  const auto done = session->apply(undo->operations, client);
   if (!done && done.error().kind == ErrorKind::not_found)
     return print_error({msg::history::configuration_changed(), ErrorKind::try_again});
   return done ? exit_ok : print_error(done.error());

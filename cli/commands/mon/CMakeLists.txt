@@ -1,2 +1,3 @@
-relevo_library(cli_commands_mon SHELL DEPS relevo_cli_support relevo_cli_terminal relevo_common_base relevo_common_io
+relevo_library(cli_commands_mon SHELL DEPS relevo_cli_session
+  relevo_cli_support relevo_cli_terminal relevo_common_base relevo_common_io
   relevo_resmgr_client relevo_resmgr_events_log relevo_resmgr_status PkgConfig::NCURSESW)

@@ -10,6 +10,7 @@
 
 #include "cli/commands/mon/history_tail.hpp"
 #include "cli/commands/mon/layout.hpp"
+#include "cli/session/cib_source.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/output.hpp"
 #include "cli/terminal/screen.hpp"
@@ -67,7 +68,7 @@ class Console {
     status_ = msg::status::waiting_for_cluster();
     paint();
     while (!quit_) {
-      auto client = resmgr::Client::connect(io::find_root(root_).resmgr_socket());
+      auto client = session::connect_to_cluster(root_);
       if (client) watch_cluster(*client);
       if (quit_) break;
       wake_.wait(reconnect_every);

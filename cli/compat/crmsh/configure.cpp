@@ -202,9 +202,7 @@ std::vector<std::string> Configure::commands() {
 bool Configure::open(bool reports_errors) {
   if (changed_) return true;
   document_.reset();  // other clients may have changed the CIB
-  session::CibSource source;
-  if (const char* file = std::getenv("CIB_file")) source.file = file;
-  auto session = session::Session::open(source);
+  auto session = session::Session::open({session::selected_file(), ""});
   if (!session) {
     if (reports_errors) report_error(session.error().reason);
     return false;

@@ -15,6 +15,7 @@
 #include "cli/compat/crmsh/prompt.hpp"
 #include "cli/compat/crmsh/shadow.hpp"
 #include "cli/compat/pacemaker/crm_mon/mon.hpp"
+#include "cli/session/cib_source.hpp"
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/crm.hpp"
@@ -94,7 +95,7 @@ class Shell {
     if (const int code = run_command(level, verb, words); code != 0 || !waits_) return code;
     const bool used_cluster = level == "cib"
                                   ? verb == "commit" && live_is_cluster()
-                                  : (level == "resource" || level == "node") && std::getenv("CIB_file") == nullptr;
+                                  : (level == "resource" || level == "node") && session::selected_file().empty();
     return used_cluster ? wait_for_idle_cluster() : 0;
   }
   static Words names() {

@@ -15,6 +15,7 @@
 #include "cli/compat/pacemaker/crm_simulate/simulate.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
 #include "cli/compat/pcs/pcs.hpp"
+#include "cli/session/cib_source.hpp"
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/crm.hpp"
@@ -27,7 +28,7 @@ namespace {
 /// Runs a pcs command. If CIB_file is set, passes it with -f.
 int pcs_command(Words words, const Words& more = {}) {
   words.insert(words.end(), more.begin(), more.end());
-  if (const char* file = std::getenv("CIB_file")) words.insert(words.end(), {"-f", file});
+  if (const auto file = session::selected_file(); !file.empty()) words.insert(words.end(), {"-f", file});
   return pcs::run(words);
 }
 

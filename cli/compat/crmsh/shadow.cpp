@@ -3,11 +3,10 @@
 
 #include <fmt/format.h>
 
-#include <cstdlib>
 #include <filesystem>
 
 #include "cli/compat/crmsh/configure.hpp"
-#include "cli/compat/pacemaker/programs.hpp"
+#include "cli/session/cib_source.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/crm.hpp"
 
@@ -16,23 +15,16 @@ namespace {
 
 constexpr const char* live = "live";
 
-std::string env_value(const char* name) {
-  const char* const value = std::getenv(name);
-  return value == nullptr ? "" : value;
-}
-
 /// Returns the file that `live` stands for: the value of CIB_file when crm started. Empty means the running cluster.
 const std::string& live_cib_file() {
-  static const std::string file =
-      env_value("CIB_file") == pacemaker::shadow_file(env_value("CIB_shadow")) ? "" : env_value("CIB_file");
+  static const std::string file = session::selected_file_without_shadow();
   return file;
 }
 
 /// Sets CIB_file, from which all commands take their CIB.
 void set_cib_file(const std::string& shadow) {
   const auto& live_file = live_cib_file();  // its first call must come before CIB_file changes
-  const auto file = shadow == live ? live_file : pacemaker::shadow_file(shadow);
-  file.empty() ? ::unsetenv("CIB_file") : ::setenv("CIB_file", file.c_str(), 1);
+  session::select_file(shadow == live ? live_file : session::shadow_file(shadow));
 }
 
 /// Runs crm_shadow with CIB_file temporarily reset, because it must copy from and compare with the live CIB.
@@ -67,7 +59,7 @@ int show_difference() {
 }
 
 int list_shadows() {
-  const std::filesystem::path base_path = pacemaker::shadow_file("");
+  const std::filesystem::path base_path = session::shadow_file("");
   const auto prefix = base_path.filename().string();
   std::error_code error;
   for (const auto& entry : std::filesystem::directory_iterator(base_path.parent_path(), error))
@@ -79,15 +71,14 @@ int list_shadows() {
 }  // namespace
 
 int use_shadow(const std::string& name) {
-  if (name != live && !io::file_exists(pacemaker::shadow_file(name)))
-    return report_error(msg::crm::shadow_missing(name));
+  if (name != live && !io::file_exists(session::shadow_file(name))) return report_error(msg::crm::shadow_missing(name));
   set_cib_file(name);
-  name == live ? ::unsetenv("CIB_shadow") : ::setenv("CIB_shadow", name.c_str(), 1);
+  session::select_shadow(name == live ? "" : name);
   return 0;
 }
 
 std::string active_shadow() {
-  const auto name = env_value("CIB_shadow");
+  const auto name = session::selected_shadow();
   return name.empty() ? live : name;
 }
 

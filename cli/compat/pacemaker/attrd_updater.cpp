@@ -5,9 +5,9 @@
 
 #include "cli/compat/pacemaker/exit.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
-#include "cli/compat/pacemaker/source.hpp"
 #include "cli/compat/pacemaker/transient.hpp"
 #include "cli/compat/tool/command_line.hpp"
+#include "cli/session/session.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
 #include "common/xml/tree.hpp"
@@ -44,13 +44,13 @@ const std::vector<tool::Option>& attrd_options() {
 }
 
 /// Prints the attribute's value on `only_node`, or on all nodes if that is empty. Returns the exit code.
-int print_values(const Source& source, const std::string& name, const std::string& only_node) {
+int print_values(const session::Session& session, const std::string& name, const std::string& only_node) {
   std::map<std::string, std::string> values;  // by node
-  for (const auto& state : source.document().section("status").children("node_state")) {
+  for (const auto& state : session.document().section("status").children("node_state")) {
     const std::string node(xml::attribute_or(state, "uname"));
-    if (const auto value = transient_value(source.document(), node, name); value && *value) values[node] = **value;
+    if (const auto value = transient_value(session.document(), node, name); value && *value) values[node] = **value;
   }
-  for (const auto& attribute : source.private_attributes())
+  for (const auto& attribute : session.private_attributes())
     if (attribute.name == name) values[attribute.node] = attribute.value;
   if (!values.empty()) {
     // Once any node has the attribute, Pacemaker gives an empty value for the others.
@@ -79,9 +79,9 @@ Result<std::optional<std::string>> transient_value(const cib::Document& document
   return fail(ErrorKind::not_found, msg::pacemaker_tool::node_not_in_cluster(node));
 }
 
-std::string node_name(const Source& source, const std::string& given) {
-  if (given.empty()) return source.snapshot().local_node;
-  const auto nodes = source.document().section("nodes");
+std::string node_name(const session::Session& session, const std::string& given) {
+  if (given.empty()) return session.snapshot().local_node;
+  const auto nodes = session.document().section("nodes");
   if (nodes.find_child_by_attribute("node", "uname", given.c_str())) return given;
   for (const auto& node : nodes.children("node"))
     if (const auto name = xml::attribute_or(node, "uname"); to_lower(name) == to_lower(given)) return std::string(name);
@@ -104,15 +104,15 @@ int attrd_updater(const std::vector<std::string>& args) {
   if (arguments.value("name").empty() || updates + arguments.has("query") + arguments.has("delete") != 1)
     return report_usage_error("attrd_updater", msg::pacemaker_tool::option_and_choice_required("-n", "-U, -Q, -D"),
                               attrd_usage);
-  auto source = Source::open(arguments.value("root"));
-  if (!source) return report("attrd_updater", source.error());
+  auto session = session::Session::open_for_tool(arguments.value("root"));
+  if (!session) return report("attrd_updater", session.error());
   const auto name = arguments.value("name");
-  const auto node = node_name(*source, arguments.value("node"));
-  if (arguments.has("query")) return print_values(*source, name, arguments.has("all") ? "" : node);
+  const auto node = node_name(*session, arguments.value("node"));
+  if (arguments.has("query")) return print_values(*session, name, arguments.has("all") ? "" : node);
   const auto value = updates ? std::optional(arguments.value("update", arguments.value("update-both"))) : std::nullopt;
   const auto delay = parse_duration(arguments.value("delay", "0"));
   if (!delay) return report_usage_error("attrd_updater", msg::pacemaker_tool::invalid_delay(arguments.value("delay")));
-  const auto done = source->set_transient(node, name, value, *delay, arguments.has("private"));
+  const auto done = session->set_transient(node, name, value, *delay, arguments.has("private"));
   return done ? exit_ok : report("attrd_updater", done.error());
 }
 

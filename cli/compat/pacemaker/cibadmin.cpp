@@ -1,10 +1,12 @@
 // cibadmin: queries and changes of the CIB as XML; see programs.hpp.
+#include <algorithm>
 #include <array>
 
 #include "cli/compat/pacemaker/exit.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
-#include "cli/compat/pacemaker/source.hpp"
 #include "cli/compat/tool/command_line.hpp"
+#include "cli/session/cib_input.hpp"
+#include "cli/session/session.hpp"
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
@@ -85,8 +87,8 @@ void print(const pugi::xml_node& node, bool without_children) {
 }
 
 /// One match is printed as it is, several inside an element of their own.
-Status query_xpath(const Source& source, const tool::Arguments& arguments) {
-  const auto hits = xml::select(source.document().root().root(), arguments.value("xpath"));
+Status query_xpath(const session::Session& session, const tool::Arguments& arguments) {
+  const auto hits = xml::select(session.document().root().root(), arguments.value("xpath"));
   if (!hits) return pass(hits.error());
   if (hits->empty()) return pass(no_such_object());
   const bool alone = arguments.has("no-children");
@@ -104,10 +106,10 @@ Status query_xpath(const Source& source, const tool::Arguments& arguments) {
   return {};
 }
 
-Status query(const Source& source, const tool::Arguments& arguments) {
-  if (arguments.has("xpath")) return query_xpath(source, arguments);
+Status query(const session::Session& session, const tool::Arguments& arguments) {
+  if (arguments.has("xpath")) return query_xpath(session, arguments);
   const auto scope = arguments.value("scope", "cib");
-  const auto section = source.document().section(scope);
+  const auto section = session.document().section(scope);
   if (!section) return fail(ErrorKind::not_found, msg::pacemaker_tool::no_such_section(scope));
   print(section, arguments.has("no-children"));
   return {};
@@ -117,7 +119,7 @@ Status query(const Source& source, const tool::Arguments& arguments) {
 Result<std::string> given_xml(const tool::Arguments& arguments) {
   if (arguments.has("xml-text")) return arguments.value("xml-text");
   if (arguments.has("xml-file")) return io::read_file(arguments.value("xml-file"));
-  if (arguments.has("xml-pipe")) return read_input();
+  if (arguments.has("xml-pipe")) return session::read_xml_argument();
   return std::string();
 }
 
@@ -145,18 +147,26 @@ Result<cib::Operation> operation_of(const std::string& verb, const tool::Argumen
 }
 
 /// Silent when it is done. What it would delete may be gone.
-int apply_given_patch(Source& source, const tool::Arguments& arguments) {
+int apply_given_patch(session::Session& session, const tool::Arguments& arguments) {
   auto text = given_xml(arguments);
   if (!text) return call_failed({"patch", "cib_apply_diff"}, text.error());
   const auto patch = xml::parse(*text);
-  auto operations = patch ? cib::patch_operations(source.document(), (*patch)->document_element())
-                          : Result<std::vector<cib::Operation>>(pass(patch.error()));
-  if (!operations) {
-    fmt::print(stderr, "Call failed: Application of update diff failed\n{}\n", operations.error().message);
+  bool is_applicable = true;
+  const auto ok = session.update("cibadmin", [&]() -> Result<cib::Edit> {
+    auto operations = patch ? cib::patch_operations(session.document(), (*patch)->document_element())
+                            : Result<std::vector<cib::Operation>>(pass(patch.error()));
+    is_applicable = operations.has_value();
+    if (!operations) return pass(operations.error());
+    // A patch must change only what it names, but its operations can replace whole elements with the content that was
+    // read. The configuration version does not cover the status section, so a patch of the status gets no guard.
+    const bool is_status = std::ranges::all_of(
+        *operations, [](const cib::Operation& operation) { return operation.target.starts_with("/cib/status"); });
+    return cib::Edit{std::move(*operations), is_status ? cib::Guard::none : cib::Guard::rewrites};
+  });
+  if (!is_applicable) {
+    fmt::print(stderr, "Call failed: Application of update diff failed\n{}\n", ok.error().message);
     return exit_error;
   }
-  if (operations->empty()) return exit_ok;
-  const auto ok = source.apply(std::move(*operations), "cibadmin");
   return ok ? exit_ok : call_failed({"patch", "cib_apply_diff"}, ok.error());
 }
 
@@ -204,16 +214,16 @@ int cibadmin(const std::vector<std::string>& args) {
   if (verb == "upgrade") return upgrade();
   if (verb == "erase" && !arguments.has("force"))
     return report_usage_error("cibadmin", msg::pacemaker_tool::erase_needs_force());
-  auto source = Source::open(arguments.value("root"));
-  if (!source) return call_failed(*command, source.error());
+  auto session = session::Session::open_for_tool(arguments.value("root"));
+  if (!session) return call_failed(*command, session.error());
   if (verb == "query") {
-    const auto ok = query(*source, arguments);
+    const auto ok = query(*session, arguments);
     return ok ? exit_ok : call_failed(*command, ok.error());
   }
-  if (verb == "patch") return apply_given_patch(*source, arguments);
+  if (verb == "patch") return apply_given_patch(*session, arguments);
   auto operation = operation_of(verb, arguments);
   if (!operation) return call_failed(*command, operation.error());
-  const auto ok = source->apply({std::move(*operation)}, "cibadmin");
+  const auto ok = session->apply({std::move(*operation)}, "cibadmin");
   return ok ? exit_ok : call_failed(*command, ok.error());
 }
 

@@ -4,9 +4,9 @@
 
 #include "cli/compat/pacemaker/exit.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
-#include "cli/compat/pacemaker/source.hpp"
 #include "cli/compat/pacemaker/transient.hpp"
 #include "cli/compat/tool/command_line.hpp"
+#include "cli/session/session.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
@@ -93,9 +93,9 @@ std::string name_of(const tool::Arguments& arguments) {
   return resource.empty() ? "" : "master-" + resource;
 }
 
-Result<Place> find_place(const Source& source, const tool::Arguments& arguments) {
-  const auto& document = source.document();
-  const auto name = node_name(source, arguments.value("node"));
+Result<Place> find_place(const session::Session& session, const tool::Arguments& arguments) {
+  const auto& document = session.document();
+  const auto name = node_name(session, arguments.value("node"));
   if (is_transient(arguments)) {
     // A configured node that has never joined has no status, and so no value.
     const bool is_configured = !document.section("nodes").find_child_by_attribute("uname", name.c_str()).empty();
@@ -124,9 +124,9 @@ Result<Place> find_place(const Source& source, const tool::Arguments& arguments)
 }
 
 /// Returns the nvpair elements of the place, without those of sets that have a rule.
-std::vector<pugi::xml_node> pairs_in(const Source& source, const Place& place) {
+std::vector<pugi::xml_node> pairs_in(const session::Session& session, const Place& place) {
   const bool is_status = place.type == "status";
-  const auto state = source.document().section("status").find_child_by_attribute("uname", place.node.c_str());
+  const auto state = session.document().section("status").find_child_by_attribute("uname", place.node.c_str());
   const auto owner = is_status ? state.child("transient_attributes") : place.pairs.node;
   const auto& set = place.pairs.set;
   std::vector<pugi::xml_node> pairs;
@@ -137,9 +137,9 @@ std::vector<pugi::xml_node> pairs_in(const Source& source, const Place& place) {
 }
 
 /// Returns the attributes that --name, --id and --pattern select. Errors: invalid for a bad pattern.
-Result<std::vector<pugi::xml_node>> selected_pairs(const Source& source, const Place& place,
+Result<std::vector<pugi::xml_node>> selected_pairs(const session::Session& session, const Place& place,
                                                    const tool::Arguments& arguments) {
-  auto pairs = pairs_in(source, place);
+  auto pairs = pairs_in(session, place);
   const auto keep = [&](const char* attribute, const std::string& wanted) {
     if (!wanted.empty()) std::erase_if(pairs, [&](auto pair) { return xml::attribute_or(pair, attribute) != wanted; });
   };
@@ -170,29 +170,19 @@ int query(const Place& place, std::vector<pugi::xml_node> pairs, const tool::Arg
   return exit_ok;
 }
 
-Status change_transient(Source& source, const Place& place, const std::vector<pugi::xml_node>& pairs,
-                        const tool::Arguments& arguments) {
-  std::vector<std::string> names;
-  if (const auto name = name_of(arguments); !name.empty())
-    names.push_back(name);
-  else
-    for (const auto& pair : pairs) names.emplace_back(xml::attribute_or(pair, "name"));
-  const auto value = arguments.has("update") ? std::optional(arguments.value("update")) : std::nullopt;
-  for (const auto& name : names)
-    if (auto done = source.set_transient(place.node, name, value); !done) return done;
-  return {};
-}
-
-Status update(Source& source, Place place, const std::vector<pugi::xml_node>& pairs, const tool::Arguments& arguments) {
+/// Returns the edit that sets a permanent attribute. `pairs` are the existing attributes that the options select.
+Result<cib::Edit> update_edit(const session::Session& session, Place place, const std::vector<pugi::xml_node>& pairs,
+                              const tool::Arguments& arguments) {
   const auto existing = pairs.empty() ? pugi::xml_node() : pairs.front();
   const auto name = existing ? std::string(xml::attribute_or(existing, "name")) : name_of(arguments);
   auto value = arguments.value("update");
-  if (value.starts_with("value+")) value = attributes::resolve(xml::attribute_or(existing, "value"), value);
+  const bool increments = value.starts_with("value+");
+  if (increments) value = attributes::resolve(xml::attribute_or(existing, "value"), value);
   // Agents write the same value in every monitor. That needs neither quorum nor a message.
-  const bool is_current = source.is_file() || source.snapshot().synced;
-  if (existing && is_current && xml::attribute_or(existing, "value") == value) return {};
+  const bool is_current = !session.live() || session.snapshot().synced;
+  if (existing && is_current && xml::attribute_or(existing, "value") == value) return cib::Edit{};
   if (existing) place.pairs.set = xml::attribute_or(existing.parent(), "id");
-  auto operations = cib::edit::set_pair(source.document(), place.pairs, name, value);
+  auto operations = cib::edit::set_pair(session.document(), place.pairs, name, value);
   if (arguments.has("id") && !existing) {
     if (name.empty() || cib::edit::pair_value(place.pairs, name))
       return fail(ErrorKind::not_found, msg::pacemaker_tool::attribute_id_not_found(arguments.value("id")));
@@ -201,30 +191,60 @@ Status update(Source& source, Place place, const std::vector<pugi::xml_node>& pa
     xml::set_attribute(change.select_node("//nvpair").node(), "id", arguments.value("id"));
     operations.front().xml = xml::print(change.first_child(), xml::Style::compact);
   }
-  return source.apply(std::move(operations), "crm_attribute");
+  // An increment depends on the old value, and a new attribute depends on the IDs that are in use. Overwriting an
+  // existing value depends on neither. Agents do that often, so it must not conflict with other changes.
+  return cib::Edit{std::move(operations), existing && !increments ? cib::Guard::none : cib::Guard::configuration};
 }
 
-Status remove_pairs(Source& source, const Place& place, const std::vector<pugi::xml_node>& pairs) {
-  std::vector<cib::Operation> operations;
+cib::Edit removal_edit(const Place& place, const std::vector<pugi::xml_node>& pairs) {
+  cib::Edit removal;
   for (const auto& pair : pairs)
-    operations.push_back({cib::Verb::remove, place.pairs.section,
-                          fmt::format("<nvpair id=\"{}\"/>", xml::escape(xml::attribute_or(pair, "id")))});
-  return operations.empty() ? Status{} : source.apply(std::move(operations), "crm_attribute");
+    removal.operations.push_back({cib::Verb::remove, place.pairs.section,
+                                  fmt::format("<nvpair id=\"{}\"/>", xml::escape(xml::attribute_or(pair, "id")))});
+  return removal;
 }
 
-int change(Source& source, const Place& place, const std::vector<pugi::xml_node>& pairs,
-           const tool::Arguments& arguments) {
-  const bool is_status = place.type == "status";
+/// Returns the lines that --delete prints for these attributes.
+std::string deletion_report(const Place& place, const std::vector<pugi::xml_node>& pairs,
+                            const tool::Arguments& arguments) {
+  std::string text;
+  if (!arguments.has("delete") || arguments.has("quiet")) return text;
+  for (const auto& pair : pairs)
+    text += fmt::format("Deleted {} {}: id={} name={}\n", place.type,
+                        place.type == "status" || place.type == "nodes" ? "attribute" : "option",
+                        xml::attribute_or(pair, "id"), xml::attribute_or(pair, "name"));
+  return text;
+}
+
+/// Sets or deletes an attribute in the configuration. Returns the exit code.
+int change_permanent(session::Session& session, const tool::Arguments& arguments) {
   std::string deleted;
-  if (arguments.has("delete") && !arguments.has("quiet") && (!is_status || source.is_file()))
-    for (const auto& pair : pairs)
-      deleted += fmt::format("Deleted {} {}: id={} name={}\n", place.type,
-                             is_status || place.type == "nodes" ? "attribute" : "option", xml::attribute_or(pair, "id"),
-                             xml::attribute_or(pair, "name"));
-  const auto done = is_status                 ? change_transient(source, place, pairs, arguments)
-                    : arguments.has("update") ? update(source, place, pairs, arguments)
-                                              : remove_pairs(source, place, pairs);
+  const auto done = session.update("crm_attribute", [&]() -> Result<cib::Edit> {
+    const auto place = find_place(session, arguments);
+    if (!place) return pass(place.error());
+    const auto pairs = selected_pairs(session, *place, arguments);
+    if (!pairs) return pass(pairs.error());
+    if (arguments.has("update")) return update_edit(session, *place, *pairs, arguments);
+    deleted = deletion_report(*place, *pairs, arguments);
+    return removal_edit(*place, *pairs);
+  });
   if (!done) return report("crm_attribute", done.error());
+  fmt::print("{}", deleted);
+  return exit_ok;
+}
+
+/// Sets or deletes transient attributes. Returns the exit code.
+int change_transient(session::Session& session, const Place& place, const std::vector<pugi::xml_node>& pairs,
+                     const tool::Arguments& arguments) {
+  const auto deleted = session.live() ? std::string() : deletion_report(place, pairs, arguments);
+  std::vector<std::string> names;
+  if (const auto name = name_of(arguments); !name.empty())
+    names.push_back(name);
+  else
+    for (const auto& pair : pairs) names.emplace_back(xml::attribute_or(pair, "name"));
+  const auto value = arguments.has("update") ? std::optional(arguments.value("update")) : std::nullopt;
+  for (const auto& name : names)
+    if (auto done = session.set_transient(place.node, name, value); !done) return report("crm_attribute", done.error());
   fmt::print("{}", deleted);
   return exit_ok;
 }
@@ -251,14 +271,15 @@ int crm_attribute(const std::vector<std::string>& args) {
     return *ended;
   if (const auto error = usage_error(arguments); !error.empty())
     return report_usage_error("crm_attribute", error, usage);
-  auto source = Source::open(arguments.value("root"));
-  if (!source) return report("crm_attribute", source.error());
-  const auto place = find_place(*source, arguments);
-  if (!place) return report("crm_attribute", place.error());
-  const auto pairs = selected_pairs(*source, *place, arguments);
-  if (!pairs) return report("crm_attribute", pairs.error());
+  auto session = session::Session::open_for_tool(arguments.value("root"));
+  if (!session) return report("crm_attribute", session.error());
   const bool changes = arguments.has("update") || arguments.has("delete");
-  return changes ? change(*source, *place, *pairs, arguments) : query(*place, *pairs, arguments);
+  if (changes && !is_transient(arguments)) return change_permanent(*session, arguments);
+  const auto place = find_place(*session, arguments);
+  if (!place) return report("crm_attribute", place.error());
+  const auto pairs = selected_pairs(*session, *place, arguments);
+  if (!pairs) return report("crm_attribute", pairs.error());
+  return changes ? change_transient(*session, *place, *pairs, arguments) : query(*place, *pairs, arguments);
 }
 
 int crm_master(const std::vector<std::string>& args) {

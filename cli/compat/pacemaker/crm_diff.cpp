@@ -1,8 +1,8 @@
 // crm_diff: prints the differences between two CIBs as a patch, or applies such a patch to a CIB.
 #include "cli/compat/pacemaker/exit.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
-#include "cli/compat/pacemaker/source.hpp"
 #include "cli/compat/tool/command_line.hpp"
+#include "cli/session/cib_input.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
 #include "common/xml/parse.hpp"
@@ -47,7 +47,7 @@ Tree read_tree(const tool::Arguments& arguments, const std::string& file_option,
                const char* which) {
   const auto file = arguments.value(file_option);
   auto text = arguments.has(text_option) ? Result<std::string>(arguments.value(text_option))
-              : file == "-"              ? read_input()
+              : file == "-"              ? session::read_xml_argument()
               : file.empty()
                   ? Result<std::string>(fail(ErrorKind::invalid, msg::pacemaker_tool::option_missing(file_option)))
                   : io::read_file(file);

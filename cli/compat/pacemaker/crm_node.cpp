@@ -3,8 +3,8 @@
 
 #include "cli/compat/pacemaker/exit.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
-#include "cli/compat/pacemaker/source.hpp"
 #include "cli/compat/tool/command_line.hpp"
+#include "cli/session/session.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
 #include "common/xml/tree.hpp"
@@ -44,11 +44,11 @@ struct Node {
   bool member = false;
 };
 
-std::vector<Node> nodes_of(const Source& source) {
-  const auto& document = source.document();
-  const auto& snapshot = source.snapshot();
+std::vector<Node> nodes_of(const session::Session& session) {
+  const auto& document = session.document();
+  const auto& snapshot = session.snapshot();
   // The CIB of a node that is cut off still shows the last membership. Agents count the members to judge quorum.
-  const bool is_alone = !source.is_file() && !snapshot.synced && !snapshot.quorate;
+  const bool is_alone = session.live() && !snapshot.synced && !snapshot.quorate;
   std::vector<Node> nodes;
   const auto section = document.section("nodes");
   for (auto node = xml::first_element(section); node; node = xml::next_element(node)) {
@@ -90,31 +90,37 @@ int print_partition(const std::vector<Node>& nodes) {
   return exit_ok;
 }
 
-/// Forgets a node that will not come back: its entry and all that it left in the status.
-int remove_node(Source& source, const std::string& name, bool force) {
-  const auto nodes = nodes_of(source);
+/// Returns the edit that removes a node from the configuration and from the status section.
+/// Errors: not_found; invalid if the node is still a member.
+Result<cib::Edit> node_removal(const session::Session& session, const std::string& name) {
+  const auto nodes = nodes_of(session);
   const auto found = std::find_if(nodes.begin(), nodes.end(), [&](const Node& node) { return node.name == name; });
-  if (found == nodes.end())
-    return report("crm_node", {msg::pacemaker_tool::node_not_in_cib(name), ErrorKind::not_found});
-  if (found->member) return report("crm_node", {msg::pacemaker_tool::node_still_member(name), ErrorKind::invalid});
-  if (!force) return report_usage_error("crm_node", msg::pacemaker_tool::node_removal_needs_force(name));
-  std::vector<cib::Operation> operations;
+  if (found == nodes.end()) return fail(ErrorKind::not_found, msg::pacemaker_tool::node_not_in_cib(name));
+  if (found->member) return fail(ErrorKind::invalid, msg::pacemaker_tool::node_still_member(name));
+  cib::Edit removal;
   for (const auto* element : {"node", "node_state"}) {
     const auto section = std::string_view(element) == "node" ? "nodes" : "status";
     cib::Operation operation{cib::Verb::remove, section,
                              fmt::format("<{} id=\"{}\"/>", element, xml::escape(found->id))};
     operation.if_exists = true;
-    operations.push_back(std::move(operation));
+    removal.operations.push_back(std::move(operation));
   }
-  const auto done = source.apply(std::move(operations), "crm_node");
+  return removal;
+}
+
+/// Implements --remove. Returns the exit code.
+int remove_node(session::Session& session, const std::string& name, bool force) {
+  if (const auto removal = node_removal(session, name); !removal) return report("crm_node", removal.error());
+  if (!force) return report_usage_error("crm_node", msg::pacemaker_tool::node_removal_needs_force(name));
+  const auto done = session.update("crm_node", [&] { return node_removal(session, name); });
   return done ? exit_ok : report("crm_node", done.error());
 }
 
-int run(const Source& source, const tool::Arguments& arguments, const std::string& command) {
-  const auto& snapshot = source.snapshot();
-  if (source.is_file() && (command == "name" || command == "cluster-id" || command == "quorum"))
+int run(const session::Session& session, const tool::Arguments& arguments, const std::string& command) {
+  const auto& snapshot = session.snapshot();
+  if (!session.live() && (command == "name" || command == "cluster-id" || command == "quorum"))
     return report("crm_node", {msg::pacemaker_tool::file_has_no_local_node(), ErrorKind::unsupported});
-  const auto nodes = nodes_of(source);
+  const auto nodes = nodes_of(session);
   if (command == "name") fmt::print("{}\n", snapshot.local_node);
   if (command == "quorum") fmt::print("{}\n", snapshot.quorate ? 1 : 0);
   if (command == "name-for-id") return print_name_of(nodes, arguments.value("name-for-id"));
@@ -134,10 +140,10 @@ int crm_node(const std::vector<std::string>& args) {
   const auto command = arguments.last_of({"name", "cluster-id", "list", "partition", "quorum", "name-for-id"});
   if (command.empty() != arguments.has("remove"))
     return report_usage_error("crm_node", msg::pacemaker_tool::node_command_required(), usage);
-  auto source = Source::open(arguments.value("root"));
-  if (!source) return report("crm_node", source.error());
-  if (arguments.has("remove")) return remove_node(*source, arguments.value("remove"), arguments.has("force"));
-  return run(*source, arguments, command);
+  auto session = session::Session::open_for_tool(arguments.value("root"));
+  if (!session) return report("crm_node", session.error());
+  if (arguments.has("remove")) return remove_node(*session, arguments.value("remove"), arguments.has("force"));
+  return run(*session, arguments, command);
 }
 
 }  // namespace relevo::cli::pacemaker

@@ -171,13 +171,13 @@ int run_with_cib(const CibTask& task, const tool::Arguments& arguments) {
     fmt::print(stderr, "crm_resource: Must supply a resource id with -r\n");
     return exit_usage;
   }
-  auto source = Source::open(arguments.value("root"));
-  if (!source) return report("crm_resource", source.error());
-  const auto& document = source->document();
+  auto session = session::Session::open_for_tool(arguments.value("root"));
+  if (!session) return report("crm_resource", session.error());
+  const auto& document = session->document();
   const bool known =
       id.empty() || edit::find_resource(document, id) || (task.needs == Needs::name && edit::has_history(document, id));
   if (task.needs != Needs::nothing && !known) return resource::report_not_found("Resource", id);
-  resource::Call call{*source, arguments, id};
+  resource::Call call{*session, arguments, id};
   return task.run(call);
 }
 
@@ -188,6 +188,16 @@ namespace resource {
 int report_not_found(const char* what, const std::string& name) {
   fmt::print(stderr, "crm_resource: {} '{}' not found\nError performing operation: No such object\n", what, name);
   return exit_no_such_object;
+}
+
+int update_configuration(Call& call, const std::function<std::vector<cib::Operation>()>& build) {
+  bool exists = true;
+  const auto done = call.session.update("crm_resource", [&] {
+    exists = call.id.empty() || edit::find_resource(call.session.document(), call.id).has_value();
+    return exists ? cib::Edit{build()} : cib::Edit{};
+  });
+  if (!exists) return report_not_found("Resource", call.id);
+  return done ? exit_ok : report("crm_resource", done.error());
 }
 
 }  // namespace resource

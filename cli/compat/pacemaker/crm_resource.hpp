@@ -2,17 +2,18 @@
 // crm_resource.cpp parses the command line. Texts and exit codes follow crm_resource 2.1.5, run on CIB files.
 #pragma once
 
+#include <functional>
 #include <string>
 #include <vector>
 
-#include "cli/compat/pacemaker/source.hpp"
 #include "cli/compat/tool/arguments.hpp"
+#include "cli/session/session.hpp"
 
 namespace relevo::cli::pacemaker::resource {
 
 /// The context of a command that needs a CIB.
 struct Call {
-  Source& source;
+  session::Session& session;
   const tool::Arguments& arguments;
   std::string id;  ///< the value of --resource; already validated if the command requires it
 };
@@ -70,6 +71,10 @@ int remove(Call& call);
 /// cluster. Returns the agent's exit code.
 int run_agent(Call& call);
 
+/// Applies the operations that `build` derives from the session's CIB. Prints errors and returns the exit code.
+/// After a concurrent configuration change, checks that the resource still exists and calls `build` again.
+int update_configuration(Call& call, const std::function<std::vector<cib::Operation>()>& build);
+
 /// Returns the value of --timeout, or `fallback` if the option is missing. Errors: invalid.
 Result<Duration> time_limit(const Call& call, Duration fallback);
 
@@ -80,7 +85,7 @@ struct ActiveAt {
 };
 /// Returns the nodes on which a resource is active.
 /// For a group, clone or bundle, the list has one entry for each active member instance, so a node can repeat.
-[[nodiscard]] std::vector<ActiveAt> active_nodes(const Source& source, const std::string& resource);
+[[nodiscard]] std::vector<ActiveAt> active_nodes(const session::Session& session, const std::string& resource);
 
 /// Prints an error such as `crm_resource: Resource 'x' not found`. Returns the exit code for a missing object.
 int report_not_found(const char* what, const std::string& name);

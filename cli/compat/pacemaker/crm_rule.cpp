@@ -3,8 +3,9 @@
 
 #include "cli/compat/pacemaker/exit.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
-#include "cli/compat/pacemaker/source.hpp"
 #include "cli/compat/tool/command_line.hpp"
+#include "cli/session/cib_input.hpp"
+#include "cli/session/session.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
 #include "common/xml/parse.hpp"
@@ -79,20 +80,20 @@ int crm_rule(const std::vector<std::string>& args) {
     now.at = *at;
   }
   std::unique_ptr<pugi::xml_document> given;
-  std::optional<Source> source;
+  std::optional<session::Session> session;
   if (arguments.has("xml-text")) {
     // Always read standard input to its end. Otherwise the writing process could be killed by SIGPIPE.
-    const auto text =
-        arguments.value("xml-text") == "-" ? read_input() : Result<std::string>(arguments.value("xml-text"));
+    const auto text = arguments.value("xml-text") == "-" ? session::read_xml_argument()
+                                                         : Result<std::string>(arguments.value("xml-text"));
     auto tree = text ? xml::parse(*text) : Result<std::unique_ptr<pugi::xml_document>>(pass(text.error()));
     if (!tree) return report("crm_rule", tree.error());
     given = std::move(*tree);
   } else {
-    auto opened = Source::open(arguments.value("root"));
+    auto opened = session::Session::open_for_tool(arguments.value("root"));
     if (!opened) return report("crm_rule", opened.error());
-    source.emplace(std::move(*opened));
+    session.emplace(std::move(*opened));
   }
-  const auto top = given ? given->document_element() : source->document().root();
+  const auto top = given ? given->document_element() : session->document().root();
   int code = exit_ok;  // as in crm_rule 2.1.5, the last rule determines the exit code
   for (const auto& rule : arguments.values("rule")) code = check_rule(top, rule, now);
   return code;

@@ -3,17 +3,13 @@
 #include <unistd.h>
 
 #include <cerrno>
-#include <cstdlib>
 
 #include "cli/compat/pacemaker/exit.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
-#include "cli/compat/pacemaker/source.hpp"
-#include "cli/compat/pacemaker/transient.hpp"
 #include "cli/compat/tool/command_line.hpp"
-#include "cli/session/cib_input.hpp"
+#include "cli/session/session.hpp"
 #include "common/io/fd.hpp"
 #include "common/io/file.hpp"
-#include "common/io/root.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
 #include "common/xml/tree.hpp"
@@ -50,9 +46,8 @@ const std::vector<tool::Option>& shadow_options() {
 }
 
 /// Opens the live CIB even if a shadow CIB is active. A CIB_file that names any other file is still honored.
-Result<Source> open_cluster(const tool::Arguments& arguments) {
-  if (environment("CIB_file") == shadow_file(environment("CIB_shadow"))) ::unsetenv("CIB_file");
-  return Source::open(arguments.value("root"));
+Result<session::Session> open_cluster(const tool::Arguments& arguments) {
+  return session::Session::open_for_tool(arguments.value("root"), session::selected_file_without_shadow());
 }
 
 /// Prints the shell command that activates the shadow CIB. No subshell is started.
@@ -63,7 +58,7 @@ int print_shadow_hint(const std::string& name) {
 
 /// Creates a shadow CIB. With `replaces` (--reset), it overwrites one that must already exist.
 int create_shadow(const tool::Arguments& arguments, const std::string& name, bool replaces) {
-  const auto path = shadow_file(name);
+  const auto path = session::shadow_file(name);
   const bool exists = io::file_exists(path);
   if (exists && !replaces && !arguments.has("force")) {
     fmt::print(stderr, "A shadow instance '{}' already exists.\n{}\n", name,
@@ -85,7 +80,7 @@ int create_shadow(const tool::Arguments& arguments, const std::string& name, boo
 }
 
 int commit_shadow(const tool::Arguments& arguments, const std::string& name) {
-  auto text = io::read_file(shadow_file(name));
+  auto text = io::read_file(session::shadow_file(name));
   if (!text) return report("crm_shadow", text.error());
   auto cluster = open_cluster(arguments);
   if (!cluster) return report("crm_shadow", cluster.error());
@@ -110,16 +105,16 @@ int show_difference(const tool::Arguments& arguments, const std::string& text) {
 
 /// Implements --which, --file, --display and --diff for the active shadow CIB.
 int show_shadow(const tool::Arguments& arguments) {
-  const auto name = environment("CIB_shadow");
+  const auto name = session::selected_shadow();
   if (name.empty()) {
     fmt::print(stderr, "No active shadow configuration defined\n");
     return exit_no_such_object;
   }
   if (arguments.has("which") || arguments.has("file")) {
-    fmt::print("{}\n", arguments.has("which") ? name : shadow_file(name));
+    fmt::print("{}\n", arguments.has("which") ? name : session::shadow_file(name));
     return exit_ok;
   }
-  const auto text = io::read_file(shadow_file(name));
+  const auto text = io::read_file(session::shadow_file(name));
   if (!text) return report("crm_shadow", text.error());
   if (arguments.has("diff")) return show_difference(arguments, *text);
   fmt::print("{}", *text);
@@ -127,22 +122,12 @@ int show_shadow(const tool::Arguments& arguments) {
 }
 
 int remove_shadow(const std::string& name) {
-  const auto path = shadow_file(name);
+  const auto path = session::shadow_file(name);
   if (::unlink(path.c_str()) == 0) return exit_ok;
   return report("crm_shadow", {msg::general::context(path, io::errno_text(errno)), ErrorKind::not_found});
 }
 
 }  // namespace
-
-std::string shadow_file(const std::string& name) {
-  const auto directory = environment("CIB_shadow_dir");
-  return (directory.empty() ? io::find_root({}).prefix + "/var/lib/pacemaker/cib" : directory) + "/shadow." + name;
-}
-
-void use_shadow() {
-  const auto name = environment("CIB_shadow");
-  if (!name.empty() && environment("CIB_file").empty()) ::setenv("CIB_file", shadow_file(name).c_str(), 1);
-}
 
 int crm_shadow(const std::vector<std::string>& args) {
   tool::Arguments arguments;

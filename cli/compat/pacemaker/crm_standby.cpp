@@ -1,9 +1,9 @@
 // crm_standby and crm_failcount: the tools for a node's standby attribute and for a resource's fail count.
 #include "cli/compat/pacemaker/exit.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
-#include "cli/compat/pacemaker/source.hpp"
 #include "cli/compat/pacemaker/transient.hpp"
 #include "cli/compat/tool/command_line.hpp"
+#include "cli/session/session.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
@@ -64,16 +64,17 @@ int print_value(bool quiet, const char* scope, const std::string& name, const st
 
 /// Returns the element of the node that --node names, by default the local node.
 /// Errors: not_found; invalid if no node is named for a CIB file.
-Result<pugi::xml_node> chosen_node(const Source& source, const tool::Arguments& arguments) {
-  const auto name = arguments.value("node", arguments.value("uname", source.snapshot().local_node));
+Result<pugi::xml_node> chosen_node(const session::Session& session, const tool::Arguments& arguments) {
+  const auto name = arguments.value("node", arguments.value("uname", session.snapshot().local_node));
   if (name.empty()) return fail(ErrorKind::invalid, msg::pacemaker_tool::file_needs_node());
-  return edit::find_node(source.document(), name);
+  return edit::find_node(session.document(), name);
 }
 
 /// Prints the node's standby attribute. `lifetime` is `forever`, `reboot` or empty.
 /// If it is empty, a permanent value takes precedence over a transient one.
-int query_standby(const Source& source, const pugi::xml_node& node, const std::string& lifetime, bool quiet) {
-  const auto& document = source.document();
+int query_standby(const session::Session& session, const pugi::xml_node& node, const std::string& lifetime,
+                  bool quiet) {
+  const auto& document = session.document();
   const auto pairs = cib::edit::node_pairs(document, xml::attribute_or(node, "id"), "instance_attributes");
   const auto value = cib::edit::pair_value(pairs, "standby");
   if (lifetime == "forever" || (lifetime.empty() && value))
@@ -83,14 +84,14 @@ int query_standby(const Source& source, const pugi::xml_node& node, const std::s
 }
 
 /// Prints the sum of the resource's fail counts on the node, or the fail count of the operation that was named.
-int query_failures(const Source& source, const tool::Arguments& arguments, std::string_view node) {
+int query_failures(const session::Session& session, const tool::Arguments& arguments, std::string_view node) {
   const auto resource = arguments.value("resource"), operation = arguments.value("operation");
   const auto interval = parse_duration(arguments.value("interval", "0"));
   if (!interval)
     return report("crm_failcount",
                   {msg::pacemaker_tool::invalid_interval(arguments.value("interval")), ErrorKind::invalid});
   const auto now = io::local_now();
-  const auto cluster = scheduler::read_cluster_state(source.document(), now.at, now.utc_offset);
+  const auto cluster = scheduler::read_cluster_state(session.document(), now.at, now.utc_offset);
   model::Score sum;
   for (const auto& count : cluster.fail_counts)
     if (cluster.resources[count.resource].id == resource && cluster.nodes[count.node].name == node &&
@@ -116,20 +117,21 @@ int crm_standby(const std::vector<std::string>& args) {
   if (lifetime == "nodes") lifetime = "forever";
   if (arguments.has("lifetime") && lifetime != "reboot" && lifetime != "forever")
     return report_usage_error("crm_standby", msg::pacemaker_tool::invalid_lifetime(arguments.value("lifetime")));
-  auto source = Source::open(arguments.value("root"));
-  if (!source) return report("crm_standby", source.error());
-  const auto node = chosen_node(*source, arguments);
+  auto session = session::Session::open_for_tool(arguments.value("root"));
+  if (!session) return report("crm_standby", session.error());
+  const auto node = chosen_node(*session, arguments);
   if (!node) return report("crm_standby", node.error());
-  if (arguments.has("query")) return query_standby(*source, *node, lifetime, arguments.has("quiet"));
+  if (arguments.has("query")) return query_standby(*session, *node, lifetime, arguments.has("quiet"));
   const auto value = arguments.has("update") ? std::optional(arguments.value("update")) : std::nullopt;
   const std::string name(xml::attribute_or(*node, "uname")), id(xml::attribute_or(*node, "id"));
   Status done;
   if (lifetime == "reboot") {
-    done = source->set_transient(name, "standby", value);
+    done = session->set_transient(name, "standby", value);
   } else {
-    auto operations = value ? cib::edit::set_node_attribute(source->document(), id, "standby", *value)
-                            : cib::edit::unset_node_attribute(source->document(), id, "standby");
-    if (!operations.empty()) done = source->apply(std::move(operations), "crm_standby");
+    done = session->update("crm_standby", [&] {
+      return cib::Edit{value ? cib::edit::set_node_attribute(session->document(), id, "standby", *value)
+                             : cib::edit::unset_node_attribute(session->document(), id, "standby")};
+    });
   }
   return done ? exit_ok : report("crm_standby", done.error());
 }
@@ -143,16 +145,15 @@ int crm_failcount(const std::vector<std::string>& args) {
     return report_usage_error("crm_failcount", msg::pacemaker_tool::option_and_choice_required("-r", "-G, -D"),
                               failcount_usage);
   if (arguments.has("delete") && arguments.has("operation")) return refuse_one_operation("crm_failcount");
-  auto source = Source::open(arguments.value("root"));
-  if (!source) return report("crm_failcount", source.error());
-  const auto node = chosen_node(*source, arguments);
+  auto session = session::Session::open_for_tool(arguments.value("root"));
+  if (!session) return report("crm_failcount", session.error());
+  const auto node = chosen_node(*session, arguments);
   if (!node) return report("crm_failcount", node.error());
   const auto name = xml::attribute_or(*node, "uname");
-  if (arguments.has("query")) return query_failures(*source, arguments, name);
-  auto* client = source->client();
-  if (client == nullptr)
+  if (arguments.has("query")) return query_failures(*session, arguments, name);
+  if (!session->live())
     return report("crm_failcount", {msg::pacemaker_tool::cleanup_in_file(), ErrorKind::unsupported});
-  const auto cleaned = client->cleanup(resource, std::string(name), false);
+  const auto cleaned = session->client().cleanup(resource, std::string(name), false);
   if (!cleaned) return report("crm_failcount", cleaned.error());
   fmt::print("Cleaned up {} on {}\n", resource, name);
   return exit_ok;

@@ -3,8 +3,8 @@
 
 #include "cli/compat/pacemaker/exit.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
-#include "cli/compat/pacemaker/source.hpp"
 #include "cli/compat/tool/command_line.hpp"
+#include "cli/session/session.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
 #include "common/xml/tree.hpp"
@@ -57,7 +57,9 @@ const std::vector<tool::Option>& ticket_options() {
   return all;
 }
 
-pugi::xml_node tickets_of(const Source& source) { return source.document().section("status").child("tickets"); }
+pugi::xml_node tickets_of(const session::Session& session) {
+  return session.document().section("status").child("tickets");
+}
 
 bool is_granted(const pugi::xml_node& ticket) {
   return parse_bool(xml::attribute_or(ticket, "granted")).value_or(false);
@@ -85,8 +87,8 @@ void print_ticket(const pugi::xml_node& ticket, bool details) {
 }
 
 /// Runs a listing command and returns its exit code. Returns nothing if the arguments contain no such command.
-std::optional<int> show(const Source& source, const tool::Arguments& arguments, const std::string& id) {
-  const auto tickets = tickets_of(source);
+std::optional<int> show(const session::Session& session, const tool::Arguments& arguments, const std::string& id) {
+  const auto tickets = tickets_of(session);
   const bool lists =
       arguments.has("info") || arguments.has("details") || arguments.has("raw") || arguments.has("query-xml");
   if (lists && !id.empty() && !xml::child(tickets, "ticket_state", id)) {
@@ -109,7 +111,7 @@ std::optional<int> show(const Source& source, const tool::Arguments& arguments, 
   }
   if (!arguments.has("constraints")) return std::nullopt;
   bool any = false;
-  for (const auto& constraint : source.document().section("constraints").children("rsc_ticket")) {
+  for (const auto& constraint : session.document().section("constraints").children("rsc_ticket")) {
     if (!id.empty() && xml::attribute_or(constraint, "ticket") != id) continue;
     fmt::print("{}{}", any ? "" : "Constraints XML:\n\n", xml::print(constraint));
     any = true;
@@ -126,12 +128,26 @@ int report_force_required(const std::string& id, bool grants) {
   return exit_permission;
 }
 
-/// Returns the operations that change the ticket, or nothing if no command was given.
+/// Returns whether the command deletes the ticket or one of its existing attributes.
+bool deletes_state(const pugi::xml_node& current, const tool::Arguments& arguments) {
+  if (!current) return false;
+  if (arguments.has("cleanup")) return true;
+  for (const auto& name : arguments.values("delete-attr"))
+    if (current.attribute(name.c_str())) return true;
+  return false;
+}
+
+/// Returns the edit that changes the ticket, or nothing if no command was given.
 /// `current` is the current ticket_state element, and is null for a new ticket.
-std::optional<std::vector<cib::Operation>> ticket_operations(const pugi::xml_node& current,
-                                                             const tool::Arguments& arguments, const std::string& id) {
+///
+/// Writing back an attribute that the command does not name could undo a concurrent revocation. The edit therefore
+/// contains only the named attributes, and needs no guard. A deletion is the exception: `modify` cannot remove an
+/// attribute, so the edit rewrites the ticket on the condition that this ticket has not changed.
+std::optional<cib::Edit> ticket_edit(const pugi::xml_node& current, const tool::Arguments& arguments,
+                                     const std::string& id) {
+  const bool rewrites = deletes_state(current, arguments);
   pugi::xml_document document;
-  auto ticket = current ? document.append_copy(current) : document.append_child("ticket_state");
+  auto ticket = rewrites ? document.append_copy(current) : document.append_child("ticket_state");
   xml::set_attribute(ticket, "id", id);
   if (arguments.has("grant")) {
     xml::set_attribute(ticket, "granted", "true");
@@ -147,13 +163,12 @@ std::optional<std::vector<cib::Operation>> ticket_operations(const pugi::xml_nod
   const auto names = arguments.values("set-attr"), values = arguments.values("attr-value");
   for (std::size_t i = 0; i < names.size(); ++i) xml::set_attribute(ticket, names[i], values[i]);
   for (const auto& name : arguments.values("delete-attr")) ticket.remove_attribute(name.c_str());
-  // Remove the old element first, because `modify` merges attributes and would keep the deleted ones.
-  std::vector<cib::Operation> operations;
-  if (current) operations.push_back({cib::Verb::remove, xml::path_of(current), ""});
-  if (arguments.has("cleanup")) return operations;
-  operations.push_back(
-      {cib::Verb::modify, "status", "<tickets>" + xml::print(ticket, xml::Style::compact) + "</tickets>", true});
-  return operations;
+  cib::Edit change{{}, rewrites ? cib::Guard::element : cib::Guard::none, current};
+  if (rewrites) change.operations.push_back({cib::Verb::remove, xml::path_of(current), ""});
+  if (!arguments.has("cleanup"))
+    change.operations.push_back(
+        {cib::Verb::modify, "status", "<tickets>" + xml::print(ticket, xml::Style::compact) + "</tickets>", true});
+  return change;
 }
 
 /// Returns whether the command sets or deletes that attribute of the ticket.
@@ -165,19 +180,24 @@ bool names_attribute(const tool::Arguments& arguments, std::string_view attribut
 }
 
 /// Runs a command that changes the ticket. Returns the exit code.
-int change(Source& source, const tool::Arguments& arguments, const std::string& id) {
-  const auto current = xml::child(tickets_of(source), "ticket_state", id);
-  // Cleaning up a granted ticket or editing `granted` can also revoke it, so these require --force as well.
-  const bool may_revoke = arguments.has("revoke") || (arguments.has("cleanup") && is_granted(current)) ||
-                          names_attribute(arguments, "granted");
-  if (!arguments.has("force") && (may_revoke || arguments.has("grant")))
-    return report_force_required(id, arguments.has("grant"));
-  auto operations = ticket_operations(current, arguments, id);
-  if (!operations) {
+int change(session::Session& session, const tool::Arguments& arguments, const std::string& id) {
+  bool needs_force = false, has_command = true;
+  const auto done = session.update("crm_ticket", [&] {
+    const auto current = xml::child(tickets_of(session), "ticket_state", id);
+    // Cleaning up a granted ticket or editing `granted` can also revoke it, so these require --force as well.
+    const bool may_revoke = arguments.has("revoke") || (arguments.has("cleanup") && is_granted(current)) ||
+                            names_attribute(arguments, "granted");
+    needs_force = !arguments.has("force") && (may_revoke || arguments.has("grant"));
+    if (needs_force) return cib::Edit{};
+    auto edit = ticket_edit(current, arguments, id);
+    has_command = edit.has_value();
+    return std::move(edit).value_or(cib::Edit{});
+  });
+  if (needs_force) return report_force_required(id, arguments.has("grant"));
+  if (!has_command) {
     fmt::print(stderr, "crm_ticket: Must supply a command\n");
     return exit_usage;
   }
-  const auto done = operations->empty() ? Status{} : source.apply(std::move(*operations), "crm_ticket");
   if (!done) return report("crm_ticket", done.error());
   if (arguments.has("cleanup")) fmt::print("Cleaned up {}\n", id);
   return exit_ok;
@@ -198,16 +218,16 @@ int crm_ticket(const std::vector<std::string>& args) {
     return report_usage_error("crm_ticket", msg::pacemaker_tool::ticket_id_read_only());
   if (arguments.count("set-attr") != arguments.count("attr-value"))
     return report_usage_error("crm_ticket", msg::pacemaker_tool::ticket_value_mismatch());
-  auto source = Source::open(arguments.value("root"));
-  if (!source) return report("crm_ticket", source.error());
+  auto session = session::Session::open_for_tool(arguments.value("root"));
+  if (!session) return report("crm_ticket", session.error());
   const auto id = arguments.value("ticket");
-  if (const auto shown = show(*source, arguments, id)) return *shown;
+  if (const auto shown = show(*session, arguments, id)) return *shown;
   if (id.empty()) {
     fmt::print(stderr, "crm_ticket: Must supply ticket ID with -t\n");
     return exit_usage;
   }
-  if (!arguments.has("get-attr")) return change(*source, arguments, id);
-  const auto value = xml::attribute(xml::child(tickets_of(*source), "ticket_state", id), arguments.value("get-attr"));
+  if (!arguments.has("get-attr")) return change(*session, arguments, id);
+  const auto value = xml::attribute(xml::child(tickets_of(*session), "ticket_state", id), arguments.value("get-attr"));
   if (!value && !arguments.has("default")) return exit_no_such_object;
   fmt::print("{}\n", value ? std::string(*value) : arguments.value("default"));
   return exit_ok;

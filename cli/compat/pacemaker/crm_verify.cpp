@@ -6,9 +6,9 @@
 
 #include "cli/compat/pacemaker/exit.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
-#include "cli/compat/pacemaker/source.hpp"
 #include "cli/compat/tool/command_line.hpp"
 #include "cli/session/cib_input.hpp"
+#include "cli/session/session.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
@@ -64,9 +64,9 @@ Ending unreadable(const tool::Arguments& arguments, UserMessage why) {
 /// What is to be checked, or how it ends without it. Of several sources the first one here counts, as in the field's program.
 tl::expected<std::string, Ending> text_of(const tool::Arguments& arguments) {
   if (arguments.has("live-check")) {
-    const auto source = Source::open(arguments.value("root"));
-    if (source) return source->document().text();
-    return tl::unexpected(Ending{exit_no_input, "CIB query failed: " + source.error().message});
+    const auto session = session::Session::open_for_tool(arguments.value("root"));
+    if (session) return session->document().text();
+    return tl::unexpected(Ending{exit_no_input, "CIB query failed: " + session.error().message});
   }
   const auto file = arguments.value("xml-file");
   const bool is_file = arguments.has("xml-file") && file != "-";
@@ -79,7 +79,7 @@ tl::expected<std::string, Ending> text_of(const tool::Arguments& arguments) {
 }
 
 Ending judged(const std::string& text, const tool::Arguments& arguments) {
-  const auto membership = arguments.has("live-check") && std::getenv("CIB_file") == nullptr
+  const auto membership = arguments.has("live-check") && session::selected_file().empty()
                               ? status::read_membership_settings(io::find_root(arguments.value("root")))
                               : std::nullopt;
   const auto found = relevo::explain::verify(text, io::local_now(), membership);

@@ -3,8 +3,8 @@
 
 #include "cli/compat/pacemaker/exit.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
-#include "cli/compat/pacemaker/source.hpp"
 #include "cli/compat/tool/command_line.hpp"
+#include "cli/session/session.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
@@ -37,12 +37,12 @@ const std::vector<tool::Option>& admin_options() {
 }
 
 /// Prints the controller state of a node. It uses Pacemaker's state names, because scripts wait for S_IDLE.
-int print_state(const Source& source, const std::string& requested) {
-  const auto& snapshot = source.snapshot();
-  const auto found = edit::find_node(source.document(), requested);
+int print_state(const session::Session& session, const std::string& requested) {
+  const auto& snapshot = session.snapshot();
+  const auto found = edit::find_node(session.document(), requested);
   if (!found) return report("crmadmin", found.error());
   const auto node = std::string(xml::attribute_or(*found, "uname"));
-  for (const auto& state : source.document().section("status").children("node_state"))
+  for (const auto& state : session.document().section("status").children("node_state"))
     if (xml::attribute_or(state, "uname") == node && xml::attribute_or(state, "crmd") == "online") {
       const auto* word = node != snapshot.dc ? "S_NOT_DC" : snapshot.idle ? "S_IDLE" : "S_TRANSITION_ENGINE";
       fmt::print("Controller on {} in state {}: ok\n", node, word);
@@ -51,10 +51,10 @@ int print_state(const Source& source, const std::string& requested) {
   return report("crmadmin", {msg::pacemaker_tool::cluster_not_running_on_node(node), ErrorKind::timeout});
 }
 
-int print_nodes(const Source& source, const tool::Arguments& arguments) {
+int print_nodes(const session::Session& session, const tool::Arguments& arguments) {
   const auto wanted = split(arguments.value("nodes"), ',');
   const auto now = io::local_now();
-  const auto cluster = scheduler::read_cluster_state(source.document(), now.at, now.utc_offset);
+  const auto cluster = scheduler::read_cluster_state(session.document(), now.at, now.utc_offset);
   for (const auto& node : cluster.nodes) {
     const std::string type = node.kind == scheduler::NodeKind::cluster  ? "cluster"
                              : node.kind == scheduler::NodeKind::remote ? "remote"
@@ -80,18 +80,18 @@ int crmadmin(const std::vector<std::string>& args) {
   if (arguments.has("help-all")) return line.show_usage();
   if (arguments.has("dc_lookup") + arguments.has("status") + arguments.has("nodes") + arguments.has("pacemakerd") != 1)
     return report_usage_error("crmadmin", msg::pacemaker_tool::option_choice_required("-D, -S, -N, -P"), admin_usage);
-  const auto source = Source::open(arguments.value("root"));
-  if (!source) return report("crmadmin", source.error());
+  const auto session = session::Session::open_for_tool(arguments.value("root"));
+  if (!session) return report("crmadmin", session.error());
   const bool quiet = arguments.has("quiet");
-  if (arguments.has("nodes")) return print_nodes(*source, arguments);
-  if (source->is_file())
+  if (arguments.has("nodes")) return print_nodes(*session, arguments);
+  if (!session->live())
     return report("crmadmin", {msg::pacemaker_tool::file_has_no_controller(), ErrorKind::unsupported});
-  if (arguments.has("status")) return print_state(*source, arguments.value("status"));
+  if (arguments.has("status")) return print_state(*session, arguments.value("status"));
   if (arguments.has("pacemakerd")) {
     fmt::print("{}{}\n", quiet ? "" : "Status of pacemakerd: ", quiet ? "running" : "'running'");
     return exit_ok;
   }
-  const auto& dc = source->snapshot().dc;
+  const auto& dc = session->snapshot().dc;
   if (dc.empty()) return report("crmadmin", {msg::pacemaker_tool::no_dc(), ErrorKind::not_found});
   fmt::print("{}{}\n", quiet ? "" : "Designated Controller is: ", dc);
   return exit_ok;

@@ -37,10 +37,6 @@ int crmadmin(const std::vector<std::string>& args);
 int crm_rule(const std::vector<std::string>& args);
 /// Copies of the configuration to try changes on. Source: crm_shadow(8).
 int crm_shadow(const std::vector<std::string>& args);
-/// Makes CIB_shadow mean the file of that copy, for all programs that know CIB_file. Called before any of them.
-void use_shadow();
-/// Where the copy of that name is kept.
-[[nodiscard]] std::string shadow_file(const std::string& name);
 /// Tickets of this site. Source: crm_ticket(8).
 int crm_ticket(const std::vector<std::string>& args);
 /// Fence devices and agents. Source: stonith_admin(8).

@@ -10,7 +10,8 @@
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/model/score.hpp"
 #include "resmgr/status/cluster_view.hpp"
-#include "resmgr/status/pacemaker/status_text.hpp"
+#include "resmgr/status/pacemaker/instance_state.hpp"
+#include "resmgr/status/pacemaker/resource_lines.hpp"
 #include "resmgr/status/time_format.hpp"
 
 namespace relevo::cli::pacemaker::resource {
@@ -21,7 +22,7 @@ using scheduler::ResourceIndex;
 
 ClusterState cluster_state_of(const Call& call) {
   const auto now = io::local_now();
-  return scheduler::read_cluster_state(call.source.document(), now.at, now.utc_offset);
+  return scheduler::read_cluster_state(call.session.document(), now.at, now.utc_offset);
 }
 
 /// Removes the node names from a status line: `Started n1 (disabled)` becomes `Started (disabled)`.
@@ -52,7 +53,7 @@ std::string state_name(const ClusterState& cluster, ResourceIndex resource) {
 std::size_t first_relevant_entry(const std::vector<const scheduler::HistoryEntry*>& events) {
   std::size_t first = 0;
   for (std::size_t i = 0; i < events.size(); ++i) {
-    if (events[i]->task == scheduler::AgentTask::stop) first = events[i]->status < 0 ? i : i + 1;
+    if (events[i]->task == scheduler::AgentTask::stop) first = events[i]->status < model::OpStatus::done ? i : i + 1;
     if (events[i]->task == scheduler::AgentTask::start) first = i;
   }
   return first;
@@ -163,14 +164,14 @@ int list_operations(Call& call) {
                  status::pacemaker::agent_name(resource), state_name(cluster, record.resource),
                  event.text("operation_key"), node, event.call_id, event.result,
                  status::date_text(event.changed_at.seconds), event.text("exec-time"),
-                 model::status_text(event.status));
+                 model::status_text(static_cast<int>(event.status)));
     }
   }
   return exit_ok;
 }
 
 int show_xml(Call& call) {
-  const auto element = edit::find_resource(call.source.document(), call.id);
+  const auto element = edit::find_resource(call.session.document(), call.id);
   if (!element) return report_not_found("Resource", call.id);
   const auto cluster = cluster_state_of(call);
   if (const auto at = scheduler::find_resource(cluster, call.id)) {
@@ -199,12 +200,12 @@ int why(Call& call) {
   if (!call.id.empty()) {
     names.push_back(call.id);
   } else {
-    const auto resources = call.source.document().section("resources");
+    const auto resources = call.session.document().section("resources");
     for (auto one = xml::first_element(resources); one; one = xml::next_element(one))
       if (std::string_view(one.name()) != "template") names.emplace_back(xml::attribute_or(one, "id"));
   }
   for (const auto& name : names) {
-    const auto locations = active_nodes(call.source, name);
+    const auto locations = active_nodes(call.session, name);
     const bool runs = std::any_of(locations.begin(), locations.end(),
                                   [&](const ActiveAt& at) { return node.empty() || at.node == node; });
     fmt::print("Resource {} is {}running{}\n", name, runs ? "" : "not ", node.empty() ? "" : " on host " + node);

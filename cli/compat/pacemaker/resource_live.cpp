@@ -15,9 +15,9 @@ namespace {
 
 /// Returns the connection to the cluster. For a CIB file, prints that the option `what` needs one and returns null.
 resmgr::Client* require_client(Call& call, const char* what) {
-  auto* client = call.source.client();
-  if (client == nullptr) fmt::print(stderr, "crm_resource: {}\n", msg::pacemaker_tool::running_cluster_required(what));
-  return client;
+  if (call.session.live()) return &call.session.client();
+  fmt::print(stderr, "crm_resource: {}\n", msg::pacemaker_tool::running_cluster_required(what));
+  return nullptr;
 }
 
 /// The default timeout for --wait and --restart.
@@ -28,9 +28,9 @@ constexpr Duration default_wait_timeout = std::chrono::hours(1);
 std::optional<std::string> node_option(const Call& call) {
   auto name = call.arguments.value("node");
   if (name.empty()) return name;
-  if (const auto found = edit::find_node(call.source.document(), name))
+  if (const auto found = edit::find_node(call.session.document(), name))
     return std::string(xml::attribute_or(*found, "uname"));
-  if (edit::is_remote_node(call.source.document(), name)) return name;
+  if (edit::is_remote_node(call.session.document(), name)) return name;
   return std::nullopt;
 }
 
@@ -39,7 +39,7 @@ int clean_up_history(Call& call, bool whole_history) {
   if (call.arguments.has("operation")) return refuse_one_operation("crm_resource");
   auto* client = require_client(call, whole_history ? "--refresh" : "--cleanup");
   if (client == nullptr) return exit_usage;
-  const auto& document = call.source.document();
+  const auto& document = call.session.document();
   const auto named = node_option(call);
   if (!named) return report_not_found("Node", call.arguments.value("node"));
   const auto& node = *named;
@@ -55,16 +55,17 @@ int clean_up_history(Call& call, bool whole_history) {
 }
 
 /// Applies the operations, waits until the cluster is idle, and reads the CIB again.
+/// The steps of a restart have no guard, because a busy cluster must not prevent the step that starts the resource.
 Status apply_and_wait(Call& call, std::vector<cib::Operation> operations, Duration limit) {
   if (!operations.empty())
-    if (auto done = call.source.apply(std::move(operations), "crm_resource"); !done) return done;
-  if (auto idle = call.source.client()->wait_idle(limit); !idle) return idle;
-  return call.source.refresh();
+    if (auto done = call.session.apply(std::move(operations), "crm_resource"); !done) return done;
+  if (auto idle = call.session.client().wait_idle(limit); !idle) return idle;
+  return call.session.refresh();
 }
 
 /// Returns the operations that set target-role, or that remove it if `role` is empty.
 std::vector<cib::Operation> role_operations(const Call& call, const std::optional<std::string>& role) {
-  const auto& document = call.source.document();
+  const auto& document = call.session.document();
   return role ? cib::edit::set_meta_attribute(document, call.id, "target-role", *role)
               : cib::edit::unset_meta_attribute(document, call.id, "target-role");
 }
@@ -84,7 +85,7 @@ std::vector<cib::Operation> unban_operations(const cib::Document& document, cons
 /// Returns an empty string if the resource has only one instance.
 /// Errors: unsupported, if the ban would also stop other members of the clone or bundle.
 Result<std::string> resource_to_ban(const Call& call) {
-  const auto resource = edit::find_resource(call.source.document(), call.id);
+  const auto resource = edit::find_resource(call.session.document(), call.id);
   if (!resource) return pass(resource.error());
   for (auto at = *resource; at; at = at.parent()) {
     const std::string_view kind = at.name();
@@ -98,7 +99,7 @@ Result<std::string> resource_to_ban(const Call& call) {
 
 /// Returns the nodes on which the resource is active. If `node` is not empty, other nodes are omitted.
 std::vector<ActiveAt> active_on(const Call& call, const std::string& node) {
-  auto locations = active_nodes(call.source, call.id);
+  auto locations = active_nodes(call.session, call.id);
   std::erase_if(locations, [&node](const ActiveAt& at) { return !node.empty() && at.node != node; });
   return locations;
 }
@@ -139,15 +140,15 @@ int restart(Call& call) {
   // A clone instance has no target-role of its own, so a temporary ban stops it.
   const bool uses_ban = !banned->empty();
   const edit::MoveRequest request{*banned, *node};
-  const auto unban = uses_ban ? unban_operations(call.source.document(), request) : std::vector<cib::Operation>();
+  const auto unban = uses_ban ? unban_operations(call.session.document(), request) : std::vector<cib::Operation>();
   const auto before = cib::edit::pair_value(
-      cib::edit::resource_pairs(call.source.document(), call.id, "meta_attributes"), "target-role");
+      cib::edit::resource_pairs(call.session.document(), call.id, "meta_attributes"), "target-role");
   const auto stopped = apply_and_wait(
-      call, uses_ban ? edit::ban({call.source.document()}, request).operations : role_operations(call, "Stopped"),
+      call, uses_ban ? edit::ban({call.session.document()}, request).operations : role_operations(call, "Stopped"),
       *limit);
   const auto not_stopped = active_on(call, *node);
   // Revert the change even if the stop failed or timed out, so that the resource does not remain disabled.
-  if (auto read = call.source.refresh(); !read) return report("crm_resource", read.error());
+  if (auto read = call.session.refresh(); !read) return report("crm_resource", read.error());
   const auto started = apply_and_wait(call, uses_ban ? unban : role_operations(call, before), *limit);
   if (!stopped) return report("crm_resource", stopped.error());
   if (!started) return report("crm_resource", started.error());
@@ -161,14 +162,18 @@ int restart(Call& call) {
 }
 
 int remove(Call& call) {
-  const auto element = edit::find_resource(call.source.document(), call.id);
+  const auto element = edit::find_resource(call.session.document(), call.id);
   const auto type = call.arguments.value("resource-type");
   if (type.empty() || !element || type != element->name())
     return report_usage_error(
         "crm_resource", msg::pacemaker_tool::resource_type_mismatch(call.id, element ? element->name() : "primitive"));
-  cib::Operation operation{cib::Verb::remove, xml::path_of(*element), ""};
-  const auto done = call.source.apply({std::move(operation)}, "crm_resource");
-  return done ? exit_ok : report("crm_resource", done.error());
+  return update_configuration(call, [&] {
+    // A concurrent change can move the resource into a group or a clone, so each attempt looks up its path.
+    std::vector<cib::Operation> operations;
+    if (const auto current = edit::find_resource(call.session.document(), call.id))
+      operations.push_back({cib::Verb::remove, xml::path_of(*current), ""});
+    return operations;
+  });
 }
 
 }  // namespace relevo::cli::pacemaker::resource

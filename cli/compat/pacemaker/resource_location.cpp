@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <ctime>
 #include <set>
+#include <utility>
 
 #include "cli/compat/pacemaker/crm_resource.hpp"
 #include "cli/compat/pacemaker/exit.hpp"
@@ -11,7 +12,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/move_constraints.hpp"
-#include "resmgr/status/pacemaker/status_text.hpp"
+#include "resmgr/status/pacemaker/instance_state.hpp"
 
 namespace relevo::cli::pacemaker::resource {
 namespace {
@@ -19,12 +20,12 @@ namespace {
 WallTime wall_clock() { return WallTime{std::time(nullptr)}; }
 
 edit::EditContext edit_context_of(const Call& call) {
-  return {call.source.document(), call.arguments.has("force"), !call.source.is_file()};
+  return {call.session.document(), call.arguments.has("force"), call.session.live()};
 }
 
 bool is_promotable(const Call& call) {
   const auto now = io::local_now();
-  const auto cluster = scheduler::read_cluster_state(call.source.document(), now.at, now.utc_offset);
+  const auto cluster = scheduler::read_cluster_state(call.session.document(), now.at, now.utc_offset);
   const auto at = scheduler::find_resource(cluster, call.id);
   return at && cluster.resources[*at].clone.promotable;
 }
@@ -40,8 +41,8 @@ std::optional<int> read_move_request(const Call& call, edit::MoveRequest& reques
     request.promoted = false;
   }
   if (const auto name = arguments.value("node"); !name.empty()) {
-    const auto node = edit::find_node(call.source.document(), name);
-    if (!node && !edit::is_remote_node(call.source.document(), name)) return report_not_found("Node", name);
+    const auto node = edit::find_node(call.session.document(), name);
+    if (!node && !edit::is_remote_node(call.session.document(), name)) return report_not_found("Node", name);
     request.node = node ? xml::attribute_or(*node, "uname") : std::string_view(name);
   }
   if (!arguments.has("lifetime")) return std::nullopt;
@@ -66,21 +67,41 @@ std::optional<std::string> only_active_node(const std::vector<ActiveAt>& locatio
   return std::nullopt;
 }
 
-/// Prints the warnings of a move or ban and applies it. Returns the exit code.
-int apply_move(Call& call, const edit::MoveRequest& request, edit::EditResult change) {
+/// Applies the move or ban that `build` returns, and prints its warnings once. Returns the exit code.
+int apply_move(Call& call, const edit::MoveRequest& request, const std::function<edit::EditResult()>& build) {
   const bool quiet = call.arguments.has("quiet");
   if (!request.until.empty() && !quiet) fmt::print("Migration will take effect until: {}\n", request.until);
-  if (!quiet)
-    for (const auto& warning : change.warnings) fmt::print("WARNING: {}\n", warning);
-  const auto done = call.source.apply(std::move(change.operations), "crm_resource");
-  return done ? exit_ok : report("crm_resource", done.error());
+  bool prints_warnings = !quiet;
+  return update_configuration(call, [&] {
+    auto change = build();
+    if (std::exchange(prints_warnings, false))
+      for (const auto& warning : change.warnings) fmt::print("WARNING: {}\n", warning);
+    return std::move(change.operations);
+  });
+}
+
+/// Returns the edit that removes the constraints that --move and --ban have created.
+edit::EditResult build_clear(const Call& call, const edit::MoveRequest& request) {
+  std::set<std::string> resources{call.id};
+  // Only --clear --expired can omit the resource. It then applies to all resources that have location constraints.
+  if (call.id.empty())
+    for (const auto& location : call.session.document().section("constraints").children("rsc_location"))
+      resources.emplace(xml::attribute_or(location, "rsc"));
+  edit::EditResult change;
+  for (const auto& id : resources) {
+    auto cleared = edit::clear_move_constraints(
+        edit_context_of(call), {id, request.node, request.promoted, call.arguments.has("expired"), wall_clock()});
+    change.add(std::move(cleared.operations));
+    change.info.insert(change.info.end(), cleared.info.begin(), cleared.info.end());
+  }
+  return change;
 }
 
 }  // namespace
 
-std::vector<ActiveAt> active_nodes(const Source& source, const std::string& resource) {
+std::vector<ActiveAt> active_nodes(const session::Session& session, const std::string& resource) {
   const auto now = io::local_now();
-  const auto cluster = scheduler::read_cluster_state(source.document(), now.at, now.utc_offset);
+  const auto cluster = scheduler::read_cluster_state(session.document(), now.at, now.utc_offset);
   std::vector<ActiveAt> locations;
   for (std::uint32_t i = 0; i < cluster.instances.size(); ++i) {
     const scheduler::InstanceIndex at(i);
@@ -97,7 +118,7 @@ std::vector<ActiveAt> active_nodes(const Source& source, const std::string& reso
 }
 
 int locate(Call& call) {
-  const auto locations = active_nodes(call.source, call.id);
+  const auto locations = active_nodes(call.session, call.id);
   for (const auto& at : locations) {
     if (call.arguments.has("quiet"))
       fmt::print("{}\n", at.node);
@@ -112,18 +133,18 @@ int ban(Call& call) {
   edit::MoveRequest request;
   if (const auto ended = read_move_request(call, request)) return *ended;
   if (request.node.empty()) {
-    const auto node = only_active_node(active_nodes(call.source, call.id), call.id);
+    const auto node = only_active_node(active_nodes(call.session, call.id), call.id);
     if (!node) return exit_usage;
     request.node = *node;
   }
-  return apply_move(call, request, edit::ban(edit_context_of(call), request));
+  return apply_move(call, request, [&] { return edit::ban(edit_context_of(call), request); });
 }
 
 int move(Call& call) {
   edit::MoveRequest request;
   if (const auto ended = read_move_request(call, request)) return *ended;
   if (request.node.empty()) return ban(call);
-  const auto locations = active_nodes(call.source, call.id);
+  const auto locations = active_nodes(call.session, call.id);
   const bool is_there = std::any_of(locations.begin(), locations.end(), [&](const ActiveAt& at) {
     return at.node == request.node && (at.promoted || !request.promoted);
   });
@@ -133,39 +154,31 @@ int move(Call& call) {
                msg::pacemaker_tool::already_on_node(call.id, request.node));
     return exit_exists;
   }
-  auto change = edit::prefer(edit_context_of(call), request);
-  // With --force, also ban the current node, so that the resource leaves even if the target node cannot run it.
-  if (force && !is_there && locations.size() == 1) {
-    auto ban_request = request;
-    ban_request.node = locations[0].node;
-    auto banned = edit::ban(edit_context_of(call), ban_request);
-    change.add(std::move(banned.operations));
-    change.warnings = std::move(banned.warnings);
-  }
-  return apply_move(call, request, std::move(change));
+  return apply_move(call, request, [&] {
+    auto change = edit::prefer(edit_context_of(call), request);
+    // With --force, also ban the current node, so that the resource leaves even if the target node cannot run it.
+    if (force && !is_there && locations.size() == 1) {
+      auto ban_request = request;
+      ban_request.node = locations[0].node;
+      auto banned = edit::ban(edit_context_of(call), ban_request);
+      change.add(std::move(banned.operations));
+      change.warnings = std::move(banned.warnings);
+    }
+    return change;
+  });
 }
 
 int clear(Call& call) {
   edit::MoveRequest request;
   if (const auto ended = read_move_request(call, request)) return *ended;
-  std::set<std::string> resources{call.id};
-  // Only --clear --expired can omit the resource. It then applies to all resources that have location constraints.
-  if (call.id.empty())
-    for (const auto& location : call.source.document().section("constraints").children("rsc_location"))
-      resources.emplace(xml::attribute_or(location, "rsc"));
   edit::EditResult change;
-  for (const auto& id : resources) {
-    auto cleared = edit::clear_move_constraints(
-        edit_context_of(call), {id, request.node, request.promoted, call.arguments.has("expired"), wall_clock()});
-    change.add(std::move(cleared.operations));
-    change.info.insert(change.info.end(), cleared.info.begin(), cleared.info.end());
-  }
-  if (change.operations.empty()) return exit_ok;
-  if (auto done = call.source.apply(std::move(change.operations), "crm_resource"); !done)
-    return report("crm_resource", done.error());
-  if (!call.arguments.has("quiet"))
+  const int code = update_configuration(call, [&] {
+    change = build_clear(call, request);
+    return change.operations;
+  });
+  if (code == exit_ok && !call.arguments.has("quiet"))
     for (const auto& line : change.info) fmt::print("{}\n", line);
-  return exit_ok;
+  return code;
 }
 
 }  // namespace relevo::cli::pacemaker::resource

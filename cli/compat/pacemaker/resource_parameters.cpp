@@ -2,7 +2,6 @@
 #include "cli/compat/pacemaker/crm_resource.hpp"
 #include "cli/compat/pacemaker/exit.hpp"
 #include "cli/compat/pacemaker/transient.hpp"
-#include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
@@ -16,7 +15,7 @@ cib::edit::PairOwner owner_of(const Call& call, std::string_view resource) {
   const auto* block = call.arguments.has("meta")          ? "meta_attributes"
                       : call.arguments.has("utilization") ? "utilization"
                                                           : "instance_attributes";
-  auto owner = cib::edit::resource_pairs(call.source.document(), resource, block);
+  auto owner = cib::edit::resource_pairs(call.session.document(), resource, block);
   owner.set = call.arguments.value("set-name");
   return owner;
 }
@@ -41,7 +40,7 @@ std::vector<cib::edit::PairOwner> owners_to_change(const Call& call, const std::
 /// Returns the value that the scheduler uses, which may come from a template, a group, a clone, a rule or the defaults.
 std::optional<std::string> effective_value(const Call& call, const std::string& name) {
   const auto now = io::local_now();
-  const auto cluster = scheduler::read_cluster_state(call.source.document(), now.at, now.utc_offset);
+  const auto cluster = scheduler::read_cluster_state(call.session.document(), now.at, now.utc_offset);
   const auto at = scheduler::find_resource(cluster, call.id);
   if (!at) return std::nullopt;
   const auto& resource = cluster.resources[*at];
@@ -54,7 +53,7 @@ std::optional<std::string> effective_value(const Call& call, const std::string& 
       if (key == name) return std::to_string(amount);
   } else if (!resource.instances.empty() && cluster.nodes.size() > 0) {
     // Rules can give each node another value. The caller is usually the agent, so the local node is the default.
-    const auto node = scheduler::find_node(cluster, node_name(call.source, call.arguments.value("node")));
+    const auto node = scheduler::find_node(cluster, node_name(call.session, call.arguments.value("node")));
     values = scheduler::parameters(cluster, resource.instances[0], node.value_or(scheduler::NodeIndex(0)));
   }
   for (const auto& [key, value] : values)
@@ -77,13 +76,48 @@ PairIds ids_of(const cib::edit::PairOwner& owner, const std::string& name) {
   return {set + "-" + name, set};
 }
 
-/// Applies the operations, and prints `text` unless --quiet is given. Returns the exit code.
-int apply_and_print(Call& call, std::vector<cib::Operation> operations, const std::string& text) {
-  if (operations.empty()) return exit_ok;
-  if (auto done = call.source.apply(std::move(operations), "crm_resource"); !done)
-    return report("crm_resource", done.error());
-  if (!call.arguments.has("quiet")) fmt::print("{}\n", text);
-  return exit_ok;
+/// The operations of a command, and the lines that report them.
+struct ParameterChange {
+  std::vector<cib::Operation> operations;
+  std::vector<std::string> lines;
+};
+
+ParameterChange build_set(const Call& call) {
+  const auto name = call.arguments.value("set-parameter"), value = call.arguments.value("parameter-value");
+  ParameterChange change;
+  for (const auto& owner : owners_to_change(call, name)) {
+    const auto ids = ids_of(owner, name);
+    for (auto& operation : cib::edit::set_pair(call.session.document(), owner, name, value))
+      change.operations.push_back(std::move(operation));
+    change.lines.push_back(
+        fmt::format("Set '{}' option: id={} set={} name={} value={}", owner.id, ids.pair, ids.set, name, value));
+  }
+  return change;
+}
+
+ParameterChange build_delete(const Call& call) {
+  const auto name = call.arguments.value("delete-parameter");
+  ParameterChange change;
+  for (const auto& owner : owners_to_change(call, name))
+    for (auto& operation : cib::edit::unset_pair(owner, name)) {
+      change.operations.push_back(std::move(operation));
+      change.lines.push_back(
+          fmt::format("Deleted '{}' option: id={} name={}", owner.id, ids_of(owner, name).pair, name));
+    }
+  return change;
+}
+
+/// Applies the change that `build` returns, and prints its lines unless --quiet is given. Returns the exit code.
+int apply_and_print(Call& call, ParameterChange (*build)(const Call&)) {
+  std::vector<std::string> lines;
+  const int code = update_configuration(call, [&] {
+    auto change = build(call);
+    lines = std::move(change.lines);
+    return std::move(change.operations);
+  });
+  if (code == exit_ok && !call.arguments.has("quiet"))
+    for (const auto& line : lines) fmt::print("{}\n", line);
+  return code;
 }
 
 }  // namespace
@@ -99,30 +133,8 @@ int get_parameter(Call& call) {
   return exit_ok;
 }
 
-int set_parameter(Call& call) {
-  const auto name = call.arguments.value("set-parameter"), value = call.arguments.value("parameter-value");
-  std::vector<cib::Operation> operations;
-  std::vector<std::string> lines;
-  for (const auto& owner : owners_to_change(call, name)) {
-    const auto ids = ids_of(owner, name);
-    for (auto& operation : cib::edit::set_pair(call.source.document(), owner, name, value))
-      operations.push_back(std::move(operation));
-    lines.push_back(
-        fmt::format("Set '{}' option: id={} set={} name={} value={}", owner.id, ids.pair, ids.set, name, value));
-  }
-  return apply_and_print(call, std::move(operations), join(lines, "\n"));
-}
+int set_parameter(Call& call) { return apply_and_print(call, build_set); }
 
-int delete_parameter(Call& call) {
-  const auto name = call.arguments.value("delete-parameter");
-  std::vector<cib::Operation> operations;
-  std::vector<std::string> lines;
-  for (const auto& owner : owners_to_change(call, name))
-    for (auto& operation : cib::edit::unset_pair(owner, name)) {
-      operations.push_back(std::move(operation));
-      lines.push_back(fmt::format("Deleted '{}' option: id={} name={}", owner.id, ids_of(owner, name).pair, name));
-    }
-  return apply_and_print(call, std::move(operations), join(lines, "\n"));
-}
+int delete_parameter(Call& call) { return apply_and_print(call, build_delete); }
 
 }  // namespace relevo::cli::pacemaker::resource

@@ -22,7 +22,7 @@ metadata::Run run_of(const Call& call, const scheduler::ClusterState& cluster, c
   metadata::Run run;
   run.agent = {std::string(resource.agent_class), std::string(resource.provider), std::string(resource.type)};
   run.resource = call.id;
-  const auto here = scheduler::find_node(cluster, call.source.snapshot().local_node).value_or(scheduler::NodeIndex(0));
+  const auto here = scheduler::find_node(cluster, call.session.snapshot().local_node).value_or(scheduler::NodeIndex(0));
   if (!cluster.nodes.empty() && !resource.instances.empty())
     for (const auto& [name, value] : scheduler::parameters(cluster, *resource.instances.begin(), here))
       run.parameters.emplace(name, value);
@@ -33,7 +33,7 @@ metadata::Run run_of(const Call& call, const scheduler::ClusterState& cluster, c
 
 int run_agent(Call& call) {
   const auto now = io::local_now();
-  const auto cluster = scheduler::read_cluster_state(call.source.document(), now.at, now.utc_offset);
+  const auto cluster = scheduler::read_cluster_state(call.session.document(), now.at, now.utc_offset);
   const auto at = scheduler::find_resource(cluster, call.id);
   if (!at || cluster.resources[*at].kind != scheduler::ResourceKind::primitive)
     return report("crm_resource", {msg::pacemaker_tool::not_a_primitive(call.id), ErrorKind::invalid});

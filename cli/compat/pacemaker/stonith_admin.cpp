@@ -115,13 +115,13 @@ Status request_fencing(const tool::Arguments& arguments, resmgr::FenceOrder requ
   }
   request.client = "stonith_admin";
   if (arguments.has("tag")) request.client += "." + arguments.value("tag");
-  auto source = Source::open(arguments.value("root"));
-  if (!source) return pass(source.error());
-  if (source->is_file()) return fail(ErrorKind::unsupported, msg::pacemaker_tool::fencing_in_file(request.node));
+  auto session = session::Session::open_for_tool(arguments.value("root"));
+  if (!session) return pass(session.error());
+  if (!session->live()) return fail(ErrorKind::unsupported, msg::pacemaker_tool::fencing_in_file(request.node));
   // Expand a short name if it is unambiguous. An unknown name is passed on, and the cluster decides about it.
-  if (const auto node = edit::find_node(source->document(), request.node))
+  if (const auto node = edit::find_node(session->document(), request.node))
     request.node = xml::attribute_or(*node, "uname");
-  const auto done = source->client()->fence(request);
+  const auto done = session->client().fence(request);
   if (!done) return pass(done.error());
   return {};
 }
@@ -159,16 +159,18 @@ Status change_level(const tool::Arguments& arguments, const std::string& word, b
   if (!arguments.has("index") || (adds && devices.empty()))
     return fail(ErrorKind::invalid, adds ? msg::pacemaker_tool::level_index_and_devices_required()
                                          : msg::pacemaker_tool::level_index_required());
-  auto source = Source::open(arguments.value("root"));
-  if (!source) return pass(source.error());
-  // With force, objections become warnings that do not suggest --force. They are turned back into errors below.
-  const edit::EditContext context{source->document(), true, !source->is_file()};
+  auto session = session::Session::open_for_tool(arguments.value("root"));
+  if (!session) return pass(session.error());
   const auto target = target_of(word);
-  auto change = adds ? edit::add_fencing_level(context, arguments.value("index"), target, devices)
-                     : edit::remove_fencing_levels(context, arguments.value("index"), &target, devices);
-  change.errors.insert(change.errors.end(), change.warnings.begin(), change.warnings.end());
-  if (!change.errors.empty()) return fail(ErrorKind::invalid, join_messages(change.errors, "; "));
-  return source->apply(std::move(change.operations), "stonith_admin");
+  return session->update("stonith_admin", [&]() -> Result<cib::Edit> {
+    // With force, objections become warnings that do not suggest --force. They are turned back into errors below.
+    const edit::EditContext context{session->document(), true, session->live()};
+    auto change = adds ? edit::add_fencing_level(context, arguments.value("index"), target, devices)
+                       : edit::remove_fencing_levels(context, arguments.value("index"), &target, devices);
+    change.errors.insert(change.errors.end(), change.warnings.begin(), change.warnings.end());
+    if (!change.errors.empty()) return fail(ErrorKind::invalid, join_messages(change.errors, "; "));
+    return cib::Edit{std::move(change.operations)};
+  });
 }
 Status add_level(const tool::Arguments& arguments, const std::string& target, CommandOutput&) {
   return change_level(arguments, target, true);

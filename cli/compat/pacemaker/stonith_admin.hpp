@@ -5,7 +5,6 @@
 
 #include <pugixml.hpp>
 
-#include "cli/compat/pacemaker/source.hpp"
 #include "cli/compat/tool/arguments.hpp"
 
 namespace relevo::cli::pacemaker::fencing {

@@ -10,9 +10,9 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/parameters.hpp"
-#include "resmgr/fencer/devices.hpp"
 #include "resmgr/metadata/catalogue.hpp"
 #include "resmgr/metadata/fence_agents.hpp"
+#include "resmgr/scheduler/fence_devices/devices.hpp"
 #include "resmgr/status/cluster_view.hpp"
 #include "resmgr/status/fences.hpp"
 #include "resmgr/status/time_format.hpp"
@@ -53,10 +53,10 @@ void put_list(CommandOutput& result, const ListNames& names, const std::vector<s
 
 /// The fence devices and nodes in the CIB. It refers to the source's document, so it must not outlive the source.
 struct FencingConfig {
-  explicit FencingConfig(const Source& source)
-      : now(io::local_now()), cluster(scheduler::read_cluster_state(source.document(), now.at, now.utc_offset)) {
+  explicit FencingConfig(const session::Session& session)
+      : now(io::local_now()), cluster(scheduler::read_cluster_state(session.document(), now.at, now.utc_offset)) {
     for (const auto& node : cluster.nodes)
-      if (node.online || source.is_file()) online.emplace_back(node.name);
+      if (node.online || !session.live()) online.emplace_back(node.name);
     for (std::uint32_t i = 0; i < cluster.resources.size(); ++i) {
       const auto& resource = cluster.resources[scheduler::ResourceIndex(i)];
       if (resource.is_fence_device() && !resource.orphan) devices.emplace_back(i);
@@ -79,22 +79,22 @@ Result<scheduler::ResourceIndex> find_device(const FencingConfig& config, const 
 }
 
 /// Returns the name of the node with this ID.
-Result<std::string> name_of(const Source& source, const std::string& id) {
-  const auto node = xml::child(source.document().section("nodes"), "node", id);
+Result<std::string> name_of(const session::Session& session, const std::string& id) {
+  const auto node = xml::child(session.document().section("nodes"), "node", id);
   if (!node) return fail(ErrorKind::not_found, msg::pacemaker_tool::node_id_not_found(id));
   return std::string(xml::attribute_or(node, "uname"));
 }
 
 /// Expands a short node name if it is unambiguous. An unknown name is unchanged, because it may be a former node's.
-std::string full_name(const Source& source, const std::string& word) {
-  const auto node = edit::find_node(source.document(), word);
+std::string full_name(const session::Session& session, const std::string& word) {
+  const auto node = edit::find_node(session.document(), word);
   return node ? std::string(xml::attribute_or(*node, "uname")) : word;
 }
 
 /// Returns the fencing history of the node `word`, or of all nodes if it is empty. The newest entry is first.
-std::vector<resmgr::Fence> fences_of(const Source& source, const std::string& word) {
-  auto fences = source.snapshot().fences;
-  const auto node = full_name(source, word);
+std::vector<resmgr::Fence> fences_of(const session::Session& session, const std::string& word) {
+  auto fences = session.snapshot().fences;
+  const auto node = full_name(session, word);
   if (!word.empty())
     std::erase_if(fences, [&](const resmgr::Fence& fence) { return !equals_ignoring_case(fence.target, node); });
   return fences;
@@ -122,9 +122,9 @@ Result<std::string> agent_of(const tool::Arguments& arguments) {
 }  // namespace
 
 Status list_devices(const tool::Arguments& arguments, const std::string&, CommandOutput& result) {
-  const auto source = Source::open(arguments.value("root"));
-  if (!source) return pass(source.error());
-  const FencingConfig config(*source);
+  const auto session = session::Session::open_for_tool(arguments.value("root"));
+  if (!session) return pass(session.error());
+  const FencingConfig config(*session);
   std::vector<std::string> ids;
   ids.reserve(config.devices.size());
   for (const auto device : config.devices) ids.emplace_back(config.cluster.resources[device].id);
@@ -133,10 +133,10 @@ Status list_devices(const tool::Arguments& arguments, const std::string&, Comman
 }
 
 Status list_devices_for(const tool::Arguments& arguments, const std::string& word, CommandOutput& result) {
-  const auto source = Source::open(arguments.value("root"));
-  if (!source) return pass(source.error());
-  const auto node = full_name(*source, word);
-  const FencingConfig config(*source);
+  const auto session = session::Session::open_for_tool(arguments.value("root"));
+  if (!session) return pass(session.error());
+  const auto node = full_name(*session, word);
+  const FencingConfig config(*session);
   std::vector<std::string> ids;
   for (const auto device : config.devices)
     if (config.device_for(device, node)) ids.emplace_back(config.cluster.resources[device].id);
@@ -145,9 +145,9 @@ Status list_devices_for(const tool::Arguments& arguments, const std::string& wor
 }
 
 Status list_targets(const tool::Arguments& arguments, const std::string& id, CommandOutput& result) {
-  const auto source = Source::open(arguments.value("root"));
-  if (!source) return pass(source.error());
-  const FencingConfig config(*source);
+  const auto session = session::Session::open_for_tool(arguments.value("root"));
+  if (!session) return pass(session.error());
+  const FencingConfig config(*session);
   const auto device = find_device(config, id);
   if (!device) return pass(device.error());
   std::vector<std::string> names;
@@ -204,11 +204,11 @@ Status validate(const tool::Arguments& arguments, const std::string&, CommandOut
 }
 
 Status query(const tool::Arguments& arguments, const std::string& id, CommandOutput&) {
-  const auto source = Source::open(arguments.value("root"));
-  if (!source) return pass(source.error());
-  const FencingConfig config(*source);
+  const auto session = session::Session::open_for_tool(arguments.value("root"));
+  if (!session) return pass(session.error());
+  const FencingConfig config(*session);
   if (const auto device = find_device(config, id); !device) return pass(device.error());
-  const auto cluster = status::build(source->document(), source->snapshot(), config.now);
+  const auto cluster = status::build(session->document(), session->snapshot(), config.now);
   if (!cluster) return pass(cluster.error());
   for (const auto& resource : cluster->resources)
     if (resource.id == id && !resource.nodes.empty() && !resource.failed) return {};
@@ -221,15 +221,15 @@ Status query(const tool::Arguments& arguments, const std::string& id, CommandOut
 
 Status history(const tool::Arguments& arguments, const std::string& word, CommandOutput& result) {
   const auto node = word == "*" ? "" : word;
-  auto source = Source::open(arguments.value("root"));
-  if (!source) return pass(source.error());
+  auto session = session::Session::open_for_tool(arguments.value("root"));
+  if (!session) return pass(session.error());
   if (arguments.has("cleanup")) {
-    if (source->is_file()) return fail(ErrorKind::unsupported, msg::pacemaker_tool::fencing_history_in_file());
-    if (auto ok = source->client()->forget_failed_fences(node); !ok) return ok;
+    if (!session->live()) return fail(ErrorKind::unsupported, msg::pacemaker_tool::fencing_history_in_file());
+    if (auto ok = session->client().forget_failed_fences(node); !ok) return ok;
     result.text = fmt::format("cleaning up fencing-history for node {}\n", word);
     return {};
   }
-  auto fences = fences_of(*source, node);
+  auto fences = fences_of(*session, node);
   const bool all = arguments.has("verbose");
   if (!all) {
     // Without --verbose, show only the last successful action for each node.
@@ -251,11 +251,11 @@ Status history(const tool::Arguments& arguments, const std::string& word, Comman
 }
 
 Status last_fenced(const tool::Arguments& arguments, const std::string& word, CommandOutput& result) {
-  const auto source = Source::open(arguments.value("root"));
-  if (!source) return pass(source.error());
-  const auto node = arguments.has("as-node-id") ? name_of(*source, word) : word;
+  const auto session = session::Session::open_for_tool(arguments.value("root"));
+  if (!session) return pass(session.error());
+  const auto node = arguments.has("as-node-id") ? name_of(*session, word) : word;
   if (!node) return pass(node.error());
-  const auto fences = fences_of(*source, *node);
+  const auto fences = fences_of(*session, *node);
   const auto last = std::find_if(fences.begin(), fences.end(), status::is_successful_fencing);
   if (last == fences.end()) {
     result.text = fmt::format("Node {} has never been fenced\n", word);

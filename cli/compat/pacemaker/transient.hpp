@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "cli/compat/pacemaker/source.hpp"
+#include "cli/session/session.hpp"
 #include "common/base/result.hpp"
 #include "resmgr/cib/document.hpp"
 
@@ -15,7 +15,7 @@ namespace relevo::cli::pacemaker {
 Result<std::optional<std::string>> transient_value(const cib::Document& document, const std::string& node,
                                                    const std::string& name);
 /// Returns the node that `--node` names, spelled as in the CIB: case does not matter. The default is the local node.
-[[nodiscard]] std::string node_name(const Source& source, const std::string& given);
+[[nodiscard]] std::string node_name(const session::Session& session, const std::string& given);
 /// Returns an environment variable, or an empty string if it is not set. Agents get their context in such variables.
 [[nodiscard]] std::string environment(const char* name);
 

@@ -125,7 +125,7 @@ Result<Arguments> parse_arguments(const std::vector<std::string>& args) {
   // --simulate is the pcs name of --plan. It is parsed for every command, so it must apply to every command.
   if (reader.out.has("--simulate")) reader.out.plan = true;
   // Every program of the cluster works on the file that CIB_file names.
-  if (const char* file = std::getenv("CIB_file"); file != nullptr && reader.out.file.empty()) reader.out.file = file;
+  reader.out.file = session::selected_file(reader.out.file);
   return std::move(reader.out);
 }
 

@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <csignal>
 #include <ctime>
-#include <nlohmann/json.hpp>
 
 #include "cli/import/keepalived/import_change.hpp"
 #include "cli/session/resource_location.hpp"
@@ -46,7 +45,7 @@ void remove_preflight_clones(edit::Draft& draft) {
 
 void delete_node_attribute(session::Session& session, const std::string& name) {
   for (const auto& [node, value] : edit::vip::transient_attribute_values(session.document(), name))
-    (void)session.client().request({{"op", "attribute"}, {"node", node}, {"name", name}});
+    (void)session.set_transient(node, name, std::nullopt);
 }
 
 PreflightReport read_report(const std::string& text) {

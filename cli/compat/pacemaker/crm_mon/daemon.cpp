@@ -7,8 +7,8 @@
 #include <fmt/format.h>
 
 #include "cli/compat/pacemaker/crm_mon/output.hpp"
+#include "cli/session/cib_source.hpp"
 #include "cli/terminal/wake.hpp"
-#include "common/io/root.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
 
 namespace relevo::cli::crm_mon {
@@ -17,7 +17,7 @@ namespace {
 constexpr auto reconnect_delay = std::chrono::seconds(1);
 
 Result<std::string> text_of_file(const Options& options) {
-  const auto snapshot = read_snapshot(options);
+  const auto snapshot = session::read_snapshot({options.cib_file, options.root});
   if (!snapshot) return pass(snapshot.error());
   const auto cluster = view_of(*snapshot, options);
   if (!cluster) return pass(cluster.error());
@@ -33,7 +33,7 @@ class StatusFileWriter {
   void run() {
     if (!options_.cib_file.empty()) return poll_cib_file();
     while (!stopping_) {
-      auto client = resmgr::Client::connect(io::find_root(options_.root).resmgr_socket());
+      auto client = session::connect_to_cluster(options_.root);
       if (client)
         (void)client->watch(
             [this](const resmgr::Snapshot& snapshot) {

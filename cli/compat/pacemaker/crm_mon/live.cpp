@@ -4,9 +4,9 @@
 #include <fmt/format.h>
 
 #include "cli/compat/pacemaker/crm_mon/output.hpp"
+#include "cli/session/cib_source.hpp"
 #include "cli/terminal/screen.hpp"
 #include "cli/terminal/wake.hpp"
-#include "common/io/root.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
 #include "common/message/codes/status.hpp"
 #include "resmgr/client/client.hpp"
@@ -28,7 +28,7 @@ class Live {
     text_ = "Waiting until cluster is available on this node ...\n";
     draw();
     while (!quit_) {
-      auto client = resmgr::Client::connect(io::find_root(options_.root).resmgr_socket());
+      auto client = session::connect_to_cluster(options_.root);
       if (client) follow(*client);
       if (!quit_) wait_for_cluster();
     }

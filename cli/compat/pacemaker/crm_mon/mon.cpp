@@ -3,14 +3,13 @@
 
 #include <unistd.h>
 
-#include <cstdlib>
-
 #include <fmt/format.h>
 
 #include "cli/compat/pacemaker/crm_mon/daemon.hpp"
 #include "cli/compat/pacemaker/crm_mon/live.hpp"
 #include "cli/compat/pacemaker/crm_mon/options.hpp"
 #include "cli/compat/pacemaker/crm_mon/output.hpp"
+#include "cli/session/cib_source.hpp"
 
 namespace relevo::cli::crm_mon {
 namespace {
@@ -18,7 +17,7 @@ namespace {
 constexpr int exit_usage = 64, exit_no_input = 66, exit_data = 65, exit_cannot_create = 73, exit_disconnected = 102;
 
 int print_once(const Options& options) {
-  auto snapshot = read_snapshot(options);
+  auto snapshot = session::read_snapshot({options.cib_file, options.root});
   if (!snapshot) {
     fmt::print(stderr, "crm_mon: Connection to cluster failed: {}\n", snapshot.error().message);
     return options.cib_file.empty() ? exit_disconnected : exit_no_input;
@@ -55,7 +54,7 @@ int run(const std::vector<std::string>& args) {
     fmt::print("{}", options->help ? help_text() : "crm_mon of relevo " RELEVO_VERSION " (speaks crm_mon 2.1.5)\n");
     return 0;
   }
-  if (const char* file = std::getenv("CIB_file"); file != nullptr && options->cib_file.empty()) options->cib_file = file;
+  options->cib_file = session::selected_file(options->cib_file);
   if (options->daemonize) return run_in_background(*options);
   const bool live = !options->one_shot && options->cib_file.empty() && isatty(STDOUT_FILENO) == 1;
   return live ? run_live(std::move(*options)) : print_once(*options);

@@ -1,4 +1,4 @@
-// Reads the cluster status for crm_mon, renders it in the selected format, and writes the output file.
+// Builds the cluster status for crm_mon, renders it in the selected format, and writes the output file.
 #include "cli/compat/pacemaker/crm_mon/output.hpp"
 
 #include <fcntl.h>
@@ -9,9 +9,7 @@
 #include <cstdio>
 
 #include "common/io/fd.hpp"
-#include "common/io/file.hpp"
 #include "common/io/local_time.hpp"
-#include "common/io/root.hpp"
 #include "common/message/codes/session.hpp"
 #include "resmgr/status/json.hpp"
 #include "resmgr/status/xml.hpp"
@@ -38,19 +36,6 @@ Status write_status_file(const std::string& path, std::string_view text, int fla
 }
 
 }  // namespace
-
-Result<resmgr::Snapshot> read_snapshot(const Options& options) {
-  if (!options.cib_file.empty()) {
-    auto text = io::read_file(options.cib_file);
-    if (!text) return pass(text.error());
-    resmgr::Snapshot snapshot;
-    snapshot.cib = std::move(*text);
-    return snapshot;
-  }
-  auto client = resmgr::Client::connect(io::find_root(options.root).resmgr_socket());
-  if (!client) return pass(client.error());
-  return client->snapshot();
-}
 
 Result<status::ClusterView> view_of(const resmgr::Snapshot& snapshot, const Options& options) {
   const auto document = cib::Document::parse(snapshot.cib);

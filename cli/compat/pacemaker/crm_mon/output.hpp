@@ -1,4 +1,4 @@
-// The steps that produce crm_mon's output: read the status, build the view, render it and write it.
+// The steps that produce crm_mon's output: build the view, render it and write it.
 #pragma once
 
 #include <string>
@@ -8,8 +8,6 @@
 
 namespace relevo::cli::crm_mon {
 
-/// Returns the state of the running cluster, or the CIB in `options.cib_file` if that is set.
-Result<resmgr::Snapshot> read_snapshot(const Options& options);
 /// Builds the status view, filtered by --node and --resource. Errors: invalid, if the CIB cannot be parsed.
 Result<status::ClusterView> view_of(const resmgr::Snapshot& snapshot, const Options& options);
 /// Renders the view as text, XML, JSON or HTML, according to `options.format`.

@@ -1,4 +1,4 @@
 relevo_library(cli_compat_pacemaker_crm_simulate SHELL DEPS relevo_cli_session relevo_common_base relevo_common_io
-  relevo_common_xml relevo_resmgr_cib relevo_resmgr_explain relevo_resmgr_model relevo_resmgr_rules
+  relevo_common_xml relevo_resmgr_cib relevo_resmgr_client relevo_resmgr_explain relevo_resmgr_model relevo_resmgr_rules
   relevo_resmgr_scheduler relevo_resmgr_status_pacemaker)
 target_compile_definitions(relevo_cli_compat_pacemaker_crm_simulate PRIVATE RELEVO_VERSION="${PROJECT_VERSION}")

@@ -10,12 +10,14 @@
 #include <filesystem>
 #include <iterator>
 #include <optional>
+#include <utility>
 
 #include <fmt/format.h>
 
 #include "cli/compat/pacemaker/crm_simulate/report_xml.hpp"
 #include "cli/compat/pacemaker/crm_simulate/simulate_options.hpp"
 #include "cli/session/cib_input.hpp"
+#include "cli/session/cib_source.hpp"
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/io/huge_pages.hpp"
@@ -114,17 +116,19 @@ class Simulation {
 
  private:
   std::optional<int> load() {
-    auto text = options_.live || options_.file.empty() ? session::running_cib(options_.root)
-                                                       : session::read_input(options_.file);
-    if (!text) return report_error(exit_no_input, text.error().reason);
+    const auto file = options_.live || options_.file.empty() ? session::selected_file() : options_.file;
+    auto snapshot = session::read_snapshot({file, options_.root});
+    if (!snapshot) return report_error(exit_no_input, snapshot.error().reason);
+    auto text = std::exchange(snapshot->cib, {});
+    snapshot_ = std::move(*snapshot);
     // take() consumes the text. It must be kept if the result is saved, so that its comments can be restored.
     const bool is_needed = options_.in_place || !options_.save_output.empty();
-    auto document = is_needed ? cib::Document::parse(*text) : cib::Document::take(std::move(*text));
+    auto document = is_needed ? cib::Document::parse(text) : cib::Document::take(std::move(text));
     if (!document)
       return report_error(
           exit_data, msg::general::context(options_.file.empty() ? "CIB" : options_.file, document.error().reason));
     document_ = std::move(*document);
-    if (is_needed) original_ = std::move(*text);
+    if (is_needed) original_ = std::move(text);
     if (!options_.quorum.empty()) {
       const auto quorate = parse_bool(options_.quorum);
       if (!quorate) return report_error(exit_usage, msg::pacemaker_tool::not_a_boolean(options_.quorum));
@@ -160,15 +164,13 @@ class Simulation {
   /// Prints the status before the simulation, or with `revised` the status after it.
   void show_status(bool revised) {
     if (options_.quiet && !is_xml_) return;
-    const auto& cluster = this->cluster();
+    const auto cluster = status::read_basic_status(this->cluster());
     const status::pacemaker::StatusOptions wanted{options_.attributes, options_.failcounts};
     if (is_xml_) return put_status(xml_, revised ? "revised_cluster_status" : "cluster_status", cluster, wanted);
     if (!original_date_.empty()) text_.line(original_date_);
-    if (!revised)
-      if (const auto counts = status::pacemaker::count_instances(cluster); counts.disabled + counts.blocked > 0)
-        text_.line(
-            fmt::format("{} of {} resource instances DISABLED and {} BLOCKED from further action due to failure\n",
-                        counts.disabled, counts.all, counts.blocked));
+    if (!revised && cluster.disabled + cluster.blocked > 0)
+      text_.line(fmt::format("{} of {} resource instances DISABLED and {} BLOCKED from further action due to failure\n",
+                             cluster.disabled, cluster.instances, cluster.blocked));
     if (!revised && text_.text().ends_with("Z\n"))
       text_.section("Current cluster status", status::pacemaker::status_text(cluster, wanted));
     else
@@ -349,6 +351,7 @@ class Simulation {
   TextReport text_;
   xml::Writer xml_;
   cib::Document document_;
+  resmgr::Snapshot snapshot_;  ///< the state of the running cluster without the CIB text; empty for a file
   std::optional<scheduler::ClusterState> cluster_;
   std::string original_;  ///< the input text, kept only if the resulting CIB is saved
   WallTime now_;
