@@ -8,16 +8,18 @@
 #include <array>
 #include <cstdio>
 
+#include "cli/cluster_admin/membership_check.hpp"
+#include "cli/cluster_admin/new_cluster.hpp"
 #include "cli/commands/hosts/credentials.hpp"
 #include "cli/commands/hosts/default_address.hpp"
 #include "cli/commands/hosts/links.hpp"
-#include "cli/commands/hosts/membership_check.hpp"
 #include "cli/commands/hosts/names.hpp"
-#include "cli/commands/hosts/new_cluster.hpp"
 #include "cli/commands/hosts/nodes.hpp"
 #include "cli/commands/hosts/quorum_loss.hpp"
 #include "cli/commands/hosts/renew.hpp"
+#include "cli/commands/hosts/setup_arguments.hpp"
 #include "cli/hostd/client/client.hpp"
+#include "cli/hostd/protocol/stored_message.hpp"
 #include "cli/hostd/protocol/wire.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/support/commands.hpp"
@@ -117,7 +119,7 @@ Status show_keys(const nlohmann::json& found, nlohmann::json& hosts, const std::
   std::vector<UserMessage> errors;
   for (const auto& [name, host] : found.items()) {
     const auto state = text_of(host, "state"), key_fingerprint = text_of(host, "fingerprint");
-    if (const auto error = hostd::client::message_in(host, "error"); !error.empty()) {
+    if (const auto error = hostd::protocol::stored_message(host, "error"); !error.empty()) {
       errors.push_back(error);
       hosts.erase(name);
     } else if (state == "changed") {
@@ -166,7 +168,7 @@ int auth(const Args& args) {
       say("{}: Authorized", name);
     else
       code = print_error(
-          {msg::general::context(name, hostd::client::message_in(answer, "message")), ErrorKind::permission});
+          {msg::general::context(name, hostd::protocol::stored_message(answer, "message")), ErrorKind::permission});
   }
   return code;
 }
@@ -288,7 +290,7 @@ int setup(const Args& args) {
     node.addresses.push_back(address.empty() ? node.name : default_node_address(root, node.name, address, names));
     say("No addresses specified for host '{}', using '{}'", node.name, node.addresses.back());
   }
-  const auto text = config_text(*cluster);
+  const auto text = cluster_admin::config_text(*cluster);
   if (auto valid = config::parse_cluster_config(text, msg::hosts::configuration().text()); !valid)
     return hostd::client::print_errors(valid.error());
   if (!opts->file.empty()) {
@@ -301,7 +303,7 @@ int setup(const Args& args) {
   if (cluster->transport != "knet")
     say("Note: 'transport {}' asks for no encryption; this cluster encrypts always.", cluster->transport);
   if (opts->enable) code = std::max(code, hostd::client::run_on_hosts(root, "enable", names));
-  if (opts->start) code = std::max(code, start_and_verify(root, names, opts->seconds));
+  if (opts->start) code = std::max(code, cluster_admin::start_and_verify(root, names, opts->seconds));
   return code;
 }
 
@@ -322,7 +324,7 @@ int show_hosts(const Args& args) {
     if (!is_online) code = 2;
     // The host is reachable, but authentication failed. Print the reason.
     if (const auto status = resmgr::number_of(state, "status"); status == 401 || status == 403)
-      print_warning(hostd::client::message_in(state, "message"));
+      print_warning(hostd::protocol::stored_message(state, "message"));
   }
   return code;
 }
@@ -337,7 +339,7 @@ int show_clusters(const Args& names) {
     const bool runs = resmgr::flag_of(answer, "running");
     if (!runs) code = exit_failed;
     // Each line starts with the host name. It is not repeated if the error already starts with it.
-    if (const auto host_error = hostd::client::message_in(state, "message").text(); !host_error.empty())
+    if (const auto host_error = hostd::protocol::stored_message(state, "message").text(); !host_error.empty())
       say("  {}{}", host_error.starts_with(name) ? "" : name + ": ", host_error);
     else
       say("  {}: {}{}", name, runs ? "the cluster runs" : "the cluster does not run",
