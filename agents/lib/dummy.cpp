@@ -12,6 +12,7 @@
 
 #include "common/message/codes/agent.hpp"
 #include "common/message/codes/general.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::agents {
 namespace {
@@ -54,7 +55,7 @@ std::string state_file(const Call& call) {
 }
 
 Answer failed(const std::string& path, int error) {
-  return {error == EACCES || error == EPERM ? Exit::no_permission : Exit::error,
+  return {error == EACCES || error == EPERM ? model::ocf_no_permission : model::ocf_error,
           msg::general::context(path, ::strerrordesc_np(error))};
 }
 
@@ -84,31 +85,32 @@ Answer write_file(const std::string& path, const std::string& content) {
 Answer monitor(const Call& call) {
   take_time(call);
   if (::access(state_file(call).c_str(), F_OK) == 0) return {};
-  if (call.is_probe() || call.action() != "monitor") return {Exit::not_running, {}};
-  return {Exit::not_running, msg::agent::state_file_missing(state_file(call))};
+  if (call.is_probe() || call.action() != "monitor") return {model::ocf_not_running, {}};
+  return {model::ocf_not_running, msg::agent::state_file_missing(state_file(call))};
 }
 
 Answer validate(const Call& call) {
   if (const auto seconds = call.number("op_sleep", 0, 0, 86400); !seconds) {
-    return {Exit::bad_argument, seconds.error().reason};
+    return {model::ocf_invalid_parameter, seconds.error().reason};
   }
   const auto path = state_file(call);
   const auto folder = path.substr(0, path.rfind('/'));
   ::mkdir(folder.c_str(), 0755);
-  if (::access(folder.c_str(), W_OK) != 0) return {Exit::bad_argument, msg::agent::state_directory_not_writable(path)};
+  if (::access(folder.c_str(), W_OK) != 0)
+    return {model::ocf_invalid_parameter, msg::agent::state_directory_not_writable(path)};
   return {};
 }
 
 Answer start(const Call& call) {
-  if (auto valid = validate(call); valid.code != Exit::ok) return valid;
+  if (auto valid = validate(call); valid.code != model::ocf_ok) return valid;
   if (const auto file = call.parameter("envfile")) {
     std::string text;
     for (const auto& [name, value] : call.environment()) text += name + "=" + value + "\n";
-    if (auto written = write_file(*file, text); written.code != Exit::ok) return written;
+    if (auto written = write_file(*file, text); written.code != model::ocf_ok) return written;
   }
   take_time(call);
   if (call.parameter("fail_start_on") == host_name(call)) {
-    return {Exit::error, msg::agent::start_failure_requested(host_name(call))};
+    return {model::ocf_error, msg::agent::start_failure_requested(host_name(call))};
   }
   return write_file(state_file(call), "");
 }

@@ -7,6 +7,7 @@
 #include "common/base/text.hpp"
 #include "common/message/codec.hpp"
 #include "common/message/codes/agent.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::agents {
 namespace {
@@ -82,7 +83,7 @@ std::string Call::state_folder() const {
 
 std::string reason_lines(const Call& call, std::string_view type, const Answer& answer) {
   if (answer.reason.empty()) return {};
-  if (answer.code == Exit::ok) return "WARNING: " + answer.reason.text() + "\n";
+  if (answer.code == model::ocf_ok) return "WARNING: " + answer.reason.text() + "\n";
   auto lines = call.variable("OCF_EXIT_REASON_PREFIX").value_or("ocf-exit-reason:") + answer.reason.text() + "\n";
   // Another agent that calls this one passes on its own environment, but does not expect the additional line.
   const auto prefix = call.variable("RELEVO_ENCODED_REASON_PREFIX");
@@ -94,21 +95,21 @@ int run_agent(int argc, char** argv, const Metadata& metadata, const Handlers& h
   const std::string action = argc >= 2 ? argv[1] : "";  // OCF 1.1: further arguments are ignored
   if (action == "meta-data") {
     write_all(STDOUT_FILENO, to_xml(metadata));
-    return static_cast<int>(Exit::ok);
+    return model::ocf_ok;
   }
   if (action == "usage" || action == "help") {
     write_all(STDOUT_FILENO, usage(metadata, handlers));
-    return static_cast<int>(Exit::ok);
+    return model::ocf_ok;
   }
   const auto handler = handlers.find(action);
   if (handler == handlers.end()) {
     write_all(STDERR_FILENO, usage(metadata, handlers));
-    return static_cast<int>(argc >= 2 ? Exit::unimplemented : Exit::bad_argument);
+    return argc >= 2 ? model::ocf_unimplemented : model::ocf_invalid_parameter;
   }
   const auto call = Call::from_environment(action);
   const auto answer = handler->second(call);
   write_all(STDERR_FILENO, reason_lines(call, metadata.name, answer));
-  return static_cast<int>(answer.code);
+  return answer.code;
 }
 
 }  // namespace relevo::agents

@@ -9,24 +9,13 @@
 
 #include "agents/lib/metadata.hpp"
 #include "common/base/result.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::agents {
 
-/// OCF exit codes. Source: OCF resource agent API 1.1.
-enum class Exit : int {
-  ok = 0,
-  error = 1,
-  bad_argument = 2,
-  unimplemented = 3,
-  no_permission = 4,
-  not_installed = 5,
-  not_configured = 6,
-  not_running = 7,
-};
-
 /// An end of an action: the code and the sentence that explains a failure (with `ok`: a warning).
 struct Answer {
-  Exit code = Exit::ok;
+  int code = model::ocf_ok;  ///< an OCF exit code
   UserMessage reason;
 };
 

@@ -15,6 +15,7 @@
 #include "common/log/log.hpp"
 #include "common/message/codes/resmgrd.hpp"
 #include "resmgr/daemon/actives_file.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::resmgr {
 namespace {
@@ -246,8 +247,9 @@ void Daemon::make_executor(const std::string& node_name, const std::string& node
   lease_backup_ = std::make_unique<LeaseBackup>(root_.membership_socket(), runner_->state_folder());
   route_watch_ = std::make_unique<RouteWatch>(loop_, native_ipaddr2(), runner_->state_folder());
   leases_->on_note([](const Note& n) { log::write(n); });
-  leases_->on_lost(
-      [this](const std::string& resource, const UserMessage& reason) { runner_->observe(resource, 7, reason); });
+  leases_->on_lost([this](const std::string& resource, const UserMessage& reason) {
+    runner_->observe(resource, model::ocf_not_running, reason);
+  });
   leases_->on_stranded([this](const std::string& resource) { ask_agent(resource); });
   if (links_up_) leases_->set_links(*links_up_);
 }

@@ -9,6 +9,7 @@
 #include "common/message/codes/explain.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/explain/status_writer.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::explain {
 namespace {
@@ -126,8 +127,8 @@ Status inject_result(cib::Document& document, const OperationSpec& spec, WallTim
                          spec.operation,
                          spec.interval,
                          spec.rc};
-  // A probe expects "not running" (7), and its result never increases the fail count.
-  result.expected = spec.operation == "monitor" && spec.interval.count() == 0 ? 7 : 0;
+  // A probe expects "not running", and its result never increases the fail count.
+  result.expected = spec.operation == "monitor" && spec.interval.count() == 0 ? model::ocf_not_running : model::ocf_ok;
   result.reason = "Simulated action result";
   if (result.rc != result.expected && !(spec.operation == "monitor" && spec.interval.count() == 0))
     writer.count_failure(spec.node, result.resource, fmt::format("{}_{}", spec.operation, spec.interval.count()));

@@ -9,6 +9,7 @@
 #include "common/base/result.hpp"
 #include "common/base/time.hpp"
 #include "resmgr/cib/document.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::explain {
 
@@ -32,7 +33,7 @@ struct OperationSpec {
   std::string resource, operation;
   std::chrono::milliseconds interval{0};
   std::string node;
-  int rc = 0;
+  int rc = model::ocf_ok;
 };
 /// Parses that syntax. Fails with `invalid` if the text is malformed.
 Result<OperationSpec> parse_operation_spec(std::string_view text);

@@ -9,6 +9,7 @@
 
 #include "common/base/time.hpp"
 #include "resmgr/cib/document.hpp"
+#include "resmgr/model/ocf.hpp"
 #include "resmgr/scheduler/plan.hpp"
 
 namespace relevo::explain {
@@ -19,7 +20,7 @@ struct InjectedResult {
   std::string operation;
   std::chrono::milliseconds interval{0};
   std::string node;
-  int rc = 1;
+  int rc = model::ocf_error;
 };
 
 struct SimulationOptions {

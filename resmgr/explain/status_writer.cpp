@@ -8,6 +8,9 @@
 
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/history/entry_id.hpp"
+#include "resmgr/history/resource_state.hpp"
+#include "resmgr/history/transition_key.hpp"
 #include "resmgr/model/feature_set.hpp"
 
 namespace relevo::explain {
@@ -25,52 +28,45 @@ std::string as_id(std::string text) {
   return text;
 }
 
-std::int64_t last_call(const pugi::xml_node& history) {
+std::int64_t last_call(op_history::ResourceEntries history) {
   std::int64_t last = 0;
-  for (const auto entry : history.children("lrm_rsc_op"))
-    last = std::max(last, parse_int(xml::attribute_or(entry, "call-id")).value_or(0));
+  for (const auto entry : history.entries()) last = std::max(last, entry.call_id().value_or(0));
   return last;
 }
 
 /// Each recurring operation and each migration step has its own entry. All other operations share `RESOURCE_last_0`.
 std::string entry_id(const OperationResult& result) {
-  if (result.interval.count() > 0)
-    return fmt::format("{}_{}_{}", result.resource, result.operation, result.interval.count());
-  if (result.operation.starts_with("migrate_")) return fmt::format("{}_{}_0", result.resource, result.operation);
-  return result.resource + "_last_0";
+  if (result.interval.count() > 0) return op_history::operation_key(result.resource, result.operation, result.interval);
+  if (result.operation.starts_with("migrate_"))
+    return op_history::operation_key(result.resource, result.operation, std::chrono::milliseconds(0));
+  return op_history::last_id(result.resource);
 }
 
-void fill(pugi::xml_node entry, const OperationResult& result, std::int64_t call, WallTime now) {
-  const auto key = fmt::format("{}:-1:{}:{}", call, result.expected, placeholder_uuid);
-  set(entry, "operation_key", fmt::format("{}_{}_{}", result.resource, result.operation, result.interval.count()));
-  set(entry, "operation", result.operation);
-  set(entry, "crm-debug-origin", "crm_simulate");
-  set(entry, "crm_feature_set", model::feature_set);
-  set(entry, "transition-key", key);
-  set(entry, "transition-magic", fmt::format("0:{};{}", result.rc, key));
-  set(entry, "exit-reason", result.reason);
-  set(entry, "call-id", std::to_string(call));
-  set(entry, "rc-code", std::to_string(result.rc));
-  set(entry, "op-status", "0");
-  set(entry, "interval", std::to_string(result.interval.count()));
-  set(entry, "last-rc-change", std::to_string(now.seconds));
-  set(entry, "exec-time", "0");
-  set(entry, "queue-time", "0");
+void fill(op_history::Entry entry, const OperationResult& result, std::int64_t call, WallTime now) {
+  const auto key = op_history::unplanned_transition_key(call, result.expected, placeholder_uuid);
+  op_history::EntryValues values;
+  values.resource = result.resource;
+  values.task = result.operation;
+  values.interval = result.interval;
+  values.origin = "crm_simulate";
+  values.feature_set = model::feature_set;
+  values.transition_key = key;
+  values.exit_reason = result.reason;
+  values.call_id = call;
+  values.rc = result.rc;
+  values.status = model::OpStatus::done;
+  values.changed_at = now;
   if (!result.migrate_source.empty()) {
-    set(entry, "migrate_source", result.migrate_source);
-    set(entry, "migrate_target", result.migrate_target);
+    values.migrate_source = result.migrate_source;
+    values.migrate_target = result.migrate_target;
   }
-  // The entry may be reused, and the digests of its previous operation no longer apply.
-  for (const auto* old : {"op-force-restart", "op-restart-digest", "op-secure-params", "op-secure-digest"})
-    entry.remove_attribute(old);
-  if (!result.digest.empty()) set(entry, "op-digest", result.digest);
+  if (!result.digest.empty()) values.digest = result.digest;
+  entry.write(values);
 }
 
-pugi::xml_node entry_of(pugi::xml_node history, const std::string& id) {
-  if (const auto found = xml::child(history, "lrm_rsc_op", id)) return found;
-  auto entry = history.append_child("lrm_rsc_op");
-  set(entry, "id", id);
-  return entry;
+op_history::Entry entry_of(op_history::ResourceEntries history, const std::string& id) {
+  const auto found = history.find(id);
+  return found ? found : history.append(id);
 }
 
 /// Returns whether `id` has the form `RESOURCE:3`, which older clusters used for an anonymous clone's history.
@@ -79,51 +75,21 @@ bool is_numbered(std::string_view id, std::string_view resource) {
          parse_uint(id.substr(resource.size() + 1)).has_value();
 }
 
-/// Returns whether the newest entry shows the resource as active. Exit code 7 is "not running", and 5 "not installed".
-bool shows_active(const pugi::xml_node& history) {
-  std::int64_t last = 0;
-  bool active = false;
-  for (const auto entry : history.children("lrm_rsc_op")) {
-    const auto call = parse_int(xml::attribute_or(entry, "call-id")).value_or(0);
-    if (call < last) continue;
-    last = call;
-    const auto operation = xml::attribute_or(entry, "operation");
-    const auto rc = xml::attribute_or(entry, "rc-code");
-    active = operation == "stop" ? rc != "0" : rc != "7" && rc != "5";
+/// Returns the history of a resource. Among several numbered ones, it prefers one that is active.
+op_history::ResourceEntries find_history(const pugi::xml_node& state, std::string_view resource) {
+  using op_history::newest_entry_shows_active;
+  const op_history::NodeHistory all(state);
+  auto found = all.find(resource);
+  for (const auto one : all.resources()) {
+    if (!is_numbered(one.id(), resource)) continue;
+    if (!found || (!newest_entry_shows_active(found) && newest_entry_shows_active(one))) found = one;
   }
-  return active;
-}
-
-/// Returns the `lrm_resource` element of a resource. Among several numbered ones, it prefers one that is active.
-pugi::xml_node find_history(const pugi::xml_node& state, std::string_view resource) {
-  const auto all = state.child("lrm").child("lrm_resources");
-  pugi::xml_node found = xml::child(all, "lrm_resource", resource);
-  for (const auto one : all.children("lrm_resource"))
-    if (is_numbered(xml::attribute_or(one, "id"), resource) && (!found || (!shows_active(found) && shows_active(one))))
-      found = one;
   return found;
 }
 
-/// Returns the expected exit code, which is the third field of the transition key.
-std::string expected_code(const pugi::xml_node& entry) {
-  const auto key = split(xml::attribute_or(entry, "transition-key"), ':');
-  return key.size() > 2 && parse_int(key[2]) ? key[2] : "0";
-}
-
-/// Returns whether an entry records a failure. Such an entry is kept when its recurring operation ends.
-bool is_failure(const pugi::xml_node& entry) {
-  if (xml::attribute_or(entry, "id").ends_with("_last_failure_0")) return true;
-  if (xml::attribute_or(entry, "op-status") == "-1") return false;  // the operation is pending
-  return expected_code(entry) != xml::attribute_or(entry, "rc-code");
-}
-
-/// Removes the entries of recurring operations, which end when the resource stops.
-void drop_recurring(pugi::xml_node history) {
-  for (auto entry = history.child("lrm_rsc_op"); entry;) {
-    const auto next = entry.next_sibling("lrm_rsc_op");
-    if (xml::attribute_or(entry, "interval", "0") != "0" && !is_failure(entry)) history.remove_child(entry);
-    entry = next;
-  }
+/// Removes the entries of recurring operations, which end when the resource stops. Failures are kept.
+void drop_recurring(op_history::ResourceEntries history) {
+  history.remove_if([](op_history::Entry entry) { return entry.is_recurring() && !entry.is_unexpected_result(); });
 }
 
 }  // namespace
@@ -154,45 +120,40 @@ pugi::xml_node StatusWriter::node_state(std::string_view node, bool create) {
   return state;
 }
 
-pugi::xml_node StatusWriter::history(std::string_view node, const OperationResult& result) {
+op_history::ResourceEntries StatusWriter::history(std::string_view node, const OperationResult& result) {
   auto state = node_state(node);
   if (const auto found = find_history(state, result.resource)) return found;
-  auto lrm = child_of(state, "lrm");
-  set(lrm, "id", xml::attribute_or(state, "id"));
-  auto created = child_of(lrm, "lrm_resources").append_child("lrm_resource");
-  set(created, "id", result.resource);
-  set(created, "class", result.standard);
-  if (!result.provider.empty()) set(created, "provider", result.provider);
-  set(created, "type", result.type);
+  op_history::NodeHistory all(state);
+  all.create();
+  // The `lrm` element of an input file may have no ID, or one that differs from the ID of the node.
+  set(all.resource_list().parent(), "id", xml::attribute_or(state, "id"));
+  const auto created = all.append(result.resource);
+  set(created.element(), "class", result.standard);
+  if (!result.provider.empty()) set(created.element(), "provider", result.provider);
+  set(created.element(), "type", result.type);
   return created;
 }
 
 void StatusWriter::write(std::string_view node, const OperationResult& result) {
   auto into = history(node, result);
   const auto call = std::min(last_call(into), std::numeric_limits<std::int64_t>::max() - 1) + 1;
-  if (result.operation == "stop" && result.rc == 0) drop_recurring(into);
+  if (result.operation == "stop" && result.rc == model::ocf_ok) drop_recurring(into);
   const bool failed = result.rc != result.expected;
   if (!failed || result.interval.count() == 0) fill(entry_of(into, entry_id(result)), result, call, now_);
   if (failed && !result.operation.starts_with("migrate_"))
-    fill(entry_of(into, result.resource + "_last_failure_0"), result, call, now_);
+    fill(entry_of(into, op_history::last_failure_id(result.resource)), result, call, now_);
 }
 
 void StatusWriter::cancel(std::string_view node, std::string_view resource, std::string_view operation,
                           std::chrono::milliseconds interval) {
-  auto from = find_history(node_state(node), resource);
-  const auto wanted = std::to_string(interval.count());
-  for (auto entry = from.child("lrm_rsc_op"); entry;) {
-    const auto next = entry.next_sibling("lrm_rsc_op");
-    const bool matches =
-        xml::attribute_or(entry, "interval") == wanted && xml::attribute_or(entry, "operation") == operation;
-    if (matches && !is_failure(entry)) from.remove_child(entry);
-    entry = next;
-  }
+  find_history(node_state(node), resource).remove_if([&](op_history::Entry entry) {
+    return entry.is_operation(operation, interval) && !entry.is_unexpected_result();
+  });
 }
 
 void StatusWriter::delete_history(std::string_view node, std::string_view resource) {
   const auto state = node_state(node, false);
-  if (const auto found = find_history(state, resource)) found.parent().remove_child(found);
+  op_history::NodeHistory(state).remove(find_history(state, resource));
 }
 
 pugi::xml_node StatusWriter::attributes(std::string_view node) {
@@ -249,18 +210,16 @@ void StatusWriter::clear_failures(std::string_view node, std::string_view resour
 }
 
 void StatusWriter::delete_failed_operations(std::string_view node, std::string_view resource) {
-  auto from = find_history(node_state(node, false), resource);
-  for (auto entry = from.child("lrm_rsc_op"); entry;) {
-    const auto next = entry.next_sibling("lrm_rsc_op");
-    const auto rc = xml::attribute_or(entry, "rc-code");
-    // These codes report a state (running, not running, promoted), not an error. For example, a probe may find a
-    // resource running where it was not expected.
-    const bool is_state_code = rc == "0" || rc == "7" || rc == "8";
-    if (xml::attribute_or(entry, "id").ends_with("_last_failure_0") || (is_failure(entry) && !is_state_code))
-      from.remove_child(entry);
-    entry = next;
-  }
-  if (from && !from.first_child()) from.parent().remove_child(from);
+  const auto state = node_state(node, false);
+  auto from = find_history(state, resource);
+  from.remove_if([](op_history::Entry entry) {
+    // These codes report a state, not an error. For example, a probe may find a resource running where it was not
+    // expected.
+    const bool is_state_code =
+        entry.has_rc(model::ocf_ok) || entry.has_rc(model::ocf_not_running) || entry.has_rc(model::ocf_promoted);
+    return entry.is_last_failure() || (entry.is_unexpected_result() && !is_state_code);
+  });
+  if (!from.element().first_child()) op_history::NodeHistory(state).remove(from);
 }
 
 void StatusWriter::set_down(std::string_view node) {

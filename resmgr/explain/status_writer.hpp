@@ -12,6 +12,8 @@
 #include <pugixml.hpp>
 
 #include "common/base/time.hpp"
+#include "resmgr/history/node_history.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::explain {
 
@@ -21,9 +23,9 @@ struct OperationResult {
   std::string standard, provider, type;
   std::string operation;  ///< start, monitor, migrate_to and so on
   std::chrono::milliseconds interval{0};
-  int rc = 0;
-  int expected = 0;      ///< the exit code that counts as success
-  std::string reason{};  ///< the exit reason
+  int rc = model::ocf_ok;
+  int expected = model::ocf_ok;  ///< the exit code that counts as success
+  std::string reason{};          ///< the exit reason
   std::string migrate_source{}, migrate_target{};
   std::string digest{};  ///< the digest of the parameters, or empty to record none
 };
@@ -64,7 +66,7 @@ class StatusWriter {
   void delete_node_history(std::string_view node);
 
  private:
-  pugi::xml_node history(std::string_view node, const OperationResult& result);
+  op_history::ResourceEntries history(std::string_view node, const OperationResult& result);
   pugi::xml_node attributes(std::string_view node);
 
   pugi::xml_node root_;

@@ -28,7 +28,6 @@ constexpr std::chrono::seconds retry_pause{1};
 constexpr std::chrono::seconds power_check_timeout{10};
 /// The minimum timeout of a call. No retry is started if less time remains.
 constexpr std::chrono::seconds shortest_attempt{1};
-constexpr int not_running = 7;  ///< `list` does not contain the target, or `status` reports it off
 
 /// Returns whether the task only queries the device.
 bool is_query(const std::string& task) { return task == "list" || task == "status"; }
@@ -262,8 +261,9 @@ std::vector<Call> Job::on_result(const std::string& node, const OperationResult&
   const bool ended = result.status == OpStatus::done;
   if (ended && request_.purpose == Purpose::check_power && step.task == "status")
     return on_power_status(node, result, now);
+  // "Not running" means that `list` does not contain the target, or that `status` reports it off.
   // During a fence, `status` only tests whether the device knows the target. Both "on" and "off" show that it does.
-  if (ended && (result.rc == 0 || (step.task == "status" && result.rc == not_running))) {
+  if (ended && (result.rc == model::ocf_ok || (step.task == "status" && result.rc == model::ocf_not_running))) {
     if (!is_query(step.task)) {
       last_node_ = node;
       has_cut_off_storage_ = has_cut_off_storage_ || device.unfences;
@@ -271,16 +271,16 @@ std::vector<Call> Job::on_result(const std::string& node, const OperationResult&
     }
     return next_step(now);
   }
-  if (ended && step.task == "list" && result.rc == not_running)
+  if (ended && step.task == "list" && result.rc == model::ocf_not_running)
     return fail_step(msg::fencing::target_not_listed(), now);
   return on_failure(reason, now);
 }
 
 std::vector<Call> Job::on_power_status(const std::string& node, const OperationResult& result, Instant now) {
-  if (result.rc == 0) return fail_step(msg::fencing::target_powered_on(), now);
+  if (result.rc == model::ocf_ok) return fail_step(msg::fencing::target_powered_on(), now);
   // A wrong proof would run resources twice. The result code is not enough, because an executor of an earlier release
   // reports every exit code 2 as "off". Only the mark shows that the executor has validated the device and its output.
-  if (result.rc != not_running || !result.operation.meta.contains(model::power_off_mark))
+  if (result.rc != model::ocf_not_running || !result.operation.meta.contains(model::power_off_mark))
     return fail_step(msg::fencing::call_failed("status", node, failure_cause(result)), now);
   last_node_ = node;
   done_by_.push_back(levels_.front()[steps_.front().device].id);
@@ -377,14 +377,6 @@ std::optional<Instant> Job::next_deadline() const { return run_ ? std::optional(
 
 void Job::finish(bool success) {
   outcome_ = Outcome{success, join(done_by_, ","), last_node_, join_messages(reasons_, "; ")};
-}
-
-bool can_fence(const cib::Document& document, const std::string& target) {
-  std::vector<std::string> all;
-  const auto nodes = document.section("nodes");
-  for (auto node = nodes.child("node"); node; node = node.next_sibling("node"))
-    all.emplace_back(xml::attribute_or(node, "uname"));
-  return !fencing_levels_for(document, {target, false, std::move(all)}, {}).levels.empty();
 }
 
 }  // namespace relevo::fencer

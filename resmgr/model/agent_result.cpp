@@ -3,6 +3,8 @@
 
 #include <array>
 
+#include "resmgr/model/ocf.hpp"
+
 namespace relevo::model {
 
 std::string_view agent_result(int rc) {
@@ -17,8 +19,8 @@ std::string_view agent_result(int rc) {
                                                              "promoted",
                                                              "promoted (failed)"};
   if (rc >= 0 && rc < static_cast<int>(names.size())) return names[static_cast<std::size_t>(rc)];
-  if (rc == 190) return "OCF_DEGRADED";
-  return rc == 191 ? "promoted (degraded)" : "unknown";
+  if (rc == ocf_degraded) return "OCF_DEGRADED";
+  return rc == ocf_degraded_promoted ? "promoted (degraded)" : "unknown";
 }
 
 std::string_view status_text(int op_status) {

@@ -28,6 +28,11 @@ constexpr int ocf_unknown = 193;            ///< There is no exit code, for exam
   return rc == ocf_ok || rc == ocf_promoted || rc == ocf_degraded || rc == ocf_degraded_promoted;
 }
 
+/// Returns whether the exit code says that the resource is promoted, or may be promoted after a failure.
+[[nodiscard]] constexpr bool means_promoted(int rc) {
+  return rc == ocf_promoted || rc == ocf_failed_promoted || rc == ocf_degraded_promoted;
+}
+
 /// The execution status of an operation (`op-status` in the CIB).
 /// A status that was read from a CIB can have a value that is not listed here.
 enum class OpStatus : int {

@@ -44,7 +44,7 @@ void FenceJob::on_result(const OpResult& message, Instant now) {
   const auto& result = message.result;
   if (result.operation.transition_key != key_) return;
   if (executor::is_off_or_reboot(result.operation) && result.status != model::OpStatus::cancelled) {
-    const bool succeeded = result.status == model::OpStatus::done && result.rc == 0;
+    const bool succeeded = result.status == model::OpStatus::done && result.rc == model::ocf_ok;
     (succeeded ? has_fenced_ : has_failed_call_) = true;
   }
   queue(job_.on_result(message.node, result, now));

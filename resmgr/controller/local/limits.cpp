@@ -10,6 +10,8 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/controller/replica/status.hpp"
+#include "resmgr/history/node_history.hpp"
+#include "resmgr/history/resource_state.hpp"
 
 namespace relevo::controller {
 namespace {
@@ -19,49 +21,13 @@ constexpr std::int64_t unlimited = std::numeric_limits<std::int64_t>::max();
 /// An instance of the resource on another node.
 struct OtherInstance {
   std::string node;
-  bool promoted = false;
+  op_history::ActiveInstance state;
   bool same_instance = false;  ///< for unique clones: it has the number of the requested instance
-  bool operation_failed = false;
   bool node_lost = false;
-  bool found_by_probe = false;
 };
 
 /// Removes the instance number from an ID: returns `db` for `db:1`.
 std::string_view primitive_id(std::string_view instance) { return instance.substr(0, instance.find(':')); }
-
-std::int64_t history_number(const pugi::xml_node& entry, const char* name) {
-  return parse_int(xml::attribute_or(entry, name)).value_or(-1);
-}
-
-/// Reads one lrm_resource element. Returns nothing unless the scheduler is certain to count the resource as active.
-std::optional<OtherInstance> read_instance(const pugi::xml_node& record) {
-  constexpr std::int64_t pending = -1, ok = 0, generic_error = 1, not_running = 7, running_promoted = 8;
-  const std::string id(xml::attribute_or(record, "id"));
-  const auto last = xml::child(record, "lrm_rsc_op", id + "_last_0");
-  if (!last) return std::nullopt;
-  const auto task = xml::attribute_or(last, "operation");
-  const auto rc = history_number(last, "rc-code");
-  const bool is_pending = history_number(last, "op-status") == pending;
-  const auto failure = xml::child(record, "lrm_rsc_op", id + "_last_failure_0");
-  const bool failed_since = failure && history_number(failure, "call-id") > history_number(last, "call-id");
-  // A later monitor has found the resource stopped.
-  if (!is_pending && failed_since && history_number(failure, "rc-code") == not_running) return std::nullopt;
-
-  OtherInstance copy;
-  if (task == "monitor") {
-    if (is_pending || (rc != ok && rc != running_promoted)) return std::nullopt;
-    copy.found_by_probe = true;
-    copy.promoted = rc == running_promoted && !failed_since;
-    return copy;
-  }
-  // Other error codes can mean that the agent never ran, which the scheduler may count as stopped.
-  copy.operation_failed = !is_pending && rc == generic_error;
-  const bool succeeded = !is_pending && rc == ok;
-  if ((!is_pending && !succeeded && !copy.operation_failed) || (task == "stop" && succeeded)) return std::nullopt;
-  // An instance may be promoted from the request of a promote until a demote has succeeded.
-  copy.promoted = (task == "promote" && (is_pending || !failed_since)) || (task == "demote" && !succeeded);
-  return copy;
-}
 
 /// Returns the instances of the requested resource on all other nodes.
 std::vector<OtherInstance> other_instances(const cib::Document& cib, const OpRequest& request) {
@@ -75,15 +41,15 @@ std::vector<OtherInstance> other_instances(const cib::Document& cib, const OpReq
     // Without fencing, the cluster assumes that an absent node runs nothing.
     const auto node_status = standing(cib, uuid);
     if (node_status == Standing::left || (node_status != Standing::member && !fencing)) continue;
-    for (const auto& record : state.child("lrm").child("lrm_resources").children("lrm_resource")) {
-      const std::string_view id = record.attribute("id").value();
+    for (const auto resource : op_history::NodeHistory(state).resources()) {
+      const auto id = resource.id();
       if (primitive_id(id) != primitive_id(instance)) continue;
-      auto copy = read_instance(record);
-      if (!copy) continue;
-      copy->node = node;
-      copy->same_instance = id == instance;
-      copy->node_lost = node_status != Standing::member;
-      copies.push_back(std::move(*copy));
+      const auto active = op_history::certainly_active(resource);
+      if (!active) continue;
+      copies.push_back({.node = std::string(node),
+                        .state = *active,
+                        .same_instance = id == instance,
+                        .node_lost = node_status != Standing::member});
     }
   }
   return copies;
@@ -137,7 +103,7 @@ std::optional<LimitViolation> find_limit_violation(const cib::Document& cib, con
   // Starting a fence device only monitors it, so a second instance is harmless.
   if ((!promotes && operation.task != "start") || operation.klass == "stonith") return std::nullopt;
   auto copies = other_instances(cib, request);
-  if (promotes) std::erase_if(copies, [](const OtherInstance& copy) { return !copy.promoted; });
+  if (promotes) std::erase_if(copies, [](const OtherInstance& copy) { return !copy.state.promoted; });
   if (copies.empty()) return std::nullopt;
 
   const auto resources = cib.section("resources");
@@ -157,7 +123,7 @@ std::optional<LimitViolation> find_limit_violation(const cib::Document& cib, con
     return value != "fencing" && value != "unfencing";
   });
   std::erase_if(copies, [&](const OtherInstance& copy) {
-    return (copy.operation_failed && ignores_failures) || (copy.node_lost && skips_fencing);
+    return (copy.state.operation_failed && ignores_failures) || (copy.node_lost && skips_fencing);
   });
 
   // A primitive runs once. So does each instance of a unique clone, whose ID has an instance number.
@@ -173,7 +139,7 @@ std::optional<LimitViolation> find_limit_violation(const cib::Document& cib, con
   LimitViolation violation;
   for (const auto& copy : copies) {
     violation.nodes += (violation.nodes.empty() ? "" : ", ") + copy.node;
-    violation.found_by_probe = violation.found_by_probe || copy.found_by_probe;
+    violation.found_by_probe = violation.found_by_probe || copy.state.found_by_probe;
   }
   return violation;
 }

@@ -5,28 +5,24 @@
 
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/executor/core.hpp"
+#include "resmgr/history/entry_id.hpp"
 #include "resmgr/model/ocf.hpp"
 
 namespace relevo::controller {
 namespace {
 
-constexpr int rc_ok = 0;
-constexpr int rc_not_running = 7;
-
 bool is_recurring(const executor::Operation& operation) { return operation.interval.count() > 0; }
-
-/// Promoted, failed while promoted, promoted and degraded.
-bool tells_promoted(int rc) { return rc == 8 || rc == 9 || rc == 191; }
 
 bool shows_activity(const executor::OperationResult& result) {
   if (result.operation.task != "monitor") return false;
-  return result.rc == rc_ok || result.rc == 190 || tells_promoted(result.rc);
+  return model::means_running(result.rc) || model::means_promoted(result.rc);
 }
 
 }  // namespace
 
 void LocalHistory::began(const executor::Operation& operation, WallTime at) {
-  if (!is_recurring(operation)) ++in_flight_[{operation.resource, operation_name(operation.task, operation.interval)}];
+  if (!is_recurring(operation))
+    ++in_flight_[{operation.resource, op_history::operation_name(operation.task, operation.interval)}];
   write(pending(operation, at));
   unsettled_.began(operation);
   if (operation.task == "monitor") {
@@ -43,7 +39,7 @@ void LocalHistory::began(const executor::Operation& operation, WallTime at) {
 void LocalHistory::ended(const executor::OperationResult& result) {
   const auto& op = result.operation;
   if (!is_recurring(op)) {
-    const auto found = in_flight_.find({op.resource, operation_name(op.task, op.interval)});
+    const auto found = in_flight_.find({op.resource, op_history::operation_name(op.task, op.interval)});
     if (found != in_flight_.end() && --found->second == 0) in_flight_.erase(found);
   }
   unsettled_.ended(result);
@@ -58,10 +54,10 @@ void LocalHistory::cancelled(const std::string& resource, const std::string& tas
   if (found == entries_.end()) return;
   auto& entries = found->second;
   if (interval.count() > 0) {
-    entries.erase(resource + "_" + operation_name(task, interval));
+    entries.erase(op_history::operation_key(resource, task, interval));
     return;
   }
-  const auto last = entries.find(resource + "_last_0");
+  const auto last = entries.find(op_history::last_id(resource));
   const bool same = last != entries.end() && last->second.operation.task == task;
   if (same && last->second.status == model::OpStatus::pending) entries.erase(last);
 }
@@ -73,7 +69,7 @@ std::vector<executor::Operation> LocalHistory::forget(const std::string& resourc
   const auto& entries = forgotten.mapped();
   for (const auto& [id, result] : entries) {
     const auto& op = result.operation;
-    const auto own = entries.find(resource + "_" + operation_name(op.task, op.interval));
+    const auto own = entries.find(op_history::operation_key(resource, op.task, op.interval));
     const bool is_pending = own != entries.end() && own->second.status == model::OpStatus::pending;
     if (is_recurring(op) && !is_pending) recurring.push_back(op);
   }
@@ -82,7 +78,7 @@ std::vector<executor::Operation> LocalHistory::forget(const std::string& resourc
 
 void LocalHistory::forget_failure(const std::string& resource) {
   const auto found = entries_.find(resource);
-  if (found != entries_.end()) found->second.erase(resource + "_last_failure_0");
+  if (found != entries_.end()) found->second.erase(op_history::last_failure_id(resource));
 }
 
 /// What was started is what must be stopped: a promotion or a monitor with parameters of its own does not take its
@@ -112,10 +108,10 @@ void LocalHistory::write(const executor::OperationResult& result) {
   auto& entries = entries_[op.resource];
   if (op.task == "stop" || (result.status == model::OpStatus::pending && executor::ends_recurring(op.task))) {
     std::erase_if(entries, [](const auto& entry) {
-      return is_recurring(entry.second.operation) && !entry.first.ends_with("_last_failure_0");
+      return is_recurring(entry.second.operation) && !op_history::is_last_failure_id(entry.first);
     });
   }
-  const auto own = entries.find(op.resource + "_" + operation_name(op.task, op.interval));
+  const auto own = entries.find(op_history::operation_key(op.resource, op.task, op.interval));
   const bool was_pending = own != entries.end() && own->second.status == model::OpStatus::pending;
   if (is_failure(result) && was_pending) entries.erase(own);
   for (const auto& id : entry_ids(result)) {
@@ -128,12 +124,12 @@ void LocalHistory::write(const executor::OperationResult& result) {
 
 void LocalHistory::learn(const executor::OperationResult& result) {
   const auto& op = result.operation;
-  const bool stopped = op.task == "stop" && result.rc == rc_ok && result.status == model::OpStatus::done;
-  const bool seen_down = op.task == "monitor" && result.rc == rc_not_running;
+  const bool stopped = op.task == "stop" && result.rc == model::ocf_ok && result.status == model::OpStatus::done;
+  const bool seen_down = op.task == "monitor" && result.rc == model::ocf_not_running;
   if (shows_activity(result)) {
     assume_active(op);
-    if (!is_in_flight(op.resource, "promote")) set_promoted(op.resource, tells_promoted(result.rc));
-  } else if (op.task == "demote" && result.rc == rc_ok && result.status == model::OpStatus::done) {
+    if (!is_in_flight(op.resource, "promote")) set_promoted(op.resource, model::means_promoted(result.rc));
+  } else if (op.task == "demote" && result.rc == model::ocf_ok && result.status == model::OpStatus::done) {
     set_promoted(op.resource, false);
   } else if ((stopped || seen_down) && !is_starting(op.resource)) {
     changed_ = actives_.erase(op.resource) > 0 || changed_;
@@ -151,7 +147,7 @@ const executor::Operation* LocalHistory::running(const std::string& resource) co
 }
 
 bool LocalHistory::is_in_flight(const std::string& resource, std::string_view task) const {
-  return in_flight_.contains({resource, operation_name(task, std::chrono::milliseconds(0))});
+  return in_flight_.contains({resource, op_history::operation_name(task, std::chrono::milliseconds(0))});
 }
 
 bool LocalHistory::is_starting(const std::string& resource) const {
@@ -162,10 +158,10 @@ std::vector<executor::OperationResult> LocalHistory::entries() const {
   // Failures first: record() lets a failed one-shot operation write the resource's last entry too.
   std::vector<executor::OperationResult> all;
   for (const auto& [resource, entries] : entries_) {
-    const auto failure = entries.find(resource + "_last_failure_0");
+    const auto failure = entries.find(op_history::last_failure_id(resource));
     if (failure != entries.end()) all.push_back(failure->second);
     for (const auto& [id, result] : entries)
-      if (!id.ends_with("_last_failure_0")) all.push_back(result);
+      if (!op_history::is_last_failure_id(id)) all.push_back(result);
   }
   return all;
 }
@@ -173,7 +169,7 @@ std::vector<executor::OperationResult> LocalHistory::entries() const {
 std::map<std::string, UserMessage> LocalHistory::failure_reasons() const {
   std::map<std::string, UserMessage> reasons;
   for (const auto& [resource, entries] : entries_)
-    if (const auto failure = entries.find(resource + "_last_failure_0"); failure != entries.end())
+    if (const auto failure = entries.find(op_history::last_failure_id(resource)); failure != entries.end())
       reasons.emplace(resource, failure->second.exit_reason);
   return reasons;
 }

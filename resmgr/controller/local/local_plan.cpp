@@ -57,10 +57,10 @@ cib::Document single_node_cib(const LocalView& view, const std::string& name, bo
     result.operation = active;
     result.operation.task = active.task == "promote" && demote ? "promote" : "start";
     result.operation.interval = std::chrono::milliseconds(0);
-    result.operation.expected_rc = 0;
+    result.operation.expected_rc = model::ocf_ok;
     result.operation.transition_key.clear();
     result.call_id = static_cast<int>(history.size());
-    result.rc = 0;
+    result.rc = model::ocf_ok;
     result.status = model::OpStatus::done;
     result.last_run = result.last_rc_change = view.now;
   }

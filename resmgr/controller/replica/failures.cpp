@@ -4,6 +4,7 @@
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/controller/replica/history.hpp"
+#include "resmgr/history/entry_id.hpp"
 
 namespace relevo::controller {
 namespace {
@@ -22,7 +23,7 @@ bool count_failure(cib::Document& cib, std::string_view uuid, const executor::Op
   const auto& op = result.operation;
   const auto count = new_count(cib, op);
   if (count.empty() || !is_failure(result)) return false;
-  const auto suffix = fmt::format("{}#{}", op.resource, operation_name(op.task, op.interval));
+  const auto suffix = fmt::format("{}#{}", op.resource, op_history::operation_name(op.task, op.interval));
   const auto on_fail = op.meta.find("on_fail");
   // An ignored failure is remembered by its time only.
   if (on_fail == op.meta.end() || on_fail->second != "ignore")

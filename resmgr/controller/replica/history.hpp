@@ -20,8 +20,6 @@ inline constexpr std::string_view clear_failures_task = "clear_failcount", forge
 /// Of a notification nothing is written down, whatever comes of it.
 [[nodiscard]] bool is_recorded(std::string_view task);
 
-/// `monitor_10000`: how fail counts and history entries name an operation.
-[[nodiscard]] std::string operation_name(std::string_view task, std::chrono::milliseconds interval);
 /// The task that a `cancel` ends (meta `operation`; default monitor).
 [[nodiscard]] std::string cancelled_task(const executor::Operation& cancel);
 /// The ids of the entries that a result writes: `R_last_0`, `R_monitor_10000`, `R_last_failure_0`.

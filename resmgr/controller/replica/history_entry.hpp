@@ -1,16 +1,15 @@
-// The attributes of one lrm_rsc_op. Which entries exist is decided in history.cpp.
+// Converts the result of an operation into a history entry. history.cpp decides which entries exist.
 #pragma once
 
 #include <string_view>
 
-#include <pugixml.hpp>
-
 #include "resmgr/executor/operation.hpp"
+#include "resmgr/history/entry.hpp"
 
 namespace relevo::controller {
 
-/// Fills the empty element `entry`.
-void write_entry(pugi::xml_node entry, std::string_view id, std::string_view node,
-                 const executor::OperationResult& result, std::string_view feature_set);
+/// Writes the result into a new entry.
+void write_entry(op_history::Entry entry, std::string_view node, const executor::OperationResult& result,
+                 std::string_view feature_set);
 
 }  // namespace relevo::controller

@@ -64,8 +64,8 @@ bool has_old_parameters(const SchedulingContext& ctx, InstanceIndex device, cons
   const HistoryEntry* last = nullptr;
   for (const EntryIndex e : history.entries)
     if (ctx.cluster.entries[e].interval.count() == 0) last = &ctx.cluster.entries[e];
-  // Only a completed operation (op-status 0) counts.
-  if (last == nullptr || last->status != 0 || last->text("op-digest").empty()) return false;
+  // Only a completed operation counts.
+  if (last == nullptr || !last->is_done() || last->text("op-digest").empty()) return false;
   if (last->task != AgentTask::monitor && last->task != AgentTask::stop) return false;
   const auto operation = find_operation(ctx.cluster, history.resource, last->operation, Milliseconds{0});
   return parameter_change(ctx.cluster, *last, device, history.node, operation, ctx.options.is_saved) !=

@@ -3,6 +3,7 @@
 #include <limits>
 #include <set>
 
+#include "resmgr/model/ocf.hpp"
 #include "resmgr/scheduler/actions/action_helpers.hpp"
 #include "resmgr/scheduler/actions/actions.hpp"
 #include "resmgr/scheduler/input/history_queries.hpp"
@@ -10,11 +11,9 @@
 namespace relevo::scheduler {
 namespace {
 
-/// The call ID that stands for a pending entry (op-status -1) that has none yet. It sorts after all real ones.
+/// The call ID that stands for a pending entry that has none yet. It sorts after all real ones.
 constexpr std::int64_t latest_call = std::numeric_limits<std::int64_t>::max();
-std::int64_t call_of(const HistoryEntry& entry) {
-  return entry.status == -1 && entry.call_id <= 0 ? latest_call : entry.call_id;
-}
+std::int64_t call_of(const HistoryEntry& entry) { return entry.awaits_call_id() ? latest_call : entry.call_id; }
 
 /// The time in seconds after a monitor's first result within which a promote or demote counts as concurrent with it.
 /// This is the default operation timeout. See last_role_change().
@@ -62,33 +61,28 @@ class MonitorBuilder {
   std::set<std::pair<NodeIndex, Milliseconds>> cancelled_;  ///< By cancel_before_demote(), for the current instance.
 };
 
-/// Returns true for a `last_failure` entry. It outlives the failed monitor, so it does not show that one is running.
-bool is_last_failure(const HistoryEntry& entry) {
-  return entry.text("id").find("_last_failure_") != std::string_view::npos;
-}
-
 /// Returns the newest entry of the monitor with this interval, or null. A `last_failure` entry is used only if there is
-/// no other.
+/// no other. It outlives the failed monitor, so it does not show that one is running.
 const HistoryEntry* MonitorBuilder::last_monitor_entry(const ResourceHistory* history, Milliseconds interval) const {
   const HistoryEntry* last = nullptr;
   if (history != nullptr)
     for (const EntryIndex e : history->entries)
       if (const HistoryEntry& entry = ctx_.cluster.entries[e];
           entry.task == AgentTask::monitor && entry.interval == interval)
-        if (last == nullptr || !is_last_failure(entry)) last = &entry;
+        if (last == nullptr || !entry.has_failure_id()) last = &entry;
   return last;
 }
 
 /// Returns the call ID of the last start, migrate_from, promote or demote. Older monitors ended with the previous role.
 ///
-/// `first_result` is the time of a monitor's first result. A promote or demote that completed (op-status 0) no more
+/// `first_result` is the time of a monitor's first result. A promote or demote that completed no more
 /// than `role_change_window` later is skipped. It may have been planned before the monitor was known, so the monitor
 /// may still run.
 std::int64_t MonitorBuilder::last_role_change(const ResourceHistory& history, WallTime first_result) const {
   std::int64_t last = 0;
   for (const EntryIndex e : history.entries) {
     const HistoryEntry& entry = ctx_.cluster.entries[e];
-    const bool is_concurrent = first_result.seconds > 0 && entry.status == 0 &&
+    const bool is_concurrent = first_result.seconds > 0 && entry.is_done() &&
                                entry.changed_at.seconds <= first_result.seconds + role_change_window;
     const bool changes_role = entry.task == AgentTask::promote || entry.task == AgentTask::demote;
     const bool is_start = entry.task == AgentTask::start || entry.task == AgentTask::migrate_from;
@@ -124,7 +118,7 @@ void MonitorBuilder::cancel_obsolete(InstanceIndex i, const ResourceHistory& his
   std::vector<Milliseconds> seen;
   for (const EntryIndex e : history.entries) {
     const HistoryEntry& entry = ctx_.cluster.entries[e];
-    if (is_last_failure(entry) || is_cancelled(history.node, entry.interval)) continue;
+    if (entry.has_failure_id() || is_cancelled(history.node, entry.interval)) continue;
     const std::int64_t since = last_role_change(history, entry.changed_at);
     const bool is_old = since == latest_call || call_of(entry) < since;
     if (entry.interval.count() == 0 || is_old || std::find(seen.begin(), seen.end(), entry.interval) != seen.end())
@@ -166,12 +160,11 @@ void MonitorBuilder::cancel_obsolete(InstanceIndex i, const ResourceHistory& his
 /// A monitor that expects the promoted role fails if it runs after the demote, even if a stop follows at once. That
 /// failure would count against the node, or with on-fail=fence have it fenced.
 void MonitorBuilder::cancel_before_demote(InstanceIndex i, const ResourceHistory& history) {
-  constexpr int expects_promoted = 8;  // The OCF exit code for "running, promoted".
   for (const ActionId demote : graph_.instances[i].demotes) {
     if (graph_.actions[demote].task != Task::demote || graph_.actions[demote].node != history.node.value) continue;
     for (const EntryIndex e : history.entries) {
       const HistoryEntry& entry = ctx_.cluster.entries[e];
-      if (entry.interval.count() == 0 || entry.expected != expects_promoted || is_last_failure(entry)) continue;
+      if (entry.interval.count() == 0 || entry.expected != model::ocf_promoted || entry.has_failure_id()) continue;
       if (entry.task != AgentTask::monitor || !cancelled_.emplace(history.node, entry.interval).second) continue;
       Action cancel = action(Task::cancel, i, history.node);
       cancel.interval = entry.interval;
@@ -223,14 +216,14 @@ void MonitorBuilder::update_stopped_monitors(InstanceIndex i) {
       // Where the resource remains active, the monitor would only fail. No monitor starts in maintenance mode.
       if (!stops_here && history != nullptr && may_run(*history)) continue;
       if (resource.options.maintenance || node.maintenance) continue;
-      // With op-status 0 (done), the monitor is already running.
-      if (entry != nullptr && entry->status == 0 && !stops_here) continue;
+      // A monitor that has a result is already running.
+      if (entry != nullptr && entry->is_done() && !stops_here) continue;
       std::vector<ActionId> after;
       for (const ActionId stop : actions.stops)
         if (graph_.actions[stop].node == n.value) after.push_back(stop);
       for (const ActionId probe : actions.probes)
         if (graph_.actions[probe].node == n.value) after.push_back(probe);
-      add_monitor(i, n, o, 7, after);  // Expect exit code 7, "not running".
+      add_monitor(i, n, o, model::ocf_not_running, after);
     }
   }
 }
@@ -291,12 +284,12 @@ void MonitorBuilder::update_monitors(InstanceIndex i) {
         moved || stop_unexpected || connected != no_entry || is_cancelled(*node, operation.interval);
     const HistoryEntry* entry = must_restart ? nullptr : last_monitor_entry(history, operation.interval);
     // The monitor is running if its entry is newer than the last role change, has the current parameters, and is
-    // neither cancelled (op-status 1), pending (op-status -1) nor expired. A reload restarts it.
+    // neither cancelled, pending nor expired. A reload restarts it.
     const bool runs =
-        entry != nullptr && entry->call_id >= last_role_change(*history) && entry->status != 1 && !entry->expired &&
-        entry->status != -1 && actions.reload == no_entry &&
+        entry != nullptr && entry->call_id >= last_role_change(*history) && !entry->is_cancelled() && !entry->expired &&
+        !entry->is_pending() && actions.reload == no_entry &&
         parameter_change(ctx_.cluster, *entry, i, *node, o, ctx_.options.is_saved) == ParameterChange::none;
-    if (!runs) add_monitor(i, *node, o, promoted ? 8 : 0, after);  // Expect exit code 8 (promoted) or 0 (running).
+    if (!runs) add_monitor(i, *node, o, promoted ? model::ocf_promoted : model::ocf_ok, after);
   }
 }
 

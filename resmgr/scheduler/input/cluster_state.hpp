@@ -14,6 +14,7 @@
 #include "common/base/note.hpp"
 #include "common/base/time.hpp"
 #include "resmgr/cib/document.hpp"
+#include "resmgr/history/parsed_entry.hpp"
 #include "resmgr/scheduler/input/options.hpp"
 #include "resmgr/scheduler/input/table.hpp"
 
@@ -202,30 +203,9 @@ struct Operation {
 // ---- operation history
 
 /// One history entry (`lrm_rsc_op`). The entries of a record are sorted by call ID.
-///
-/// There is at least one entry per resource and node, so only the fields that are always needed are parsed. Use text()
-/// for the others.
-///
-/// `result` and `expected` are OCF exit codes. The common ones are 0 (success), 7 (not running) and 8 (promoted).
-/// `OcfCode` in op_history.cpp lists all of them. `status` is the execution status, as in `executor::OpStatus`:
-///
-///     -1 pending        2 timed out        5 hard error       8 not connected      11 secrets not available
-///      0 done           3 not supported    6 fatal error      9 invalid request
-///      1 cancelled      4 error            7 not installed   10 no fence device
-struct HistoryEntry {
-  pugi::xml_node element{};
-  std::string_view operation;  ///< The action name, such as `start` or `monitor`.
-  Milliseconds interval{0};
-  std::int64_t call_id = 0;
-  WallTime changed_at{};  ///< `last-rc-change`, or 0 if it is absent.
-  int result = 0;         ///< `rc-code`.
-  int expected = 0;       ///< The expected exit code, from the transition key.
-  int status = 0;         ///< `op-status`.
+struct HistoryEntry : op_history::ParsedEntry {
   AgentTask task = AgentTask::other;
   bool expired = false;  ///< The entry is a failure that is older than failure-timeout, and needs no recovery.
-
-  /// Returns an XML attribute of the entry, such as `op-digest`, or an empty string if it is absent.
-  [[nodiscard]] std::string_view text(const char* name) const { return element.attribute(name).value(); }
 };
 
 /// The history of one instance on one node (`lrm_resource`), and the state that results from it.
@@ -385,6 +365,9 @@ struct ClusterState {
 /// `utc_offset` is the offset of local time from UTC. Date rules are evaluated in local time.
 [[nodiscard]] ClusterState read_cluster_state(const cib::Document& document, WallTime now,
                                               std::chrono::seconds utc_offset = {});
+
+/// Parses one `lrm_rsc_op` element. `expired` is not set, because that depends on the resource and its fail counts.
+[[nodiscard]] HistoryEntry read_history_entry(const pugi::xml_node& element);
 
 // ---- queries
 

@@ -7,6 +7,7 @@
 #include <string>
 
 #include "resmgr/model/digest.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::scheduler {
 namespace {
@@ -83,10 +84,8 @@ bool is_known_stopped(const ClusterState& cluster, const ResourceHistory* histor
     for (const EntryIndex e : history->entries) {
       const HistoryEntry& entry = cluster.entries[e];
       if (entry.interval.count() != 0 || entry.task == AgentTask::notify) continue;
-      // op-status 0 is "done". Exit code 0 is success, and 7 is "not running".
-      const bool done = entry.status == 0;
-      stopped = done && ((entry.task == AgentTask::stop && entry.result == 0) ||
-                         (entry.task == AgentTask::monitor && entry.result == 7));
+      stopped = entry.is_done() && ((entry.task == AgentTask::stop && entry.result == model::ocf_ok) ||
+                                    (entry.task == AgentTask::monitor && entry.result == model::ocf_not_running));
     }
   return stopped;
 }
@@ -96,8 +95,8 @@ bool is_failure_outdated(const ClusterState& cluster, InstanceIndex i, const Res
   if (cluster.resources[history.resource].part != BundlePart::none || history.response == OnFail::block) return false;
   for (const EntryIndex e : history.entries) {
     const HistoryEntry& entry = cluster.entries[e];
-    if (entry.result == entry.expected && entry.status == 0) continue;  // op-status 0 is "done".
-    if (entry.text("id").find("_last_failure_") == std::string_view::npos || entry.text("op-digest").empty()) continue;
+    if (entry.result == entry.expected && entry.is_done()) continue;
+    if (!entry.has_failure_id() || entry.text("op-digest").empty()) continue;
     if (entry.operation != "monitor" && entry.operation != "start") continue;
     const auto operation = find_operation(cluster, history.resource, entry.operation, entry.interval);
     if (parameter_change(cluster, entry, i, history.node, operation, secrets_masked) == ParameterChange::restart)
@@ -110,11 +109,12 @@ const HistoryEntry* last_parameters_entry(const ClusterState& cluster, const Res
   const HistoryEntry* last = nullptr;
   for (const EntryIndex e : history.entries) {
     const HistoryEntry& entry = cluster.entries[e];
-    // Skip recurring and cancelled (op-status 1) entries. A probe counts if it returned 0 (running) or 8 (promoted).
-    if (entry.interval.count() != 0 || entry.status == 1) continue;
-    const bool begins = entry.task == AgentTask::start || entry.task == AgentTask::promote ||
-                        entry.task == AgentTask::migrate_from || entry.task == AgentTask::reload ||
-                        (entry.task == AgentTask::monitor && (entry.result == 0 || entry.result == 8));
+    // Skip recurring and cancelled entries. A probe counts if it found the resource running or promoted.
+    if (entry.interval.count() != 0 || entry.is_cancelled()) continue;
+    const bool begins =
+        entry.task == AgentTask::start || entry.task == AgentTask::promote || entry.task == AgentTask::migrate_from ||
+        entry.task == AgentTask::reload ||
+        (entry.task == AgentTask::monitor && (entry.result == model::ocf_ok || entry.result == model::ocf_promoted));
     if (begins) last = &entry;
   }
   return last;
@@ -130,9 +130,8 @@ ParameterChange change_since_start(const ClusterState& cluster, InstanceIndex in
 
 std::optional<NodeIndex> pending_migration_target(const ClusterState& cluster, const ResourceHistory& history) {
   if (history.pending != AgentTask::migrate_to) return std::nullopt;
-  // op-status -1 marks the pending entry.
   for (const EntryIndex e : history.entries)
-    if (const HistoryEntry& entry = cluster.entries[e]; entry.task == AgentTask::migrate_to && entry.status == -1)
+    if (const HistoryEntry& entry = cluster.entries[e]; entry.task == AgentTask::migrate_to && entry.is_pending())
       return find_node(cluster, entry.text("migrate_target"));
   return std::nullopt;
 }

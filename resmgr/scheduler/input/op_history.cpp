@@ -6,73 +6,13 @@
 #include <array>
 
 #include "common/base/text.hpp"
+#include "resmgr/history/parsed_entry.hpp"
+#include "resmgr/model/ocf.hpp"
 #include "resmgr/scheduler/input/history_queries.hpp"
 #include "resmgr/scheduler/input/read_context.hpp"
 
 namespace relevo::scheduler {
 namespace {
-
-/// The OCF exit codes.
-struct OcfCode {
-  enum : int {
-    ok = 0,
-    error = 1,
-    bad_arguments = 2,
-    unimplemented = 3,
-    no_permission = 4,
-    not_installed = 5,
-    not_configured = 6,
-    not_running = 7,
-    promoted = 8,
-    failed_promoted = 9,
-    degraded = 190,
-    degraded_promoted = 191
-  };
-};
-
-/// Whether a history entry carries no information, is still pending, or has a result.
-enum class Kind { nothing, pending, result };
-
-/// The outcome of a history entry. `code` is an OCF exit code, and `success` means that the operation succeeded.
-struct EntryOutcome {
-  Kind kind = Kind::result;
-  int code = 0;
-  bool success = false;
-};
-
-/// Combines the execution status (`op-status`) and the exit code of an entry into one outcome.
-EntryOutcome outcome_of(const HistoryEntry& entry) {
-  switch (entry.status) {
-    case -1:  // pending
-      return {Kind::pending};
-    case 1:   // cancelled
-    case 12:  // 12 and 13 are not values of executor::OpStatus. They are ignored like a cancelled operation.
-    case 13:
-      return {Kind::nothing};
-    // These statuses mean that the agent cannot work on this node.
-    case 5:   // hard error
-    case 7:   // not installed
-    case 10:  // no fence device
-    case 11:  // secrets not available
-      return {Kind::result, OcfCode::not_installed, false};
-    case 6:  // fatal error: the agent cannot work on any node
-      return {Kind::result, OcfCode::not_configured, false};
-    // These statuses are failures even if the exit code indicates success.
-    case 2:  // timed out
-    case 3:  // not supported
-    case 8:  // not connected
-    case 9:  // invalid request
-      return {Kind::result,
-              entry.result == OcfCode::ok || entry.result == entry.expected ? OcfCode::error : entry.result, false};
-    default:  // 0 (done) and 4 (error): the exit code decides.
-      break;
-  }
-  // A degraded result counts as success for a monitor, but not for any other operation.
-  int code = entry.result;
-  if (entry.task == AgentTask::monitor && code == OcfCode::degraded) code = OcfCode::ok;
-  if (entry.task == AgentTask::monitor && code == OcfCode::degraded_promoted) code = OcfCode::promoted;
-  return {Kind::result, code, code == entry.expected};
-}
 
 /// Returns the severity of an on-fail response. Of several unresolved failures, the most severe one applies.
 std::ptrdiff_t severity(OnFail response) {
@@ -172,7 +112,8 @@ bool HistoryReplay::is_expired(const HistoryEntry& entry) const {
 void HistoryReplay::apply(EntryIndex at) {
   auto& entry = cluster_.entries[at];
   if (entry.task == AgentTask::notify) return;
-  const auto outcome = outcome_of(entry);
+  using Kind = op_history::Outcome::Kind;
+  const auto outcome = op_history::outcome_of(entry, entry.task == AgentTask::monitor);
   if (entry.task == AgentTask::other) {
     // A failure that is reported from outside (`crm_resource --fail`) can have any operation name. Custom recurring
     // operations never fail the resource.
@@ -217,13 +158,13 @@ void HistoryReplay::apply_success(EntryIndex at, int code) {
     case AgentTask::migrate_from:
       resolve_failures();
       history_.migrate_to.reset();
-      set_role(code == OcfCode::not_running ? Role::stopped : running_role_);
+      set_role(code == model::ocf_not_running ? Role::stopped : running_role_);
       history_.banned_here = history_.banned_everywhere = false;
       break;
     case AgentTask::stop:
       resolve_failures();
       // A stop ends a failed migration. After a successful migrate_to it is the last step, so `migrate_to` is kept.
-      if (history_.migrate_to && cluster_.entries[*history_.migrate_to].result != OcfCode::ok)
+      if (history_.migrate_to && cluster_.entries[*history_.migrate_to].result != model::ocf_ok)
         history_.migrate_to.reset();
       set_role(Role::stopped);
       break;
@@ -250,11 +191,11 @@ void HistoryReplay::apply_success(EntryIndex at, int code) {
         const bool persists = f.second == OnFail::stop || f.second == OnFail::fence || f.second == OnFail::standby;
         return old.task == AgentTask::monitor && old.interval == entry.interval && !persists;
       });
-      if (code == OcfCode::not_running) {
+      if (code == model::ocf_not_running) {
         // A probe that finds the resource stopped leaves nothing to recover. Only on-fail=stop stays in effect.
         if (is_probe(entry)) std::erase_if(failures_, [](const auto& f) { return f.second != OnFail::stop; });
         set_role(Role::stopped);
-      } else if (code == OcfCode::promoted) {
+      } else if (code == model::ocf_promoted) {
         set_role(Role::promoted);
       } else if (!is_active(history_.role)) {
         set_role(running_role_);
@@ -270,36 +211,35 @@ void HistoryReplay::apply_failure(EntryIndex at, int code) {
   auto& entry = cluster_.entries[at];
   const bool probe = is_probe(entry);
   // An unexpected probe result is not a failure if it reports a valid state. The resource is adopted in that state.
-  if (probe && code == OcfCode::ok) return set_role(running_role_);
-  if (probe && code == OcfCode::promoted) return set_role(Role::promoted);
-  if (probe && code == OcfCode::not_running) return apply_success(at, code);
+  if (probe && code == model::ocf_ok) return set_role(running_role_);
+  if (probe && code == model::ocf_promoted) return set_role(Role::promoted);
+  if (probe && code == model::ocf_not_running) return apply_success(at, code);
   // An unmanaged resource may be stopped outside the cluster, so this is not a failure either.
-  if (entry.task == AgentTask::monitor && code == OcfCode::not_running && !resource_.options.managed)
+  if (entry.task == AgentTask::monitor && code == model::ocf_not_running && !resource_.options.managed)
     return set_role(Role::stopped);
   auto response = response_to(entry);
-  // With op-status 5 (hard error), 6 (fatal error), 7 (not installed), 10 (no fence device) or 11 (no secrets), the
-  // operation could not be executed. on-fail=ignore does not apply, because the resource cannot be assumed to work.
-  // 8 (not connected) and 9 (invalid request) are ordinary failures.
-  const bool not_executed = entry.status >= 5 && entry.status != 8 && entry.status != 9;
-  if (response == OnFail::ignore && not_executed) response = OnFail::restart;
+  // on-fail=ignore does not apply to an operation that could not be executed, because the resource cannot be assumed
+  // to work.
+  if (response == OnFail::ignore && op_history::could_not_execute(entry.status)) response = OnFail::restart;
   if (is_expired(entry)) return expire(entry);
   if (response != OnFail::ignore) {
     // A failed stop or a hard error bans this node, and "not configured" bans all nodes. "Unimplemented" is a hard
     // error only for a non-recurring operation.
     const bool stop = entry.task == AgentTask::stop && response != OnFail::restart_container;
-    history_.banned_here |= stop || code == OcfCode::bad_arguments || code == OcfCode::no_permission ||
-                            code == OcfCode::not_installed ||
-                            (code == OcfCode::unimplemented && entry.interval == Milliseconds(0));
-    history_.banned_everywhere |= code == OcfCode::not_configured;
+    history_.banned_here |= stop || code == model::ocf_invalid_parameter || code == model::ocf_no_permission ||
+                            code == model::ocf_not_installed ||
+                            (code == model::ocf_unimplemented && entry.interval == Milliseconds(0));
+    history_.banned_everywhere |= code == model::ocf_not_configured;
   }
   // A probe with one of these errors shows that the resource cannot be running here, so no stop is needed.
-  if (probe && (code == OcfCode::bad_arguments || code == OcfCode::not_installed)) return set_role(Role::stopped);
+  if (probe && (code == model::ocf_invalid_parameter || code == model::ocf_not_installed))
+    return set_role(Role::stopped);
   if (entry.task == AgentTask::migrate_to) history_.migrate_to = at;
   // A failed stop counts as stopped if it is ignored, or if the restart of the container will stop the resource.
   // Any other failure leaves the resource active. It is promoted if a promote failed or the exit code says so.
   if ((response == OnFail::ignore || response == OnFail::restart_container) && entry.task == AgentTask::stop)
     set_role(Role::stopped);
-  else if (entry.task == AgentTask::promote || code == OcfCode::promoted || code == OcfCode::failed_promoted)
+  else if (entry.task == AgentTask::promote || code == model::ocf_promoted || code == model::ocf_failed_promoted)
     set_role(Role::promoted);
   else if (entry.task == AgentTask::demote || !is_active(history_.role))
     set_role(running_role_);
@@ -364,11 +304,11 @@ MigrationOutcome migration_outcome(const ClusterState& cluster, const HistoryEnt
     const bool is_migrate_from = entry.task == AgentTask::migrate_from &&
                                  equals_ignoring_case(entry.text("migrate_source"), migrate_to.text("migrate_source"));
     const bool newer = migrate_to.changed_at.seconds > 0 && entry.changed_at > migrate_to.changed_at;
-    // op-status -1 is pending, 0 is done, and higher values are failures or a cancellation.
+    // Every status above `done` is a failure or a cancellation.
     if (is_migrate_from && entry.changed_at >= migrate_to.changed_at)
-      last = entry.status == -1                                 ? MigrationOutcome::in_progress
-             : entry.result == OcfCode::ok && entry.status <= 0 ? MigrationOutcome::arrived
-                                                                : MigrationOutcome::failed;
+      last = entry.is_pending()                                                       ? MigrationOutcome::in_progress
+             : entry.result == model::ocf_ok && entry.status <= model::OpStatus::done ? MigrationOutcome::arrived
+                                                                                      : MigrationOutcome::failed;
     else if (newer || last)
       last = is_active(target->role) ? MigrationOutcome::arrived : MigrationOutcome::gone;
   }
@@ -417,11 +357,10 @@ void complete_migrations(ClusterState& cluster) {
     if (!source.migrate_to) continue;
     const auto& migrate_to = cluster.entries[*source.migrate_to];
     const auto node = find_node(cluster, migrate_to.text("migrate_target"));
-    const bool migrated = migrate_to.result == OcfCode::ok;
-    // If the target is no longer in the cluster, the resource was lost with it. Here and below, op-status -1 means that
-    // migrate_to is still pending.
-    if (!node && migrated && migrate_to.status != -1 && is_active(source.role)) fail(source, *source.migrate_to);
-    if (migrate_to.status == -1 || !node || *node == source.node || is_anonymous) continue;
+    const bool migrated = migrate_to.result == model::ocf_ok;
+    // If the target is no longer in the cluster, the resource was lost with it.
+    if (!node && migrated && !migrate_to.is_pending() && is_active(source.role)) fail(source, *source.migrate_to);
+    if (migrate_to.is_pending() || !node || *node == source.node || is_anonymous) continue;
     auto* target = history_of(cluster, source.resource, *node);
     const auto outcome = migration_outcome(cluster, migrate_to, target);
     const bool lost = !cluster.nodes[*node].online && cluster.nodes[*node].kind == NodeKind::cluster;
@@ -435,7 +374,7 @@ void complete_migrations(ClusterState& cluster) {
     } else if (outcome == MigrationOutcome::gone && migrated) {
       // The migration was completed, and the resource has since been stopped on the target.
       const bool had_arrived = std::any_of(target->entries.begin(), target->entries.end(), [&](EntryIndex e) {
-        return cluster.entries[e].task == AgentTask::migrate_from && cluster.entries[e].result == OcfCode::ok;
+        return cluster.entries[e].task == AgentTask::migrate_from && cluster.entries[e].result == model::ocf_ok;
       });
       if (had_arrived) source.role = Role::stopped;
     }
@@ -451,9 +390,9 @@ void find_migrations(ClusterState& cluster) {
     if (instance.active.size() > 2) continue;  // It is also active on a third node, so multiple-active applies.
     for (const auto r : instance.active) {
       const auto& source = cluster.histories[r];
-      // Only a migrate_to that has succeeded counts. op-status -1 means that it is still pending.
-      if (!source.migrate_to || source.failed() || cluster.entries[*source.migrate_to].result != OcfCode::ok ||
-          cluster.entries[*source.migrate_to].status == -1)
+      // Only a migrate_to that has succeeded counts.
+      if (!source.migrate_to || source.failed() || cluster.entries[*source.migrate_to].result != model::ocf_ok ||
+          cluster.entries[*source.migrate_to].is_pending())
         continue;
       const auto& migrate_to = cluster.entries[*source.migrate_to];
       const auto node = find_node(cluster, migrate_to.text("migrate_target"));
@@ -467,12 +406,12 @@ void find_migrations(ClusterState& cluster) {
 }
 
 std::optional<WallTime> reconnects_at(const ClusterState& cluster, InstanceIndex connection) {
-  // Find the newest failure of a recurring operation. Pending entries (op-status -1) have no result.
+  // Find the newest failure of a recurring operation. Pending entries have no result.
   std::optional<WallTime> lost;
   for (const auto r : cluster.resources[cluster.instances[connection].resource].histories)
     for (const auto e : cluster.histories[r].entries) {
       const auto& entry = cluster.entries[e];
-      if (entry.interval > Milliseconds(0) && entry.status != -1 && entry.result != entry.expected)
+      if (entry.interval > Milliseconds(0) && !entry.is_pending() && entry.result != entry.expected)
         lost = std::max(lost, std::optional(entry.changed_at));
     }
   const auto& remote_node = cluster.instances[connection].remote_node;

@@ -2,13 +2,14 @@
 // they belong to. op_history.cpp interprets the history entries.
 #include <algorithm>
 #include <charconv>
-#include <cstring>
 #include <map>
 #include <set>
 #include <tuple>
 
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/history/node_history.hpp"
+#include "resmgr/history/parsed_entry.hpp"
 #include "resmgr/scheduler/input/op_history.hpp"
 #include "resmgr/scheduler/input/read_context.hpp"
 
@@ -21,77 +22,6 @@ Number number_of(std::string_view text) {
   Number value{};
   std::from_chars(text.data(), text.data() + text.size(), value);
   return value;
-}
-
-/// Returns a numeric field of a transition key, which has the form `action:transition:expected-code:DC-UUID`.
-/// Field 1 is the transition number, and field 2 is the expected exit code. Returns 0 if the field is missing.
-int transition_key_field(std::string_view transition_key, int part) {
-  for (; part > 0; --part) {
-    const auto colon = transition_key.find(':');
-    if (colon == std::string_view::npos) return 0;
-    transition_key.remove_prefix(colon + 1);
-  }
-  return number_of<int>(transition_key);
-}
-
-/// Looks up the XML attributes of an element. They are usually requested in document order, so each search starts after
-/// the previous match.
-class Fields {
- public:
-  explicit Fields(const pugi::xml_node& element) : element_(element), next_(element.first_attribute()) {}
-  pugi::xml_attribute operator[](const char* name) {
-    for (auto a = next_; a; a = a.next_attribute()) {
-      const char* const own = a.name();
-      if (*own != *name || std::strcmp(own, name) != 0) continue;
-      next_ = a.next_attribute();
-      return a;
-    }
-    return element_.attribute(name);
-  }
-
- private:
-  const pugi::xml_node& element_;
-  pugi::xml_attribute next_;
-};
-
-HistoryEntry read_entry(const pugi::xml_node& element) {
-  Fields in(element);
-  HistoryEntry entry;
-  entry.element = element;
-  entry.operation = in["operation"].value();
-  entry.task = task_of(entry.operation);
-  entry.expected = transition_key_field(in["transition-key"].value(), 2);
-  entry.call_id = in["call-id"].as_llong();
-  entry.result = in["rc-code"].as_int();
-  entry.status = in["op-status"].as_int();
-  entry.interval = Milliseconds(in["interval"].as_llong());
-  entry.changed_at = model::clamp_timestamp(in["last-rc-change"].as_llong());
-  return entry;
-}
-
-/// Returns the UUID of the DC in a transition key. Transition numbers are comparable only if this UUID is the same.
-std::string_view dc_uuid_of(std::string_view transition_key) {
-  return transition_key.substr(transition_key.rfind(':') + 1);
-}
-
-/// Orders history entries by call ID.
-///
-/// A pending entry (op-status -1) may not have a call ID yet. It is the newest entry, unless the other one belongs to a
-/// later transition of the same DC. A `last_failure` entry has the same call ID as the monitor that failed, so equal
-/// call IDs are ordered by time, and then with the success first.
-bool happened_before(const HistoryEntry& a, const HistoryEntry& b) {
-  const bool a_pending = a.status == -1 && a.call_id <= 0, b_pending = b.status == -1 && b.call_id <= 0;
-  if (a_pending != b_pending) {
-    const auto key_a = a.text("transition-key"), key_b = b.text("transition-key");
-    if (dc_uuid_of(key_a) != dc_uuid_of(key_b)) return b_pending;
-    // A simulation uses transition number -1. The conversion to unsigned sorts it after all others.
-    const auto transition_a = static_cast<unsigned>(transition_key_field(key_a, 1)),
-               transition_b = static_cast<unsigned>(transition_key_field(key_b, 1));
-    return a_pending ? transition_a < transition_b : transition_a <= transition_b;
-  }
-  if (a.call_id != b.call_id) return a.call_id < b.call_id;
-  if (a.changed_at != b.changed_at) return a.changed_at < b.changed_at;
-  return a.result == a.expected && b.result != b.expected;
 }
 
 /// Splits an instance name such as `A:3` into the resource ID and the instance number.
@@ -202,7 +132,7 @@ ResourceRef HistoryReader::find(std::string_view name, NodeIndex node, const pug
 /// Reads all `lrm_resource` elements of a node. One without entries and without a shutdown lock is skipped.
 void HistoryReader::find_histories(NodeIndex node) {
   // Element names are not checked: the list contains only resources, and a resource contains only operations.
-  const auto list = in_.states[node.value].child("lrm").child("lrm_resources");
+  const auto list = op_history::NodeHistory(in_.states[node.value]).resource_list();
   for (auto element = list.first_child(); element; element = element.next_sibling()) {
     const std::string_view name = element.attribute("id").value();
     const bool has_content = element.first_child() || element.attribute("shutdown-lock").as_llong() != 0;
@@ -244,20 +174,20 @@ ResourceHistory HistoryReader::read_history(ResourceIndex of, NodeIndex node, co
   ResourceHistory history;
   history.resource = of;
   history.node = node;
-  Fields in(element);
-  const auto differs = [&in](const char* name, std::string_view configured) {
-    const std::string_view text = in[name].value();
-    return !text.empty() && text != configured;
+  const auto parsed = op_history::parse_resource(element);
+  const auto differs = [](std::string_view recorded, std::string_view configured) {
+    return !recorded.empty() && recorded != configured;
   };
-  history.name = in["id"].value();
-  history.agent_changed =
-      differs("type", resource.type) | differs("class", resource.agent_class) | differs("provider", resource.provider);
-  history.locked_at = model::clamp_timestamp(in["shutdown-lock"].as_llong());
+  history.name = parsed.id;
+  history.agent_changed = differs(parsed.type, resource.type) || differs(parsed.agent_class, resource.agent_class) ||
+                          differs(parsed.provider, resource.provider);
+  history.locked_at = parsed.locked_at;
   const auto first = cluster_.entries.next().value;
-  for (auto entry = element.first_child(); entry; entry = entry.next_sibling()) cluster_.entries.add(read_entry(entry));
+  for (auto entry = element.first_child(); entry; entry = entry.next_sibling())
+    cluster_.entries.add(read_history_entry(entry));
   history.entries = {first, cluster_.entries.next().value - first};
   if (history.entries.count > 1)
-    std::stable_sort(cluster_.entries.begin() + first, cluster_.entries.end(), happened_before);
+    std::stable_sort(cluster_.entries.begin() + first, cluster_.entries.end(), op_history::happened_before);
   return history;
 }
 
@@ -470,6 +400,12 @@ void HistoryReader::read_locks() {
 }
 
 }  // namespace
+
+HistoryEntry read_history_entry(const pugi::xml_node& element) {
+  HistoryEntry entry{op_history::parse_entry(element)};
+  entry.task = task_of(entry.operation);
+  return entry;
+}
 
 void read_histories(ReadContext& in) { HistoryReader(in).read(); }
 

@@ -3,6 +3,7 @@
 
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/history/node_history.hpp"
 #include "resmgr/scheduler/input/read_context.hpp"
 #include "resmgr/scheduler/input/score_sum.hpp"
 
@@ -81,9 +82,9 @@ void add_remote_nodes(ReadContext& in, Candidates& candidates) {
 std::optional<NodeKind> kind_in_histories(const ReadContext& in, std::string_view name) {
   std::optional<NodeKind> kind;
   for (auto state = in.status.child("node_state"); state; state = state.next_sibling("node_state"))
-    for (auto r = state.child("lrm").child("lrm_resources").child("lrm_resource"); r; r = r.next_sibling()) {
-      if (r.attribute("id").value() != name || xml::attribute_or(r, "type") != "remote") continue;
-      if (r.attribute("container")) return NodeKind::guest;
+    for (const auto resource : op_history::NodeHistory(state).resources()) {
+      if (resource.id() != name || xml::attribute_or(resource.element(), "type") != "remote") continue;
+      if (resource.element().attribute("container")) return NodeKind::guest;
       kind = NodeKind::remote;
     }
   return kind;

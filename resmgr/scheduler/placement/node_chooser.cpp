@@ -3,6 +3,8 @@
 
 #include <cstdint>
 
+#include "resmgr/model/ocf.hpp"
+
 namespace relevo::scheduler {
 
 std::vector<bool> tie_break_nodes(const ClusterState& cluster, InstanceIndex instance) {
@@ -18,7 +20,8 @@ std::vector<bool> tie_break_nodes(const ClusterState& cluster, InstanceIndex ins
     if (const auto migrate_to = cluster.histories[r].migrate_to; migrate_to && !row.migration)
       if (const auto to = find_node(cluster, cluster.entries[*migrate_to].text("migrate_target"));
           to && found[to->value])
-        active_node = cluster.entries[*migrate_to].result == 0 ? cluster.histories[row.active.back()].node : *to;
+        active_node =
+            cluster.entries[*migrate_to].result == model::ocf_ok ? cluster.histories[row.active.back()].node : *to;
   found.assign(found.size(), false);
   found[active_node.value] = true;
   return found;

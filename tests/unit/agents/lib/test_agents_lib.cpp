@@ -3,6 +3,7 @@
 
 #include "agents/lib/ocf.hpp"
 #include "common/message/codes/agent.hpp"
+#include "resmgr/model/ocf.hpp"
 
 using namespace relevo;
 using namespace relevo::agents;
@@ -56,9 +57,10 @@ TEST_CASE("agents: the encoded exit reason is printed only if the executor runs 
   const Call executor("start", {{"RELEVO_ENCODED_REASON_PREFIX", "encoded:"}, {"OCF_RESOURCE_TYPE", "IPaddr2"}});
   const Call pacemaker("start", {{"OCF_RESOURCE_TYPE", "IPaddr2"}});
   const Call other_agent("start", {{"RELEVO_ENCODED_REASON_PREFIX", "encoded:"}, {"OCF_RESOURCE_TYPE", "Wrapper"}});
-  CHECK(reason_lines(executor, "IPaddr2", {Exit::error, reason}) == plain + "encoded:[\"agent.link_down\",\"eth0\"]\n");
-  CHECK(reason_lines(pacemaker, "IPaddr2", {Exit::error, reason}) == plain);
-  CHECK(reason_lines(other_agent, "IPaddr2", {Exit::error, reason}) == plain);
-  CHECK(reason_lines(executor, "IPaddr2", {Exit::ok, reason}) == "WARNING: " + reason.text() + "\n");
-  CHECK(reason_lines(executor, "IPaddr2", {Exit::not_running, {}}).empty());
+  CHECK(reason_lines(executor, "IPaddr2", {model::ocf_error, reason}) ==
+        plain + "encoded:[\"agent.link_down\",\"eth0\"]\n");
+  CHECK(reason_lines(pacemaker, "IPaddr2", {model::ocf_error, reason}) == plain);
+  CHECK(reason_lines(other_agent, "IPaddr2", {model::ocf_error, reason}) == plain);
+  CHECK(reason_lines(executor, "IPaddr2", {model::ocf_ok, reason}) == "WARNING: " + reason.text() + "\n");
+  CHECK(reason_lines(executor, "IPaddr2", {model::ocf_not_running, {}}).empty());
 }

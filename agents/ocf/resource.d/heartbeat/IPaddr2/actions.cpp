@@ -10,13 +10,14 @@
 #include "agents/ocf/resource.d/heartbeat/IPaddr2/record.hpp"
 #include "common/message/codes/agent.hpp"
 #include "common/net/lease.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::agents::ipaddr2 {
 namespace {
 
 /// A probe asks whether it runs; that it does not is no complaint.
 Answer not_running(const Call& call, UserMessage reason) {
-  return {Exit::not_running, call.is_probe() ? UserMessage() : std::move(reason)};
+  return {model::ocf_not_running, call.is_probe() ? UserMessage() : std::move(reason)};
 }
 
 /// Before the first address of a network goes: the others in it stay.
@@ -50,7 +51,7 @@ Answer monitor(const Call& call) {
   if (!s) return s.error();
   if (const auto entered = enter_namespace(*s); !entered) return not_running(call, entered.error().reason);
   const auto presence = find_presence(*s);
-  if (!presence) return {Exit::error, presence.error().reason};
+  if (!presence) return {model::ocf_error, presence.error().reason};
   const auto ip = ip_text(s->ip);
   switch (presence->condition) {
     case Condition::absent:
@@ -58,9 +59,9 @@ Answer monitor(const Call& call) {
     case Condition::link_down:
       return not_running(call, msg::agent::address_unreachable(msg::agent::link_down(presence->link.name), ip));
     case Condition::duplicate:
-      return {Exit::error, msg::agent::address_in_use(presence->link.name, ip)};
+      return {model::ocf_error, msg::agent::address_in_use(presence->link.name, ip)};
     case Condition::unlabelled:
-      return {Exit::error, msg::agent::label_missing(ip, presence->link.name, s->label)};
+      return {model::ocf_error, msg::agent::label_missing(ip, presence->link.name, s->label)};
     case Condition::good:
       break;
   }
@@ -73,9 +74,9 @@ Answer monitor(const Call& call) {
 Answer validate(const Call& call) {
   const auto s = read_settings(call);
   if (!s) return s.error();
-  if (const auto entered = enter_namespace(*s); !entered) return {Exit::not_installed, entered.error().reason};
+  if (const auto entered = enter_namespace(*s); !entered) return {model::ocf_not_installed, entered.error().reason};
   const auto place = net::find_interface(s->ip, s->nic, s->prefix);
-  if (!place) return {Exit::not_installed, place.error().reason};
+  if (!place) return {model::ocf_not_installed, place.error().reason};
   return check_label(*s, place->link.name).value_or(Answer{});
 }
 
@@ -84,18 +85,18 @@ Answer stop(const Call& call) {
   const auto s = read_settings(bare(call));
   // What cannot be read was never started by this agent either.
   if (!s) return {};
-  if (::geteuid() != 0) return {Exit::no_permission, msg::agent::remove_requires_root()};
+  if (::geteuid() != 0) return {model::ocf_no_permission, msg::agent::remove_requires_root()};
   if (const auto entered = enter_namespace(*s); !entered) return {};
   stop_announcing(*s);
   // First the record: whoever renews the lease must not take the removal for a loss.
   net::remove_lease(s->state_folder, s->resource);
   const auto found = copies(*s);
-  if (!found) return {Exit::error, found.error().reason};
+  if (!found) return {model::ocf_error, found.error().reason};
   if (!found->empty() && s->ip.family == Address::Family::v4) promote_others(*found);
   for (const auto& address : *found) {
     detach_routes(*s, address);
     const auto removed = net::remove_address(address, msg::agent::interface_by_index(address.interface).text());
-    if (!removed && removed.error().kind != ErrorKind::not_found) return {Exit::error, removed.error().reason};
+    if (!removed && removed.error().kind != ErrorKind::not_found) return {model::ocf_error, removed.error().reason};
   }
   return {};
 }

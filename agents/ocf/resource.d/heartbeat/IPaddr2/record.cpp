@@ -5,6 +5,7 @@
 
 #include "common/net/lease.hpp"
 #include "common/net/source_routes.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::agents::ipaddr2 {
 
@@ -16,7 +17,7 @@ Answer record_lease(const Settings& s, const net::InterfaceAddress& address, con
   ::mkdir(s.state_folder.c_str(), 0755);
   const auto written = net::write_lease(s.state_folder, s.resource,
                                         {address.ip, address.prefix, interface_name, std::chrono::seconds(*s.lease)});
-  if (!written) return {Exit::error, written.error().reason};
+  if (!written) return {model::ocf_error, written.error().reason};
   return {};
 }
 

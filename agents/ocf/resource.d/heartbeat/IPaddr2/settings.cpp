@@ -5,6 +5,7 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/agent.hpp"
 #include "common/net/addresses.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::agents::ipaddr2 {
 namespace {
@@ -34,32 +35,32 @@ std::optional<std::uint8_t> read_netmask(const std::string& text, Address::Famil
 
 std::optional<Answer> find_unsupported(const Call& call) {
   if (const auto asked = unsupported_parameter(call)) {
-    return Answer{Exit::not_configured, msg::agent::standard_agent_required(*asked)};
+    return Answer{model::ocf_not_configured, msg::agent::standard_agent_required(*asked)};
   }
   const auto sender = call.parameter_or("arp_sender", "");
   for (const auto* known : {"", "send_arp", "iputils_arping", "libnet_arping", "ipoibarping"}) {
     if (sender == known) return std::nullopt;  // whatever is named, ours sends
   }
-  return Answer{Exit::bad_argument, msg::agent::unknown_arp_sender(sender)};
+  return Answer{model::ocf_invalid_parameter, msg::agent::unknown_arp_sender(sender)};
 }
 
 std::optional<Answer> read_ip(const Call& call, Settings& s) {
   const auto text = call.parameter("ip");
-  if (!text) return Answer{Exit::not_configured, msg::agent::ip_required()};
+  if (!text) return Answer{model::ocf_not_configured, msg::agent::ip_required()};
   const auto ip = parse_ip(*text);
-  if (!ip) return Answer{Exit::not_configured, msg::agent::invalid_ip(*text)};
+  if (!ip) return Answer{model::ocf_not_configured, msg::agent::invalid_ip(*text)};
   s.ip = *ip;
   if (call.boolean("unique_clone_address", false).value_or(false)) {
     const auto number = parse_uint(s.resource.substr(s.resource.find(':') + 1)).value_or(0);
     auto& last = s.ip.bytes[s.ip.family == Address::Family::v6 ? 15 : 3];
-    if (last + number > 255) return Answer{Exit::not_configured, msg::agent::clone_address_overflow()};
+    if (last + number > 255) return Answer{model::ocf_not_configured, msg::agent::clone_address_overflow()};
     last = static_cast<std::uint8_t>(last + number);
   }
   auto mask = call.parameter("cidr_netmask");
   if (!mask) mask = call.parameter("netmask");  // its name in the first versions
   if (mask) {
     s.prefix = read_netmask(*mask, s.ip.family);
-    if (!s.prefix) return Answer{Exit::not_configured, msg::agent::invalid_netmask(*mask, *text)};
+    if (!s.prefix) return Answer{model::ocf_not_configured, msg::agent::invalid_netmask(*mask, *text)};
   }
   if (const auto broadcast = call.parameter("broadcast"); broadcast && s.ip.family == Address::Family::v4) {
     if (*broadcast == "+") return std::nullopt;  // ip(8): all host bits set, as without the parameter
@@ -67,7 +68,7 @@ std::optional<Answer> read_ip(const Call& call, Settings& s) {
     if (s.no_host_bits) return std::nullopt;
     s.broadcast = parse_ip(*broadcast);
     if (!s.broadcast || s.broadcast->family != Address::Family::v4) {
-      return Answer{Exit::not_configured, msg::agent::invalid_broadcast(*broadcast)};
+      return Answer{model::ocf_not_configured, msg::agent::invalid_broadcast(*broadcast)};
     }
   }
   return std::nullopt;
@@ -77,7 +78,7 @@ std::optional<Answer> read_ip(const Call& call, Settings& s) {
 
 std::optional<Answer> check_label(const Settings& s, const std::string& interface) {
   if (s.label.empty() || interface.size() + 1 + s.label.size() <= longest_label) return std::nullopt;
-  return Answer{Exit::bad_argument, msg::agent::label_too_long(interface, s.label, longest_label)};
+  return Answer{model::ocf_invalid_parameter, msg::agent::label_too_long(interface, s.label, longest_label)};
 }
 
 namespace {
@@ -91,7 +92,7 @@ std::optional<Answer> read_interface(const Call& call, Settings& s) {
   }
   s.network_namespace = call.parameter_or("network_namespace", "");
   if (s.network_namespace.find('/') != std::string::npos || s.network_namespace.starts_with('.')) {
-    return Answer{Exit::bad_argument, msg::agent::invalid_namespace(s.network_namespace)};
+    return Answer{model::ocf_invalid_parameter, msg::agent::invalid_namespace(s.network_namespace)};
   }
   if (!s.nic.empty()) return check_label(s, s.nic);
   return std::nullopt;
@@ -102,7 +103,7 @@ std::optional<Answer> read_lifetimes(const Call& call, Settings& s) {
   if (text != "forever") {
     const auto seconds = parse_uint(text);
     if (!seconds || *seconds > 0xfffffffe) {
-      return Answer{Exit::bad_argument, msg::agent::invalid_preferred_lifetime(text)};
+      return Answer{model::ocf_invalid_parameter, msg::agent::invalid_preferred_lifetime(text)};
     }
     s.preferred_lft = static_cast<std::uint32_t>(*seconds);
   }
@@ -117,7 +118,7 @@ void take(const Result<T>& value, U& into, std::optional<Answer>& failure) {
   if (value) {
     into = U(*value);
   } else if (!failure) {
-    failure = Answer{Exit::bad_argument, value.error().reason};
+    failure = Answer{model::ocf_invalid_parameter, value.error().reason};
   }
 }
 

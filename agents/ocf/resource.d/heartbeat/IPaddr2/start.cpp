@@ -12,6 +12,7 @@
 #include "common/message/codes/agent.hpp"
 #include "common/net/prefix_route.hpp"
 #include "common/net/source_routes.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::agents::ipaddr2 {
 namespace {
@@ -25,7 +26,9 @@ void pause(milliseconds time) {
   ::nanosleep(&t, nullptr);
 }
 
-Exit code_of(const Error& error) { return error.kind == ErrorKind::permission ? Exit::no_permission : Exit::error; }
+int code_of(const Error& error) {
+  return error.kind == ErrorKind::permission ? model::ocf_no_permission : model::ocf_error;
+}
 
 void set_lifetimes(const Settings& s, net::InterfaceAddress& address) {
   address.valid_lft = s.lease.value_or(net::forever);
@@ -84,7 +87,7 @@ Answer tell_neighbours(const Settings& s, const net::Link& link) {
   ::mkdir(s.state_folder.c_str(), 0755);
   const auto told = announce_burst(s, link, s.arp_count);
   // The address is up and further announcements follow: a lost first one is no reason to move it elsewhere.
-  return {Exit::ok, told ? UserMessage() : told.error().reason};
+  return {model::ocf_ok, told ? UserMessage() : told.error().reason};
 }
 
 Answer add(const Settings& s, const net::Place& place) {
@@ -96,16 +99,16 @@ Answer add(const Settings& s, const net::Place& place) {
   if (s.ip.family == Address::Family::v4) net::promote_secondaries(link);
   const auto added = net::add_address(address, link.name);
   if (!added && added.error().kind != ErrorKind::exists) return {code_of(added.error()), added.error().reason};
-  const auto give_up = [&](Exit code, const Error& why) {
+  const auto give_up = [&](int code, const Error& why) {
     (void)net::remove_address(address, link.name);
     return Answer{code, why.reason};
   };
   if (s.check_link_status) {
     if (const auto carrier = wait_for_carrier(link, !link.up); !carrier)
-      return give_up(Exit::not_installed, carrier.error());
+      return give_up(model::ocf_not_installed, carrier.error());
   }
-  if (const auto usable = wait_for_dad(s, address, link); !usable) return give_up(Exit::error, usable.error());
-  if (auto recorded = record_lease(s, address, link.name); recorded.code != Exit::ok) {
+  if (const auto usable = wait_for_dad(s, address, link); !usable) return give_up(model::ocf_error, usable.error());
+  if (auto recorded = record_lease(s, address, link.name); recorded.code != model::ocf_ok) {
     return give_up(recorded.code, Error{recorded.reason});
   }
   if (s.lease) net::reattach_routes(s.state_folder, s.ip);
@@ -128,17 +131,17 @@ Answer keep(const Settings& s, const Presence& presence) {
 Answer start(const Call& call) {
   const auto s = read_settings(call);
   if (!s) return s.error();
-  if (::geteuid() != 0) return {Exit::no_permission, msg::agent::add_requires_root()};
-  if (const auto entered = enter_namespace(*s); !entered) return {Exit::not_installed, entered.error().reason};
+  if (::geteuid() != 0) return {model::ocf_no_permission, msg::agent::add_requires_root()};
+  if (const auto entered = enter_namespace(*s); !entered) return {model::ocf_not_installed, entered.error().reason};
   const auto presence = find_presence(*s);
-  if (!presence) return {Exit::error, presence.error().reason};
+  if (!presence) return {model::ocf_error, presence.error().reason};
   if (presence->condition == Condition::good) return keep(*s, *presence);
   if (presence->condition == Condition::link_down) {
-    return {Exit::not_installed,
+    return {model::ocf_not_installed,
             msg::agent::address_unusable(ip_text(s->ip), msg::agent::link_down(presence->link.name))};
   }
   const auto place = net::find_interface(s->ip, s->nic, s->prefix);
-  if (!place) return {Exit::not_installed, place.error().reason};
+  if (!place) return {model::ocf_not_installed, place.error().reason};
   if (const auto too_long = check_label(*s, place->link.name)) return *too_long;
   if (presence->condition != Condition::absent) {
     detach_routes(*s, presence->address);

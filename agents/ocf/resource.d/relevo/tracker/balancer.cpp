@@ -11,6 +11,7 @@
 #include "common/io/fd.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/tracker.hpp"
+#include "resmgr/model/ocf.hpp"
 #include "resmgr/model/vip_score.hpp"
 
 namespace relevo::agents::tracker {
@@ -67,17 +68,18 @@ Answer start_balancing(const Call& call) {
   const auto managed_pids = keepalived_processes(KeepalivedRole::balancing, file);
   // A load-balancing keepalived that was started outside the cluster counts as running.
   if (managed_pids.empty() && !keepalived_processes(KeepalivedRole::balancing).empty()) return {};
-  if (auto made = io::make_directories(call.state_folder(), 0755); !made) return {Exit::error, made.error().reason};
+  if (auto made = io::make_directories(call.state_folder(), 0755); !made)
+    return {model::ocf_error, made.error().reason};
   if (auto written = io::write_file_durably(file, call.parameter_or("balancing", ""), 0600); !written)
-    return {Exit::error, written.error().reason};
+    return {model::ocf_error, written.error().reason};
   if (!managed_pids.empty())
     return ::kill(main_process(managed_pids), SIGHUP) == 0 ? Answer{}
-                                                           : Answer{Exit::error, verbatim(io::errno_text(errno))};
+                                                           : Answer{model::ocf_error, verbatim(io::errno_text(errno))};
   // keepalived exits a second after it has released its addresses, and refuses to start while it still runs.
   for (int i = 0; i < max_polls && !keepalived_processes(KeepalivedRole::addresses).empty(); ++i)
     sleep_for(poll_interval);
   if (!keepalived_processes(KeepalivedRole::addresses).empty())
-    return {Exit::error, msg::tracker::vrrp_keepalived_still_running()};
+    return {model::ocf_error, msg::tracker::vrrp_keepalived_still_running()};
   const auto done =
       io::run_and_wait(shell_process_for("exec keepalived --check -f " + file + " > /dev/null 2>&1", "root"));
   // keepalived detaches, and exits silently on an error. The start succeeds only if it runs for one second in a row.
@@ -87,7 +89,7 @@ Answer start_balancing(const Call& call) {
        ++i, sleep_for(poll_interval))
     stable_polls = is_balancer_stopped(file) ? 0 : stable_polls + 1;
   if (stable_polls == required_polls) return {};
-  return {Exit::not_installed, msg::tracker::balancer_exited(file)};
+  return {model::ocf_not_installed, msg::tracker::balancer_exited(file)};
 }
 
 Answer stop_balancing(const Call& call) {
@@ -97,14 +99,14 @@ Answer stop_balancing(const Call& call) {
     for (const auto pid : keepalived_processes(KeepalivedRole::balancing, file)) ::kill(pid, signal);
     for (int i = 0; i < max_polls / 2 && !is_balancer_stopped(file); ++i) sleep_for(poll_interval);
   }
-  return is_balancer_stopped(file) ? Answer{} : Answer{Exit::error, msg::tracker::keepalived_did_not_stop()};
+  return is_balancer_stopped(file) ? Answer{} : Answer{model::ocf_error, msg::tracker::keepalived_did_not_stop()};
 }
 
 Answer monitor_balancing(const Call& call) {
   // A probe ignores a keepalived that was started outside the cluster, so that the cluster does not try to stop it.
   const bool is_active_here =
       !keepalived_processes(KeepalivedRole::balancing, call.is_probe() ? balancer_config_path(call) : "").empty();
-  return {is_active_here ? Exit::ok : Exit::not_running, {}};
+  return {is_active_here ? model::ocf_ok : model::ocf_not_running, {}};
 }
 
 }  // namespace relevo::agents::tracker

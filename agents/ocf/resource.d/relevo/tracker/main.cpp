@@ -20,6 +20,7 @@
 #include "common/io/file.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/tracker.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace {
 
@@ -82,11 +83,12 @@ bool wait_for(bool running, const Call& call, int tenths) {
 Answer start(const Call& call) {
   if (tracker::is_balancer(call)) return tracker::start_balancing(call);
   if (is_running(call)) return {};
-  if (const auto rules = rules_of(call); !rules) return {Exit::not_configured, rules.error().reason};
-  if (auto made = io::make_directories(call.state_folder(), 0755); !made) return {Exit::error, made.error().reason};
+  if (const auto rules = rules_of(call); !rules) return {model::ocf_not_configured, rules.error().reason};
+  if (auto made = io::make_directories(call.state_folder(), 0755); !made)
+    return {model::ocf_error, made.error().reason};
   ::setenv(caller_variable, std::to_string(::getppid()).c_str(), 1);
   const auto child = ::fork();
-  if (child < 0) return {Exit::error, msg::general::context("fork", io::errno_text(errno))};
+  if (child < 0) return {model::ocf_error, msg::general::context("fork", io::errno_text(errno))};
   if (child == 0) {
     ::setsid();
     const int null = ::open("/dev/null", O_RDWR);
@@ -95,7 +97,7 @@ Answer start(const Call& call) {
     ::execl("/proc/self/exe", "tracker", daemon_argument, nullptr);
     ::_exit(127);
   }
-  return wait_for(true, call, 50) ? Answer{} : Answer{Exit::error, msg::tracker::process_did_not_start()};
+  return wait_for(true, call, 50) ? Answer{} : Answer{model::ocf_error, msg::tracker::process_did_not_start()};
 }
 
 Answer stop(const Call& call) {
@@ -114,21 +116,21 @@ Answer stop(const Call& call) {
     if (pid && *pid > 1) ::kill(static_cast<pid_t>(*pid), signal);
     (void)wait_for(false, call, 30);
   }
-  if (is_running(call)) return {Exit::error, msg::tracker::process_did_not_stop()};
+  if (is_running(call)) return {model::ocf_error, msg::tracker::process_did_not_stop()};
   ::unlink(path.c_str());
   return {};
 }
 
 Answer monitor(const Call& call) {
   if (tracker::is_balancer(call)) return tracker::monitor_balancing(call);
-  if (!tracker::is_preflight(call)) return {is_running(call) ? Exit::ok : Exit::not_running, {}};
+  if (!tracker::is_preflight(call)) return {is_running(call) ? model::ocf_ok : model::ocf_not_running, {}};
   const auto rules = rules_of(call);
-  return rules ? tracker::run_preflight(call, *rules) : Answer{Exit::not_configured, rules.error().reason};
+  return rules ? tracker::run_preflight(call, *rules) : Answer{model::ocf_not_configured, rules.error().reason};
 }
 
 Answer validate(const Call& call) {
   const auto rules = rules_of(call);
-  return rules ? Answer{} : Answer{Exit::not_configured, rules.error().reason};
+  return rules ? Answer{} : Answer{model::ocf_not_configured, rules.error().reason};
 }
 
 /// The main function of the tracker process.

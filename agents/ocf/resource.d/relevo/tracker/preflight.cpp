@@ -21,6 +21,7 @@
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/tracker.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::agents::tracker {
 namespace {
@@ -158,7 +159,7 @@ bool is_preflight(const Call& call) { return call.parameter("scout").has_value()
 
 Answer run_preflight(const Call& call, const Rules& rules) {
   if (call.parameter("ends"))
-    return {keepalived_processes(KeepalivedRole::addresses).empty() ? Exit::not_running : Exit::ok, {}};
+    return {keepalived_processes(KeepalivedRole::addresses).empty() ? model::ocf_not_running : model::ocf_ok, {}};
   if (call.parameter("restarts")) restart_keepalived(call.state_folder());
   io::ChildSpec spec;
   spec.program = call.variable("HA_SBIN_DIR").value_or("/usr/sbin") + "/attrd_updater";
@@ -166,15 +167,16 @@ Answer run_preflight(const Call& call, const Rules& rules) {
   spec.environment = {{"PATH", "/usr/sbin:/usr/bin:/sbin:/bin"}};
   spec.timeout = max_check_time;
   if (const auto done = io::run_and_wait(spec); done.exit_code != 0)
-    return {Exit::error, msg::tracker::cannot_publish_preflight(trim(done.err))};
-  return {Exit::not_running, {}};
+    return {model::ocf_error, msg::tracker::cannot_publish_preflight(trim(done.err))};
+  return {model::ocf_not_running, {}};
 }
 
 Answer stop_keepalived(const Call& call, const Rules& rules) {
   constexpr auto active_node_delay = std::chrono::milliseconds(800), stop_poll_interval = std::chrono::milliseconds(20);
   constexpr int max_polls = 1000;
   const auto has_any = [&rules] { return std::any_of(rules.instances.begin(), rules.instances.end(), has_address); };
-  if (const auto saved = record_keepalived(call.state_folder()); !saved) return {Exit::error, saved.error().reason};
+  if (const auto saved = record_keepalived(call.state_folder()); !saved)
+    return {model::ocf_error, saved.error().reason};
   // Disabling the unit takes time, so it is done before the addresses are released and the downtime begins.
   (void)run_shell("systemctl disable keepalived", "root", max_check_time);
   const bool is_active_node = has_any();
@@ -188,7 +190,7 @@ Answer stop_keepalived(const Call& call, const Rules& rules) {
     return is_active_node ? !has_any() : keepalived_processes(KeepalivedRole::addresses).empty();
   };
   for (int i = 0; i < max_polls && !is_released(); ++i) sleep_for(stop_poll_interval);
-  return is_released() ? Answer{} : Answer{Exit::error, msg::tracker::keepalived_did_not_stop()};
+  return is_released() ? Answer{} : Answer{model::ocf_error, msg::tracker::keepalived_did_not_stop()};
 }
 
 }  // namespace relevo::agents::tracker

@@ -1,0 +1,1 @@
+relevo_library(resmgr_history PURE DEPS relevo_resmgr_model relevo_common_xml relevo_common_base)

@@ -1,0 +1,55 @@
+// Derives the state of a resource from its history entries, without the configuration.
+#include "resmgr/history/resource_state.hpp"
+
+#include <cstdint>
+
+namespace relevo::op_history {
+
+bool has_known_state(ResourceEntries resource) {
+  for (const auto entry : resource.entries())
+    if (!entry.is_pending() || entry.task() != "monitor") return true;
+  return false;
+}
+
+std::optional<ActiveInstance> certainly_active(ResourceEntries resource) {
+  const auto last = resource.last();
+  if (!last) return std::nullopt;
+  const auto task = last.task();
+  const auto rc = last.rc();
+  // An entry without a valid status has no result, so it counts as pending.
+  const bool is_pending = last.status().value_or(model::OpStatus::pending) == model::OpStatus::pending;
+  const auto failure = resource.last_failure();
+  const bool failed_since = failure && failure.call_id().value_or(-1) > last.call_id().value_or(-1);
+  // A later monitor has found the resource stopped.
+  if (!is_pending && failed_since && failure.rc() == model::ocf_not_running) return std::nullopt;
+
+  ActiveInstance instance;
+  if (task == "monitor") {
+    if (is_pending || (rc != model::ocf_ok && rc != model::ocf_promoted)) return std::nullopt;
+    instance.found_by_probe = true;
+    instance.promoted = rc == model::ocf_promoted && !failed_since;
+    return instance;
+  }
+  // Other error codes can mean that the agent never ran, which the scheduler may count as stopped.
+  instance.operation_failed = !is_pending && rc == model::ocf_error;
+  const bool succeeded = !is_pending && rc == model::ocf_ok;
+  if ((!is_pending && !succeeded && !instance.operation_failed) || (task == "stop" && succeeded)) return std::nullopt;
+  // An instance may be promoted from the request of a promote until a demote has succeeded.
+  instance.promoted = (task == "promote" && (is_pending || !failed_since)) || (task == "demote" && !succeeded);
+  return instance;
+}
+
+bool newest_entry_shows_active(ResourceEntries resource) {
+  std::int64_t newest = 0;
+  bool active = false;
+  for (const auto entry : resource.entries()) {
+    const auto call_id = entry.call_id().value_or(0);
+    if (call_id < newest) continue;
+    newest = call_id;
+    active = entry.task() == "stop" ? !entry.has_rc(model::ocf_ok)
+                                    : !entry.has_rc(model::ocf_not_running) && !entry.has_rc(model::ocf_not_installed);
+  }
+  return active;
+}
+
+}  // namespace relevo::op_history

@@ -1,0 +1,1 @@
+relevo_test(unit_op_history SOURCES test_entry.cpp test_node_history.cpp test_parsed_entry.cpp DEPS relevo_resmgr_history)
