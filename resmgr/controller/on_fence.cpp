@@ -25,13 +25,13 @@ void Controller::Impl::log_fence_request(std::uint64_t number, Turn& turn) {
   else if (record.state == model::FenceState::success && record.delegate.empty()) {
     // A success without a delegate is a manual confirmation. No Fenced message follows, so the alert is sent here.
     turn.say(Level::notice, msg::event::fence_confirmed(record.target, reason, record.client, record.origin));
-    alert(alerts::fencing_event(record), turn);
+    send_alert(alerts::fencing_event(record), node_view(), turn);
   }
 }
 
 void Controller::Impl::heard(const groups::Member& from, FencePlanned&& m, Turn& turn) {
   // Only the current DC may request a planned fence. A former DC that was paused may be acting on an obsolete plan.
-  if (!synced || !replica.follows(from) || replica.level() < fencing_level) return;
+  if (!sync.is_synced() || !replica.follows(from) || replica.level() < fencing_level) return;
   const bool known = replica.fences().is_pending(m.request.order.node);
   const auto number = replica.begin_fence(m.request, true);
   if (!number) {
@@ -42,7 +42,7 @@ void Controller::Impl::heard(const groups::Member& from, FencePlanned&& m, Turn&
 }
 
 void Controller::Impl::heard(const groups::Member&, Fenced&& m, Turn& turn) {
-  if (!synced) return;  // the sender repeats the outcome after the sync
+  if (!sync.is_synced()) return;  // the sender repeats the outcome after the sync
   const auto effect = replica.apply(m);
   if (effect == FenceEffect::none || effect == FenceEffect::cancelled) return;
   const auto entry = *replica.fences().find(m.number);
@@ -53,15 +53,15 @@ void Controller::Impl::heard(const groups::Member&, Fenced&& m, Turn& turn) {
     turn.say(Level::notice,
              msg::event::node_fenced(record.target, record.action, delegate_suffix(record),
                                      m.devices.empty() ? UserMessage() : msg::event::fence_devices(m.devices)));
-  alert(alerts::fencing_event(record), turn);
+  send_alert(alerts::fencing_event(record), node_view(), turn);
   leader.on_fenced(replica, entry, effect, turn.now);
-  if (effect == FenceEffect::down && record.target == name) return react_to_own_fence(turn);
+  if (effect == FenceEffect::down && record.target == membership.name()) return react_to_own_fence(turn);
   // In a two-node cluster, the acknowledgment of a change may have been waiting for this fence.
-  confirm_stored(turn);
+  acknowledge_stored(turn);
 }
 
 void Controller::Impl::heard(const groups::Member& from, PoweredOff&& m, Turn& turn) {
-  if (!synced) return;  // the devices are asked again after the sync
+  if (!sync.is_synced()) return;  // the devices are asked again after the sync
   const auto number = replica.apply(m);
   if (!number) return;
   const auto entry = *replica.fences().find(*number);
@@ -69,27 +69,28 @@ void Controller::Impl::heard(const groups::Member& from, PoweredOff&& m, Turn& t
   turn.say(Level::notice, msg::event::node_fenced(record.target, record.action, delegate_suffix(record),
                                                   msg::event::fence_devices(m.devices)));
   turn.say(Level::info, msg::controller::grace_skipped(record.target));
-  alert(alerts::fencing_event(record), turn);
+  send_alert(alerts::fencing_event(record), node_view(), turn);
   leader.on_fenced(replica, entry, FenceEffect::down, turn.now);
   // With stonith-action=reboot, the node is expected to come back. Only the sender powers it on, so that happens once.
-  if (from == me() && record.action == "reboot" && !in_safe_mode())
+  if (from == membership.me() && record.action == "reboot" && !safe_mode.is_active())
     power_checks.restore_power(replica, m.node, turn.now, turn.wall);
-  confirm_stored(turn);
+  acknowledge_stored(turn);
 }
 
 void Controller::Impl::on_fence_call(OpRequest&& m, Turn& turn) {
   // All members validate the call, including the one that executes it. A call that is not accepted stays with its job.
-  if (!synced || !replica.begin_fence_call(m.operation)) return;
+  if (!sync.is_synced() || !replica.begin_fence_call(m.operation)) return;
   fencing.on_request(m);
   power_checks.on_request(m);
-  if (m.node != name) return;
+  if (m.node != membership.name()) return;
   local_fence_calls.began(m.operation);
   execute(std::move(m.operation), turn);
 }
 
 void Controller::Impl::cancel_stale_fence_calls(Turn& turn) {
   // A node that was fenced is not in sync, but its replica is current: it has just received the cluster's state.
-  for (auto& command : local_fence_calls.take_unwanted(replica, connected && left_out.empty(), synced || was_fenced))
+  const bool is_current = sync.is_synced() || sync.was_fenced();
+  for (auto& command : local_fence_calls.take_unwanted(replica, !node_view().has_lost_cluster(), is_current))
     turn.out.commands.emplace_back(std::move(command));
 }
 
@@ -116,23 +117,19 @@ void Controller::Impl::react_to_own_fence(Turn& turn) {
   turn.out.panic = cib::text_option(replica.cib(), "fence-reaction") == "panic";
   turn.say(Level::error, msg::event::fenced_but_running());
   // The process leaves the group, never rejoins, and shuts down. It stops its resources without a DC.
-  was_fenced = true;
-  synced = false;
-  replica.begin_sync();
-  round.end();
-  why_cut_off = left_out = msg::controller::this_node_fenced();
-  turn.out.leave = joined;
-  joined = spoken = false;
-  join_again = Instant::max();
-  if (!shutdown_since) shutdown_since = turn.now;
+  sync.on_own_fence(replica);
+  membership.leave_permanently(turn);
+  shutdown.begin(turn.now);
 }
 
 void Controller::Impl::advance_fencing(Turn& turn) {
   // A node that has lost the cluster drops its jobs. Another member takes over the pending fences.
-  if (!connected || !left_out.empty()) fencing.clear();
-  if (!connected || !left_out.empty()) power_checks.clear();
+  if (node_view().has_lost_cluster()) {
+    fencing.clear();
+    power_checks.clear();
+  }
   cancel_stale_fence_calls(turn);
-  if (synced && !in_safe_mode() && !waits_for_others(turn.now)) {
+  if (sync.is_synced() && !safe_mode.is_active() && !cut_off.waits_for_others(node_view(), turn.now)) {
     for (const auto& message : fencing.perform(replica, turn.now, turn.wall)) {
       // Safe delivery shows whether a target that has returned is still alive: see Replica::complete_fence().
       const auto* outcome = std::get_if<Fenced>(&message);
@@ -140,25 +137,10 @@ void Controller::Impl::advance_fencing(Turn& turn) {
       send(message, turn, is_proof ? groups::Guarantee::safe : groups::Guarantee::agreed);
     }
     // Only the DC queries the power status, because only its wait is shortened by the answer.
-    const auto awaited_nodes = leads() ? leader.suspects(replica, turn.now) : std::map<NodeId, Instant>{};
+    const auto awaited_nodes = is_dc() ? leader.suspects(replica, turn.now) : std::map<NodeId, Instant>{};
     for (const auto& message : power_checks.perform(replica, awaited_nodes, turn.now, turn.wall)) send(message, turn);
   }
-  std::erase_if(fence_waiters, [&](const FenceWaiter& waiter) {
-    auto answer = fence_answer(waiter.number);
-    if (answer) reply(waiter.connection, waiter.request, std::move(*answer), turn);
-    return answer.has_value();
-  });
-}
-
-std::optional<Answer> Controller::Impl::fence_answer(std::uint64_t number) const {
-  // A disconnected node cannot learn the outcome. The error says that the fence may still take effect.
-  if (!connected || !left_out.empty()) return Error{msg::controller::fence_outcome_unknown(), ErrorKind::timeout};
-  const auto* entry = replica.fences().find(number);
-  if (entry == nullptr) return Error{msg::controller::fence_record_missing(), ErrorKind::failed};
-  const auto& record = entry->record;
-  if (record.state == model::FenceState::pending) return std::nullopt;
-  if (record.state == model::FenceState::success) return record;
-  return Error{msg::controller::fence_failed(record.target, record.reason_message()), ErrorKind::failed};
+  commands.answer_fence_requests(node_view(), turn);
 }
 
 }  // namespace relevo::controller

@@ -1,4 +1,4 @@
-// This node itself: its executor, its disk, its end.
+// The handlers of the inputs from this host: the start, the executor, the disk, the network links and the shutdown.
 #include "common/message/codes/controller.hpp"
 #include "common/message/codes/event.hpp"
 #include "resmgr/controller/impl.hpp"
@@ -8,18 +8,20 @@ namespace relevo::controller {
 
 void Controller::Impl::on(Started&& input, Turn& turn) {
   started = true;
-  started_at = turn.now;
+  cut_off.start(turn.now);
+  membership.start(std::move(input.node_name), turn.now);
   instance = mark_instance(input.instance);
+  commands.set_instance(instance);
+  events.set_instance(instance);
   boot_id = std::move(input.boot_id);
   leader.set_utc_offset(input.utc_offset);
   alerting.start(input.goes_on, input.remembered);
-  was_proven = input.proven && input.damage.empty();
-  damage = std::move(input.damage);
-  if (!damage.empty()) why_cut_off = msg::controller::stored_cib_unusable(damage);
+  disk_health.start(input.proven, !input.damage.empty());
+  if (!input.damage.empty()) sync.on_cib_unusable(msg::controller::stored_cib_unusable(input.damage));
   auto trail = ConfigAncestry::parse(input.trail);
   if (!trail) turn.say(Level::warning, msg::event::ancestry_unreadable(trail.error().reason));
   replica.start(std::move(input.cib), input.lineage, trail.value_or(ConfigAncestry{}));
-  start_safe_mode(std::move(input.crash_loop), turn);
+  safe_mode.start(std::move(input.crash_loop), replica, turn);
   resume(input, turn);
 }
 
@@ -39,43 +41,43 @@ void Controller::Impl::claim(const std::string& resource, bool was_contested, Tu
 }
 
 void Controller::Impl::on(executor::OperationResult&& result, Turn& turn) {
-  // Two stops, its own and the DC's: the first one's end was enough for the DC to go on.
+  // This node and the DC may both have requested a stop. If the resource was started after the first of the two had
+  // ended, the result of the second is outdated and is not reported.
   const bool is_outdated = local.is_outdated(result);
   if (!executor::is_fence_call(result.operation)) local.ended(result);
   local_fence_calls.ended(result.operation);
-  own_stop.on_result(result);
+  stopper.on_result(result);
   if (!is_outdated)
-    if (const auto event = alerting.event_for_result(name, result)) alert(*event, turn);
-  if (spoken && !is_outdated) send(OpResult{name, std::move(result)}, turn);
+    if (const auto event = alerting.event_for_result(membership.name(), result)) send_alert(*event, node_view(), turn);
+  if (membership.has_sent_hello() && !is_outdated) send(OpResult{membership.name(), std::move(result)}, turn);
+}
+
+void Controller::Impl::configuration_changed() {
+  Persist write;
+  write.cib = replica.disk_text();
+  write.lineage = replica.lineage();
+  write.trail = replica.trail().text();
+  write.proven = disk_health.is_proven(node_view());
+  disks.changed(replica.cib().version(), std::move(write));
 }
 
 void Controller::Impl::on(Stored&& input, Turn& turn) {
-  if (!input.error.empty()) trouble_told.reset();  // also when somebody has taken the notice away
+  if (!input.error.empty()) disk_health.recheck_notice();  // an administrator may have deleted the notice
   auto done = disks.written(input.ticket, input.error, turn.now);
-  if (done && synced) send(*done, turn);
+  if (done && sync.is_synced()) send(*done, turn);
 }
 
 void Controller::Impl::on(ShutdownRequested&&, Turn& turn) {
-  if (shutdown_since) return;
-  shutdown_since = turn.now;
+  if (shutdown.has_begun()) return;
+  shutdown.begin(turn.now);
   turn.say(Level::notice, msg::event::shutdown_requested());
 }
 
-Instant Controller::Impl::patience_ends() const {
-  const auto ends = started_at + settings.unsynced_limit;
-  // The others start again what it has once their guard time is over.
-  return without_quorum_since ? std::min(ends, *without_quorum_since + settings.no_quorum_limit) : ends;
+void Controller::Impl::on(LinksUp&& input, Turn& turn) {
+  input.interfaces.merge(input.networks);
+  links.update(input.interfaces, turn.now);
 }
 
-bool Controller::Impl::is_cut_off(Instant now) const {
-  if (!left_out.empty()) return true;
-  if (grace.is_running(now)) return false;
-  // A fresh process is given time to find the cluster: what it found running is the cluster's, until proven otherwise.
-  if (!has_acted && now < patience_ends()) return false;
-  if (!connected) return true;
-  if (!replica.stops_without_quorum()) return false;
-  if (!has_acted) return !synced || !replica.quorum().quorate;
-  return !replica.quorum().quorate && !replica.quorum().in_doubt;
-}
+void Controller::Impl::on(AlertTrouble&& input, Turn&) { alerting.set_error(std::move(input.message)); }
 
 }  // namespace relevo::controller

@@ -1,4 +1,4 @@
-// What the membership daemon says: connection, rings, quorum, views of the group.
+// The handlers of the inputs from the membership daemon: the connection, Totem rings, quorum and group views.
 #include <algorithm>
 
 #include "common/message/codes/controller.hpp"
@@ -8,23 +8,11 @@
 namespace relevo::controller {
 
 void Controller::Impl::on(Connected&& input, Turn& turn) {
-  // The same connection again: the node list has changed while it was up.
-  if (connected && client == input.client && self == input.local) {
-    configured = std::move(input.nodes);
-    replica.set_node_list(configured);
-    return turn.say(Level::info, msg::controller::node_list_changed(configured.size()));
-  }
-  connected = true;
-  joined = spoken = false;
-  self = input.local;
-  client = input.client;
-  configured = std::move(input.nodes);
-  replica.set_node_list(configured);
-  name = replica.name_of(self);
-  fencing.set_self(me(), instance);
-  power_checks.set_self(self, instance);
-  judged.reset();  // what may be stopped here was asked for a node without a name
-  turn.say(Level::info, msg::controller::connected(self, name));
+  replica.set_node_list(input.nodes);
+  if (!membership.on_connected(input, replica, turn)) return;
+  fencing.set_self(membership.me(), instance);
+  power_checks.set_self(membership.me().node, instance);
+  unmanaged.invalidate();  // the last search may have been made before this node knew its name
 }
 
 void Controller::Impl::on(FailureGrace&& timers, Turn&) {
@@ -34,26 +22,23 @@ void Controller::Impl::on(FailureGrace&& timers, Turn&) {
 }
 
 void Controller::Impl::on(MembershipLost&& input, Turn& turn) {
-  if (!connected) return;
+  if (!membership.is_connected()) return;
   turn.say(Level::error, msg::event::membership_daemon_lost(input.reason));
-  why_cut_off = std::move(input.reason);
-  connected = joined = spoken = synced = was_synced = paused = false;
-  shutdown_announced = false;
-  without_quorum_since = turn.now - settings.no_quorum_limit;  // no patience: the others begin to count now
-  members.clear();
-  round = {};
+  sync.on_membership_lost(std::move(input.reason));
+  membership.on_lost();
+  pause.on_membership_lost();
+  shutdown.announce_again();
+  cut_off.on_membership_lost(turn.now);
   assembler.clear();
   disks.forget_members();
   commands.resend_all();
   replica.set_members_unsynced();
 }
 
-void Controller::Impl::on(PingAnswered&&, Turn& turn) {
-  if (std::exchange(paused, false)) turn.say(Level::info, msg::controller::leases_resumed());
-}
+void Controller::Impl::on(PingAnswered&&, Turn& turn) { pause.on_ping_answered(turn); }
 
 void Controller::Impl::on(Configuration&& input, Turn& turn) {
-  comparable = false;
+  divergence.on_membership_change();
   if (input.kind != Configuration::Kind::regular) return replica.ring_breaks(input.members);
   for (const auto node : replica.set_ring(input)) {
     turn.say(Level::warning, msg::event::node_left_ring(replica.name_of(node)));
@@ -62,13 +47,10 @@ void Controller::Impl::on(Configuration&& input, Turn& turn) {
 }
 
 void Controller::Impl::on(QuorumView&& input, Turn& turn) {
-  comparable = false;
+  divergence.on_membership_change();
   const bool before = replica.quorum().quorate;
   const bool was_in_doubt = replica.quorum().in_doubt;
-  if (input.quorate)
-    without_quorum_since.reset();
-  else if (!without_quorum_since)
-    without_quorum_since = turn.now;
+  cut_off.on_quorum(input.quorate, turn.now);
   const auto version = replica.cib().version();
   if (replica.set_quorum(input)) leader.on_change();
   if (!before && input.quorate) {
@@ -78,24 +60,25 @@ void Controller::Impl::on(QuorumView&& input, Turn& turn) {
   if (before != input.quorate)
     turn.say(input.quorate ? Level::notice : Level::warning,
              (input.quorate ? msg::event::quorum_gained : msg::event::quorum_lost)(replica.quorum_reason()));
-  if (synced && on_disk(replica.cib().version()) != on_disk(version)) configuration_changed();
+  if (sync.is_synced() && on_disk(replica.cib().version()) != on_disk(version)) configuration_changed();
   leader.on_change();
 }
 
 void Controller::Impl::on(groups::GroupView&& view, Turn& turn) {
-  comparable = false;
-  if (view.group != group_name || was_fenced) return;
-  members = view.members;
-  const bool in = std::find(members.begin(), members.end(), me()) != members.end();
+  divergence.on_membership_change();
+  if (view.group != group_name || sync.was_fenced()) return;
+  membership.set_members(view.members);
+  const bool in = std::ranges::find(view.members, membership.me()) != view.members.end();
   for (const auto& departure : view.left)
-    if (departure.member != me()) depart(departure, turn);
+    if (departure.member != membership.me()) depart(departure, turn);
   if (!in) return;
   const bool newcomers = !view.joined.empty();
-  if (newcomers || (!synced && !round.is_active() && left_out.empty()))
+  // A view without new members needs no new round. It can complete the current one, if a silent member has left.
+  if (newcomers || (!sync.is_synced() && !sync.round().is_active() && !sync.is_excluded()))
     begin_round(turn);
   else
-    continue_round(turn);
-  confirm_stored(turn);
+    sync.send_image_if_chosen(membership.me(), replica, turn);
+  acknowledge_stored(turn);
 }
 
 void Controller::Impl::depart(const groups::Departure& departure, Turn& turn) {
@@ -109,15 +92,15 @@ void Controller::Impl::depart(const groups::Departure& departure, Turn& turn) {
            departure_events[static_cast<std::size_t>(departure.reason)](who));
   assembler.forget(member);
   disks.depart(member);
-  round.depart(member);
+  sync.on_departure(member);
   fencing.on_departure(who, turn.now);
   power_checks.on_departure(who, turn.now);
-  if (synced) {
+  if (sync.is_synced()) {
     const auto standing = replica.depart(departure);
     leader.on_departure(replica, member.node, standing, turn.now);
     return;
   }
-  // The state to come will be told by everyone; the waiting starts now.
+  // The sync will provide the node's state. The guard time or the process grace starts now.
   const bool in_ring = replica.is_in_ring(member.node);
   auto standing = Standing::lost;
   if (departure.reason == groups::Reason::leave) standing = Standing::left;

@@ -1,4 +1,5 @@
-// The group's messages as they are ordered, when this node is in sync. Joining has its own file.
+// Decodes the ordered messages of the process group, and handles those about commands and operations.
+// joining.cpp handles the sync messages, and on_fence.cpp the fence messages.
 #include "common/message/codes/controller.hpp"
 #include "common/message/codes/event.hpp"
 #include "resmgr/controller/impl.hpp"
@@ -10,7 +11,6 @@
 
 namespace relevo::controller {
 namespace {
-constexpr auto resync_spacing = std::chrono::seconds(5);
 
 /// Returns the event for a successful operation. It is empty for an operation that changes nothing.
 UserMessage success_event(const executor::Operation& operation, const std::string& node) {
@@ -29,17 +29,18 @@ UserMessage failure_cause(const executor::OperationResult& result) {
 }  // namespace
 
 void Controller::Impl::on(groups::GroupMessage&& input, Turn& turn) {
-  if (input.group != group_name || was_fenced) return;
+  if (input.group != group_name || sync.was_fenced()) return;
   const auto whole = assembler.take(input.from, input.payload);
   if (!whole) return;
   auto message = decode(*whole);
   if (!message) {
     const bool is_newer = message.error().kind == ErrorKind::unsupported;
     if (is_newer && is_optional(input.payload)) return;
-    // The others did read it, and their state is another one from here on.
+    // Members of a newer release have applied the message, so their state now differs from this one.
     if (is_newer)
-      return leave_out(msg::controller::message_unsupported(replica.name_of(input.from.node), message.error().reason),
-                       turn);
+      return sync.exclude(
+          msg::controller::message_unsupported(replica.name_of(input.from.node), message.error().reason), replica,
+          turn);
     turn.say(Level::error, msg::event::message_unreadable(replica.name_of(input.from.node), message.error().reason));
     return;
   }
@@ -47,7 +48,7 @@ void Controller::Impl::on(groups::GroupMessage&& input, Turn& turn) {
 }
 
 void Controller::Impl::heard(const groups::Member& from, Command&& m, Turn& turn) {
-  if (!synced) return;  // its sender sends it again after the sync
+  if (!sync.is_synced()) return;  // its sender sends it again after the sync
   const auto version = replica.cib().version();
   auto outcome = replica.apply(m, from.node);
   const auto* attribute = std::get_if<AttributeRequest>(&m.what);
@@ -60,10 +61,10 @@ void Controller::Impl::heard(const groups::Member& from, Command&& m, Turn& turn
       leader.on_change();
   }
   if (outcome.configuration_changed) configuration_changed();
-  if (attribute != nullptr) confirm_stored(turn);  // it may tell of a disk
+  if (attribute != nullptr) acknowledge_stored(turn);  // the attribute may report a failed disk
   if (const auto* cleaned = std::get_if<Cleaned>(&outcome.answer))
     for (const auto& item : cleaned->items)
-      if (item.node == name) forget_history(item.resource, turn);
+      if (item.node == membership.name()) forget_history(item.resource, turn);
   if (outcome.fence != 0 && !outcome.repeated) {
     log_fence_request(outcome.fence, turn);
     // An administrator may have confirmed that the node is off, which ends every wait for it.
@@ -71,47 +72,24 @@ void Controller::Impl::heard(const groups::Member& from, Command&& m, Turn& turn
       if (const auto node = replica.node_of(entry->record.target);
           node && standing(replica.cib(), replica.uuid_of(*node)) == Standing::left)
         leader.on_fenced(replica, *entry, FenceEffect::down, turn.now);
-    confirm_stored(turn);
+    acknowledge_stored(turn);
   }
-  if (from != me() || m.instance != instance) return;
-  auto* pending = commands.find(m.id);
-  if (pending == nullptr) return;
-  if (outcome.fence != 0) {
-    fence_waiters.push_back({pending->connection, pending->request, outcome.fence});
-    (void)commands.finish(m.id, Done{});  // its answer comes later
-    return;
-  }
-  const bool for_disk = std::holds_alternative<cib::Version>(outcome.answer) &&
-                        (outcome.configuration_changed || outcome.repeated);
-  if (for_disk) {
-    pending->applied = on_disk(replica.cib().version());
-    if (replica.takes_only_attributes() && !outcome.repeated) attribute_writes.insert(m.id);
-    confirm_stored(turn);
-    return;
-  }
-  // It was sent while there was quorum. This part of a breaking ring refuses it, another one may have taken it.
-  const auto* refused = std::get_if<Error>(&outcome.answer);
-  const bool is_change = std::holds_alternative<cib::Change>(m.what);
-  if (refused != nullptr && refused->kind == ErrorKind::no_quorum && is_change)
-    outcome.answer = in_doubt(refused->reason);
-  if (auto done = commands.finish(m.id, std::move(outcome.answer))) {
-    turn.out.replies.push_back(std::move(*done));
-  }
+  commands.on_applied(from, m, std::move(outcome), disks, node_view(), turn);
 }
 
 void Controller::Impl::heard(const groups::Member& from, OnDisk&& m, Turn& turn) {
-  if (!synced) return;
+  if (!sync.is_synced()) return;
   if (!disks.heard(from, m)) {
     turn.say(Level::error, msg::event::cib_differs(replica.name_of(from.node), cib::to_string(m.version)));
-    if (leads()) ask_resync(turn);
+    if (is_dc()) divergence.request_resync(node_view(), turn);
     return;
   }
-  confirm_stored(turn);
+  acknowledge_stored(turn);
 }
 
 void Controller::Impl::heard(const groups::Member& from, OpRequest&& m, Turn& turn) {
   if (executor::is_fence_call(m.operation)) return on_fence_call(std::move(m), turn);
-  if (!synced || !replica.follows(from)) return;  // the leader plans anew after the sync
+  if (!sync.is_synced() || !replica.follows(from)) return;  // the DC plans again after the sync
   if (const auto violation =
           replica.level() >= safe_fencing_level ? find_limit_violation(replica.cib(), m) : std::nullopt) {
     const auto& op = m.operation;
@@ -123,7 +101,7 @@ void Controller::Impl::heard(const groups::Member& from, OpRequest&& m, Turn& tu
   }
   const bool accepted = replica.apply(m);
   leader.on_request(m, accepted, turn.now);
-  if (!accepted || m.node != name) return;
+  if (!accepted || m.node != membership.name()) return;
   if (m.operation.task == "cancel") {
     const auto task = cancelled_task(m.operation);
     local.cancelled(m.operation.resource, task, m.operation.interval);
@@ -143,11 +121,8 @@ void Controller::Impl::heard(const groups::Member& from, OpResult&& m, Turn& tur
     fencing.on_result(m, turn.now);
     return power_checks.on_result(m, turn.now);
   }
-  if (!synced) {
-    if (round.is_active()) round.keep(from, std::move(m));
-    return;
-  }
-  // The leader speaks for a node that gave no result in time.
+  if (!sync.is_synced()) return sync.defer(from, std::move(m));
+  // Only the DC may send a result for another node. It does so if that node has sent none in time.
   if (replica.name_of(from.node) != m.node && !replica.follows(from)) return;
   const bool unexpected = replica.apply(m);
   const auto& result = m.result;
@@ -157,54 +132,41 @@ void Controller::Impl::heard(const groups::Member& from, OpResult&& m, Turn& tur
   else if (auto event = success_event(result.operation, m.node);
            !event.empty() && result.status == model::OpStatus::done)
     turn.say(Level::notice, std::move(event));
-  if (turn.out.notes.size() > turn.looked_at) {
-    turn.ended.took = result.exec_time;
+  if (turn.out.notes.size() > turn.recorded_notes) {
+    turn.next_event.took = result.exec_time;
     if (const auto choice = result.operation.meta.find(model::placement_reason_attribute);
         choice != result.operation.meta.end())
-      turn.ended.choice = choice->second;
+      turn.next_event.choice = choice->second;
   }
-  if (result.operation.task == "stop" && m.node != name && !is_failure(result))
+  if (result.operation.task == "stop" && m.node != membership.name() && !is_failure(result))
     claim(result.operation.resource, true, turn);
   leader.on_result(m, unexpected, turn.now);
 }
 
 void Controller::Impl::heard(const groups::Member& from, NodeShutdown&& m, Turn& turn) {
-  if (!synced) {
-    if (round.is_active()) round.keep(from, std::move(m));
-    return;
-  }
+  if (!sync.is_synced()) return sync.defer(from, std::move(m));
   turn.say(Level::notice, msg::event::node_shutting_down(replica.name_of(m.node)));
   replica.apply(m);
   leader.on_change();
 }
 
-void Controller::Impl::ask_resync(Turn& turn) {
-  if (last_resync && turn.now <= *last_resync + resync_spacing) return;
-  last_resync = turn.now;
-  send(Resync{}, turn);
-}
-
 void Controller::Impl::heard(const groups::Member& from, Idle&& m, Turn& turn) {
-  if (!synced || !replica.follows(from)) return;
+  if (!sync.is_synced() || !replica.follows(from)) return;
   replica.apply(m);
-  comparable = true;
-  // Only now: before, it may be about to go.
+  divergence.on_idle();
+  // The resources are claimed only when the DC is idle. Before that, its plan may be about to move them.
   if (replica.is_idle() && replica.may_act() && !std::exchange(has_claimed, true))
     for (const auto& operation : local.actives()) claim(operation.resource, false, turn);
-  // The configuration is compared when it is on the disks, the status when there is time for it.
-  if (leads() && replica.is_idle()) send(Checksum{replica.position(), replica.digest()}, turn);
+  // OnDisk compares only the configuration. The whole state is compared when the cluster is idle.
+  if (is_dc() && replica.is_idle()) send(Checksum{replica.position(), replica.digest()}, turn);
 }
 
 void Controller::Impl::heard(const groups::Member& from, Checksum&& m, Turn& turn) {
-  if (!synced || !replica.follows(from) || m.position != replica.position()) return;
-  // What a new ring changes is no message, and its leader may have counted before it.
-  if (!comparable || m.digest == replica.digest()) return;
-  turn.say(Level::error, msg::event::status_differs(replica.name_of(from.node)));
-  ask_resync(turn);
+  divergence.on_checksum(from, m, node_view(), turn);
 }
 
 void Controller::Impl::heard(const groups::Member& from, NodeLost&& m, Turn&) {
-  if (synced && replica.follows(from) && replica.apply(m)) leader.on_declared_lost(m.node);
+  if (sync.is_synced() && replica.follows(from) && replica.apply(m)) leader.on_declared_lost(m.node);
 }
 
 }  // namespace relevo::controller

@@ -38,9 +38,8 @@ executor::OperationResult last_known_state(const executor::Operation& probe, boo
 }  // namespace
 
 void Controller::Impl::resume(Started& input, Turn& turn) {
-  name = std::move(input.node_name);
   own_attributes.restore(std::move(input.previous.attributes));
-  unmanaged = std::move(input.previous.unmanaged);
+  unmanaged.restore(std::move(input.previous.unmanaged));
   std::set<std::string> active, promoted, interrupted;
   // Each resource counts as active until a result shows otherwise. If the node is cut off, it then stops them all.
   for (const auto& operation : input.remembered) {
@@ -58,9 +57,9 @@ void Controller::Impl::resume(Started& input, Turn& turn) {
     local.unsettled().inherit(operation);
     local.report(result);
     turn.say(Level::warning,
-             msg::event::operation_failed(operation.task, operation.resource, name,
+             msg::event::operation_failed(operation.task, operation.resource, membership.name(),
                                           msg::event::result_code_and_reason(result.rc, result.exit_reason)));
-    if (const auto event = alerting.event_for_result(name, result)) alert(*event, turn);
+    if (const auto event = alerting.event_for_result(membership.name(), result)) send_alert(*event, node_view(), turn);
   }
   std::erase_if(input.remembered, [&](const auto& operation) { return interrupted.contains(operation.resource); });
   if (input.remembered.empty()) return;
@@ -77,14 +76,7 @@ void Controller::Impl::save_restart_state(Turn& turn) {
   const bool operations_changed = local.unsettled().take_changed();
   const bool attributes_changed = own_attributes.take_changed();
   if (operations_changed || attributes_changed || turn.out.unmanaged)
-    turn.out.restart_state = RestartState{local.unsettled().operations(), own_attributes.values(), unmanaged};
-}
-
-UserMessage Controller::Impl::cut_off_reason() const {
-  if (!left_out.empty()) return left_out;
-  if (!connected) return msg::controller::stop_no_membership_daemon();
-  if (!replica.quorum().quorate) return msg::controller::stop_no_quorum();
-  return msg::controller::stop_not_synchronized();
+    turn.out.restart_state = RestartState{local.unsettled().operations(), own_attributes.values(), unmanaged.names()};
 }
 
 }  // namespace relevo::controller

@@ -1,98 +1,127 @@
-// What follows at the end of every step, in a fixed order, from the state that the input left behind.
+// The steps that run after every input, in a fixed order, and the time at which the next step is due.
 #include <algorithm>
 
-#include "common/message/codes/event.hpp"
 #include "resmgr/controller/impl.hpp"
-#include "resmgr/controller/replica/history.hpp"
+#include "resmgr/controller/node/attribute_rules.hpp"
 
 namespace relevo::controller {
-namespace {
-/// Leases are renewed only after the join, and an address may have just 1 s of its lease left.
-constexpr auto join_anyway_after = std::chrono::milliseconds(250);
-}  // namespace
 
 void Controller::Impl::notice_pause(Turn& turn) {
-  if (started && connected && turn.now - last_step > longest_rest() + settings.pause_limit) {
-    grace.on_pause(last_step + longest_rest(), turn.now);  // before `paused` shortens the rest
-    paused = true;
+  if (started && membership.is_connected() && pause.is_overdue(longest_rest(), turn.now)) {
+    const auto last_step = pause.last_step();
+    grace.on_pause(last_step + longest_rest(), turn.now);  // before the pause shortens longest_rest()
+    pause.on_pause(turn);
     leader.on_pause(replica, last_step, turn.now);
     fencing.on_pause(turn.now - last_step, turn.now);
-    turn.out.ping = true;
-    turn.say(Level::warning, msg::event::process_paused(to_ms(turn.now - last_step)));
   }
-  last_step = turn.now;
+  pause.record_step(turn.now);
 }
 
+// The order matters. Safe mode comes first, because it forbids evaluating the configuration. The grace period and the
+// unmanaged resources come next, because later steps read them. The restart state is saved after its last change.
 void Controller::Impl::settle(Turn& turn) {
   update_safe_mode(turn);
-  grace.observe(replica, connected, synced, turn.now);
+  grace.observe(replica, membership.is_connected(), sync.is_synced(), turn.now);
   turn.out.lease_extension = grace.lease_extension();
   update_local_state(turn);
-  join_when_ready(turn);
+  if (!shutdown.is_finished()) membership.join_when_ready(local.is_quiet(), turn);
   watch_round(turn);
   clean_up_link_failures(turn);
-  report_repeating_plan(turn);
-  serve_own_attributes(turn);
+  report_repeating_plan(is_dc() ? leader.repeating_action() : std::nullopt, own_attributes, turn);
+  commands.serve_own_attributes(stopper.is_stopping(node_view()), node_view(), own_attributes, turn);
   send_commands(turn);
   lead(turn);
   advance_fencing(turn);
-  // A node that runs resources without quorum must keep them through the sync that follows when quorum comes.
-  if (synced && (replica.may_act() || (replica.runs_exempt_resources() && !waits_for_others(turn.now))))
-    has_acted = true;
+  cut_off.observe(node_view(), turn.now);
   stop_if_cut_off(turn);
   advance_shutdown(turn);
-  answer_waiting(turn);
+  CommandQueue::drop_internal_replies(turn);
+  watchers.answer_if_idle(node_view(), turn);
   check_alerts(turn);
   turn.out.persist = disks.take_write(turn.now);
   turn.out.change_number = disks.change_number();
   save_restart_state(turn);
-  push_changes(turn);
-  // A restarted process may renew as soon as it takes part in a sync: no member acts until that sync has ended, and a
-  // silent member can prolong it beyond the end of a lease.
-  const bool is_rejoining = !has_acted && round.is_active() && !round.is_mute(me()) && replica.quorum().quorate;
-  const bool may_run = connected && (was_synced || is_rejoining) && !paused && !left && !is_cut_off(turn.now);
+  watchers.push_changes(node_view(), turn);
   turn.out.may_renew_leases =
-      may_run && (replica.quorum().quorate || replica.quorum().in_doubt || !replica.stops_without_quorum());
+      !pause.is_paused() && !shutdown.is_finished() && cut_off.may_renew_leases(node_view(), turn.now);
 }
 
-void Controller::Impl::join_when_ready(Turn& turn) {
-  if (!connected || joined || left || turn.now < join_again) return;
-  // Quick probes end before the join, so the DC plans with their results. Slow ones must not delay it.
-  const bool ready = local.is_quiet() || turn.now >= started_at + join_anyway_after;
-  if (!ready) return;
-  joined = true;
-  turn.out.join = true;
+void Controller::Impl::update_safe_mode(Turn& turn) {
+  if (safe_mode.update(replica, sync.is_synced(), turn)) {
+    // The search for unmanaged resources and the planning were suspended, so both are due now.
+    unmanaged.invalidate();
+    leader.on_change();
+  }
+  safe_mode.publish(own_attributes);
+  safe_mode.refuse_fences(node_view(), turn);
+}
+
+void Controller::Impl::update_local_state(Turn& turn) {
+  const bool changed = local.take_changed();
+  if (changed) turn.out.remember = local.actives();
+  unmanaged.update(changed, node_view(), turn);
+}
+
+void Controller::Impl::clean_up_link_failures(Turn& turn) {
+  if (shutdown.has_begun()) return;
+  for (auto& cleanup : links.take_cleanups(node_view(), turn)) commands.submit_internal(std::move(cleanup), turn.now);
+}
+
+void Controller::Impl::send_commands(Turn& turn) {
+  commands.expire(replica, turn);
+  if (!sync.is_synced()) return;
+  commands.repeat_lost_revocations(node_view(), turn);
+  commands.refuse_impossible_changes(node_view(), turn);
+  if (auto notice = disk_health.take_notice(disks, node_view(), turn))
+    commands.submit_internal(std::move(*notice), turn.now);
+  commands.send_unsent(node_view(), turn);
 }
 
 void Controller::Impl::lead(Turn& turn) {
-  if (!leads() || in_safe_mode() || waits_for_others(turn.now)) return;
+  if (!is_dc() || safe_mode.is_active() || cut_off.waits_for_others(node_view(), turn.now)) return;
   auto duties = leader.perform(replica, turn.now, turn.wall);
+  turn.out.planned = std::move(duties.planned);
   for (const auto& message : duties.messages) send(message, turn);
-  record_events({}, false, turn);
+  // The notes so far describe this node. The notes of the DC describe the cluster.
+  events.record({}, false, replica, turn);
   turn.out.notes.insert(turn.out.notes.end(), duties.notes.begin(), duties.notes.end());
-  record_events({}, true, turn);
+  events.record({}, true, replica, turn);
 }
 
-std::optional<Instant> Controller::Impl::waits_for_others(Instant now) const {
-  if (replica.quorum().quorate) return std::nullopt;
-  const bool runs_exempt = replica.runs_exempt_resources();
-  // The plan would stop the resources that need quorum, and those are kept for the grace period.
-  if (runs_exempt && grace.is_running(now)) return grace.end();
-  if (has_acted || !(runs_exempt || replica.ignores_quorum())) return std::nullopt;
-  // Nodes that boot together should not each start the same address. No node is fenced, so a short wait is enough.
-  const auto deadtime = replica.option("dc-deadtime");
-  const auto ends = started_at + (runs_exempt ? std::min<Duration>(deadtime, std::chrono::seconds(4)) : deadtime);
-  return now < ends ? std::optional(ends) : std::nullopt;
+void Controller::Impl::stop_if_cut_off(Turn& turn) {
+  const auto node = node_view();
+  if (!cut_off.is_cut_off(node, turn.now)) {
+    // During a shutdown, the local stop continues even if the node is back in contact.
+    if (!shutdown.has_begun()) stopper.cancel(node, turn);
+  } else if (node.has_to_stop()) {
+    stopper.advance(CutOffPolicy::reason(node), /*is_cut_off=*/true, node, local, turn);
+  }
+}
+
+void Controller::Impl::advance_shutdown(Turn& turn) {
+  if (!shutdown.is_in_progress()) return;
+  const Shutdown::Conditions conditions{
+      .is_cut_off = cut_off.is_cut_off(node_view(), turn.now),
+      .has_fence_calls = fencing.has_called_device(replica) || local_fence_calls.has_open_calls()};
+  shutdown.advance(conditions, node_view(), stopper, local, turn);
+}
+
+void Controller::Impl::check_alerts(Turn& turn) {
+  if (!sync.is_synced()) return;
+  if (auto notice = alerting.take_notice(node_view())) commands.submit_internal(std::move(*notice), turn.now);
+  alerting.send_changes(node_view(), turn);
 }
 
 Duration Controller::Impl::longest_rest() const {
-  const bool is_changing = round.is_active() || unheard_since || left_out_since || shutdown_since || stopping_since;
-  const bool is_calm = joined && synced && replica.quorum().quorate && !paused && !is_changing;
+  const bool is_changing = sync.is_waiting() || shutdown.has_begun() || stopper.has_begun();
+  const bool is_calm =
+      membership.is_joined() && sync.is_synced() && replica.quorum().quorate && !pause.is_paused() && !is_changing;
   return is_calm ? settings.calm_heartbeat : settings.heartbeat;
 }
 
 std::optional<Instant> Controller::Impl::next_deadline() const {
   if (!started) return std::nullopt;
+  const auto last_step = pause.last_step();
   auto next = last_step + longest_rest();
   const auto earlier = [&next](const std::optional<Instant>& other) {
     if (other) next = std::min(next, *other);
@@ -101,13 +130,13 @@ std::optional<Instant> Controller::Impl::next_deadline() const {
   earlier(fencing.next_deadline(last_step));
   earlier(power_checks.next_deadline(last_step));
   if (grace.is_running(last_step)) earlier(grace.end());
-  if (!has_acted && patience_ends() > last_step) earlier(patience_ends());
-  const auto waits = waits_for_others(last_step);
-  if (!joined && started_at + join_anyway_after > last_step) earlier(started_at + join_anyway_after);
-  if (leads() && !in_safe_mode()) earlier(waits ? waits : leader.next_deadline());
-  if (stopping_since && has_to_stop()) earlier(own_stop.next_deadline());
-  if (round.is_active() && !round.is_mute(me())) earlier(round.waiting_since() + settings.hello_timeout);
-  if (!subscribers.empty() && next_push > last_step) earlier(next_push);
+  earlier(cut_off.next_deadline(last_step));
+  const auto waits = cut_off.waits_for_others(node_view(), last_step);
+  earlier(membership.next_deadline(last_step));
+  if (is_dc() && !safe_mode.is_active()) earlier(waits ? waits : leader.next_deadline());
+  earlier(stopper.next_deadline(node_view()));
+  earlier(sync.next_deadline(membership.me()));
+  earlier(watchers.next_deadline(last_step));
   return next;
 }
 

@@ -20,16 +20,17 @@ COMMON = [*PURE_COMMON, "common/io", "common/io/http", "common/io/tls", "common/
 GROUP_TYPES = "membership/groups/types.hpp"  # plain values that the clients of a process group also use
 MEMBERSHIP_CORES = [f"membership/{name}" for name in
                     ("wire", "seal", "links", "totem", "groups", "quorum", "keys", "reload", "arbiter")]
-MODEL = [*PURE_COMMON, "resmgr/model", "resmgr/rules", "resmgr/cib"]
+MODEL = [*PURE_COMMON, "resmgr/model", "resmgr/rules", "resmgr/cib", "resmgr/history"]
 PLAN = "resmgr/scheduler/plan.hpp"
 SCHEDULER_INTERFACE = [PLAN, "resmgr/scheduler/scheduler.hpp"]
-SCHEDULER_STAGES = [f"resmgr/scheduler/{name}" for name in ("input", "scores", "placement", "actions", "ordering")]
+SCHEDULER_STAGES = [f"resmgr/scheduler/{name}" for name in
+                    ("input", "scores", "placement", "actions", "ordering", "fence_devices", "holds")]
 SCHEDULER = [*MODEL, "resmgr/scheduler", *SCHEDULER_STAGES]
 OPERATION = "resmgr/executor/operation.hpp"
 ENGINE = [*SCHEDULER, "resmgr/cib/attributes", "resmgr/planner", "resmgr/transition", "resmgr/executor", "resmgr/fencer",
           "resmgr/events/alerts", GROUP_TYPES]
 CONTROLLER_INTERFACE = ["resmgr/controller/types.hpp", "resmgr/controller/action_requests.hpp"]
-CONTROLLER_PARTS = [f"resmgr/controller/{name}" for name in ("replica", "sync", "fencing", "local", "dc")]
+CONTROLLER_PARTS = [f"resmgr/controller/{name}" for name in ("replica", "sync", "fencing", "local", "dc", "node")]
 SERVICES = [*COMMON, *SCHEDULER, "membership/client", GROUP_TYPES, "resmgr/client", "resmgr/cib/attributes",
             "resmgr/planner", "resmgr/fencer", "resmgr/events/log", "resmgr/events/log/file", "resmgr/events/alerts",
             "resmgr/events/alerts/run", "resmgr/explain", "resmgr/edit", "resmgr/edit/vip", "resmgr/metadata",
@@ -71,13 +72,15 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "resmgr/rules": [*PURE_COMMON, "resmgr/model"],
     "resmgr/cib": [*PURE_COMMON, "resmgr/model", "resmgr/rules"],
     "resmgr/cib/attributes": MODEL,
+    "resmgr/history": [*PURE_COMMON, "resmgr/model"],
     "resmgr/client": [*COMMON, *MODEL],
     # Engine. A stage of the scheduler may include the stages before it.
-    **{stage: [*MODEL, *SCHEDULER_INTERFACE, *SCHEDULER_STAGES[:i]] for i, stage in enumerate(SCHEDULER_STAGES)},
+    **{stage: [*MODEL, "resmgr/cib/attributes", *SCHEDULER_INTERFACE, *SCHEDULER_STAGES[:i]]
+       for i, stage in enumerate(SCHEDULER_STAGES)},
     "resmgr/scheduler": [*MODEL, *SCHEDULER_STAGES],
     "resmgr/executor": [*PURE_COMMON, "resmgr/model", "common/systemd/types.hpp"],
     "resmgr/fencer": [*SCHEDULER, OPERATION],
-    "resmgr/planner": [*SCHEDULER, "resmgr/fencer"],
+    "resmgr/planner": SCHEDULER,
     "resmgr/transition": [*PURE_COMMON, "resmgr/model", "resmgr/planner", OPERATION],
     "resmgr/events/alerts": [*SCHEDULER, OPERATION],
     "resmgr/events/alerts/run": [*COMMON, "resmgr/events/alerts"],

@@ -2,7 +2,7 @@
 #include <catch2/catch.hpp>
 
 #include "resmgr/cib/notices.hpp"
-#include "resmgr/controller/alerting.hpp"
+#include "resmgr/controller/node/alerting.hpp"
 #include "tests/unit/resmgr/controller/alone.hpp"
 
 using namespace relevo;

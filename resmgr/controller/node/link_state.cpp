@@ -1,11 +1,12 @@
 // Cleans up the failures that a missing carrier or network has caused. Such a failed start bans the virtual IP from
 // this node. The ban is pointless once the link is back, so the controller requests an ordinary resource cleanup.
+#include "resmgr/controller/node/link_state.hpp"
+
 #include <algorithm>
 
 #include "common/base/address.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/event.hpp"
-#include "resmgr/controller/impl.hpp"
 #include "resmgr/controller/replica/history.hpp"
 
 namespace relevo::controller {
@@ -61,21 +62,18 @@ std::vector<std::string> LinkState::take_recovered(const std::vector<LinkFailure
   return recovered;
 }
 
-void Controller::Impl::on(LinksUp&& input, Turn& turn) {
-  input.interfaces.merge(input.networks);
-  cables.update(input.interfaces, turn.now);
-}
-
-void Controller::Impl::clean_up_link_failures(Turn& turn) {
-  if (!synced || shutdown_since || !replica.may_act() || !cables.is_due(turn.now)) return;
-  const auto failures = link_failures(replica.cib(), replica.uuid_of(self), local.failure_reasons());
-  const bool alone = replica.seniority().size() < 2 && configured.size() > 1;
-  const auto recovered = cables.take_recovered(failures, alone, turn.now);
-  if (recovered.empty()) return;
+std::vector<CleanupRequest> LinkState::take_cleanups(const NodeView& node, Turn& turn) {
+  const auto& replica = node.replica;
+  if (!node.sync.is_synced() || !replica.may_act() || !is_due(turn.now)) return {};
+  const auto failures = link_failures(replica.cib(), node.uuid(), node.local.failure_reasons());
+  const bool alone = replica.seniority().size() < 2 && node.membership.configured_nodes() > 1;
+  const auto recovered = take_recovered(failures, alone, turn.now);
+  if (recovered.empty()) return {};
   turn.say(Level::notice, msg::event::link_failures_cleared(join(recovered, ", ")));
-  for (const auto& resource : recovered)
-    commands.add(nobody, 0, Command{instance, 0, CleanupRequest{resource, name, false}},
-                 turn.now + settings.request_limit);
+  std::vector<CleanupRequest> cleanups;
+  cleanups.reserve(recovered.size());
+  for (const auto& resource : recovered) cleanups.push_back({resource, node.name(), false});
+  return cleanups;
 }
 
 }  // namespace relevo::controller

@@ -1,5 +1,5 @@
 // Detects alert events, passes the resulting calls to the daemon, and publishes alert errors as a node attribute.
-#include "resmgr/controller/alerting.hpp"
+#include "resmgr/controller/node/alerting.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -9,7 +9,6 @@
 #include "resmgr/cib/attributes/private.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/notices.hpp"
-#include "resmgr/controller/impl.hpp"
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/executor/fence_agent.hpp"
 #include "resmgr/model/ocf.hpp"
@@ -82,36 +81,29 @@ std::vector<alerts::Event> Alerting::collect_changes(const cib::Document& cib, s
   return events;
 }
 
-void Controller::Impl::alert(const alerts::Event& event, Turn& turn) {
-  // Selecting the recipients evaluates rules, which safe mode forbids.
-  if (in_safe_mode()) return;
-  auto calls = alerts::calls_for(event, replica.cib(), {turn.wall, leader.utc_offset()});
-  std::move(calls.begin(), calls.end(), std::back_inserter(turn.out.alerts));
+void Alerting::send_changes(const NodeView& node, Turn& turn) {
+  const auto& cib = node.replica.cib();
+  if (node.in_safe_mode || last_version_ == cib.version()) return;
+  for (const auto& event : collect_changes(cib, node.name())) send_alert(event, node, turn);
+  auto programs = alerts::programs(cib, {turn.wall, node.utc_offset});
+  if (programs != programs_) turn.out.alert_programs = programs_ = std::move(programs);
 }
 
-void Controller::Impl::check_alerts(Turn& turn) {
-  if (!synced) return;  // the state of the other nodes may be out of date
-  publish_alert_error(turn);
-  if (in_safe_mode() || !alerting.has_cib_changed(replica.cib())) return;
-  for (const auto& event : alerting.collect_changes(replica.cib(), name)) alert(event, turn);
-  auto programs = alerts::programs(replica.cib(), {turn.wall, leader.utc_offset()});
-  if (programs != alert_programs) turn.out.alert_programs = alert_programs = std::move(programs);
-}
-
-void Controller::Impl::on(AlertTrouble&& input, Turn&) {
-  alert_trouble = std::move(input.message);
-  alert_trouble_told = false;
-}
-
-/// Publishes this node's alert error as a transient attribute, so that the status tools on every node show it.
-void Controller::Impl::publish_alert_error(Turn& turn) {
-  if (std::exchange(alert_trouble_told, true)) return;
-  const auto known = attributes::transient(replica.cib(), replica.uuid_of(self), cib::alert_notice);
-  const auto value = alert_trouble.text();
-  if (known.value_or("") == value) return;
-  AttributeRequest notice{name, std::string(cib::alert_notice), std::nullopt};
+std::optional<AttributeRequest> Alerting::take_notice(const NodeView& node) {
+  if (std::exchange(is_notice_checked_, true)) return std::nullopt;
+  const auto known = attributes::transient(node.replica.cib(), node.uuid(), cib::alert_notice);
+  const auto value = error_.text();
+  if (known.value_or("") == value) return std::nullopt;
+  AttributeRequest notice{node.name(), std::string(cib::alert_notice), std::nullopt};
   if (!value.empty()) notice.value = value;
-  commands.add(nobody, 0, Command{instance, 0, std::move(notice)}, turn.now + settings.request_limit);
+  return notice;
+}
+
+void send_alert(const alerts::Event& event, const NodeView& node, Turn& turn) {
+  // Selecting the recipients evaluates rules, which safe mode forbids.
+  if (node.in_safe_mode) return;
+  auto calls = alerts::calls_for(event, node.replica.cib(), {turn.wall, node.utc_offset});
+  std::move(calls.begin(), calls.end(), std::back_inserter(turn.out.alerts));
 }
 
 }  // namespace relevo::controller

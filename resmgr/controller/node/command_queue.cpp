@@ -1,0 +1,227 @@
+// The rules for sending, refusing and acknowledging the commands of this node.
+#include "resmgr/controller/node/command_queue.hpp"
+
+#include <utility>
+
+#include "common/message/codes/controller.hpp"
+#include "resmgr/cib/limits.hpp"
+#include "resmgr/cib/notices.hpp"
+#include "resmgr/controller/replica/attribute_changes.hpp"
+
+namespace relevo::controller {
+namespace {
+
+/// The connection of the commands that the controller submits itself. No client has this number.
+constexpr ConnectionId internal_client{0};
+
+Error membership_is_changing() { return {msg::controller::synchronizing(), ErrorKind::try_again}; }
+
+Error not_connected() { return {msg::controller::not_connected(), ErrorKind::try_again}; }
+
+Error no_quorum_error(const Replica& replica) {
+  if (const auto peer = replica.peer_that_may_be_ahead(); peer && replica.quorum().quorate)
+    return {msg::controller::peer_may_be_newer(replica.name_of(*peer)), ErrorKind::no_quorum};
+  return {msg::controller::no_quorum(replica.quorum_reason()), ErrorKind::no_quorum};
+}
+
+/// Returns the answer to a fence request, or nothing while the fence is pending.
+std::optional<Answer> fence_answer(std::uint64_t number, const NodeView& node) {
+  // A disconnected node cannot learn the outcome. The error says that the fence may still take effect.
+  if (node.has_lost_cluster()) return Error{msg::controller::fence_outcome_unknown(), ErrorKind::timeout};
+  const auto* entry = node.replica.fences().find(number);
+  if (entry == nullptr) return Error{msg::controller::fence_record_missing(), ErrorKind::failed};
+  const auto& record = entry->record;
+  if (record.state == model::FenceState::pending) return std::nullopt;
+  if (record.state == model::FenceState::success) return record;
+  return Error{msg::controller::fence_failed(record.target, record.reason_message()), ErrorKind::failed};
+}
+
+}  // namespace
+
+void CommandQueue::add(ConnectionId connection, std::uint64_t request, Body body, Instant now, bool needs_votes) {
+  pending_.add(connection, request, Command{instance_, 0, std::move(body)}, now + request_limit_, needs_votes);
+}
+
+void CommandQueue::submit(ConnectionId connection, std::uint64_t request, Body body, Instant now) {
+  add(connection, request, std::move(body), now, /*needs_votes=*/true);
+}
+
+void CommandQueue::submit_internal(Body body, Instant now) { submit(internal_client, 0, std::move(body), now); }
+
+void CommandQueue::submit_change(ConnectionId connection, std::uint64_t request, cib::Change change,
+                                 const NodeView& node, Turn& turn) {
+  const auto& replica = node.replica;
+  const bool synced = node.sync.is_synced();
+  if (change.origin.empty()) change.origin = node.name();
+  if (change.at.seconds == 0) change.at = turn.wall;
+  // Only this node checks the limits. A refusal after ordering would make replicas of different releases diverge.
+  if (auto ok = cib::check_limits(replica.cib(), change); !ok) {
+    const bool may_be_stale = !synced && ok.error().kind != ErrorKind::invalid;
+    return turn.reply(connection, request, may_be_stale ? membership_is_changing() : ok.error());
+  }
+  // Any synced partition may revoke a ticket. The revocation is remembered, because a later merge can discard it.
+  if (const auto revoked = synced ? replica.revocations_without_votes(change) : TicketRevocations{}; !revoked.empty()) {
+    for (const auto& [ticket, states] : revoked)
+      revocations_.try_emplace(ticket, states).first->second.after = states.after;
+    return add(connection, request, std::move(change), turn.now, /*needs_votes=*/false);
+  }
+  if (synced && replica.takes_only_attributes() && !changes_only_attributes(replica.cib(), change))
+    return turn.reply(connection, request, no_quorum_error(replica));
+  submit(connection, request, std::move(change), turn.now);
+}
+
+void CommandQueue::client_gone(ConnectionId connection) {
+  pending_.client_gone(connection);
+  std::erase_if(fence_waiters_, [&](const auto& waiter) { return waiter.connection == connection; });
+}
+
+void CommandQueue::serve_own_attributes(bool is_stopping, const NodeView& node, OwnAttributes& own_attributes,
+                                        Turn& turn) {
+  if (!node.sync.is_synced()) return answer_without_cluster(is_stopping, node, own_attributes, turn);
+  const auto& replica = node.replica;
+  // A change that the partition cannot accept is refused at once during a local stop. An agent that waited for it
+  // would delay the stop of its own resource.
+  if (is_stopping && replica.quorum().quorate && !replica.may_change() && !replica.takes_only_attributes())
+    turn.reply(pending_.refuse_changes(not_connected()));
+  // Writes that were answered locally are sent now. They override the replicated values until they have been applied.
+  for (auto& write : own_attributes.take_unsent(node.name())) submit_internal(std::move(write), turn.now);
+  if (!pending_.has_attribute_write(internal_client)) own_attributes.confirm_writes();
+  own_attributes.update_from(replica.cib(), node.uuid());
+}
+
+void CommandQueue::answer_without_cluster(bool is_stopping, const NodeView& node, OwnAttributes& own_attributes,
+                                          Turn& turn) {
+  // Agents write transient attributes in probes and stops, and the node may have to finish that operation before it
+  // can join. Writes of this node's own attributes are therefore applied locally and acknowledged. That is safe,
+  // because they are sent to the cluster after the next sync.
+  for (const auto& taken : pending_.take_attribute_writes(node.name())) {
+    const auto& write = std::get<AttributeRequest>(taken.command.what);
+    own_attributes.write(write.name, write.value);
+    turn.reply(taken.connection, taken.request, Done{});
+  }
+  // Other requests normally wait for the sync. An agent that sent one would delay the stop of its own resource.
+  const bool is_disconnected =
+      node.sync.is_excluded() || (!node.membership.is_connected() && !node.sync.offline_reason().empty());
+  if (!is_stopping && !is_disconnected) return;
+  const auto error = not_connected();
+  turn.reply(pending_.refuse_attribute_writes(error));
+  if (is_stopping) turn.reply(pending_.refuse_unsent(error));
+}
+
+void CommandQueue::expire(const Replica& replica, Turn& turn) {
+  for (auto& late : pending_.expire(turn.now)) {
+    // In a two-node cluster, a change waits until the lost peer has been fenced. The error then names that peer.
+    auto* error = std::get_if<Error>(&late.answer);
+    if (const auto peer = replica.unfenced_peer(); peer && error != nullptr && error->kind == ErrorKind::try_again)
+      *error = Error(msg::controller::peer_not_fenced(replica.name_of(*peer)), ErrorKind::try_again);
+    turn.out.replies.push_back(std::move(late));
+  }
+}
+
+void CommandQueue::repeat_lost_revocations(const NodeView& node, Turn& turn) {
+  if (revocations_.empty() || !node.replica.may_change()) return;
+  if (auto lost = lost_revocations(node.replica.cib(), std::exchange(revocations_, {})); !lost.empty())
+    add(internal_client, 0, cib::Change{std::move(lost), node.name(), "crm_ticket", "root", turn.wall}, turn.now,
+        /*needs_votes=*/false);
+}
+
+void CommandQueue::refuse_impossible_changes(const NodeView& node, Turn& turn) {
+  const auto& replica = node.replica;
+  if (!replica.quorum().quorate) {
+    // Every member would refuse the change when it is ordered. During the grace period the change waits instead,
+    // because an agent whose write fails would report a failure.
+    if (!replica.takes_only_attributes() && !node.grace.is_running(turn.now))
+      turn.reply(pending_.refuse_changes(no_quorum_error(replica)));
+  } else if (replica.may_act() && replica.misses_memory()) {
+    // The quorum depends on a node with a new disk. An absent node may have changes that would replace this one.
+    turn.reply(pending_.refuse_changes({msg::controller::absent_node_may_be_newer(), ErrorKind::no_quorum}));
+  }
+}
+
+void CommandQueue::send_unsent(const NodeView& node, Turn& turn) {
+  const auto& replica = node.replica;
+  // With quorum but too few resource managers, changes wait for the others. Cleanups and transient attributes belong
+  // to the status, so they are sent at once in every partition.
+  for (auto& command : pending_.take_unsent(replica.may_change() || replica.takes_only_attributes())) {
+    const bool is_change = std::holds_alternative<cib::Change>(command.what);
+    const bool is_fence =
+        std::holds_alternative<FenceRequest>(command.what) || std::holds_alternative<FenceCleanupRequest>(command.what);
+    if (const auto older = replica.member_without_fencing(); is_fence && older) {
+      Error refused{msg::controller::fence_needs_upgrade(*older), ErrorKind::unsupported};
+      if (auto reply = pending_.finish(command.id, std::move(refused))) turn.out.replies.push_back(std::move(*reply));
+      continue;
+    }
+    // A member of level 0 rejects a message with extra bytes at the end, so the delay is left out.
+    if (auto* attribute = std::get_if<AttributeRequest>(&command.what); attribute != nullptr && replica.level() == 0)
+      attribute->delay = {};
+    node.send(command, turn, is_change ? groups::Guarantee::safe : groups::Guarantee::agreed);
+  }
+}
+
+void CommandQueue::on_applied(const groups::Member& from, const Command& command, CommandOutcome outcome,
+                              const Disks& disks, const NodeView& node, Turn& turn) {
+  if (from != node.membership.me() || command.instance != instance_) return;
+  auto* waiting = pending_.find(command.id);
+  if (waiting == nullptr) return;
+  if (outcome.fence != 0) {
+    fence_waiters_.push_back({waiting->connection, waiting->request, outcome.fence});
+    (void)pending_.finish(command.id, Done{});  // answer_fence_requests() sends the reply
+    return;
+  }
+  // A change of the configuration is acknowledged only after it has been stored.
+  const bool for_disk =
+      std::holds_alternative<cib::Version>(outcome.answer) && (outcome.configuration_changed || outcome.repeated);
+  if (for_disk) {
+    waiting->applied = on_disk(node.replica.cib().version());
+    if (node.replica.takes_only_attributes() && !outcome.repeated) attribute_changes_.insert(command.id);
+    acknowledge_stored(disks, node, turn);
+    return;
+  }
+  // The change was sent while there was quorum. This partition refuses it, but another one may have accepted it.
+  const auto* refused = std::get_if<Error>(&outcome.answer);
+  const bool is_change = std::holds_alternative<cib::Change>(command.what);
+  if (refused != nullptr && refused->kind == ErrorKind::no_quorum && is_change)
+    outcome.answer = in_doubt(refused->reason);
+  if (auto done = pending_.finish(command.id, std::move(outcome.answer))) turn.out.replies.push_back(std::move(*done));
+}
+
+void CommandQueue::acknowledge_stored(const Disks& disks, const NodeView& node, Turn& turn) {
+  const auto& replica = node.replica;
+  const bool synced = node.sync.is_synced();
+  // A partition that accepts only attributes acknowledges such a write when all its members have stored it. The write
+  // may be lost in a later merge, but the agent that made it cannot wait.
+  std::erase_if(attribute_changes_, [&](std::uint64_t id) {
+    const auto* waiting = pending_.find(id);
+    if (waiting == nullptr || !replica.takes_only_attributes()) return true;
+    const auto stored = synced ? disks.lowest(replica.seniority()) : std::nullopt;
+    if (!stored || !waiting->applied || *stored < *waiting->applied) return false;
+    if (auto done = pending_.finish(id, *waiting->applied)) turn.out.replies.push_back(std::move(*done));
+    return true;
+  });
+  // Nothing else is acknowledged without the right to change. Another partition may have that right, and its
+  // configuration would replace this one.
+  if (!synced || !replica.may_change()) return;
+  // A member with a failed disk is not waited for. That is safe as long as the other members have the votes that a
+  // change needs, because every later majority then includes a node that has stored the change.
+  auto writers = replica.seniority();
+  std::erase_if(writers, [&](const auto& m) { return replica.disk_trouble(m.node).has_value(); });
+  if (!replica.is_enough(writers)) {
+    const auto why = msg::controller::change_not_stored(join_messages(cib::notices(replica.cib()), "; "));
+    return turn.reply(pending_.answer_applied({why, ErrorKind::timeout}));
+  }
+  if (const auto lowest = disks.lowest(writers)) turn.reply(pending_.stored_everywhere(*lowest));
+}
+
+void CommandQueue::answer_fence_requests(const NodeView& node, Turn& turn) {
+  std::erase_if(fence_waiters_, [&](const FenceWaiter& waiter) {
+    auto answer = fence_answer(waiter.number, node);
+    if (answer) turn.reply(waiter.connection, waiter.request, std::move(*answer));
+    return answer.has_value();
+  });
+}
+
+void CommandQueue::drop_internal_replies(Turn& turn) {
+  std::erase_if(turn.out.replies, [](const Reply& reply) { return reply.connection == internal_client; });
+}
+
+}  // namespace relevo::controller

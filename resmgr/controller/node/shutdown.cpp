@@ -1,0 +1,64 @@
+// Announces a shutdown, falls back to a local stop, and tells the daemon to exit.
+// Resources that are unmanaged or in maintenance mode keep running.
+#include "resmgr/controller/node/shutdown.hpp"
+
+#include <utility>
+
+#include "common/message/codes/controller.hpp"
+#include "common/message/codes/event.hpp"
+#include "resmgr/controller/node/safe_mode.hpp"
+#include "resmgr/controller/replica/history.hpp"
+
+namespace relevo::controller {
+namespace {
+/// A shutdown gives up after this many failed attempts of the local stop.
+constexpr int max_stop_attempts = 3;
+}  // namespace
+
+void Shutdown::advance(Conditions conditions, const NodeView& node, ResourceStopper& stopper, LocalHistory& history,
+                       Turn& turn) {
+  const auto& replica = node.replica;
+  const bool connected = node.membership.is_connected();
+  // The DC normally moves the resources, because only its plan honors constraints that involve other nodes.
+  const bool can_hand_over = connected && node.sync.is_synced() && replica.may_act() && !is_dc_in_safe_mode(replica);
+  const bool is_announced = can_hand_over && replica.is_shutting_down(node.id());
+  if (can_hand_over && !is_announced && !std::exchange(has_sent_announcement_, true))
+    node.send(NodeShutdown{node.id(), turn.wall}, turn);
+  const bool has_resources = node.has_to_stop();
+  // If the DC is idle while a resource is still active here, the stop has failed.
+  const bool dc_stop_failed = is_announced && replica.is_idle();
+  // A sync is short, so the node waits for it. The DC then moves the resources in the correct cluster-wide order.
+  const bool is_syncing =
+      connected && node.sync.was_synced() && node.sync.round().is_active() && replica.quorum().quorate;
+  if (has_resources && ((!can_hand_over && !is_syncing) || dc_stop_failed || stopper.has_begun()))
+    stopper.advance(can_hand_over ? msg::controller::stop_by_cluster_failed() : msg::controller::stop_no_other_node(),
+                    conditions.is_cut_off, node, history, turn);
+  // The node leaves only after its results have been ordered. Otherwise its history would still show them as pending.
+  const bool recorded = !is_announced || !has_pending(replica.cib(), node.uuid());
+  // The node also waits for a fence device that it has called. Its successor would not know what the device has done,
+  // and would call it again.
+  const bool is_fencing = can_hand_over && conditions.has_fence_calls;
+  const bool is_drained =
+      !has_resources && history.is_quiet() && recorded && !is_fencing && (is_announced || !can_hand_over);
+  const bool out_of_attempts = has_resources && stopper.has_finished_attempts(max_stop_attempts) && history.is_quiet();
+  const bool timed_out = turn.now > *began_ + replica.option("shutdown-escalation");
+  if (is_drained || out_of_attempts || timed_out) finish(timed_out, node, turn);
+}
+
+void Shutdown::finish(bool timed_out, const NodeView& node, Turn& turn) {
+  is_finished_ = true;
+  turn.out.leave = node.membership.is_joined();
+  turn.out.exit = true;
+  turn.out.was_fenced = node.sync.was_fenced();
+  // These resources stay in the node's history, so the DC does not start them elsewhere (absent_nodes.hpp).
+  for (const auto& active : node.local.actives()) {
+    if (node.unmanaged.contains(active.resource)) continue;
+    turn.out.left_running.push_back(active.resource);
+    turn.say(Level::error,
+             msg::event::resource_left_active(active.resource, timed_out ? msg::controller::shutdown_timed_out()
+                                                                         : msg::controller::stop_keeps_failing()));
+  }
+  turn.say(Level::notice, msg::event::leaving());
+}
+
+}  // namespace relevo::controller

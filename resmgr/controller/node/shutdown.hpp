@@ -1,0 +1,44 @@
+// Shuts this node down: has its resources moved or stopped, and decides when the process may exit.
+// docs/internals/controller.md, "Shutdown", describes the steps.
+#pragma once
+
+#include <optional>
+
+#include "resmgr/controller/node/node_view.hpp"
+#include "resmgr/controller/node/resource_stopper.hpp"
+
+namespace relevo::controller {
+
+/// The progress of a shutdown. A shutdown cannot be canceled.
+class Shutdown {
+ public:
+  /// What the other parts of the controller contribute to the decisions of advance().
+  struct Conditions {
+    bool is_cut_off = false;       ///< see CutOffPolicy::is_cut_off()
+    bool has_fence_calls = false;  ///< this node has called a fence device, and that fence has not ended
+  };
+
+  /// Begins the shutdown. Does nothing if it has already begun.
+  void begin(Instant now) { began_ = began_.value_or(now); }
+  /// Makes advance() send NodeShutdown again if the replicated state does not show it. A sync can lose the message.
+  void announce_again() { has_sent_announcement_ = false; }
+  /// Continues a shutdown that is in progress. Uses `stopper` and `history` if the DC cannot move the resources.
+  void advance(Conditions conditions, const NodeView& node, ResourceStopper& stopper, LocalHistory& history,
+               Turn& turn);
+
+  /// Returns whether begin() has been called.
+  [[nodiscard]] bool has_begun() const { return began_.has_value(); }
+  /// Returns whether the daemon has been told to exit.
+  [[nodiscard]] bool is_finished() const { return is_finished_; }
+  /// Returns whether advance() must be called.
+  [[nodiscard]] bool is_in_progress() const { return has_begun() && !is_finished_; }
+
+ private:
+  void finish(bool timed_out, const NodeView& node, Turn& turn);
+
+  std::optional<Instant> began_;
+  bool has_sent_announcement_ = false;
+  bool is_finished_ = false;
+};
+
+}  // namespace relevo::controller

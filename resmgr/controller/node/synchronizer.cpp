@@ -1,0 +1,119 @@
+// The steps and timeouts of a sync round, and the ways in which this member drops out of the cluster.
+#include "resmgr/controller/node/synchronizer.hpp"
+
+#include "common/message/codes/controller.hpp"
+#include "common/message/codes/event.hpp"
+
+namespace relevo::controller {
+
+void Synchronizer::begin_round(const std::vector<groups::Member>& members, Replica& replica, Instant now) {
+  is_synced_ = false;
+  replica.begin_sync();
+  has_sent_image_ = false;
+  unheard_since_.reset();
+  round_.restart(members, now);
+}
+
+bool Synchronizer::on_hello(const groups::Member& from, Hello hello, const std::vector<groups::Member>& members,
+                            Replica& replica, Turn& turn) {
+  if (round_.hear(from, hello)) return false;
+  // The sender had been removed from the round. All members, including the sender, restart the round at this message.
+  turn.say(Level::notice, msg::event::node_responsive(replica.name_of(from.node)));
+  begin_round(members, replica, turn.now);
+  round_.take(from, std::move(hello));
+  return true;
+}
+
+bool Synchronizer::on_give_up(const GiveUp& message, const groups::Member& me, const Replica& replica, Turn& turn) {
+  round_.give_up(message);
+  if (!round_.is_active()) return false;
+  for (const auto& member : message.mute)
+    if (round_.is_mute(member)) turn.say(Level::warning, msg::event::node_unresponsive(replica.name_of(member.node)));
+  round_.wait_again(turn.now);
+  if (!round_.is_mute(me)) {
+    send_image_if_chosen(me, replica, turn);
+    return false;
+  }
+  // This member was only slow. Its next Hello makes all members restart the round.
+  if (!passed_over_since_) passed_over_since_ = turn.now;
+  return true;
+}
+
+void Synchronizer::send_image_if_chosen(const groups::Member& me, const Replica& replica, Turn& turn) {
+  if (!awaits_image_from(me, me) || std::exchange(has_sent_image_, true)) return;
+  turn.send(replica.image(round_.level()), message_level(replica));
+}
+
+bool Synchronizer::awaits_image_from(const groups::Member& from, const groups::Member& me) const {
+  return round_.is_active() && round_.is_complete() && !round_.is_mute(me) && round_.chosen() == from;
+}
+
+void Synchronizer::defer(const groups::Member& from, Message message) {
+  if (round_.is_active()) round_.keep(from, std::move(message));
+}
+
+void Synchronizer::finish_round() {
+  round_.end();
+  is_synced_ = was_synced_ = true;
+  offline_reason_ = {};
+  exclusion_reason_ = {};
+  passed_over_since_.reset();
+}
+
+void Synchronizer::proceed_if_overdue(const groups::Member& me, const Replica& replica, Turn& turn) {
+  // A node in the ring whose resource manager is not in sync may have a newer CIB, so the partition may not act yet.
+  const auto missing = is_dc(me, replica) ? replica.unheard() : std::vector<NodeId>{};
+  if (missing.empty()) return unheard_since_.reset();
+  if (!unheard_since_) {
+    unheard_since_ = turn.now;
+    turn.say(Level::notice, msg::event::waiting_for_resource_manager(replica.name_of(missing.front())));
+  }
+  if (turn.now < *unheard_since_ + replica.option("relevo-process-grace")) return;
+  unheard_since_ = turn.now;
+  turn.send(Proceed{replica.ring().ring}, message_level(replica));
+}
+
+void Synchronizer::exclude_if_overdue(Replica& replica, Turn& turn) {
+  if (!is_excluded() && passed_over_since_ && turn.now > *passed_over_since_ + exclusion_limit_)
+    exclude(msg::controller::synchronized_without_node(), replica, turn);
+}
+
+void Synchronizer::give_up_if_overdue(const groups::Member& me, const Replica& replica, Turn& turn) {
+  const auto deadline = next_deadline(me);
+  if (!deadline || turn.now < *deadline) return;
+  round_.wait_again(turn.now);
+  auto slow = round_.laggards();
+  std::erase(slow, me);
+  if (!slow.empty()) turn.send(GiveUp{round_.members(), std::move(slow)}, message_level(replica));
+}
+
+std::optional<Instant> Synchronizer::next_deadline(const groups::Member& me) const {
+  if (!round_.is_active() || round_.is_mute(me)) return std::nullopt;
+  return round_.waiting_since() + hello_timeout_;
+}
+
+void Synchronizer::on_membership_lost(UserMessage why) {
+  offline_reason_ = std::move(why);
+  is_synced_ = was_synced_ = false;
+  round_ = {};
+}
+
+void Synchronizer::exclude(UserMessage why, Replica& replica, Turn& turn) {
+  turn.say(Level::error, msg::event::excluded(why));
+  drop_out(std::move(why), replica);
+}
+
+void Synchronizer::on_own_fence(Replica& replica) {
+  was_fenced_ = true;
+  drop_out(msg::controller::this_node_fenced(), replica);
+}
+
+void Synchronizer::drop_out(UserMessage why, Replica& replica) {
+  is_synced_ = false;
+  replica.begin_sync();
+  round_.end();
+  exclusion_reason_ = std::move(why);
+  offline_reason_ = exclusion_reason_;
+}
+
+}  // namespace relevo::controller

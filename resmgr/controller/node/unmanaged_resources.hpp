@@ -1,0 +1,35 @@
+// Keeps the list of this node's active resources that are unmanaged or in maintenance mode.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+
+#include "resmgr/controller/node/node_view.hpp"
+
+namespace relevo::controller {
+
+/// The resources that a local stop and a shutdown leave running.
+///
+/// The search evaluates the configuration, so it is repeated only when the configuration or the active resources
+/// change.
+class UnmanagedResources {
+ public:
+  /// Takes the list that the previous process saved.
+  void restore(std::set<std::string> names) { names_ = std::move(names); }
+  /// Makes the next update() repeat the search.
+  void invalidate() { searched_in_.reset(); }
+  /// Repeats the search if necessary. While this node is in sync, it passes a changed list to the daemon.
+  void update(bool actives_changed, const NodeView& node, Turn& turn);
+  /// Returns the IDs of the resources.
+  [[nodiscard]] const std::set<std::string>& names() const { return names_; }
+
+ private:
+  std::set<std::string> names_;
+  bool is_reported_ = false;
+  std::optional<std::pair<std::uint64_t, cib::Version>> searched_in_;  ///< the lineage and version of the configuration
+};
+
+}  // namespace relevo::controller
