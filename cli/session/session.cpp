@@ -165,7 +165,7 @@ bool Session::is_conflict(const cib::GuardedChange& change, const Error& refusal
 Status Session::show_plan(std::vector<cib::Operation> operations, const std::string& client) const {
   const auto applied = preview(std::move(operations), client);
   if (!applied) return pass(applied.error());
-  auto text = status::plan_difference(document_, applied->document, wall_now());
+  auto text = status::plan_difference(document_, applied->document, wall_now(), snapshot_.holds);
   if (!text) return pass(text.error());
   fmt::print("{}Nothing was changed.\n", *text);
   return {};

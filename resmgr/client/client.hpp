@@ -12,6 +12,7 @@
 #include "common/io/loop.hpp"
 #include "resmgr/cib/apply.hpp"
 #include "resmgr/model/fence.hpp"
+#include "resmgr/model/holds.hpp"
 
 namespace relevo::resmgr {
 
@@ -29,6 +30,7 @@ struct Snapshot {
   bool synced = false;     ///< the state is the cluster's, not only what this node had on disk
   bool idle = false;       ///< no transition is running and nothing is pending
   std::vector<Fence> fences{};  ///< what was fenced, the newest first, at most 500
+  model::Holds holds{};         ///< the volatile holds that the node knows; earlier releases send none
 };
 
 /// A blocking connection for command line tools. Each call waits at most `timeout` and then gives ErrorKind::timeout,

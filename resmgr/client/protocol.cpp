@@ -66,6 +66,41 @@ UserMessage get_message(const json& object, const char* text_name, const char* t
   return typed != nullptr ? message_from_json(*typed, text) : verbatim(text);
 }
 
+json holds_json(const model::Holds& holds) {
+  auto blockers = json::object();
+  for (const auto& [node, blocker] : holds.fencing_blockers) {
+    put_message(blockers[node], "reason", "typed_reason", blocker.why);
+    if (!blocker.advice.empty()) put_message(blockers[node], "advice", "typed_advice", blocker.advice);
+  }
+  return {{"guarded_nodes", holds.guarded_nodes},
+          {"fencing_blockers", std::move(blockers)},
+          {"nodes_being_fenced", holds.nodes_being_fenced},
+          {"refused_resources", holds.refused_resources},
+          {"lost_during_pause", holds.lost_during_pause}};
+}
+
+/// Returns the strings in an array member, and ignores its other elements.
+std::set<std::string> names_in(const json& object, const char* name) {
+  std::set<std::string> names;
+  if (const auto* array = member(object, name); array != nullptr && array->is_array())
+    for (const auto& item : *array)
+      if (item.is_string()) names.insert(item.get<std::string>());
+  return names;
+}
+
+model::Holds holds_from(const json& value) {
+  model::Holds holds;
+  holds.guarded_nodes = names_in(value, "guarded_nodes");
+  holds.nodes_being_fenced = names_in(value, "nodes_being_fenced");
+  holds.refused_resources = names_in(value, "refused_resources");
+  holds.lost_during_pause = text_of(value, "lost_during_pause");
+  if (const auto* blockers = member(value, "fencing_blockers"); blockers != nullptr && blockers->is_object())
+    for (const auto& [node, blocker] : blockers->items())
+      holds.fencing_blockers[node] = {get_message(blocker, "reason", "typed_reason"),
+                                      get_message(blocker, "advice", "typed_advice")};
+  return holds;
+}
+
 Result<cib::Operation> operation_from(const json& value) {
   cib::Operation operation;
   const auto verb = text_of(value, "verb");
@@ -191,6 +226,7 @@ json to_json(const Snapshot& snapshot) {
            {"quorate", snapshot.quorate}, {"synced", snapshot.synced},         {"idle", snapshot.idle},
            {"fences", std::move(fences)}};
   put_message(out, "quorum_reason", "typed_quorum_reason", snapshot.quorum_reason);
+  if (snapshot.holds != model::Holds{}) out["holds"] = holds_json(snapshot.holds);
   return out;
 }
 
@@ -205,6 +241,7 @@ Snapshot snapshot_from(const json& value) {
   snapshot.idle = flag_of(value, "idle");
   if (const auto* fences = member(value, "fences"); fences != nullptr && fences->is_array())
     for (const auto& fence : *fences) snapshot.fences.push_back(fence_from(fence));
+  if (const auto* holds = member(value, "holds")) snapshot.holds = holds_from(*holds);
   return snapshot;
 }
 

@@ -18,6 +18,7 @@
 #include "resmgr/events/alerts/calls.hpp"
 #include "resmgr/executor/operation.hpp"
 #include "resmgr/model/fence.hpp"
+#include "resmgr/model/holds.hpp"
 
 namespace relevo::controller {
 
@@ -205,6 +206,8 @@ struct Snapshot {
   bool quorate = false, synced = false, idle = false;
   std::vector<model::Fence> fences{};
   std::vector<attributes::PrivateAttribute> private_attributes{};  ///< only tools that ask for them read these
+  model::Holds holds{};          ///< the volatile holds that this node knows; empty while it is not synced
+  bool has_local_state = false;  ///< `cib` includes local changes that the cluster has not confirmed
 };
 struct Cleaned {
   struct Item {
@@ -237,7 +240,16 @@ struct Claim {
   bool was_contested = false;  ///< another node ran it, too, and has just stopped it; else nodes were apart
 };
 
+/// A start or promotion that the DC has decided to execute.
+struct Activation {
+  std::string instance, node;
+  bool promotes = false;
+  bool operator==(const Activation&) const = default;
+};
+
 struct Output {
+  /// Set if this step computed a plan. The cluster simulator compares it with what `relevo explain` reports.
+  std::optional<std::vector<Activation>> planned;
   std::optional<Persist> persist;
   std::uint64_t change_number = 0;  ///< the Persist::change_number of the current configuration, written or not
   /// The list of perhaps running resources changed: to be saved before the commands below are performed.

@@ -63,7 +63,7 @@ Result<controller::Request> request_from(const json& value, uid_t uid) {
 
 json snapshot_json(controller::Snapshot s) {
   auto out = to_json(Snapshot{std::move(s.cib), std::move(s.local_node), std::move(s.dc), s.quorate,
-                              std::move(s.quorum_reason), s.synced, s.idle, std::move(s.fences)});
+                              std::move(s.quorum_reason), s.synced, s.idle, std::move(s.fences), std::move(s.holds)});
   for (const auto& [node, name, value] : s.private_attributes)
     out["private_attributes"].push_back({{"node", node}, {"name", name}, {"value", value}});
   return out;

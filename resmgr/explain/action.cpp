@@ -108,8 +108,10 @@ class ActionExplainer {
         id, operation_key(plan_, action), node_name(action), msg::explain::action_planned(), reasons(action), {}, {}};
     if (!action.runnable) {
       explanation.state = msg::explain::action_blocked();
-      const auto why = reason_message(plan_, blocked_because(plan_, action));
+      const auto why = blocked_reason(plan_, action);
       explanation.reasons.push_back({"blocked", why.empty() ? msg::explain::prerequisite_blocked() : why});
+      if (const Hold* hold = find_hold(plan_, action); hold != nullptr && !hold->remedy.empty())
+        explanation.reasons.push_back({"remedy", hold->remedy});
       return explanation;
     }
     std::set<ActionId> seen;
@@ -340,7 +342,7 @@ class ActionExplainer {
     }
     for (const auto& placement : plan_.placements)
       if (placement.resource == at.value && place.assigned)
-        explanation.reasons.push_back({"blocked", reason_message(plan_, placement.because)});
+        explanation.reasons.push_back({"blocked", reason_message(plan_, placement)});
     if (!place.assigned) explanation.reasons.push_back({"not needed", decided_by(at)});
     return explanation;
   }

@@ -8,6 +8,7 @@
 #include "common/message/codes/scheduler.hpp"
 #include "resmgr/explain/text.hpp"
 #include "resmgr/model/agent_result.hpp"
+#include "resmgr/model/ocf.hpp"
 #include "resmgr/scheduler/scheduler.hpp"
 
 namespace relevo::explain {
@@ -61,14 +62,17 @@ class ExplanationBuilder {
   void add_planned_actions(InstanceIndex at, Explanation& result) const {
     for (const auto& placement : plan_->placements)
       if (placement.resource == at.value) result.verdict = describe_change(*plan_, placement);
-    for (const auto& action : plan_->actions)
-      if (!action.runnable && action.resource == at.value && action.task != Task::milestone)
-        result.blocked_actions.push_back(describe_blocked(action));
+    for (const auto& action : plan_->actions) {
+      if (action.runnable || action.resource != at.value || action.task == Task::milestone) continue;
+      result.blocked_actions.push_back(describe_blocked(action));
+      if (const Hold* hold = find_hold(*plan_, action); hold != nullptr && result.hold_remedy.empty())
+        result.hold_remedy = hold->remedy;
+    }
   }
 
   /// Returns the name of an action that cannot run, with the reason if one is known.
   [[nodiscard]] UserMessage describe_blocked(const Action& action) const {
-    const auto key = action_name(*plan_, action), why = reason_message(*plan_, blocked_because(*plan_, action));
+    const auto key = action_name(*plan_, action), why = blocked_reason(*plan_, action);
     return why.empty() ? key : msg::explain::blocked_action(key, why);
   }
 
@@ -287,7 +291,7 @@ class ExplanationBuilder {
     return {};
   }
 
-  /// Describes the recorded failures of an instance. Operation status 2 and exit code 124 both mean a timeout.
+  /// Describes the recorded failures of an instance.
   [[nodiscard]] std::vector<UserMessage> failures(InstanceIndex at) const {
     std::vector<UserMessage> all;
     const auto& resource = cluster_.resources[cluster_.instances[at].resource];
@@ -296,8 +300,9 @@ class ExplanationBuilder {
       if (!record.failure || (record.instance && *record.instance != at)) continue;
       const auto& event = cluster_.entries[*record.failure];
       const auto reason = event.text("exit-reason");
-      const auto result = event.status == 2 || event.result == 124 ? msg::explain::timed_out()
-                                                                   : verbatim(model::agent_result(event.result));
+      constexpr int timeout_command_rc = 124;  // An agent that uses timeout(1) can pass on this exit code.
+      const bool timed_out = event.status == model::OpStatus::timeout || event.result == timeout_command_rc;
+      const auto result = timed_out ? msg::explain::timed_out() : verbatim(model::agent_result(event.result));
       all.push_back(reason.empty()
                         ? msg::explain::operation_failed(event.operation, name(record.node), result, event.result)
                         : msg::explain::operation_failed_with_reason(event.operation, name(record.node), result,
@@ -322,15 +327,16 @@ std::vector<Explanation> explain_instances(const ClusterState& cluster, const Pl
 
 }  // namespace
 
-Result<SchedulerRun> run_scheduler(const cib::Document& document, LocalTime now, bool is_saved) {
+Result<SchedulerRun> run_scheduler(const cib::Document& document, LocalTime now, bool is_saved,
+                                   const model::Holds& holds) {
   PlanOptions plan_options;
+  plan_options.holds = holds;
   plan_options.is_saved = is_saved;
   plan_options.utc_offset = now.utc_offset;
-  auto plan = scheduler::plan(document, now.at, plan_options);
-  if (!plan) return pass(plan.error());
   auto cluster = read_cluster_state(document, now.at, now.utc_offset);
+  auto plan = scheduler::plan(document, cluster, plan_options);
   auto placement = place_resources(cluster);
-  return SchedulerRun{document, now, is_saved, std::move(cluster), std::move(placement), std::move(*plan)};
+  return SchedulerRun{document, now, is_saved, std::move(cluster), std::move(placement), std::move(plan)};
 }
 
 Result<std::vector<Explanation>> explain(const SchedulerRun& scheduler_run, std::string_view resource) {

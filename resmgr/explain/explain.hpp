@@ -10,6 +10,7 @@
 #include "common/base/local_time.hpp"
 #include "common/base/result.hpp"
 #include "resmgr/explain/remedy.hpp"
+#include "resmgr/model/holds.hpp"
 #include "resmgr/scheduler/placement/placement.hpp"
 #include "resmgr/scheduler/plan.hpp"
 
@@ -46,6 +47,7 @@ struct Explanation {
   scheduler::Outcome outcome = scheduler::Outcome::undecided;
   std::vector<UserMessage> failures;  ///< with the exit reason: `monitor on n1 said: not running (7): process died`
   std::vector<UserMessage> blocked_actions;     ///< blocked actions: `web_start_0 on n1: unrunnable db start`
+  UserMessage hold_remedy;                      ///< how to end the hold that blocks the actions; it can be empty
   std::optional<scheduler::Score> promotion{};  ///< the promotion score on the chosen node
   std::vector<Reason> promotion_reasons;
   std::vector<NodeExplanation> nodes;  ///< the chosen node first, then usable nodes by descending score
@@ -60,8 +62,9 @@ struct SchedulerRun {
   scheduler::PlacementResult placement;
   scheduler::Plan plan;
 };
-/// Reads the CIB and computes the placement and the plan. Fails if the scheduler fails.
-Result<SchedulerRun> run_scheduler(const cib::Document& document, LocalTime now, bool is_saved = false);
+/// Reads the CIB and computes the placement and the plan. For a running cluster, pass the `holds` of its snapshot.
+Result<SchedulerRun> run_scheduler(const cib::Document& document, LocalTime now, bool is_saved = false,
+                                   const model::Holds& holds = {});
 
 /// Returns an explanation for each instance of each primitive in `resource`, without remedies. `resource` may also name
 /// one clone instance. Fails with not_found if there is no such resource.

@@ -38,6 +38,7 @@ std::string text_of(const Explanation& explanation, std::string_view node) {
   std::string out;
   auto to = std::back_inserter(out);
   fmt::format_to(to, "{}: {}\n", explanation.resource, explanation.verdict);
+  if (!explanation.hold_remedy.empty()) fmt::format_to(to, "  remedy: {}\n", explanation.hold_remedy);
   if (!explanation.decision_details.empty()) fmt::format_to(to, "  decided by: {}\n", explanation.decision_details);
   for (const auto& failure : explanation.failures) fmt::format_to(to, "  failed: {}\n", failure);
   for (const auto& one : explanation.nodes) {

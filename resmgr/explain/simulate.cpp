@@ -28,6 +28,7 @@ Result<SimulationResult> simulate_until_stable(const cib::Document& document, Lo
                                                std::size_t max_transitions) {
   SimulationResult result{document.clone(), {}, false};
   PlanOptions plan_options;
+  plan_options.skip_temporary_holds = true;
   plan_options.is_saved = is_saved;
   plan_options.utc_offset = now.utc_offset;
   auto time = now.at;

@@ -24,6 +24,7 @@ struct SimulationResult {
   bool is_stable = false;  ///< the cluster became stable before the limit of `max_transitions` rounds was reached
 };
 
+/// Finds the state that the cluster reaches in the end, so only the holds that need an administrator apply.
 /// Simulates at most `max_transitions` transitions. For `is_saved`, see scheduler::PlanOptions. Fails if the scheduler
 /// fails.
 Result<SimulationResult> simulate_until_stable(const cib::Document& document, LocalTime now, bool is_saved = false,

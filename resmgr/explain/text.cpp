@@ -9,6 +9,26 @@ namespace relevo::explain {
 
 using namespace scheduler;
 
+namespace {
+
+/// Returns the instance's start or migrate_from, or with `promotion` its promote action. Returns null if there is none.
+const Action* find_activation(const Plan& plan, const Placement& placement, bool promotion) {
+  for (const Action& action : plan.actions)
+    if (action.resource == placement.resource && activates(action.task) && (action.task == Task::promote) == promotion)
+      return &action;
+  return nullptr;
+}
+
+/// Returns why a start or promotion is blocked. `action` is null if the plan does not contain it.
+UserMessage activation_obstacle(const Plan& plan, const Placement& placement, const Action* action) {
+  const Hold* hold = action != nullptr ? find_hold(plan, *action) : nullptr;
+  auto why = hold != nullptr ? hold->reason : reason_message(plan, placement);
+  if (why.empty() && action != nullptr) why = blocked_reason(plan, *action);
+  return why.empty() ? msg::explain::prerequisite_blocked() : why;
+}
+
+}  // namespace
+
 std::string_view role_name(Role role) {
   switch (role) {
     case Role::promoted:
@@ -137,10 +157,25 @@ UserMessage describe_change(const Plan& plan, const Placement& placement) {
       change = msg::explain::repromotes(to);
       break;
   }
+  if (placement.blocked && placement.verdict != Verdict::stop) {
+    const Action* start = find_activation(plan, placement, false);
+    if (start != nullptr ? !start->runnable : placement.verdict == Verdict::start) {
+      const auto why = activation_obstacle(plan, placement, start);
+      return placement.verdict == Verdict::start ? msg::explain::stays_stopped_blocked(to, why)
+                                                 : msg::explain::start_blocked(to, why);
+    }
+    const Action* promote = find_activation(plan, placement, true);
+    const bool only_promotes = placement.verdict == Verdict::promote || placement.verdict == Verdict::repromote;
+    if (promote != nullptr ? !promote->runnable : only_promotes) {
+      const auto why = activation_obstacle(plan, placement, promote);
+      return only_promotes ? msg::explain::promotion_blocked(to, why)
+                           : msg::explain::change_without_promotion(change, why);
+    }
+  }
   // The scores already explain a start or a move, so only the other changes and blocked ones get a reason.
   const bool needs_reason =
       placement.blocked || placement.verdict == Verdict::stop || placement.verdict == Verdict::restart;
-  const auto why = needs_reason ? reason_message(plan, placement.because) : UserMessage();
+  const auto why = needs_reason ? reason_message(plan, placement) : UserMessage();
   if (!why.empty()) change = msg::explain::change_with_reason(change, why);
   return placement.blocked ? msg::explain::change_blocked(change) : change;
 }
@@ -150,17 +185,17 @@ UserMessage action_name(const Plan& plan, const Action& action) {
   return action.node == no_entry ? verbatim(key) : msg::explain::action_on_node(key, plan.nodes[action.node].name);
 }
 
-Because blocked_because(const Plan& plan, const Action& action) {
+UserMessage blocked_reason(const Plan& plan, const Action& action) {
   const Action* at = &action;
   // An action comes after its dependencies in the plan, so this loop terminates.
-  while (reason_message(plan, at->because).empty()) {
+  while (reason_message(plan, *at).empty()) {
     const Action* before = nullptr;
     for (const auto id : at->after)
       if (!plan.actions[id].runnable) before = &plan.actions[id];
     if (before == nullptr) break;
     at = before;
   }
-  return at->because;
+  return reason_message(plan, *at);
 }
 
 tl::unexpected<Error> unknown_name_error(const UserMessage& error, std::string_view name,

@@ -21,11 +21,12 @@ namespace relevo::explain {
 /// Returns the category of a score contribution, such as `colocation`. Scripts may rely on these names.
 [[nodiscard]] std::string_view cause_name(scheduler::ScoreCause cause);
 /// Describes the planned change: `it moves from n1 to n2`, `it stops on n1 (due to node availability)`.
+/// A blocked start or promotion is reported as blocked, with the reason, and never as a change.
 [[nodiscard]] UserMessage describe_change(const scheduler::Plan& plan, const scheduler::Placement& placement);
 /// Returns the operation key and the node, such as `db_start_0 on n1`.
 [[nodiscard]] UserMessage action_name(const scheduler::Plan& plan, const scheduler::Action& action);
 /// Returns why an action cannot run: its own reason, or else the nearest reason along its unrunnable dependencies.
-[[nodiscard]] scheduler::Because blocked_because(const scheduler::Plan& plan, const scheduler::Action& action);
+[[nodiscard]] UserMessage blocked_reason(const scheduler::Plan& plan, const scheduler::Action& action);
 
 /// Returns a not_found error for `name`. If `known` has a similar name, the error suggests it.
 [[nodiscard]] tl::unexpected<Error> unknown_name_error(const UserMessage& error, std::string_view name,

@@ -14,6 +14,7 @@
 #include "resmgr/explain/inject.hpp"
 #include "resmgr/explain/text.hpp"
 #include "resmgr/explain/verify_parts.hpp"
+#include "resmgr/history/node_history.hpp"
 #include "resmgr/scheduler/scheduler.hpp"
 
 namespace relevo::explain {
@@ -29,7 +30,7 @@ namespace {
 cib::Document with_all_nodes_online(const cib::Document& document, LocalTime now) {
   auto result = document.clone();
   for (auto state : result.section("status").children("node_state")) {
-    state.remove_child("lrm");
+    op_history::NodeHistory(state).erase();
     for (auto set : state.child("transient_attributes").children("instance_attributes"))
       for (auto pair = set.child("nvpair"); pair;) {
         const auto next = pair.next_sibling("nvpair");
@@ -165,6 +166,8 @@ class ClusterStateCheck {
 void find_disruptive_actions(const cib::Document& document, LocalTime now, const ClusterState& cluster,
                              Findings& findings) {
   PlanOptions plan_options;
+  // A warning changes the exit status of crm_verify, which must be that of Pacemaker for the same file.
+  plan_options.holds.reset();
   plan_options.utc_offset = now.utc_offset;
   const auto plan = scheduler::plan(document, now.at, plan_options);
   if (!plan) return findings.push_back({Level::error, FindingCode::not_valid, "", plan.error().reason});

@@ -13,7 +13,7 @@
 #include "common/base/time.hpp"
 #include "resmgr/cib/document.hpp"
 #include "resmgr/executor/operation.hpp"
-#include "resmgr/fencer/devices.hpp"
+#include "resmgr/scheduler/fence_devices/devices.hpp"
 
 namespace relevo::fencer {
 
@@ -145,9 +145,5 @@ class Job {
   std::string last_node_;
   std::optional<Outcome> outcome_;
 };
-
-/// Returns whether the configuration has a device that may be able to fence `target`.
-/// No device is queried, so a device with a dynamic target list counts even if it would not list the node.
-[[nodiscard]] bool can_fence(const cib::Document& document, const std::string& target);
 
 }  // namespace relevo::fencer

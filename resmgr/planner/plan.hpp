@@ -27,6 +27,7 @@ struct Placement {
   bool blocked = false;                ///< The change is wanted but is not executed in this plan.
   UserMessage details{};               ///< The nodes and roles: `n1 -> n2`, `Unpromoted -> Promoted n1`.
   std::vector<std::string> parents{};  ///< The groups, clones and bundles that contain it, innermost first.
+  scheduler::HoldKind hold = scheduler::HoldKind::none;  ///< The kind of hold that blocks the change.
 };
 
 /// How an action is executed. `resource` runs an agent, and `fence` uses a fence device to fence or unfence a node.
@@ -56,6 +57,7 @@ struct Action {
   UserMessage reason;           ///< Why the action is in the plan, or why it is not runnable.
   /// For a start outside a clone: why this node was chosen. See model::placement_reasons.
   std::string placement_reason{};
+  scheduler::HoldKind hold = scheduler::HoldKind::none;  ///< The kind of hold that makes the action not runnable.
 };
 
 /// The cluster options that limit and time the execution of a plan.

@@ -1,18 +1,10 @@
-// Runs the scheduler and converts its result to a planner::Plan. Makes no placement decisions, but marks the actions
-// that cannot be executed now as not runnable.
+// Converts the scheduler's plan to a planner::Plan.
 #include "resmgr/planner/planner.hpp"
 
-#include <algorithm>
-#include <map>
-#include <optional>
 #include <utility>
 
-#include "common/base/text.hpp"
-#include "common/message/codes/planner.hpp"
-#include "resmgr/fencer/fencer.hpp"
 #include "resmgr/model/score.hpp"
 #include "resmgr/planner/placement_reasons.hpp"
-#include "resmgr/scheduler/scheduler.hpp"
 
 namespace relevo::planner {
 namespace {
@@ -54,7 +46,6 @@ void add_attributes(const scheduler::Plan& plan, const scheduler::Action& from, 
   if (const auto on_fail = to.meta.find("on_fail"); on_fail != to.meta.end()) to.on_fail = on_fail->second;
 }
 
-/// Converts one action. An action that must be routed through a remote connection is not runnable.
 Action action_of(const scheduler::Plan& plan, const scheduler::Action& from, ActionId id) {
   Action to;
   to.id = id;
@@ -77,11 +68,8 @@ Action action_of(const scheduler::Plan& plan, const scheduler::Action& from, Act
   to.runnable = from.runnable;
   to.priority = from.urgent ? model::Score::infinity : 0;
   to.after = from.after;
-  to.reason = scheduler::reason_message(plan, from.because);
-  if (from.via != scheduler::no_entry && from.via != from.node && to.kind != ActionKind::pseudo) {
-    to.runnable = false;
-    to.reason = msg::planner::remote_nodes_unsupported();
-  }
+  to.reason = scheduler::reason_message(plan, from);
+  if (const auto* hold = scheduler::find_hold(plan, from)) to.hold = hold->kind;
   return to;
 }
 
@@ -94,64 +82,12 @@ Placement placement_of(const scheduler::Plan& plan, const scheduler::Placement& 
   to.to = node_name(plan, from.to);
   to.verdict = from.verdict;
   to.blocked = from.blocked;
+  if (const auto* hold = scheduler::find_hold(plan, from)) to.hold = hold->kind;
   if (from.verdict != scheduler::Verdict::leave) {
-    to.reason = scheduler::reason_message(plan, from.because);
+    to.reason = scheduler::reason_message(plan, from);
     to.details = scheduler::details_message(plan, from);
   }
   return to;
-}
-
-/// Returns why a fence action cannot run now, if there is a reason. Unfencing (`on`) skips the check for a device.
-std::optional<FencingBlocker> fencing_blocker(const cib::Document& document, const Action& fence,
-                                              const PlanOptions& options) {
-  if (const auto known = options.fencing_blockers.find(fence.node); known != options.fencing_blockers.end())
-    return known->second;
-  const auto fence_action = fence.meta.find("stonith_action");
-  const bool is_unfencing = fence_action != fence.meta.end() && fence_action->second == "on";
-  if (is_unfencing || fencer::can_fence(document, fence.node)) return std::nullopt;
-  return FencingBlocker{msg::planner::no_fence_device(), msg::planner::create_fence_device(fence.node)};
-}
-
-/// Marks a fence action as not runnable during the node's guard time, or if there is an obstacle. An obstacle also adds
-/// a warning.
-void block_fencing(const cib::Document& document, const PlanOptions& options, Plan& plan) {
-  for (Action& action : plan.actions) {
-    if (action.kind != ActionKind::fence || !action.runnable) continue;
-    if (options.guarded_nodes.contains(action.node)) {
-      action.runnable = false;
-      action.reason = msg::planner::node_may_return();
-      continue;
-    }
-    const auto blocker = fencing_blocker(document, action, options);
-    if (!blocker) continue;
-    action.runnable = false;
-    action.reason = blocker->why;
-    plan.warnings.push_back(blocker->advice.empty() ? msg::planner::fencing_blocked(action.node, blocker->why)
-                                                    : msg::planner::fencing_blocked_with_advice(
-                                                          action.node, blocker->why, blocker->advice));
-  }
-}
-
-UserMessage name_of(const Action& action) {
-  if (action.kind == ActionKind::fence) return msg::planner::fence_action(action.node);
-  if (action.resource.empty())
-    return action.node.empty() ? verbatim(action.task) : msg::planner::node_action(action.task, action.node);
-  return action.node.empty() ? msg::planner::resource_action(action.task, action.resource)
-                             : msg::planner::resource_action_on_node(action.task, action.resource, action.node);
-}
-
-/// Marks each action that waits for a non-runnable action as not runnable. The actions are sorted, so one pass is
-/// enough.
-void block_dependents(Plan& plan) {
-  for (Action& action : plan.actions) {
-    if (!action.runnable) continue;
-    const auto blocked =
-        std::find_if(action.after.begin(), action.after.end(), [&](ActionId id) { return !plan.actions[id].runnable; });
-    if (blocked == action.after.end()) continue;
-    const Action& other = plan.actions[*blocked];
-    action.runnable = false;
-    action.reason = msg::planner::waits_for(name_of(other), other.reason);
-  }
 }
 
 /// Gives the milestones before a post-notification its priority, so that the transition engine keeps them when the plan
@@ -164,20 +100,6 @@ void prioritize_milestones(Plan& plan) {
   }
 }
 
-/// Marks a placement as blocked if its start, promote or migrate_from is not runnable, and copies the reason.
-void mark_blocked_placements(Plan& plan) {
-  std::map<std::pair<std::string_view, std::string_view>, const Action*> held;
-  for (const Action& action : plan.actions)
-    if (!action.runnable && (action.task == "start" || action.task == "promote" || action.task == "migrate_from"))
-      held.try_emplace({action.instance, action.node}, &action);
-  for (Placement& placement : plan.placements) {
-    const auto found = held.find({placement.resource, placement.to});
-    if (found == held.end() || placement.blocked) continue;
-    placement.blocked = true;
-    placement.reason = found->second->reason;
-  }
-}
-
 ExecutionLimits limits_of(const scheduler::Pace& from) {
   return {from.batch_limit, from.node_action_limit, from.migration_limit, from.cluster_delay, from.recheck_interval};
 }
@@ -185,11 +107,8 @@ ExecutionLimits limits_of(const scheduler::Pace& from) {
 }  // namespace
 
 Result<Plan> plan(const cib::Document& document, WallTime now, const PlanOptions& options) {
-  scheduler::PlanOptions scheduler_options;
-  scheduler_options.guarded_nodes = options.guarded_nodes;
-  scheduler_options.utc_offset = options.utc_offset;
   const auto cluster = scheduler::read_cluster_state(document, now, options.utc_offset);
-  auto scheduled = scheduler::plan(cluster, scheduler_options);
+  auto scheduled = scheduler::plan(document, cluster, options);
   Plan plan;
   for (std::size_t i = 0; i < scheduled.actions.size(); ++i)
     plan.actions.push_back(action_of(scheduled, scheduled.actions[i], static_cast<ActionId>(i)));
@@ -199,9 +118,6 @@ Result<Plan> plan(const cib::Document& document, WallTime now, const PlanOptions
   plan.recheck_at = scheduled.recheck_at;
   record_placement_reasons(cluster, scheduled, plan);
   prioritize_milestones(plan);
-  block_fencing(document, options, plan);
-  block_dependents(plan);
-  mark_blocked_placements(plan);
   return plan;
 }
 

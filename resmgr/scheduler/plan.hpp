@@ -109,6 +109,21 @@ struct Because {
   std::uint32_t node = no_entry;  ///< where a failure happened
 };
 
+/// How a hold affects an action.
+enum class HoldKind : std::uint8_t {
+  none,
+  cannot_run,  ///< A fence or an action on a remote node cannot be executed. This includes its dependents.
+  withheld,    ///< The action could be executed, but it is unsafe or premature.
+  waiting,     ///< The action depends on a withheld action.
+};
+
+/// Why the last stage of the scheduler has blocked an action. See holds/holds.hpp.
+struct Hold {
+  HoldKind kind = HoldKind::none;
+  UserMessage reason;
+  UserMessage remedy{};  ///< A sentence that tells the administrator how to end the hold. It can be empty.
+};
+
 struct PlannedNode {
   std::string name, id;
 };
@@ -130,6 +145,7 @@ struct Placement {
   Decision decided_by = Decision::none;
   bool blocked = false;  ///< wanted, but not done in this plan
   Because because{};
+  std::uint32_t hold = no_entry;  ///< An index into Plan::holds, if a hold blocks the change.
 };
 
 struct Action {
@@ -146,6 +162,7 @@ struct Action {
   std::chrono::milliseconds interval{0}, timeout{20000}, start_delay{0};
   std::vector<ActionId> after;  ///< these must have succeeded first
   Because because;
+  std::uint32_t hold = no_entry;  ///< An index into Plan::holds, if a hold blocks the action.
 };
 
 /// How fast the plan may be carried out, as the cluster's options say.
@@ -163,10 +180,25 @@ struct Plan {
   std::vector<Attributes> attributes;  ///< shared by actions
   std::vector<Placement> placements;   ///< in the order of the configuration, `leave` included
   std::vector<Action> actions;         ///< each behind those that it waits for
+  std::vector<Hold> holds;             ///< shared by actions and placements
   Pace pace;
   std::vector<UserMessage> warnings;
   std::optional<WallTime> recheck_at;  ///< when the answer may change by itself
 };
+
+/// Returns whether the task makes a resource active or promoted on the action's node.
+[[nodiscard]] constexpr bool activates(Task task) {
+  return task == Task::start || task == Task::promote || task == Task::migrate_from;
+}
+
+/// Returns the hold that blocks the action, or null.
+[[nodiscard]] inline const Hold* find_hold(const Plan& plan, const Action& action) {
+  return action.hold == no_entry ? nullptr : &plan.holds[action.hold];
+}
+/// Returns the hold that blocks the change, or null.
+[[nodiscard]] inline const Hold* find_hold(const Plan& plan, const Placement& placement) {
+  return placement.hold == no_entry ? nullptr : &plan.holds[placement.hold];
+}
 
 /// The operation as graphs, histories and agents name it: `monitor` for a probe, `reload-agent`, `stonith`,
 /// `do_shutdown`.
@@ -186,7 +218,7 @@ struct Plan {
 /// One clause without a capital: `due to node availability` without its `due to`; empty when there is nothing to say.
 [[nodiscard]] std::string text_of(const Plan& plan, const Because& because);
 
-// The next three functions return messages for the log, `relevo explain` and the web UI.
+// The remaining functions return messages for the log, `relevo explain` and the web UI.
 
 /// Returns word() as a message.
 [[nodiscard]] UserMessage verdict_message(Verdict verdict);
@@ -194,5 +226,9 @@ struct Plan {
 [[nodiscard]] UserMessage details_message(const Plan& plan, const Placement& placement);
 /// Returns text_of() as a message. It is empty if there is no reason.
 [[nodiscard]] UserMessage reason_message(const Plan& plan, const Because& because);
+/// Returns the reason of the action's hold. Without a hold, returns why the action is planned or blocked.
+[[nodiscard]] UserMessage reason_message(const Plan& plan, const Action& action);
+/// Returns the reason of the placement's hold. Without a hold, returns why the change is planned or blocked.
+[[nodiscard]] UserMessage reason_message(const Plan& plan, const Placement& placement);
 
 }  // namespace relevo::scheduler

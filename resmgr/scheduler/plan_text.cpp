@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "common/message/codes/scheduler.hpp"
+#include "resmgr/model/ocf.hpp"
 #include "resmgr/scheduler/plan.hpp"
 
 namespace relevo::scheduler {
@@ -260,7 +261,7 @@ Attributes attributes_of(const Plan& plan, const Action& action) {
   }
   if (action.interval.count() > 0) meta("interval", std::to_string(action.interval.count()));
   if (action.start_delay.count() > 0) meta("start_delay", std::to_string(action.start_delay.count()));
-  if (action.expected_rc != 0) meta("op_target_rc", std::to_string(action.expected_rc));
+  if (action.expected_rc != model::ocf_ok) meta("op_target_rc", std::to_string(action.expected_rc));
   if (action.peer != no_entry) {
     const bool is_source = action.task == Task::migrate_to;
     meta("migrate_source", node_name(plan, is_source ? action.node : action.peer));
@@ -294,6 +295,16 @@ UserMessage details_message(const Plan& plan, const Placement& placement) {
 
 UserMessage reason_message(const Plan& plan, const Because& because) {
   return describe_reason<MessageOutput>(plan, because);
+}
+
+UserMessage reason_message(const Plan& plan, const Action& action) {
+  const Hold* hold = find_hold(plan, action);
+  return hold != nullptr ? hold->reason : reason_message(plan, action.because);
+}
+
+UserMessage reason_message(const Plan& plan, const Placement& placement) {
+  const Hold* hold = find_hold(plan, placement);
+  return hold != nullptr ? hold->reason : reason_message(plan, placement.because);
 }
 
 }  // namespace relevo::scheduler

@@ -1,22 +1,25 @@
-// The stages, one after the other. This is the page to read first.
+// Runs the stages of the scheduler in order. docs/internals/scheduling.md describes each stage.
 #include "resmgr/scheduler/scheduler.hpp"
 
 #include "resmgr/scheduler/actions/limits.hpp"
+#include "resmgr/scheduler/holds/holds.hpp"
 #include "resmgr/scheduler/ordering/build_plan.hpp"
 
 namespace relevo::scheduler {
 
 Result<Plan> plan(const cib::Document& document, WallTime now, const PlanOptions& options) {
-  return plan(read_cluster_state(document, now, options.utc_offset), options);  // what the document says
+  return plan(document, read_cluster_state(document, now, options.utc_offset), options);
 }
 
-Plan plan(const ClusterState& facts, const PlanOptions& options) {
-  const PlacementResult places = place_resources(facts);                         // where everything goes
-  const InstanceDiffs needs = diff_instances(facts, places, options.is_saved);  // how each instance differs from that
-  Rules rules = make_rules(facts, places, needs);                   // what ties them together
-  const auto courses = evaluate_within_limits(facts, places, needs, rules);  // what has to happen, and what cannot
-  const SchedulingContext decided{facts, places, needs, rules, courses, options};
-  return make_plan(decided, build_actions(decided));  // the steps, and who waits for whom
+Plan plan(const cib::Document& document, const ClusterState& cluster, const PlanOptions& options) {
+  const PlacementResult placement = place_resources(cluster);
+  const InstanceDiffs diffs = diff_instances(cluster, placement, options.is_saved);
+  Rules rules = make_rules(cluster, placement, diffs);
+  const auto changes = evaluate_within_limits(cluster, placement, diffs, rules);
+  const SchedulingContext context{cluster, placement, diffs, rules, changes, options};
+  Plan result = make_plan(context, build_actions(context));
+  apply_holds(document, cluster.now, options, result);
+  return result;
 }
 
 }  // namespace relevo::scheduler

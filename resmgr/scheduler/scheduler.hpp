@@ -1,12 +1,13 @@
-// The one entry of the scheduler: a cluster's document and the time in, a plan out. It asks nothing else and keeps
-// nothing.
+// The entry point of the scheduler. The DC executes the plan that it returns, and the commands show the same plan.
 #pragma once
 
 #include <chrono>
+#include <optional>
 #include <set>
 #include <string>
 
 #include "common/base/result.hpp"
+#include "resmgr/model/holds.hpp"
 #include "resmgr/scheduler/plan.hpp"
 
 namespace relevo::cib {
@@ -17,10 +18,16 @@ namespace relevo::scheduler {
 
 struct ClusterState;
 
+/// The inputs that are not part of the CIB.
 struct PlanOptions {
-  /// Lost nodes that were not fenced and whose guard time still runs: what may be active there is planned elsewhere,
-  /// but not runnable yet.
-  std::set<std::string> guarded_nodes;
+  /// The volatile holds. Any value, even one without entries, also enables the holds that follow from the CIB.
+  /// Only a tool that must reproduce Pacemaker's result for a file sets this to `std::nullopt`.
+  std::optional<model::Holds> holds = model::Holds{};
+  /// Omits the holds that follow from the CIB and end by themselves: the start backoff and pending stops.
+  /// A caller sets this to find the state that the cluster reaches in the end.
+  bool skip_temporary_holds = false;
+  /// The nodes that a simulation has marked as down without clearing their history. That history causes no hold.
+  std::set<std::string> simulated_down_nodes{};
   /// The document was saved with its private parameters masked: a change among those alone is not seen as one.
   bool is_saved = false;
   /// How far local time, in which rules have their hours, is ahead of UTC.
@@ -30,9 +37,10 @@ struct PlanOptions {
   bool cancel_before_every_demote = true;
 };
 
-/// What shall be done now. Errors: invalid (a document that says nothing about nodes or resources in a readable way).
+/// Plans one transition. An action that cannot be executed now is included, marked as not runnable, with the reason.
+/// The function never returns an error. Invalid values in the CIB are ignored and reported in Plan::warnings.
 [[nodiscard]] Result<Plan> plan(const cib::Document& document, WallTime now, const PlanOptions& options = {});
-/// The same for a caller that already has the ClusterState.
-[[nodiscard]] Plan plan(const ClusterState& facts, const PlanOptions& options = {});
+/// The same for a caller that has already read `cluster` from `document`.
+[[nodiscard]] Plan plan(const cib::Document& document, const ClusterState& cluster, const PlanOptions& options = {});
 
 }  // namespace relevo::scheduler

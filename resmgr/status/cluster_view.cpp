@@ -10,6 +10,7 @@
 
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
+#include "common/message/codes/event.hpp"
 #include "common/message/codes/status.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/client_name.hpp"
@@ -17,7 +18,9 @@
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/fencer/fencer.hpp"
 #include "resmgr/model/secret.hpp"
+#include "resmgr/scheduler/holds/absent_nodes.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
+#include "resmgr/scheduler/scheduler.hpp"
 #include "resmgr/status/pacemaker/resource_lines.hpp"
 #include "resmgr/status/pacemaker/status_text.hpp"
 
@@ -117,6 +120,20 @@ void put_warnings(ClusterView& cluster, const ClusterState& facts) {
   }
 }
 
+/// Adds the plan's warnings about resources that stay stopped because they may be active on an absent node.
+void put_held_starts(ClusterView& cluster, const cib::Document& document, const scheduler::ClusterState& state,
+                     const resmgr::Snapshot& snapshot) {
+  // Planning is slow, so it needs a reason. In safe mode, the configuration could crash this command too.
+  if (!scheduler::has_resources_on_absent_nodes(document) || cib::has_notice(document, cib::safe_mode_notice)) return;
+  scheduler::PlanOptions options;
+  options.holds = snapshot.holds;
+  auto plan = scheduler::plan(document, state, options);
+  for (auto& warning : plan.warnings)
+    if (warning.is(msg::event::active_on_absent_node) &&
+        std::find(cluster.warnings.begin(), cluster.warnings.end(), warning) == cluster.warnings.end())
+      cluster.warnings.push_back(std::move(warning));
+}
+
 }  // namespace
 
 void announce_safe_mode(const cib::Document& document) {
@@ -147,6 +164,7 @@ Result<ClusterView> build(const cib::Document& document, const resmgr::Snapshot&
       if (node.is_dc) cluster.dc = node.name;
   cluster.fences = snapshot.fences;
   put_unfenced(cluster, document, facts);
+  if (cluster.has_cluster) put_held_starts(cluster, document, facts, snapshot);
   put_warnings(cluster, facts);
   for (const auto& probe : cluster.refused_probes)
     cluster.warnings.push_back(

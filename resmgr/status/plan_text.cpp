@@ -62,11 +62,14 @@ std::string line(const planner::Placement& p) {
 
 UserMessage placement_message(const planner::Placement& placement) {
   const auto action = action_of(placement);
+  if (placement.hold != scheduler::HoldKind::none) return msg::status::action_held(action, placement.reason);
   return placement.reason.empty() ? action : msg::status::action_with_reason(action, placement.reason);
 }
 
-Result<std::string> plan_difference(const cib::Document& before, const cib::Document& after, WallTime now) {
+Result<std::string> plan_difference(const cib::Document& before, const cib::Document& after, WallTime now,
+                                    const model::Holds& holds) {
   planner::PlanOptions options;
+  options.holds = holds;
   options.utc_offset = io::utc_offset(now);
   auto old_plan = planner::plan(before, now, options);
   auto new_plan = planner::plan(after, now, options);
@@ -77,7 +80,8 @@ Result<std::string> plan_difference(const cib::Document& before, const cib::Docu
   std::string out;
   for (const auto& p : new_plan->placements) {
     const auto old = old_places.find(p.resource);
-    const bool same = old != old_places.end() && old->second.verdict == p.verdict && old->second.to == p.to && old->second.details == p.details;
+    const bool same = old != old_places.end() && old->second.verdict == p.verdict && old->second.to == p.to &&
+                      old->second.details == p.details && old->second.hold == p.hold;
     if (!same && p.verdict != Verdict::leave) out += line(p);
   }
   if (out.empty()) return std::string("This change would start, stop or move nothing.\n");

@@ -6,6 +6,7 @@
 #include "common/base/result.hpp"
 #include "common/base/time.hpp"
 #include "resmgr/cib/document.hpp"
+#include "resmgr/model/holds.hpp"
 #include "resmgr/planner/plan.hpp"
 
 namespace relevo::status {
@@ -14,6 +15,8 @@ namespace relevo::status {
 [[nodiscard]] UserMessage placement_message(const planner::Placement& placement);
 
 /// One line a resource that the change would start, stop, move or restart, with the reason; "nothing would move" else.
-Result<std::string> plan_difference(const cib::Document& before, const cib::Document& after, WallTime now);
+/// For a running cluster, pass the `holds` of its snapshot.
+Result<std::string> plan_difference(const cib::Document& before, const cib::Document& after, WallTime now,
+                                    const model::Holds& holds = {});
 
 }  // namespace relevo::status

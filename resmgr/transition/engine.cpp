@@ -69,8 +69,12 @@ void Engine::set_plan(const planner::Plan& plan, const Limits& limits, bool noth
   limits_ = limits;
   ++plan_number_;
   steps_.clear();
-  for (const Action& action : plan.actions)
-    steps_.push_back({action, action.runnable ? Progress::waiting : Progress::dropped});
+  for (const Action& action : plan.actions) {
+    // The dependents of a withheld action never fire, because one of their inputs is dropped. They still count as
+    // waiting: such a start paces the stop before it, and an earlier success of such an action is remembered.
+    const bool waits = action.runnable || action.hold == scheduler::HoldKind::waiting;
+    steps_.push_back({action, waits ? Progress::waiting : Progress::dropped});
+  }
   for (Step& step : steps_) {
     const auto is_it = [&](const Action& action) { return is_same_work(step.action, action); };
     if (step.progress == Progress::waiting && std::any_of(done.begin(), done.end(), is_it))

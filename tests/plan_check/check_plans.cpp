@@ -83,6 +83,7 @@ bool is_safe(const cib::Document& document, const std::string& name, const std::
   constexpr std::int64_t default_time = 1'700'000'000;
   scheduler::PlanOptions how;
   how.is_saved = true;
+  how.holds.reset();
   const auto plan =
       scheduler::plan(document, WallTime{document.root().attribute("execution-date").as_llong(default_time)}, how);
   const auto violations =

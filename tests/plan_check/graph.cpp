@@ -33,6 +33,11 @@ std::string task_name(const planner::Action& action) {
   return action.task == "monitor" && action.interval.count() == 0 ? "probe" : action.task;
 }
 
+/// Returns whether a hold only postpones the action. The checker verifies the plan as it runs after the hold has ended.
+bool is_postponed(const planner::Action& action) {
+  return action.hold == scheduler::HoldKind::withheld || action.hold == scheduler::HoldKind::waiting;
+}
+
 }  // namespace
 
 Graph::Graph(const planner::Plan& plan) {
@@ -42,7 +47,7 @@ Graph::Graph(const planner::Plan& plan) {
                       action.node,
                       meta_of(action, action.task == "migrate_to" ? "migrate_target" : "migrate_source"),
                       action.interval.count(),
-                      action.runnable,
+                      action.runnable || is_postponed(action),
                       {action.after.begin(), action.after.end()}});
   for (const planner::Placement& placement : plan.placements)
     if (placement.blocked) blocked_.insert(placement.resource.substr(0, placement.resource.find(':')));

@@ -130,7 +130,7 @@ class TestCib {
 };
 
 inline scheduler::Plan plan_for(const cib::Document& document) {
-  auto plan = scheduler::plan(document, WallTime{2000});
+  auto plan = scheduler::plan(document, WallTime{2000}, {.holds = std::nullopt});
   REQUIRE(plan);
   return std::move(*plan);
 }

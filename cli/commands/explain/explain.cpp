@@ -67,6 +67,7 @@ json json_of(const Explanation& explanation, const std::string& node) {
           {"role", explanation.role},
           {"next_role", explanation.next_role},
           {"failures", texts_of(explanation.failures)},
+          {"remedy", explanation.hold_remedy.text()},
           {"cannot_run", texts_of(explanation.blocked_actions)},
           {"promotion", json_of(explanation.promotion_reasons)},
           {"nodes", std::move(nodes)}};
@@ -128,7 +129,8 @@ int explain(const std::vector<std::string>& args) {
 
   const auto read = read_input(input);
   if (!read) return print_error(read.error());
-  const auto scheduler_run = relevo::explain::run_scheduler(read->document, read->now, read->is_saved);
+  const auto scheduler_run =
+      relevo::explain::run_scheduler(read->document, read->now, read->is_saved, read->snapshot.holds);
   if (!scheduler_run) return print_error(scheduler_run.error());
   if (!action.empty()) {
     const auto explanations = explain_action(*scheduler_run, action);

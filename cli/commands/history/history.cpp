@@ -101,12 +101,13 @@ Result<events::Undo> plan_undo(session::Session& session, const io::Root& root, 
 }
 
 /// In safe mode the scheduler crashes on this configuration. It would crash this command too.
-Status print_consequences(const cib::Document& before, const cib::Document& after, WallTime now) {
+Status print_consequences(const cib::Document& before, const cib::Document& after, WallTime now,
+                          const model::Holds& holds) {
   if (cib::has_notice(before, cib::safe_mode_notice)) {
     say("The effect on resources is not shown, because a resource manager is in safe mode.");
     return {};
   }
-  const auto difference = status::plan_difference(before, after, now);
+  const auto difference = status::plan_difference(before, after, now, holds);
   if (!difference) return pass(difference.error());
   fmt::print("{}", *difference);
   return {};
@@ -175,7 +176,8 @@ int undo(const std::vector<std::string>& args) {
   for (const auto& object : undo->deletes) say("Warning: this deletes {}.", object);
   if (undo->changes_nothing)
     say("That command left the configuration as it was. The next undo reverts the change before it.");
-  if (const auto shown = print_consequences(session->document(), applied->document, now); !shown)
+  if (const auto shown = print_consequences(session->document(), applied->document, now, session->snapshot().holds);
+      !shown)
     return print_error(shown.error());
   if (plan || (!force && ::isatty(STDIN_FILENO) == 1 && !says_yes("Do it? [y/N] "))) {
     say("Nothing was changed.");

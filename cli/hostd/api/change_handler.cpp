@@ -104,7 +104,8 @@ void ChangeHandler::plan_with(const ChangeRequest& request, const std::string& s
     auto planned =
         plan_change(request, parsed->document, {local, load_metadata, session::address_checker(root.prefix), history});
     if (!planned) return tl::unexpected(planned.error());
-    auto preview = preview_of(request, parsed->document, *planned, local, address, certificate_names, history);
+    auto preview = preview_of(request, parsed->document, *planned, local, address, certificate_names, history,
+                              parsed->snapshot.holds);
     if (!preview) return pass(preview.error());
     return std::make_shared<Job>(Job{request, std::move(*planned), std::move(*preview)});
   };

@@ -91,8 +91,9 @@ std::string redacted_xml(const cib::Document& document, const std::string& id,
 
 }  // namespace
 
-Result<json> explanation_of(const cib::Document& document, const std::string& resource, LocalTime now) {
-  const auto scheduler_run = relevo::explain::run_scheduler(document, now);
+Result<json> explanation_of(const cib::Document& document, const std::string& resource, LocalTime now,
+                            const model::Holds& holds) {
+  const auto scheduler_run = relevo::explain::run_scheduler(document, now, false, holds);
   if (!scheduler_run) return pass(scheduler_run.error());
   auto explanations = relevo::explain::explain(*scheduler_run, resource);
   if (!explanations) return pass(explanations.error());
@@ -101,6 +102,7 @@ Result<json> explanation_of(const cib::Document& document, const std::string& re
   MessageIndex index;
   for (const auto& one : *explanations) {
     auto nodes = json::array(), change = json::array();
+    if (!one.hold_remedy.empty()) change.push_back(index.add(one.hold_remedy));
     std::string current_node;
     for (const auto& node : one.nodes) {
       nodes.push_back(node_json(document, node, index));

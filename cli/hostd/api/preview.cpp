@@ -30,8 +30,9 @@ using planner::Placement;
 /// Returns what an action contributes to the digest. It has no text from the catalogue, because a host of another
 /// release may receive the confirmation.
 std::string digest_line(const Placement& p) {
-  return fmt::format("\n{} {} {} {} {}", scheduler::word(p.verdict), p.resource, p.from, p.to,
-                     encode_message(p.reason));
+  // The reason of a hold can change between the preview and its confirmation, for example with each fence attempt.
+  const UserMessage reason = p.hold == scheduler::HoldKind::none ? p.reason : UserMessage();
+  return fmt::format("\n{} {} {} {} {}", scheduler::word(p.verdict), p.resource, p.from, p.to, encode_message(reason));
 }
 
 /// Returns the resource ID without the instance number of a clone.
@@ -42,10 +43,18 @@ struct Consequences {
   std::set<std::string> running;      ///< the resources that run afterward; for a clone, one instance suffices
 };
 
-Result<Consequences> consequences(const cib::Document& before, const cib::Document& after, LocalTime now) {
+Result<Consequences> consequences(const cib::Document& before, const cib::Document& after, LocalTime now,
+                                  const model::Holds& holds, const std::string& fenced_node) {
   planner::PlanOptions options;
+  options.holds = holds;
   options.utc_offset = now.utc_offset;
   const auto old_plan = planner::plan(before, now.at, options);
+  if (!fenced_node.empty()) {
+    // The preview assumes that the requested fence has succeeded, which ends the holds that concern its target.
+    options.simulated_down_nodes = {fenced_node};
+    options.holds->guarded_nodes.erase(fenced_node);
+    options.holds->fencing_blockers.erase(fenced_node);
+  }
   auto new_plan = planner::plan(after, now.at, options);
   if (!old_plan) return pass(old_plan.error());
   if (!new_plan) return pass(new_plan.error());
@@ -57,7 +66,7 @@ Result<Consequences> consequences(const cib::Document& before, const cib::Docume
   std::erase_if(new_plan->placements, [&](const Placement& p) {
     const auto old = old_placements.find(p.resource);
     const bool is_same = old != old_placements.end() && old->second->verdict == p.verdict && old->second->to == p.to &&
-                         old->second->details == p.details;
+                         old->second->details == p.details && old->second->hold == p.hold;
     return is_same || p.verdict == scheduler::Verdict::leave;
   });
   return Consequences{std::move(new_plan->placements), std::move(running)};
@@ -136,8 +145,8 @@ bool is_in_effect(const ChangeRequest& request, const cib::Document& before, con
 
 Result<Preview> preview_of(const ChangeRequest& request, const cib::Document& document, const PlannedChange& planned,
                            LocalTime now, const std::string& address, const std::vector<std::string>& certificate_names,
-                           const std::vector<events::Entry>& history) {
-  const auto moves = consequences(document, planned.after, now);
+                           const std::vector<events::Entry>& history, const model::Holds& holds) {
+  const auto moves = consequences(document, planned.after, now, holds, is_fence(request) ? planned.node : "");
   if (!moves) return pass(moves.error());
   Preview preview;
   auto& index = preview.index;

@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/hostd/api/change_request.hpp"
+#include "resmgr/model/holds.hpp"
 
 namespace relevo::cli::hostd::api {
 
@@ -20,9 +21,10 @@ struct Preview {
 ///
 /// `address` is the host in the browser's URL. `certificate_names` has the names in the web certificate, and is empty
 /// if the administrator installed it. `history` is the event history, from which the downtime is estimated.
+/// `holds` comes from the snapshot of the resource manager.
 Result<Preview> preview_of(const ChangeRequest& request, const cib::Document& document, const PlannedChange& planned,
                            LocalTime now, const std::string& address,
                            const std::vector<std::string>& certificate_names = {},
-                           const std::vector<events::Entry>& history = {});
+                           const std::vector<events::Entry>& history = {}, const model::Holds& holds = {});
 
 }  // namespace relevo::cli::hostd::api

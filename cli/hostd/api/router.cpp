@@ -127,8 +127,9 @@ void Router::handle_authenticated(const AuthenticatedUser& caller, const Call& c
     case Endpoint::events:
       return get_events(call);
     case Endpoint::explain:
-      return change_handler_.respond_with_query(
-          channel, [=](const ParsedSnapshot& parsed) { return explanation_of(parsed.document, name, now); });
+      return change_handler_.respond_with_query(channel, [=](const ParsedSnapshot& parsed) {
+        return explanation_of(parsed.document, name, now, parsed.snapshot.holds);
+      });
     case Endpoint::resource:
       return change_handler_.respond_with_query(
           channel, [=, load_metadata = change_handler_.agents()](const ParsedSnapshot& parsed) {

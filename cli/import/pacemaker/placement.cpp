@@ -62,7 +62,10 @@ std::vector<UserMessage> disruptive_actions(const cib::Document& document, Local
   if (!plan) return {plan.error().reason};
   std::vector<UserMessage> out;
   for (const auto& placement : plan->placements) {
-    if (placement.from.empty() || placement.blocked || placement.verdict == scheduler::Verdict::leave ||
+    // If only the start is withheld, the stop before it is still executed.
+    const bool is_blocked = placement.blocked && placement.hold != scheduler::HoldKind::withheld &&
+                            placement.hold != scheduler::HoldKind::waiting;
+    if (placement.from.empty() || is_blocked || placement.verdict == scheduler::Verdict::leave ||
         placement.verdict == scheduler::Verdict::promote)
       continue;
     const auto action = scheduler::verdict_message(placement.verdict);

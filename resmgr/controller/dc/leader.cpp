@@ -5,10 +5,7 @@
 
 #include "common/message/codes/controller.hpp"
 #include "common/message/codes/event.hpp"
-#include "common/xml/tree.hpp"
 #include "resmgr/controller/action_requests.hpp"
-#include "resmgr/controller/dc/blocked_starts.hpp"
-#include "resmgr/controller/dc/start_backoff.hpp"
 #include "resmgr/controller/local/grace_period.hpp"
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/executor/core.hpp"
@@ -36,19 +33,13 @@ constexpr Duration found_again_within = std::chrono::seconds(1);
 
 constexpr Duration retry_refused_after = std::chrono::seconds(5);
 
-/// A monitor or demote that is requested while its resource is being stopped would run after the stop, and fail. The
-/// result of the stop would also replace its pending entry in the history. That result causes another plan.
-void hold_actions_behind_stops(const cib::Document& cib, planner::Plan& plan) {
-  std::set<std::pair<std::string_view, std::string_view>> stopping;
-  for (const auto& state : cib.section("status").children("node_state"))
-    for (const auto& resource : state.child("lrm").child("lrm_resources").children("lrm_resource"))
-      for (const auto& entry : resource.children("lrm_rsc_op"))
-        if (xml::attribute_or(entry, "operation") == "stop" && xml::attribute_or(entry, "op-status") == "-1")
-          stopping.emplace(xml::attribute_or(state, "uname"), xml::attribute_or(resource, "id"));
-  for (auto& action : plan.actions)
-    if (action.kind == planner::ActionKind::resource && (action.interval.count() > 0 || action.task == "demote") &&
-        stopping.contains({action.node, action.resource}))
-      action.runnable = false;
+/// Returns the starts and promotions that the DC will execute.
+std::vector<Activation> activations_of(const planner::Plan& plan) {
+  std::vector<Activation> all;
+  for (const auto& action : plan.actions)
+    if (action.runnable && (action.task == "start" || action.task == "migrate_from" || action.task == "promote"))
+      all.push_back({action.instance, action.node, action.task == "promote"});
+  return all;
 }
 
 /// Returns the end of a plan event: the reason for the change, and whether it is blocked.
@@ -312,26 +303,20 @@ void Leader::plan(const Replica& replica, Instant now, WallTime wall, Duties& du
   const bool nothing_happened = !std::exchange(dirty_, false);
   later_.reset();
   fired_ = false;
-  planner::PlanOptions options;
-  options.guarded_nodes = guarded_before_;
-  options.utc_offset = utc_offset_;
   if (!nothing_happened)
     for (auto& [target, failing] : failing_) failing.goes_on = true;
-  const auto delayed = delayed_fences(replica, now);
-  options.fencing_blockers = fencing_blockers(replica, delayed);
-  auto plan = planner::plan(replica.cib(), wall, options);
+  std::erase_if(refused_, [now](const auto& entry) { return entry.second <= now; });
+  planner::PlanOptions options;
+  options.holds = holds(replica, true, now);
+  options.utc_offset = utc_offset_;
+  const auto plan = planner::plan(replica.cib(), wall, options);
   if (!plan) {
     duties.notes.push_back(Note{Level::error, msg::event::plan_failed(plan.error().reason)});
     return;
   }
-  block_if_active_elsewhere(replica.cib(), *plan);
-  delay_failing_starts(replica.cib(), wall, *plan);
-  for (const auto& [node, absent] : absent_)
-    if (const auto name = replica.name_of(node); absent.unseen && guarded_before_.contains(name))
-      block_starts(msg::controller::blocked_by_pause(name), *plan);
-  hold_unsafe_starts(replica, now, *plan);
-  hold_actions_behind_stops(replica.cib(), *plan);
-  replan_after_fence_delays(*plan, delayed, now);
+  for (const auto& [resource, until] : refused_) on_change(now, until - now);
+  replan_after_fence_delays(*plan, delayed_fences(replica, true, now), now);
+  duties.planned = activations_of(*plan);
   engine_.set_plan(*plan, limits_of(plan->limits), nothing_happened);
   tell_plan(*plan, duties);
   auto next_look = plan->limits.recheck_interval;
@@ -343,18 +328,21 @@ void Leader::plan(const Replica& replica, Instant now, WallTime wall, Duties& du
   recheck_ = next_look.count() > 0 ? std::optional(now + std::min(next_look, longest)) : std::nullopt;
 }
 
-void Leader::hold_unsafe_starts(const Replica& replica, Instant now, planner::Plan& plan) {
-  std::erase_if(refused_, [now](const auto& entry) { return entry.second <= now; });
-  for (const auto& [resource, until] : refused_) on_change(now, until - now);
-  if (refused_.empty() && !replica.fences().has_pending()) return;
-  for (auto& action : plan.actions) {
-    const bool starts = action.task == "start" || action.task == "promote" || action.task == "migrate_from";
-    if (!starts || action.kind != planner::ActionKind::resource || !action.runnable) continue;
-    if (replica.is_being_fenced(action.node))
-      block_action(action, msg::controller::blocked_by_fence(action.node), plan);
-    else if (refused_.contains(action.resource))
-      block_action(action, msg::controller::blocked_by_other_instance(), plan);
-  }
+model::Holds Leader::holds(const Replica& replica, bool is_dc, Instant now) const {
+  model::Holds all;
+  all.guarded_nodes = guarded(replica, now);
+  all.fencing_blockers = fencing_blockers(replica, delayed_fences(replica, is_dc, now));
+  for (const auto& entry : replica.fences().entries())
+    if (entry.is_pending_fence() && replica.is_being_fenced(entry.record.target))
+      all.nodes_being_fenced.insert(entry.record.target);
+  for (const auto& [resource, until] : refused_)
+    if (now < until) all.refused_resources.insert(resource);
+  // A pause of another member does not affect the DC's plan.
+  if (!is_dc) return all;
+  for (const auto& [node, absent] : absent_)
+    if (all.lost_during_pause.empty() && absent.unseen && all.guarded_nodes.contains(replica.name_of(node)))
+      all.lost_during_pause = replica.name_of(node);
+  return all;
 }
 
 void Leader::fire(const Replica& replica, Instant now, WallTime wall, Duties& duties) {

@@ -13,6 +13,8 @@
 #include "resmgr/controller/dc/repeated_actions.hpp"
 #include "resmgr/controller/replica/messages.hpp"
 #include "resmgr/controller/replica/replica.hpp"
+#include "resmgr/controller/types.hpp"
+#include "resmgr/model/holds.hpp"
 #include "resmgr/planner/planner.hpp"
 #include "resmgr/transition/engine.hpp"
 
@@ -53,12 +55,16 @@ class Leader {
   /// A request was ordered; `accepted` false means that nobody runs it.
   void on_request(const OpRequest& request, bool accepted, Instant now);
   void on_result(const OpResult& message, bool unexpected, Instant now);
+  /// Returns the holds that a plan at `now` has to respect. Only the DC knows about its own pause and its failed fence
+  /// attempts, so the result omits them unless `is_dc` is set.
+  [[nodiscard]] model::Holds holds(const Replica& replica, bool is_dc, Instant now) const;
 
   // ---- when leading
 
   struct Duties {
     std::vector<Message> messages;
     Notes notes;
+    std::optional<std::vector<Activation>> planned{};  ///< see Output::planned
   };
   /// Plans when due and fires what may be fired.
   [[nodiscard]] Duties perform(const Replica& replica, Instant now, WallTime wall);
@@ -90,12 +96,12 @@ class Leader {
   /// Nodes that are not fenced before a certain time, and why.
   struct Delay {
     std::optional<Instant> until;  ///< nothing: something new has to happen
-    planner::FencingBlocker obstacle;
+    model::FencingBlocker obstacle;
   };
   using Delays = std::map<std::string, Delay>;
-  [[nodiscard]] Delays delayed_fences(const Replica& replica, Instant now) const;
-  [[nodiscard]] static std::map<std::string, planner::FencingBlocker> fencing_blockers(const Replica& replica,
-                                                                           const Delays& delays);
+  [[nodiscard]] Delays delayed_fences(const Replica& replica, bool is_dc, Instant now) const;
+  [[nodiscard]] static std::map<std::string, model::FencingBlocker> fencing_blockers(const Replica& replica,
+                                                                                     const Delays& delays);
   /// Another look when a fence that the plan wants may be tried.
   void replan_after_fence_delays(const planner::Plan& plan, const Delays& delays, Instant now);
   [[nodiscard]] bool may_plan(const Replica& replica) const;
@@ -104,7 +110,6 @@ class Leader {
   void declare_lost(const Replica& replica, Instant now, Duties& duties);
   void expire(Instant now, WallTime wall, Duties& duties);
   void plan(const Replica& replica, Instant now, WallTime wall, Duties& duties);
-  void hold_unsafe_starts(const Replica& replica, Instant now, planner::Plan& plan);
   /// Returns whether the same operation on that node has been requested, and the request has not been ordered yet.
   [[nodiscard]] bool is_unordered(const executor::Operation& operation, const std::string& node) const;
   void drop_recurring(const std::string& resource, const std::string& node);

@@ -15,7 +15,7 @@ std::int64_t max_fence_attempts(const cib::Document& cib) { return cib::number_o
 
 }  // namespace
 
-Leader::Delays Leader::delayed_fences(const Replica& replica, Instant now) const {
+Leader::Delays Leader::delayed_fences(const Replica& replica, bool is_dc, Instant now) const {
   Delays delays;
   const auto advice = [](const std::string& name) { return msg::controller::confirm_fence_advice(name); };
   // A node without a node_state has not been seen since the cluster started, and may still be booting. It gets
@@ -24,6 +24,7 @@ Leader::Delays Leader::delayed_fences(const Replica& replica, Instant now) const
   for (const auto& [node, name] : replica.names())
     if (now < startup_deadline && !has_standing(replica.cib(), replica.uuid_of(node)))
       delays[name] = {startup_deadline, {msg::controller::node_still_starting(), advice(name)}};
+  if (!is_dc) return delays;
   for (const auto& [name, failing] : failing_) {
     if (failing.goes_on && now >= failing.again) continue;
     const auto why = failing.goes_on ? msg::controller::fence_retry_soon(failing.reason)
@@ -33,8 +34,8 @@ Leader::Delays Leader::delayed_fences(const Replica& replica, Instant now) const
   return delays;
 }
 
-std::map<std::string, planner::FencingBlocker> Leader::fencing_blockers(const Replica& replica, const Delays& delays) {
-  std::map<std::string, planner::FencingBlocker> all;
+std::map<std::string, model::FencingBlocker> Leader::fencing_blockers(const Replica& replica, const Delays& delays) {
+  std::map<std::string, model::FencingBlocker> all;
   // A member of an older release does not see the fence messages, so its replica would diverge from the others.
   const auto older = replica.member_without_fencing();
   for (const auto& [node, name] : replica.names()) {

@@ -11,7 +11,8 @@
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/controller/replica/replica.hpp"
 #include "resmgr/executor/fence_agent.hpp"
-#include "resmgr/fencer/devices.hpp"
+#include "resmgr/history/node_history.hpp"
+#include "resmgr/scheduler/fence_devices/devices.hpp"
 
 namespace relevo::controller {
 namespace {
@@ -396,7 +397,7 @@ void Replica::mark_fenced(NodeId node) {
     lineage_ = std::max(lineage_, ring_.ring.seq);
   // The scheduler recovers the node's resources once the node is cleanly down and has no operation history.
   mark(node, Standing::left);
-  attributes::node_state(cib_, uuid_of(node)).remove_child("lrm");
+  op_history::NodeHistory(attributes::node_state(cib_, uuid_of(node))).erase();
   orphaned_.erase(node);
 }
 

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "common/base/text.hpp"
+#include "resmgr/model/ocf.hpp"
 #include "resmgr/scheduler/actions/action_helpers.hpp"
 #include "resmgr/scheduler/actions/actions.hpp"
 #include "resmgr/scheduler/input/attribute_sets.hpp"
@@ -267,7 +268,7 @@ void add_probes(const SchedulingContext& ctx, ActionGraph& graph) {
           for (const InstanceIndex each : resource.instances)
             if (ctx.placement.assignments[each].assigned == n) probed = each;
         Action probe = action(Task::probe, probed, n, {Why::unknown_state, Task::probe, n.value, no_entry});
-        probe.expected_rc = 7;  // "Not running". Any other result leads to a new plan.
+        probe.expected_rc = model::ocf_not_running;  // Any other result leads to a new plan.
         const ActionId id = graph.add(std::move(probe));
         graph.instances[probed].probes.push_back(id);
         // A probe waits for the unfencing of its node and for the node's connection. The probe of a replica's
@@ -438,9 +439,10 @@ void add_shutdowns(const SchedulingContext& ctx, ActionGraph& graph) {
 }
 
 void block_during_guard_time(const SchedulingContext& ctx, ActionGraph& graph) {
+  if (!ctx.options.holds) return;
   const auto members = std::count_if(ctx.cluster.nodes.begin(), ctx.cluster.nodes.end(),
                                      [](const Node& node) { return node.kind == NodeKind::cluster; });
-  for (const std::string& name : ctx.options.guarded_nodes) {
+  for (const std::string& name : ctx.options.holds->guarded_nodes) {
     const auto guarded = find_node(ctx.cluster, name);
     if (!guarded) continue;
     const auto block = [&](ActionId id) {

@@ -1,4 +1,4 @@
-// The last stage of the scheduler, which turns the actions and their dependencies into a Plan.
+// Turns the actions and their dependencies into a Plan.
 #pragma once
 
 #include "resmgr/scheduler/actions/actions.hpp"

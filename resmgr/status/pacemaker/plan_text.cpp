@@ -31,6 +31,7 @@ std::string fence_action(const Plan& plan, const Action& action) {
 }
 
 std::string reason_of(const Plan& plan, const Placement& placement) {
+  if (const Hold* hold = find_hold(plan, placement)) return "a hold: " + hold->reason.text();
   const bool needs_reason =
       placement.blocked || placement.verdict == Verdict::stop || placement.verdict == Verdict::restart;
   return needs_reason ? text_of(plan, placement.because) : std::string();

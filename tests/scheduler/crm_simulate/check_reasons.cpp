@@ -48,7 +48,7 @@ class Check {
           check_score(facts_.instances[InstanceIndex(i)], NodeIndex(n), question);
       check_place(InstanceIndex(i));
     }
-    const auto plan = scheduler::plan(document, now);
+    const auto plan = scheduler::plan(document, now, {.holds = std::nullopt});
     if (!plan) return fault("no plan", plan.error().message);
     check_plan(*plan);
   }

@@ -30,7 +30,8 @@ void compare(const fs::path& file, const std::string& text) {
 /// A guarded.txt names the lost nodes whose guard time still runs.
 planner::PlanOptions options_of(const fs::path& folder) {
   planner::PlanOptions options;
-  for (const std::string& node : words(test::read_text(folder / "guarded.txt"))) options.guarded_nodes.insert(node);
+  for (const std::string& node : words(test::read_text(folder / "guarded.txt")))
+    options.holds->guarded_nodes.insert(node);
   return options;
 }
 

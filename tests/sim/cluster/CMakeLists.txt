@@ -1,6 +1,6 @@
 add_executable(relevo_sim_cluster main.cpp scenario.cpp world.cpp hosts.cpp daemon.cpp network.cpp bus.cpp votes.cpp agents.cpp
-  fence_devices.cpp faults.cpp episodes.cpp checks.cpp fence_checks.cpp)
-target_link_libraries(relevo_sim_cluster PRIVATE relevo_resmgr_controller relevo_plan_check Threads::Threads)
+  fence_devices.cpp faults.cpp episodes.cpp checks.cpp explain_check.cpp fence_checks.cpp)
+target_link_libraries(relevo_sim_cluster PRIVATE relevo_resmgr_controller relevo_resmgr_explain relevo_plan_check Threads::Threads)
 set_target_properties(relevo_sim_cluster PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   target_compile_options(relevo_sim_cluster PRIVATE -Wno-maybe-uninitialized)

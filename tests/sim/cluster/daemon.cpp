@@ -22,6 +22,7 @@ void World::feed(Host& host, controller::Input input) {
   auto& process = *host.process;
   auto output = process.controller.step(std::move(input), now_, wall());
   if (!output.multicasts.empty() && process.controller.is_leader()) check_plan(host);
+  if (output.planned) check_explanations(host, *output.planned);
   perform(host, output);
   const bool synced = process.controller.is_synced();
   if (synced && !process.was_synced) check_changes_after_sync(host);

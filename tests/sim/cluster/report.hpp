@@ -29,13 +29,15 @@ enum class Check {
   states_differ,
   controller_bug,
   unsafe_plan,
+  explain_differs,
 };
 
 /// The names on the command line and in the output, in the order of `Check`.
-inline constexpr std::array<std::string_view, 15> check_names{
-    "active-twice",         "two-primaries",      "healthy-node-fenced",    "double-fence",   "fence-loop",
-    "fence-without-quorum", "start-during-fence", "start-before-unfencing", "needless-stop",  "false-failure",
-    "lost-change",          "not-settled",        "states-differ",          "controller-bug", "unsafe-plan"};
+inline constexpr std::array<std::string_view, 16> check_names{
+    "active-twice",  "two-primaries",        "healthy-node-fenced", "double-fence",
+    "fence-loop",    "fence-without-quorum", "start-during-fence",  "start-before-unfencing",
+    "needless-stop", "false-failure",        "lost-change",         "not-settled",
+    "states-differ", "controller-bug",       "unsafe-plan",         "explain-differs"};
 
 [[nodiscard]] inline std::string_view name_of(Check check) { return check_names.at(static_cast<std::size_t>(check)); }
 

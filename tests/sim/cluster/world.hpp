@@ -158,6 +158,9 @@ class World {
   [[nodiscard]] std::string cluster_obstacle();
   [[nodiscard]] std::string placement_obstacle();
 
+  // ---- the comparison of `relevo explain` with the DC's plan (explain_check.cpp)
+  void check_explanations(const Host& host, const std::vector<controller::Activation>& planned);
+
   // ---- checks of fencing (fence_checks.cpp)
   void observe_membership();
   [[nodiscard]] bool hears(const Host& observer, const Host& target);
@@ -179,6 +182,7 @@ class World {
   std::uint64_t observed_ = 0;    ///< the value of Bus::changes() at the last observe_membership()
   std::uint64_t episode_ = 0;
   std::uint64_t faults_ = 0;
+  std::uint64_t plans_ = 0;    ///< counts the plans of all DCs
   std::uint64_t last_id_ = 0;  ///< of requests and agent runs
   std::map<std::tuple<RingId, std::size_t, std::uint64_t>, std::string> digests_;
   bool bus_sleeps_ = true;

@@ -228,6 +228,7 @@ class Simulation {
       case 'u':
         return node("Bringing node", " online", "Online", relevo::explain::NodeEvent::up);
       case 'd':
+        down_nodes_.emplace(what);
         return node("Taking node", " offline", "Offline", relevo::explain::NodeEvent::leave);
       case 'f':
         return node("Failing node", "", "Failing", relevo::explain::NodeEvent::fail);
@@ -262,9 +263,12 @@ class Simulation {
   std::optional<int> plan() {
     scheduler::PlanOptions settings;
     settings.cancel_before_every_demote = false;
+    // Pacemaker has no holds. They apply only with -L, which shows what the DC does.
+    settings.holds = options_.live ? std::optional(snapshot_.holds) : std::nullopt;
+    settings.simulated_down_nodes = down_nodes_;
     settings.is_saved = !options_.live && !options_.file.empty();
     settings.utc_offset = io::utc_offset(now_);
-    const auto plan = scheduler::plan(cluster(), settings);
+    const auto plan = scheduler::plan(document_, cluster(), settings);
     show_scores();
     if (is_xml_)
       put_actions(xml_, plan);
@@ -351,7 +355,8 @@ class Simulation {
   TextReport text_;
   xml::Writer xml_;
   cib::Document document_;
-  resmgr::Snapshot snapshot_;  ///< the state of the running cluster without the CIB text; empty for a file
+  std::set<std::string> down_nodes_;  ///< the arguments of --node-down
+  resmgr::Snapshot snapshot_;         ///< the state of the running cluster without the CIB text; empty for a file
   std::optional<scheduler::ClusterState> cluster_;
   std::string original_;  ///< the input text, kept only if the resulting CIB is saved
   WallTime now_;
@@ -377,7 +382,7 @@ int profile(const SimulateOptions& options) {
     }
     const auto begin = std::clock();
     const auto now = io::local_now();
-    for (int i = 0; i < options.repeat; ++i) (void)scheduler::plan(*document, now.at);
+    for (int i = 0; i < options.repeat; ++i) (void)scheduler::plan(*document, now.at, {.holds = std::nullopt});
     const double took = static_cast<double>(std::clock() - begin) / CLOCKS_PER_SEC;
     fmt::print("  * Testing {} ... {:.2f} secs\n", file, took);
   }

@@ -2,7 +2,6 @@ relevo_test(controller ALONE SOURCES messages_test.cpp history_test.cpp sync_tes
   safe_fencing_test.cpp limits_test.cpp
   DEPS relevo_resmgr_controller)
 relevo_test(agent_requests SOURCES agent_requests_test.cpp DEPS relevo_resmgr_controller)
-relevo_test(start_backoff SOURCES start_backoff_test.cpp DEPS relevo_resmgr_controller)
 relevo_test(resmgr_files SOURCES files_test.cpp DEPS relevo_resmgr_daemon)
 relevo_test(resmgr_protocol SOURCES protocol_test.cpp DEPS relevo_resmgr_client)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")

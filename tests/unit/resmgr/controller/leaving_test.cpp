@@ -1,8 +1,6 @@
-// Tests for how a node stops its resources when it is cut off or shuts down, including in maintenance mode. They also
-// cover how the DC treats resources that a departed node has left running.
+// Tests for how a node stops its resources when it is cut off or shuts down, including in maintenance mode.
 #include <catch2/catch.hpp>
 
-#include "resmgr/controller/dc/blocked_starts.hpp"
 #include "resmgr/controller/replica/messages.hpp"
 #include "resmgr/controller/sync/packets.hpp"
 #include "tests/unit/resmgr/controller/alone.hpp"
@@ -153,79 +151,6 @@ TEST_CASE("leaving: what stands below an unmanaged resource is managed, and is s
   cut(node);
   CHECK(node.unmanaged.back() == std::set<std::string>{"kept"});
   CHECK(node.urgent() == "stop mine");
-}
-
-TEST_CASE("leaving: a lost node in maintenance keeps what it runs", "[controller]") {
-  const auto cib = [](const char* maintenance) {
-    auto made = cib::Document::parse(fmt::format(
-        R"(<cib validate-with="pacemaker-3.9" epoch="1" num_updates="0" admin_epoch="0"><configuration><crm_config/><nodes>
-<node id="2" uname="n2"><instance_attributes id="i"><nvpair id="im" name="maintenance" value="{}"/></instance_attributes></node>
-</nodes><resources/><constraints/></configuration><status><node_state id="2" uname="n2" in_ccm="false" crmd="offline"
-join="down" expected="member"><lrm id="2"><lrm_resources><lrm_resource id="vip" class="ocf" provider="heartbeat" type="IPaddr2">
-<lrm_rsc_op id="vip_last_0" operation="start" call-id="3" rc-code="0" op-status="0" interval="0"/></lrm_resource></lrm_resources>
-</lrm></node_state></status></cib>)",
-        maintenance));
-    REQUIRE(made);
-    return std::move(*made);
-  };
-  const auto may_start = [&](const char* maintenance) {
-    planner::Plan plan;
-    auto& start = plan.actions.emplace_back();
-    start.resource = start.instance = "vip";
-    start.node = "n1";
-    start.task = "start";
-    block_if_active_elsewhere(cib(maintenance), plan);
-    return plan.actions.front().runnable;
-  };
-  CHECK_FALSE(may_start("true"));
-  CHECK(may_start("false"));
-}
-
-TEST_CASE("leaving: no instance is promoted while one on a node that has left may be promoted", "[controller]") {
-  // Each entry is the last operation of the clone instance on one node that has left.
-  const auto may_promote = [](const std::vector<std::pair<const char*, int>>& entries) {
-    std::string status;
-    for (int id = 2; const auto& [task, rc] : entries)
-      status += fmt::format(
-          R"(<node_state id="{0}" uname="n{0}" in_ccm="false" crmd="offline" join="down" expected="down"><lrm id="{0}">
-<lrm_resources><lrm_resource id="db" class="ocf" provider="pacemaker" type="Stateful">
-<lrm_rsc_op id="db_last_0" operation="{1}" call-id="3" rc-code="{2}" op-status="0" interval="0"/>
-</lrm_resource></lrm_resources></lrm></node_state>)",
-          id++, task, rc);
-    const auto cib = cib::Document::parse(fmt::format(
-        R"(<cib validate-with="pacemaker-3.9" epoch="1" num_updates="0" admin_epoch="0"><configuration><crm_config/>
-<nodes/><resources/><constraints/></configuration><status>{}</status></cib>)",
-        status));
-    REQUIRE(cib);
-    planner::Plan plan;
-    auto& promote = plan.actions.emplace_back();
-    promote.resource = "db";
-    promote.instance = "db:0";
-    promote.node = "n1";
-    promote.task = "promote";
-    block_if_active_elsewhere(*cib, plan);
-    return plan.actions.front().runnable;
-  };
-  CHECK(may_promote({{"stop", 0}}));
-  CHECK(may_promote({{"start", 0}, {"demote", 0}}));
-  CHECK_FALSE(may_promote({{"stop", 1}}));
-  CHECK_FALSE(may_promote({{"demote", 1}}));
-  CHECK_FALSE(may_promote({{"promote", 1}}));
-  CHECK_FALSE(may_promote({{"monitor", 9}}));
-  CHECK_FALSE(may_promote({{"promote", 0}, {"start", 0}}));
-}
-
-TEST_CASE("leaving: a live migration is held as a whole", "[controller]") {
-  planner::Plan plan;
-  for (const char* task : {"migrate_to", "migrate_from"}) {
-    auto& action = plan.actions.emplace_back();
-    action.resource = action.instance = "vm";
-    action.node = plan.actions.size() == 1 ? "n1" : "n2";
-    action.task = task;
-  }
-  block_starts(verbatim("a node may have taken over"), plan);
-  CHECK_FALSE(plan.actions[0].runnable);
-  CHECK_FALSE(plan.actions[1].runnable);
 }
 
 TEST_CASE("leaving: in maintenance a node leaves at once and touches nothing", "[controller]") {

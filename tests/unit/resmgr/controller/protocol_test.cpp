@@ -117,3 +117,15 @@ TEST_CASE("protocol: who asks for a fence names a node and what shall become of 
   CHECK(fence_order_from(json{{"node", "nodo2"}, {"action", "off"}, {"timeout_ms", UINT64_MAX}}).has_value());
   CHECK(fence_order_from(json{{"op", "fence"}, {"node", "nodo2"}, {"confirm", true}})->confirm);
 }
+
+TEST_CASE("protocol: a snapshot carries its holds, and one from an earlier release has none", "[client]") {
+  Snapshot snapshot;
+  snapshot.holds = {{"n1"}, {{"n2", {msg::controller::partition_without_quorum(), {}}}}, {"n3"}, {"web"}, "n1"};
+  snapshot.holds.fencing_blockers["n3"] = {msg::controller::node_still_starting(), msg::controller::upgrade_advice()};
+  auto sent = to_json(snapshot);
+  CHECK((snapshot_from(*read_json(write_json(sent))).holds == snapshot.holds));
+  sent["holds"] = {{"guarded_nodes", {1, 2}}, {"fencing_blockers", "none"}};
+  CHECK((snapshot_from(sent).holds == model::Holds{}));
+  sent.erase("holds");
+  CHECK((snapshot_from(sent).holds == model::Holds{}));
+}

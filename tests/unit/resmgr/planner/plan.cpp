@@ -91,7 +91,7 @@ TEST_CASE("plan: instances of a clone share the name that histories know and kee
 
 TEST_CASE("plan: a start waits for the guard of a lost node unless that node is known not to have run it", "[scheduler]") {
   planner::PlanOptions guarded;
-  guarded.guarded_nodes.insert("n1");
+  guarded.holds->guarded_nodes.insert("n1");
   const auto runnable = [&](const std::string& history) {
     const auto plan = plan_of(cluster(dummy("web"), history), guarded);
     const auto* start = find(plan, "web", "start", "n2");
@@ -110,7 +110,7 @@ TEST_CASE("plan: a start waits for the guard of a lost node unless that node is 
 
 TEST_CASE("plan: what waits for something held back is not runnable either", "[scheduler]") {
   planner::PlanOptions guarded;
-  guarded.guarded_nodes.insert("n1");
+  guarded.holds->guarded_nodes.insert("n1");
   const auto plan = plan_of(cluster("<group id=\"g\">" + dummy("web") + dummy("b") + "</group>", last("start", 0)), guarded);
   for (const auto& action : plan.actions) {
     for (const auto id : action.after) {
@@ -162,14 +162,14 @@ TEST_CASE("plan: what may run on a lost node waits for its fence", "[scheduler]"
   }
   SECTION("which the caller knows a reason against") {
     planner::PlanOptions options;
-    options.fencing_blockers["n1"] = {verbatim("n3 is too old")};
+    options.holds->fencing_blockers["n1"] = {verbatim("n3 is too old")};
     const auto plan = plan_of(cib("n1"), options);
     CHECK(is_held(plan));
     CHECK(is_told(plan, "n3 is too old"));
   }
   SECTION("which may turn out to be needless") {
     planner::PlanOptions options;
-    options.guarded_nodes.insert("n1");
+    options.holds->guarded_nodes.insert("n1");
     const auto plan = plan_of(cib("n1"), options);
     CHECK(is_held(plan));
     CHECK_FALSE(is_told(plan, ""));

@@ -20,7 +20,7 @@
     </constraints>
   </configuration>
   <status>
-    <node_state id="1" uname="nodo1" in_ccm="false" crmd="offline" join="down" expected="down">
+    <node_state id="1" uname="nodo1" in_ccm="false" crmd="offline" join="down" expected="member">
       <transient_attributes id="1">
         <instance_attributes id="status-1">
         </instance_attributes>

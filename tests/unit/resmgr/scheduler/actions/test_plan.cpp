@@ -57,7 +57,7 @@ struct Cluster {
       name == node ? result(id, name, "start", 0, 0) : result(id, name, "monitor", 7, 7);
   }
 
-  [[nodiscard]] Plan plan(const PlanOptions& with = {}) const {
+  [[nodiscard]] Plan plan(const PlanOptions& with = {.holds = std::nullopt}) const {
     std::string text =
         "<cib crm_feature_set='3.16.1' validate-with='pacemaker-3.8' admin_epoch='0' epoch='1' num_updates='1' "
         "have-quorum='1' dc-uuid='1'><configuration><crm_config><cluster_property_set id='o'>"
@@ -217,7 +217,7 @@ TEST_CASE("plan: while a lost node is guarded, what may be active there is plann
   c.result("B", "n2", "monitor", 7, 7);
   c.lost = "n1";
   CHECK(done(c.plan()) == Names{"A start n2", "B start n2"});
-  const Plan guarded = c.plan({.guarded_nodes = {"n1"}});
+  const Plan guarded = c.plan({.holds = model::Holds{.guarded_nodes = {"n1"}}});
   CHECK(done(guarded) == Names{"B start n2"});
   CHECK(guarded.placements[0].blocked);
   CHECK(text_of(guarded, guarded.placements[0].because) == "guard time after losing n1");
@@ -256,7 +256,7 @@ TEST_CASE("plan: the guard time blocks both halves of a live migration") {
   c.histories["n3"] = "";
   c.lost = "n3";
   CHECK(done(c.plan()) == Names{"A migrate_from n2", "A migrate_to n1", "A stop n1"});
-  CHECK(done(c.plan({.guarded_nodes = {"n3"}})).empty());
+  CHECK(done(c.plan({.holds = model::Holds{.guarded_nodes = {"n3"}}})).empty());
 }
 
 TEST_CASE("plan: a disabled duplicate does not cancel a running monitor") {
@@ -323,7 +323,7 @@ TEST_CASE("plan: a guard holds the copy of a clone that may not run on every nod
     c.result("A", "n1", "start", 0, 0);
     c.result("A", "n2", "monitor", 7, 7);
     c.lost = "n1";
-    return done(c.plan({.guarded_nodes = {"n1"}}));
+    return done(c.plan({.holds = model::Holds{.guarded_nodes = {"n1"}}}));
   };
   CHECK(clone("1").empty());
   CHECK(clone("2") == Names{"A start n2"});

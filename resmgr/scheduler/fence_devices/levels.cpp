@@ -5,9 +5,9 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/fencing.hpp"
 #include "common/xml/tree.hpp"
-#include "resmgr/fencer/devices.hpp"
 #include "resmgr/model/pattern.hpp"
 #include "resmgr/scheduler/actions/unfencing.hpp"
+#include "resmgr/scheduler/fence_devices/devices.hpp"
 
 namespace relevo::fencer {
 namespace {
@@ -131,6 +131,14 @@ FencingLevels fencing_levels_for(const cib::Document& document, const FenceTarge
     return first.priority != second.priority ? first.priority > second.priority : first.host_check < second.host_check;
   });
   return selection;
+}
+
+bool can_fence(const cib::Document& document, const std::string& target) {
+  std::vector<std::string> all;
+  const auto nodes = document.section("nodes");
+  for (auto node = nodes.child("node"); node; node = node.next_sibling("node"))
+    all.emplace_back(xml::attribute_or(node, "uname"));
+  return !fencing_levels_for(document, {target, false, std::move(all)}, {}).levels.empty();
 }
 
 }  // namespace relevo::fencer

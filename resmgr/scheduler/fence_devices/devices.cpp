@@ -1,5 +1,5 @@
 // Evaluates one fence device: whether it can fence a node, and which nodes may run it. levels.cpp orders the devices.
-#include "resmgr/fencer/devices.hpp"
+#include "resmgr/scheduler/fence_devices/devices.hpp"
 
 #include <algorithm>
 

@@ -1,5 +1,8 @@
-// Finds resources that may still run on absent nodes, and marks the conflicting actions of a plan as not runnable.
-#include "resmgr/controller/dc/blocked_starts.hpp"
+// Finds resources that may still run on absent nodes, and withholds the conflicting actions of a plan.
+//
+// The history is read from the CIB and not from ClusterState, because the question differs. ClusterState says which
+// role needs recovery, and applies failure-timeout and on-fail. This file asks whether anything proves a stop.
+#include "resmgr/scheduler/holds/absent_nodes.hpp"
 
 #include <algorithm>
 #include <map>
@@ -7,13 +10,13 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/controller.hpp"
 #include "common/message/codes/event.hpp"
+#include "common/message/codes/planner.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
-#include "resmgr/controller/replica/status.hpp"
-#include "resmgr/executor/outcome.hpp"
 #include "resmgr/model/ocf.hpp"
+#include "resmgr/scheduler/holds/held_actions.hpp"
 
-namespace relevo::controller {
+namespace relevo::scheduler {
 namespace {
 
 /// The absent node on which a resource may still be active.
@@ -46,7 +49,7 @@ bool may_be_active_after(const pugi::xml_node& last) {
 }
 
 /// Returns whether a resource that may be active may also be promoted.
-bool may_be_promoted(const pugi::xml_node& record, const std::string& id, const pugi::xml_node& last) {
+bool may_be_promoted_after(const pugi::xml_node& record, const std::string& id, const pugi::xml_node& last) {
   const auto task = xml::attribute_or(last, "operation");
   // A failed stop replaces the entry of the demote before it, so the role is unknown.
   if (task == "promote" || task == "stop" || reports_promoted(last)) return true;
@@ -64,7 +67,7 @@ bool migrated_in_since(const pugi::xml_node& record, const std::string& id, cons
 
 /// Returns whether the node is in maintenance mode. Its resources are then not stopped, even if it leaves or is cut
 /// off.
-bool in_maintenance(const cib::Document& cib, std::string_view id) {
+bool is_node_in_maintenance(const cib::Document& cib, std::string_view id) {
   auto value = attributes::transient(cib, id, "maintenance");
   const auto node = xml::child(cib.section("nodes"), "node", id);
   for (const auto& set : node.children("instance_attributes"))
@@ -80,66 +83,46 @@ std::multimap<std::string, AbsentCopy> copies_on_absent_nodes(const cib::Documen
   std::multimap<std::string, AbsentCopy> all;
   for (const auto& state : cib.section("status").children("node_state")) {
     const auto uuid = xml::attribute_or(state, "id");
-    const auto node_status = standing(cib, uuid);
-    const bool is_unmanaged = node_status != Standing::member && in_maintenance(cib, uuid);
-    if (node_status != Standing::left && !is_unmanaged) continue;
+    const bool in_membership = xml::attribute_or(state, "in_ccm") == "true";
+    const bool is_member = in_membership && xml::attribute_or(state, "crmd") == "online";
+    const bool has_left = !in_membership && xml::attribute_or(state, "expected") != "member";
+    const bool is_unmanaged = !is_member && is_node_in_maintenance(cib, uuid);
+    if (!has_left && !is_unmanaged) continue;
     for (const auto& resource : state.child("lrm").child("lrm_resources").children("lrm_resource")) {
       const std::string id(xml::attribute_or(resource, "id"));
       const auto last = xml::child(resource, "lrm_rsc_op", id + "_last_0");
       if ((last && may_be_active_after(last)) || migrated_in_since(resource, id, last))
-        all.emplace(id, AbsentCopy{std::string(xml::attribute_or(state, "uname")), may_be_promoted(resource, id, last),
-                                   is_unmanaged});
+        all.emplace(id, AbsentCopy{std::string(xml::attribute_or(state, "uname")),
+                                   may_be_promoted_after(resource, id, last), is_unmanaged});
     }
   }
   return all;
 }
 
-/// Returns whether the action conflicts with the instance in `absent`.
-///
-/// Anonymous clone instances may run on many nodes, so only their promotion conflicts, and only with a promoted one.
-bool must_wait(const planner::Action& action, const AbsentCopy& absent) {
-  if (action.kind != planner::ActionKind::resource || !action.runnable || action.node == absent.node) return false;
-  const bool is_instance = !action.instance.empty() && action.instance != action.resource;
-  if (action.task == "promote") return absent.promoted || !is_instance;
-  return !is_instance && (action.task == "start" || action.task == "migrate_from");
-}
-
 }  // namespace
 
-void block_action(planner::Action& action, const UserMessage& why, planner::Plan& plan) {
-  action.runnable = false;
-  action.reason = why;
-  // migrate_to already moves the resource, so it must not run ahead of a migrate_from that has to wait.
-  for (auto& other : plan.actions)
-    if (action.task == "migrate_from" && other.task == "migrate_to" && other.instance == action.instance) {
-      other.runnable = false;
-      other.reason = why;
-    }
-  for (auto& placement : plan.placements)
-    if (placement.resource == action.instance) placement.blocked = true, placement.reason = why;
-}
+bool has_resources_on_absent_nodes(const cib::Document& document) { return !copies_on_absent_nodes(document).empty(); }
 
-void block_starts(const UserMessage& why, planner::Plan& plan) {
-  // Every resource is treated as if it were active and promoted on an unknown node.
-  const AbsentCopy anywhere{"", true};
-  for (auto& action : plan.actions)
-    if (must_wait(action, anywhere)) block_action(action, why, plan);
-}
-
-void block_if_active_elsewhere(const cib::Document& cib, planner::Plan& plan) {
-  const auto all = copies_on_absent_nodes(cib);
+void hold_if_active_on_absent_node(const cib::Document& document, const std::set<std::string>& ignored_nodes,
+                                   Plan& plan) {
+  auto all = copies_on_absent_nodes(document);
+  std::erase_if(all, [&](const auto& copy) { return ignored_nodes.contains(copy.second.node); });
   if (all.empty()) return;
-  for (auto& action : plan.actions) {
+  for (Action& action : plan.actions) {
+    if (!activates(action.task)) continue;
+    const std::string& resource = plan.resources[action.resource].name;
     // An anonymous clone can have an instance on each absent node.
-    const auto [first, end] = all.equal_range(action.resource);
-    const auto found = std::find_if(first, end, [&](const auto& copy) { return must_wait(action, copy.second); });
+    const auto [first, end] = all.equal_range(resource);
+    const auto found = std::find_if(first, end, [&](const auto& copy) {
+      return conflicts_with_instance(plan, action, copy.second.node, copy.second.promoted);
+    });
     if (found == end) continue;
     const auto& node = found->second.node;
     const auto why = found->second.in_maintenance ? msg::controller::blocked_by_maintenance(node)
                                                   : msg::controller::blocked_by_departed_node(node);
-    block_action(action, why, plan);
-    plan.warnings.push_back(msg::event::active_on_absent_node(action.resource, why, node));
+    withhold_activation(plan, action, why, msg::planner::confirm_stop_advice(resource, node));
+    plan.warnings.push_back(msg::event::active_on_absent_node(resource, why, node));
   }
 }
 
-}  // namespace relevo::controller
+}  // namespace relevo::scheduler

@@ -1,5 +1,5 @@
 // Computes the delay of a start from the fail count and the time of the last failure.
-#include "resmgr/controller/dc/start_backoff.hpp"
+#include "resmgr/scheduler/holds/start_backoff.hpp"
 
 #include <fmt/format.h>
 
@@ -8,10 +8,12 @@
 
 #include "common/base/text.hpp"
 #include "common/message/codes/controller.hpp"
+#include "common/message/codes/planner.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
+#include "resmgr/scheduler/holds/held_actions.hpp"
 
-namespace relevo::controller {
+namespace relevo::scheduler {
 namespace {
 
 constexpr std::chrono::seconds longest_start_backoff{60};
@@ -24,15 +26,16 @@ std::chrono::seconds start_backoff(std::uint64_t failed_starts) {
   return std::min(std::chrono::seconds(std::int64_t{1} << doublings), longest_start_backoff);
 }
 
-void delay_failing_starts(const cib::Document& cib, WallTime now, planner::Plan& plan) {
+void delay_failing_starts(const cib::Document& cib, WallTime now, Plan& plan) {
   std::map<std::string_view, std::string_view> node_ids;
   for (const auto& state : cib.section("status").children("node_state"))
     node_ids[xml::attribute_or(state, "uname")] = xml::attribute_or(state, "id");
   for (auto& action : plan.actions) {
-    if (action.kind != planner::ActionKind::resource || action.task != "start" || !action.runnable) continue;
+    if (action.task != Task::start || !action.runnable) continue;
+    const std::string &resource = plan.resources[action.resource].name, &node = node_of_action(plan, action);
     const auto attribute = [&](std::string_view prefix) {
-      const auto name = fmt::format("{}-{}#start_0", prefix, action.resource);
-      return attributes::transient(cib, node_ids[action.node], name).value_or("");
+      const auto name = fmt::format("{}-{}#start_0", prefix, resource);
+      return attributes::transient(cib, node_ids[node], name).value_or("");
     };
     const auto failures = parse_uint(attribute("fail-count")).value_or(0);
     const auto delay = start_backoff(failures).count();
@@ -42,14 +45,9 @@ void delay_failing_starts(const cib::Document& cib, WallTime now, planner::Plan&
     if (failed_at > now.seconds + longest_start_backoff.count() || failed_at + delay <= now.seconds) continue;
     const WallTime retry_at{failed_at + delay};
     plan.recheck_at = std::min(plan.recheck_at.value_or(retry_at), retry_at);
-    action.runnable = false;
-    action.reason = msg::controller::start_delayed(failures, action.node, delay);
-    for (auto& placement : plan.placements) {
-      if (placement.resource != action.instance) continue;
-      placement.blocked = true;
-      placement.reason = action.reason;
-    }
+    withhold_activation(plan, action, msg::controller::start_delayed(failures, node, delay),
+                        msg::planner::clear_failures_advice(resource));
   }
 }
 
-}  // namespace relevo::controller
+}  // namespace relevo::scheduler

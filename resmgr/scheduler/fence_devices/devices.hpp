@@ -1,5 +1,5 @@
 // Reads from the configuration which fence devices can fence a node, in which order, and which nodes may run them.
-// No device is contacted.
+// No device is contacted. The fencer uses the result, and the scheduler blocks a fence that no device can execute.
 #pragma once
 
 #include <map>
@@ -63,6 +63,10 @@ struct FencingLevels {
 /// To unfence an online node, the result is one level with all devices that provide unfencing for it, if any do.
 [[nodiscard]] FencingLevels fencing_levels_for(const cib::Document& document, const FenceTarget& fence_target,
                                                WallTime now);
+
+/// Returns whether the configuration has a device that may be able to fence `target`.
+/// No device is queried, so a device with a dynamic target list counts even if it would not list the node.
+[[nodiscard]] bool can_fence(const cib::Document& document, const std::string& target);
 
 // ---- A single device
 

@@ -1,0 +1,24 @@
+// Holds the start of a resource that may still be active on a node that is no longer a member.
+#pragma once
+
+#include <set>
+#include <string>
+
+#include "resmgr/cib/document.hpp"
+#include "resmgr/scheduler/plan.hpp"
+
+namespace relevo::scheduler {
+
+/// Withholds the start or promotion of a resource that an absent node's history still shows as active.
+///
+/// This applies to a node that left cleanly and to an absent node in maintenance mode. The earlier stages assume that
+/// such a node runs nothing, so they would start a second instance. The hold lasts until the node returns, or until an
+/// administrator confirms the stop by clearing its history. Each withheld action adds a warning to the plan.
+/// The histories of `ignored_nodes` are not read.
+void hold_if_active_on_absent_node(const cib::Document& document, const std::set<std::string>& ignored_nodes,
+                                   Plan& plan);
+
+/// Returns whether the CIB has a history that can cause this hold. This is much faster than computing a plan.
+[[nodiscard]] bool has_resources_on_absent_nodes(const cib::Document& document);
+
+}  // namespace relevo::scheduler

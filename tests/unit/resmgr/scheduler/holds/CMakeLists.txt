@@ -1,0 +1,1 @@
+relevo_test(unit_scheduler_holds SOURCES test_holds.cpp DEPS relevo_resmgr_scheduler)
