@@ -23,8 +23,8 @@
 #include "resmgr/edit/fencing_levels.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/update.hpp"
-#include "resmgr/fencer/devices.hpp"
 #include "resmgr/model/fence_parameters.hpp"
+#include "resmgr/scheduler/fence_devices/devices.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
