@@ -1,0 +1,128 @@
+// Finds resources that may still run on absent nodes, and withholds the conflicting actions of a plan.
+//
+// The history is read from the CIB and not from ClusterState, because the question differs. ClusterState says which
+// role needs recovery, and applies failure-timeout and on-fail. This file asks whether anything proves a stop.
+#include "resmgr/scheduler/holds/absent_nodes.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include "common/base/text.hpp"
+#include "common/message/codes/controller.hpp"
+#include "common/message/codes/event.hpp"
+#include "common/message/codes/planner.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/cib/attributes/transient.hpp"
+#include "resmgr/model/ocf.hpp"
+#include "resmgr/scheduler/holds/held_actions.hpp"
+
+namespace relevo::scheduler {
+namespace {
+
+/// The absent node on which a resource may still be active.
+struct AbsentCopy {
+  std::string node;
+  bool promoted = false;
+  bool in_maintenance = false;
+};
+
+std::int64_t entry_number(const pugi::xml_node& entry, const char* name) {
+  return parse_int(xml::attribute_or(entry, name)).value_or(0);
+}
+
+bool reports_promoted(const pugi::xml_node& entry) {
+  const auto rc = entry_number(entry, "rc-code");
+  return rc == model::ocf_promoted || rc == model::ocf_failed_promoted || rc == model::ocf_degraded_promoted;
+}
+
+/// Returns whether the resource may be active after its last non-recurring operation. A pending or failed operation
+/// may have taken effect.
+bool may_be_active_after(const pugi::xml_node& last) {
+  const auto task = xml::attribute_or(last, "operation");
+  const auto rc = entry_number(last, "rc-code");
+  const bool pending = entry_number(last, "op-status") == static_cast<int>(model::OpStatus::pending);
+  if (task == "stop") return rc != model::ocf_ok;
+  if (task == "monitor")
+    return !pending &&
+           (rc == model::ocf_ok || rc == model::ocf_error || rc == model::ocf_degraded || reports_promoted(last));
+  return pending || (rc != model::ocf_not_running && rc != model::ocf_not_installed);
+}
+
+/// Returns whether a resource that may be active may also be promoted.
+bool may_be_promoted_after(const pugi::xml_node& record, const std::string& id, const pugi::xml_node& last) {
+  const auto task = xml::attribute_or(last, "operation");
+  // A failed stop replaces the entry of the demote before it, so the role is unknown.
+  if (task == "promote" || task == "stop" || reports_promoted(last)) return true;
+  if (task == "demote" && entry_number(last, "rc-code") != model::ocf_ok) return true;
+  const auto failure = xml::child(record, "lrm_rsc_op", id + "_last_failure_0");
+  return reports_promoted(failure) && entry_number(failure, "call-id") > entry_number(last, "call-id");
+}
+
+/// Returns whether a live migration brought the resource to the node after the operation `last`.
+bool migrated_in_since(const pugi::xml_node& record, const std::string& id, const pugi::xml_node& last) {
+  const auto arrival = xml::child(record, "lrm_rsc_op", id + "_migrate_from_0");
+  return arrival && xml::attribute_or(arrival, "rc-code") == "0" &&
+         entry_number(arrival, "call-id") > entry_number(last, "call-id");
+}
+
+/// Returns whether the node is in maintenance mode. Its resources are then not stopped, even if it leaves or is cut
+/// off.
+bool is_node_in_maintenance(const cib::Document& cib, std::string_view id) {
+  auto value = attributes::transient(cib, id, "maintenance");
+  const auto node = xml::child(cib.section("nodes"), "node", id);
+  for (const auto& set : node.children("instance_attributes"))
+    for (const auto& pair : set.children("nvpair"))
+      if (!value && xml::attribute_or(pair, "name") == "maintenance") value = xml::attribute_or(pair, "value");
+  return value && parse_bool(*value).value_or(false);
+}
+
+/// Returns the resources that may be active on absent nodes, by their IDs in the history.
+///
+/// A lost node is included only in maintenance mode. Otherwise fencing or the guard time covers its resources.
+std::multimap<std::string, AbsentCopy> copies_on_absent_nodes(const cib::Document& cib) {
+  std::multimap<std::string, AbsentCopy> all;
+  for (const auto& state : cib.section("status").children("node_state")) {
+    const auto uuid = xml::attribute_or(state, "id");
+    const bool in_membership = xml::attribute_or(state, "in_ccm") == "true";
+    const bool is_member = in_membership && xml::attribute_or(state, "crmd") == "online";
+    const bool has_left = !in_membership && xml::attribute_or(state, "expected") != "member";
+    const bool is_unmanaged = !is_member && is_node_in_maintenance(cib, uuid);
+    if (!has_left && !is_unmanaged) continue;
+    for (const auto& resource : state.child("lrm").child("lrm_resources").children("lrm_resource")) {
+      const std::string id(xml::attribute_or(resource, "id"));
+      const auto last = xml::child(resource, "lrm_rsc_op", id + "_last_0");
+      if ((last && may_be_active_after(last)) || migrated_in_since(resource, id, last))
+        all.emplace(id, AbsentCopy{std::string(xml::attribute_or(state, "uname")),
+                                   may_be_promoted_after(resource, id, last), is_unmanaged});
+    }
+  }
+  return all;
+}
+
+}  // namespace
+
+bool has_resources_on_absent_nodes(const cib::Document& document) { return !copies_on_absent_nodes(document).empty(); }
+
+void hold_if_active_on_absent_node(const cib::Document& document, const std::set<std::string>& ignored_nodes,
+                                   Plan& plan) {
+  auto all = copies_on_absent_nodes(document);
+  std::erase_if(all, [&](const auto& copy) { return ignored_nodes.contains(copy.second.node); });
+  if (all.empty()) return;
+  for (Action& action : plan.actions) {
+    if (!activates(action.task)) continue;
+    const std::string& resource = plan.resources[action.resource].name;
+    // An anonymous clone can have an instance on each absent node.
+    const auto [first, end] = all.equal_range(resource);
+    const auto found = std::find_if(first, end, [&](const auto& copy) {
+      return conflicts_with_instance(plan, action, copy.second.node, copy.second.promoted);
+    });
+    if (found == end) continue;
+    const auto& node = found->second.node;
+    const auto why = found->second.in_maintenance ? msg::controller::blocked_by_maintenance(node)
+                                                  : msg::controller::blocked_by_departed_node(node);
+    withhold_activation(plan, action, why, msg::planner::confirm_stop_advice(resource, node));
+    plan.warnings.push_back(msg::event::active_on_absent_node(resource, why, node));
+  }
+}
+
+}  // namespace relevo::scheduler
