@@ -2,8 +2,8 @@
 // docs/guide/upgrade.md.
 #include "cli/commands/hosts/renew.hpp"
 
+#include "cli/cluster_admin/membership_check.hpp"
 #include "cli/commands/hosts/hostd_restart.hpp"
-#include "cli/commands/hosts/membership_check.hpp"
 #include "cli/commands/hosts/names.hpp"
 #include "cli/hostd/client/client.hpp"
 #include "cli/supervisor/ring.hpp"
@@ -56,7 +56,8 @@ Status restart_daemons(const io::Root& root) {
   if (auto restart_status = restart_resmgrd(root); !restart_status) return restart_status;
   for (const auto* verb : {"stop", "start"})
     if (const auto done = run_relevo({"cluster", verb}); !done) return pass(done.error());
-  if (auto joined = wait_for_members(root, members, default_join_limit); !joined) return joined;
+  if (auto joined = cluster_admin::wait_for_members(root, members, cluster_admin::default_join_limit); !joined)
+    return joined;
   // Wait until the cluster has probed the resources on this node.
   const auto idle = run_relevo({"crm_resource", "--wait", "--timeout=120"});
   return idle ? Status{} : pass(idle.error());

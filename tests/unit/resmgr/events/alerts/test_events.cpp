@@ -127,13 +127,13 @@ TEST_CASE("alerts: an attribute is told when it changes, and when it goes", "[al
 
 TEST_CASE("alerts: what cannot run on a host is among the cluster's notices until it can", "[alerts]") {
   auto node = told_of_everything(true);
-  const auto notices = [&] { return cib::notices(cib::Document::parse(node.core.snapshot().cib).value()); };
+  const auto notices = [&] { return texts_of(cib::notices(cib::Document::parse(node.core.snapshot().cib).value())); };
   node.pass(std::chrono::seconds(1));
   CHECK(notices().empty());
-  node.feed(AlertTrouble{"alert a: /p does not exist"});
+  node.feed(AlertTrouble{verbatim("alert a: /p does not exist")});
   node.pass(std::chrono::seconds(1));
   CHECK(notices() == std::vector<std::string>{"n1 cannot send alerts: alert a: /p does not exist"});
-  node.feed(AlertTrouble{""});
+  node.feed(AlertTrouble{});
   node.pass(std::chrono::seconds(1));
   CHECK(notices().empty());
 }
