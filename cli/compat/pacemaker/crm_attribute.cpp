@@ -191,13 +191,13 @@ Result<cib::Edit> update_edit(const session::Session& session, Place place, cons
     xml::set_attribute(change.select_node("//nvpair").node(), "id", arguments.value("id"));
     operations.front().xml = xml::print(change.first_child(), xml::Style::compact);
   }
-  // An increment depends on the old value, and a new attribute depends on the IDs that are in use. Overwriting an
-  // existing value depends on neither. Agents do that often, so it must not conflict with other changes.
-  return cib::Edit{std::move(operations), existing && !increments ? cib::Guard::none : cib::Guard::configuration};
+  // Only an increment depends on what was read. Agents make the other writes often, and also in a partition without
+  // quorum, where a conflict cannot always be retried.
+  return cib::Edit{std::move(operations), increments ? cib::Guard::configuration : cib::Guard::none};
 }
 
 cib::Edit removal_edit(const Place& place, const std::vector<pugi::xml_node>& pairs) {
-  cib::Edit removal;
+  cib::Edit removal{{}, cib::Guard::none};
   for (const auto& pair : pairs)
     removal.operations.push_back({cib::Verb::remove, place.pairs.section,
                                   fmt::format("<nvpair id=\"{}\"/>", xml::escape(xml::attribute_or(pair, "id")))});

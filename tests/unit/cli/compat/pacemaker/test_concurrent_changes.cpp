@@ -175,6 +175,8 @@ TEST_CASE("a configuration change does not make the usual writes of agents retry
   FakeResourceManager cluster;
   cluster.add_concurrent_change(bump_epoch());
   SECTION("an existing attribute") { CHECK(crm_attribute({"-n", "count", "-v", "7", cluster.root_option()}) == 0); }
+  SECTION("a new attribute") { CHECK(crm_attribute({"-n", "other", "-v", "7", cluster.root_option()}) == 0); }
+  SECTION("a deleted attribute") { CHECK(crm_attribute({"-n", "count", "-D", cluster.root_option()}) == 0); }
   SECTION("a ticket") { CHECK(crm_ticket({"-t", "T", "-D", "owner", cluster.root_option()}) == 0); }
   SECTION("cibadmin") { CHECK(cibadmin({"-D", "--xpath", "//primitive[@id='WEB']", cluster.root_option()}) == 0); }
   CHECK(cluster.attempts() == 1);

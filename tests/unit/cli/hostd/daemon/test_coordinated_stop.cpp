@@ -40,7 +40,7 @@ class Manager {
     if (resmgr::text_of(*order, "op") == "attribute")
       marks[resmgr::text_of(*order, "node")] = resmgr::text_of(*order, "value");
     else
-      out["snapshot"] = resmgr::to_json(resmgr::Snapshot{cib(), "nodo1", "nodo1", true, "", true, idle});
+      out["snapshot"] = resmgr::to_json(resmgr::Snapshot{cib(), "nodo1", "nodo1", true, {}, true, idle});
     client.send(resmgr::frame_reply, as_bytes(resmgr::write_json(out)));
   }
   [[nodiscard]] std::string cib() const {
