@@ -157,7 +157,7 @@ TEST_CASE("Notifications between other actions and failure recovery do not count
   }
   CHECK_FALSE(repeated.repeating());
   for (int i = 0; i < RepeatedActions::limit; ++i) fire("start", "n0");
-  CHECK(repeated.repeating() == "start of db on n0");
+  CHECK(repeated.repeating().value().text() == "start of db on n0");
   repeated.on_failure("db");
   CHECK_FALSE(repeated.repeating());
 }
