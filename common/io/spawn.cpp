@@ -1,8 +1,7 @@
-// Starting child processes with posix_spawn (vfork speed), and the small operations on them.
+// Starts child processes whose output is captured, and reads, signals and reaps them.
 #include "common/io/spawn.hpp"
 
 #include <fcntl.h>
-#include <spawn.h>
 #include <sys/mman.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
@@ -11,41 +10,11 @@
 #include <cerrno>
 #include <csignal>
 
+#include "common/io/program.hpp"
 #include "common/message/codes/io.hpp"
 
 namespace relevo::io {
 namespace {
-
-/// The attributes every child gets: own group, default signals, nothing blocked.
-struct Attributes {
-  posix_spawnattr_t attr{};
-  posix_spawn_file_actions_t actions{};
-  Attributes() {
-    posix_spawnattr_init(&attr);
-    posix_spawn_file_actions_init(&actions);
-    sigset_t set;
-    sigfillset(&set);
-    posix_spawnattr_setsigdefault(&attr, &set);
-    sigemptyset(&set);
-    posix_spawnattr_setsigmask(&attr, &set);
-    posix_spawnattr_setpgroup(&attr, 0);
-    posix_spawnattr_setflags(&attr, POSIX_SPAWN_SETPGROUP | POSIX_SPAWN_SETSIGDEF | POSIX_SPAWN_SETSIGMASK);
-  }
-  ~Attributes() {
-    posix_spawnattr_destroy(&attr);
-    posix_spawn_file_actions_destroy(&actions);
-  }
-  Attributes(const Attributes&) = delete;
-  Attributes& operator=(const Attributes&) = delete;
-};
-
-std::vector<char*> pointers(std::vector<std::string>& strings) {
-  std::vector<char*> out;
-  out.reserve(strings.size() + 1);
-  for (auto& s : strings) out.push_back(s.data());
-  out.push_back(nullptr);
-  return out;
-}
 
 struct Pipe {
   Fd read;
@@ -69,18 +38,6 @@ Result<Pipe> make_pipe() {
   return pipe;
 }
 
-/// Descriptors 0, 1, 2 as given and nothing above.
-void set_descriptors(posix_spawn_file_actions_t& actions, int input, int out, int err) {
-  if (input >= 0) {
-    posix_spawn_file_actions_adddup2(&actions, input, 0);
-  } else {
-    posix_spawn_file_actions_addopen(&actions, 0, "/dev/null", O_RDONLY, 0);
-  }
-  posix_spawn_file_actions_adddup2(&actions, out, 1);
-  posix_spawn_file_actions_adddup2(&actions, err, 2);
-  posix_spawn_file_actions_addclosefrom_np(&actions, 3);
-}
-
 }  // namespace
 
 Result<Fd> input_file(std::string_view input) {
@@ -102,23 +59,18 @@ Result<Spawned> spawn(const ChildSpec& spec, int input) {
   if (!out) return pass(out.error());
   auto err = make_pipe();
   if (!err) return pass(err.error());
-  std::vector<std::string> arguments{spec.program};
-  arguments.insert(arguments.end(), spec.arguments.begin(), spec.arguments.end());
-  std::vector<std::string> environment;
-  for (const auto& [name, value] : spec.environment) environment.push_back(name + "=" + value);
-
-  Attributes attributes;
-  set_descriptors(attributes.actions, input, out->write.get(), err->write.get());
+  const auto pid = start_program({.path = spec.program,
+                                  .arguments = spec.arguments,
+                                  .inherit_environment = false,
+                                  .environment = spec.environment},
+                                 {.descriptors = {input >= 0 ? input : null_device, out->write.get(), err->write.get()},
+                                  .close_other_descriptors = true,
+                                  .group = ProcessGroup::new_group,
+                                  .signals = SignalState::reset});
+  // ChildResult::error_kind distinguishes only the faults of the program file.
+  if (!pid) return pid.error().kind == ErrorKind::try_again ? fail(pid.error().reason) : pass(pid.error());
   Spawned child;
-  const int error = ::posix_spawn(&child.pid, spec.program.c_str(), &attributes.actions, &attributes.attr,
-                                  pointers(arguments).data(), pointers(environment).data());
-  if (error != 0) {
-    const auto kind = error == ENOENT                     ? ErrorKind::not_found
-                      : error == EACCES || error == EPERM ? ErrorKind::permission
-                      : error == ENOEXEC                  ? ErrorKind::unsupported
-                                                          : ErrorKind::failed;
-    return fail(kind, msg::io::run_failed(spec.program, errno_text(error)));
-  }
+  child.pid = *pid;
   child.pidfd.reset(static_cast<int>(::syscall(SYS_pidfd_open, child.pid, 0)));
   if (!child.pidfd.valid()) {
     const int why = errno;
