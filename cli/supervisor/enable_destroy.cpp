@@ -8,14 +8,13 @@
 #include <filesystem>
 
 #include "cli/supervisor/running.hpp"
+#include "cli/supervisor/service_manager.hpp"
 #include "cli/supervisor/stop.hpp"
-#include "cli/supervisor/systemd.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
 #include "common/io/fd.hpp"
 #include "common/io/file.hpp"
-#include "common/message/codes/general.hpp"
 #include "common/message/codes/supervisor.hpp"
 
 namespace relevo::cli::supervisor {
@@ -23,30 +22,13 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// Without systemd, this file marks the cluster as enabled at boot.
-std::string boot_marker(const io::Root& root) { return root.state_dir() + "/enabled"; }
-
-Status set_enabled(const io::Root& root, bool enabled) {
-  if (systemd_manages(root)) {
-    const auto done =
-        run_tool("systemctl", {enabled ? "enable" : "disable", "relevo-membershipd.service", "relevo-resmgrd.service"});
-    return done ? Status{} : pass(done.error());
-  }
-  std::error_code error;
-  if (!enabled) fs::remove(boot_marker(root), error);
-  if (!enabled)
-    return error ? fail(ErrorKind::permission, msg::general::context(boot_marker(root), error.message())) : Status{};
-  if (auto made = io::make_directories(root.state_dir(), 0755); !made) return made;
-  return io::write_file_durably(boot_marker(root), "", 0644);
-}
-
 int enable_disable_main(const std::vector<std::string>& args, bool enabled) {
   std::string prefix;
   Options options(enabled ? "relevo cluster enable" : "relevo cluster disable",
                   enabled ? "This node starts its cluster at boot." : "This node does not start its cluster at boot.");
   options.value("--root", "DIR", "everything below this folder instead of /", prefix);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
-  const auto done = set_enabled(io::find_root(prefix), enabled);
+  const auto done = ServiceManager::select(io::find_root(prefix))->set_enabled(enabled);
   return done ? exit_ok : print_error(done.error());
 }
 
@@ -112,14 +94,6 @@ io::Fd acquire_destroy_lock(const io::Root& root) {
 
 }  // namespace
 
-bool starts_at_boot(const io::Root& root) { return io::file_exists(boot_marker(root)); }
-
-bool is_enabled(const io::Root& root) {
-  return starts_at_boot(root) ||
-         (systemd_manages(root) &&
-          io::file_exists("/etc/systemd/system/multi-user.target.wants/relevo-membershipd.service"));
-}
-
 int enable_main(const std::vector<std::string>& args) { return enable_disable_main(args, true); }
 int disable_main(const std::vector<std::string>& args) { return enable_disable_main(args, false); }
 
@@ -139,7 +113,7 @@ int destroy_main(const std::vector<std::string>& args) {
     if (code != exit_ok && any_daemon(what_runs(root))) return code;
   }
   print_line("Removing all cluster configuration files...");
-  if (auto disabled = set_enabled(root, false); !disabled) return print_error(disabled.error());
+  if (auto disabled = ServiceManager::select(root)->set_enabled(false); !disabled) return print_error(disabled.error());
   if (auto moved = back_up_cluster_files(root); !moved) return print_error(moved.error());
   say("What this node knew of the cluster is kept in {}/destroyed until the next time.", root.state_dir());
   return exit_ok;

@@ -59,6 +59,14 @@ std::string log_file(const io::Root& root, std::size_t daemon) {
   return root.log_dir() + (daemon == membershipd ? "/membershipd.log" : "/resmgrd.log");
 }
 
+io::Fd open_log(const std::string& path) {
+  return io::Fd(::open(path.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_NOFOLLOW | O_CLOEXEC, 0640));
+}
+
+std::string enabled_marker(const io::Root& root) { return root.state_dir() + "/enabled"; }
+
+bool hostd_starts_cluster(const io::Root& root) { return io::file_exists(enabled_marker(root)); }
+
 Status write_running(const io::Root& root, const Running& running) {
   nlohmann::json json = {
       {"pid", running.supervisor.pid}, {"start", running.supervisor.start}, {"stopping", running.stopping}};

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "cli/support/process.hpp"
+#include "common/io/fd.hpp"
 #include "common/io/root.hpp"
 
 namespace relevo::cli::supervisor {
@@ -38,6 +39,13 @@ struct Running {
 /// Where the daemons give their signs of life.
 [[nodiscard]] std::string supervisor_socket(const io::Root& root);
 [[nodiscard]] std::string log_file(const io::Root& root, std::size_t daemon);
+/// Opens a log file for appending, and creates it if necessary. The descriptor is invalid on failure.
+[[nodiscard]] io::Fd open_log(const std::string& path);
+
+/// Returns the path of the file that marks the cluster as enabled at boot on a host without systemd.
+[[nodiscard]] std::string enabled_marker(const io::Root& root);
+/// Returns whether relevo-hostd must start the cluster at boot, which is the case if enabled_marker() exists.
+[[nodiscard]] bool hostd_starts_cluster(const io::Root& root);
 
 /// Cheap and atomic, without fsync: the file is about processes, which do not survive a power cut either.
 Status write_running(const io::Root& root, const Running& running);

@@ -1,13 +1,9 @@
-// `relevo cluster stop`: the supervisor is asked, or another where it is gone, and the end of all daemons is waited
-// for.
+// Implements `relevo cluster stop`: stops the daemons of this node, and reports the resources that delay the stop.
 #include "cli/supervisor/stop.hpp"
 
-#include <signal.h>
-
-#include "cli/supervisor/launch.hpp"
 #include "cli/supervisor/running.hpp"
+#include "cli/supervisor/service_manager.hpp"
 #include "cli/supervisor/supervisor.hpp"
-#include "cli/supervisor/systemd.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/interrupt.hpp"
 #include "cli/support/options.hpp"
@@ -43,32 +39,6 @@ bool wait_for_end(const io::Root& root, const std::function<bool()>& is_over) {
   return false;
 }
 
-bool units_are_down() {
-  for (std::size_t i = 0; i < daemon_names.size(); ++i)
-    if (const auto unit = systemd_unit(i); !unit || !unit->is_down()) return false;
-  return true;
-}
-
-Status stop_units(const io::Root& root) {
-  if (auto ordered = systemd_order("stop"); !ordered) return ordered;
-  if (wait_for_end(root, units_are_down)) return {};
-  return fail(ErrorKind::timeout, msg::supervisor::units_stop_timed_out());
-}
-
-Status stop(const io::Root& root) {
-  if (systemd_manages(root) && !units_are_down()) return stop_units(root);
-  const auto running = what_runs(root);
-  if (!is_alive(running.supervisor)) {
-    if (!any_daemon(running)) return fail(ErrorKind::not_connected, msg::supervisor::cluster_not_running());
-    if (auto started = start_supervisor(root, true); !started) return started;
-  } else if (!send_signal(running.supervisor, SIGTERM) && is_alive(running.supervisor)) {
-    return fail(ErrorKind::permission, msg::supervisor::stop_not_permitted());
-  }
-  // Not the end of one process: a stand-in goes on with the stop when the supervisor is killed in the middle of it.
-  if (wait_for_end(root, [&] { return !live_supervisor(root) && !any_daemon(what_runs(root)); })) return {};
-  return fail(ErrorKind::timeout, msg::supervisor::daemons_stop_timed_out(root.log_dir()));
-}
-
 }  // namespace
 
 int stop_main(const std::vector<std::string>& args) {
@@ -81,7 +51,8 @@ int stop_main(const std::vector<std::string>& args) {
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   const auto root = io::find_root(prefix);
   print_on_interrupt(msg::supervisor::stop_continues());
-  const auto stopped = stop(root);
+  const auto stopped =
+      ServiceManager::select(root)->stop([&](const auto& has_stopped) { return wait_for_end(root, has_stopped); });
   const bool was_not_running = !stopped && stopped.error().kind == ErrorKind::not_connected;
   if (!stopped && !(was_not_running && if_running)) return print_error(stopped.error());
   if (const auto names = left_here(root); !names.empty()) print_warning(msg::supervisor::resources_not_stopped(names));

@@ -24,7 +24,7 @@
 #include "common/io/file.hpp"
 #include "common/io/heartbeat_timeout.hpp"
 #include "common/io/installation.hpp"
-#include "common/message/codes/general.hpp"
+#include "common/io/program.hpp"
 #include "common/message/codes/supervisor.hpp"
 
 namespace relevo::cli::supervisor {
@@ -42,6 +42,8 @@ UserMessage how_it_ended(int status) {
 
 /// The resource manager exits with this code after its node was fenced.
 constexpr int resmgrd_fenced_exit_code = 5;
+/// The exit code that is recorded for a daemon that cannot be executed. Shells use the same code.
+constexpr int exec_failed_exit_code = 127;
 
 /// Ends that no other process of the same kind would mend. The resource manager's 4: it did all it could, and something
 /// still runs.
@@ -86,10 +88,11 @@ class Supervisor {
   };
 
   void block_signals() {
-    sigemptyset(&mask_);
-    for (const int signal : {SIGTERM, SIGINT, SIGHUP, SIGCHLD}) sigaddset(&mask_, signal);
-    sigprocmask(SIG_BLOCK, &mask_, nullptr);
-    signals_.reset(::signalfd(-1, &mask_, SFD_CLOEXEC | SFD_NONBLOCK));
+    sigset_t mask;
+    sigemptyset(&mask);
+    for (const int signal : {SIGTERM, SIGINT, SIGHUP, SIGCHLD}) sigaddset(&mask, signal);
+    sigprocmask(SIG_BLOCK, &mask, nullptr);
+    signals_.reset(::signalfd(-1, &mask, SFD_CLOEXEC | SFD_NONBLOCK));
   }
 
   /// What an earlier supervisor left running is looked after from now on: nothing is started beside it.
@@ -126,38 +129,39 @@ class Supervisor {
   }
 
   void start(std::size_t i) {
-    const auto program = io::installation().daemons + "/" + daemon_names[i];
-    const auto pid = ::fork();
-    if (pid == 0) exec_daemon(i, program);
+    const auto log = open_log(log_file(root_, i));
+    const auto pid = start_daemon(i, log.valid() ? log.get() : io::inherited_descriptor);
     auto& slot = slots_[i];
     slot.started = Clock::now();
     slot.leaves = slot.killed = false;
-    if (pid < 0) {
+    if (!pid && pid.error().kind == ErrorKind::try_again) {
       slot.due = slot.started + std::chrono::seconds(1);
       return;
     }
     auto& record = running_.daemons[i];
     if (!record.last_end.empty()) ++record.restarts;
-    record.process = identify(pid).value_or(ProcessId{pid, 0});
     record.speaks = false;
+    if (pid) {
+      record.process = identify(*pid).value_or(ProcessId{*pid, 0});
+      return;
+    }
+    // A program that cannot be executed counts as a daemon that exited. `relevo cluster start` then quotes its log.
+    const auto line = fmt::format("Error: {}\n", pid.error().message);
+    static_cast<void>(!::write(log.valid() ? log.get() : STDERR_FILENO, line.data(), line.size()));
+    on_death(i, msg::supervisor::exit_with_code(exec_failed_exit_code), false);
   }
 
-  [[noreturn]] void exec_daemon(std::size_t i, const std::string& program) const {
-    sigprocmask(SIG_UNBLOCK, &mask_, nullptr);
-    ::setpgid(0, 0);
-    const int log = ::open(log_file(root_, i).c_str(), O_WRONLY | O_CREAT | O_APPEND | O_NOFOLLOW, 0640);
-    if (log >= 0) {
-      ::dup2(log, 1);
-      ::dup2(log, 2);
-    }
-    ::setenv("NOTIFY_SOCKET", supervisor_socket(root_).c_str(), 1);
-    ::setenv("WATCHDOG_USEC", std::to_string(std::chrono::microseconds(longest_silence).count()).c_str(), 1);
-    if (root_.prefix.empty())
-      ::execl(program.c_str(), daemon_names[i], nullptr);
-    else
-      ::execl(program.c_str(), daemon_names[i], "--root", root_.prefix.c_str(), nullptr);
-    print_error({msg::general::context(program, io::errno_text(errno)), ErrorKind::failed});
-    ::_exit(127);
+  /// Starts a daemon with `output` as its standard output and standard error.
+  [[nodiscard]] Result<pid_t> start_daemon(std::size_t i, int output) const {
+    io::Program program{
+        .path = io::installation().daemons + "/" + daemon_names[i],
+        .name = daemon_names[i],
+        .environment = {{"NOTIFY_SOCKET", supervisor_socket(root_)},
+                        {"WATCHDOG_USEC", std::to_string(std::chrono::microseconds(longest_silence).count())}}};
+    if (!root_.prefix.empty()) program.arguments = {"--root", root_.prefix};
+    return io::start_program(program, {.descriptors = {io::inherited_descriptor, output, output},
+                                       .group = io::ProcessGroup::new_group,
+                                       .signals = io::SignalState::unblocked});
   }
 
   /// A second process waits for this one's lock. The kernel gives it free however this one ends, and the file says
@@ -165,13 +169,11 @@ class Supervisor {
   void keep_stand_in() {
     if (stand_in_ != 0 || Clock::now() < stand_in_due_) return;
     stand_in_due_ = Clock::now() + std::chrono::seconds(5);
-    stand_in_ = std::max(::fork(), 0);
-    if (stand_in_ != 0) return;
-    sigprocmask(SIG_UNBLOCK, &mask_, nullptr);
-    ::setsid();
-    const auto& tool = io::installation().tool;
-    ::execl(tool.c_str(), "relevo", "cluster", "supervise", "--stand-in", "--root", root_.prefix.c_str(), nullptr);
-    ::_exit(127);
+    const io::Program program{.path = io::installation().tool,
+                              .name = "relevo",
+                              .arguments = {"cluster", "supervise", "--stand-in", "--root", root_.prefix}};
+    const io::ProcessSetup setup{.group = io::ProcessGroup::new_session, .signals = io::SignalState::unblocked};
+    stand_in_ = io::start_program(program, setup).value_or(0);
   }
 
   void end_stand_in() {
@@ -337,7 +339,6 @@ class Supervisor {
   Running running_, saved_;
   std::array<Slot, 2> slots_{};
   NotifySocket notices_;
-  sigset_t mask_{};
   io::Fd signals_;
   pid_t stand_in_ = 0;
   Clock::time_point stand_in_due_{};

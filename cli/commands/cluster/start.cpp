@@ -1,16 +1,13 @@
-// `relevo cluster start`: refuse with reasons, start the supervisor, wait until the node is up.
+// `relevo cluster start`: checks the node, starts its daemons, and waits until the node is up.
 #include "cli/commands/cluster/start.hpp"
 
 #include <signal.h>
 
-#include <array>
-
-#include "cli/supervisor/launch.hpp"
 #include "cli/supervisor/other_stack.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/supervisor/ring.hpp"
 #include "cli/supervisor/running.hpp"
-#include "cli/supervisor/systemd.hpp"
+#include "cli/supervisor/service_manager.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
@@ -42,21 +39,8 @@ Status check_programs() {
   return {};
 }
 
-Status check_all(const io::Root& root) {
-  if (const auto running = supervisor::live_supervisor(root))
-    return fail(ErrorKind::exists, msg::cluster::already_running(running->supervisor.pid));
-  if (supervisor::systemd_manages(root)) {
-    bool all_run = true, any_runs = false;
-    for (std::size_t i = 0; i < supervisor::daemon_names.size(); ++i) {
-      const auto unit = supervisor::systemd_unit(i);
-      if (!unit) return pass(unit.error());
-      all_run = all_run && unit->active == "active";
-      any_runs = any_runs || !unit->is_down();
-    }
-    if (all_run) return fail(ErrorKind::exists, msg::cluster::already_running_under_systemd());
-    if (!any_runs && supervisor::any_daemon(supervisor::what_runs(root)))
-      return fail(ErrorKind::exists, msg::cluster::daemons_outside_systemd());
-  }
+Status check_all(const io::Root& root, const supervisor::ServiceManager& manager) {
+  if (auto stopped = manager.check_not_running(); !stopped) return stopped;
   if (auto alone = supervisor::check_no_other_stack(); !alone) return alone;
   const auto config = supervisor::check_config(root);
   if (!config) return pass(config.error());
@@ -65,9 +49,6 @@ Status check_all(const io::Root& root) {
   return check_programs();
 }
 
-/// Where the daemons' logs end before they are started.
-using LogSizes = std::array<std::size_t, supervisor::daemon_names.size()>;
-
 /// Errors: the others will not have this node, and waiting does not help.
 Result<bool> is_up(const io::Root& root) {
   const auto report = supervisor::ask_ring(root, 1s);
@@ -75,28 +56,6 @@ Result<bool> is_up(const io::Root& root) {
   const auto ring = supervisor::summarize(*report);
   if (ring.state == "left" && !ring.troubles.empty()) return fail(msg::cluster::join_failed(ring.troubles.front()));
   return ring.state == "operational" && supervisor::resmgr_answers(root);
-}
-
-/// The same as systemd tells it: a unit that it gave up.
-Status given_up() {
-  for (std::size_t i = 0; i < supervisor::daemon_names.size(); ++i)
-    if (const auto unit = supervisor::systemd_unit(i); unit && unit->active == "failed")
-      return fail(msg::cluster::unit_keeps_failing(supervisor::daemon_names[i], unit->daemon.last_end,
-                                                   supervisor::journal_tail(i, 5)));
-  return {};
-}
-
-/// A daemon that dies again and again will not come up by waiting: its own last words are the answer.
-Status hopeless(const io::Root& root, const LogSizes& before) {
-  if (supervisor::systemd_manages(root)) return given_up();
-  const auto running = supervisor::read_running(root);
-  if (!running) return fail(msg::cluster::supervisor_exited(root.log_dir()));
-  for (std::size_t i = 0; i < supervisor::daemon_names.size(); ++i)
-    if (running->daemons[i].quick_deaths >= 4)
-      return fail(msg::cluster::daemon_keeps_failing(supervisor::daemon_names[i], running->daemons[i].last_end,
-                                                     supervisor::log_file(root, i),
-                                                     supervisor::log_tail(root, i, 5, before[i])));
-  return {};
 }
 
 /// Waits until the node has joined the nodes that are running.
@@ -117,26 +76,22 @@ void wait_until_joined(const io::Root& root) {
   (void)wait_until(has_joined, 5s, 20ms);
 }
 
-Status wait_until_up(const io::Root& root, std::chrono::seconds limit, const LogSizes& before) {
+Status wait_until_up(const io::Root& root, supervisor::ServiceManager& manager, std::chrono::seconds limit) {
   struct sigaction action{};
   action.sa_handler = on_interrupt;
   ::sigaction(SIGINT, &action, nullptr);
   Status trouble;
   const auto settled = [&] {
-    trouble = hopeless(root, before);
+    trouble = manager.check_start_progress();
     if (interrupted != 0 || !trouble) return true;
     const auto up = is_up(root);
     if (!up) trouble = pass(up.error());
     return !up || *up;
   };
-  const bool in_time =
-      wait_until(settled, limit, std::chrono::milliseconds(supervisor::systemd_manages(root) ? 200 : 20));
+  const bool in_time = wait_until(settled, limit, manager.poll_interval());
   if (interrupted != 0) return fail(msg::cluster::start_interrupted());
   if (!trouble) {
-    if (supervisor::systemd_manages(root))
-      (void)supervisor::systemd_order("stop");
-    else if (const auto running = supervisor::live_supervisor(root))
-      send_signal(running->supervisor, SIGTERM);
+    manager.cancel_start();
     return trouble;
   }
   if (in_time) {
@@ -148,18 +103,11 @@ Status wait_until_up(const io::Root& root, std::chrono::seconds limit, const Log
 
 Status start(const StartOptions& wanted) {
   const auto root = io::find_root(wanted.prefix);
-  if (auto checked = check_all(root); !checked) return checked;
-  LogSizes before{};
-  for (std::size_t i = 0; i < before.size(); ++i) before[i] = supervisor::log_size(root, i);
-  if (supervisor::any_daemon(supervisor::what_runs(root)) && !supervisor::systemd_manages(root))
-    print_warning(msg::cluster::daemons_adopted());
-  if (supervisor::systemd_manages(root)) supervisor::systemd_reset_failed();
-  if (auto started =
-          supervisor::systemd_manages(root) ? supervisor::systemd_order("start") : supervisor::start_supervisor(root);
-      !started)
-    return started;
+  const auto manager = supervisor::ServiceManager::select(root);
+  if (auto checked = check_all(root, *manager); !checked) return checked;
+  if (auto started = manager->start(); !started) return started;
   if (wanted.no_wait) return {};
-  return wait_until_up(root, std::chrono::seconds(wanted.wait_s), before);
+  return wait_until_up(root, *manager, std::chrono::seconds(wanted.wait_s));
 }
 
 }  // namespace

@@ -8,7 +8,7 @@
 #include "cli/supervisor/preflight.hpp"
 #include "cli/supervisor/ring.hpp"
 #include "cli/supervisor/running.hpp"
-#include "cli/supervisor/systemd.hpp"
+#include "cli/supervisor/service_manager.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
@@ -39,15 +39,6 @@ void print_ring(const supervisor::RingSummary& ring) {
       ring.quorum_reason.empty() ? "" : " (" + ring.quorum_reason.text() + ")");
 }
 
-/// What runs, by the word of whoever started it and of the kernel.
-supervisor::Running who_runs(const io::Root& root, bool under_systemd) {
-  if (!under_systemd) return supervisor::what_runs(root);
-  supervisor::Running running;
-  for (std::size_t i = 0; i < supervisor::daemon_names.size(); ++i)
-    if (auto unit = supervisor::systemd_unit(i)) running.daemons[i] = std::move(unit->daemon);
-  return running;
-}
-
 /// Its file was replaced, as an update does, and it still runs what was there before.
 bool is_outdated(const ProcessId& process) {
   std::error_code error;
@@ -65,28 +56,26 @@ std::vector<std::string> outdated_daemons(const supervisor::Running& running) {
 }
 
 /// What somebody should mend, beside what the daemon says of its ring.
-std::vector<UserMessage> troubles_of(const supervisor::Running& running, bool under_systemd, bool ring_answers,
-                                     bool manager_answers) {
+std::vector<UserMessage> troubles_of(const supervisor::ServiceManager& service_manager,
+                                     const supervisor::Running& running, bool ring_answers, bool manager_answers) {
   std::vector<UserMessage> troubles;
   const auto hangs = [&](std::size_t i, bool answers) {
-    if (is_alive(running.daemons[i].process) && !answers)
-      troubles.push_back(under_systemd ? msg::cluster::unit_not_responding(supervisor::daemon_names[i])
-                                       : msg::cluster::daemon_not_responding(supervisor::daemon_names[i]));
+    if (is_alive(running.daemons[i].process) && !answers) troubles.push_back(service_manager.not_responding_warning(i));
   };
   hangs(supervisor::membershipd, ring_answers);
   hangs(supervisor::resmgrd, manager_answers);
-  if (!under_systemd && supervisor::any_daemon(running) && !is_alive(running.supervisor))
-    troubles.push_back(msg::cluster::supervisor_not_running());
+  if (auto warning = service_manager.unsupervised_warning(running); !warning.empty())
+    troubles.push_back(std::move(warning));
   return troubles;
 }
 
 int print_status(const io::Root& root, bool as_json) {
-  const bool under_systemd = supervisor::systemd_manages(root);
-  const auto running = who_runs(root, under_systemd);
+  const auto service_manager = supervisor::ServiceManager::select(root);
+  const auto running = service_manager->processes();
   const auto report = supervisor::ask_ring(root, 5s);
   auto ring = report ? supervisor::summarize(*report) : supervisor::RingSummary{};
   const bool manager = supervisor::resmgr_answers(root);
-  auto troubles = troubles_of(running, under_systemd, report.has_value(), manager);
+  auto troubles = troubles_of(*service_manager, running, report.has_value(), manager);
   if (const auto& daemon = running.daemons[supervisor::membershipd];
       !is_alive(daemon.process) && !daemon.last_end.empty()) {
     const auto checked = supervisor::check_config(root).and_then(
@@ -132,10 +121,7 @@ int print_status(const io::Root& root, bool as_json) {
     say("Whether the cluster runs on this node cannot be said: {}", report.error().message);
   for (std::size_t i = 0; i < supervisor::daemon_names.size(); ++i)
     print_daemon(supervisor::daemon_names[i], running.daemons[i]);
-  if (under_systemd)
-    say("  {:<20} systemd", "supervisor");
-  else if (is_alive(running.supervisor))
-    say("  {:<20} runs (process {})", "supervisor", running.supervisor.pid);
+  if (const auto text = service_manager->status_text(running); !text.empty()) say("  {:<20} {}", "supervisor", text);
   for (const auto& trouble : ring.troubles) say("  trouble: {}", trouble);
   if (!outdated.empty())
     say("  {} was updated and runs on as it was: 'relevo cluster renew' takes the new one, services go on",

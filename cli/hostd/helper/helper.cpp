@@ -13,10 +13,9 @@
 #include "cli/hostd/helper/history_requests.hpp"
 #include "cli/hostd/helper/node_info.hpp"
 #include "cli/hostd/helper/pam_check.hpp"
-#include "cli/supervisor/enable_destroy.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/supervisor/running.hpp"
-#include "cli/supervisor/systemd.hpp"
+#include "cli/supervisor/service_manager.hpp"
 #include "common/base/text.hpp"
 #include "common/io/fd.hpp"
 #include "common/io/file.hpp"
@@ -135,7 +134,7 @@ void Helper::start() {
   const auto boot_marker = root_.run_dir() + "/booted";
   if (io::file_exists(boot_marker)) return;
   (void)io::write_file_durably(boot_marker, "", 0644);
-  if (!supervisor::starts_at_boot(root_) || supervisor::any_daemon(supervisor::what_runs(root_))) return;
+  if (!supervisor::hostd_starts_cluster(root_) || supervisor::any_daemon(supervisor::what_runs(root_))) return;
   run_cluster_command("start", {{}, [](const Reply& reply) {
                                   if (!reply.ok()) log::write(Level::error, reply.reason());
                                 }});
@@ -249,7 +248,7 @@ Reply Helper::describe(const nlohmann::json& ports) const {
                         {"configured", is_configured(root_)},
                         {"time", loop_.wall().seconds},
                         {"addresses", own_addresses()},
-                        {"enabled", supervisor::is_enabled(root_)},
+                        {"enabled", supervisor::ServiceManager::select(root_)->is_enabled()},
                         {"version", RELEVO_VERSION},
                         {"level", stack::own_level}};
   if (ports.is_array())
