@@ -20,6 +20,7 @@
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/io/installation.hpp"
+#include "common/io/program.hpp"
 #include "common/io/root.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/lab.hpp"
@@ -166,10 +167,10 @@ void boot() {
   sigset_t none;
   sigemptyset(&none);
   ::sigprocmask(SIG_SETMASK, &none, nullptr);
-  std::array<std::string, 2> environment = {"container=relevo-lab", "PATH=/usr/sbin:/usr/bin:/sbin:/bin"};
-  std::array<char*, 3> pointers = {environment[0].data(), environment[1].data(), nullptr};
-  ::execle(systemd, systemd, "--unit=default.target", "--log-target=journal", "--show-status=no", nullptr,
-           pointers.data());
+  (void)io::exec_program({.path = systemd,
+                          .arguments = {"--unit=default.target", "--log-target=journal", "--show-status=no"},
+                          .inherit_environment = false,
+                          .environment = {{"container", "relevo-lab"}, {"PATH", "/usr/sbin:/usr/bin:/sbin:/bin"}}});
   ::_exit(127);
 }
 

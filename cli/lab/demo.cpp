@@ -17,6 +17,7 @@
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
 #include "cli/support/self.hpp"
+#include "common/io/program.hpp"
 #include "common/message/codes/lab.hpp"
 
 namespace relevo::cli::lab {
@@ -170,9 +171,10 @@ void run_again_in_user_namespace() {
   const auto tool = find_tool("unshare");
   if (!tool || ::getenv("RELEVO_DEMO_INSIDE") != nullptr) return;
   ::setenv("RELEVO_DEMO_INSIDE", "1", 1);
-  const auto self = self_path();
-  ::execl(tool->c_str(), "unshare", "-Urmnpf", "--mount-proc", "--kill-child", "sh", "-c",
-          "mount -t tmpfs tmpfs /run && exec \"$0\" demo", self.c_str(), nullptr);
+  (void)io::exec_program({.path = *tool,
+                          .name = "unshare",
+                          .arguments = {"-Urmnpf", "--mount-proc", "--kill-child", "sh", "-c",
+                                        "mount -t tmpfs tmpfs /run && exec \"$0\" demo", self_path()}});
 }
 
 }  // namespace

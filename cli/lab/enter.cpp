@@ -6,7 +6,6 @@
 #include <sched.h>
 #include <signal.h>
 #include <sys/prctl.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -20,6 +19,7 @@
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/output.hpp"
 #include "cli/support/self.hpp"
+#include "common/io/program.hpp"
 #include "common/message/codes/cli.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/lab.hpp"
@@ -43,13 +43,6 @@ void forward_signals(pid_t child) {
   for (const int signal : {SIGINT, SIGQUIT}) ::sigaction(signal, &action, nullptr);
 }
 
-int wait_for(pid_t child) {
-  int status = 0;
-  while (::waitpid(child, &status, 0) < 0)
-    if (errno != EINTR) return exit_failed;
-  return WIFSIGNALED(status) ? 128 + WTERMSIG(status) : WEXITSTATUS(status);
-}
-
 void set_environment() {
   const char* path = std::getenv("PATH");
   const auto value = fmt::format("{}:{}:{}:{}", guest_programs, bin_dir(), compat_dir(),
@@ -62,11 +55,8 @@ void set_environment() {
 [[noreturn]] void run_command(const std::vector<std::string>& command, const std::string& folder) {
   set_environment();
   if (::chdir(folder.c_str()) != 0 && ::chdir("/") != 0) ::_exit(127);
-  std::vector<char*> words;
-  for (const auto& word : command) words.push_back(const_cast<char*>(word.c_str()));
-  words.push_back(nullptr);
-  ::execvp(words[0], words.data());
-  const int error = errno;
+  const int error =
+      io::exec_program({.path = command[0], .search_path = true, .arguments = {command.begin() + 1, command.end()}});
   print_error({msg::general::context(command[0], io::errno_text(error)), ErrorKind::failed});
   ::_exit(error == ENOENT ? 127 : 126);
 }
@@ -117,7 +107,7 @@ Result<pid_t> fork_in(const Lab& lab, const Host& host, const std::function<int(
     ::_exit(body());
   }
   forward_signals(inner);
-  ::_exit(wait_for(inner));
+  ::_exit(io::wait_for_exit(inner));
 }
 
 Result<int> exec_in(const Lab& lab, const Host& host, const std::vector<std::string>& command) {
@@ -125,7 +115,7 @@ Result<int> exec_in(const Lab& lab, const Host& host, const std::vector<std::str
   const auto child = fork_in(lab, host, [&]() -> int { run_command(command, folder); });
   if (!child) return pass(child.error());
   forward_signals(*child);
-  return wait_for(*child);
+  return io::wait_for_exit(*child);
 }
 
 Result<Captured> capture_in(const Lab& lab, const Host& host, const std::vector<std::string>& command,
@@ -153,14 +143,14 @@ Result<Captured> capture_in(const Lab& lab, const Host& host, const std::vector<
     if (polled < 0) continue;  // a signal: the time limit still holds
     if (polled == 0) {
       ::kill(*child, SIGKILL);
-      wait_for(*child);
+      io::wait_for_exit(*child);
       return fail(ErrorKind::timeout, msg::lab::command_timed_out(command[0], host.name, limit.count()));
     }
     const auto n = ::read(reader.get(), buffer.data(), buffer.size());
     if (n <= 0) break;
     captured.out.append(buffer.data(), static_cast<std::size_t>(n));
   }
-  captured.exit_code = wait_for(*child);
+  captured.exit_code = io::wait_for_exit(*child);
   return captured;
 }
 

@@ -25,6 +25,7 @@
 #include "cli/support/process.hpp"
 #include "common/io/file.hpp"
 #include "common/io/installation.hpp"
+#include "common/io/program.hpp"
 #include "common/message/codes/lab.hpp"
 
 namespace relevo::cli::lab {
@@ -89,20 +90,10 @@ Status become_host(const Lab& lab, const Host& host) {
 [[noreturn]] void keep_running(const std::string& program) {
   ::prctl(PR_SET_NAME, "relevo-keeper");
   const int log = ::open("/var/log/relevo/hostd.log", O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0640);
-  const int null = ::open("/dev/null", O_RDONLY | O_CLOEXEC);
+  const int output = log >= 0 ? log : io::inherited_descriptor;
+  const io::ProcessSetup setup{.descriptors = {io::null_device, output, output}, .signals = io::SignalState::unblocked};
   while (true) {
-    if (::fork() == 0) {
-      ::dup2(null, 0);
-      ::dup2(log, 1);
-      ::dup2(log, 2);
-      sigset_t none;
-      sigemptyset(&none);
-      ::sigprocmask(SIG_SETMASK, &none, nullptr);
-      ::execl(program.c_str(), program.c_str(), nullptr);
-      ::_exit(127);
-    }
-    int status = 0;
-    ::wait(&status);
+    if (const auto child = io::start_program({.path = program}, setup)) io::wait_for_exit(*child);
     pause_for(std::chrono::milliseconds(300));
   }
 }

@@ -20,7 +20,7 @@
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/self.hpp"
 #include "common/base/text.hpp"
-#include "common/message/codes/cli.hpp"
+#include "common/io/program.hpp"
 #include "common/message/codes/lab.hpp"
 
 namespace relevo::cli::lab {
@@ -41,34 +41,19 @@ Result<std::string> read_report(int fd) {
   return fail(msg::lab::keeper_timed_out());
 }
 
-/// In the child: becomes the keeper, detached from the caller's terminal and session.
-[[noreturn]] void become_keeper(const Lab& lab, const Host& host, int report) {
-  ::setsid();
-  if (::fork() != 0) ::_exit(0);
-  const int null = ::open("/dev/null", O_RDWR);
-  for (const int fd : {0, 1, 2}) ::dup2(null, fd);
-  if (report == report_fd)
-    ::fcntl(report, F_SETFD, 0);
-  else
-    ::dup2(report, report_fd);
-  ::close_range(report_fd + 1, ~0U, 0);
-  if (::chdir("/") != 0) ::_exit(127);
-  const auto self = self_path();
-  ::execl(self.c_str(), "relevo", "lab", "keeper", lab.name.c_str(), host.name.c_str(), nullptr);
-  ::_exit(127);
-}
-
 Status start_keeper(const Lab& lab, const Host& host) {
   std::array<int, 2> pipe{};
   if (::pipe2(pipe.data(), O_CLOEXEC) != 0) return fail(msg::lab::pipe_failed(io::errno_text(errno)));
   const io::Fd reader(pipe[0]);
   io::Fd writer(pipe[1]);
-  const auto child = ::fork();
-  if (child < 0) return fail(msg::cli::fork_failed(io::errno_text(errno)));
-  if (child == 0) become_keeper(lab, host, writer.get());
+  static_assert(report_fd == 3, "the pipe is the descriptor after the standard streams");
+  const auto started =
+      io::start_detached({.path = self_path(), .name = "relevo", .arguments = {"lab", "keeper", lab.name, host.name}},
+                         {.descriptors = {io::null_device, io::null_device, io::null_device, writer.get()},
+                          .close_other_descriptors = true,
+                          .directory = "/"});
+  if (!started) return fail(msg::lab::host_start_failed(host.name, started.error().reason));
   writer.reset();
-  int status = 0;
-  while (::waitpid(child, &status, 0) < 0 && errno == EINTR) continue;
   const auto report = read_report(reader.get());
   if (!report) return fail(msg::lab::host_start_failed(host.name, report.error().reason));
   if (*report == "ready") return {};

@@ -8,9 +8,33 @@ import sys
 
 TOP = {"membership", "resmgr", "agents", "cli", "common", "tests", "docs", "packaging"}
 
+# The files that may call exec or posix_spawn, each with its reason.
+MAY_EXEC = {
+    "common/io/program.cpp": "implements the start of every program",
+    "agents/ocf/resource.d/heartbeat/IPaddr2/delegate.cpp": "does not link common/io, to start quickly",
+}
+
+# The files that may fork, each with its reason. To run a program, the child process still uses common/io/program.hpp.
+MAY_FORK = {
+    "common/io/program.cpp": "detaches a program with an intermediate process",
+    "agents/ocf/resource.d/heartbeat/IPaddr2/announcer.cpp": "repeats gratuitous ARP after the agent has exited",
+    "agents/ocf/resource.d/heartbeat/IPaddr2/route_guard.cpp": "monitors routes after the agent has exited",
+    "cli/compat/pacemaker/crm_mon/daemon.cpp": "continues in the background for --daemonize",
+    "cli/hostd/main.cpp": "separates the unprivileged network process from the root helper",
+    "cli/lab/enter.cpp": "joins the namespaces of a lab host",
+    "cli/lab/guest.cpp": "creates the namespaces of a lab host, and the processes of its services",
+    "cli/lab/power_switch.cpp": "serves each fencing request in its own process",
+    "cli/lab/start_cluster.cpp": "enters several lab hosts in parallel",
+}
+
 # Pattern, where it is allowed, what to use instead.
 BANNED = [
     (r"\b(?:system|popen|wordexp)\s*\(", (), "io::Child or io::run_and_wait"),
+    (r"\b(?:exec(?:l|le|lp|v|ve|vp|vpe|veat)|fexecve|posix_spawnp?)\s*\(|\bSYS_execve", MAY_EXEC,
+     "common/io/program.hpp"),
+    # Rng::fork() has an argument, and Document::clone() has none.
+    (r"\b(?:v?fork|_Fork)\s*\(\s*\)|\bforkpty\s*\(|(?<![\w.>:])(?:::)?daemon\s*\(\s*\d|(?<!\w)::clone\s*\("
+     r"|\bSYS_(?:v?fork|clone3?)\b", MAY_FORK, "common/io/program.hpp"),
     (r"\bthread_local\b", (), "a value handed from function to function"),
     (r"\b(?:s|vs)printf\s*\(|\bstrcpy\s*\(|\bstrcat\s*\(", (), "fmt::format"),
     (r"\bato[il]\s*\(|\bstrto[a-z]+\s*\(|std::sto[a-z]+\s*\(", (), "relevo::parse_int and its kin"),

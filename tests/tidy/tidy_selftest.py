@@ -8,11 +8,19 @@ BAD = [
     ("membership/daemon/a.cpp", "#include <boost/asio.hpp>\n"),
     ("cli/compat/pcs/a.cpp", 'int x() { return system("ls"); }\n'),
     ("cli/compat/pcs/a.cpp", 'auto* x = popen("ls", "r");\n'),
+    ("cli/compat/pcs/a.cpp", "const auto child = ::fork();\n"),
+    ("cli/compat/pcs/a.cpp", "if (::daemon(0, 0) != 0) return;\n"),
+    ("cli/compat/pcs/a.cpp", "::syscall(SYS_clone, flags);\n"),
+    ("common/io/a.cpp", "::posix_spawnp(&pid, name, nullptr, nullptr, argv, environ);\n"),
+    ("cli/lab/enter.cpp", "::execvp(argv[0], argv);\n"),
     ("cli/compat/pcs/a.cpp", "thread_local int who;\n"),
     ("cli/compat/pcs/a.cpp", "// TODO: later\n"),
     ("resmgr/status/a.cpp", 'auto x = cib::property(document, "no-quorum-policy").value_or("stop");\n'),
 ]
 GOOD = [
+    ("cli/lab/enter.cpp", "const auto child = ::fork();\n"),
+    ("common/io/program.cpp", "::execve(path, argv, envp);\n"),
+    ("resmgr/cib/a.cpp", "Document Document::clone() const { return make(rng.fork(1)); }\n"),
     ("common/io/a.cpp", "#include <boost/asio.hpp>\n"),
     ("cli/compat/pcs/a.cpp", 'const char* x = "system(1)";  // a system (in words)\n'),
 ]

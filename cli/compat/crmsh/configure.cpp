@@ -2,7 +2,6 @@
 #include "cli/compat/crmsh/configure.hpp"
 
 #include <fmt/format.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -15,6 +14,7 @@
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/io/local_time.hpp"
+#include "common/io/program.hpp"
 #include "common/message/codes/crm.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/xml/parse.hpp"
@@ -69,15 +69,12 @@ std::optional<std::string> edit_in_editor(const std::string& path, const std::st
   const char* editor = std::getenv("EDITOR");
   std::optional<std::string> result;
   if (io::write_file_durably(path, text, 0600)) {
-    const pid_t child = ::fork();
-    if (child == 0) {
-      // Use a shell, because $EDITOR may have arguments (`vim -u NONE`). Passing the path as $1 needs no escaping.
-      ::execlp("sh", "sh", "-c", "exec ${EDITOR:-vi} \"$1\"", editor == nullptr ? "vi" : editor, path.c_str(), nullptr);
-      ::_exit(127);
-    }
-    int status = 1;
-    if (child > 0) ::waitpid(child, &status, 0);
-    if (auto now = io::read_file(path); status == 0 && now && *now != text) result = std::move(*now);
+    // Use a shell, because $EDITOR may have arguments (`vim -u NONE`). Passing the path as $1 needs no escaping.
+    const auto exit_code = io::run_interactive(
+        {.path = "sh",
+         .search_path = true,
+         .arguments = {"-c", "exec ${EDITOR:-vi} \"$1\"", editor == nullptr ? "vi" : editor, path}});
+    if (auto now = io::read_file(path); exit_code == 0 && now && *now != text) result = std::move(*now);
   }
   return result;
 }

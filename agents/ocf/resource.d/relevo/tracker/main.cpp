@@ -18,7 +18,7 @@
 #include "common/base/text.hpp"
 #include "common/io/fd.hpp"
 #include "common/io/file.hpp"
-#include "common/message/codes/general.hpp"
+#include "common/io/program.hpp"
 #include "common/message/codes/tracker.hpp"
 
 namespace {
@@ -84,17 +84,14 @@ Answer start(const Call& call) {
   if (is_running(call)) return {};
   if (const auto rules = rules_of(call); !rules) return {Exit::not_configured, rules.error().reason};
   if (auto made = io::make_directories(call.state_folder(), 0755); !made) return {Exit::error, made.error().reason};
-  ::setenv(caller_variable, std::to_string(::getppid()).c_str(), 1);
-  const auto child = ::fork();
-  if (child < 0) return {Exit::error, msg::general::context("fork", io::errno_text(errno))};
-  if (child == 0) {
-    ::setsid();
-    const int null = ::open("/dev/null", O_RDWR);
-    for (const int fd : {0, 1, 2}) ::dup2(null, fd);
-    ::close_range(3, ~0U, 0);
-    ::execl("/proc/self/exe", "tracker", daemon_argument, nullptr);
-    ::_exit(127);
-  }
+  const auto started = io::start_program({.path = "/proc/self/exe",
+                                          .name = "tracker",
+                                          .arguments = {daemon_argument},
+                                          .environment = {{caller_variable, std::to_string(::getppid())}}},
+                                         {.descriptors = {io::null_device, io::null_device, io::null_device},
+                                          .close_other_descriptors = true,
+                                          .group = io::ProcessGroup::new_session});
+  if (!started) return {Exit::error, started.error().reason};
   return wait_for(true, call, 50) ? Answer{} : Answer{Exit::error, msg::tracker::process_did_not_start()};
 }
 
