@@ -8,6 +8,7 @@
 #include "common/io/local_time.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/api.hpp"
+#include "common/message/codes/session.hpp"
 #include "resmgr/client/protocol.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/status/text.hpp"
@@ -24,6 +25,8 @@ constexpr Duration idle_timeout = std::chrono::minutes(30);
 constexpr Duration fence_timeout = 140s;
 /// Reading agent metadata can be slow, so this work does not share the thread that builds the cluster state.
 constexpr auto planning_worker = io::Loop::Helping::names;
+/// The second step of a move or a deletion is abandoned after this many conflicts with other changes.
+constexpr int second_step_conflict_limit = 20;
 
 /// Returns the target node of each resource that the actions of a preview move.
 std::map<std::string, std::string> moved_by(const json& actions) {
@@ -36,6 +39,12 @@ std::map<std::string, std::string> moved_by(const json& actions) {
 
 io::HttpResponse role_error_response(Role role, Role needed) {
   return error_response(403, "role", msg::api::role_insufficient(role_name(role), role_name(needed)));
+}
+
+io::HttpResponse password_required_response() { return error_response(403, "confirm", msg::api::password_required()); }
+
+io::HttpResponse outdated_preview_response(const Preview& current) {
+  return error_response(409, "changed", msg::api::preview_outdated(), current.body, current.index);
 }
 
 io::HttpResponse rejection_response(const Rejection& rejection) {
@@ -59,6 +68,7 @@ struct ChangeHandler::Job {
   ChangeRequest request;
   PlannedChange planned;
   Preview preview;
+  std::shared_ptr<const cib::Document> read;  ///< the CIB against which the change was planned
 };
 
 template <class T>
@@ -97,7 +107,7 @@ void ChangeHandler::plan_with(const ChangeRequest& request, const std::string& s
   const auto certificate_names =
       certificate.is_object() ? texts_of(certificate.value("names", json())) : std::vector<std::string>();
   const auto work = [=, load_metadata = agents_, root = services_.root, now = services_.loop.wall()]() -> JobResult {
-    const auto parsed = parse_snapshot(snapshot_json);
+    auto parsed = parse_snapshot(snapshot_json);
     if (!parsed) return pass(parsed.error());
     const auto local = io::local_time(now);
     const auto history = journal ? events::decode(*journal) : std::vector<events::Entry>();
@@ -106,7 +116,8 @@ void ChangeHandler::plan_with(const ChangeRequest& request, const std::string& s
     if (!planned) return tl::unexpected(planned.error());
     auto preview = preview_of(request, parsed->document, *planned, local, address, certificate_names, history);
     if (!preview) return pass(preview.error());
-    return std::make_shared<Job>(Job{request, std::move(*planned), std::move(*preview)});
+    return std::make_shared<Job>(Job{request, std::move(*planned), std::move(*preview),
+                                     std::make_shared<const cib::Document>(std::move(parsed->document))});
   };
   offload<JobResult>(work, done);
 }
@@ -144,22 +155,30 @@ void ChangeHandler::apply(const AuthenticatedUser& caller, const ResponseChannel
   if (!request) return channel.answer(error_response(request.error()));
   if (caller.role < minimum_role(*request))
     return channel.answer(role_error_response(caller.role, minimum_role(*request)));
-  const auto ask_password = [channel] {
-    channel.answer(error_response(403, "confirm", msg::api::password_required()));
-  };
-  if (!authenticator_.may_change(caller)) return ask_password();
+  if (!authenticator_.may_change(caller)) return channel.answer(password_required_response());
   const auto digest = body.value("digest", json()).is_string() ? body["digest"].get<std::string>() : std::string();
   prepare(std::move(*request), address, [=, this](const JobResult& job) {
-    if (!job) return channel.answer(rejection_response(job.error()));
-    if ((*job)->planned.writes_secret && !authenticator_.has_recent_password(caller)) return ask_password();
-    if ((*job)->preview.digest != digest)
-      return channel.answer(
-          error_response(409, "changed", msg::api::preview_outdated(), (*job)->preview.body, (*job)->preview.index));
-    execute(caller, channel, **job);
+    if (!check_planned(caller, channel, job)) return;
+    if ((*job)->preview.digest != digest) return channel.answer(outdated_preview_response((*job)->preview));
+    execute(caller, channel, **job, address);
   });
 }
 
-void ChangeHandler::execute(const AuthenticatedUser& caller, const ResponseChannel& channel, const Job& job) {
+bool ChangeHandler::check_planned(const AuthenticatedUser& caller, const ResponseChannel& channel,
+                                  const JobResult& job) {
+  if (!job) {
+    channel.answer(rejection_response(job.error()));
+    return false;
+  }
+  if ((*job)->planned.writes_secret && !authenticator_.has_recent_password(caller)) {
+    channel.answer(password_required_response());
+    return false;
+  }
+  return true;
+}
+
+void ChangeHandler::execute(const AuthenticatedUser& caller, const ResponseChannel& channel, const Job& job,
+                            const std::string& address) {
   const auto& request = job.request;
   publisher_.announce_moves(moved_by(job.preview.body["actions"]));
   const auto respond = [this, channel, version = job.preview.body["version"]](const Result<json>& answer) {
@@ -190,39 +209,83 @@ void ChangeHandler::execute(const AuthenticatedUser& caller, const ResponseChann
     if (has_more) apply_second_step(user, request, "");
     return;
   }
-  send(user, {web_client_name, "", job.planned.reverts}, job.planned.operations, [=, this](const Result<json>& answer) {
+  const auto on_answer = [=, this](const Result<json>& answer) {
     respond(answer);
     if (!answer || !has_more) return;
     apply_second_step(user, request,
                       cib::configuration_version(resmgr::version_from(answer->value("version", json::object()))));
+  };
+  const auto on_conflict = [=, this] {
+    // Withdraw the moves that were announced above.
+    publisher_.refresh();
+    respond_with_new_preview(caller, channel, request, address);
+  };
+  // An undo reverts the latest change, so any other change conflicts with it. Other requests have the guard of pcs.
+  const auto guard = request.action == "undo" ? cib::Guard::configuration : cib::Guard::rewrites;
+  send(user, {web_client_name, "", job.planned.reverts}, job.read, {job.planned.operations, guard}, on_answer,
+       on_conflict);
+}
+
+void ChangeHandler::respond_with_new_preview(const AuthenticatedUser& caller, const ResponseChannel& channel,
+                                             const ChangeRequest& request, const std::string& address) {
+  prepare(request, address, [this, caller, channel](const JobResult& job) {
+    if (check_planned(caller, channel, job)) channel.answer(outdated_preview_response((*job)->preview));
   });
 }
 
 void ChangeHandler::apply_second_step(const std::string& user, const ChangeRequest& request,
-                                      const std::string& first_step) {
+                                      const std::string& first_step, int conflicts) {
   cluster_.request({{"op", "wait_idle"}}, idle_timeout, [=, this](const Result<json>& idle) {
     // Removing the constraint too early would cancel the move. For a deletion, second_step() checks the resource state.
     if (!idle && request.action == "move")
       return log_unfinished(request, msg::api::log_wait_failed(idle.error().reason));
     fetch_snapshot([=, this](const Result<std::string>& snapshot_json) {
-      const auto parsed =
+      auto parsed =
           snapshot_json ? parse_snapshot(*snapshot_json) : Result<ParsedSnapshot>(pass(snapshot_json.error()));
       if (!parsed) return log_unfinished(request, parsed.error().reason);
-      const auto operations = second_step(request, parsed->document, io::local_time(services_.loop.wall()));
-      if (!operations.empty())
-        return send(user, {web_client_name, first_step}, operations, [request](const Result<json>& applied) {
-          if (!applied) log_unfinished(request, applied.error().reason);
-        });
-      if (request.action == "delete" && edit::find_resource(parsed->document, request.arg("resource")))
-        log_unfinished(request, msg::api::log_resource_not_stopped());
+      const auto read = std::make_shared<const cib::Document>(std::move(parsed->document));
+      auto operations = second_step(request, *read, io::local_time(services_.loop.wall()));
+      if (operations.empty()) {
+        if (request.action == "delete" && edit::find_resource(*read, request.arg("resource")))
+          log_unfinished(request, msg::api::log_resource_not_stopped());
+        return;
+      }
+      const auto on_answer = [request](const Result<json>& applied) {
+        if (!applied) log_unfinished(request, applied.error().reason);
+      };
+      // The other change may start or move the resource, so the next attempt also waits until the cluster is idle.
+      const auto on_conflict = [=, this] {
+        if (conflicts + 1 >= second_step_conflict_limit)
+          return log_unfinished(request, msg::session::concurrent_change());
+        apply_second_step(user, request, first_step, conflicts + 1);
+      };
+      // A move removes its constraint by ID. The guard protects a constraint that another move has just put in its
+      // place.
+      send(user, {web_client_name, first_step}, read, {std::move(operations), cib::Guard::configuration}, on_answer,
+           on_conflict);
     });
   });
 }
 
 void ChangeHandler::send(const std::string& user, const cib::ClientName& client,
-                         const std::vector<cib::Operation>& operations, ResmgrConnection::Done done) {
-  const cib::Change change{operations, services_.host, to_string(client), user, services_.loop.wall()};
-  cluster_.request({{"op", "apply"}, {"change", resmgr::to_json(change)}}, request_timeout, std::move(done));
+                         const std::shared_ptr<const cib::Document>& read, cib::Edit edit,
+                         const ResmgrConnection::Done& done, const std::function<void()>& on_conflict) {
+  const auto guarded = std::make_shared<const cib::GuardedChange>(
+      *read, std::move(edit), cib::Author{services_.host, to_string(client), user}, services_.loop.wall());
+  const auto on_answer = [=, this](Result<json> answer) {
+    if (answer) return done(std::move(answer));
+    const auto report_refusal = [=, refusal = answer.error()] {
+      done(pass(guarded->error_without_guard(*read, refusal)));
+    };
+    // Only a refusal can be a conflict. After a timeout, for example, the change may have been applied.
+    if (!guarded->may_be_conflict(answer.error())) return report_refusal();
+    fetch_snapshot([=](const Result<std::string>& snapshot_json) {
+      const auto current = snapshot_json.and_then(parse_snapshot);
+      if (current && guarded->conflicts_with(current->document)) return on_conflict();
+      report_refusal();
+    });
+  };
+  cluster_.request({{"op", "apply"}, {"change", resmgr::to_json(guarded->change())}}, request_timeout, on_answer);
 }
 
 void ChangeHandler::respond_with_query(const ResponseChannel& channel, Query query) {

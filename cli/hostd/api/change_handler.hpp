@@ -17,6 +17,7 @@
 #include "cli/hostd/api/state_serializer.hpp"
 #include "cli/session/secrets.hpp"
 #include "resmgr/cib/client_name.hpp"
+#include "resmgr/cib/guarded_change.hpp"
 #include "resmgr/metadata/resource_agents.hpp"
 
 namespace relevo::cli::hostd::api {
@@ -34,6 +35,7 @@ class ChangeHandler {
   /// `then` if planning fails or takes longer than a second.
   void announce_moves(const nlohmann::json& request, std::function<void()> then);
   /// Handles `POST apply`: plans the change again, and applies it only if the digest matches the user's preview.
+  /// Responds with status 409 and a new preview if it does not, or if the change conflicts with a concurrent one.
   void apply(const AuthenticatedUser& caller, const ResponseChannel& channel, const nlohmann::json& body,
              const std::string& address);
 
@@ -63,13 +65,23 @@ class ChangeHandler {
   void prepare(ChangeRequest request, const std::string& address, OnPlanned done);
   void plan_with(const ChangeRequest& request, const std::string& snapshot_json, const SharedText& journal,
                  const std::string& address, const OnPlanned& done);
-  void execute(const AuthenticatedUser& caller, const ResponseChannel& channel, const Job& job);
+  /// Returns whether the caller may see and apply a planned change. If not, it also sends the error response.
+  bool check_planned(const AuthenticatedUser& caller, const ResponseChannel& channel, const JobResult& job);
+  void execute(const AuthenticatedUser& caller, const ResponseChannel& channel, const Job& job,
+               const std::string& address);
+  /// Plans a request again after a conflict, and responds with status 409 and the new preview.
+  void respond_with_new_preview(const AuthenticatedUser& caller, const ResponseChannel& channel,
+                                const ChangeRequest& request, const std::string& address);
   /// Waits until the cluster is idle, and then applies the second step of a move or a deletion. `first_step` is the
   /// configuration version that the first step created. It links both steps, so that one undo reverts them.
+  /// After a conflict it waits and derives the step again; `conflicts` counts the earlier attempts.
   /// Logs an error if the second step cannot be applied.
-  void apply_second_step(const std::string& user, const ChangeRequest& request, const std::string& first_step);
-  void send(const std::string& user, const cib::ClientName& client, const std::vector<cib::Operation>& operations,
-            ResmgrConnection::Done done);
+  void apply_second_step(const std::string& user, const ChangeRequest& request, const std::string& first_step,
+                         int conflicts = 0);
+  /// Sends an edit with its guard against concurrent changes. `read` is the CIB from which the edit was derived.
+  /// Calls `on_conflict` if the guard has failed, in which case nothing was applied. Otherwise it calls `done`.
+  void send(const std::string& user, const cib::ClientName& client, const std::shared_ptr<const cib::Document>& read,
+            cib::Edit edit, const ResmgrConnection::Done& done, const std::function<void()>& on_conflict);
 
   const DaemonServices& services_;
   Authenticator& authenticator_;

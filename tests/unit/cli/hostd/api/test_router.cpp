@@ -26,6 +26,16 @@ json body_for(const cli::hostd::api::Route& route) {
   return json::object();
 }
 
+/// Makes another client change the configuration just before the resource manager receives change number `attempt`.
+void change_concurrently_before(ResourceManager& manager, int attempt) {
+  manager.before_change = [&manager, attempt, seen = 0]() mutable {
+    if (++seen != attempt) return;
+    auto bumped = cib::apply(manager.document, {{{cib::Verb::bump, "", ""}}, "", "", "", {}});
+    REQUIRE(bumped);
+    manager.document = std::move(bumped->document);
+  };
+}
+
 }  // namespace
 
 TEST_CASE("front: a login opens the state; a cookie without the page's key, or with another, opens nothing",
@@ -444,4 +454,41 @@ TEST_CASE("front: a move removes its constraint only after the cluster has becom
     for (int i = 0; i < 4; ++i) (void)world.get("explain/VIP", login);
     CHECK(world.manager->changes.size() == (times_out ? 1U : 2U));
   }
+}
+
+TEST_CASE("front: a change that conflicts with a concurrent one is not applied, and gets a new preview",
+          "[hostd_page]") {
+  World world;
+  const auto login = world.log_in("ana");
+  world.manager->document = cluster(R"(<rsc_location id="l" rsc="web" node="nodo2.example.com" score="10"/>)");
+  // This change removes an element by its path, so it has a guard.
+  json request{{"do", "constraint_delete"}, {"id", "l"}};
+  request["digest"] = json::parse(world.post("plan", request, login).body)["digest"];
+  change_concurrently_before(*world.manager, 1);
+  const auto refused = world.post("apply", request, login);
+  REQUIRE(refused.status == 409);
+  CHECK(id_of(refused) == "changed");
+  CHECK(world.manager->changes.empty());
+  const auto preview = json::parse(refused.body)["error"]["details"];
+  CHECK(preview["version"] == cib::to_string(world.manager->document.version()));
+  request["digest"] = preview["digest"];
+  CHECK(world.post("apply", request, login).status == 200);
+  REQUIRE(world.manager->changes.size() == 1);
+  CHECK(world.manager->changes[0].user == "ana");
+}
+
+TEST_CASE("front: the second step of a move is derived again after a conflict", "[hostd_page]") {
+  World world;
+  const auto login = world.log_in("ana");
+  json request{{"do", "move"}, {"resource", "VIP"}, {"node", "nodo2"}};
+  request["digest"] = json::parse(world.post("plan", request, login).body)["digest"];
+  change_concurrently_before(*world.manager, 2);
+  REQUIRE(world.post("apply", request, login).status == 200);
+  // Both attempts need seven requests in total. These queries use the same connection, so they finish later.
+  for (int i = 0; i < 8; ++i) (void)world.get("explain/VIP", login);
+  REQUIRE(world.manager->changes.size() == 2);
+  CHECK(world.manager->changes[1].user == "ana");
+  // The move and the concurrent change have each increased the epoch, which was 7.
+  CHECK(world.manager->changes[1].operations.at(0).target == "/cib[@admin_epoch='0'][@epoch='9']");
+  CHECK(world.manager->document.section("constraints").first_child().empty());
 }
