@@ -4,13 +4,13 @@
 #include <algorithm>
 #include <ctime>
 #include <filesystem>
-#include <random>
-#include <thread>
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
 #include "cli/session/cib_input.hpp"
+#include "cli/support/process.hpp"
+#include "common/base/rng.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
@@ -33,9 +33,8 @@ WallTime wall_now() { return WallTime{std::time(nullptr)}; }
 /// Sleeps for a random time that grows with the number of conflicts, so that concurrent callers stop colliding.
 void pause_after_conflict(int conflicts) {
   constexpr int step_ms = 10, longest_ms = 200;
-  std::random_device random;
-  std::uniform_int_distribution<int> pause_ms(0, std::min(conflicts * step_ms, longest_ms));
-  std::this_thread::sleep_for(std::chrono::milliseconds(pause_ms(random)));
+  Rng random(static_cast<std::uint64_t>(std::chrono::steady_clock::now().time_since_epoch().count()));
+  pause_for(std::chrono::milliseconds(random.between(0, std::min(conflicts * step_ms, longest_ms))));
 }
 
 }  // namespace

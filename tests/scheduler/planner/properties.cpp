@@ -23,7 +23,7 @@ cib::Document document_of(std::uint64_t seed) {
 }
 
 planner::Plan plan_of(const cib::Document& document) {
-  auto plan = planner::plan(document, test::some_time);
+  auto plan = planner::plan(document, test::some_time, {.holds = std::nullopt});
   REQUIRE(plan);
   return std::move(*plan);
 }

@@ -120,7 +120,7 @@ TEST_CASE("rotation: a node that was away catches up with a key that is still ac
   bus.kill(3);
   bus.meet({1, 2});
   bus.rotate(1);
-  CHECK(refused(bus, "node 3"));
+  CHECK(refused(bus, "are offline: 3"));
   bus.rotate(1, true);
   bus.run();
   bus.rotate(2, true);
@@ -145,7 +145,7 @@ TEST_CASE("rotation: without all nodes nothing is retired by itself, an operator
   bus.rotate(1, true);
   bus.run();
   bus.retire(1, 10);
-  CHECK(refused(bus, "node 3"));
+  CHECK(refused(bus, "are offline: 3"));
   bus.retire(1, 10, true);
   bus.run();
   CHECK(last(bus));
@@ -165,7 +165,7 @@ TEST_CASE("rotation: what makes no sense is refused with the reason, and nothing
   bus.retire(1, 10);
   CHECK(refused(bus, "active"));
   bus.retire(1, 77);
-  CHECK(refused(bus, "no key 77"));
+  CHECK(refused(bus, "key 77 does not exist"));
   bus.rotate(1);
   bus.rotate(1);
   CHECK(refused(bus, "still in progress"));

@@ -94,7 +94,7 @@ TEST_CASE("keyring: a key that stands twice, that protects nothing, or that is o
   CHECK(has(refusal(full + line(9, 90)), "line 10: more than 8 keys"));
   CHECK(has(refusal("relevo-keyring 1\n" + line(1, 10) + line(2, 10)), "line 3: key 2 is the same as an earlier one"));
   CHECK(has(refusal("relevo-keyring 1\nkey 1 active - " + std::string(43, 'A') + "=\n"), "one repeated byte"));
-  CHECK(has(refusal(full + "#" + std::string(seal::max_key_file, 'x') + "\n"), "at most 4096 are allowed"));
+  CHECK(has(refusal(full + "#" + std::string(seal::max_key_file, 'x') + "\n"), "the maximum is 4096"));
 }
 
 TEST_CASE("keyring: no cut of the file is taken for a ring, unless it ends behind a line with the active key", "[seal]") {

@@ -43,10 +43,13 @@ TEST_CASE("settle: a fresh cluster comes to rest with everything started once", 
   CHECK(again->transitions.empty());
 }
 
-TEST_CASE("settle: what runs on a node that leaves is started on the other one", "[advice]") {
-  auto document = at_rest(small_cib(dummy("a")));
-  REQUIRE(inject_node_event(document, "n1", NodeEvent::leave, now).has_value());
-  CHECK(state(at_rest(document), "a") == "Started n2");
+TEST_CASE("a simulation recovers a resource from a failed node, but not from one that left without stopping it", "[advice]") {
+  auto failed = at_rest(small_cib(dummy("a")));
+  auto left = failed.clone();
+  REQUIRE(inject_node_event(failed, "n1", NodeEvent::fail, now).has_value());
+  CHECK(state(at_rest(failed), "a") == "Started n2");
+  REQUIRE(inject_node_event(left, "n1", NodeEvent::leave, now).has_value());
+  CHECK(state(at_rest(left), "a") == "Stopped");
 }
 
 TEST_CASE("enact: nothing is done after an operation that was told to fail", "[advice]") {

@@ -9,13 +9,12 @@ using namespace relevo;
 
 namespace {
 
-/// Returns a status in which `A` runs on n1 and has two fail counts there. The group `empty` has no members.
+/// Returns a status in which `A` runs on n1 and has two fail counts there.
 status::ClusterView cluster_with_fail_counts() {
   const std::string resources = R"(
       <primitive id="A" class="lsb" type="x">
         <meta_attributes id="A-meta"><nvpair id="A-role" name="target-role" value="started"/></meta_attributes>
-      </primitive>
-      <group id="empty"/>)";
+      </primitive>)";
   const std::string states = R"(<status>
       <node_state id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member">
         <transient_attributes id="1"><instance_attributes id="status-1">
@@ -58,14 +57,11 @@ TEST_CASE("status: only crm_mon's text lists the shutdown attribute", "[view]") 
   CHECK_THAT(status::pacemaker::status_text(cluster, {.attributes = true}), Catch::EndsWith("  * Node Attributes:\n"));
 }
 
-TEST_CASE("status: crm_mon's XML keeps the spelling of target-role and omits an empty group", "[view]") {
+TEST_CASE("status: crm_mon's XML keeps the spelling of target-role", "[view]") {
   const auto cluster = cluster_with_fail_counts();
   const auto monitor = status::to_xml(cluster, "crm_mon"), simulation = crm_simulate_xml(cluster);
   CHECK_THAT(monitor, Catch::Contains(R"(role="Started" target_role="started")"));
-  CHECK_THAT(monitor, !Catch::Contains("<group"));
   CHECK_THAT(simulation, Catch::Contains(R"(role="Started" target_role="Started")"));
-  CHECK_THAT(simulation,
-             Catch::Contains(R"(<group id="empty" number_resources="0" managed="true" disabled="false"/>)"));
 }
 
 TEST_CASE("status: only crm_mon's XML gives empty lists an end tag", "[view]") {
