@@ -43,7 +43,8 @@ TEST_CASE("settle: a fresh cluster comes to rest with everything started once", 
   CHECK(again->transitions.empty());
 }
 
-TEST_CASE("a simulation recovers a resource from a failed node, but not from one that left without stopping it", "[advice]") {
+TEST_CASE("a simulation recovers a resource from a failed node, but not from one that left without stopping it",
+          "[advice]") {
   auto failed = at_rest(small_cib(dummy("a")));
   auto left = failed.clone();
   REQUIRE(inject_node_event(failed, "n1", NodeEvent::fail, now).has_value());
