@@ -10,8 +10,9 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include <CLI/CLI.hpp>
+#include <array>
 #include <csignal>
+#include <cstdio>
 #include <functional>
 #include <optional>
 
@@ -22,6 +23,7 @@
 #include "cli/hostd/pcsd/pcsd_handler.hpp"
 #include "cli/hostd/settings/settings.hpp"
 #include "cli/support/output.hpp"
+#include "common/args/daemon_options.hpp"
 #include "common/io/fd.hpp"
 #include "common/io/file.hpp"
 #include "common/io/notify.hpp"
@@ -223,20 +225,25 @@ int run(const hostd::HostSettings& settings, const std::string& process) {
 }  // namespace
 
 int main(int argc, char** argv) {
-  CLI::App app("Administration of several hosts, and the cluster's web page.", "relevo-hostd");
   std::string root, listen, account, client_address, process;
   std::optional<std::uint16_t> port;
   bool with_password = false, print_key = false;
-  app.add_option("--root", root, "directory that stands for / (default: RELEVO_ROOT, else the machine's own)");
-  app.add_option("--listen", listen, "IP address to listen on (default: as /etc/relevo/hostd.conf says, else all)");
-  app.add_option("--port", port, "TCP port (default: as that file says, else 2224)");
-  app.set_version_flag("--version", "relevo-hostd " RELEVO_VERSION);
-  app.add_flag("--key", print_key, "print the key that other hosts are shown at 'pcs host auth', and end");
-  app.add_option("--half", process)->group("")->check(CLI::IsMember({"helper", "network"}));  // for the systemd units
-  app.add_option("--account", account)->group("");                                            // for verify_account()
-  app.add_flag("--password", with_password)->group("");
-  app.add_option("--from", client_address)->group("");
-  CLI11_PARSE(app, argc, argv);
+  args::OptionGroup options;
+  options.text("--root", "DIR", "Use DIR in place of / (default: RELEVO_ROOT, or /)", root);
+  options.text("--listen", "ADDRESS", "Listen on this IP address (default: the one in hostd.conf, or all)", listen);
+  options.port("--port", "Listen on this TCP port (default: the one in hostd.conf, or 2224)", port);
+  options.version("relevo-hostd " RELEVO_VERSION);
+  options.flag("--key", "Print the key fingerprint that 'pcs host auth' shows for this host, and exit", print_key);
+  options.choice("--half", "", {"helper", "network"}, process);  // for the systemd units
+  options.text("--account", "USER", "", account);                // for verify_account(), as are the next two
+  options.flag("--password", "", with_password);
+  options.text("--from", "ADDRESS", "", client_address);
+  args::DaemonOptions command_line("relevo-hostd", "Serve the web UI and perform operations on several hosts.",
+                                   std::move(options));
+  if (const auto ended = command_line.parse(argc, argv)) {
+    fmt::print(ended->code == 0 ? stdout : stderr, "{}", ended->text);
+    return ended->code;
+  }
   if (!account.empty()) return hostd::account_main(account, with_password, client_address);
   if (sodium_init() < 0) return log_failure(Error{msg::hostd::libsodium_init_failed(), ErrorKind::failed});
   if (print_key) {

@@ -1,1 +1,1 @@
-relevo_library(cli_support SHELL DEPS relevo_common_base relevo_common_io nlohmann_json::nlohmann_json)
+relevo_library(cli_support SHELL DEPS relevo_common_args relevo_common_base relevo_common_io nlohmann_json::nlohmann_json)

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "cli/support/completion.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
@@ -11,7 +12,15 @@
 namespace relevo::cli {
 namespace {
 
+std::vector<std::string> listed_commands(const CommandTable& table) {
+  std::vector<std::string> names;
+  for (const auto& command : table)
+    if (!command.summary.empty()) names.push_back(command.name);
+  return names;
+}
+
 void list(const std::string& program, const CommandTable& table) {
+  if (list_for_completion(listed_commands(table))) return;
   say("Usage: {} COMMAND ...\n\nCommands:", program);
   for (const auto& command : table)
     if (!command.summary.empty()) say("  {:<16} {}", command.name, command.summary);
@@ -33,11 +42,9 @@ int run_command(const std::string& program, const CommandTable& table, const std
     list(program, table);
     return args.empty() ? exit_usage : exit_ok;
   }
-  std::vector<std::string> known;
-  for (const auto& command : table) {
+  for (const auto& command : table)
     if (command.name == args[0]) return command.run({args.begin() + 1, args.end()});
-    if (!command.summary.empty()) known.push_back(command.name);
-  }
+  const auto known = listed_commands(table);
   const auto near = did_you_mean(args[0], known);
   return print_usage_error(
       msg::cli::unknown_command(args[0], program),

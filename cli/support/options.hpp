@@ -1,12 +1,12 @@
-// The options of one verb: declared once, parsed, explained by --help. No sub-commands here (commands.hpp).
+// Binds the options of a relevo command to its variables, and provides --help. commands.hpp handles subcommands.
 #pragma once
 
 #include <cstdint>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <vector>
 
+#include "common/args/parser.hpp"
 #include "common/base/result.hpp"
 
 namespace relevo::cli {
@@ -17,15 +17,17 @@ class Options {
   /// `usage` is the line after "Usage: "; `about` one sentence.
   Options(std::string usage, std::string about);
 
-  Options& flag(std::string names, std::string help, bool& target);
+  Options& flag(const std::string& names, std::string help, bool& target);
   /// A flag that may bear a number, behind `=` only: --wait, --wait=60.
   Options& flag(const std::string& names, std::string help, bool& target, std::uint32_t& number, std::uint32_t low,
                 std::uint32_t high);
-  Options& value(std::string names, std::string placeholder, std::string help, std::string& target);
+  Options& value(const std::string& names, std::string placeholder, std::string help, std::string& target);
   /// The same, any number of times.
-  Options& values(std::string names, std::string placeholder, std::string help, std::vector<std::string>& target);
+  Options& values(const std::string& names, std::string placeholder, std::string help,
+                  std::vector<std::string>& target);
   /// A whole number from `low` to `high`.
-  Options& number(std::string names, std::string help, std::uint32_t& target, std::uint32_t low, std::uint32_t high);
+  Options& number(const std::string& names, std::string help, std::uint32_t& target, std::uint32_t low,
+                  std::uint32_t high);
   /// After this many words everything that follows is taken as it stands (also what looks like an option).
   Options& stop_after(std::size_t words);
   /// Fewer or more words than this are an error that shows the usage.
@@ -38,15 +40,10 @@ class Options {
   [[nodiscard]] std::optional<int> parse_or_end(const std::vector<std::string>& args, std::vector<std::string>& words);
   /// The same for a verb without words.
   [[nodiscard]] std::optional<int> parse_or_end(const std::vector<std::string>& args);
-  /// --help or -h was among the options: print help() and end well.
-  [[nodiscard]] bool help_wanted() const { return help_wanted_; }
-  [[nodiscard]] std::string help() const;
 
  private:
-  struct Option {
-    std::vector<std::string> names;
-    std::string placeholder;  ///< empty = a flag
-    std::string help;
+  /// The variables that one option sets.
+  struct Target {
     bool* flag = nullptr;
     std::string* text = nullptr;
     std::vector<std::string>* texts = nullptr;
@@ -54,15 +51,15 @@ class Options {
     std::uint32_t low = 0;
     std::uint32_t high = 0;
   };
-  Option& add(const std::string& names, std::string placeholder, std::string help);
-  Status take(const std::vector<std::string>& args, std::size_t& at);
-  Status store(const Option& option, const std::string& name, const std::string& value) const;
-  [[nodiscard]] const Option* find(std::string_view name) const;
+  Options& add(const std::string& names, args::Value value, std::string placeholder, std::string help, Target target);
+  Status store(const args::Match& match) const;
+  [[nodiscard]] UserMessage describe(const args::ParseError& error) const;
 
   std::string usage_;
   std::string about_;
-  std::vector<Option> options_;
-  std::size_t stop_after_ = SIZE_MAX;
+  args::Table table_;
+  std::vector<Target> targets_;  ///< one for each row of `table_`
+  args::Syntax syntax_{.short_options = args::ShortOptions::attached_value};
   std::size_t least_ = 0;
   std::size_t most_ = SIZE_MAX;
   bool help_wanted_ = false;

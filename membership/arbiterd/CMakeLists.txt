@@ -6,4 +6,4 @@ relevo_library(membership_arbiterd SHELL SOURCES ${arbiterd_sources}
 
 add_executable(relevo-arbiter main.cpp)
 target_compile_definitions(relevo-arbiter PRIVATE RELEVO_VERSION="${PROJECT_VERSION}")
-target_link_libraries(relevo-arbiter PRIVATE relevo_membership_arbiterd CLI11::CLI11)
+target_link_libraries(relevo-arbiter PRIVATE relevo_membership_arbiterd relevo_common_args)

@@ -1,10 +1,10 @@
 // relevo-arbiter: the daemon of the third host, and the commands that go with it.
 #include <sodium.h>
 
-#include <CLI/CLI.hpp>
 #include <csignal>
 #include <cstdio>
 
+#include "common/args/daemon_options.hpp"
 #include "common/io/file.hpp"
 #include "common/io/notify.hpp"
 #include "common/log/log.hpp"
@@ -81,35 +81,39 @@ int remove(const arbiterd::Paths& paths, const std::string& cluster) {
 }  // namespace
 
 int main(int argc, char** argv) {
-  CLI::App app("The arbiter of Relevo clusters: a third host that gives one of two halves its vote.", "relevo-arbiter");
-  app.require_subcommand(0, 1);
   std::string root, listen, cluster;
   std::uint16_t port = 5403;
-  unsigned lease_ms = static_cast<unsigned>(to_ms(arbiter::default_lease));
+  auto lease_ms = static_cast<std::uint32_t>(to_ms(arbiter::default_lease));
   bool debug = false, json = false;
-  app.add_option("--root", root, "directory that stands for / (default: RELEVO_ROOT, else the machine's own)");
-  app.set_version_flag("--version", "relevo-arbiter " RELEVO_VERSION);
-  app.fallthrough();
-  auto* runs = app.add_subcommand("run", "run in the foreground (the default)");
-  for (auto* command : {&app, runs}) {
-    command->add_option("--listen", listen, "IP address to listen on (default: all)");
-    command->add_option("--port", port, "TCP port")->capture_default_str();
-    command->add_option("--lease", lease_ms, "how long a vote is good without an answer, in ms")->check(CLI::Range(200, 60000))->capture_default_str();
-    command->add_flag("--debug", debug, "log everything");
+  args::OptionGroup options, run_options, status_options;
+  options.text("--root", "DIR", "Use DIR in place of / (default: RELEVO_ROOT, or /)", root);
+  options.version("relevo-arbiter " RELEVO_VERSION);
+  for (auto* group : {&options, &run_options}) {
+    group->text("--listen", "ADDRESS", "Listen on this IP address (default: all)", listen);
+    group->port("--port", fmt::format("Listen on this TCP port (default: {})", port), port);
+    group->number(
+        "--lease", "MS",
+        fmt::format("Keep a vote valid for this many milliseconds, from 200 to 60000 (default: {})", lease_ms), 200,
+        60000, lease_ms);
+    group->flag("--debug", "Log debug messages", debug);
   }
-  auto* adds = app.add_subcommand("add-cluster", "make a token for a cluster");
-  adds->add_option("name", cluster, "cluster_name of its configuration")->required();
-  auto* removes = app.add_subcommand("remove-cluster", "forget the token of a cluster");
-  removes->add_option("name", cluster, "cluster_name of its configuration")->required();
-  auto* shows = app.add_subcommand("status", "clusters, nodes and votes of the running arbiter");
-  shows->add_flag("--json", json, "as JSON");
-  CLI11_PARSE(app, argc, argv);
+  status_options.flag("--json", "Print the status as JSON", json);
+  args::DaemonOptions command_line(
+      "relevo-arbiter", "Provide a quorum vote to Relevo clusters from a host outside them.", std::move(options),
+      {{"run", "Run in the foreground (default)", run_options},
+       {"add-cluster", "Create a token for the cluster with this cluster_name", {}, "NAME", &cluster},
+       {"remove-cluster", "Delete the token of the cluster with this cluster_name", {}, "NAME", &cluster},
+       {"status", "Show the clusters, nodes and votes of the running arbiter", status_options}});
+  if (const auto ended = command_line.parse(argc, argv)) {
+    fmt::print(ended->code == 0 ? stdout : stderr, "{}", ended->text);
+    return ended->code;
+  }
   if (sodium_init() < 0) return log_failure(Error{msg::membership::sodium_failed(), ErrorKind::failed});
   arbiterd::Settings settings;
   settings.paths.root = io::find_root(root);
-  if (*adds) return add(settings.paths, cluster);
-  if (*removes) return remove(settings.paths, cluster);
-  if (*shows) return status(settings.paths, json);
+  if (command_line.subcommand() == "add-cluster") return add(settings.paths, cluster);
+  if (command_line.subcommand() == "remove-cluster") return remove(settings.paths, cluster);
+  if (command_line.subcommand() == "status") return status(settings.paths, json);
   settings.listen.port = port;
   settings.lease = std::chrono::milliseconds(lease_ms);
   if (!listen.empty()) {

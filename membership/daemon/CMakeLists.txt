@@ -7,4 +7,4 @@ relevo_library(membership_daemon SHELL SOURCES ${daemon_sources}
 
 add_executable(relevo-membershipd main.cpp)
 target_compile_definitions(relevo-membershipd PRIVATE RELEVO_VERSION="${PROJECT_VERSION}")
-target_link_libraries(relevo-membershipd PRIVATE relevo_membership_daemon CLI11::CLI11)
+target_link_libraries(relevo-membershipd PRIVATE relevo_membership_daemon relevo_common_args)

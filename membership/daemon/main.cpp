@@ -2,12 +2,12 @@
 #include <sodium.h>
 #include <unistd.h>
 
-#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <array>
 #include <csignal>
 #include <cstdio>
 
+#include "common/args/daemon_options.hpp"
 #include "common/base/quorum_line.hpp"
 #include "common/io/loop.hpp"
 #include "common/io/notify.hpp"
@@ -94,15 +94,23 @@ int run(const membership::CommandLine& line, bool debug) {
 }  // namespace
 
 int main(int argc, char** argv) {
-  CLI::App app("The membership daemon of a Relevo cluster. Runs in the foreground.", "relevo-membershipd");
   membership::CommandLine line;
   bool debug = false, only_test = false;
-  app.add_option("--root", line.root, "directory that stands for / (default: RELEVO_ROOT, else the machine's own)");
-  app.add_option("--config", line.config, "configuration file (default: ROOT/etc/relevo/cluster.conf, then corosync.conf)");
-  app.add_option("--name", line.node_name, "this node's name in the node list (default: the host's name or addresses)");
-  app.add_flag("--debug", debug, "log everything");
-  app.add_flag("-t,--test", only_test, "look at configuration, key and addresses, say what is wrong, and end (0 = good)");
-  app.set_version_flag("--version", "relevo-membershipd " RELEVO_VERSION);
-  CLI11_PARSE(app, argc, argv);
+  args::OptionGroup options;
+  options.text("--root", "DIR", "Use DIR in place of / (default: RELEVO_ROOT, or /)", line.root);
+  options.text("--config", "FILE", "Read this configuration (default: /etc/relevo/cluster.conf, or corosync.conf)",
+               line.config);
+  options.text("--name", "NODE", "Run as this node (default: the node with this host's name or address)",
+               line.node_name);
+  options.flag("--debug", "Log debug messages", debug);
+  options.flag("-t,--test", "Check the configuration, key and addresses, and exit with 0 if they are valid", only_test);
+  options.version("relevo-membershipd " RELEVO_VERSION);
+  args::DaemonOptions command_line(
+      "relevo-membershipd", "Provide cluster membership, messaging and quorum. The daemon runs in the foreground.",
+      std::move(options));
+  if (const auto ended = command_line.parse(argc, argv)) {
+    fmt::print(ended->code == 0 ? stdout : stderr, "{}", ended->text);
+    return ended->code;
+  }
   return only_test ? test(line) : run(line, debug);
 }

@@ -8,7 +8,7 @@ Version:        %(sed -nE 's/^project.relevo VERSION ([0-9.]+).*/\1/p' CMakeList
 Release:        1%{?dist}
 Summary:        High-availability cluster: membership, resource manager, commands
 License:        Apache-2.0
-BuildRequires:  boost-devel >= 1.81, bzip2-devel, cli11-devel, cmake >= 3.25, golang-github-evanw-esbuild, expected-devel, fmt-devel >= 9, gcc-c++ >= 12
+BuildRequires:  boost-devel >= 1.81, bzip2-devel, cmake >= 3.25, golang-github-evanw-esbuild, expected-devel, fmt-devel >= 9, gcc-c++ >= 12
 BuildRequires:  json-devel >= 3.11, libmnl-devel, libsodium-devel, ncurses-devel, ninja-build, openssl-devel >= 3, pam-devel
 BuildRequires:  audit-libs-devel, pugixml-devel, python3, spdlog-devel, systemd-devel, systemd-rpm-macros
 Requires:       logrotate, systemd

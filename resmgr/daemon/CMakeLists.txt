@@ -6,7 +6,7 @@ relevo_library(resmgr_daemon SHELL SOURCES ${sources} DEPS relevo_resmgr_control
 
 add_executable(relevo-resmgrd main.cpp)
 target_compile_definitions(relevo-resmgrd PRIVATE RELEVO_VERSION="${PROJECT_VERSION}")
-target_link_libraries(relevo-resmgrd PRIVATE relevo_resmgr_daemon CLI11::CLI11)
+target_link_libraries(relevo-resmgrd PRIVATE relevo_resmgr_daemon relevo_common_args)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # As in resmgr/controller: moved variants.
   target_compile_options(relevo_resmgr_daemon PRIVATE -Wno-maybe-uninitialized)

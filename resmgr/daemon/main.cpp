@@ -1,7 +1,8 @@
 // The program relevo-resmgrd: reads its options and runs the daemon in the foreground.
-#include <CLI/CLI.hpp>
 #include <csignal>
+#include <cstdio>
 
+#include "common/args/daemon_options.hpp"
 #include "common/io/loop.hpp"
 #include "common/io/notify.hpp"
 #include "common/log/log.hpp"
@@ -50,18 +51,24 @@ int print_left(const std::string& root) {
 }  // namespace
 
 int main(int argc, char** argv) {
-  CLI::App app{"relevo-resmgrd: decides where resources run, starts, watches and stops them"};
   std::string root;
   std::string level = "info";
   relevo::log::LogConfig config;
   config.name = "relevo-resmgrd";
-  app.add_option("--root", root, "folder under which /etc, /var and /run of this node lie");
-  app.add_option("--log-level", level, "error, warning, notice, info, debug or trace")->capture_default_str();
-  app.add_option("--log-file", config.logfile, "write there too");
-  app.set_version_flag("--version", "relevo-resmgrd " RELEVO_VERSION);
   bool only_left = false;
-  app.add_flag("--left", only_left, "list the resources that the last run did not stop, and end");
-  CLI11_PARSE(app, argc, argv);
+  relevo::args::OptionGroup options;
+  options.text("--root", "DIR", "Use DIR in place of / (default: RELEVO_ROOT, or /)", root);
+  options.text("--log-level", "LEVEL", "Set the log level: error, warning, notice, info (default), debug or trace",
+               level);
+  options.text("--log-file", "FILE", "Write the log to this file too", config.logfile);
+  options.version("relevo-resmgrd " RELEVO_VERSION);
+  options.flag("--left", "List the resources that the last run did not stop, and exit", only_left);
+  relevo::args::DaemonOptions command_line(
+      "relevo-resmgrd", "Place, start, monitor and stop the resources of a cluster.", std::move(options));
+  if (const auto ended = command_line.parse(argc, argv)) {
+    fmt::print(ended->code == 0 ? stdout : stderr, "{}", ended->text);
+    return ended->code;
+  }
   if (only_left) return print_left(root);
   const auto parsed = relevo::log::parse_level(level);
   if (!parsed) {

@@ -2,4 +2,5 @@
 relevo_fuzz(packet SOURCES fuzz_packet.cpp DEPS relevo_membership_wire)
 relevo_fuzz(ring SOURCES fuzz_ring.cpp DEPS relevo_membership_totem)
 relevo_fuzz(agent_variables SOURCES fuzz_agent_variables.cpp DEPS relevo_resmgr_model)
+relevo_fuzz(args SOURCES fuzz_args.cpp DEPS relevo_common_args)
 relevo_fuzz(message SOURCES fuzz_message.cpp DEPS relevo_common_base)

@@ -14,6 +14,7 @@
 #include "cli/reports/vip_status.hpp"
 #include "cli/session/address_conflicts.hpp"
 #include "cli/session/session.hpp"
+#include "cli/support/completion.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
@@ -524,6 +525,7 @@ int run(const Words& args) {
   const bool wants_help = args[0] == "--help" || args[0] == "-h" || args[0] == "help";
   Words known;
   for (const auto& [name, command] : commands) known.emplace_back(name);
+  if (wants_help && list_for_completion(known)) return exit_ok;
   if (!wants_help)
     (void)print_usage_error(msg::vip_command::unknown_command(args[0], edit::suggestion_suffix(args[0], known)));
   say("Usage: relevo vip                      who has which address\n"

@@ -1,11 +1,11 @@
-// Reading the words of a command; see arguments.hpp.
+// Declares the options of the pcs commands, and stores the parsed options in Arguments.
 #include "cli/compat/pcs/arguments.hpp"
 
 #include <algorithm>
-#include <cstdlib>
 #include <map>
 
 #include "cli/compat/pcs/manual.hpp"
+#include "common/args/parser.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/cli.hpp"
 #include "common/message/codes/pcs.hpp"
@@ -14,88 +14,89 @@
 namespace relevo::cli::pcs {
 namespace {
 
-bool contains(const std::vector<std::string>& words, const std::string& word) {
-  return std::find(words.begin(), words.end(), word) != words.end();
+/// The name of --promoted before pcs 0.11.
+constexpr const char* old_promoted_option = "--master";
+
+/// Returns the flags that have a field in Arguments.
+const std::map<std::string, bool Arguments::*>& flag_fields() {
+  static const std::map<std::string, bool Arguments::*> fields{{"--force", &Arguments::force},
+                                                               {"--full", &Arguments::full},
+                                                               {"--all", &Arguments::all},
+                                                               {"--json", &Arguments::json},
+                                                               {"--plan", &Arguments::plan},
+                                                               {"--expired", &Arguments::expired},
+                                                               {"--disabled", &Arguments::disabled},
+                                                               {"--no-default-ops", &Arguments::no_default_ops},
+                                                               {"--hide-inactive", &Arguments::hide_inactive}};
+  return fields;
 }
 
-/// Options without a field of their own: those of the manual, and what scripts say and the manual does not.
-const std::vector<std::string>& others() {
-  static const std::vector<std::string> names = [] {
-    auto list = options_in_usages();
-    for (const auto* said : {"--agent-validation", "--autodelete", "--brief", "--debug", "--no-expire-check", "--off",
-                             "--request-timeout=", "--strict"})
-      list.emplace_back(said);
-    return list;
-  }();
-  return names;
+/// Returns the options with a value that have a field in Arguments.
+const std::map<std::string, std::string Arguments::*>& text_fields() {
+  static const std::map<std::string, std::string Arguments::*> fields{{"-f", &Arguments::file},
+                                                                      {"--root", &Arguments::root},
+                                                                      {"--group", &Arguments::group},
+                                                                      {"--node", &Arguments::node}};
+  return fields;
 }
 
-struct Reader {
-  const std::vector<std::string>& args;
-  std::size_t next = 0;
-  Arguments out;
+args::Table make_option_table() {
+  args::Table table;
+  const auto add = [&table](const std::string& name, args::Value value) {
+    const bool is_general = name == "--force" || name == "--json" || name == "--plan" || name == "--wait";
+    table.push_back({.names = {name}, .value = value, .hidden = !is_general});
+  };
+  add("--wait", args::Value::after_equals);
+  auto listed = options_in_usages();
+  // Scripts pass these options, which the manual does not list.
+  listed.insert(listed.end(), {"--agent-validation", "--autodelete", "--brief", "--debug", "--no-expire-check", "--off",
+                               "--request-timeout=", "--strict"});
+  for (const auto& name : listed)
+    add(name.substr(0, name.find('=')), name.ends_with('=') ? args::Value::required : args::Value::none);
+  for (const auto& [name, field] : flag_fields()) add(name, args::Value::none);
+  for (const auto& [name, field] : text_fields()) add(name, args::Value::required);
+  add(old_promoted_option, args::Value::after_equals);
+  return table;
+}
 
-  Result<std::string> value_of(const std::string& option, const std::string& inline_value, bool has_inline) {
-    if (has_inline) return inline_value;
-    if (next >= args.size()) return fail(ErrorKind::invalid, msg::pcs::option_needs_value(option));
-    return args[next++];
-  }
+bool is_negative_score(std::string_view argument) { return parse_int(argument) || argument == "-INFINITY"; }
 
-  Status text_option(std::string& field, const std::string& option, const std::string& inline_value, bool has_inline) {
-    auto value = value_of(option, inline_value, has_inline);
-    if (!value) return pass(value.error());
-    field = *value;
-    return {};
-  }
+Status store_wait(Arguments& arguments, const std::string& value) {
+  const auto limit = value.empty() ? std::optional(std::chrono::milliseconds(3'600'000)) : parse_duration(value);
+  if (!limit) return fail(ErrorKind::invalid, msg::pcs::invalid_wait(value));
+  arguments.wait = *limit;
+  return {};
+}
 
-  Status wait_option(const std::string& value) {
-    const auto limit = value.empty() ? std::optional(std::chrono::milliseconds(3'600'000)) : parse_duration(value);
-    if (!limit) return fail(ErrorKind::invalid, msg::pcs::invalid_wait(value));
-    out.wait = *limit;
-    return {};
-  }
+Status store_option(Arguments& arguments, const args::Match& match) {
+  const auto value = match.value.value_or("");
+  if (match.name == "--wait") return store_wait(arguments, value);
+  if (const auto flag = flag_fields().find(match.name); flag != flag_fields().end())
+    arguments.*flag->second = true;
+  else if (const auto text = text_fields().find(match.name); text != text_fields().end())
+    arguments.*text->second = value;
+  else if (match.name == old_promoted_option)
+    arguments.flags.insert("--promoted");
+  else if (match.value)
+    arguments.options[match.name] = value;
+  else
+    arguments.flags.insert(match.name);
+  return {};
+}
 
-  Status option(const std::string& arg) {
-    const auto equals = arg.starts_with("--") ? arg.find('=') : std::string::npos;
-    const auto name = arg.substr(0, equals);
-    const bool has_inline = equals != std::string::npos;
-    const auto value = has_inline ? arg.substr(equals + 1) : std::string{};
-    const std::map<std::string, bool*> flags{
-        {"--force", &out.force},       {"--full", &out.full},         {"--all", &out.all},
-        {"--json", &out.json},         {"--plan", &out.plan},         {"--expired", &out.expired},
-        {"--disabled", &out.disabled}, {"--no-default-ops", &out.no_default_ops},
-        {"--hide-inactive", &out.hide_inactive}};
-    const std::map<std::string, std::string*> texts{{"-f", &out.file}, {"--root", &out.root}, {"--group", &out.group},
-                                                    {"--node", &out.node}};
-    if (const auto flag = flags.find(name); flag != flags.end() && !has_inline) {
-      *flag->second = true;
-      return {};
-    }
-    if (const auto text = texts.find(name); text != texts.end()) return text_option(*text->second, name, value, has_inline);
-    if (name == "--wait") return wait_option(value);
-    if (name == "--master") {  // its name before pcs 0.11
-      out.flags.insert("--promoted");
-      return {};
-    }
-    if (contains(others(), name) && !has_inline) {
-      out.flags.insert(name);
-      return {};
-    }
-    if (contains(others(), name + "=")) return text_option(out.options[name], name, value, has_inline);
-    std::vector<std::string> known{"--wait"};
-    for (const auto& other : others()) known.push_back(other.substr(0, other.find('=')));
-    for (const auto& [flag, field] : flags) known.push_back(flag);
-    for (const auto& [text, field] : texts) known.push_back(text);
-    return fail(ErrorKind::invalid, msg::cli::unknown_option(name, edit::suggestion_suffix(name, known)));
-  }
-};
-
-/// A negative number is a value, not an option.
-bool is_option(const std::string& arg) {
-  return arg.size() > 1 && arg[0] == '-' && !parse_int(arg) && arg != "-INFINITY";
+UserMessage describe_parse_error(const args::ParseError& error) {
+  if (error.kind == args::ParseError::Kind::missing_value) return msg::pcs::option_needs_value(error.name);
+  auto known = args::all_names(option_table());
+  std::erase(known, old_promoted_option);
+  return msg::cli::unknown_option(error.name, edit::suggestion_suffix(error.name, known));
 }
 
 }  // namespace
+
+const args::Table& option_table() {
+  static const args::Table table = make_option_table();
+  return table;
+}
 
 std::string Arguments::option(const std::string& name) const {
   const auto found = options.find(name);
@@ -110,23 +111,17 @@ std::string Arguments::take() {
 }
 
 Result<Arguments> parse_arguments(const std::vector<std::string>& args) {
-  Reader reader{args, 0, {}};
-  bool options_end = false;
-  while (reader.next < args.size()) {
-    const auto& arg = args[reader.next++];
-    if (!options_end && arg == "--") {
-      options_end = true;
-    } else if (!options_end && is_option(arg)) {
-      if (auto ok = reader.option(arg); !ok) return pass(ok.error());
-    } else {
-      reader.out.words.push_back(arg);
-    }
-  }
+  auto parsed = args::parse(args, option_table(), {.is_operand = is_negative_score});
+  Arguments arguments;
+  for (const auto& match : parsed.options)
+    if (auto stored = store_option(arguments, match); !stored) return pass(stored.error());
+  if (parsed.error) return fail(ErrorKind::invalid, describe_parse_error(*parsed.error));
+  arguments.words = std::move(parsed.operands);
   // --simulate is the pcs name of --plan. It is parsed for every command, so it must apply to every command.
-  if (reader.out.has("--simulate")) reader.out.plan = true;
+  if (arguments.has("--simulate")) arguments.plan = true;
   // Every program of the cluster works on the file that CIB_file names.
-  reader.out.file = session::selected_file(reader.out.file);
-  return std::move(reader.out);
+  arguments.file = session::selected_file(arguments.file);
+  return arguments;
 }
 
 Result<std::vector<std::pair<std::string, std::string>>> parse_pairs(const std::vector<std::string>& words) {

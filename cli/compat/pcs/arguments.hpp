@@ -7,7 +7,9 @@
 #include <utility>
 #include <vector>
 
+#include "cli/cib_admin/edit_options.hpp"
 #include "cli/session/session.hpp"
+#include "common/args/table.hpp"
 #include "common/base/result.hpp"
 
 namespace relevo::cli::pcs {
@@ -16,9 +18,9 @@ using session::need_live;
 using session::Session;
 
 /// A command line after its options were taken out: -f and --root, --plan and --wait are those of its bases.
-struct Arguments : session::CibSource, session::CommitOptions {
+struct Arguments : cib_admin::EditOptions {
   std::vector<std::string> words;
-  bool force = false, full = false, all = false, json = false, expired = false, disabled = false;
+  bool full = false, all = false, expired = false, disabled = false;
   bool no_default_ops = false, hide_inactive = false;
   std::string group;                           ///< --group NAME
   std::string node;                            ///< --node NAME, node=NAME
@@ -32,6 +34,9 @@ struct Arguments : session::CibSource, session::CommitOptions {
   /// Takes the first word; empty when there is none.
   std::string take();
 };
+
+/// Returns the options of all pcs commands. Only those that completion offers for every command are not hidden.
+[[nodiscard]] const args::Table& option_table();
 
 /// Errors: invalid, an option that nothing knows, with the near one.
 Result<Arguments> parse_arguments(const std::vector<std::string>& args);

@@ -7,9 +7,11 @@
 
 #include <fmt/format.h>
 
+#include "cli/compat/pcs/arguments.hpp"
 #include "cli/compat/pcs/manual.hpp"
-#include "cli/compat/pcs/usage_match.hpp"
 #include "cli/session/session.hpp"
+#include "cli/support/completion.hpp"
+#include "cli/support/usage_match.hpp"
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
@@ -107,6 +109,15 @@ std::vector<std::string> expand_choice(const std::string& choice, const Completi
   return names;
 }
 
+/// Returns the options of a command that has its own table, or else the general options of the pcs commands.
+std::vector<std::string> option_candidates(const CompletionLine& line) {
+  auto names = command_options(line.typed);
+  if (!names.empty()) return names;
+  names = args::completions(option_table(), line.partial);
+  names.emplace_back("--help");  // handled before the options are parsed, so it is not in the table
+  return names;
+}
+
 }  // namespace
 
 int complete(const std::vector<std::string>& args, const std::vector<std::string>& others) {
@@ -120,8 +131,7 @@ int complete(const std::vector<std::string>& args, const std::vector<std::string
     // Commands outside the pcs manual have no usage lines here. Offer resources and nodes for them.
     if (const auto known = command_families(); std::find(known.begin(), known.end(), line.typed.front()) == known.end())
       choices = {"RESOURCE", "NODE"};
-    if (line.partial.starts_with('-'))
-      choices.insert(choices.end(), {"--force", "--help", "--json", "--plan", "--wait"});
+    if (line.partial.starts_with('-')) candidates = option_candidates(line);
     for (const auto& choice : choices)
       for (auto& word : expand_choice(choice, line)) candidates.push_back(std::move(word));
   }

@@ -1,2 +1,2 @@
-relevo_library(cli_compat_tool SHELL DEPS relevo_cli_session relevo_common_base)
+relevo_library(cli_compat_tool SHELL DEPS relevo_cli_session relevo_cli_support relevo_common_args relevo_common_base)
 target_compile_definitions(relevo_cli_compat_tool PRIVATE RELEVO_VERSION="${PROJECT_VERSION}")

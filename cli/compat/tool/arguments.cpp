@@ -1,8 +1,9 @@
-// Options as getopt_long reads them; see arguments.hpp.
+// Stores the parsed options of a tool by name, and words its parse errors.
 #include "cli/compat/tool/arguments.hpp"
 
 #include <algorithm>
 
+#include "common/args/parser.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/cli.hpp"
 #include "common/message/codes/general.hpp"
@@ -10,29 +11,36 @@
 namespace relevo::cli::tool {
 namespace {
 
-Result<const Option*> find_long(const std::string& name, const std::vector<Option>& options) {
-  for (const auto& option : options)
-    if (option.name == name) return &option;
-  const Option* found = nullptr;
-  for (const auto& option : options) {
-    if (!option.name.starts_with(name)) continue;
-    if (found != nullptr && found->key() != option.key())
-      return fail(ErrorKind::invalid, msg::cli::ambiguous_option(name, found->name, option.name));
-    found = &option;
-  }
-  if (found != nullptr) return found;
-  std::vector<std::string> known;
-  for (const auto& option : options) known.push_back(option.name);
-  const auto near = did_you_mean(name, known);
-  return fail(ErrorKind::invalid,
-              msg::cli::unknown_option("--" + name, near ? msg::general::did_you_mean("--" + *near) : UserMessage()));
-}
+constexpr args::Syntax tool_syntax{.short_options = args::ShortOptions::bundled, .abbreviations = true};
 
-bool has_value_behind(const std::vector<std::string>& args, std::size_t at) {
-  return at + 1 < args.size() && !args[at + 1].starts_with('-');
+UserMessage describe(const args::ParseError& error, const std::vector<Option>& options) {
+  using Kind = args::ParseError::Kind;
+  const auto bare_name = error.name.substr(2);
+  if (error.kind == Kind::missing_value) return msg::cli::option_needs_value(error.name);
+  if (error.kind == Kind::unexpected_value) return msg::cli::option_takes_no_value(bare_name);
+  if (error.kind == Kind::ambiguous_option)
+    return msg::cli::ambiguous_option(bare_name, error.candidates[0].substr(2), error.candidates[1].substr(2));
+  if (bare_name.empty()) return msg::cli::unknown_option(error.name, UserMessage());  // a letter gets no suggestion
+  std::vector<std::string> known;
+  known.reserve(options.size());
+  for (const auto& option : options) known.push_back(option.name);
+  const auto near = did_you_mean(bare_name, known);
+  return msg::cli::unknown_option(error.name, near ? msg::general::did_you_mean("--" + *near) : UserMessage());
 }
 
 }  // namespace
+
+args::Table table_of(const std::vector<Option>& options) {
+  args::Table table;
+  table.reserve(options.size());
+  for (const auto& option : options) {
+    args::Option row{.names = {"--" + option.name}, .key = option.key()};
+    if (option.letter != 0) row.names.push_back({'-', option.letter});
+    if (option.has_value) row.value = option.may_lack_value ? args::Value::optional : args::Value::required;
+    table.push_back(std::move(row));
+  }
+  return table;
+}
 
 int Arguments::count(const std::string& name) const {
   const auto found = values_.find(name);
@@ -49,70 +57,16 @@ std::string Arguments::last_of(const std::vector<std::string>& names) const {
   return found == order_.rend() ? std::string() : *found;
 }
 
-Status Arguments::take_long(const std::vector<std::string>& args, std::size_t& at, const std::vector<Option>& options) {
-  const auto word = args[at].substr(2);
-  const auto sign = word.find('=');
-  const auto option = find_long(word.substr(0, sign), options);
-  if (!option) return pass(option.error());
-  const auto& known = **option;
-  if (sign != std::string::npos && !known.has_value)
-    return fail(ErrorKind::invalid, msg::cli::option_takes_no_value(known.name));
-  if (sign != std::string::npos) {
-    add(known, word.substr(sign + 1));
-    return {};
-  }
-  if (known.may_lack_value && !has_value_behind(args, at)) {
-    add(known, "");
-    return {};
-  }
-  if (known.has_value && at + 1 >= args.size())
-    return fail(ErrorKind::invalid, msg::cli::option_needs_value("--" + known.name));
-  add(known, known.has_value ? args[++at] : "");
-  return {};
-}
-
-Status Arguments::take_letters(const std::vector<std::string>& args, std::size_t& at, const std::vector<Option>& options) {
-  const auto word = args[at];
-  for (std::size_t i = 1; i < word.size(); ++i) {
-    const Option* known = nullptr;
-    for (const auto& option : options)
-      if (option.letter == word[i]) known = &option;
-    if (known == nullptr)
-      return fail(ErrorKind::invalid, msg::cli::unknown_option(fmt::format("-{}", word[i]), UserMessage()));
-    if (!known->has_value) {
-      add(*known, "");
-      continue;
-    }
-    const auto rest = word.substr(i + 1);
-    if (known->may_lack_value && rest.empty() && !has_value_behind(args, at)) {
-      add(*known, "");
-      break;
-    }
-    if (rest.empty() && at + 1 >= args.size())
-      return fail(ErrorKind::invalid, msg::cli::option_needs_value(fmt::format("-{}", word[i])));
-    add(*known, rest.empty() ? args[++at] : rest);
-    break;
-  }
-  return {};
-}
-
 Result<Arguments> Arguments::parse(const std::vector<std::string>& args, const std::vector<Option>& options) {
+  auto parsed = args::parse(args, table_of(options), tool_syntax);
+  if (parsed.error) return fail(ErrorKind::invalid, describe(*parsed.error, options));
   Arguments result;
-  for (std::size_t at = 0; at < args.size(); ++at) {
-    const auto& word = args[at];
-    if (word == "--") {
-      result.words_.insert(result.words_.end(), args.begin() + static_cast<std::ptrdiff_t>(at) + 1, args.end());
-      break;
-    }
-    Status ok;
-    if (word.starts_with("--"))
-      ok = result.take_long(args, at, options);
-    else if (word.size() > 1 && word[0] == '-')
-      ok = result.take_letters(args, at, options);
-    else
-      result.words_.push_back(word);
-    if (!ok) return pass(ok.error());
+  for (const auto& match : parsed.options) {
+    const auto& key = options[match.option].key();
+    result.values_[key].push_back(match.value.value_or(""));
+    result.order_.push_back(key);
   }
+  result.words_ = std::move(parsed.operands);
   return result;
 }
 

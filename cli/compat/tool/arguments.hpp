@@ -1,5 +1,5 @@
-// Options as getopt_long reads them: `-Ql`, `-oNAME`, `-o NAME`, `--scope NAME`, `--scope=NAME`, unambiguous beginnings of
-// long names. The programs here need that; our own verbs have cli/support/options.hpp.
+// Binds the Pacemaker and Corosync tools to the parser in common/args, with the syntax of getopt_long:
+// `-Ql`, `-oNAME`, `-o NAME`, `--scope NAME`, `--scope=NAME`, and unambiguous prefixes of long names.
 #pragma once
 
 #include <map>
@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "common/args/table.hpp"
 #include "common/base/result.hpp"
 
 namespace relevo::cli::tool {
@@ -20,6 +21,9 @@ struct Option {
   /// Returns the name under which Arguments stores the option.
   [[nodiscard]] const std::string& key() const { return alias_of.empty() ? name : alias_of; }
 };
+
+/// Converts the options of a tool to a table for the parser, with the same indexes.
+[[nodiscard]] args::Table table_of(const std::vector<Option>& options);
 
 /// What stood on the command line. Of an option given twice the last value counts.
 class Arguments {
@@ -40,13 +44,6 @@ class Arguments {
   static Result<Arguments> parse(const std::vector<std::string>& args, const std::vector<Option>& options);
 
  private:
-  Status take_long(const std::vector<std::string>& args, std::size_t& at, const std::vector<Option>& options);
-  Status take_letters(const std::vector<std::string>& args, std::size_t& at, const std::vector<Option>& options);
-  void add(const Option& option, std::string value) {
-    values_[option.key()].push_back(std::move(value));
-    order_.push_back(option.key());
-  }
-
   std::map<std::string, std::vector<std::string>> values_;
   std::vector<std::string> order_;
   std::vector<std::string> words_;

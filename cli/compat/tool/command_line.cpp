@@ -5,6 +5,7 @@
 
 #include <cstdio>
 
+#include "cli/support/completion.hpp"
 #include "common/message/codes/cli.hpp"
 
 namespace relevo::cli::tool {
@@ -27,7 +28,7 @@ std::optional<int> CommandLine::parse(const std::vector<std::string>& args, Argu
 }
 
 int CommandLine::show_usage() const {
-  fmt::print("{}", usage);
+  print_help(usage, table_of(options()));
   return 0;
 }
 

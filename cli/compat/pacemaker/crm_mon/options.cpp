@@ -1,9 +1,11 @@
-// Reading crm_mon's options; see options.hpp.
+// Declares the options of crm_mon, and applies them to Options.
 #include "cli/compat/pacemaker/crm_mon/options.hpp"
 
+#include <algorithm>
 #include <functional>
 #include <map>
 
+#include "common/args/parser.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/cli.hpp"
 #include "common/message/codes/general.hpp"
@@ -12,51 +14,8 @@
 namespace relevo::cli::crm_mon {
 namespace {
 
-using Set = std::function<void(Options&)>;
-/// What stands behind the option. Errors: invalid.
+/// Applies one option with its value, which is empty if there is none. Errors: invalid.
 using Read = std::function<Status(Options&, const std::string&)>;
-
-const std::map<std::string, Set>& flags() {
-  static const std::map<std::string, Set> table = [] {
-    std::map<std::string, Set> t;
-    const auto add = [&t](const char* short_name, const char* long_name, Set set) {
-      if (*short_name != '\0') t[short_name] = set;
-      t[long_name] = std::move(set);
-    };
-    add("-1", "--one-shot", [](Options& o) { o.one_shot = true; });
-    add("-r", "--inactive", [](Options& o) { o.text.inactive = true; });
-    add("-f", "--failcounts", [](Options& o) { o.text.failcounts = true; });
-    add("-A", "--show-node-attributes", [](Options& o) { o.text.attributes = true; });
-    add("-R", "--show-detail", [](Options& o) { o.text.detail = true; });
-    add("-n", "--group-by-node", [](Options& o) { o.text.by_node = true; });
-    add("-b", "--brief", [](Options& o) { o.text.brief = true; });
-    add("-o", "--operations", [](Options& o) { o.text.operations = true; });
-    add("-t", "--timing-details", [](Options& o) { o.text.timing = true; });
-    add("-c", "--tickets", [](Options& o) { o.text.tickets = true; });
-    add("-D", "--hide-headers", [](Options& o) { o.text.heading = false; });
-    add("-N", "--disable-ncurses", [](Options& o) { o.one_shot = true; });
-    add("-d", "--daemonize", [](Options& o) { o.daemonize = true; });
-    add("-s", "--simple-status", [](Options& o) { o.simple = o.one_shot = true; });
-    add("-X", "--as-xml", [](Options& o) {
-      o.format = Format::old_xml;
-      o.one_shot = true;
-    });
-    add("-h", "--help", [](Options& o) { o.help = true; });
-    add("-?", "--help-all", [](Options& o) { o.help = true; });
-    add("-$", "--version", [](Options& o) { o.version = true; });
-    add("", "--json", [](Options& o) {
-      o.format = Format::json;
-      o.one_shot = true;
-    });
-    // Accepted because people type them: verbosity changes nothing here, pending actions are always shown.
-    add("-V", "--verbose", [](Options&) {});
-    add("-j", "--pending", [](Options&) {});
-    add("-Q", "--quiet", [](Options&) {});
-    add("", "--text-fancy", [](Options&) {});
-    return t;
-  }();
-  return table;
-}
 
 Status read_interval(Options& options, const std::string& value) {
   const auto interval = parse_duration(value);
@@ -167,112 +126,145 @@ Read text_reader(std::string Options::* member) {
   };
 }
 
-struct ValueOption {
-  std::vector<std::string> names;
-  Read read;
-  bool may_lack_value = false;
+Status read_html_file(Options& options, const std::string& file) {
+  options.format = Format::html;
+  options.output = file;
+  return {};
+}
+
+Status read_ban_prefix(Options& options, const std::string& prefix) {
+  options.text.bans = true;
+  options.text.ban_prefix = prefix;
+  return {};
+}
+
+/// The option table, and the function that applies each of its rows.
+struct Declarations {
+  args::Table table;
+  std::vector<Read> readers;
 };
 
-const std::vector<ValueOption>& value_options() {
-  static const std::vector<ValueOption> table{
-      {{"-i", "--interval"}, read_interval},
-      {{"--output-as"}, read_format},
-      {{"--output-to"}, text_reader(&Options::output)},
-      {{"--as-html"},
-       [](Options& options, const std::string& file) -> Status {
-         options.format = Format::html;
-         options.output = file;
-         return {};
-       }},
-      {{"-p", "--pid-file"}, text_reader(&Options::pid_file)},
-      {{"-I", "--include"}, section_reader(true)},
-      {{"-U", "--exclude"}, section_reader(false)},
-      {{"--node"}, text_reader(&Options::node)},
-      {{"--resource"}, text_reader(&Options::resource)},
-      {{"-x", "--xml-file"}, text_reader(&Options::cib_file)},
-      {{"--root"}, text_reader(&Options::root)},
-      {{"-L", "--neg-locations"},
-       [](Options& options, const std::string& prefix) -> Status {
-         options.text.bans = true;
-         options.text.ban_prefix = prefix;
-         return {};
-       },
-       true},
-      {{"-m", "--fence-history"}, read_fence_level, true},
+Declarations declare_options() {
+  Declarations all;
+  const auto value = [&all](std::vector<std::string> names, Read read, args::Value kind = args::Value::required) {
+    all.table.push_back({std::move(names), kind});
+    all.readers.push_back(std::move(read));
   };
-  return table;
-}
-
-const ValueOption* find_value_option(const std::string& name) {
-  for (const auto& option : value_options())
-    for (const auto& one : option.names)
-      if (one == name) return &option;
-  return nullptr;
-}
-
-struct Parser {
-  const std::vector<std::string>& args;
-  Options options;
-  std::size_t next = 0;
-
-  Status one(const std::string& arg) {
-    // Its older meaning needs a file behind it: -h FILE.
-    if (arg == "-h" && next < args.size() && !args[next].starts_with('-')) return one("--as-html=" + args[next++]);
-    const auto equals = arg.starts_with("--") ? arg.find('=') : std::string::npos;
-    const auto name = arg.substr(0, equals);
-    if (const auto* option = find_value_option(name))
-      return equals == std::string::npos ? value_behind(*option, name) : option->read(options, arg.substr(equals + 1));
-    if (const auto flag = flags().find(arg); flag != flags().end()) {
-      flag->second(options);
+  const auto flag = [&value](std::vector<std::string> names, void (*set)(Options&)) {
+    const auto read = [set](Options& options, const std::string&) -> Status {
+      set(options);
       return {};
-    }
-    return arg.size() > 2 && arg[0] == '-' && arg[1] != '-' ? cluster_of(arg) : unknown(arg);
-  }
+    };
+    value(std::move(names), read, args::Value::none);
+  };
+  value({"-i", "--interval"}, read_interval);
+  value({"--output-as"}, read_format);
+  value({"--output-to"}, text_reader(&Options::output));
+  value({"--as-html"}, read_html_file);
+  value({"-p", "--pid-file"}, text_reader(&Options::pid_file));
+  value({"-I", "--include"}, section_reader(true));
+  value({"-U", "--exclude"}, section_reader(false));
+  value({"--node"}, text_reader(&Options::node));
+  value({"--resource"}, text_reader(&Options::resource));
+  value({"-x", "--xml-file"}, text_reader(&Options::cib_file));
+  value({"--root"}, text_reader(&Options::root));
+  value({"-L", "--neg-locations"}, read_ban_prefix, args::Value::optional);
+  value({"-m", "--fence-history"}, read_fence_level, args::Value::optional);
+  flag({"-1", "--one-shot"}, [](Options& o) { o.one_shot = true; });
+  flag({"-r", "--inactive"}, [](Options& o) { o.text.inactive = true; });
+  flag({"-f", "--failcounts"}, [](Options& o) { o.text.failcounts = true; });
+  flag({"-A", "--show-node-attributes"}, [](Options& o) { o.text.attributes = true; });
+  flag({"-R", "--show-detail"}, [](Options& o) { o.text.detail = true; });
+  flag({"-n", "--group-by-node"}, [](Options& o) { o.text.by_node = true; });
+  flag({"-b", "--brief"}, [](Options& o) { o.text.brief = true; });
+  flag({"-o", "--operations"}, [](Options& o) { o.text.operations = true; });
+  flag({"-t", "--timing-details"}, [](Options& o) { o.text.timing = true; });
+  flag({"-c", "--tickets"}, [](Options& o) { o.text.tickets = true; });
+  flag({"-D", "--hide-headers"}, [](Options& o) { o.text.heading = false; });
+  flag({"-N", "--disable-ncurses"}, [](Options& o) { o.one_shot = true; });
+  flag({"-d", "--daemonize"}, [](Options& o) { o.daemonize = true; });
+  flag({"-s", "--simple-status"}, [](Options& o) { o.simple = o.one_shot = true; });
+  flag({"-X", "--as-xml"}, [](Options& o) {
+    o.format = Format::old_xml;
+    o.one_shot = true;
+  });
+  flag({"-h", "--help"}, [](Options& o) { o.help = true; });
+  flag({"-?", "--help-all"}, [](Options& o) { o.help = true; });
+  flag({"-$", "--version"}, [](Options& o) { o.version = true; });
+  flag({"--json"}, [](Options& o) {
+    o.format = Format::json;
+    o.one_shot = true;
+  });
+  // These options have no effect. Pending actions are always shown.
+  flag({"-V", "--verbose"}, [](Options&) {});
+  flag({"-j", "--pending"}, [](Options&) {});
+  flag({"-Q", "--quiet"}, [](Options&) {});
+  flag({"--text-fancy"}, [](Options&) {});
+  return all;
+}
 
-  Status value_behind(const ValueOption& option, const std::string& name) {
-    const bool there = next < args.size() && (!option.may_lack_value || !args[next].starts_with('-'));
-    if (there) return option.read(options, args[next++]);
-    return option.may_lack_value ? option.read(options, "")
-                                 : fail(ErrorKind::invalid, msg::pacemaker_tool::option_needs_value(name));
-  }
+const Declarations& declarations() {
+  static const Declarations all = declare_options();
+  return all;
+}
 
-  /// `-rf1`, `-i2`: short options written together.
-  Status cluster_of(const std::string& arg) {
-    for (std::size_t i = 1; i < arg.size(); ++i) {
-      const auto name = std::string("-") + arg[i];
-      if (const auto* option = find_value_option(name))
-        return i + 1 < arg.size() ? option->read(options, arg.substr(i + 1)) : value_behind(*option, name);
-      const auto flag = flags().find(name);
-      if (flag == flags().end()) return unknown(name);
-      flag->second(options);
-    }
-    return {};
+/// Returns the error for an unknown argument. It suggests the long name of an option with a value, or any flag.
+tl::unexpected<Error> unknown_argument(const std::string& argument) {
+  std::vector<std::string> known, flags;
+  for (const auto& option : option_table()) {
+    if (option.value == args::Value::none)
+      flags.insert(flags.end(), option.names.begin(), option.names.end());
+    else
+      known.push_back(option.names.back());
   }
+  std::sort(flags.begin(), flags.end());
+  known.insert(known.end(), flags.begin(), flags.end());
+  const auto near = did_you_mean(argument, known);
+  return fail(ErrorKind::invalid,
+              msg::cli::unknown_option(argument, near ? msg::general::did_you_mean(*near) : UserMessage()));
+}
 
-  [[nodiscard]] static Status unknown(const std::string& arg) {
-    std::vector<std::string> known;
-    for (const auto& option : value_options()) known.push_back(option.names.back());
-    for (const auto& [name, set] : flags()) known.push_back(name);
-    const auto near = did_you_mean(arg, known);
-    return fail(ErrorKind::invalid,
-                msg::cli::unknown_option(arg, near ? msg::general::did_you_mean(*near) : UserMessage()));
+/// Applies the options up to the first operand, and removes them from `arguments`.
+///
+/// The only valid operand is the file in `-h FILE`, which is the old spelling of --as-html. `-h` alone means --help.
+Status apply_options(Options& options, std::span<const std::string>& arguments) {
+  constexpr args::Syntax syntax{
+      .short_options = args::ShortOptions::bundled, .double_dash_ends_options = false, .stop_after_operands = 1};
+  auto parsed = args::parse(arguments, option_table(), syntax);
+  const auto first_operand = arguments.size() - parsed.operands.size();
+  const bool has_html_file = !parsed.operands.empty() && !parsed.operands.front().starts_with('-') &&
+                             !parsed.options.empty() && parsed.options.back().name == "-h" &&
+                             arguments[first_operand - 1] == "-h";
+  if (has_html_file) parsed.options.pop_back();
+  for (const auto& match : parsed.options)
+    if (auto applied = declarations().readers[match.option](options, match.value.value_or("")); !applied)
+      return applied;
+  if (const auto& error = parsed.error) {
+    if (error->kind == args::ParseError::Kind::missing_value)
+      return fail(ErrorKind::invalid, msg::pacemaker_tool::option_needs_value(error->name));
+    const auto& argument = arguments[error->position];
+    return unknown_argument(argument.starts_with("--") ? argument : error->name);
   }
-};
+  if (!has_html_file && !parsed.operands.empty()) return unknown_argument(parsed.operands.front());
+  arguments = arguments.subspan(first_operand + (has_html_file ? 1 : 0));
+  return has_html_file ? read_html_file(options, parsed.operands.front()) : Status();
+}
 
 }  // namespace
 
+const args::Table& option_table() { return declarations().table; }
+
 Result<Options> parse_options(const std::vector<std::string>& args) {
-  Parser parser{args, {}, 0};
-  while (parser.next < args.size())
-    if (auto ok = parser.one(args[parser.next++]); !ok) return pass(ok.error());
-  auto& options = parser.options;
+  Options options;
+  for (std::span<const std::string> rest(args); !rest.empty();)
+    if (auto applied = apply_options(options, rest); !applied) return pass(applied.error());
   if (options.daemonize && options.output.empty())
     return fail(ErrorKind::invalid, msg::pacemaker_tool::daemonize_needs_file());
   // A file is written, also from a terminal; the live view would leave it out.
   if (!options.output.empty()) options.one_shot = true;
   if (options.format == Format::console && !options.output.empty()) options.format = Format::text;
   options.request = "crm_mon" + std::string(args.empty() ? "" : " ") + join(args, " ");
-  return std::move(options);
+  return options;
 }
 
 const char* help_text() {

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "common/args/table.hpp"
 #include "common/base/result.hpp"
 #include "common/base/time.hpp"
 #include "resmgr/status/text.hpp"
@@ -25,6 +26,8 @@ struct Options {
 
 /// Errors: invalid, with the near option.
 Result<Options> parse_options(const std::vector<std::string>& args);
+/// Returns the options that parse_options() accepts.
+[[nodiscard]] const args::Table& option_table();
 [[nodiscard]] const char* help_text();
 
 }  // namespace relevo::cli::crm_mon

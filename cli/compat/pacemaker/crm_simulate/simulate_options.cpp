@@ -1,70 +1,79 @@
-// Parses the command line of crm_simulate. It uses getopt_long, because users combine short options (`-sSQ`) and
-// abbreviate long ones.
+// Declares the options of crm_simulate, and stores them in SimulateOptions.
 #include "cli/compat/pacemaker/crm_simulate/simulate_options.hpp"
-
-#include <getopt.h>
 
 #include <algorithm>
 #include <string_view>
 
+#include "common/args/parser.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
 
 namespace relevo::cli::crm_simulate {
 namespace {
 
-/// The getopt_long values of the options that have no short form.
+/// The codes of the options that have no short form. The code of any other option is its letter.
 constexpr int output_as = 1000, output_to = 1001, fancy = 1002, ignored = 1003, root = 1004;
 
-constexpr option long_options[] = {{"help", no_argument, nullptr, 'h'},
-                                   {"help-all", no_argument, nullptr, 'h'},
-                                   {"help-output", no_argument, nullptr, 'h'},
-                                   {"help-operations", no_argument, nullptr, 'h'},
-                                   {"help-synthetic", no_argument, nullptr, 'h'},
-                                   {"help-artifact", no_argument, nullptr, 'h'},
-                                   {"help-source", no_argument, nullptr, 'h'},
-                                   {"version", no_argument, nullptr, '$'},
-                                   {"verbose", no_argument, nullptr, 'V'},
-                                   {"pending", no_argument, nullptr, 'j'},
-                                   {"quiet", no_argument, nullptr, 'Q'},
-                                   {"output-as", required_argument, nullptr, output_as},
-                                   {"output-to", required_argument, nullptr, output_to},
-                                   {"text-fancy", no_argument, nullptr, fancy},
-                                   {"html-cgi", no_argument, nullptr, ignored},
-                                   {"run", no_argument, nullptr, 'R'},
-                                   {"simulate", no_argument, nullptr, 'S'},
-                                   {"in-place", no_argument, nullptr, 'X'},
-                                   {"show-attrs", no_argument, nullptr, 'A'},
-                                   {"show-failcounts", no_argument, nullptr, 'c'},
-                                   {"show-scores", no_argument, nullptr, 's'},
-                                   {"show-utilization", no_argument, nullptr, 'U'},
-                                   {"profile", required_argument, nullptr, 'P'},
-                                   {"repeat", required_argument, nullptr, 'N'},
-                                   {"node-up", required_argument, nullptr, 'u'},
-                                   {"node-down", required_argument, nullptr, 'd'},
-                                   {"node-fail", required_argument, nullptr, 'f'},
-                                   {"op-inject", required_argument, nullptr, 'i'},
-                                   {"op-fail", required_argument, nullptr, 'F'},
-                                   {"set-datetime", required_argument, nullptr, 't'},
-                                   {"quorum", required_argument, nullptr, 'q'},
-                                   {"watchdog", required_argument, nullptr, 'w'},
-                                   {"ticket-grant", required_argument, nullptr, 'g'},
-                                   {"ticket-revoke", required_argument, nullptr, 'r'},
-                                   {"ticket-standby", required_argument, nullptr, 'b'},
-                                   {"ticket-activate", required_argument, nullptr, 'e'},
-                                   {"save-input", required_argument, nullptr, 'I'},
-                                   {"save-output", required_argument, nullptr, 'O'},
-                                   {"save-graph", required_argument, nullptr, 'G'},
-                                   {"save-dotfile", required_argument, nullptr, 'D'},
-                                   {"all-actions", no_argument, nullptr, 'a'},
-                                   {"live-check", no_argument, nullptr, 'L'},
-                                   {"xml-file", required_argument, nullptr, 'x'},
-                                   {"xml-pipe", no_argument, nullptr, 'p'},
-                                   {"root", required_argument, nullptr, root},
-                                   {nullptr, 0, nullptr, 0}};
-constexpr const char* short_options = "+:h$VjQRSXAcsUP:N:u:d:f:i:F:t:q:w:g:r:b:e:I:O:G:D:aLx:p";
+/// An option, and the code by which store_option() selects its effect.
+struct Declaration {
+  int code = 0;
+  std::vector<std::string> names;
+  args::Value value = args::Value::none;
+};
 
-/// Stores one option. `letter` is the value that getopt_long returned.
+const std::vector<Declaration>& declarations() {
+  constexpr auto required = args::Value::required;
+  static const std::vector<Declaration> all{
+      {'h',
+       {"-h", "--help", "--help-all", "--help-output", "--help-operations", "--help-synthetic", "--help-artifact",
+        "--help-source"}},
+      {'$', {"-$", "--version"}},
+      {'V', {"-V", "--verbose"}},
+      {'j', {"-j", "--pending"}},
+      {'Q', {"-Q", "--quiet"}},
+      {output_as, {"--output-as"}, required},
+      {output_to, {"--output-to"}, required},
+      {fancy, {"--text-fancy"}},
+      {ignored, {"--html-cgi"}},
+      {'R', {"-R", "--run"}},
+      {'S', {"-S", "--simulate"}},
+      {'X', {"-X", "--in-place"}},
+      {'A', {"-A", "--show-attrs"}},
+      {'c', {"-c", "--show-failcounts"}},
+      {'s', {"-s", "--show-scores"}},
+      {'U', {"-U", "--show-utilization"}},
+      {'P', {"-P", "--profile"}, required},
+      {'N', {"-N", "--repeat"}, required},
+      {'u', {"-u", "--node-up"}, required},
+      {'d', {"-d", "--node-down"}, required},
+      {'f', {"-f", "--node-fail"}, required},
+      {'i', {"-i", "--op-inject"}, required},
+      {'F', {"-F", "--op-fail"}, required},
+      {'t', {"-t", "--set-datetime"}, required},
+      {'q', {"-q", "--quorum"}, required},
+      {'w', {"-w", "--watchdog"}, required},
+      {'g', {"-g", "--ticket-grant"}, required},
+      {'r', {"-r", "--ticket-revoke"}, required},
+      {'b', {"-b", "--ticket-standby"}, required},
+      {'e', {"-e", "--ticket-activate"}, required},
+      {'I', {"-I", "--save-input"}, required},
+      {'O', {"-O", "--save-output"}, required},
+      {'G', {"-G", "--save-graph"}, required},
+      {'D', {"-D", "--save-dotfile"}, required},
+      {'a', {"-a", "--all-actions"}},
+      {'L', {"-L", "--live-check"}},
+      {'x', {"-x", "--xml-file"}, required},
+      {'p', {"-p", "--xml-pipe"}},
+      {root, {"--root"}, required},
+  };
+  return all;
+}
+
+/// Users combine short options, as in `-sSQ`, and abbreviate long ones.
+constexpr args::Syntax simulate_syntax{
+    .short_options = args::ShortOptions::bundled, .abbreviations = true, .stop_after_operands = 1};
+
+/// Stores one option. `letter` is its code.
 Status store_option(SimulateOptions& options, int letter, const std::string& value) {
   switch (letter) {
     case 'h':
@@ -174,28 +183,23 @@ Status store_option(SimulateOptions& options, int letter, const std::string& val
 }  // namespace
 
 Result<SimulateOptions> parse_simulate_options(const std::vector<std::string>& args) {
-  std::vector<std::string> words = {"crm_simulate"};
-  words.insert(words.end(), args.begin(), args.end());
-  std::vector<char*> raw;
-  raw.reserve(words.size() + 1);
-  for (auto& word : words) raw.push_back(word.data());
-  raw.push_back(nullptr);
-  const int count = static_cast<int>(words.size());
+  args::Table table;
+  table.reserve(declarations().size());
+  for (const auto& option : declarations()) table.push_back({option.names, option.value});
+  const auto parsed = args::parse(args, table, simulate_syntax);
   SimulateOptions options;
-  optind = 0;  // makes glibc reinitialize getopt
-  for (int letter = 0; (letter = getopt_long(count, raw.data(), short_options, long_options, nullptr)) != -1;) {
-    if (letter == '?')
-      return fail(ErrorKind::invalid,
-                  msg::pacemaker_tool::unknown_option(words[static_cast<std::size_t>(std::max(optind - 1, 0))]));
-    if (letter == ':')
-      return fail(ErrorKind::invalid, msg::pacemaker_tool::option_argument_missing(
-                                          words[static_cast<std::size_t>(std::max(optind - 1, 0))]));
-    if (const auto stored = store_option(options, letter, optarg != nullptr ? optarg : ""); !stored)
-      return pass(stored.error());
+  for (const auto& match : parsed.options) {
+    const auto stored = store_option(options, declarations()[match.option].code, match.value.value_or(""));
+    if (!stored) return pass(stored.error());
   }
-  if (optind < count)
-    return fail(ErrorKind::invalid,
-                msg::pacemaker_tool::simulate_takes_only_options(words[static_cast<std::size_t>(optind)]));
+  if (const auto& error = parsed.error) {
+    const auto& argument = args[error->position];
+    return fail(ErrorKind::invalid, error->kind == args::ParseError::Kind::missing_value
+                                        ? msg::pacemaker_tool::option_argument_missing(argument)
+                                        : msg::pacemaker_tool::unknown_option(argument));
+  }
+  if (!parsed.operands.empty())
+    return fail(ErrorKind::invalid, msg::pacemaker_tool::simulate_takes_only_options(parsed.operands.front()));
   if (options.output_as != "text" && options.output_as != "xml")
     return fail(ErrorKind::invalid, msg::pacemaker_tool::unknown_output_format(options.output_as));
   // Events are applied in this order of option letters, regardless of their order on the command line.

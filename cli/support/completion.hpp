@@ -1,0 +1,25 @@
+// Gives shell completion the option table of a command.
+//
+// A command declares its options only when it runs. Completion therefore runs `relevo COMMAND --help` in a child
+// process, with an environment variable that replaces the help by a list of option names or subcommand names.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "common/args/table.hpp"
+
+namespace relevo::cli {
+
+/// Prints the help of a command. If completion started this process, it prints the names in `table` instead.
+void print_help(std::string_view text, const args::Table& table);
+
+/// If completion started this process, prints one name per line and returns true. The caller then omits its help.
+[[nodiscard]] bool list_for_completion(const std::vector<std::string>& names);
+
+/// Returns the option names of the relevo command at the start of `words`.
+/// The result is empty if `words` names no command, or if the help of that command has no option table.
+[[nodiscard]] std::vector<std::string> command_options(const std::vector<std::string>& words);
+
+}  // namespace relevo::cli
