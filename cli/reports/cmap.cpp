@@ -1,5 +1,7 @@
-// Parses the cmap reports of the membership daemon.
+// Parses the cmap reports of the membership daemon, and formats their entries.
 #include "cli/reports/cmap.hpp"
+
+#include <fmt/format.h>
 
 #include <nlohmann/json.hpp>
 
@@ -16,6 +18,11 @@ Result<CmapEntries> read_cmap(const nlohmann::json& report) {
     out[key] = {entry["type"].get<std::string>(), entry["value"].get<std::string>()};
   }
   return out;
+}
+
+std::string cmap_line(const std::string& key, const CmapEntry& entry, bool value_only) {
+  if (value_only) return entry.value + "\n";
+  return fmt::format("{} ({}) = {}\n", key, entry.type, entry.value);
 }
 
 }  // namespace relevo::cli::reports

@@ -21,4 +21,7 @@ using CmapEntries = std::map<std::string, CmapEntry>;
 /// Parses the report `cmap` or `cmap-stats`. Errors: invalid, if an entry has no type or no value.
 Result<CmapEntries> read_cmap(const nlohmann::json& report);
 
+/// Returns the line `KEY (TYPE) = VALUE`, or only the value.
+[[nodiscard]] std::string cmap_line(const std::string& key, const CmapEntry& entry, bool value_only = false);
+
 }  // namespace relevo::cli::reports

@@ -49,7 +49,10 @@ int stop_main(const std::vector<std::string>& args) {
   options.value("--root", "DIR", "everything below this folder instead of /", prefix);
   options.flag("--if-running", "exit with 0 if the cluster is not running on this node", if_running);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
-  const auto root = io::find_root(prefix);
+  return stop_local_node(io::find_root(prefix), if_running);
+}
+
+int stop_local_node(const io::Root& root, bool if_running) {
   print_on_interrupt(msg::supervisor::stop_continues());
   const auto stopped =
       ServiceManager::select(root)->stop([&](const auto& has_stopped) { return wait_for_end(root, has_stopped); });

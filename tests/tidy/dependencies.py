@@ -15,7 +15,7 @@ TOP_DIRECTORIES = ("agents", "cli", "common", "membership", "resmgr")
 INCLUDE = re.compile(r'\s*#\s*include\s*"([^"]+)"')
 
 MESSAGES = ["common/message", "common/message/codes"]  # every module may include these; the second is generated
-PURE_COMMON = ["common/base", "common/xml", "common/config", "common/config/edit", "common/ipc"]
+PURE_COMMON = ["common/base", "common/args", "common/xml", "common/config", "common/config/edit", "common/ipc"]
 COMMON = [*PURE_COMMON, "common/io", "common/io/http", "common/io/tls", "common/log", "common/net", "common/systemd"]
 GROUP_TYPES = "membership/groups/types.hpp"  # plain values that the clients of a process group also use
 MEMBERSHIP_CORES = [f"membership/{name}" for name in
@@ -35,7 +35,8 @@ SERVICES = [*COMMON, *SCHEDULER, "membership/client", GROUP_TYPES, "resmgr/clien
             "resmgr/events/alerts/run", "resmgr/explain", "resmgr/edit", "resmgr/edit/vip", "resmgr/metadata",
             "resmgr/status", "resmgr/status/pacemaker"]
 SHARED = [*SERVICES, "cli/support", "cli/terminal", "cli/supervisor", "cli/session", "cli/hostd/protocol",
-          "cli/hostd/settings", "cli/hostd/client", "cli/cluster_admin", "cli/reports"]
+          "cli/hostd/settings", "cli/hostd/client", "cli/cluster_admin", "cli/reports", "cli/cib_admin",
+          "cli/node_admin", "cli/resource_admin", "cli/simulation"]
 LEVEL = "membership/stack/level.hpp"  # a cluster setup checks that the releases of its hosts are compatible
 AGENT = [*COMMON, "resmgr/model", "agents/lib"]
 
@@ -43,6 +44,7 @@ MAY_INCLUDE: dict[str, list[str]] = {
     # Base
     "common/message": [],
     "common/base": [],
+    "common/args": ["common/base"],
     "common/xml": ["common/base"],
     "common/config": ["common/base"],
     "common/config/edit": ["common/base", "common/config"],
@@ -105,8 +107,12 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "cli/hostd/settings": [*COMMON, "cli/hostd/protocol"],
     "cli/hostd/client": [*COMMON, "resmgr/client", "cli/support", "cli/hostd/protocol", "cli/hostd/settings"],
     "cli/cluster_admin": [*SERVICES, "cli/support", "cli/supervisor", "cli/session", "cli/hostd/protocol",
-                          "cli/hostd/client"],
+                          "cli/hostd/client", "cli/reports"],
     "cli/reports": [*SERVICES, "cli/support", "cli/session"],
+    "cli/cib_admin": [*SERVICES, "cli/support", "cli/session"],
+    "cli/node_admin": [*SERVICES, "cli/support", "cli/supervisor", "cli/session", "cli/cib_admin"],
+    "cli/resource_admin": [*SERVICES, "cli/support", "cli/session", "cli/cib_admin"],
+    "cli/simulation": [*SERVICES, "cli/support", "cli/session"],
     "cli/compat/tool": SHARED,
     # Front ends
     "cli/commands/cluster": [*SHARED, "membership/seal"],  # writes key files
@@ -146,16 +152,6 @@ MAY_INCLUDE: dict[str, list[str]] = {
 MAY_INCLUDE["cli"] = [*SHARED, "cli/lab",
                       *(name for name in MAY_INCLUDE if name.startswith(("cli/commands/", "cli/compat/", "cli/import/")))]
 
-# A front end should not call another one. These calls remain. Do not add to them: move the code to a shared module.
-KNOWN_VIOLATIONS: dict[str, list[str]] = {
-    "cli/commands/hosts": ["cli/compat/pacemaker/programs.hpp"],
-    "cli/compat/crmsh": ["cli/commands/cluster/cluster.hpp", "cli/compat/corosync/programs.hpp",
-                         "cli/compat/pacemaker/crm_mon/mon.hpp",
-                         "cli/compat/pacemaker/crm_simulate/simulate.hpp", "cli/compat/pacemaker/programs.hpp",
-                         "cli/compat/pcs/pcs.hpp", "cli/compat/pcs/usage_match.hpp"],
-    "cli/compat/pcs": ["cli/compat/pacemaker/programs.hpp"],
-}
-
 
 def module_of(path: str) -> str:
     return str(PurePosixPath(path).parent)
@@ -173,7 +169,7 @@ def check_file(path: str, text: str) -> Iterator[str]:
     if module not in MAY_INCLUDE:
         yield f"{path}:1: the directory {module} has no entry in tests/tidy/dependencies.py"
         return
-    allowed = {module, *MESSAGES, *MAY_INCLUDE[module], *KNOWN_VIOLATIONS.get(module, [])}
+    allowed = {module, *MESSAGES, *MAY_INCLUDE[module]}
     for number, header in includes(text):
         if header.split("/")[0] not in (*TOP_DIRECTORIES, "tests"):
             yield f"{path}:{number}: include '{header}' by its path from the root of the repository"
@@ -197,11 +193,6 @@ def check_tables(sources: dict[str, str]) -> Iterable[str]:
     existing = {*sources, *map(module_of, sources)}
     for name in sorted({*MAY_INCLUDE, *(name for used in MAY_INCLUDE.values() for name in used)} - existing):
         yield f"MAY_INCLUDE names {name}, which does not exist"
-    used = {(module_of(path), header) for path, text in sources.items() for _, header in includes(text)}
-    for module, headers in KNOWN_VIOLATIONS.items():
-        for header in headers:
-            if (module, header) not in used:
-                yield f"{module} no longer includes {header}. Remove it from KNOWN_VIOLATIONS."
 
 
 def main() -> int:

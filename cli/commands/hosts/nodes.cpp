@@ -8,8 +8,8 @@
 #include "cli/commands/hosts/default_address.hpp"
 #include "cli/commands/hosts/names.hpp"
 #include "cli/commands/hosts/quorum_loss.hpp"
-#include "cli/compat/pacemaker/programs.hpp"
 #include "cli/hostd/client/client.hpp"
+#include "cli/node_admin/node_list.hpp"
 #include "cli/session/config_change.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/supervisor/ring.hpp"
@@ -159,7 +159,7 @@ int remove(const Args& args) {
     }
     if (const auto done = session::change_everywhere(prefix, *file, *text); !done)
       return hostd::client::print_errors(done.error());
-    if (const auto crm_node = pacemaker::find("crm_node")) (void)crm_node({"--force", "--remove", name});
+    (void)node_admin::remove_node({.name = name, .force = true, .root = prefix});
     say("{}: no longer in the cluster", name);
   }
   return exit_ok;

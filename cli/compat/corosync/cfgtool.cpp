@@ -3,15 +3,15 @@
 
 #include <nlohmann/json.hpp>
 
-#include "cli/compat/corosync/cfg_text.hpp"
+#include "cli/cluster_admin/corosync_commands.hpp"
 #include "cli/compat/corosync/programs.hpp"
 #include "cli/compat/tool/command_line.hpp"
+#include "cli/reports/cfg_text.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/corosync_tool.hpp"
 
 namespace relevo::cli::corosync {
 namespace {
-
 
 constexpr const char* usage =
     "Usage: corosync-cfgtool [-i LINK] [-b] -s | -n | -R | -L | -k NODEID | -a NODEID | -H [--force]\n"
@@ -35,8 +35,7 @@ const std::vector<tool::Option>& options() {
   return all;
 }
 
-constexpr tool::CommandLine line{"corosync-cfgtool", usage, options, tool::corosync_failed,
-                                 "Could not initialize corosync configuration API error {code}"};
+constexpr tool::CommandLine line{"corosync-cfgtool", usage, options, tool::corosync_failed};
 
 int complain(const UserMessage& what) { return line.complain(what); }
 
@@ -73,15 +72,7 @@ Status command(RingDaemon& daemon, const std::string& words, const std::string& 
 
 int code_of(const Status& done) { return done ? 0 : tool::corosync_failed; }
 
-int reload(RingDaemon& daemon) {
-  const auto done = command(daemon, "reload", "Reloading corosync.conf...", "Done");
-  if (const auto hint = done ? UserMessage() : refused_file_hint(done.error()); !hint.empty())
-    fmt::print(stderr, "{}\n", hint);
-  return code_of(done);
-}
-
 int act(RingDaemon& daemon, const std::string& action, const tool::Arguments& arguments) {
-  if (action == "reload") return reload(daemon);
   if (action == "reopen") return code_of(command(daemon, "reopen-logs", "", ""));
   if (action == "shutdown") return code_of(command(daemon, "shutdown", "Shutting down corosync", ""));
   if (action == "kill") {
@@ -90,9 +81,8 @@ int act(RingDaemon& daemon, const std::string& action, const tool::Arguments& ar
   }
   const auto report = daemon.report("status");
   if (!report) return complain(report.error().reason);
-  if (action == "nodes") return show(cfg_nodes(*report));
-  if (action == "status") return show(cfg_links(*report, arguments.has("brief"), arguments.value("interface")));
-  const auto addresses = cfg_addresses(*report, *node_id(arguments.value("address")));
+  if (action == "nodes") return show(reports::cfg_nodes(*report));
+  const auto addresses = reports::cfg_addresses(*report, *node_id(arguments.value("address")));
   if (addresses || addresses.error().kind != ErrorKind::not_found) return show(addresses);
   fmt::print(stderr, "{}\n", addresses.error().message);
   return tool::corosync_failed;
@@ -114,7 +104,12 @@ int cfgtool(const std::vector<std::string>& args) {
   if (const auto refused = line.refuse_words(arguments)) return *refused;
   for (const std::string with_id : {"kill", "address"})
     if (action == with_id && !node_id(arguments.value(with_id))) return bad_node_id();
-  const auto daemon = line.connect(arguments, std::chrono::seconds(60));
+  const auto root = arguments.value("root");
+  if (action == "reload") return cluster_admin::reload_corosync_conf(root);
+  if (action == "status")
+    return cluster_admin::show_links(
+        {.brief = arguments.has("brief"), .link = arguments.value("interface"), .root = root});
+  const auto daemon = cluster_admin::connect_as_cfgtool(root);
   if (!daemon) return tool::corosync_failed;
   return act(*daemon, action, arguments);
 }

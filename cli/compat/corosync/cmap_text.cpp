@@ -45,15 +45,10 @@ std::string whom(const std::string& key) {
 
 }  // namespace
 
-std::string cmap_line(const std::string& key, const CmapEntry& entry, bool value_only) {
-  if (value_only) return entry.value + "\n";
-  return fmt::format("{} ({}) = {}\n", key, entry.type, entry.value);
-}
-
 std::string cmap_list(const CmapEntries& entries, const std::string& prefix, bool value_only) {
   std::string out;
   for (auto it = entries.lower_bound(prefix); it != entries.end() && it->first.starts_with(prefix); ++it)
-    out += cmap_line(it->first, it->second, value_only);
+    out += reports::cmap_line(it->first, it->second, value_only);
   return out;
 }
 

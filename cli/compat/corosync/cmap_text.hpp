@@ -14,8 +14,6 @@ namespace relevo::cli::corosync {
 using reports::CmapEntries;
 using reports::CmapEntry;
 
-/// `KEY (TYPE) = VALUE`, or the value alone.
-[[nodiscard]] std::string cmap_line(const std::string& key, const CmapEntry& entry, bool value_only = false);
 /// The lines of the keys that begin so.
 [[nodiscard]] std::string cmap_list(const CmapEntries& entries, const std::string& prefix, bool value_only = false);
 /// `create> `, `modify> ` and `delete> ` lines for the keys that are `wanted`, or begin so when `prefix`.

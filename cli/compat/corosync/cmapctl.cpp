@@ -7,6 +7,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "cli/cluster_admin/corosync_commands.hpp"
 #include "cli/compat/corosync/cmap_text.hpp"
 #include "cli/compat/corosync/programs.hpp"
 #include "cli/compat/tool/command_line.hpp"
@@ -40,8 +41,7 @@ const std::vector<tool::Option>& options() {
   return all;
 }
 
-constexpr tool::CommandLine line{"corosync-cmapctl", usage, options, tool::corosync_failed,
-                                 "Failed to initialize the cmap API. Error {name}"};
+constexpr tool::CommandLine line{"corosync-cmapctl", usage, options, tool::corosync_failed};
 
 int complain(const UserMessage& what) { return line.complain(what); }
 
@@ -61,7 +61,7 @@ class Tool {
     if (arguments_.has("delete-prefix")) return erase(words, true);
     const auto now = entries();
     if (!now) return complain(now.error().reason);
-    return arguments_.has("get") ? get(*now, words) : list(*now, words);
+    return list(*now, words);
   }
 
  private:
@@ -74,20 +74,6 @@ class Tool {
   int command(const std::string& text) {
     const auto done = daemon_.command(text);
     return done ? 0 : complain(done.error().reason);
-  }
-
-  int get(const CmapEntries& now, const std::vector<std::string>& keys) {
-    int code = 0;
-    for (const auto& key : keys) {
-      const auto found = now.find(key);
-      if (found != now.end()) {
-        fmt::print("{}", cmap_line(key, found->second, arguments_.has("quiet")));
-        continue;
-      }
-      fmt::print(stderr, "Can't get key {}. Error CS_ERR_NOT_EXIST\n", key);
-      code = tool::corosync_failed;
-    }
-    return code;
   }
 
   int list(const CmapEntries& now, const std::vector<std::string>& prefixes) {
@@ -202,7 +188,12 @@ int cmapctl(const std::vector<std::string>& args) {
     fmt::print(stderr, "{}\n", ok.error().message);
     return tool::corosync_failed;
   }
-  const auto daemon = line.connect(arguments);
+  if (arguments.has("get"))
+    return cluster_admin::show_cmap_keys({.keys = arguments.words(),
+                                          .statistics = arguments.value("map") == "stats",
+                                          .quiet = arguments.has("quiet"),
+                                          .root = arguments.value("root")});
+  const auto daemon = cluster_admin::connect_as_cmapctl(arguments.value("root"));
   if (!daemon) return tool::corosync_failed;
   return Tool(*daemon, arguments).run();
 }

@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 
 #include "cli/compat/crmsh/levels.hpp"
-#include "cli/compat/pcs/usage_match.hpp"
+#include "cli/support/usage_match.hpp"
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
@@ -124,10 +124,10 @@ std::vector<std::string> candidates(const std::string& prefix, const std::string
   Words found;
   if (typed.empty() && !level.empty()) found = {"help", "quit", "up"};
   if (!level.empty()) typed.insert(typed.begin(), level);
-  for (const auto& choice : pcs::next_words(usages(), typed)) {
+  for (const auto& choice : next_words(usages(), typed)) {
     const auto equals = choice.find('=');
     const auto name = choice.substr(0, equals);
-    if (!pcs::is_placeholder(name)) {
+    if (!is_placeholder(name)) {
       found.push_back(choice);
       continue;
     }

@@ -9,17 +9,20 @@
 #include <cstdlib>
 #include <optional>
 
+#include "cli/cib_admin/verify.hpp"
 #include "cli/compat/crmsh/completion.hpp"
 #include "cli/compat/crmsh/configure.hpp"
 #include "cli/compat/crmsh/levels.hpp"
 #include "cli/compat/crmsh/prompt.hpp"
 #include "cli/compat/crmsh/shadow.hpp"
-#include "cli/compat/pacemaker/crm_mon/mon.hpp"
+#include "cli/reports/cluster_status.hpp"
 #include "cli/session/cib_source.hpp"
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/crm.hpp"
 #include "resmgr/edit/lookup.hpp"
+#include "resmgr/status/text.hpp"
+#include "resmgr/status/xml.hpp"
 
 namespace relevo::cli::crmsh {
 namespace {
@@ -28,9 +31,27 @@ Words words_from(const Words& words, std::size_t first) {
   return {words.begin() + static_cast<std::ptrdiff_t>(std::min(first, words.size())), words.end()};
 }
 
-int status(const Words& words) {
-  if (!words.empty() && words[0] == "xml") return crm_mon::run({"-1", "--output-as=xml"});
-  return crm_mon::run(!words.empty() && words[0] == "full" ? Words{"-1", "-n", "-r", "-f", "-t"} : Words{"-1", "-r"});
+/// Runs `status [full|xml]`. The output and the exit codes are those of crm_mon.
+int show_status(const Words& words) {
+  const auto cluster = reports::read_status({session::selected_file(), ""});
+  if (!cluster) return cluster.error();
+  if (!words.empty() && words[0] == "xml") {
+    fmt::print("{}", status::to_xml(*cluster, "crm_mon -1 --output-as=xml"));
+    return 0;
+  }
+  status::TextOptions options;
+  options.inactive = true;
+  if (!words.empty() && words[0] == "full") options.by_node = options.failcounts = options.timing = true;
+  fmt::print("{}", status::render(*cluster, options));
+  return 0;
+}
+
+/// Runs `verify`, which checks the committed configuration and prints its errors.
+int verify_cib() {
+  const auto text = cib_admin::read_cib_to_verify("");
+  const auto verdict = text ? cib_admin::verify_live_text(*text, "") : text.error();
+  cib_admin::print_verdict(verdict, 1);
+  return crm_exit_code(verdict.code);
 }
 
 Words names_of(const CommandTable& level) {
@@ -64,8 +85,8 @@ class Shell {
     if (word == "up" || word == "cd" || word == "back" || word == "..") return leave();
     if (level_ == "configure") return in_configure(words);
     if (!level_.empty() && levels().at(level_).contains(word)) return run_in(level_, word, words_from(words, 1));
-    if (word == "status" || word == "st") return status(words_from(words, 1));
-    if (word == "verify") return tool("crm_verify", {"-L", "-V"});
+    if (word == "status" || word == "st") return show_status(words_from(words, 1));
+    if (word == "verify") return verify_cib();
     if (word == "configure" || word == "cfg")
       return words.size() == 1 ? enter("configure") : configure_and_commit(words_from(words, 1));
     const auto found = levels().find(word);

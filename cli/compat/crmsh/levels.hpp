@@ -1,5 +1,4 @@
 // The command tables of all crm levels except `configure`.
-// Most commands translate to a pcs command or a Pacemaker tool.
 #pragma once
 
 #include <functional>
@@ -23,7 +22,7 @@ using CommandTable = std::map<std::string, Command>;
 /// Runs a command, or prints its usage if required arguments are missing. Returns the exit code.
 int run_command(const std::string& level, const std::string& verb, const Words& words);
 
-/// Runs Relevo's version of a Pacemaker or Corosync tool in this process. Returns 0 on success and 1 on failure.
-int tool(const std::string& name, const Words& words);
+/// Converts the exit code of a Pacemaker or Corosync tool to that of crm, which is 1 for every failure.
+[[nodiscard]] constexpr int crm_exit_code(int tool_code) { return tool_code == 0 ? 0 : 1; }
 
 }  // namespace relevo::cli::crmsh

@@ -5,6 +5,7 @@
 
 #include <filesystem>
 
+#include "cli/cib_admin/shadow.hpp"
 #include "cli/compat/crmsh/configure.hpp"
 #include "cli/session/cib_source.hpp"
 #include "common/io/file.hpp"
@@ -27,34 +28,39 @@ void set_cib_file(const std::string& shadow) {
   session::select_file(shadow == live ? live_file : session::shadow_file(shadow));
 }
 
-/// Runs crm_shadow with CIB_file temporarily reset, because it must copy from and compare with the live CIB.
-int crm_shadow(const Words& words) {
+/// Runs a command with CIB_file temporarily reset, because it must copy from and compare with the live CIB.
+int with_live_cib(const std::function<int()>& command) {
   set_cib_file(live);
-  const int code = tool("crm_shadow", words);
+  const int code = crm_exit_code(command());
   set_cib_file(active_shadow());
   return code;
 }
 
 int new_shadow(const Words& words) {
-  Words call{"--create", words[0]};
-  if (words.back() == "force") call.emplace_back("--force");
-  const int code = crm_shadow(call);
+  const int code =
+      with_live_cib([&] { return cib_admin::create_shadow({words[0]}, {.overwrite = words.back() == "force"}); });
   return code == 0 ? use_shadow(words[0]) : code;
 }
 
 int commit_shadow(const Words& words) {
   const auto name = words.empty() ? active_shadow() : words[0];
-  return name == live ? report_error(msg::crm::usage("cib commit NAME")) : crm_shadow({"--force", "--commit", name});
+  if (name == live) return report_error(msg::crm::usage("cib commit NAME"));
+  return with_live_cib([&] { return cib_admin::commit_shadow({name}); });
 }
 
 int delete_shadow(const Words& words) {
   if (words[0] == active_shadow()) (void)use_shadow(live);
-  return crm_shadow({"--force", "--delete", words[0]});
+  return with_live_cib([&] { return cib_admin::delete_shadow(words[0]); });
+}
+
+int reset_shadow(const Words& words) {
+  return with_live_cib([&] { return cib_admin::create_shadow({words[0]}, {.reset = true}); });
 }
 
 int show_difference() {
   if (active_shadow() == live) return report_error(msg::crm::no_active_shadow());
-  (void)crm_shadow({"--diff"});  // a nonzero exit code also means that the CIBs differ
+  // A nonzero exit code can also mean that the CIBs differ.
+  (void)with_live_cib([] { return cib_admin::show_shadow_difference({active_shadow()}); });
   return 0;
 }
 
@@ -91,7 +97,7 @@ CommandTable cib_commands() {
           {"diff", {"", [](const Words&) { return show_difference(); }}},
           {"commit", {"[NAME]", commit_shadow}},
           {"delete", {"NAME", delete_shadow}},
-          {"reset", {"NAME", [](const Words& w) { return crm_shadow({"--reset", w[0]}); }}}};
+          {"reset", {"NAME", reset_shadow}}};
 }
 
 }  // namespace relevo::cli::crmsh

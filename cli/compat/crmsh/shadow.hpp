@@ -1,4 +1,4 @@
-// The `cib` level of crm, which manages shadow CIBs through crm_shadow.
+// The `cib` level of crm, which manages shadow CIBs.
 #pragma once
 
 #include <string>

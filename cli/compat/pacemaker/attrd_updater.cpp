@@ -1,13 +1,12 @@
 // attrd_updater: sets, queries and deletes transient node attributes, which last until the node leaves the cluster.
-// Resource agents use it to publish measurements. This file also defines the functions of transient.hpp.
-#include <cstdlib>
+// Resource agents use it to publish measurements.
 #include <map>
 
-#include "cli/compat/pacemaker/exit.hpp"
+#include "cli/cib_admin/node_lookup.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
-#include "cli/compat/pacemaker/transient.hpp"
 #include "cli/compat/tool/command_line.hpp"
 #include "cli/session/session.hpp"
+#include "cli/support/pacemaker_exit.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
 #include "common/xml/tree.hpp"
@@ -48,7 +47,8 @@ int print_values(const session::Session& session, const std::string& name, const
   std::map<std::string, std::string> values;  // by node
   for (const auto& state : session.document().section("status").children("node_state")) {
     const std::string node(xml::attribute_or(state, "uname"));
-    if (const auto value = transient_value(session.document(), node, name); value && *value) values[node] = **value;
+    if (const auto value = cib_admin::transient_value(session.document(), node, name); value && *value)
+      values[node] = **value;
   }
   for (const auto& attribute : session.private_attributes())
     if (attribute.name == name) values[attribute.node] = attribute.value;
@@ -66,33 +66,6 @@ int print_values(const session::Session& session, const std::string& name, const
 
 }  // namespace
 
-Result<std::optional<std::string>> transient_value(const cib::Document& document, const std::string& node,
-                                                   const std::string& name) {
-  for (const auto& state : document.section("status").children("node_state")) {
-    if (xml::attribute_or(state, "uname") != node) continue;
-    for (const auto& block : state.child("transient_attributes").children("instance_attributes"))
-      for (const auto& pair : block.children("nvpair"))
-        if (xml::attribute_or(pair, "name") == name)
-          return std::optional(std::string(xml::attribute_or(pair, "value")));
-    return std::optional<std::string>();
-  }
-  return fail(ErrorKind::not_found, msg::pacemaker_tool::node_not_in_cluster(node));
-}
-
-std::string node_name(const session::Session& session, const std::string& given) {
-  if (given.empty()) return session.snapshot().local_node;
-  const auto nodes = session.document().section("nodes");
-  if (nodes.find_child_by_attribute("node", "uname", given.c_str())) return given;
-  for (const auto& node : nodes.children("node"))
-    if (const auto name = xml::attribute_or(node, "uname"); to_lower(name) == to_lower(given)) return std::string(name);
-  return given;
-}
-
-std::string environment(const char* name) {
-  const char* value = std::getenv(name);
-  return value == nullptr ? "" : value;
-}
-
 int attrd_updater(const std::vector<std::string>& args) {
   tool::Arguments arguments;
   if (const auto ended =
@@ -107,7 +80,7 @@ int attrd_updater(const std::vector<std::string>& args) {
   auto session = session::Session::open_for_tool(arguments.value("root"));
   if (!session) return report("attrd_updater", session.error());
   const auto name = arguments.value("name");
-  const auto node = node_name(*session, arguments.value("node"));
+  const auto node = cib_admin::node_name(*session, arguments.value("node"));
   if (arguments.has("query")) return print_values(*session, name, arguments.has("all") ? "" : node);
   const auto value = updates ? std::optional(arguments.value("update", arguments.value("update-both"))) : std::nullopt;
   const auto delay = parse_duration(arguments.value("delay", "0"));

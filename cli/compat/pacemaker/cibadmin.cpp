@@ -2,11 +2,11 @@
 #include <algorithm>
 #include <array>
 
-#include "cli/compat/pacemaker/exit.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
 #include "cli/compat/tool/command_line.hpp"
 #include "cli/session/cib_input.hpp"
 #include "cli/session/session.hpp"
+#include "cli/support/pacemaker_exit.hpp"
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"

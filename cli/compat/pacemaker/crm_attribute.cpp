@@ -1,17 +1,13 @@
 // crm_attribute and its kin for agents, crm_master and attrd_updater: one attribute of a node, the cluster's options or
 // the defaults; see programs.hpp.
-#include <cstdlib>
 
-#include "cli/compat/pacemaker/exit.hpp"
+#include "cli/cib_admin/attributes.hpp"
+#include "cli/compat/pacemaker/environment.hpp"
+#include "cli/compat/pacemaker/option_value.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
-#include "cli/compat/pacemaker/transient.hpp"
 #include "cli/compat/tool/command_line.hpp"
-#include "cli/session/session.hpp"
+#include "cli/support/pacemaker_exit.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
-#include "common/xml/tree.hpp"
-#include "resmgr/cib/attributes/transient.hpp"
-#include "resmgr/cib/edit.hpp"
-#include "resmgr/model/pattern.hpp"
 
 namespace relevo::cli::pacemaker {
 namespace {
@@ -68,12 +64,6 @@ const std::vector<tool::Option>& options() {
   return all;
 }
 
-struct Place {
-  std::string type;
-  std::string node;            ///< for `status`: the node's name
-  cib::edit::PairOwner pairs;  ///< for the others
-};
-
 bool is_transient(const tool::Arguments& arguments) {
   const auto lifetime = arguments.value("lifetime", arguments.has("promotion") ? "reboot" : "forever");
   return arguments.value("type") == "status" || (lifetime == "reboot" && !arguments.has("utilization"));
@@ -93,160 +83,17 @@ std::string name_of(const tool::Arguments& arguments) {
   return resource.empty() ? "" : "master-" + resource;
 }
 
-Result<Place> find_place(const session::Session& session, const tool::Arguments& arguments) {
-  const auto& document = session.document();
-  const auto name = node_name(session, arguments.value("node"));
-  if (is_transient(arguments)) {
-    // A configured node that has never joined has no status, and so no value.
-    const bool is_configured = !document.section("nodes").find_child_by_attribute("uname", name.c_str()).empty();
-    const auto known = transient_value(document, name, "");
-    if (!known && (!is_configured || arguments.has("update"))) return pass(known.error());
-    return Place{"status", name, {}};
-  }
-  const auto type = arguments.value("type", means_node(arguments) ? "nodes" : "crm_config");
-  const bool is_section = type == "crm_config" || type == "rsc_defaults" || type == "op_defaults";
-  if (!is_section && type != "nodes")
-    return fail(ErrorKind::invalid, msg::pacemaker_tool::unknown_attribute_type(type));
-  Place place{type, "", {}};
-  if (is_section) {
-    place.pairs = cib::edit::section_pairs(document, type);
-  } else {
-    pugi::xml_node found;
-    const auto nodes = document.section("nodes");
-    for (auto node = xml::first_element(nodes); node; node = xml::next_element(node))
-      if (xml::attribute_or(node, "uname") == name) found = node;
-    if (!found) return fail(ErrorKind::not_found, msg::pacemaker_tool::node_not_in_cib(name));
-    const auto* block = arguments.has("utilization") ? "utilization" : "instance_attributes";
-    place.pairs = cib::edit::node_pairs(document, xml::attribute_or(found, "id"), block);
-  }
-  place.pairs.set = arguments.value("set-name");
-  return place;
-}
-
-/// Returns the nvpair elements of the place, without those of sets that have a rule.
-std::vector<pugi::xml_node> pairs_in(const session::Session& session, const Place& place) {
-  const bool is_status = place.type == "status";
-  const auto state = session.document().section("status").find_child_by_attribute("uname", place.node.c_str());
-  const auto owner = is_status ? state.child("transient_attributes") : place.pairs.node;
-  const auto& set = place.pairs.set;
-  std::vector<pugi::xml_node> pairs;
-  for (const auto& block : owner.children(is_status ? "instance_attributes" : place.pairs.block.c_str()))
-    if (set.empty() ? !block.child("rule") : xml::attribute_or(block, "id") == set)
-      for (const auto& pair : block.children("nvpair")) pairs.push_back(pair);
-  return pairs;
-}
-
-/// Returns the attributes that --name, --id and --pattern select. Errors: invalid for a bad pattern.
-Result<std::vector<pugi::xml_node>> selected_pairs(const session::Session& session, const Place& place,
-                                                   const tool::Arguments& arguments) {
-  auto pairs = pairs_in(session, place);
-  const auto keep = [&](const char* attribute, const std::string& wanted) {
-    if (!wanted.empty()) std::erase_if(pairs, [&](auto pair) { return xml::attribute_or(pair, attribute) != wanted; });
-  };
-  keep("name", name_of(arguments));
-  keep("id", arguments.value("id"));
-  if (!arguments.has("pattern")) return pairs;
-  const auto pattern = model::Pattern::compile(arguments.value("pattern"));
-  if (!pattern) return in_context(pattern.error(), "--pattern");
-  std::erase_if(pairs, [&](auto pair) { return !pattern->matches(xml::attribute_or(pair, "name")); });
-  return pairs;
-}
-
-int query(const Place& place, std::vector<pugi::xml_node> pairs, const tool::Arguments& arguments) {
-  const auto print = [&](std::string_view name, std::string_view value) {
-    const auto id = arguments.has("id") ? "id=" + arguments.value("id") : "";
-    if (arguments.has("quiet"))
-      fmt::print("{}\n", value);
-    else
-      fmt::print("scope={} {} name={} value={}\n", place.type, id, name, value);
-  };
-  if (pairs.empty() && !arguments.has("default")) {
-    fmt::print(stderr, "crm_attribute: Error performing operation: No such device or address\n");
-    return exit_no_such_object;
-  }
-  if (pairs.empty()) print(name_of(arguments), arguments.value("default"));
-  if (pairs.size() > 1 && !name_of(arguments).empty()) pairs.resize(1);
-  for (const auto& pair : pairs) print(xml::attribute_or(pair, "name"), xml::attribute_or(pair, "value"));
-  return exit_ok;
-}
-
-/// Returns the edit that sets a permanent attribute. `pairs` are the existing attributes that the options select.
-Result<cib::Edit> update_edit(const session::Session& session, Place place, const std::vector<pugi::xml_node>& pairs,
-                              const tool::Arguments& arguments) {
-  const auto existing = pairs.empty() ? pugi::xml_node() : pairs.front();
-  const auto name = existing ? std::string(xml::attribute_or(existing, "name")) : name_of(arguments);
-  auto value = arguments.value("update");
-  const bool increments = value.starts_with("value+");
-  if (increments) value = attributes::resolve(xml::attribute_or(existing, "value"), value);
-  // Agents write the same value in every monitor. That needs neither quorum nor a message.
-  const bool is_current = !session.live() || session.snapshot().synced;
-  if (existing && is_current && xml::attribute_or(existing, "value") == value) return cib::Edit{};
-  if (existing) place.pairs.set = xml::attribute_or(existing.parent(), "id");
-  auto operations = cib::edit::set_pair(session.document(), place.pairs, name, value);
-  if (arguments.has("id") && !existing) {
-    if (name.empty() || cib::edit::pair_value(place.pairs, name))
-      return fail(ErrorKind::not_found, msg::pacemaker_tool::attribute_id_not_found(arguments.value("id")));
-    pugi::xml_document change;
-    change.load_string(operations.front().xml.c_str());
-    xml::set_attribute(change.select_node("//nvpair").node(), "id", arguments.value("id"));
-    operations.front().xml = xml::print(change.first_child(), xml::Style::compact);
-  }
-  // An increment depends on the old value, and a new attribute depends on the IDs that are in use. Overwriting an
-  // existing value depends on neither. Agents do that often, so it must not conflict with other changes.
-  return cib::Edit{std::move(operations), existing && !increments ? cib::Guard::none : cib::Guard::configuration};
-}
-
-cib::Edit removal_edit(const Place& place, const std::vector<pugi::xml_node>& pairs) {
-  cib::Edit removal;
-  for (const auto& pair : pairs)
-    removal.operations.push_back({cib::Verb::remove, place.pairs.section,
-                                  fmt::format("<nvpair id=\"{}\"/>", xml::escape(xml::attribute_or(pair, "id")))});
-  return removal;
-}
-
-/// Returns the lines that --delete prints for these attributes.
-std::string deletion_report(const Place& place, const std::vector<pugi::xml_node>& pairs,
-                            const tool::Arguments& arguments) {
-  std::string text;
-  if (!arguments.has("delete") || arguments.has("quiet")) return text;
-  for (const auto& pair : pairs)
-    text += fmt::format("Deleted {} {}: id={} name={}\n", place.type,
-                        place.type == "status" || place.type == "nodes" ? "attribute" : "option",
-                        xml::attribute_or(pair, "id"), xml::attribute_or(pair, "name"));
-  return text;
-}
-
-/// Sets or deletes an attribute in the configuration. Returns the exit code.
-int change_permanent(session::Session& session, const tool::Arguments& arguments) {
-  std::string deleted;
-  const auto done = session.update("crm_attribute", [&]() -> Result<cib::Edit> {
-    const auto place = find_place(session, arguments);
-    if (!place) return pass(place.error());
-    const auto pairs = selected_pairs(session, *place, arguments);
-    if (!pairs) return pass(pairs.error());
-    if (arguments.has("update")) return update_edit(session, *place, *pairs, arguments);
-    deleted = deletion_report(*place, *pairs, arguments);
-    return removal_edit(*place, *pairs);
-  });
-  if (!done) return report("crm_attribute", done.error());
-  fmt::print("{}", deleted);
-  return exit_ok;
-}
-
-/// Sets or deletes transient attributes. Returns the exit code.
-int change_transient(session::Session& session, const Place& place, const std::vector<pugi::xml_node>& pairs,
-                     const tool::Arguments& arguments) {
-  const auto deleted = session.live() ? std::string() : deletion_report(place, pairs, arguments);
-  std::vector<std::string> names;
-  if (const auto name = name_of(arguments); !name.empty())
-    names.push_back(name);
-  else
-    for (const auto& pair : pairs) names.emplace_back(xml::attribute_or(pair, "name"));
-  const auto value = arguments.has("update") ? std::optional(arguments.value("update")) : std::nullopt;
-  for (const auto& name : names)
-    if (auto done = session.set_transient(place.node, name, value); !done) return report("crm_attribute", done.error());
-  fmt::print("{}", deleted);
-  return exit_ok;
+cib_admin::AttributeRequest attribute_request(const tool::Arguments& arguments) {
+  return {.section = is_transient(arguments) ? "status"
+                                             : arguments.value("type", means_node(arguments) ? "nodes" : "crm_config"),
+          .node = arguments.value("node"),
+          .utilization = arguments.has("utilization"),
+          .set = arguments.value("set-name"),
+          .name = name_of(arguments),
+          .id = option_value(arguments, "id"),
+          .pattern = option_value(arguments, "pattern"),
+          .quiet = arguments.has("quiet"),
+          .root = arguments.value("root")};
 }
 
 /// Returns what is wrong with the combination of options, or an empty message.
@@ -271,15 +118,10 @@ int crm_attribute(const std::vector<std::string>& args) {
     return *ended;
   if (const auto error = usage_error(arguments); !error.empty())
     return report_usage_error("crm_attribute", error, usage);
-  auto session = session::Session::open_for_tool(arguments.value("root"));
-  if (!session) return report("crm_attribute", session.error());
-  const bool changes = arguments.has("update") || arguments.has("delete");
-  if (changes && !is_transient(arguments)) return change_permanent(*session, arguments);
-  const auto place = find_place(*session, arguments);
-  if (!place) return report("crm_attribute", place.error());
-  const auto pairs = selected_pairs(*session, *place, arguments);
-  if (!pairs) return report("crm_attribute", pairs.error());
-  return changes ? change_transient(*session, *place, *pairs, arguments) : query(*place, *pairs, arguments);
+  const auto request = attribute_request(arguments);
+  if (arguments.has("update")) return cib_admin::set_attribute(request, arguments.value("update"));
+  if (arguments.has("delete")) return cib_admin::delete_attribute(request);
+  return cib_admin::show_attribute(request, option_value(arguments, "default"));
 }
 
 int crm_master(const std::vector<std::string>& args) {

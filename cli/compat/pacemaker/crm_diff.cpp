@@ -1,8 +1,8 @@
 // crm_diff: prints the differences between two CIBs as a patch, or applies such a patch to a CIB.
-#include "cli/compat/pacemaker/exit.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
 #include "cli/compat/tool/command_line.hpp"
 #include "cli/session/cib_input.hpp"
+#include "cli/support/pacemaker_exit.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
 #include "common/xml/parse.hpp"

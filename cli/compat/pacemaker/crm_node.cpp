@@ -1,13 +1,13 @@
 // crm_node: names and ids of nodes, and the quorum; see programs.hpp.
 #include <algorithm>
 
-#include "cli/compat/pacemaker/exit.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
 #include "cli/compat/tool/command_line.hpp"
+#include "cli/node_admin/node_list.hpp"
 #include "cli/session/session.hpp"
+#include "cli/support/pacemaker_exit.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
-#include "common/xml/tree.hpp"
 
 namespace relevo::cli::pacemaker {
 namespace {
@@ -33,32 +33,7 @@ const std::vector<tool::Option>& options() {
   return all;
 }
 
-bool is_member(const cib::Document& document, std::string_view id) {
-  const auto state = xml::child(document.section("status"), "node_state", id);
-  const auto value = xml::attribute_or(state, "in_ccm", "false");
-  return parse_bool(value).value_or(parse_uint(value).value_or(0) > 0);  // a time since 2.1.7, before it true or false
-}
-
-struct Node {
-  std::string id, name;
-  bool member = false;
-};
-
-std::vector<Node> nodes_of(const session::Session& session) {
-  const auto& document = session.document();
-  const auto& snapshot = session.snapshot();
-  // The CIB of a node that is cut off still shows the last membership. Agents count the members to judge quorum.
-  const bool is_alone = session.live() && !snapshot.synced && !snapshot.quorate;
-  std::vector<Node> nodes;
-  const auto section = document.section("nodes");
-  for (auto node = xml::first_element(section); node; node = xml::next_element(node)) {
-    if (xml::attribute_or(node, "type") == "remote") continue;
-    const auto id = xml::attribute_or(node, "id");
-    const std::string name(xml::attribute_or(node, "uname"));
-    nodes.push_back({std::string(id), name, name == snapshot.local_node || (!is_alone && is_member(document, id))});
-  }
-  return nodes;
-}
+using node_admin::Node;
 
 int print_id(const std::vector<Node>& nodes, const std::string& name) {
   const auto found = std::find_if(nodes.begin(), nodes.end(), [&](const Node& node) { return node.name == name; });
@@ -76,11 +51,6 @@ int print_name_of(const std::vector<Node>& nodes, const std::string& id) {
   return exit_ok;
 }
 
-int print_list(const std::vector<Node>& nodes) {
-  for (const auto& node : nodes) fmt::print("{} {} {}\n", node.id, node.name, node.member ? "member" : "lost");
-  return exit_ok;
-}
-
 int print_partition(const std::vector<Node>& nodes) {
   std::vector<std::string> names;
   for (const auto& node : nodes)
@@ -90,42 +60,15 @@ int print_partition(const std::vector<Node>& nodes) {
   return exit_ok;
 }
 
-/// Returns the edit that removes a node from the configuration and from the status section.
-/// Errors: not_found; invalid if the node is still a member.
-Result<cib::Edit> node_removal(const session::Session& session, const std::string& name) {
-  const auto nodes = nodes_of(session);
-  const auto found = std::find_if(nodes.begin(), nodes.end(), [&](const Node& node) { return node.name == name; });
-  if (found == nodes.end()) return fail(ErrorKind::not_found, msg::pacemaker_tool::node_not_in_cib(name));
-  if (found->member) return fail(ErrorKind::invalid, msg::pacemaker_tool::node_still_member(name));
-  cib::Edit removal;
-  for (const auto* element : {"node", "node_state"}) {
-    const auto section = std::string_view(element) == "node" ? "nodes" : "status";
-    cib::Operation operation{cib::Verb::remove, section,
-                             fmt::format("<{} id=\"{}\"/>", element, xml::escape(found->id))};
-    operation.if_exists = true;
-    removal.operations.push_back(std::move(operation));
-  }
-  return removal;
-}
-
-/// Implements --remove. Returns the exit code.
-int remove_node(session::Session& session, const std::string& name, bool force) {
-  if (const auto removal = node_removal(session, name); !removal) return report("crm_node", removal.error());
-  if (!force) return report_usage_error("crm_node", msg::pacemaker_tool::node_removal_needs_force(name));
-  const auto done = session.update("crm_node", [&] { return node_removal(session, name); });
-  return done ? exit_ok : report("crm_node", done.error());
-}
-
 int run(const session::Session& session, const tool::Arguments& arguments, const std::string& command) {
   const auto& snapshot = session.snapshot();
   if (!session.live() && (command == "name" || command == "cluster-id" || command == "quorum"))
     return report("crm_node", {msg::pacemaker_tool::file_has_no_local_node(), ErrorKind::unsupported});
-  const auto nodes = nodes_of(session);
+  const auto nodes = node_admin::cluster_nodes(session);
   if (command == "name") fmt::print("{}\n", snapshot.local_node);
   if (command == "quorum") fmt::print("{}\n", snapshot.quorate ? 1 : 0);
   if (command == "name-for-id") return print_name_of(nodes, arguments.value("name-for-id"));
   if (command == "cluster-id") return print_id(nodes, snapshot.local_node);
-  if (command == "list") return print_list(nodes);
   if (command == "partition") return print_partition(nodes);
   return exit_ok;
 }
@@ -140,9 +83,12 @@ int crm_node(const std::vector<std::string>& args) {
   const auto command = arguments.last_of({"name", "cluster-id", "list", "partition", "quorum", "name-for-id"});
   if (command.empty() != arguments.has("remove"))
     return report_usage_error("crm_node", msg::pacemaker_tool::node_command_required(), usage);
-  auto session = session::Session::open_for_tool(arguments.value("root"));
+  if (arguments.has("remove"))
+    return node_admin::remove_node(
+        {.name = arguments.value("remove"), .force = arguments.has("force"), .root = arguments.value("root")});
+  if (command == "list") return node_admin::list_nodes(arguments.value("root"));
+  const auto session = session::Session::open_for_tool(arguments.value("root"));
   if (!session) return report("crm_node", session.error());
-  if (arguments.has("remove")) return remove_node(*session, arguments.value("remove"), arguments.has("force"));
   return run(*session, arguments, command);
 }
 

@@ -3,9 +3,9 @@
 
 #include <ctime>
 
-#include "cli/compat/pacemaker/exit.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
 #include "cli/compat/tool/command_line.hpp"
+#include "cli/support/pacemaker_exit.hpp"
 #include "cli/support/process.hpp"
 #include "cli/support/self.hpp"
 #include "common/io/local_time.hpp"

@@ -1,11 +1,16 @@
-// crm_resource: parses the command line and calls one of the commands that crm_resource.hpp declares.
+// crm_resource: parses the command line and calls a command of crm_resource.hpp or cli/resource_admin.
 #include "cli/compat/pacemaker/crm_resource.hpp"
 
-#include "cli/compat/pacemaker/exit.hpp"
+#include "cli/compat/pacemaker/option_value.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
 #include "cli/compat/tool/command_line.hpp"
+#include "cli/resource_admin/lists.hpp"
+#include "cli/resource_admin/location.hpp"
+#include "cli/resource_admin/parameters.hpp"
+#include "cli/resource_admin/run_agent.hpp"
+#include "cli/resource_admin/target.hpp"
+#include "cli/support/pacemaker_exit.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
-#include "resmgr/edit/lookup.hpp"
 
 namespace relevo::cli::pacemaker {
 namespace {
@@ -107,100 +112,122 @@ const std::vector<tool::Option>& resource_options() {
   return all;
 }
 
-/// A command that only inspects the installed agents and needs no CIB.
-struct AgentTask {
+using resource_admin::Needs;
+
+resource_admin::Target target_from(const tool::Arguments& arguments) {
+  return {arguments.value("resource"), arguments.value("root")};
+}
+
+resource_admin::ParameterRequest parameter_request(const tool::Arguments& arguments, const char* command) {
+  using resource_admin::ParameterKind;
+  return {.target = target_from(arguments),
+          .kind = arguments.has("meta")          ? ParameterKind::meta
+                  : arguments.has("utilization") ? ParameterKind::utilization
+                                                 : ParameterKind::instance,
+          .name = arguments.value(command),
+          .set = option_value(arguments, "set-name"),
+          .node = arguments.value("node"),
+          .force = arguments.has("force"),
+          .quiet = arguments.has("quiet")};
+}
+
+resource_admin::LocationRequest location_request(const tool::Arguments& arguments) {
+  return {.target = target_from(arguments),
+          .node = arguments.value("node"),
+          .lifetime = option_value(arguments, "lifetime"),
+          .promoted = arguments.has("promoted") || arguments.has("master"),
+          .only_expired = arguments.has("expired"),
+          .force = arguments.has("force"),
+          .quiet = arguments.has("quiet")};
+}
+
+int list_operations(const tool::Arguments& arguments) {
+  return resource_admin::list_operations(
+      {.target = target_from(arguments), .node = arguments.value("node"), .all = arguments.has("list-all-operations")});
+}
+
+int show_constraints(const tool::Arguments& arguments) {
+  return resource_admin::show_constraints({.target = target_from(arguments),
+                                           .recursive = arguments.has("stack") || arguments.has("recursive"),
+                                           .only_own = arguments.has("force")});
+}
+
+/// Implements --validate and the --force-* actions. If several are given, the last one in this list applies.
+int run_agent(const tool::Arguments& arguments) {
+  using resource_admin::AgentAction;
+  constexpr std::pair<const char*, AgentAction> actions[] = {
+      {"force-start", AgentAction::start},     {"force-stop", AgentAction::stop},
+      {"force-promote", AgentAction::promote}, {"force-demote", AgentAction::demote},
+      {"force-check", AgentAction::monitor},   {"validate", AgentAction::validate}};
+  resource_admin::AgentRequest request{.target = target_from(arguments), .timeout = option_value(arguments, "timeout")};
+  for (const auto& [option, action] : actions)
+    if (arguments.has(option)) {
+      request.action = action;
+      request.check_level = arguments.value(option);
+    }
+  return resource_admin::run_agent(request);
+}
+
+/// Opens the CIB, validates --resource and runs a command of crm_resource.hpp. Returns the exit code.
+template <int (*command)(resource::Call&), Needs needs = Needs::nothing>
+int with_cib(const tool::Arguments& arguments) {
+  auto session = resource_admin::open_cib(target_from(arguments), needs);
+  if (!session) return session.error();
+  resource::Call call{*session, arguments, arguments.value("resource")};
+  return command(call);
+}
+
+/// A command and the option that selects it.
+struct ResourceCommand {
   const char* option;
   int (*run)(const tool::Arguments&);
 };
-constexpr AgentTask agent_tasks[] = {{"list-standards", resource::list_standards},
-                                     {"list-ocf-providers", resource::list_providers},
-                                     {"list-ocf-alternatives", resource::list_providers},
-                                     {"list-agents", resource::list_agents},
-                                     {"show-metadata", resource::show_metadata}};
-
-/// What a command requires of --resource.
-enum class Needs : std::uint8_t {
-  nothing,
-  resource,  ///< a configured resource
-  instance,  ///< a configured resource or an instance of it; agents of unique clones pass `NAME:0`
-  name,      ///< optional; a configured resource, or an orphan that is still in the status section
-};
-/// A command that reads or changes the CIB.
-struct CibTask {
-  const char* option;
-  int (*run)(resource::Call&);
-  Needs needs = Needs::nothing;
-};
-constexpr CibTask cib_tasks[] = {{"list-raw", resource::list_raw},
-                                 {"list-operations", resource::list_operations},
-                                 {"list-all-operations", resource::list_operations},
-                                 {"query-xml", resource::show_xml, Needs::resource},
-                                 {"query-xml-raw", resource::show_xml, Needs::resource},
-                                 {"get-parameter", resource::get_parameter, Needs::instance},
-                                 {"set-parameter", resource::set_parameter, Needs::instance},
-                                 {"delete-parameter", resource::delete_parameter, Needs::instance},
-                                 {"locate", resource::locate, Needs::resource},
-                                 {"constraints", resource::show_constraints, Needs::resource},
-                                 {"stack", resource::show_constraints, Needs::resource},
-                                 {"why", resource::why},
-                                 {"move", resource::move, Needs::resource},
-                                 {"ban", resource::ban, Needs::resource},
-                                 {"clear", resource::clear, Needs::resource},
-                                 {"cleanup", resource::cleanup, Needs::name},
-                                 {"refresh", resource::refresh, Needs::name},
-                                 {"delete", resource::remove, Needs::resource},
-                                 {"restart", resource::restart, Needs::resource},
-                                 {"wait", resource::wait},
-                                 {"force-start", resource::run_agent, Needs::resource},
-                                 {"force-stop", resource::run_agent, Needs::resource},
-                                 {"force-promote", resource::run_agent, Needs::resource},
-                                 {"force-demote", resource::run_agent, Needs::resource},
-                                 {"force-check", resource::run_agent, Needs::resource},
-                                 {"validate", resource::run_agent, Needs::resource}};
+/// If several commands are given, the first one in this list runs.
+constexpr ResourceCommand resource_commands[] = {
+    {"list-standards", resource::list_standards},
+    {"list-ocf-providers", resource::list_providers},
+    {"list-ocf-alternatives", resource::list_providers},
+    {"list-agents", resource::list_agents},
+    {"show-metadata", resource::show_metadata},
+    {"list-raw", with_cib<resource::list_raw>},
+    {"list-operations", list_operations},
+    {"list-all-operations", list_operations},
+    {"query-xml", with_cib<resource::show_xml, Needs::resource>},
+    {"query-xml-raw", with_cib<resource::show_xml, Needs::resource>},
+    {"get-parameter",
+     [](const tool::Arguments& a) { return resource_admin::show_parameter(parameter_request(a, "get-parameter")); }},
+    {"set-parameter",
+     [](const tool::Arguments& a) {
+       return resource_admin::set_parameter(parameter_request(a, "set-parameter"), a.value("parameter-value"));
+     }},
+    {"delete-parameter",
+     [](const tool::Arguments& a) {
+       return resource_admin::delete_parameter(parameter_request(a, "delete-parameter"));
+     }},
+    {"locate", [](const tool::Arguments& a) { return resource_admin::locate(target_from(a), a.has("quiet")); }},
+    {"constraints", show_constraints},
+    {"stack", show_constraints},
+    {"why", with_cib<resource::why>},
+    {"move", [](const tool::Arguments& a) { return resource_admin::move(location_request(a)); }},
+    {"ban", [](const tool::Arguments& a) { return resource_admin::ban(location_request(a)); }},
+    {"clear", [](const tool::Arguments& a) { return resource_admin::clear(location_request(a)); }},
+    {"cleanup", with_cib<resource::cleanup, Needs::optional_history>},
+    {"refresh", with_cib<resource::refresh, Needs::optional_history>},
+    {"delete", with_cib<resource::remove, Needs::resource>},
+    {"restart", with_cib<resource::restart, Needs::resource>},
+    {"wait", with_cib<resource::wait>},
+    {"force-start", run_agent},
+    {"force-stop", run_agent},
+    {"force-promote", run_agent},
+    {"force-demote", run_agent},
+    {"force-check", run_agent},
+    {"validate", run_agent}};
 
 /// Unsupported options, each with an error message that suggests an alternative.
 constexpr std::pair<const char*, MessageCode<0>> unsupported_options[] = {
     {"fail", msg::pacemaker_tool::fail_unsupported}, {"digests", msg::pacemaker_tool::digests_unsupported}};
 
-/// Opens the CIB, validates --resource and runs the command. Returns the exit code.
-int run_with_cib(const CibTask& task, const tool::Arguments& arguments) {
-  auto id = arguments.value("resource");
-  if (task.needs == Needs::instance) id = id.substr(0, id.find(':'));
-  const bool clears_expired = task.run == resource::clear && arguments.has("expired");
-  if ((task.needs == Needs::resource || task.needs == Needs::instance) && id.empty() && !clears_expired) {
-    fmt::print(stderr, "crm_resource: Must supply a resource id with -r\n");
-    return exit_usage;
-  }
-  auto session = session::Session::open_for_tool(arguments.value("root"));
-  if (!session) return report("crm_resource", session.error());
-  const auto& document = session->document();
-  const bool known =
-      id.empty() || edit::find_resource(document, id) || (task.needs == Needs::name && edit::has_history(document, id));
-  if (task.needs != Needs::nothing && !known) return resource::report_not_found("Resource", id);
-  resource::Call call{*session, arguments, id};
-  return task.run(call);
-}
-
 }  // namespace
-
-namespace resource {
-
-int report_not_found(const char* what, const std::string& name) {
-  fmt::print(stderr, "crm_resource: {} '{}' not found\nError performing operation: No such object\n", what, name);
-  return exit_no_such_object;
-}
-
-int update_configuration(Call& call, const std::function<std::vector<cib::Operation>()>& build) {
-  bool exists = true;
-  const auto done = call.session.update("crm_resource", [&] {
-    exists = call.id.empty() || edit::find_resource(call.session.document(), call.id).has_value();
-    return exists ? cib::Edit{build()} : cib::Edit{};
-  });
-  if (!exists) return report_not_found("Resource", call.id);
-  return done ? exit_ok : report("crm_resource", done.error());
-}
-
-}  // namespace resource
 
 int crm_resource(const std::vector<std::string>& args) {
   tool::Arguments arguments;
@@ -213,11 +240,9 @@ int crm_resource(const std::vector<std::string>& args) {
   }
   for (const auto& [option, message] : unsupported_options)
     if (arguments.has(option)) return report("crm_resource", {message(), ErrorKind::unsupported});
-  for (const auto& task : agent_tasks)
-    if (arguments.has(task.option)) return task.run(arguments);
-  for (const auto& task : cib_tasks)
-    if (arguments.has(task.option)) return run_with_cib(task, arguments);
-  return run_with_cib({"list", resource::list}, arguments);
+  for (const auto& command : resource_commands)
+    if (arguments.has(command.option)) return command.run(arguments);
+  return resource_admin::list_resources(arguments.value("root"));
 }
 
 }  // namespace relevo::cli::pacemaker

@@ -1,11 +1,11 @@
 // crm_rule: checks whether a date-based rule is in effect, has expired, or has not yet taken effect.
 #include <algorithm>
 
-#include "cli/compat/pacemaker/exit.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
 #include "cli/compat/tool/command_line.hpp"
 #include "cli/session/cib_input.hpp"
 #include "cli/session/session.hpp"
+#include "cli/support/pacemaker_exit.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
 #include "common/xml/parse.hpp"

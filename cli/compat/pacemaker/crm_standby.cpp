@@ -1,16 +1,15 @@
 // crm_standby and crm_failcount: the tools for a node's standby attribute and for a resource's fail count.
-#include "cli/compat/pacemaker/exit.hpp"
+#include "cli/cib_admin/node_lookup.hpp"
+#include "cli/compat/pacemaker/option_value.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
-#include "cli/compat/pacemaker/transient.hpp"
 #include "cli/compat/tool/command_line.hpp"
+#include "cli/resource_admin/fail_count.hpp"
 #include "cli/session/session.hpp"
+#include "cli/support/pacemaker_exit.hpp"
 #include "common/base/text.hpp"
-#include "common/io/local_time.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
-#include "resmgr/edit/lookup.hpp"
-#include "resmgr/scheduler/input/cluster_state.hpp"
 
 namespace relevo::cli::pacemaker {
 namespace {
@@ -62,12 +61,9 @@ int print_value(bool quiet, const char* scope, const std::string& name, const st
   return exit_ok;
 }
 
-/// Returns the element of the node that --node names, by default the local node.
-/// Errors: not_found; invalid if no node is named for a CIB file.
-Result<pugi::xml_node> chosen_node(const session::Session& session, const tool::Arguments& arguments) {
-  const auto name = arguments.value("node", arguments.value("uname", session.snapshot().local_node));
-  if (name.empty()) return fail(ErrorKind::invalid, msg::pacemaker_tool::file_needs_node());
-  return edit::find_node(session.document(), name);
+/// Returns the value of --node, or else that of --uname.
+std::optional<std::string> named_node(const tool::Arguments& arguments) {
+  return option_value(arguments, arguments.has("node") ? "node" : "uname");
 }
 
 /// Prints the node's standby attribute. `lifetime` is `forever`, `reboot` or empty.
@@ -79,26 +75,8 @@ int query_standby(const session::Session& session, const pugi::xml_node& node, c
   const auto value = cib::edit::pair_value(pairs, "standby");
   if (lifetime == "forever" || (lifetime.empty() && value))
     return print_value(quiet, "nodes", "standby", value.value_or("off"));
-  const auto transient = transient_value(document, std::string(xml::attribute_or(node, "uname")), "standby");
+  const auto transient = cib_admin::transient_value(document, std::string(xml::attribute_or(node, "uname")), "standby");
   return print_value(quiet, "status", "standby", transient && *transient ? **transient : "off");
-}
-
-/// Prints the sum of the resource's fail counts on the node, or the fail count of the operation that was named.
-int query_failures(const session::Session& session, const tool::Arguments& arguments, std::string_view node) {
-  const auto resource = arguments.value("resource"), operation = arguments.value("operation");
-  const auto interval = parse_duration(arguments.value("interval", "0"));
-  if (!interval)
-    return report("crm_failcount",
-                  {msg::pacemaker_tool::invalid_interval(arguments.value("interval")), ErrorKind::invalid});
-  const auto now = io::local_now();
-  const auto cluster = scheduler::read_cluster_state(session.document(), now.at, now.utc_offset);
-  model::Score sum;
-  for (const auto& count : cluster.fail_counts)
-    if (cluster.resources[count.resource].id == resource && cluster.nodes[count.node].name == node &&
-        (operation.empty() || (count.operation == operation && count.interval == *interval)))
-      sum = sum + count.count;
-  const auto suffix = operation.empty() ? "" : fmt::format("#{}_{}", operation, interval->count());
-  return print_value(arguments.has("quiet"), "status", "fail-count-" + resource + suffix, model::to_string(sum));
 }
 
 }  // namespace
@@ -119,7 +97,7 @@ int crm_standby(const std::vector<std::string>& args) {
     return report_usage_error("crm_standby", msg::pacemaker_tool::invalid_lifetime(arguments.value("lifetime")));
   auto session = session::Session::open_for_tool(arguments.value("root"));
   if (!session) return report("crm_standby", session.error());
-  const auto node = chosen_node(*session, arguments);
+  const auto node = cib_admin::node_element(*session, named_node(arguments));
   if (!node) return report("crm_standby", node.error());
   if (arguments.has("query")) return query_standby(*session, *node, lifetime, arguments.has("quiet"));
   const auto value = arguments.has("update") ? std::optional(arguments.value("update")) : std::nullopt;
@@ -145,18 +123,11 @@ int crm_failcount(const std::vector<std::string>& args) {
     return report_usage_error("crm_failcount", msg::pacemaker_tool::option_and_choice_required("-r", "-G, -D"),
                               failcount_usage);
   if (arguments.has("delete") && arguments.has("operation")) return refuse_one_operation("crm_failcount");
-  auto session = session::Session::open_for_tool(arguments.value("root"));
-  if (!session) return report("crm_failcount", session.error());
-  const auto node = chosen_node(*session, arguments);
-  if (!node) return report("crm_failcount", node.error());
-  const auto name = xml::attribute_or(*node, "uname");
-  if (arguments.has("query")) return query_failures(*session, arguments, name);
-  if (!session->live())
-    return report("crm_failcount", {msg::pacemaker_tool::cleanup_in_file(), ErrorKind::unsupported});
-  const auto cleaned = session->client().cleanup(resource, std::string(name), false);
-  if (!cleaned) return report("crm_failcount", cleaned.error());
-  fmt::print("Cleaned up {} on {}\n", resource, name);
-  return exit_ok;
+  const resource_admin::FailCountRequest request{resource, named_node(arguments), arguments.value("root")};
+  if (arguments.has("delete")) return resource_admin::clear_fail_count(request);
+  return resource_admin::show_fail_count(request, {.operation = arguments.value("operation"),
+                                                   .interval = arguments.value("interval", "0"),
+                                                   .quiet = arguments.has("quiet")});
 }
 
 }  // namespace relevo::cli::pacemaker

@@ -1,10 +1,10 @@
 // crm_ticket: shows, grants and revokes the tickets of this site in a multi-site cluster.
 #include <ctime>
 
-#include "cli/compat/pacemaker/exit.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
 #include "cli/compat/tool/command_line.hpp"
 #include "cli/session/session.hpp"
+#include "cli/support/pacemaker_exit.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
 #include "common/xml/tree.hpp"

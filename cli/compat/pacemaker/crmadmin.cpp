@@ -1,10 +1,10 @@
 // crmadmin: shows the DC, the state of a node's controller, or the list of nodes.
 #include <algorithm>
 
-#include "cli/compat/pacemaker/exit.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
 #include "cli/compat/tool/command_line.hpp"
 #include "cli/session/session.hpp"
+#include "cli/support/pacemaker_exit.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"

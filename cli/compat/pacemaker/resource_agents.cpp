@@ -1,6 +1,6 @@
 // The crm_resource commands that list the installed standards, providers and agents, and print an agent's metadata.
 #include "cli/compat/pacemaker/crm_resource.hpp"
-#include "cli/compat/pacemaker/exit.hpp"
+#include "cli/support/pacemaker_exit.hpp"
 #include "resmgr/metadata/catalogue.hpp"
 
 namespace relevo::cli::pacemaker::resource {

@@ -2,7 +2,10 @@
 #include <vector>
 
 #include "cli/compat/pacemaker/crm_resource.hpp"
-#include "cli/compat/pacemaker/exit.hpp"
+#include "cli/compat/pacemaker/option_value.hpp"
+#include "cli/resource_admin/location.hpp"
+#include "cli/resource_admin/target.hpp"
+#include "cli/support/pacemaker_exit.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
 #include "common/xml/tree.hpp"
@@ -41,7 +44,7 @@ int clean_up_history(Call& call, bool whole_history) {
   if (client == nullptr) return exit_usage;
   const auto& document = call.session.document();
   const auto named = node_option(call);
-  if (!named) return report_not_found("Node", call.arguments.value("node"));
+  if (!named) return resource_admin::report_not_found("Node", call.arguments.value("node"));
   const auto& node = *named;
   if (auto cleaned = client->cleanup(call.id, node, whole_history); !cleaned)
     return report("crm_resource", cleaned.error());
@@ -98,25 +101,18 @@ Result<std::string> resource_to_ban(const Call& call) {
 }
 
 /// Returns the nodes on which the resource is active. If `node` is not empty, other nodes are omitted.
-std::vector<ActiveAt> active_on(const Call& call, const std::string& node) {
-  auto locations = active_nodes(call.session, call.id);
-  std::erase_if(locations, [&node](const ActiveAt& at) { return !node.empty() && at.node != node; });
+std::vector<resource_admin::ActiveAt> active_on(const Call& call, const std::string& node) {
+  auto locations = resource_admin::active_nodes(call.session, call.id);
+  std::erase_if(locations, [&node](const resource_admin::ActiveAt& at) { return !node.empty() && at.node != node; });
   return locations;
 }
 
 }  // namespace
 
-Result<Duration> time_limit(const Call& call, Duration otherwise) {
-  if (!call.arguments.has("timeout")) return otherwise;
-  const auto limit = parse_duration(call.arguments.value("timeout"));
-  if (!limit) return fail(ErrorKind::invalid, msg::pacemaker_tool::invalid_timeout(call.arguments.value("timeout")));
-  return Duration(*limit);
-}
-
 int wait(Call& call) {
   auto* client = require_client(call, "--wait");
   if (client == nullptr) return exit_usage;
-  const auto limit = time_limit(call, default_wait_timeout);
+  const auto limit = resource_admin::time_limit(option_value(call.arguments, "timeout"), default_wait_timeout);
   const auto done = limit ? client->wait_idle(*limit) : Status(pass(limit.error()));
   return done ? exit_ok : report("crm_resource", done.error());
 }
@@ -126,10 +122,10 @@ int refresh(Call& call) { return clean_up_history(call, true); }
 
 int restart(Call& call) {
   if (require_client(call, "--restart") == nullptr) return exit_usage;
-  const auto limit = time_limit(call, default_wait_timeout);
+  const auto limit = resource_admin::time_limit(option_value(call.arguments, "timeout"), default_wait_timeout);
   if (!limit) return report("crm_resource", limit.error());
   const auto node = node_option(call);
-  if (!node) return report_not_found("Node", call.arguments.value("node"));
+  if (!node) return resource_admin::report_not_found("Node", call.arguments.value("node"));
   const auto banned = node->empty() ? Result<std::string>(std::string()) : resource_to_ban(call);
   if (!banned) return report("crm_resource", banned.error());
   if (active_on(call, *node).empty()) {
@@ -167,7 +163,7 @@ int remove(Call& call) {
   if (type.empty() || !element || type != element->name())
     return report_usage_error(
         "crm_resource", msg::pacemaker_tool::resource_type_mismatch(call.id, element ? element->name() : "primitive"));
-  return update_configuration(call, [&] {
+  return resource_admin::update_configuration(call.session, call.id, [&] {
     // A concurrent change can move the resource into a group or a clone, so each attempt looks up its path.
     std::vector<cib::Operation> operations;
     if (const auto current = edit::find_resource(call.session.document(), call.id))

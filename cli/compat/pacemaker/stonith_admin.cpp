@@ -4,14 +4,15 @@
 
 #include <array>
 
-#include "cli/compat/pacemaker/exit.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
 #include "cli/compat/tool/command_line.hpp"
+#include "cli/node_admin/fence.hpp"
+#include "cli/session/session.hpp"
+#include "cli/support/pacemaker_exit.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/fencing_levels.hpp"
-#include "resmgr/edit/lookup.hpp"
 
 namespace relevo::cli::pacemaker {
 namespace {
@@ -115,15 +116,7 @@ Status request_fencing(const tool::Arguments& arguments, resmgr::FenceOrder requ
   }
   request.client = "stonith_admin";
   if (arguments.has("tag")) request.client += "." + arguments.value("tag");
-  auto session = session::Session::open_for_tool(arguments.value("root"));
-  if (!session) return pass(session.error());
-  if (!session->live()) return fail(ErrorKind::unsupported, msg::pacemaker_tool::fencing_in_file(request.node));
-  // Expand a short name if it is unambiguous. An unknown name is passed on, and the cluster decides about it.
-  if (const auto node = edit::find_node(session->document(), request.node))
-    request.node = xml::attribute_or(*node, "uname");
-  const auto done = session->client().fence(request);
-  if (!done) return pass(done.error());
-  return {};
+  return node_admin::fence_node(std::move(request), arguments.value("root"));
 }
 
 Status fence(const tool::Arguments& arguments, const std::string& node, CommandOutput&) {

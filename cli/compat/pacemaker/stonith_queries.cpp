@@ -1,9 +1,10 @@
 // The stonith_admin commands that list and validate fence devices and agents, and show the fencing history.
 #include <algorithm>
 
-#include "cli/compat/pacemaker/exit.hpp"
+#include "cli/compat/pacemaker/environment.hpp"
 #include "cli/compat/pacemaker/stonith_admin.hpp"
-#include "cli/compat/pacemaker/transient.hpp"
+#include "cli/session/session.hpp"
+#include "cli/support/pacemaker_exit.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"

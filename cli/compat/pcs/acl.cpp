@@ -1,8 +1,8 @@
 // Parses the `pcs acl` commands. resmgr/edit/access_lists implements the edits, and tag.hpp declares the entry point.
 #include <fmt/format.h>
 
+#include "cli/cib_admin/run_edit.hpp"
 #include "cli/compat/pcs/manual.hpp"
-#include "cli/compat/pcs/run_edit.hpp"
 #include "cli/compat/pcs/tag.hpp"
 #include "cli/compat/pcs/tag_alert_acl_text.hpp"
 #include "cli/support/output.hpp"
@@ -35,7 +35,7 @@ Status change_role_assignment(Arguments arguments, bool assigns) {
     acl_subject = arguments.take() == "user" ? edit::AclSubject::user : edit::AclSubject::group;
   if (arguments.words.size() != 1) return usage_error(assigns ? "acl role assign" : "acl role unassign");
   const auto& name = arguments.words.front();
-  return run_edit(arguments, [&](const auto& context) {
+  return cib_admin::run_edit(arguments, [&](const auto& context) {
     return assigns ? edit::assign_role(context, role, acl_subject, name)
                    : edit::unassign_role(context, role, acl_subject, name, arguments.has("--autodelete"));
   });
@@ -48,16 +48,16 @@ Status role(Arguments arguments) {
   const auto id = arguments.take();
   if (id.empty()) return usage_error("acl role " + verb);
   if (is_delete(verb))
-    return run_edit(arguments,
-                    [&](const auto& context) { return edit::remove_role(context, id, arguments.has("--autodelete")); });
+    return cib_admin::run_edit(
+        arguments, [&](const auto& context) { return edit::remove_role(context, id, arguments.has("--autodelete")); });
   std::string description;
   constexpr std::string_view description_prefix = "description=";
   if (!arguments.empty() && arguments.words.front().starts_with(description_prefix))
     description = arguments.take().substr(description_prefix.size());
   auto permissions = read_permissions(arguments.words, "acl role create");
   if (!permissions) return pass(permissions.error());
-  return run_edit(arguments,
-                  [&](const auto& context) { return edit::create_role(context, id, description, *permissions); });
+  return cib_admin::run_edit(
+      arguments, [&](const auto& context) { return edit::create_role(context, id, description, *permissions); });
 }
 
 /// Runs `acl user` or `acl group`.
@@ -67,7 +67,7 @@ Status acl_subject(Arguments arguments, edit::AclSubject kind) {
   if (verb != "create" && !is_delete(verb)) return unknown_subcommand(command_group, verb);
   const auto name = arguments.take();
   if (name.empty() || (is_delete(verb) && !arguments.empty())) return usage_error(command_group + " " + verb);
-  return run_edit(arguments, [&](const auto& context) {
+  return cib_admin::run_edit(arguments, [&](const auto& context) {
     return is_delete(verb) ? edit::remove_acl_subject(context, kind, name)
                            : edit::create_acl_subject(context, kind, name, arguments.words);
   });
@@ -79,10 +79,11 @@ Status permission(Arguments arguments) {
   const auto id = arguments.take();
   if (id.empty() || arguments.empty() != is_delete(verb)) return usage_error("acl permission " + verb);
   if (is_delete(verb))
-    return run_edit(arguments, [&](const auto& context) { return edit::remove_permission(context, id); });
+    return cib_admin::run_edit(arguments, [&](const auto& context) { return edit::remove_permission(context, id); });
   auto permissions = read_permissions(arguments.words, "acl permission add");
   if (!permissions) return pass(permissions.error());
-  return run_edit(arguments, [&](const auto& context) { return edit::add_permissions(context, id, *permissions); });
+  return cib_admin::run_edit(arguments,
+                             [&](const auto& context) { return edit::add_permissions(context, id, *permissions); });
 }
 
 }  // namespace
@@ -98,7 +99,7 @@ Status acl_command(Arguments arguments) {
     return {};
   }
   if (verb == "enable" || verb == "disable")
-    return run_edit(arguments, [&](const auto& context) {
+    return cib_admin::run_edit(arguments, [&](const auto& context) {
       return edit::set_properties(context, {{"enable-acl", verb == "enable" ? "true" : "false"}});
     });
   if (verb == "role") return role(std::move(arguments));

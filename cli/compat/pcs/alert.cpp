@@ -2,9 +2,9 @@
 // the entry point.
 #include <fmt/format.h>
 
+#include "cli/cib_admin/run_edit.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/resource_arguments.hpp"
-#include "cli/compat/pcs/run_edit.hpp"
 #include "cli/compat/pcs/tag.hpp"
 #include "cli/compat/pcs/tag_alert_acl_text.hpp"
 #include "common/io/local_time.hpp"
@@ -104,7 +104,8 @@ Status recipient(Arguments arguments) {
   const auto verb = arguments.take();
   if (verb == "delete" || verb == "remove") {
     if (arguments.empty()) return usage_error("alert recipient delete");
-    return run_edit(arguments, [&](const auto& context) { return edit::remove_recipients(context, arguments.words); });
+    return cib_admin::run_edit(arguments,
+                               [&](const auto& context) { return edit::remove_recipients(context, arguments.words); });
   }
   if (verb != "add" && verb != "update") return unknown_subcommand("alert recipient", verb);
   const auto id = arguments.take();
@@ -112,9 +113,9 @@ Status recipient(Arguments arguments) {
   if (!spec) return pass(spec.error());
   if (id.empty() || has_no_settings(*spec)) return usage_error("alert recipient " + verb);
   if (verb == "add")
-    return run_edit(arguments, [&](const auto& context) { return edit::add_recipient(context, id, *spec); });
+    return cib_admin::run_edit(arguments, [&](const auto& context) { return edit::add_recipient(context, id, *spec); });
   spec->id = id;
-  return run_edit(arguments, [&](const auto& context) { return edit::update_recipient(context, *spec); });
+  return cib_admin::run_edit(arguments, [&](const auto& context) { return edit::update_recipient(context, *spec); });
 }
 
 }  // namespace
@@ -132,7 +133,8 @@ Status alert_command(Arguments arguments) {
   if (verb == "test") return test_alert(std::move(arguments));
   if (verb == "delete" || verb == "remove") {
     if (arguments.empty()) return usage_error("alert delete");
-    return run_edit(arguments, [&](const auto& context) { return edit::remove_alerts(context, arguments.words); });
+    return cib_admin::run_edit(arguments,
+                               [&](const auto& context) { return edit::remove_alerts(context, arguments.words); });
   }
   if (verb != "create" && verb != "update") return unknown_subcommand("alert", verb);
   const auto id = verb == "update" ? arguments.take() : std::string{};
@@ -140,11 +142,11 @@ Status alert_command(Arguments arguments) {
   if (!spec) return pass(spec.error());
   if (has_no_settings(*spec) && spec->id.empty()) return usage_error("alert " + verb);
   if (verb == "create")
-    return run_edit(arguments, [&](const auto& context) {
+    return cib_admin::run_edit(arguments, [&](const auto& context) {
       return with_agent_check(edit::create_alert(context, *spec), context, *spec);
     });
   spec->id = id;
-  return run_edit(arguments, [&](const auto& context) {
+  return cib_admin::run_edit(arguments, [&](const auto& context) {
     return with_agent_check(edit::update_alert(context, *spec), context, *spec);
   });
 }

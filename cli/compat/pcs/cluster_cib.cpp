@@ -3,8 +3,6 @@
 #include "cli/compat/pcs/cluster_cib.hpp"
 
 #include <fcntl.h>
-#include <spawn.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -13,15 +11,17 @@
 
 #include <fmt/format.h>
 
+#include "cli/cib_admin/run_edit.hpp"
+#include "cli/cluster_admin/membership_config.hpp"
 #include "cli/cluster_admin/reload.hpp"
 #include "cli/compat/pcs/cluster_report.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/node.hpp"
-#include "cli/compat/pcs/run_edit.hpp"
 #include "common/base/text.hpp"
 #include "common/config/cluster_config.hpp"
 #include "common/io/file.hpp"
 #include "common/io/local_time.hpp"
+#include "common/io/program.hpp"
 #include "common/message/codes/pcs.hpp"
 #include "common/xml/parse.hpp"
 #include "common/xml/tree.hpp"
@@ -120,17 +120,10 @@ Status run_editor(const std::string& path) {
   if (editor == nullptr || *editor == '\0') return fail(ErrorKind::invalid, msg::pcs::editor_not_set());
   auto parts = words(editor);
   parts.push_back(path);
-  std::vector<char*> argv;
-  argv.reserve(parts.size() + 1);
-  for (auto& part : parts) argv.push_back(part.data());
-  argv.push_back(nullptr);
-  pid_t pid = 0;
-  if (::posix_spawnp(&pid, argv.front(), nullptr, nullptr, argv.data(), environ) != 0)
-    return fail(ErrorKind::not_found, msg::pcs::editor_not_runnable(editor));
-  int status = 0;
-  while (::waitpid(pid, &status, 0) < 0 && errno == EINTR) {
-  }
-  if (!WIFEXITED(status) || WEXITSTATUS(status) != 0) return fail(msg::pcs::editor_failed());
+  const auto exit_code =
+      io::run_interactive({.path = parts.front(), .search_path = true, .arguments = {parts.begin() + 1, parts.end()}});
+  if (!exit_code) return fail(ErrorKind::not_found, msg::pcs::editor_not_runnable(editor));
+  if (*exit_code != 0) return fail(msg::pcs::editor_failed());
   return {};
 }
 
@@ -185,20 +178,10 @@ Status verify(const Arguments& arguments) {
   return errors.empty() ? Status{} : fail(ErrorKind::invalid, join_messages(errors, "\nError: "));
 }
 
-/// Runs `cluster corosync [NODE]`, which prints the local cluster.conf or corosync.conf. NODE must be this node.
-Status print_membership_config(const Arguments& arguments) {
-  bool is_local = arguments.empty();
-  if (!is_local)
-    if (const auto session = Session::open(arguments)) {
-      const auto node = edit::find_node(session->document(), arguments.words.front());
-      is_local = node && xml::attribute_or(*node, "uname") == session->snapshot().local_node;
-    }
-  if (!is_local) return fail(ErrorKind::unsupported, msg::pcs::remote_config_unsupported(arguments.words.front()));
-  const auto root = io::find_root(arguments.root);
-  const auto text = io::read_file(io::file_exists(root.cluster_conf()) ? root.cluster_conf() : root.corosync_conf());
-  if (!text) return pass(text.error());
-  fmt::print("{}", *text);
-  return {};
+/// Runs `cluster corosync [NODE]`.
+Status show_corosync_conf(const Arguments& arguments) {
+  const auto node = arguments.empty() ? std::nullopt : std::optional(arguments.words.front());
+  return cluster_admin::print_membership_config(arguments, node);
 }
 
 /// Runs `cluster cib-upgrade`. Relevo reads legacy syntax directly, so only validate-with needs to change.
@@ -261,7 +244,7 @@ const std::map<std::string, Status (*)(Arguments)>& cib_subcommands() {
       {"standby", [](Arguments a) { return as_node_command("standby", std::move(a)); }},
       {"unstandby", [](Arguments a) { return as_node_command("unstandby", std::move(a)); }},
       {"verify", [](Arguments a) { return verify(a); }},
-      {"corosync", [](Arguments a) { return print_membership_config(a); }}};
+      {"corosync", [](Arguments a) { return show_corosync_conf(a); }}};
   // NOLINTEND(performance-unnecessary-value-param)
   return table;
 }

@@ -6,9 +6,9 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "cli/cib_admin/run_edit.hpp"
 #include "cli/compat/pcs/constraint_text.hpp"
 #include "cli/compat/pcs/manual.hpp"
-#include "cli/compat/pcs/run_edit.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/pcs.hpp"
 #include "common/xml/tree.hpp"
@@ -107,7 +107,7 @@ Status location_rule(const Arguments& arguments, const edit::LocationTarget& sub
     else
       rule.options.emplace_back(name, value);
   }
-  return run_edit(arguments, [&](const edit::EditContext& asked) {
+  return cib_admin::run_edit(arguments, [&](const edit::EditContext& asked) {
     return is_new ? edit::add_location_rule(asked, subject, options, rule)
                   : edit::add_rule(asked, subject.name, rule);
   });
@@ -118,14 +118,15 @@ Status location_with_id(const Arguments& arguments) {
   if (!read) return pass(read.error());
   const auto& words = read->words;
   if (words.size() != 4) return usage_error("constraint location add");
-  return run_edit(arguments, [&](const edit::EditContext& asked) {
+  return cib_admin::run_edit(arguments, [&](const edit::EditContext& asked) {
     return edit::add_location(asked, words[0], read_subject(words[1]), {words[2], words[3]}, read->options);
   });
 }
 
 Status remove_by_ids(const Arguments& arguments) {
   if (arguments.empty()) return usage_error("constraint delete");
-  return run_edit(arguments, [&](const auto& asked) { return edit::remove_constraints(asked, arguments.words); });
+  return cib_admin::run_edit(arguments,
+                             [&](const auto& asked) { return edit::remove_constraints(asked, arguments.words); });
 }
 
 Status location(Arguments arguments) {
@@ -142,7 +143,7 @@ Status location(Arguments arguments) {
     const auto equals = word.rfind('=');
     preferences.push_back({word.substr(0, equals), equals == std::string::npos ? "INFINITY" : word.substr(equals + 1)});
   }
-  return run_edit(arguments, [&](const edit::EditContext& asked) {
+  return cib_admin::run_edit(arguments, [&](const edit::EditContext& asked) {
     return edit::prefer(asked, read_subject(first), preferences, verb == "avoids");
   });
 }
@@ -167,7 +168,8 @@ Status sets(const Arguments& arguments, edit::SetKind kind, const char* command)
       (is_end ? options : sets.back().options).push_back(pair->front());
   }
   if (arguments.empty()) return usage_error(command);
-  return run_edit(arguments, [&](const auto& asked) { return edit::add_set_constraint(asked, kind, sets, options); });
+  return cib_admin::run_edit(arguments,
+                             [&](const auto& asked) { return edit::add_set_constraint(asked, kind, sets, options); });
 }
 
 Status colocation(Arguments arguments) {
@@ -177,7 +179,7 @@ Status colocation(Arguments arguments) {
   if (verb == "set") return sets(arguments, edit::SetKind::colocation, "constraint colocation set");
   if (is_removal(verb)) {
     if (arguments.words.size() != 2) return usage_error("constraint colocation delete");
-    return run_edit(arguments, [&](const edit::EditContext& asked) {
+    return cib_admin::run_edit(arguments, [&](const edit::EditContext& asked) {
       return edit::remove_colocation(asked, arguments.words[0], arguments.words[1]);
     });
   }
@@ -195,8 +197,8 @@ Status colocation(Arguments arguments) {
   const edit::ConstraintSide first{left.back(), left.size() == 2 ? left.front() : ""},
       second{right[0], has_role ? right[1] : ""};
   const auto score = right.size() > score_at ? right[score_at] : std::string{};
-  return run_edit(arguments,
-                   [&](const auto& asked) { return edit::colocate(asked, first, second, score, read->options); });
+  return cib_admin::run_edit(
+      arguments, [&](const auto& asked) { return edit::colocate(asked, first, second, score, read->options); });
 }
 
 Status order(Arguments arguments) {
@@ -207,7 +209,8 @@ Status order(Arguments arguments) {
   if (verb == "set") return sets(arguments, edit::SetKind::order, "constraint order set");
   if (is_removal(verb)) {
     if (arguments.empty()) return usage_error("constraint order delete");
-    return run_edit(arguments, [&](const auto& asked) { return edit::remove_orders(asked, arguments.words); });
+    return cib_admin::run_edit(arguments,
+                               [&](const auto& asked) { return edit::remove_orders(asked, arguments.words); });
   }
   auto read = read_options(arguments.words);
   if (!read) return pass(read.error());
@@ -217,7 +220,7 @@ Status order(Arguments arguments) {
   const auto party = [](const Words& words) {
     return edit::ConstraintSide{words.back(), words.size() == 2 ? words.front() : ""};
   };
-  return run_edit(arguments, [&](const auto& asked) {
+  return cib_admin::run_edit(arguments, [&](const auto& asked) {
     return edit::add_ordering(asked, party(left), party(right), read->options);
   });
 }
@@ -231,10 +234,11 @@ Status ticket(Arguments arguments) {
   if (!read) return pass(read.error());
   const auto& words = read->words;
   if (is_removal(verb) && words.size() == 2)
-    return run_edit(arguments, [&](const auto& asked) { return edit::remove_ticket(asked, words[0], words[1]); });
+    return cib_admin::run_edit(arguments,
+                               [&](const auto& asked) { return edit::remove_ticket(asked, words[0], words[1]); });
   if (verb != "add" || words.size() < 2 || words.size() > 3) return usage_error("constraint ticket");
   const edit::ConstraintSide party{words.back(), words.size() == 3 ? words[1] : ""};
-  return run_edit(
+  return cib_admin::run_edit(
       arguments, [&](const auto& asked) { return edit::add_ticket_constraint(asked, words[0], party, read->options); });
 }
 
@@ -245,7 +249,7 @@ Status rule(Arguments arguments) {
     return location_rule(arguments, {constraint, false}, false);
   }
   if (!is_removal(verb) || arguments.empty()) return usage_error("constraint rule");
-  return run_edit(arguments, [&](const auto& asked) { return edit::remove_rules(asked, arguments.words); });
+  return cib_admin::run_edit(arguments, [&](const auto& asked) { return edit::remove_rules(asked, arguments.words); });
 }
 
 Status references(const Arguments& arguments) {

@@ -6,10 +6,10 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "cli/cib_admin/run_edit.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/resource_arguments.hpp"
 #include "cli/compat/pcs/resource_parts.hpp"
-#include "cli/compat/pcs/run_edit.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/pcs.hpp"
@@ -89,15 +89,15 @@ Status create_set(const Arguments& arguments, edit::DefaultsKind whose) {
     if (name != "id" && name != "score") return fail(ErrorKind::invalid, msg::pcs::invalid_defaults_set_option(name));
   const edit::DefaultsSet wanted{edit::value_or(*options, "id"), edit::value_or(*options, "score"), *values,
                                   sections.words("rule")};
-  return run_edit(arguments,
-                  [&](const edit::EditContext& asked) { return edit::create_defaults(asked, whose, wanted); });
+  return cib_admin::run_edit(
+      arguments, [&](const edit::EditContext& asked) { return edit::create_defaults(asked, whose, wanted); });
 }
 
 Status change_set(Arguments arguments, edit::DefaultsKind whose) {
   const auto verb = arguments.take();
   if (verb == "create") return create_set(arguments, whose);
   if (verb == "remove" || verb == "delete")
-    return run_edit(arguments, [&](const edit::EditContext& asked) {
+    return cib_admin::run_edit(arguments, [&](const edit::EditContext& asked) {
       return edit::remove_defaults(asked, whose, arguments.words);
     });
   const auto id = arguments.take();
@@ -105,8 +105,8 @@ Status change_set(Arguments arguments, edit::DefaultsKind whose) {
   const auto values = parse_pairs(arguments.words);
   if (!values) return pass(values.error());
   if (verb != "update" || id.empty()) return usage_error("resource defaults set");
-  return run_edit(arguments,
-                  [&](const edit::EditContext& asked) { return edit::update_defaults_set(asked, whose, id, *values); });
+  return cib_admin::run_edit(
+      arguments, [&](const edit::EditContext& asked) { return edit::update_defaults_set(asked, whose, id, *values); });
 }
 
 }  // namespace
@@ -122,8 +122,8 @@ Status defaults_command(Arguments arguments, edit::DefaultsKind whose) {
   const auto values = parse_pairs(arguments.words);
   if (!values) return pass(values.error());
   if (values->empty()) return usage_error("resource defaults update");
-  return run_edit(arguments,
-                  [&](const edit::EditContext& asked) { return edit::update_defaults(asked, whose, *values); });
+  return cib_admin::run_edit(
+      arguments, [&](const edit::EditContext& asked) { return edit::update_defaults(asked, whose, *values); });
 }
 
 }  // namespace relevo::cli::pcs

@@ -7,8 +7,8 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "cli/cib_admin/run_edit.hpp"
 #include "cli/compat/pcs/manual.hpp"
-#include "cli/compat/pcs/run_edit.hpp"
 #include "common/base/text.hpp"
 #include "resmgr/edit/properties.hpp"
 #include "resmgr/model/cluster_options.hpp"
@@ -20,12 +20,13 @@ Status set(const Arguments& arguments) {
   auto pairs = parse_pairs(arguments.words);
   if (!pairs) return pass(pairs.error());
   if (pairs->empty()) return usage_error("property set");
-  return run_edit(arguments, [&](const auto& asked) { return edit::set_properties(asked, *pairs); });
+  return cib_admin::run_edit(arguments, [&](const auto& asked) { return edit::set_properties(asked, *pairs); });
 }
 
 Status unset(const Arguments& arguments) {
   if (arguments.empty()) return usage_error("property unset");
-  return run_edit(arguments, [&](const auto& asked) { return edit::unset_properties(asked, arguments.words); });
+  return cib_admin::run_edit(arguments,
+                             [&](const auto& asked) { return edit::unset_properties(asked, arguments.words); });
 }
 
 Status config(const Arguments& arguments) {

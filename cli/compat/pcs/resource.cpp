@@ -11,40 +11,25 @@
 #include "cli/compat/pcs/resource_config.hpp"
 #include "cli/compat/pcs/resource_create.hpp"
 #include "cli/compat/pcs/resource_delete.hpp"
-#include "cli/compat/pcs/resource_disable.hpp"
 #include "cli/compat/pcs/resource_group_clone.hpp"
 #include "cli/compat/pcs/resource_move.hpp"
 #include "cli/compat/pcs/resource_relations.hpp"
 #include "cli/compat/pcs/resource_relocate.hpp"
 #include "cli/compat/pcs/resource_state.hpp"
 #include "cli/compat/pcs/resource_update.hpp"
-#include "cli/compat/pcs/run_edit.hpp"
 #include "cli/compat/pcs/status.hpp"
+#include "cli/resource_admin/enable_manage.hpp"
 #include "common/base/text.hpp"
-#include "common/message/codes/pcs.hpp"
-#include "resmgr/edit/enable_manage.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
 
-Status need_names(const Arguments& arguments) {
-  return arguments.empty() ? fail(ErrorKind::invalid, msg::pcs::resources_required()) : Status{};
-}
-
-Status enable(const Arguments& arguments) {
-  if (auto ok = need_names(arguments); !ok) return ok;
-  return run_edit(
-      arguments, [&](const edit::EditContext& asked) { return edit::enable(asked, arguments.words); }, arguments.words,
-      true);
-}
-
-Status manage(const Arguments& arguments, bool managed) {
-  if (auto ok = need_names(arguments); !ok) return ok;
-  const bool monitors = arguments.has("--monitor");
-  return run_edit(arguments, [&](const edit::EditContext& asked) {
-    return managed ? edit::manage(asked, arguments.words, monitors)
-                   : edit::unmanage(asked, arguments.words, monitors);
-  });
+/// Runs `resource disable`, or with `safe` `resource safe-disable`.
+Status resource_disable(const Arguments& arguments, bool safe) {
+  using resource_admin::DisableCheck;
+  const auto check = arguments.has("--no-strict") ? DisableCheck::stops : DisableCheck::any_effect;
+  return resource_admin::disable(arguments, arguments.words,
+                                 safe || arguments.has("--safe") ? check : DisableCheck::none);
 }
 
 using Command = std::function<Status(Arguments)>;
@@ -63,11 +48,11 @@ const std::map<std::string, Command>& commands() {
       {"delete", resource_delete},
       {"describe", resource_describe},
       {"disable", [](const Arguments& a) { return resource_disable(a, false); }},
-      {"enable", enable},
+      {"enable", [](const Arguments& a) { return resource_admin::enable(a, a.words); }},
       {"failcount", resource_failcount},
       {"group", resource_group},
       {"list", resource_list},
-      {"manage", [](const Arguments& a) { return manage(a, true); }},
+      {"manage", [](const Arguments& a) { return resource_admin::manage(a, a.words, a.has("--monitor")); }},
       {"meta", resource_meta},
       {"move", [](Arguments a) { return resource_move(std::move(a), false); }},
       {"move-with-constraint", [](Arguments a) { return resource_move(std::move(a), true); }},
@@ -85,7 +70,7 @@ const std::map<std::string, Command>& commands() {
       {"status", [](const Arguments& a) { return status_resources(a); }},
       {"unclone", resource_unclone},
       {"ungroup", resource_ungroup},
-      {"unmanage", [](const Arguments& a) { return manage(a, false); }},
+      {"unmanage", [](const Arguments& a) { return resource_admin::unmanage(a, a.words, a.has("--monitor")); }},
       {"update", resource_update},
       {"utilization", resource_utilization},
   };

@@ -1,4 +1,4 @@
-// Lists and describes the installed resource agents in the format of pcs.
+// Lists the installed resource agents in the format of pcs.
 #include "cli/compat/pcs/resource_agents.hpp"
 
 #include <algorithm>
@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "cli/compat/pcs/manual.hpp"
+#include "cli/resource_admin/describe_agent.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/pcs.hpp"
 #include "resmgr/metadata/catalogue.hpp"
@@ -30,27 +31,6 @@ std::vector<std::string> full_names() {
   return names;
 }
 
-/// Collapses whitespace. The descriptions in agent metadata have arbitrary indentation and line breaks.
-std::string one_paragraph(const std::string& text) { return join(words(text), " "); }
-
-void print_parameter(const edit::AgentParameter& parameter) {
-  const auto text = parameter.longdesc.empty() ? parameter.shortdesc : parameter.longdesc;
-  fmt::print("  {}{}{}{}\n", parameter.name, parameter.required ? " (required)" : "",
-             parameter.unique ? fmt::format(" (unique group: {})", parameter.name) : "",
-             text.empty() ? ": No description available" : ": " + one_paragraph(text));
-}
-
-void print_actions(const edit::AgentMetadata& metadata) {
-  fmt::print("\nDefault operations:\n");
-  for (const auto& action : metadata.actions) {
-    if (action.name == "meta-data" || action.name == "validate-all" || action.name == "status") continue;
-    fmt::print("  {}:\n    interval={}\n", action.name, action.interval.empty() ? "0s" : action.interval);
-    if (!action.timeout.empty()) fmt::print("    timeout={}\n", action.timeout);
-    if (!action.role.empty()) fmt::print("    role={}\n", action.role);
-    if (!action.depth.empty() && action.depth != "0") fmt::print("    OCF_CHECK_LEVEL={}\n", action.depth);
-  }
-}
-
 }  // namespace
 
 Status resource_list(Arguments arguments) {
@@ -61,7 +41,7 @@ Status resource_list(Arguments arguments) {
     if (to_lower(name).find(filter) == std::string::npos) continue;
     found = true;
     const auto agent = metadata::parse_agent(name);
-    const auto text = agent && !arguments.has("--nodesc") ? one_paragraph(metadata::title(*agent)) : std::string();
+    const auto text = agent && !arguments.has("--nodesc") ? join(words(metadata::title(*agent)), " ") : std::string();
     fmt::print("{}{}\n", name, text.empty() ? "" : " - " + text);
   }
   if (!found) return fail(ErrorKind::not_found, msg::pcs::no_matching_resource_agents());
@@ -71,20 +51,7 @@ Status resource_list(Arguments arguments) {
 Status resource_describe(Arguments arguments) {
   if (auto ok = need_live(arguments); !ok) return ok;
   if (arguments.words.size() != 1) return usage_error("resource describe");
-  const auto typed = arguments.take();
-  const auto agent = metadata::resolve_agent(typed);
-  if (!agent) return pass(agent.error());
-  const auto metadata = metadata::ask_agent(*agent);
-  if (!metadata) return pass(metadata.error());
-  const auto name = to_string(*agent);
-  if (name != typed) fmt::print(stderr, "{}\n", msg::pcs::agent_name_assumed(name, typed));
-  fmt::print("{}{}\n", name, metadata->shortdesc.empty() ? "" : " - " + one_paragraph(metadata->shortdesc));
-  if (!metadata->longdesc.empty()) fmt::print("\n{}\n", metadata->longdesc);
-  if (!metadata->parameters.empty()) fmt::print("\nResource options:\n");
-  for (const auto& parameter : metadata->parameters)
-    if (arguments.full || !parameter.deprecated) print_parameter(parameter);
-  print_actions(*metadata);
-  return {};
+  return resource_admin::describe_agent(arguments.take(), arguments.full);
 }
 
 Status resource_names(Arguments arguments, const std::string& what) {

@@ -1,9 +1,9 @@
 // Parses the `pcs resource bundle` commands. resmgr/edit/bundles implements the edits.
 #include "cli/compat/pcs/resource_bundle.hpp"
 
+#include "cli/cib_admin/run_edit.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/resource_arguments.hpp"
-#include "cli/compat/pcs/run_edit.hpp"
 #include "common/message/codes/pcs.hpp"
 #include "resmgr/edit/bundles.hpp"
 
@@ -66,7 +66,7 @@ Status resource_bundle(Arguments arguments) {
   auto wanted = read_bundle(arguments.words, verb == "update");
   if (!wanted) return pass(wanted.error());
   if (arguments.disabled) wanted->meta.emplace_back("target-role", "Stopped");
-  return run_edit(arguments, [&](const edit::EditContext& context) {
+  return cib_admin::run_edit(arguments, [&](const edit::EditContext& context) {
     return verb == "create"   ? edit::create_bundle(context, id, *wanted)
            : verb == "update" ? edit::update_bundle(context, id, *wanted)
                               : edit::reset_bundle(context, id, *wanted);

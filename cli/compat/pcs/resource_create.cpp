@@ -3,10 +3,10 @@
 
 #include <algorithm>
 
+#include "cli/cib_admin/run_edit.hpp"
 #include "cli/cluster_admin/web_certificate.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/resource_arguments.hpp"
-#include "cli/compat/pcs/run_edit.hpp"
 #include "common/io/root.hpp"
 #include "common/message/codes/pcs.hpp"
 #include "resmgr/edit/addresses.hpp"
@@ -78,7 +78,7 @@ Status resource_create(Arguments arguments) {
     auto agent = metadata::resolve_agent(typed);
     if (!agent) return pass(agent.error());
     wanted.agent = *agent;
-    auto change = edit::create(asked, wanted, metadata::ask_agent, address_probe(asked, arguments));
+    auto change = edit::create(asked, wanted, metadata::ask_agent, cib_admin::address_probe(asked, arguments));
     if (arguments.has("--agent-validation") && change.errors.empty())
       if (const auto ok = metadata::validate_by_agent(*agent, wanted.id, wanted.parameters); !ok)
         change.add_forceable_error(asked, ok.error().reason);
@@ -88,7 +88,7 @@ Status resource_create(Arguments arguments) {
       change.info.insert(change.info.begin(), msg::pcs::agent_name_assumed(to_string(*agent), typed));
     return change;
   };
-  auto created = run_edit(arguments, verb, {wanted.id}, !wanted.disabled);
+  auto created = cib_admin::run_edit(arguments, verb, {wanted.id}, !wanted.disabled);
   if (created && arguments.file.empty() && !arguments.plan && edit::is_virtual_address(wanted.agent, "ip"))
     cluster_admin::warn_if_not_in_certificate(io::find_root(arguments.root), edit::value_or(wanted.parameters, "ip"));
   return created;

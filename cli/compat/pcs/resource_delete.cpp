@@ -3,8 +3,8 @@
 
 #include <fmt/format.h>
 
+#include "cli/cib_admin/run_edit.hpp"
 #include "cli/compat/pcs/manual.hpp"
-#include "cli/compat/pcs/run_edit.hpp"
 #include "cli/session/resource_location.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/pcs.hpp"
@@ -50,7 +50,7 @@ Status resource_delete(Arguments arguments) {
   if (const auto refusals = verb({session->document()}).errors; !refusals.empty())
     return fail(ErrorKind::invalid, join_messages(refusals, "\nError: "));
   if (auto ok = stop_first(*session, arguments); !ok) return ok;
-  return run_edit(*session, arguments, verb);
+  return cib_admin::run_edit(*session, arguments, verb);
 }
 
 }  // namespace relevo::cli::pcs

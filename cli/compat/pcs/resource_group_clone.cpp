@@ -3,9 +3,9 @@
 
 #include <fmt/format.h>
 
+#include "cli/cib_admin/run_edit.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/resource_arguments.hpp"
-#include "cli/compat/pcs/run_edit.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/pcs.hpp"
 #include "common/xml/tree.hpp"
@@ -23,7 +23,7 @@ Status add_members(Arguments arguments) {
   const auto verb = [&](const edit::EditContext& context) {
     return edit::add_to_group(context, group, arguments.words, {before + after, !before.empty()});
   };
-  return run_edit(arguments, verb, arguments.words, true);
+  return cib_admin::run_edit(arguments, verb, arguments.words, true);
 }
 
 Status list_groups(const Arguments& arguments) {
@@ -50,8 +50,8 @@ Status resource_group(Arguments arguments) {
 Status resource_ungroup(Arguments arguments) {
   if (arguments.empty()) return usage_error("resource ungroup");
   const auto group = arguments.take();
-  return run_edit(arguments,
-                  [&](const edit::EditContext& context) { return edit::ungroup(context, group, arguments.words); });
+  return cib_admin::run_edit(
+      arguments, [&](const edit::EditContext& context) { return edit::ungroup(context, group, arguments.words); });
 }
 
 Status resource_clone(Arguments arguments, bool promotable) {
@@ -59,15 +59,15 @@ Status resource_clone(Arguments arguments, bool promotable) {
   const auto resource = arguments.take();
   const auto clone = read_clone(arguments.words, promotable);
   if (!clone) return pass(clone.error());
-  return run_edit(arguments, [&](const edit::EditContext& context) {
+  return cib_admin::run_edit(arguments, [&](const edit::EditContext& context) {
     return edit::make_clone(context, resource, *clone, metadata::ask_agent);
   });
 }
 
 Status resource_unclone(Arguments arguments) {
   if (arguments.words.size() != 1) return usage_error("resource unclone");
-  return run_edit(arguments,
-                  [&](const edit::EditContext& context) { return edit::unclone(context, arguments.words.front()); });
+  return cib_admin::run_edit(
+      arguments, [&](const edit::EditContext& context) { return edit::unclone(context, arguments.words.front()); });
 }
 
 }  // namespace relevo::cli::pcs

@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "cli/compat/pcs/run_edit.hpp"
+#include "cli/cib_admin/run_edit.hpp"
 #include "cli/session/move_simulation.hpp"
 #include "cli/session/resource_location.hpp"
 #include "common/base/text.hpp"
@@ -151,7 +151,7 @@ Status resource_move(Arguments arguments, bool keep_constraint) {
   };
   auto first = arguments;
   if (temporary) first.wait.reset();
-  if (auto ok = run_edit(*session, first, verb); !ok || arguments.plan) return ok;
+  if (auto ok = cib_admin::run_edit(*session, first, verb); !ok || arguments.plan) return ok;
   return temporary ? finish_move(*session, *placing, away, arguments) : Status{};
 }
 
@@ -163,7 +163,8 @@ Status resource_ban(Arguments arguments) {
   if (auto ok = settle_names(session->document(), placing->resource, placing->node, placing->promoted); !ok) return ok;
   if (auto ok = settle_node(*session, *placing); !ok) return ok;
   if (!placing->until.empty()) fmt::print(stderr, "{}\n", msg::pcs::move_expires(placing->until));
-  return run_edit(*session, arguments, [&](const edit::EditContext& asked) { return edit::ban(asked, *placing); });
+  return cib_admin::run_edit(*session, arguments,
+                             [&](const edit::EditContext& asked) { return edit::ban(asked, *placing); });
 }
 
 Status resource_clear(Arguments arguments) {
@@ -173,8 +174,8 @@ Status resource_clear(Arguments arguments) {
   if (!session) return pass(session.error());
   if (auto ok = settle_names(session->document(), placing->resource, placing->node, placing->promoted); !ok) return ok;
   const edit::ClearRequest wanted{placing->resource, placing->node, placing->promoted, arguments.expired, wall_now()};
-  return run_edit(*session, arguments,
-                  [&](const edit::EditContext& asked) { return edit::clear_move_constraints(asked, wanted); });
+  return cib_admin::run_edit(
+      *session, arguments, [&](const edit::EditContext& asked) { return edit::clear_move_constraints(asked, wanted); });
 }
 
 }  // namespace relevo::cli::pcs

@@ -5,11 +5,11 @@
 
 #include <fmt/format.h>
 
+#include "cli/cib_admin/run_edit.hpp"
 #include "cli/compat/pcs/defaults.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/resource_arguments.hpp"
 #include "cli/compat/pcs/resource_parts.hpp"
-#include "cli/compat/pcs/run_edit.hpp"
 #include "common/message/codes/pcs.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
@@ -25,7 +25,7 @@ Status op_add(Arguments arguments) {
   const auto options = parse_pairs(arguments.words);
   if (!options) return pass(options.error());
   if (action.empty() || action.find('=') != std::string::npos) return usage_error("resource op add");
-  return run_edit(arguments, [&](const edit::EditContext& context) {
+  return cib_admin::run_edit(arguments, [&](const edit::EditContext& context) {
     return edit::add_operation(context, id, {action, *options}, metadata::ask_agent);
   });
 }
@@ -34,11 +34,12 @@ Status op_remove(Arguments arguments) {
   if (arguments.empty()) return usage_error("resource op remove");
   const auto id = arguments.take();
   if (arguments.empty())
-    return run_edit(arguments, [&](const edit::EditContext& context) { return edit::remove_operation(context, id); });
+    return cib_admin::run_edit(arguments,
+                               [&](const edit::EditContext& context) { return edit::remove_operation(context, id); });
   const auto action = arguments.take();
   const auto options = parse_pairs(arguments.words);
   if (!options) return pass(options.error());
-  return run_edit(arguments, [&](const edit::EditContext& context) {
+  return cib_admin::run_edit(arguments, [&](const edit::EditContext& context) {
     return edit::remove_operation(context, id, {action, *options});
   });
 }
@@ -88,8 +89,8 @@ Status resource_update(Arguments arguments) {
   auto operations = read_operations(sections, true);
   if (!operations) return pass(operations.error());
   const edit::Update wanted{std::move(*parameters), std::move(*meta), std::move(*operations)};
-  return run_edit(arguments, [&](const edit::EditContext& context) {
-    auto change = edit::update(context, id, wanted, metadata::ask_agent, address_probe(context, arguments));
+  return cib_admin::run_edit(arguments, [&](const edit::EditContext& context) {
+    auto change = edit::update(context, id, wanted, metadata::ask_agent, cib_admin::address_probe(context, arguments));
     if (arguments.has("--agent-validation") && change.errors.empty())
       run_agent_validation(context, id, wanted.parameters, change);
     return change;
@@ -109,7 +110,8 @@ Status resource_meta(Arguments arguments) {
   const auto pairs = parse_pairs(arguments.words);
   if (!pairs) return pass(pairs.error());
   if (id.empty() || pairs->empty()) return usage_error("resource meta");
-  return run_edit(arguments, [&](const edit::EditContext& context) { return edit::update_meta(context, id, *pairs); });
+  return cib_admin::run_edit(arguments,
+                             [&](const edit::EditContext& context) { return edit::update_meta(context, id, *pairs); });
 }
 
 Status resource_utilization(Arguments arguments) {
@@ -117,8 +119,8 @@ Status resource_utilization(Arguments arguments) {
   if (arguments.empty()) return show_utilization(arguments, id);
   const auto pairs = parse_pairs(arguments.words);
   if (!pairs) return pass(pairs.error());
-  return run_edit(arguments,
-                  [&](const edit::EditContext& context) { return edit::update_utilization(context, id, *pairs); });
+  return cib_admin::run_edit(
+      arguments, [&](const edit::EditContext& context) { return edit::update_utilization(context, id, *pairs); });
 }
 
 }  // namespace relevo::cli::pcs

@@ -7,6 +7,7 @@
 
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/status_filter.hpp"
+#include "cli/node_admin/node_status.hpp"
 #include "cli/reports/quorum_text.hpp"
 #include "cli/session/membership_query.hpp"
 #include "cli/session/session.hpp"
@@ -105,21 +106,6 @@ Status full_status(const Arguments& arguments) {
   return {};
 }
 
-/// What a file cannot know comes from the membership daemon.
-Status corosync_nodes(const Arguments& arguments) {
-  if (auto ok = need_live(arguments); !ok) return ok;
-  const auto report = supervisor::ask_ring(io::find_root(arguments.root), std::chrono::seconds(5));
-  if (!report) return pass(report.error());
-  const auto ring = supervisor::summarize(*report);
-  const auto line = [](const char* title, const std::vector<std::string>& names) {
-    fmt::print(" {}:{}{}\n", title, names.empty() ? "" : " ", join(names, " "));
-  };
-  fmt::print("Corosync Nodes:\n");
-  line("Online", ring.members);
-  line("Offline", ring.missing);
-  return {};
-}
-
 /// No other daemon than the cluster's own has to be reached on a node.
 Status reachable_nodes(const Arguments& arguments) {
   if (auto ok = need_live(arguments); !ok) return ok;
@@ -132,21 +118,9 @@ Status reachable_nodes(const Arguments& arguments) {
 }
 
 Status nodes(Arguments arguments) {
-  const auto which = arguments.take();
-  if (!which.empty() && which != "corosync" && which != "both" && which != "config") return usage_error("status nodes");
-  if (which == "corosync" || which == "both")
-    if (auto ok = corosync_nodes(arguments); !ok || which == "corosync") return ok;
-  auto session = Session::open(arguments);
-  if (!session) return pass(session.error());
-  if (which == "config") {
-    const auto names = join(edit::node_names(session->document()), " ");
-    fmt::print("Corosync Nodes:\n {0}\nPacemaker Nodes:\n {0}\n", names);
-    return {};
-  }
-  auto cluster = status::build(session->document(), session->snapshot(), io::local_now());
-  if (!cluster) return pass(cluster.error());
-  fmt::print("{}", nodes_text(*cluster, session->document()));
-  return {};
+  const auto view = node_admin::node_view_named(arguments.take());
+  if (!view) return usage_error("status nodes");
+  return node_admin::print_node_status(arguments, *view);
 }
 
 /// The summary and the nodes, without the resources.

@@ -4,10 +4,7 @@
 #include <algorithm>
 #include <set>
 
-#include <fmt/format.h>
-
 #include "common/xml/tree.hpp"
-#include "resmgr/edit/lookup.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
@@ -87,26 +84,6 @@ cib::Document only_node(const cib::Document& document, const std::string& node, 
     }
   }
   return filtered;
-}
-
-std::string nodes_text(const status::ClusterView& cluster, const cib::Document& document) {
-  std::string out;
-  for (const bool remote : {false, true}) {
-    std::string online, standby, draining, maintenance, offline;
-    for (const auto& node : cluster.nodes) {
-      if (edit::is_remote_node(document, node.name) != remote) continue;
-      auto& list = !node.online                 ? offline
-                   : node.maintenance           ? maintenance
-                   : !node.standby              ? online
-                   : node.resources_running > 0 ? draining
-                                                : standby;
-      list += " " + node.name;
-    }
-    out += fmt::format(
-        "{}:\n Online:{}\n Standby:{}\n Standby with resource(s) running:{}\n Maintenance:{}\n Offline:{}\n",
-        remote ? "Pacemaker Remote Nodes" : "Pacemaker Nodes", online, standby, draining, maintenance, offline);
-  }
-  return out;
 }
 
 }  // namespace relevo::cli::pcs

@@ -1,4 +1,4 @@
-// Filters a CIB by resource or node for `pcs status`, and formats `pcs status nodes`.
+// Filters a CIB by resource or node for `pcs status`.
 #pragma once
 
 #include <functional>
@@ -17,8 +17,5 @@ namespace relevo::cli::pcs {
 /// Returns a copy of the CIB without the other nodes, and without the uncloned primitives that run only on them.
 [[nodiscard]] cib::Document only_node(const cib::Document& document, const std::string& node,
                                       const status::ClusterView& cluster);
-
-/// Returns the output of `pcs status nodes`.
-[[nodiscard]] std::string nodes_text(const status::ClusterView& cluster, const cib::Document& document);
 
 }  // namespace relevo::cli::pcs

@@ -7,11 +7,11 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "cli/cib_admin/run_edit.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/resource.hpp"
 #include "cli/compat/pcs/resource_arguments.hpp"
 #include "cli/compat/pcs/resource_config.hpp"
-#include "cli/compat/pcs/run_edit.hpp"
 #include "cli/compat/pcs/status.hpp"
 #include "cli/compat/pcs/stonith_agents.hpp"
 #include "cli/compat/pcs/stonith_fence.hpp"
@@ -84,7 +84,7 @@ Status create(Arguments arguments) {
   wanted.group = arguments.group;
   const auto before = arguments.option("--before");
   wanted.position = {before + arguments.option("--after"), !before.empty()};
-  return run_edit(arguments, [&](const edit::EditContext& context) {
+  return cib_admin::run_edit(arguments, [&](const edit::EditContext& context) {
     auto change = edit::create(context, wanted, fence_agent_metadata);
     if (change.errors.empty()) warn_about_unknown_hosts(context.document, wanted.parameters, change);
     if (context.live && change.errors.empty() && !cib::bool_option(context.document, "stonith-enabled"))
@@ -99,7 +99,7 @@ Status change_device(Arguments arguments) {
   auto device = read_device(arguments.words);
   if (!device) return pass(device.error());
   const edit::Update wanted{std::move(device->parameters), std::move(device->meta), std::move(device->operations)};
-  return run_edit(arguments, [&](const edit::EditContext& context) {
+  return cib_admin::run_edit(arguments, [&](const edit::EditContext& context) {
     const auto found = edit::find_resource(context.document, id);
     edit::EditResult change;
     if (found && xml::attribute_or(*found, "class") == "stonith") {
@@ -144,7 +144,7 @@ Status level_removal(Arguments arguments, bool needs_level) {
     if (!read) return pass(read.error());
     target = std::move(*read);
   }
-  return run_edit(arguments, [&](const auto& context) {
+  return cib_admin::run_edit(arguments, [&](const auto& context) {
     return edit::remove_fencing_levels(context, level, target ? &*target : nullptr, devices);
   });
 }
@@ -173,8 +173,8 @@ Status level(Arguments arguments) {
   std::vector<std::string> devices;  // also accept the older, comma-separated syntax
   for (const auto& word : arguments.words)
     for (auto& device : split(word, ',')) devices.push_back(std::move(device));
-  return run_edit(arguments,
-                  [&](const auto& context) { return edit::add_fencing_level(context, index, *target, devices); });
+  return cib_admin::run_edit(
+      arguments, [&](const auto& context) { return edit::add_fencing_level(context, index, *target, devices); });
 }
 
 /// Prints the fencing levels with a heading, if there are any.

@@ -3,9 +3,9 @@
 
 #include <fmt/format.h>
 
+#include "cli/cib_admin/run_edit.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/resource_arguments.hpp"
-#include "cli/compat/pcs/run_edit.hpp"
 #include "cli/compat/pcs/tag_alert_acl_text.hpp"
 #include "common/message/codes/edit.hpp"
 #include "common/message/codes/pcs.hpp"
@@ -34,7 +34,7 @@ Status change_tag(Arguments arguments) {
   if (id.empty() || !sections.words("").empty() || (wish.add.empty() && wish.remove.empty()))
     return usage_error("tag update");
   if (!wish.before.empty() && !wish.after.empty()) return fail(ErrorKind::invalid, msg::pcs::before_and_after());
-  return run_edit(arguments, [&](const auto& context) { return edit::update_tag(context, id, wish); });
+  return cib_admin::run_edit(arguments, [&](const auto& context) { return edit::update_tag(context, id, wish); });
 }
 
 }  // namespace
@@ -46,11 +46,13 @@ Status tag_command(Arguments arguments) {
   if (verb == "create") {
     const auto id = arguments.take();
     if (arguments.empty()) return usage_error("tag create");
-    return run_edit(arguments, [&](const auto& context) { return edit::create_tag(context, id, arguments.words); });
+    return cib_admin::run_edit(arguments,
+                               [&](const auto& context) { return edit::create_tag(context, id, arguments.words); });
   }
   if (verb != "delete" && verb != "remove") return unknown_subcommand("tag", verb);
   if (arguments.empty()) return usage_error("tag delete");
-  return run_edit(arguments, [&](const auto& context) { return edit::remove_tags(context, arguments.words); });
+  return cib_admin::run_edit(arguments,
+                             [&](const auto& context) { return edit::remove_tags(context, arguments.words); });
 }
 
 }  // namespace relevo::cli::pcs

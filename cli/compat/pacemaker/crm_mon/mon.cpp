@@ -10,23 +10,16 @@
 #include "cli/compat/pacemaker/crm_mon/options.hpp"
 #include "cli/compat/pacemaker/crm_mon/output.hpp"
 #include "cli/session/cib_source.hpp"
+#include "cli/support/completion.hpp"
 
 namespace relevo::cli::crm_mon {
 namespace {
 
-constexpr int exit_usage = 64, exit_no_input = 66, exit_data = 65, exit_cannot_create = 73, exit_disconnected = 102;
+constexpr int exit_usage = 64, exit_cannot_create = 73;
 
 int print_once(const Options& options) {
-  auto snapshot = session::read_snapshot({options.cib_file, options.root});
-  if (!snapshot) {
-    fmt::print(stderr, "crm_mon: Connection to cluster failed: {}\n", snapshot.error().message);
-    return options.cib_file.empty() ? exit_disconnected : exit_no_input;
-  }
-  const auto cluster = view_of(*snapshot, options);
-  if (!cluster) {
-    fmt::print(stderr, "crm_mon: {}\n", cluster.error().message);
-    return exit_data;
-  }
+  const auto cluster = reports::read_status({options.cib_file, options.root}, filter_of(options), options.one_shot);
+  if (!cluster) return cluster.error();
   if (options.simple) {
     int code = 0;
     fmt::print("{}", status::render_one_line(*cluster, code));
@@ -50,8 +43,12 @@ int run(const std::vector<std::string>& args) {
     fmt::print(stderr, "crm_mon: {}\n", options.error().message);
     return exit_usage;
   }
-  if (options->help || options->version) {
-    fmt::print("{}", options->help ? help_text() : "crm_mon of relevo " RELEVO_VERSION " (speaks crm_mon 2.1.5)\n");
+  if (options->help) {
+    print_help(help_text(), option_table());
+    return 0;
+  }
+  if (options->version) {
+    fmt::print("crm_mon of relevo {} (speaks crm_mon 2.1.5)\n", RELEVO_VERSION);
     return 0;
   }
   options->cib_file = session::selected_file(options->cib_file);

@@ -9,7 +9,6 @@
 #include <cstdio>
 
 #include "common/io/fd.hpp"
-#include "common/io/local_time.hpp"
 #include "common/message/codes/session.hpp"
 #include "resmgr/status/json.hpp"
 #include "resmgr/status/xml.hpp"
@@ -37,16 +36,16 @@ Status write_status_file(const std::string& path, std::string_view text, int fla
 
 }  // namespace
 
-Result<status::ClusterView> view_of(const resmgr::Snapshot& snapshot, const Options& options) {
-  const auto document = cib::Document::parse(snapshot.cib);
-  if (!document) return pass(document.error());
-  if (options.one_shot) status::announce_safe_mode(*document);
-  auto cluster = status::build(*document, snapshot, io::local_now());
-  if (cluster) status::select_only(*cluster, options.node, options.resource);
-  // The XML output always has the whole fencing history, unless all fencing sections are excluded.
+reports::StatusFilter filter_of(const Options& options) {
   const auto& text = options.text;
-  if (cluster && !text.fences_failed && !text.fences_pending && !text.fences_succeeded) cluster->fences.clear();
-  return cluster;
+  // The XML output always has the whole fencing history, unless all fencing sections are excluded.
+  return {.node = options.node,
+          .resource = options.resource,
+          .fencing_history = text.fences_failed || text.fences_pending || text.fences_succeeded};
+}
+
+Result<status::ClusterView> view_of(const resmgr::Snapshot& snapshot, const Options& options) {
+  return reports::build_status(snapshot, filter_of(options), options.one_shot);
 }
 
 std::string text_of(const status::ClusterView& cluster, const Options& options) {

@@ -4,10 +4,13 @@
 #include <string>
 
 #include "cli/compat/pacemaker/crm_mon/options.hpp"
+#include "cli/reports/cluster_status.hpp"
 #include "resmgr/client/client.hpp"
 
 namespace relevo::cli::crm_mon {
 
+/// Returns the filter that the options select.
+[[nodiscard]] reports::StatusFilter filter_of(const Options& options);
 /// Builds the status view, filtered by --node and --resource. Errors: invalid, if the CIB cannot be parsed.
 Result<status::ClusterView> view_of(const resmgr::Snapshot& snapshot, const Options& options);
 /// Renders the view as text, XML, JSON or HTML, according to `options.format`.

@@ -1,0 +1,98 @@
+// Copies the configuration between the live CIB and the files of shadow CIBs.
+#include "cli/cib_admin/shadow.hpp"
+
+#include <unistd.h>
+
+#include <cerrno>
+
+#include "cli/session/session.hpp"
+#include "cli/support/pacemaker_exit.hpp"
+#include "common/io/fd.hpp"
+#include "common/io/file.hpp"
+#include "common/message/codes/general.hpp"
+#include "common/message/codes/pacemaker_tool.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/cib/patch.hpp"
+
+namespace relevo::cli::cib_admin {
+namespace {
+
+constexpr int exit_cannot_create = 73;
+
+/// Opens the live CIB even if a shadow CIB is active. A CIB_file that names any other file is still honored.
+Result<session::Session> open_cluster(const std::string& root) {
+  return session::Session::open_for_tool(root, session::selected_file_without_shadow());
+}
+
+}  // namespace
+
+Status check_shadow_name(const std::string& name) {
+  if (!name.empty() && name.find('/') == std::string::npos) return {};
+  return fail(ErrorKind::invalid, msg::pacemaker_tool::invalid_shadow_name(name));
+}
+
+int print_shadow_hint(const std::string& name) {
+  fmt::print("{}\n  CIB_shadow={} ; export CIB_shadow\n", msg::pacemaker_tool::shadow_hint(), name);
+  return pacemaker::exit_ok;
+}
+
+int create_shadow(const Shadow& shadow, const CreateShadowOptions& options) {
+  const auto& name = shadow.name;
+  if (const auto valid = check_shadow_name(name); !valid) return pacemaker::report("crm_shadow", valid.error());
+  const auto path = session::shadow_file(name);
+  const bool exists = io::file_exists(path);
+  if (exists && !options.reset && !options.overwrite) {
+    fmt::print(stderr, "A shadow instance '{}' already exists.\n{}\n", name,
+               msg::pacemaker_tool::shadow_overwrite_hint());
+    return exit_cannot_create;
+  }
+  if (!exists && options.reset)
+    return pacemaker::report("crm_shadow", {msg::pacemaker_tool::shadow_not_found(name), ErrorKind::not_found});
+  std::string text = cib::Document().text();
+  if (!options.empty) {
+    const auto cluster = open_cluster(shadow.root);
+    if (!cluster) return pacemaker::report("crm_shadow", cluster.error());
+    text = cluster->document().text();
+  }
+  if (auto made = io::make_directories(path.substr(0, path.rfind('/')), 0750); !made)
+    return pacemaker::report("crm_shadow", made.error());
+  if (auto done = io::write_file_durably(path, text, 0600); !done) return pacemaker::report("crm_shadow", done.error());
+  return print_shadow_hint(name);
+}
+
+int commit_shadow(const Shadow& shadow) {
+  if (const auto valid = check_shadow_name(shadow.name); !valid) return pacemaker::report("crm_shadow", valid.error());
+  auto text = io::read_file(session::shadow_file(shadow.name));
+  if (!text) return pacemaker::report("crm_shadow", text.error());
+  auto cluster = open_cluster(shadow.root);
+  if (!cluster) return pacemaker::report("crm_shadow", cluster.error());
+  const auto document = cib::Document::parse(*text);
+  if (!document) return pacemaker::report("crm_shadow", document.error());
+  // The version numbers of the shadow CIB have diverged from the cluster's, so replace only the configuration section.
+  const auto done = cluster->apply(
+      {{cib::Verb::replace, "configuration", xml::print(document->configuration(), xml::Style::compact)}},
+      "crm_shadow");
+  return done ? pacemaker::exit_ok : pacemaker::report("crm_shadow", done.error());
+}
+
+int show_shadow_difference(const Shadow& shadow) {
+  const auto text = io::read_file(session::shadow_file(shadow.name));
+  if (!text) return pacemaker::report("crm_shadow", text.error());
+  const auto document = cib::Document::parse(*text);
+  if (!document) return pacemaker::report("crm_shadow", document.error());
+  const auto cluster = open_cluster(shadow.root);
+  if (!cluster) return pacemaker::report("crm_shadow", cluster.error());
+  const auto difference = cib::difference(cluster->document().configuration(), document->configuration(), false);
+  if (!difference) return pacemaker::report("crm_shadow", difference.error());
+  fmt::print("{}", *difference);
+  return difference->empty() ? pacemaker::exit_ok : pacemaker::exit_error;
+}
+
+int delete_shadow(const std::string& name) {
+  if (const auto valid = check_shadow_name(name); !valid) return pacemaker::report("crm_shadow", valid.error());
+  const auto path = session::shadow_file(name);
+  if (::unlink(path.c_str()) == 0) return pacemaker::exit_ok;
+  return pacemaker::report("crm_shadow", {msg::general::context(path, io::errno_text(errno)), ErrorKind::not_found});
+}
+
+}  // namespace relevo::cli::cib_admin

@@ -1,0 +1,83 @@
+// Declares the options of crm commands for common/args, and stores their values.
+#include "cli/compat/crmsh/command_arguments.hpp"
+
+#include <algorithm>
+#include <chrono>
+
+#include "common/args/parser.hpp"
+#include "common/base/text.hpp"
+#include "common/message/codes/cli.hpp"
+#include "common/message/codes/pcs.hpp"
+#include "resmgr/edit/lookup.hpp"
+
+namespace relevo::cli::crmsh {
+namespace {
+
+const args::Table& command_options() {
+  static const args::Table table{{.names = {"--wait"}, .value = args::Value::after_equals},
+                                 {.names = {"--plan"}},
+                                 {.names = {"--simulate"}},
+                                 {.names = {"--force"}},
+                                 {.names = {"--json"}},
+                                 {.names = {"--all"}},
+                                 {.names = {"--full"}},
+                                 {.names = {"--monitor"}},
+                                 {.names = {"--safe"}},
+                                 {.names = {"--no-strict"}},
+                                 {.names = {"--node"}, .value = args::Value::required},
+                                 {.names = {"--root"}, .value = args::Value::required},
+                                 {.names = {"-f"}, .value = args::Value::required}};
+  return table;
+}
+
+Status store_command_option(CommandArguments& arguments, const std::string& name, const std::string& value) {
+  if (name == "--wait") {
+    const auto limit =
+        value.empty() ? std::optional<std::chrono::milliseconds>(std::chrono::hours(1)) : parse_duration(value);
+    if (!limit) return fail(ErrorKind::invalid, msg::pcs::invalid_wait(value));
+    arguments.wait = *limit;
+  }
+  if (name == "--plan" || name == "--simulate") {
+    arguments.plan = true;
+    arguments.plan_option = name;
+  }
+  if (name == "--force") arguments.force = true;
+  if (name == "--json") arguments.json = true;
+  if (name == "--all") arguments.all = true;
+  if (name == "--full") arguments.full = true;
+  if (name == "--monitor") arguments.monitor = true;
+  if (name == "--safe") arguments.safe = true;
+  if (name == "--no-strict") arguments.no_strict = true;
+  if (name == "--node") arguments.node = value;
+  if (name == "--root") arguments.root = value;
+  if (name == "-f") arguments.file = value;
+  return {};
+}
+
+}  // namespace
+
+bool asks_for_usage(const std::vector<std::string>& words) {
+  const auto end = std::find(words.begin(), words.end(), "--");
+  return std::any_of(words.begin(), end, [](const auto& word) { return word == "-h" || word == "--help"; }) ||
+         (!words.empty() && words.back() == "help");
+}
+
+Result<CommandArguments> parse_command_arguments(const std::vector<std::string>& words) {
+  auto parsed = args::parse(words, command_options(), {});
+  CommandArguments arguments;
+  for (const auto& match : parsed.options)
+    if (auto stored = store_command_option(arguments, match.name, match.value.value_or("")); !stored)
+      return pass(stored.error());
+  if (parsed.error) {
+    const auto& name = parsed.error->name;
+    return fail(ErrorKind::invalid, parsed.error->kind == args::ParseError::Kind::missing_value
+                                        ? msg::pcs::option_needs_value(name)
+                                        : msg::cli::unknown_option(
+                                              name, edit::suggestion_suffix(name, args::all_names(command_options()))));
+  }
+  arguments.operands = std::move(parsed.operands);
+  if (auto file = session::selected_file(); !file.empty()) arguments.file = std::move(file);
+  return arguments;
+}
+
+}  // namespace relevo::cli::crmsh

@@ -1,0 +1,76 @@
+// Derives the membership from the CIB, and builds the edit that removes a node.
+#include "cli/node_admin/node_list.hpp"
+
+#include <algorithm>
+
+#include "cli/support/pacemaker_exit.hpp"
+#include "common/base/text.hpp"
+#include "common/message/codes/pacemaker_tool.hpp"
+#include "common/xml/tree.hpp"
+
+namespace relevo::cli::node_admin {
+namespace {
+
+bool is_member(const cib::Document& document, std::string_view id) {
+  const auto state = xml::child(document.section("status"), "node_state", id);
+  const auto value = xml::attribute_or(state, "in_ccm", "false");
+  // Pacemaker writes a timestamp since 2.1.7, and a boolean before.
+  return parse_bool(value).value_or(parse_uint(value).value_or(0) > 0);
+}
+
+/// Returns the edit that removes a node from the configuration and from the status section.
+/// Errors: not_found; invalid if the node is still a member.
+Result<cib::Edit> node_removal(const session::Session& session, const std::string& name) {
+  const auto nodes = cluster_nodes(session);
+  const auto found = std::find_if(nodes.begin(), nodes.end(), [&](const Node& node) { return node.name == name; });
+  if (found == nodes.end()) return fail(ErrorKind::not_found, msg::pacemaker_tool::node_not_in_cib(name));
+  if (found->member) return fail(ErrorKind::invalid, msg::pacemaker_tool::node_still_member(name));
+  cib::Edit removal;
+  for (const auto* element : {"node", "node_state"}) {
+    const auto section = std::string_view(element) == "node" ? "nodes" : "status";
+    cib::Operation operation{cib::Verb::remove, section,
+                             fmt::format("<{} id=\"{}\"/>", element, xml::escape(found->id))};
+    operation.if_exists = true;
+    removal.operations.push_back(std::move(operation));
+  }
+  return removal;
+}
+
+}  // namespace
+
+std::vector<Node> cluster_nodes(const session::Session& session) {
+  const auto& document = session.document();
+  const auto& snapshot = session.snapshot();
+  // The CIB of a node that is cut off still shows the last membership. Agents count the members to judge quorum.
+  const bool is_alone = session.live() && !snapshot.synced && !snapshot.quorate;
+  std::vector<Node> nodes;
+  const auto section = document.section("nodes");
+  for (auto node = xml::first_element(section); node; node = xml::next_element(node)) {
+    if (xml::attribute_or(node, "type") == "remote") continue;
+    const auto id = xml::attribute_or(node, "id");
+    const std::string name(xml::attribute_or(node, "uname"));
+    nodes.push_back({std::string(id), name, name == snapshot.local_node || (!is_alone && is_member(document, id))});
+  }
+  return nodes;
+}
+
+int list_nodes(const std::string& root) {
+  const auto session = session::Session::open_for_tool(root);
+  if (!session) return pacemaker::report("crm_node", session.error());
+  for (const auto& node : cluster_nodes(*session))
+    fmt::print("{} {} {}\n", node.id, node.name, node.member ? "member" : "lost");
+  return pacemaker::exit_ok;
+}
+
+int remove_node(const RemoveNodeRequest& request) {
+  auto session = session::Session::open_for_tool(request.root);
+  if (!session) return pacemaker::report("crm_node", session.error());
+  if (const auto removal = node_removal(*session, request.name); !removal)
+    return pacemaker::report("crm_node", removal.error());
+  if (!request.force)
+    return pacemaker::report_usage_error("crm_node", msg::pacemaker_tool::node_removal_needs_force(request.name));
+  const auto done = session->update("crm_node", [&] { return node_removal(*session, request.name); });
+  return done ? pacemaker::exit_ok : pacemaker::report("crm_node", done.error());
+}
+
+}  // namespace relevo::cli::node_admin

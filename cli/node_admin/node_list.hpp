@@ -1,0 +1,33 @@
+// Lists the cluster nodes and removes nodes from the CIB, for crm_node, `crm node` and `cluster node remove`.
+// The functions that return an int print in the format of crm_node, and return its exit code.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "cli/session/session.hpp"
+
+namespace relevo::cli::node_admin {
+
+/// A cluster node in the CIB.
+struct Node {
+  std::string id, name;
+  bool member = false;  ///< the node is in the partition of the local node
+};
+
+/// Returns the nodes of the CIB, without remote nodes.
+[[nodiscard]] std::vector<Node> cluster_nodes(const session::Session& session);
+/// Prints the ID, the name and the membership state of each node. `root` is the value of --root.
+int list_nodes(const std::string& root);
+
+/// The parameters of remove_node().
+struct RemoveNodeRequest {
+  std::string name{};
+  bool force = false;  ///< confirms the removal, which is refused without it
+  std::string root{};  ///< the value of --root
+};
+
+/// Removes a node from the configuration and from the status section. Refuses a node that is still a member.
+int remove_node(const RemoveNodeRequest& request);
+
+}  // namespace relevo::cli::node_admin

@@ -1,0 +1,49 @@
+// Opens the CIB for a resource command, and applies changes while the resource exists.
+#include "cli/resource_admin/target.hpp"
+
+#include "cli/support/pacemaker_exit.hpp"
+#include "common/base/text.hpp"
+#include "common/message/codes/pacemaker_tool.hpp"
+#include "resmgr/edit/lookup.hpp"
+
+namespace relevo::cli::resource_admin {
+
+tl::expected<session::Session, int> open_cib(const Target& target, Needs needs) {
+  const auto& id = target.resource;
+  if (needs == Needs::resource && id.empty()) {
+    fmt::print(stderr, "crm_resource: Must supply a resource id with -r\n");
+    return tl::unexpected<int>(pacemaker::exit_usage);
+  }
+  auto session = session::Session::open_for_tool(target.root);
+  if (!session) return tl::unexpected(pacemaker::report("crm_resource", session.error()));
+  const auto& document = session->document();
+  const bool known = id.empty() || edit::find_resource(document, id) ||
+                     (needs == Needs::optional_history && edit::has_history(document, id));
+  if (needs != Needs::nothing && !known) return tl::unexpected(report_not_found("Resource", id));
+  return std::move(*session);
+}
+
+Result<Duration> time_limit(const std::optional<std::string>& text, Duration fallback) {
+  if (!text) return fallback;
+  const auto limit = parse_duration(*text);
+  if (!limit) return fail(ErrorKind::invalid, msg::pacemaker_tool::invalid_timeout(*text));
+  return Duration(*limit);
+}
+
+int report_not_found(const char* what, const std::string& name) {
+  fmt::print(stderr, "crm_resource: {} '{}' not found\nError performing operation: No such object\n", what, name);
+  return pacemaker::exit_no_such_object;
+}
+
+int update_configuration(session::Session& session, const std::string& resource,
+                         const std::function<std::vector<cib::Operation>()>& build) {
+  bool exists = true;
+  const auto done = session.update("crm_resource", [&] {
+    exists = resource.empty() || edit::find_resource(session.document(), resource).has_value();
+    return exists ? cib::Edit{build()} : cib::Edit{};
+  });
+  if (!exists) return report_not_found("Resource", resource);
+  return done ? pacemaker::exit_ok : pacemaker::report("crm_resource", done.error());
+}
+
+}  // namespace relevo::cli::resource_admin
