@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cstdlib>
+#include <charconv>
 #include <utility>
 
 #include "common/base/text.hpp"
@@ -27,14 +27,20 @@ bool is_one_of(std::string_view word, std::initializer_list<std::string_view> wo
   return std::find(words.begin(), words.end(), word) != words.end();
 }
 
+std::string_view without_plus_sign(std::string_view number) {
+  number = trim(number);
+  return number.substr(number.starts_with('+') ? 1 : 0);
+}
+
 /// Converts the value of a flag. No value means true. A value that starts with a number is true if that is positive.
 std::optional<bool> flag_value(const std::string& value) {
   const auto word = to_lower(value);
   if (is_one_of(word, {"", "{}", "+", "t", "true", "y", "yes", "on", "enable"})) return true;
   if (is_one_of(word, {"-", "f", "false", "n", "no", "off", "disable"})) return false;
-  char* end = nullptr;
-  const auto number = std::strtoll(word.c_str(), &end, 10);
-  return end == word.c_str() ? std::nullopt : std::optional(number > 0);
+  const auto digits = without_plus_sign(word);
+  std::int64_t number = 0;
+  if (std::from_chars(digits.data(), digits.data() + digits.size(), number).ec != std::errc()) return std::nullopt;
+  return number > 0;
 }
 
 std::optional<Exit> store_flag(const std::string& name, const std::string& value, bool& target) {
@@ -46,10 +52,15 @@ std::optional<Exit> store_flag(const std::string& name, const std::string& value
 
 /// Converts an integer in the notation of C. Returns nothing if it is malformed or out of range.
 std::optional<std::uint32_t> number_in_range(const std::string& value, std::uint32_t low, std::uint32_t high) {
-  char* end = nullptr;
-  const auto number = std::strtoll(value.c_str(), &end, 0);
-  if (value.empty() || end != value.c_str() + value.size() || number < low || number > high) return std::nullopt;
-  return static_cast<std::uint32_t>(number);
+  auto digits = without_plus_sign(value);
+  const bool is_hex = digits.starts_with("0x") || digits.starts_with("0X");
+  const int base = is_hex ? 16 : digits.starts_with('0') ? 8 : 10;
+  if (is_hex) digits.remove_prefix(2);
+  std::uint32_t number = 0;
+  const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), number, base);
+  if (error != std::errc() || end != digits.data() + digits.size() || number < low || number > high)
+    return std::nullopt;
+  return number;
 }
 
 /// Stores a port number. An empty value resets the target.
