@@ -2,3 +2,4 @@ relevo_library(cli_compat_crmsh SHELL DEPS relevo_cli_cib_admin relevo_cli_clust
   relevo_cli_reports relevo_cli_resource_admin relevo_cli_session relevo_cli_simulation relevo_cli_supervisor
   relevo_cli_support relevo_common_args relevo_common_base relevo_common_io relevo_common_xml relevo_resmgr_cib
   relevo_resmgr_edit relevo_resmgr_explain relevo_resmgr_metadata relevo_resmgr_model relevo_resmgr_status)
+target_compile_definitions(relevo_cli_compat_crmsh PRIVATE RELEVO_VERSION="${PROJECT_VERSION}")

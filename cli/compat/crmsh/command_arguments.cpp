@@ -13,22 +13,32 @@
 namespace relevo::cli::crmsh {
 namespace {
 
-const args::Table& command_options() {
-  static const args::Table table{{.names = {"--wait"}, .value = args::Value::after_equals},
-                                 {.names = {"--plan"}},
-                                 {.names = {"--simulate"}},
-                                 {.names = {"--force"}},
-                                 {.names = {"--json"}},
-                                 {.names = {"--all"}},
-                                 {.names = {"--full"}},
-                                 {.names = {"--monitor"}},
-                                 {.names = {"--safe"}},
-                                 {.names = {"--no-strict"}},
-                                 {.names = {"--node"}, .value = args::Value::required},
-                                 {.names = {"--root"}, .value = args::Value::required},
-                                 {.names = {"-f"}, .value = args::Value::required}};
+args::Table make_command_options() {
+  args::Table table;
+  const auto add = [&table](args::Value value, std::initializer_list<const char*> names) {
+    for (const auto* name : names) table.push_back({.names = {name}, .value = value});
+  };
+  add(args::Value::after_equals, {"--wait"});
+  add(args::Value::none,
+      {"--plan", "--simulate", "--force", "--json", "--all", "--full", "--monitor", "--safe", "--no-strict"});
+  add(args::Value::required, {"--node", "--root", "-f"});
+  // The remaining options have no effect. Earlier releases accepted them, so scripts can contain them.
+  add(args::Value::after_equals, {"--master"});
+  add(args::Value::none,
+      {"--agent-validation", "--autodelete", "--brief", "--config", "--debug", "--defaults", "--disabled", "--enable",
+       "--expired", "--hide-inactive", "--local", "--no-default-ops", "--no-expire-check", "--nodesc", "--off",
+       "--promoted", "--skip-offline", "--start", "--strict"});
+  add(args::Value::required, {"--after", "--before", "--corosync_conf", "--from", "--group", "--name",
+                              "--output-format", "--request-timeout", "--to", "--with"});
   return table;
 }
+
+const args::Table& command_options() {
+  static const args::Table table = make_command_options();
+  return table;
+}
+
+bool is_negative_number(std::string_view argument) { return parse_int(argument) || argument == "-INFINITY"; }
 
 Status store_command_option(CommandArguments& arguments, const std::string& name, const std::string& value) {
   if (name == "--wait") {
@@ -59,11 +69,15 @@ Status store_command_option(CommandArguments& arguments, const std::string& name
 bool asks_for_usage(const std::vector<std::string>& words) {
   const auto end = std::find(words.begin(), words.end(), "--");
   return std::any_of(words.begin(), end, [](const auto& word) { return word == "-h" || word == "--help"; }) ||
-         (!words.empty() && words.back() == "help");
+         (!words.empty() && words.back() == "help" && session::selected_file().empty());
+}
+
+bool asks_for_version(const std::vector<std::string>& words) {
+  return std::find(words.begin(), words.end(), "--version") != words.end();
 }
 
 Result<CommandArguments> parse_command_arguments(const std::vector<std::string>& words) {
-  auto parsed = args::parse(words, command_options(), {});
+  auto parsed = args::parse(words, command_options(), {.is_operand = is_negative_number});
   CommandArguments arguments;
   for (const auto& match : parsed.options)
     if (auto stored = store_command_option(arguments, match.name, match.value.value_or("")); !stored)

@@ -17,7 +17,11 @@ struct CommandArguments : cib_admin::EditOptions {
 };
 
 /// Returns whether the arguments contain `-h` or `--help`, or end with `help`.
+/// With CIB_file or an active shadow CIB, `help` is an ordinary operand.
 [[nodiscard]] bool asks_for_usage(const std::vector<std::string>& words);
+
+/// Returns whether the arguments contain `--version`, even after `--`.
+[[nodiscard]] bool asks_for_version(const std::vector<std::string>& words);
 
 /// Parses the arguments after the name of a command. CIB_file and the active shadow CIB take precedence over -f.
 /// Errors: invalid, for an unknown option or an invalid value.

@@ -5,7 +5,6 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <array>
 #include <cstdlib>
 #include <optional>
 
@@ -18,6 +17,7 @@
 #include "cli/reports/cluster_status.hpp"
 #include "cli/session/cib_source.hpp"
 #include "cli/support/output.hpp"
+#include "common/args/parser.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/crm.hpp"
 #include "resmgr/edit/lookup.hpp"
@@ -196,30 +196,41 @@ int read_commands(Shell& shell) {
   return code == 0 && !is_interactive ? failure : code;
 }
 
+/// Returns the options that precede the level or command. -D is accepted for compatibility and ignored.
+const args::Table& global_options() {
+  static const args::Table table{{.names = {"-F", "--force"}},
+                                 {.names = {"-w", "--wait"}},
+                                 {.names = {"-f"}, .value = args::Value::required},
+                                 {.names = {"-c"}, .value = args::Value::required},
+                                 {.names = {"-D"}, .value = args::Value::required}};
+  return table;
+}
+
+/// Returns whether an argument ends the global options. The interpreter handles --help and reports unknown options.
+bool starts_command(std::string_view argument) {
+  const auto names = args::all_names(global_options());
+  return std::find(names.begin(), names.end(), argument) == names.end();
+}
+
 }  // namespace
 
-int run(const Words& args) {
-  Words words = args;
-  const auto take = [&words] {
-    const auto word = words.empty() ? std::string() : words.front();
-    if (!words.empty()) words.erase(words.begin());
-    return word;
-  };
+int run(const Words& arguments) {
+  auto parsed =
+      args::parse(arguments, global_options(),
+                  {.double_dash_ends_options = false, .stop_after_operands = 1, .is_operand = starts_command});
+  // The only possible error is a missing value at the end of the command line. That value counts as empty.
+  if (parsed.error) parsed.options.push_back({.option = parsed.error->option, .name = parsed.error->name});
   bool is_forced = false, waits = false;
-  // -D is accepted for compatibility and ignored.
-  for (constexpr std::array others = {"-F", "--force", "-w", "--wait", "-D"}; !words.empty();) {
-    const auto& option = words.front();
-    const bool is_file = option == "-f", is_shadow = option == "-c",
-               takes_value = is_file || is_shadow || option == "-D";
-    if (!is_file && !is_shadow && std::find(others.begin(), others.end(), option) == others.end()) break;
-    const auto word = take();
-    is_forced = is_forced || word == "-F" || word == "--force";
-    waits = waits || word == "-w" || word == "--wait";
-    const auto value = takes_value ? take() : std::string();
-    if (is_shadow && use_shadow(value) != 0) return 1;
-    if (is_file && value != "-" && std::freopen(value.c_str(), "re", stdin) == nullptr)
+  for (const auto& match : parsed.options) {
+    const auto& name = global_options()[match.option].names.front();
+    const auto value = match.value.value_or("");
+    if (name == "-F") is_forced = true;
+    if (name == "-w") waits = true;
+    if (name == "-c" && use_shadow(value) != 0) return 1;
+    if (name == "-f" && value != "-" && std::freopen(value.c_str(), "re", stdin) == nullptr)
       return report_error(msg::crm::script_unreadable(value));
   }
+  const auto& words = parsed.operands;
   Shell shell(is_forced, waits);
   const int code = words.empty() ? 0 : shell.run(words);
   // A level without a command, as in `crm configure < FILE`, reads its commands from standard input.

@@ -6,7 +6,7 @@
 
 namespace relevo::cli::crmsh {
 
-/// Runs crm. `args` excludes the program name. Returns 0 on success and 1 on failure.
-int run(const std::vector<std::string>& args);
+/// Runs crm. `arguments` excludes the program name. Returns 0 on success and 1 on failure.
+int run(const std::vector<std::string>& arguments);
 
 }  // namespace relevo::cli::crmsh

@@ -33,6 +33,7 @@
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
 #include "cli/support/pacemaker_exit.hpp"
+#include "common/args/parser.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/crm.hpp"
 #include "common/message/codes/pcs.hpp"
@@ -45,6 +46,9 @@ namespace {
 
 using node_admin::NodeMode;
 using resource_admin::ParameterKind;
+
+/// The output of --version after a command. Earlier releases ran these commands through pcs, which printed its version.
+constexpr std::string_view reported_pcs_version = "0.11.5";
 
 /// Returns a command whose function prints its own errors and returns the exit code of a Pacemaker or Corosync tool.
 Command tool_command(std::string usage, std::function<int(const Words&)> run) {
@@ -60,6 +64,11 @@ Command option_command(const std::string& name, const std::string& usage,
               fmt::print("{}\n", msg::crm::usage(syntax));
               return 0;
             }
+            if (asks_for_version(words)) {
+              fmt::print("{}\n", reported_pcs_version);
+              if (::isatty(STDOUT_FILENO) != 0) fmt::print(stderr, "{}\n", msg::pcs::version_notice());
+              return 0;
+            }
             const auto done = parse_command_arguments(words).and_then(run);
             if (!done) fmt::print(stderr, "Error: {}\n", done.error().message);
             return done ? 0 : 1;
@@ -73,6 +82,9 @@ Status refuse_plan(const CommandArguments& arguments, const std::string& command
   return fail(ErrorKind::invalid, msg::pcs::plan_unsupported(command, arguments.plan_option, effect,
                                                              msg::pcs::plan_advice_alternative(alternative)));
 }
+
+/// Returns a list that holds only the first argument, or an empty list.
+Words first_argument(const Words& words) { return words.empty() ? Words{} : Words{words.front()}; }
 
 UserMessage value_usage_error(const std::string& verb) {
   return verb == "set" ? msg::crm::set_arguments_missing() : msg::crm::invalid_value_subcommand(verb);
@@ -111,22 +123,35 @@ Command move_command(int (*run)(const resource_admin::LocationRequest&)) {
   });
 }
 
+/// Clears failures. The operands are a resource and the filters `node=`, `operation=` and `interval=`.
+Status clear_failures(const CommandArguments& arguments, bool refresh) {
+  resource_admin::CleanupRequest request{.node = arguments.node, .refresh = refresh};
+  for (const auto& operand : arguments.operands) {
+    if (operand.starts_with("node="))
+      request.node = operand.substr(5);
+    else if (operand.find('=') == std::string::npos)
+      request.resource = operand;
+    else if (!operand.starts_with("operation=") && !operand.starts_with("interval="))
+      return fail(ErrorKind::invalid, msg::pcs::failure_filter_extra_argument(operand));
+    else if (operand.starts_with("operation=") && operand != "operation=")
+      return fail(ErrorKind::unsupported, msg::pcs::cleanup_by_operation_unsupported());
+  }
+  return resource_admin::cleanup(arguments, request);
+}
+
 /// Returns the cleanup or refresh command. It applies to all resources, to one resource, or to one on one node.
+/// As in earlier releases, only the first argument can be an option, and arguments after the second are ignored.
 Command cleanup_command(bool refresh) {
   const std::string name = refresh ? "resource refresh" : "resource cleanup";
-  return option_command(name, "[RESOURCE] [NODE]", [name, refresh](const CommandArguments& arguments) {
-    if (auto allowed = refuse_plan(arguments, name, msg::pcs::effect_cleanup(), "relevo simulate --cleanup RESOURCE");
-        !allowed)
-      return allowed;
-    const auto& operands = arguments.operands;
-    resource_admin::CleanupRequest request{.node = arguments.node, .refresh = refresh};
-    if (!operands.empty() && operands[0].starts_with("node="))
-      request.node = operands[0].substr(5);
-    else if (!operands.empty())
-      request.resource = operands[0];
-    if (operands.size() > 1 && operands[1] != "force") request.node = operands[1];
-    return resource_admin::cleanup(arguments, request);
+  auto command = option_command(name, "[RESOURCE] [NODE]", [name, refresh](const CommandArguments& arguments) {
+    const auto allowed = refuse_plan(arguments, name, msg::pcs::effect_cleanup(), "relevo simulate --cleanup RESOURCE");
+    return allowed ? clear_failures(arguments, refresh) : allowed;
   });
+  return {command.usage, [run = std::move(command.run)](const Words& words) {
+            auto used = first_argument(words);
+            if (words.size() > 1 && words[1] != "force") used.push_back("node=" + words[1]);
+            return run(used);
+          }};
 }
 
 Status stop_resources(const CommandArguments& arguments) {
@@ -224,28 +249,30 @@ int fence(const Words& words) {
 }
 
 /// Runs `cluster start`. It refuses a node name, because it can start only the local node.
+/// As in earlier releases, arguments after the first are ignored.
 int start_cluster(const Words& words) {
   cluster_admin::StartRequest request;
   bool wait = false;
-  Options options("crm cluster start [--no-wait | --wait-limit S] [--root DIR]", "Start the cluster on this node.");
+  Options options("crm cluster start [--no-wait | --wait-limit=S | --root=DIR]", "Start the cluster on this node.");
   options.value("--root", "DIR", "use DIR instead of / as the root directory", request.root);
   options.flag("--wait", "wait until the node is up (default); =N waits at most N seconds", wait, request.wait_s, 1,
                cluster_admin::longest_start_wait_s);
   options.flag("--no-wait", "return without waiting", request.no_wait);
   options.number("--wait-limit", "wait at most this many seconds (default: 60)", request.wait_s, 1,
                  cluster_admin::longest_start_wait_s);
-  if (const auto ended = options.words(0, 0).parse_or_end(words)) return *ended;
+  if (const auto ended = options.words(0, 0).parse_or_end(first_argument(words))) return *ended;
   return cluster_admin::start_local_node(request);
 }
 
 /// Runs `cluster stop`. It refuses a node name, because it can stop only the local node.
+/// As in earlier releases, arguments after the first are ignored.
 int stop_cluster(const Words& words) {
   std::string root;
   bool if_running = false;
-  Options options("crm cluster stop [--if-running] [--root DIR]", "Stop the resources and the cluster on this node.");
+  Options options("crm cluster stop [--if-running | --root=DIR]", "Stop the resources and the cluster on this node.");
   options.value("--root", "DIR", "use DIR instead of / as the root directory", root);
   options.flag("--if-running", "exit with 0 if the cluster is not running on this node", if_running);
-  if (const auto ended = options.words(0, 0).parse_or_end(words)) return *ended;
+  if (const auto ended = options.words(0, 0).parse_or_end(first_argument(words))) return *ended;
   return supervisor::stop_local_node(io::find_root(root), if_running);
 }
 
@@ -256,6 +283,19 @@ int cluster_health(const Words& /*words*/) {
   int code = 0;
   fmt::print("{}", status::render_one_line(*cluster, code));
   return code;
+}
+
+/// Runs `corosync get`. It accepts the help and version options of corosync-cmapctl in place of the key.
+int show_cmap_key(const Words& words) {
+  static const args::Table table{{.names = {"-h", "--help"}}, {.names = {"-V", "--version"}}};
+  const auto parsed =
+      args::parse(first_argument(words), table, {.short_options = args::ShortOptions::bundled, .abbreviations = true});
+  if (parsed.error || parsed.options.empty()) return cluster_admin::show_cmap_keys({.keys = {words[0]}});
+  if (parsed.options.front().option == 0)
+    fmt::print("{}\n", msg::crm::usage("corosync get KEY"));
+  else
+    fmt::print("corosync-cmapctl (relevo {})\n", RELEVO_VERSION);
+  return 0;
 }
 
 CommandTable resource_commands() {
@@ -331,7 +371,7 @@ CommandTable corosync_commands() {
   return {{"show", option_command("corosync show", "", show_membership_config)},
           {"status", tool_command("", [](const Words&) { return cluster_admin::show_links({}); })},
           {"reload", tool_command("", [](const Words&) { return cluster_admin::reload_corosync_conf(""); })},
-          {"get", tool_command("KEY", [](const Words& w) { return cluster_admin::show_cmap_keys({.keys = {w[0]}}); })}};
+          {"get", tool_command("KEY", show_cmap_key)}};
 }
 
 }  // namespace
