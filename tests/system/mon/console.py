@@ -31,11 +31,14 @@ def wait_for(text, what=None):
         expect(True, what)
 
 
+def chosen():
+    """Returns the row of the cursor, which is shown in reverse video."""
+    lines = tmux("capture-pane", "-p", "-e", "-t", "mon").split("\n")
+    return next((i for i, line in enumerate(lines[:-2]) if re.match(r"(\x1b\[[0-9;]*m)*\x1b\[([0-9]+;)*7[;m]", line)), None)
+
+
 def choose(name):
-    """Down until the cursor's row is that one: tmux tells the colours, and the cursor is reversed."""
-    def chosen():
-        lines = tmux("capture-pane", "-p", "-e", "-t", "mon").split("\n")
-        return next((i for i, line in enumerate(lines[:-2]) if re.match(r"(\x1b\[[0-9;]*m)*\x1b\[([0-9]+;)*7[;m]", line)), None)
+    """Moves the cursor down to the row that starts with that name."""
     for _ in range(20):
         at = wait_until("a cursor", lambda: chosen())
         if screen().split("\n")[at].startswith(name):
@@ -63,6 +66,7 @@ def work(lab):
     press("x")
     wait_for("RESOURCE")
     press("Home")
+    wait_until("the cursor is on the first node", lambda: (at := chosen()) and screen().split("\n")[at].startswith("nodo1"))
     choose(owner)
     press("s")
     wait_for("move VIP", "s shows first what would happen")
