@@ -247,7 +247,7 @@ def check_6(lab):
     lab.sh("nodo1", "sh", "-c", "rm -f /tmp/broken")
     write(lab, checked("chk_http", "/usr/bin/test ! -f /tmp/broken", -20, is_below=True), (100, 90))
     said = bring(lab, servers=2)
-    expect("chk_http never ran" in said, "6: a check that keepalived ignored is told")
+    expect("never ran the check chk_http" in said, "6: a check that keepalived ignored is told")
     holder(lab, "nodo1", "6: the best server has it")
     lab.sh("nodo1", "touch", "/tmp/broken")
     holder(lab, "nodo2", "6: and now it works")

@@ -87,7 +87,7 @@ def test_latecomer(nodes, probes):
     nodes[2].end()
     wait_for("one node is off", lambda: probes[0].members() == "1,2")
     refused = nodes[0].cluster_key("rotate")
-    must(refused.returncode != 0 and "node 3" in refused.stderr and "--force" in refused.stderr, "a rotation without it is refused by name")
+    must(refused.returncode != 0 and "are offline: 3" in refused.stderr and "--force" in refused.stderr, "a rotation without it is refused by name")
     done = nodes[0].cluster_key("rotate", "--force")
     must(done.returncode == 0, "and done with --force")
     again(nodes[2], probes)
