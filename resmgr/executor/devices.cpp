@@ -72,7 +72,8 @@ void Core::run_device(Resource& resource, Turn& turn) {
   auto& run = *resource.run;
   // Every node probes every device. The probe only caches the metadata, so that a fence call need not wait for it.
   if (is_probe(run.job.operation) && run.agent)
-    return end_device(resource, resource.active ? model::ocf_ok : model::ocf_not_running, model::OpStatus::done, {}, turn);
+    return end_device(resource, resource.active ? model::ocf_ok : model::ocf_not_running, model::OpStatus::done, {},
+                      turn);
   if (auto refusal = spawn_fence_agent(run, turn))
     return end_device(resource, refusal->rc, refusal->status, std::move(refusal->reason), turn);
   runs_[run.token] = run.job.operation.resource;
@@ -110,7 +111,8 @@ void Core::end_device(Resource& resource, int rc, model::OpStatus status, UserMe
 void Core::note_automatic_unfencing(OperationResult& result) const {
   // The scheduler cannot read metadata, so the flag is passed to it in the operation history.
   const auto& op = result.operation;
-  const bool succeeded = result.status == model::OpStatus::done && (result.rc == model::ocf_ok || result.rc == model::ocf_not_running);
+  const bool succeeded =
+      result.status == model::OpStatus::done && (result.rc == model::ocf_ok || result.rc == model::ocf_not_running);
   if (!is_fence_device(op) || !succeeded || op.interval.count() > 0) return;
   if (const auto agent = known_agent(op.type); agent && agent->automatic)
     result.exit_reason = verbatim(model::automatic_unfencing_reason);

@@ -239,7 +239,8 @@ ChildDone fence_to_ocf_result(ChildDone done, const Operation& op) {
     }
     return done;
   }
-  done.exit_code = op.task == "status" && done.exit_code == fence_status_off ? model::ocf_not_running : model::ocf_error;
+  done.exit_code =
+      op.task == "status" && done.exit_code == fence_status_off ? model::ocf_not_running : model::ocf_error;
   done.err = fmt::format("{}{}", exit_reason_prefix, reason_in(done.err));
   return done;
 }

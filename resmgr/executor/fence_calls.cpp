@@ -25,7 +25,8 @@ void Core::on(const CancelFenceCalls& in, Turn& turn) {
   };
   for (auto& [device, calls] : fence_calls_) {
     for (const auto& job : calls.queue)
-      if (is_selected(job)) answer(job, model::ocf_unknown, model::OpStatus::cancelled, msg::fencing::call_cancelled(), turn);
+      if (is_selected(job))
+        answer(job, model::ocf_unknown, model::OpStatus::cancelled, msg::fencing::call_cancelled(), turn);
     std::erase_if(calls.queue, is_selected);
     // A call that is still reading the agent's metadata has not reached the device either.
     for (auto& run : calls.runs)

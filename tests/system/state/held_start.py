@@ -8,10 +8,10 @@ LOST = "nodo3.example.com"
 REMEDY = f"pcs resource refresh M node={LOST}"
 
 
-def test():
+def test() -> None:
     with Lab(nodes=3) as lab:
-        def location():
-            return lab.sh("nodo1", "crm_resource", "--locate", "-r", "M", check=False)
+        def location() -> str:
+            return str(lab.sh("nodo1", "crm_resource", "--locate", "-r", "M", check=False))
 
         lab.sh("nodo1", "pcs", "resource", "create", "M", "ocf:heartbeat:Dummy")
         lab.sh("nodo1", "pcs", "constraint", "location", "M", "prefers", f"{LOST}=500", "--wait=20")

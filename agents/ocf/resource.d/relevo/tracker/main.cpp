@@ -84,7 +84,8 @@ Answer start(const Call& call) {
   if (tracker::is_balancer(call)) return tracker::start_balancing(call);
   if (is_running(call)) return {};
   if (const auto rules = rules_of(call); !rules) return {model::ocf_not_configured, rules.error().reason};
-  if (auto made = io::make_directories(call.state_folder(), 0755); !made) return {model::ocf_error, made.error().reason};
+  if (auto made = io::make_directories(call.state_folder(), 0755); !made)
+    return {model::ocf_error, made.error().reason};
   const auto started = io::start_program({.path = "/proc/self/exe",
                                           .name = "tracker",
                                           .arguments = {daemon_argument},
