@@ -117,13 +117,12 @@ class Simulation {
     auto text = std::exchange(snapshot->cib, {});
     snapshot_ = std::move(*snapshot);
     // take() consumes the text. It must be kept if the result is saved, so that its comments can be restored.
-    const bool is_needed = request_.in_place || !request_.save_output.empty();
-    auto document = is_needed ? cib::Document::parse(text) : cib::Document::take(std::move(text));
+    if (request_.in_place || !request_.save_output.empty()) original_ = text;
+    auto document = cib::Document::take(std::move(text));
     if (!document)
       return report_error(
           exit_data, msg::general::context(request_.file.empty() ? "CIB" : request_.file, document.error().reason));
     document_ = std::move(*document);
-    if (is_needed) original_ = std::move(text);
     if (!request_.quorum.empty()) {
       const auto quorate = parse_bool(request_.quorum);
       if (!quorate) return report_error(exit_usage, msg::pacemaker_tool::not_a_boolean(request_.quorum));

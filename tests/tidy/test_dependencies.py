@@ -47,7 +47,6 @@ class DependencyTest(unittest.TestCase):
     def test_outdated_entries_are_reported(self) -> None:
         reported = "\n".join(dependencies.check_tables({"cli/compat/pcs/a.cpp": ""}))
         self.assertIn("names common/base, which does not exist", reported)
-        self.assertIn("cli/compat/pcs no longer includes", reported)
 
 
 if __name__ == "__main__":

@@ -120,6 +120,7 @@ Status resource_failcount(Arguments arguments) {
   return usage_error("resource failcount");
 }
 
+// NOLINTNEXTLINE(performance-unnecessary-value-param): every pcs command takes its arguments by value.
 Status resource_cleanup(Arguments arguments, bool refresh) {
   if (auto ok = need_live(arguments); !ok) return ok;
   const auto filter = parse_failure_filter(arguments);

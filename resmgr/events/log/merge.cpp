@@ -45,6 +45,7 @@ bool has_identity(std::string_view line) {
 
 std::vector<std::string> stored_texts(const Entry& entry) {
   std::vector<std::string> sentences;
+  sentences.reserve(entry.description.size());
   for (const auto& item : entry.description) sentences.push_back(stored_text(entry, item));
   return sentences;
 }

@@ -113,7 +113,7 @@ TEST_CASE("legacy text: a secret stays hidden whatever it contains", "[journal]"
       "db: passwd is sesame has another value", "db: passwd is not set any more, was sesame", "db: pin is sesame",
       "db: default token is sesame", "db: options is password='sesame, was sesame'", "unknown password=sesame");
   // A later release may write a code that this release does not know.
-  const auto codes = nlohmann::json::parse(GENERATE("null", R"([["change.later","sesame"]])", "[]"));
+  const auto codes = nlohmann::json::parse(GENERATE(as<std::string>{}, "null", R"([["change.later","sesame"]])", "[]"));
   const nlohmann::json line{
       {"at", 1}, {"version", "0.2"}, {"what", nlohmann::json::array({sentence})}, {codes_member, codes}};
   const auto is_private = [](std::string_view object, std::string_view name) {
