@@ -8,7 +8,7 @@
 
 namespace relevo::cli::cluster_admin {
 
-/// Prints the local cluster.conf or corosync.conf. Errors: unsupported, if `node` names another node than this one.
+/// Prints the local cluster.conf or corosync.conf. Fails with `unsupported` if `node` is not the local node.
 Status print_membership_config(const session::CibSource& source, const std::optional<std::string>& node);
 
 }  // namespace relevo::cli::cluster_admin

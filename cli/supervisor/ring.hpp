@@ -31,7 +31,7 @@ struct RingSummary {
   std::vector<std::string> members;  ///< names
   std::vector<std::string> missing;  ///< configured and not in the ring
   bool has_joining_peer = false;     ///< a node that is reachable is not in the ring
-  std::vector<UserMessage> troubles;  ///< what the daemon says of itself that somebody should look at
+  std::vector<UserMessage> troubles;  ///< the problems that the daemon reports
 };
 [[nodiscard]] RingSummary summarize(const nlohmann::json& report);
 

@@ -138,7 +138,7 @@ class Daemon {
   std::optional<reload::Id> kept_for_;  ///< the newest attempt: its text is kept beside the file, or will be
   std::map<reload::Id, Reply> replies_; ///< to those who asked for a change here
   std::vector<std::string> restart_;    ///< of the configuration looked at last: keys that need a new start
-  UserMessage file_trouble_;            ///< why the configuration in force is not in its file
+  UserMessage file_trouble_;            ///< why the active configuration could not be saved
   std::string left_in_file_;            ///< what stands there instead
   unsigned writing_ = 0;                ///< writes of that file that are under way
   std::optional<UserMessage> stop_when_written_;            ///< why: what this node says last must not be kept back

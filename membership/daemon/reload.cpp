@@ -72,9 +72,9 @@ void Daemon::look_for_moved_hosts(Candidate same, Reply reply) {
 }
 
 void Daemon::nothing_to_change(const Reply& reply) {
-  load_access();  // the folders uidgid.d are this host's own
+  load_access();  // Each node has its own uidgid.d directories.
   log_with("");
-  file_trouble_ = {};  // somebody has mended it by hand
+  file_trouble_ = {};  // The file matches the active configuration again.
   const auto words = msg::reload::file_matches(setup_.config_path);
   log::write(Level::notice, msg::reload::log_entry(words));
   reply(msg::reload::nothing_to_change(words).text());

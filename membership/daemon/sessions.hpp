@@ -133,7 +133,7 @@ class Sessions {
   std::map<Id, std::size_t> unread_;  ///< of those for whom much waits
   std::size_t unread_of_all_ = 0;     ///< their sum
   std::deque<Instant> lingering_;     ///< since when programs that were ended are told why
-  std::map<Id, UserMessage> slow_;    ///< to be ended before long, and why
+  std::map<Id, UserMessage> slow_;    ///< the clients to disconnect, with the reason
   Id served_last_ = 0;                ///< the turn of whose requests it was
   std::uint64_t ended_ = 0;
   std::unique_ptr<io::Alarm> life_;  ///< runs while a program is watched

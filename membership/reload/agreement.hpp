@@ -66,7 +66,7 @@ struct View {
   std::set<NodeId> waiting_for;  ///< members whose vote is still out
   UserMessage last;              ///< how the last change ended, in words; empty = there was none
   UserMessage clash;             ///< why this node had to leave; empty = it had not
-  UserMessage obstacle;          ///< why it cannot run by the ring's configuration yet; empty = it does
+  UserMessage obstacle;          ///< why the node cannot use the cluster's configuration; empty if it can
 };
 
 /// Inputs are deliveries and configurations in the order of the ring, and the shell's answers in between.

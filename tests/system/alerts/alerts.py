@@ -104,7 +104,7 @@ def lost_node(lab):
         expect([one[3] for one in fence] == [owner] and fence[0][7].endswith(": OK"), f"{node} tells that {owner} was lost, fenced, and is back: {fence}")
     wait_until("the start is told where it was", lambda: ["VIP", "start", "0"] in [one[4:7] for one in lines(lab, new, "resource")])
     wait_until(f"{owner} tells whom it meets", lambda: {one[3] for one in lines(lab, owner, "node")} >= set(lab.nodes()))
-    wait_until("a program that hangs is ended, and the log says so", lambda: "alert hanging: the agent did not finish within 2000 ms" in log(lab, new))
+    wait_until("the log reports that a hung alert agent timed out", lambda: "alert hanging: the agent did not finish within 2000 ms" in log(lab, new))
     if os.path.exists(SAMPLE):
         sampled = lab.sh(new, "cat", SAMPLED)
         expect("is now 'lost'" in sampled and "Fencing Operation" in sampled, f"Pacemaker's sample writes what it writes there:\n{sampled}")

@@ -176,7 +176,7 @@ def unknown_names(arbiter):
     """A name that a stranger made up is no reason to read the files again; one that has got a token since the start is."""
     known = lambda: [c["name"] for c in arbiter.status()]
     run(ARBITER, "add-cluster", "late", "--root", arbiter.root, check=False)
-    must("is unknown to the arbiter" in greet(arbiter, "nobody"), "a name that is not known is refused")
+    must("is unknown to the arbiter" in greet(arbiter, "unknown"), "the arbiter refuses an unknown cluster name")
     must(known() == ["probe"], "and the files are not read for it", known())
     must("is unknown to the arbiter" in greet(arbiter, "late"), "a wrong token is refused in the same words")
     must(known() == ["late", "probe"], "but that cluster is known from now on", known())

@@ -39,7 +39,7 @@ def refuse_a_taken_port(lab):
         expect(other.stdout.readline() == "held\n", "another program has the cluster's port on nodo2")
         taken = typed(lab, "nodo1", "", "pcs", "cluster", "setup", "cluster1", *HOSTS, check=False)
         other.stdin.close()
-    expect(taken.returncode != 0 and f"{TWO}: another program is using the cluster's UDP port 5405" in taken.stderr, "that is told before anything changes")
+    expect(taken.returncode != 0 and f"{TWO}: another program is using the cluster's UDP port 5405" in taken.stderr, "setup reports a port conflict before it changes anything")
 
 
 def lock_an_account(lab):
@@ -70,7 +70,7 @@ def greet(lab):
     done = typed(lab, "nodo1", "hacluster\nsecret\n", "pcs", "host", "auth", *HOSTS)
     expect(f"{ONE}: Authorized" in done.stdout and f"{TWO}: Authorized" in done.stdout, "pcs host auth: both hosts")
     mistyped = typed(lab, "nodo1", "", "pcs", "cluster", "setup", "cluster1", *HOSTS[:3], "addr=172.31.0.13", check=False)
-    expect(mistyped.returncode != 0 and f"{TWO}: the address 172.31.0.13 is not configured on that host" in mistyped.stderr, "an address that its host does not have is told before anything changes")
+    expect(mistyped.returncode != 0 and f"{TWO}: the address 172.31.0.13 is not configured on that host" in mistyped.stderr, "setup reports a wrong node address before it changes anything")
     refuse_a_taken_port(lab)
 
 
@@ -125,7 +125,7 @@ def exercise_one(lab):
     expect("two_node: 1" in lab.sh("nodo2", "cat", CONF), "a node leaves the running cluster, told there or elsewhere, and comes back into it")
     lab.sh("nodo2", "pcs", "cluster", "stop")
     alone = typed(lab, "nodo1", "", "pcs", "cluster", "node", "remove", "nodo1", check=False)
-    expect("is not running on any other node" in alone.stderr and "1 of 2 nodes" in lab.sh("nodo1", "pcs", "cluster", "status"), "where nobody could tell the others nothing changes")
+    expect("is not running on any other node" in alone.stderr and "1 of 2 nodes" in lab.sh("nodo1", "pcs", "cluster", "status"), "the command is refused if no other node runs the cluster")
     lab.sh("nodo2", "pcs", "cluster", "start")
     again = typed(lab, "nodo2", "", "pcs", "cluster", "setup", "other", *HOSTS, check=False)
     expect(again.returncode == 1 and "--force" in again.stderr, "a running cluster is not replaced without --force, asked for on the other host")

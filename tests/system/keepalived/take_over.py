@@ -52,7 +52,7 @@ def take_over(lab):
     expect(runs(lab, "nodo1") and runs(lab, "nodo2") and "VI_1" not in lab.sh("nodo1", "pcs", "status"), "and nothing was changed")
     end(lab, "nodo1")
     lab.wait_owner("nodo2", address=ADDRESS)
-    expect("still running on nodo2," in bring(lab).stderr, "also when it runs on the other server only")
+    expect("still running on nodo2," in bring(lab).stderr, "the import also detects keepalived if it runs only on the other node")
     lab.sh("nodo1", "keepalived", "-f", "/etc/keepalived/keepalived.conf")
     lab.wait_owner("nodo1", address=ADDRESS)
     write(lab, script="/etc/keepalived/gone.sh")
@@ -94,7 +94,7 @@ def unfit_servers(lab):
     expect("Nothing to do" in bring(lab).stdout, "and again there is nothing to do")
     write(lab, script="/usr/bin/test -e /tmp/well")
     said = bring(lab).stderr
-    expect("fails on every node" in said, "a check that fails on every server is told")
+    expect("fails on every node" in said, "the import reports a check that fails on every node")
     lab.wait_owner("nodo1", address=ADDRESS)
     for node in lab.nodes():
         lab.sh(node, "touch", "/tmp/well")

@@ -56,7 +56,7 @@ def test_timer(nodes):
     ring = nodes[0].status()["ring_id"]
     nodes[0].change(config(totem=["token: 5000"]))
     yes, words = nodes[0].reload()
-    must(yes and "applied on all online nodes" in words, "a reload is answered when it is in force", words)
+    must(yes and "applied on all online nodes" in words, "a reload returns after all nodes have applied it", words)
     wait_for("every node has the new token", lambda: all(str(n.cmap("runtime.config.totem.token")) == "5650" for n in nodes))
     must(all(n.status()["ring_id"] == ring for n in nodes), "and the ring is the same as before")
     wait_for("every node has the new file", lambda: all("token: 5000" in n.file() for n in nodes))
@@ -110,7 +110,7 @@ def test_disk(net, nodes):
     must(not yes and words.startswith(trouble), "the next change is refused there with that, not with advice to bring the old file back", words)
     inside(f"umount {folder}")
     yes, words = nodes[0].reload()
-    must(yes and "the active configuration was written to" in words, "with the disk writable a reload there mends the file", words)
+    must(yes and "the active configuration was written to" in words, "a reload rewrites the file once the disk is writable", words)
     must("quorum_votes: 3" in nodes[0].file() and "quorum_votes: 3" in nodes[2].file(), "and takes back nothing")
     yes, words = nodes[1].ask(CONTROL, "node-votes 2 1", timeout=15)
     must(yes, "another node changes them", words)

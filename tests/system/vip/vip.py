@@ -85,11 +85,11 @@ def test():
         expect(own.returncode != 0 and "other hosts cannot reach" in own.stderr, "an address that each server has for itself is refused")
         added = lab.type("nodo1", f"relevo vip add {ADDRESS} --check 'file /tmp/ready'").stdout
         alone = lab.type("nodo1", "relevo vip release", check=False)
-        expect("no other node is available" in alone.stderr and lab.owners(ADDRESS) == ["nodo1"], "a server that is alone gives it to nobody")
+        expect("no other node is available" in alone.stderr and lab.owners(ADDRESS) == ["nodo1"], "a single node refuses to release the virtual IP")
         expect("nodo1 has it" in added, "one command on the first server: it has the address")
         line = re.search(r"^relevo vip join \S+$", added, re.M)[0]
         part = lab.type("nodo2", line[:-1], check=False)
-        expect(part.returncode != 0 and "Paste the whole command" in part.stderr, "the line without its end is told from one that is too old")
+        expect(part.returncode != 0 and "Paste the whole command" in part.stderr, "a truncated join command is reported as incomplete")
         own = lab.type("nodo1", line, check=False)
         expect(own.returncode != 0 and "on the host that you want to add" in own.stderr, "typed on the server that has printed it, it is sent to the other one")
         lab.type("nodo2", line)

@@ -33,11 +33,11 @@ void put(const Scratch& dir, const std::string& name, const std::string& text) {
 TEST_CASE("access: root and the daemon's own user come in, others only when named", "[daemon]") {
   const Scratch dir;
   Notes notes;
-  const auto nobody = Access::load({}, root_in(dir), notes);
-  CHECK(nobody.refusal(peer(0, 0), 0).empty());
-  CHECK(nobody.refusal(peer(::geteuid(), 5), 0).empty());
-  CHECK_THAT(nobody.refusal(peer(4001, 4002), 0).text(), Catch::Contains("uidgid"));
-  CHECK(nobody.socket_mode() == 0660);
+  const auto defaults = Access::load({}, root_in(dir), notes);
+  CHECK(defaults.refusal(peer(0, 0), 0).empty());
+  CHECK(defaults.refusal(peer(::geteuid(), 5), 0).empty());
+  CHECK_THAT(defaults.refusal(peer(4001, 4002), 0).text(), Catch::Contains("uidgid"));
+  CHECK(defaults.socket_mode() == 0660);
   const auto named = Access::load({{"4001"}, {"4002"}}, root_in(dir), notes);
   CHECK(named.refusal(peer(4001, 9), 0).empty());
   CHECK(named.refusal(peer(9, 4002), 0).empty());

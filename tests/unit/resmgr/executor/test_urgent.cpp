@@ -89,7 +89,7 @@ TEST_CASE("executor: what is seen from outside is the recurring monitor's result
   CHECK(s.done(0) == "vip monitor rc=0 status=0");  // it is back: that is a change again
   s.execute(operation("vip", "stop"));
   CHECK(s.feed(Observe{"vip", 7, relevo::verbatim("gone")}) == "");
-  CHECK(s.feed(Observe{"nobody", 7, relevo::verbatim("gone")}) == "");
+  CHECK(s.feed(Observe{"unknown", 7, relevo::verbatim("gone")}) == "");
 }
 
 TEST_CASE("executor: without a recurring monitor an observation is a monitor of its own", "[executor]") {

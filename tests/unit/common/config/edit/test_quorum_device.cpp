@@ -20,7 +20,7 @@ DeviceOptions sample_device() { return {{{"timeout", "5000"}}, {{"host", "q.exam
 
 }  // namespace
 
-TEST_CASE("quorum device edit: the section stands at the end of quorum and every other line is as it was",
+TEST_CASE("quorum device edit: the device is appended to the quorum section and other lines are unchanged",
           "[config_edit]") {
   const auto edited = add_device(quorum_start + quorum_end, "f", sample_device());
   REQUIRE(edited.has_value());

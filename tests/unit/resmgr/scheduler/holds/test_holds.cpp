@@ -55,7 +55,7 @@ TEST_CASE("A failure time from a clock that is far ahead does not block the star
   CHECK(plan_start(5, "n1", 100).actions[0].runnable);
 }
 
-TEST_CASE("holds: a lost node in maintenance keeps what it runs") {
+TEST_CASE("holds: resources of a lost node in maintenance do not start elsewhere") {
   const auto cib = [](const char* maintenance) {
     auto made = cib::Document::parse(fmt::format(
         R"(<cib validate-with="pacemaker-3.9" epoch="1" num_updates="0" admin_epoch="0"><configuration><crm_config/><nodes>
