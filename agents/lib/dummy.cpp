@@ -21,24 +21,25 @@ Metadata dummy_metadata(bool pacemaker) {
   Metadata m{"Dummy",
              "1.0",
              "Example stateless resource agent",
-             "Does nothing but keep a file while it is started. For tests, and as a pattern for new agents.",
+             "Creates a state file on start and removes it on stop. Use this agent for tests or as a template.",
              {},
              {}};
   m.parameters.push_back({"state", "string", "/run/resource-agents/Dummy-RESOURCE.state", "State file",
-                          "The file that exists while the resource is started.", true});
+                          "The file that exists while the resource is running.", true});
   if (pacemaker) {
     m.parameters.push_back(
-        {"passwd", "string", "", "Password", "A parameter that stands for a secret.", false, false, true});
+        {"passwd", "string", "", "Password", "An unused value that is treated as a secret.", false, false, true});
   }
-  m.parameters.push_back(
-      {"fake", "string", "dummy", "Fake attribute", "Can be changed to cause a reload.", false, false, true});
+  m.parameters.push_back({"fake", "string", "dummy", "Fake attribute",
+                          "A value that the agent ignores. Change this parameter to test a reload.", false, false,
+                          true});
   if (pacemaker) {
     m.parameters.push_back({"op_sleep", "string", "0", "Seconds to sleep",
-                            "How long start and stop, and the other actions, take.", false, false, true});
+                            "The number of seconds that each action takes.", false, false, true});
     m.parameters.push_back({"fail_start_on", "string", "", "Node to fail on",
-                            "Starting fails on the node of this name.", false, false, true});
-    m.parameters.push_back({"envfile", "string", "", "Environment file", "Start writes its environment into this file.",
-                            false, false, true});
+                            "The name of a node on which the start action fails.", false, false, true});
+    m.parameters.push_back({"envfile", "string", "", "Environment file",
+                            "A file to which the start action writes its environment.", false, false, true});
   }
   m.actions = {{"start", "20s"}, {"stop", "20s"}, {"monitor", "20s", "10s", "0"}, {"reload", "20s"}};
   if (pacemaker) m.actions.push_back({"reload-agent", "20s"});

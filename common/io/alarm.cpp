@@ -54,7 +54,7 @@ bool move_alarm(int descriptor, Instant when) {
 
 Alarm::Alarm(Loop& loop, std::function<void()> handler) : impl_(std::make_shared<Impl>(loop.context(), std::move(handler))) {
   const int fd = ::timerfd_create(CLOCK_MONOTONIC, TFD_NONBLOCK | TFD_CLOEXEC);
-  RELEVO_ASSERT(fd >= 0, "no timer: {}", errno_text(errno));
+  RELEVO_ASSERT(fd >= 0, "cannot create a timer: {}", errno_text(errno));
   impl_->descriptor.assign(fd);
   impl_->wait();
 }

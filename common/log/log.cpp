@@ -142,7 +142,7 @@ std::string time_text(std::chrono::system_clock::time_point when) {
 
 void on_assert(const std::string&) {
   finish();
-  const auto text = "the last notes, oldest first:\n" + black_box();
+  const auto text = "recent log messages, oldest first:\n" + black_box();
   std::string_view left = text;
   while (!left.empty()) {
     const auto n = ::write(STDERR_FILENO, left.data(), left.size());

@@ -68,13 +68,14 @@ int status(const arbiterd::Paths& paths, bool json) {
 
 int add(const arbiterd::Paths& paths, const std::string& cluster) {
   if (auto done = arbiterd::add_cluster(paths, cluster); !done) return log_failure(done.error());
-  fmt::print("{}\nCopy this file to every node of the cluster, as /etc/relevo/arbiter.token, mode 0600.\n", paths.token(cluster));
+  fmt::print("{}\nCopy this file to /etc/relevo/arbiter.token on every cluster node, with mode 0600.\n",
+             paths.token(cluster));
   return 0;
 }
 
 int remove(const arbiterd::Paths& paths, const std::string& cluster) {
   if (auto done = arbiterd::remove_cluster(paths, cluster); !done) return log_failure(done.error());
-  fmt::print("The token is gone. A running relevo-arbiter takes notice at SIGHUP.\n");
+  fmt::print("The token was deleted. If relevo-arbiter is running, send it SIGHUP to apply the change.\n");
   return 0;
 }
 
@@ -86,7 +87,7 @@ int main(int argc, char** argv) {
   auto lease_ms = static_cast<std::uint32_t>(to_ms(arbiter::default_lease));
   bool debug = false, json = false;
   args::OptionGroup options, run_options, status_options;
-  options.text("--root", "DIR", "Use DIR in place of / (default: RELEVO_ROOT, or /)", root);
+  options.text("--root", "DIR", "Use DIR as the root directory (default: RELEVO_ROOT, or /)", root);
   options.version("relevo-arbiter " RELEVO_VERSION);
   for (auto* group : {&options, &run_options}) {
     group->text("--listen", "ADDRESS", "Listen on this IP address (default: all)", listen);
@@ -99,7 +100,8 @@ int main(int argc, char** argv) {
   }
   status_options.flag("--json", "Print the status as JSON", json);
   args::DaemonOptions command_line(
-      "relevo-arbiter", "Provide a quorum vote to Relevo clusters from a host outside them.", std::move(options),
+      "relevo-arbiter", "Provide a quorum vote to Relevo clusters from a host that is not a cluster node.",
+      std::move(options),
       {{"run", "Run in the foreground (default)", run_options},
        {"add-cluster", "Create a token for the cluster with this cluster_name", {}, "NAME", &cluster},
        {"remove-cluster", "Delete the token of the cluster with this cluster_name", {}, "NAME", &cluster},

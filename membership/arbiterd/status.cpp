@@ -84,7 +84,9 @@ Result<std::string> status_text(std::string_view json) {
     const auto report = Json::parse(json);
     std::string out;
     for (const auto& c : report.at("clusters")) out += (out.empty() ? "" : "\n") + cluster_text(c);
-    return out.empty() ? std::string("No cluster has a token here.\n") : out;
+    return out.empty()
+               ? std::string("No clusters are registered. Run 'relevo-arbiter add-cluster NAME' to create a token.\n")
+               : out;
   } catch (const Json::exception& e) {
     return fail(ErrorKind::invalid, msg::arbiter::status_malformed(e.what()));
   }

@@ -54,7 +54,7 @@ int test(const membership::CommandLine& line) {
   const auto stack = stack::Stack::create({setup->self, setup->config, setup->addresses, setup->key, setup->config_text}, random);
   if (!stack) return log_failure(in_context(stack.error(), setup->config_path).value());
   for (const auto& note : setup->config.notes) fmt::print("{}: {}\n", log::to_string(note.level), note.message);
-  fmt::print("{}: good; this host is node {}\n", setup->config_path, setup->self);
+  fmt::print("{}: the configuration is valid; this host is node {}\n", setup->config_path, setup->self);
   return 0;
 }
 
@@ -97,13 +97,14 @@ int main(int argc, char** argv) {
   membership::CommandLine line;
   bool debug = false, only_test = false;
   args::OptionGroup options;
-  options.text("--root", "DIR", "Use DIR in place of / (default: RELEVO_ROOT, or /)", line.root);
-  options.text("--config", "FILE", "Read this configuration (default: /etc/relevo/cluster.conf, or corosync.conf)",
+  options.text("--root", "DIR", "Use DIR as the root directory (default: RELEVO_ROOT, or /)", line.root);
+  options.text("--config", "FILE", "Read this configuration file (default: /etc/relevo/cluster.conf, or corosync.conf)",
                line.config);
   options.text("--name", "NODE", "Run as this node (default: the node with this host's name or address)",
                line.node_name);
   options.flag("--debug", "Log debug messages", debug);
-  options.flag("-t,--test", "Check the configuration, key and addresses, and exit with 0 if they are valid", only_test);
+  options.flag("-t,--test", "Check the configuration, key and addresses, and exit with status 0 if they are valid",
+               only_test);
   options.version("relevo-membershipd " RELEVO_VERSION);
   args::DaemonOptions command_line(
       "relevo-membershipd", "Provide cluster membership, messaging and quorum. The daemon runs in the foreground.",

@@ -59,14 +59,13 @@ void Sessions::on_client(std::unique_ptr<io::Connection> connection) {
     return;
   }
   if (const auto reason = refusal(connection->peer()); !reason.empty()) {
-    // Not worth a line at each attempt: the program itself is told.
-    log::write(
-        debug_note(Level::debug, "a local program (pid {}) was turned away: {}", connection->peer().pid, reason));
+    // The debug level is enough, because the client receives the reason.
+    log::write(debug_note(Level::debug, "rejected a local client (pid {}): {}", connection->peer().pid, reason));
     connection->close_with(static_cast<std::uint16_t>(Type::goodbye), ipc::encode(ipc::Goodbye{reason.text()}));
     return;
   }
   const Id id = next_++;
-  log::write(debug_note(Level::debug, "local program {} connected (pid {})", id, connection->peer().pid));
+  log::write(debug_note(Level::debug, "local client {} connected (pid {})", id, connection->peer().pid));
   auto& session = sessions_[id];
   session = std::make_unique<Session>();
   session->connection = std::move(connection);
@@ -82,7 +81,7 @@ void Sessions::on_client(std::unique_ptr<io::Connection> connection) {
 }
 
 void Sessions::on_gone(Id id, const UserMessage& reason) {
-  log::write(debug_note(Level::debug, "local program {} is gone: {}", id, reason));
+  log::write(debug_note(Level::debug, "local client {} disconnected: {}", id, reason));
   forget(id);
 }
 

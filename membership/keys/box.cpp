@@ -14,7 +14,7 @@ EphemeralPair make_pair(seal::Random& random) {
   random.fill({seed.data(), seed.size()});
   EphemeralPair pair{{}, seal::Secret(crypto_box_SECRETKEYBYTES)};
   const int rc = crypto_box_seed_keypair(pair.open.data(), pair.secret.data(), seed.data());
-  RELEVO_ASSERT(rc == 0, "no pair of keys from a seed");
+  RELEVO_ASSERT(rc == 0, "cannot derive a key pair from the seed");
   return pair;
 }
 
@@ -26,7 +26,7 @@ Nonce nonce_of(const std::uint8_t* from, const PublicKey& to) {
   both.insert(both.end(), to.begin(), to.end());
   Nonce nonce{};
   const int rc = crypto_generichash(nonce.data(), nonce.size(), both.data(), both.size(), nullptr, 0);
-  RELEVO_ASSERT(rc == 0, "no nonce from two keys");
+  RELEVO_ASSERT(rc == 0, "cannot derive a nonce from the public keys");
   return nonce;
 }
 }  // namespace

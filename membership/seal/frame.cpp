@@ -94,8 +94,8 @@ Bytes Sealer::seal(Kind kind, LinkId link, Incarnation receiver, BytesView body)
 }
 
 Bytes Sealer::seal(Kind kind, LinkId link, Incarnation receiver, BytesView body, KeyTag with) {
-  RELEVO_ASSERT(is_pairwise(kind) == (receiver != Incarnation{}), "kind {} for incarnation {}", static_cast<int>(kind),
-                receiver.value);
+  RELEVO_ASSERT(is_pairwise(kind) == (receiver != Incarnation{}),
+                "frame kind {} is invalid for receiver incarnation {}", static_cast<int>(kind), receiver.value);
   const auto* chosen = keys_.find(with);
   if (chosen == nullptr) chosen = &keys_.active();
   const auto& key = own_.get(*chosen);
@@ -108,7 +108,7 @@ Bytes Sealer::seal(Kind kind, LinkId link, Incarnation receiver, BytesView body,
   auto* cipher = frame.data() + clear + nonce_size;
   const int rc = crypto_aead_xchacha20poly1305_ietf_encrypt(cipher, nullptr, body.data(), body.size(), frame.data(), clear,
                                                             nullptr, nonce.data(), key.secret.data());
-  RELEVO_ASSERT(rc == 0, "sealing {} bytes failed", body.size());
+  RELEVO_ASSERT(rc == 0, "cannot encrypt {} bytes", body.size());
   return frame;
 }
 

@@ -24,7 +24,7 @@ Fingerprint fingerprint_of(const Secret& secret) {
   constexpr std::string_view label = "relevo key fingerprint 1";
   Fingerprint out{};
   const int rc = crypto_generichash(out.data(), out.size(), as_bytes(label).data(), label.size(), secret.data(), secret.size());
-  RELEVO_ASSERT(rc == 0, "BLAKE2b refused a key of {} bytes", secret.size());
+  RELEVO_ASSERT(rc == 0, "BLAKE2b failed for a key of {} bytes", secret.size());
   return out;
 }
 
@@ -40,7 +40,7 @@ Keyring::Keyring(const AuthKey& key) {
   // The file may be up to 4096 bytes, a BLAKE2b key 64: condense it.
   Secret condensed(condensed_key_size);
   const int rc = crypto_generichash(condensed.data(), condensed.size(), key.bytes.data(), key.bytes.size(), nullptr, 0);
-  RELEVO_ASSERT(rc == 0, "BLAKE2b refused {} bytes", key.bytes.size());
+  RELEVO_ASSERT(rc == 0, "BLAKE2b failed for {} bytes", key.bytes.size());
   entries.push_back(make_entry(0, KeyState::active, 0, std::move(condensed)));
 }
 

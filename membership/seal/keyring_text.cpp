@@ -130,10 +130,12 @@ Result<Keyring> read_key_file(BytesView content, std::string_view file) {
 Secret keyring_text(const Keyring& ring) {
   std::string out;
   out.reserve(2 * max_key_file);  // never moved, so that no copy of a secret is left behind
-  out += fmt::format("{}\n# The keys of a cluster: secret, mode 0400. Every node has the same.\n# key ID STATE CREATED SECRET\n",
-                     header_line);
+  out += fmt::format(
+      "{}\n# Cluster keys. Keep this file secret (mode 0400) and identical on all nodes.\n# key ID STATE CREATED "
+      "SECRET\n",
+      header_line);
   for (const auto& e : ring.entries) {
-    RELEVO_ASSERT(e.id != 0, "a key of a keyring has no id");
+    RELEVO_ASSERT(e.id != 0, "a key in the keyring has no ID");
     out += fmt::format("key {} {} {} ", e.id, name(e.state), time_text(e.created));
     append_base64(out, e.state == KeyState::retire ? BytesView(e.fingerprint) : e.secret.view());
     out += '\n';

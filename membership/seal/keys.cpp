@@ -16,7 +16,7 @@ constexpr std::size_t key_size = crypto_aead_xchacha20poly1305_ietf_KEYBYTES;
 /// out = BLAKE2b(key, input).
 void hash(std::uint8_t* out, std::size_t out_size, BytesView key, BytesView input) {
   const int rc = crypto_generichash(out, out_size, input.data(), input.size(), key.data(), key.size());
-  RELEVO_ASSERT(rc == 0, "BLAKE2b refused {} bytes with a key of {}", input.size(), key.size());
+  RELEVO_ASSERT(rc == 0, "BLAKE2b failed for {} bytes with a key of {} bytes", input.size(), key.size());
 }
 
 }  // namespace
@@ -66,7 +66,7 @@ void assign_ids(Keyring& ring, std::string_view cluster_name) {
 
 ClusterKeys::ClusterKeys(Keyring ring, std::string_view cluster_name) {
   ring.sort();
-  RELEVO_ASSERT(ring.active() != nullptr, "a keyring without an active key");
+  RELEVO_ASSERT(ring.active() != nullptr, "the keyring has no active key");
   for (const auto& entry : ring.entries) {
     if (entry.state == KeyState::retire) {
       retired_.push_back(entry.id);

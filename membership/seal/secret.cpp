@@ -11,9 +11,9 @@ namespace relevo::seal {
 
 Secret::Secret(std::size_t size) : size_(size) {
   // sodium_init() is safe to call again and again.
-  RELEVO_ASSERT(sodium_init() >= 0, "libsodium cannot start");
+  RELEVO_ASSERT(sodium_init() >= 0, "cannot initialize libsodium");
   auto* memory = static_cast<std::uint8_t*>(sodium_malloc(size));
-  RELEVO_ASSERT(memory != nullptr, "no locked memory for {} bytes of key", size);
+  RELEVO_ASSERT(memory != nullptr, "cannot allocate {} bytes of locked memory for a key", size);
   data_ = std::shared_ptr<std::uint8_t>(memory, [](std::uint8_t* p) { sodium_free(p); });
 }
 

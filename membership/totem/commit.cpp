@@ -56,17 +56,18 @@ void Ring::Core::on_packet(NodeId from, const wire::CommitToken& packet) {
   const bool is_round_trip = recovery != nullptr && recovery->position == 0 && !recovery->token_seen &&
                              recovery->commit.ring == packet.ring && same_members(recovery->commit, packet) &&
                              packet.hop == 2 * packet.members.size() && from == recovery->circuit.previous;
-  if (!is_round_trip) return drop("commit token that is not expected");
+  if (!is_round_trip) return drop("unexpected commit token");
   send_first_token();
 }
 
 /// Taken only when it is for exactly the set this node proposes and never for an older ring than it was part of.
 void Ring::Core::commit_in_gather(NodeId from, const wire::CommitToken& packet) {
   const auto& proposal = std::get<Gather>(state).proposal;
-  if (packet.ring.seq <= committed_ring_seq) return drop("commit token of an old attempt");
-  if (!has_members(packet, proposal)) return drop("commit token for other members");
+  if (packet.ring.seq <= committed_ring_seq) return drop("commit token from an earlier membership attempt");
+  if (!has_members(packet, proposal)) return drop("commit token with a different member list");
   const auto position = static_cast<std::size_t>(std::ranges::find(proposal, self) - proposal.begin());
-  if (position == 0 || packet.hop != position || from != proposal[position - 1]) return drop("commit token out of turn");
+  if (position == 0 || packet.hop != position || from != proposal[position - 1])
+    return drop("commit token received out of order");
   enter_commit(packet, position);
 }
 
@@ -74,13 +75,15 @@ void Ring::Core::commit_in_commit(NodeId from, const wire::CommitToken& packet) 
   const auto& commit = std::get<Commit>(state);
   const auto size = commit.token.members.size();
   const auto position = commit.position;
-  if (packet.ring != commit.token.ring || !same_members(packet, commit.token)) return drop("commit token of another ring");
+  if (packet.ring != commit.token.ring || !same_members(packet, commit.token))
+    return drop("commit token with a different ring ID");
   if (packet.hop != size + position || from != commit.token.members[(position + size - 1) % size].node)
-    return drop("commit token out of turn");
-  if (packet.members[position] != commit.token.members[position]) return drop("commit token that changed our entry");
+    return drop("commit token received out of order");
+  if (packet.members[position] != commit.token.members[position])
+    return drop("commit token with a modified entry for this node");
   for (const auto& entry : packet.members)
     if (entry.old_ring == installed.ring && entry.high.value - std::min(entry.high, installed.log.released()).value > installed.log.limit())
-      return drop("commit token with impossible positions");
+      return drop("commit token with sequence numbers out of range");
   enter_recovery(packet, position);
 }
 

@@ -45,17 +45,17 @@ void Ring::Core::join_in_transit(NodeId from, const wire::Join& packet) {
   const auto& attempt = commit != nullptr ? commit->token : recovery->commit;
   std::vector<NodeId> members;
   for (const auto& entry : attempt.members) members.push_back(entry.node);
-  if (!has_node(members, from)) return drop("join of a stranger while a ring forms");
+  if (!has_node(members, from)) return drop("join message from a non-member during a membership change");
   if (packet.ring_seq < attempt.ring.seq) {
     auto& seen = commit != nullptr ? commit->dissent[from] : recovery->dissent[from];
-    if (packet.proposal == members || ++seen < 2) return drop("join from before the commit token");
+    if (packet.proposal == members || ++seen < 2) return drop("join message older than the commit token");
   }
   gather_with(from, packet, GatherReason::member_gathers, msg::totem::node_gathers_while_forming(from, attempt.ring));
 }
 
 void Ring::Core::join_in_operation(NodeId from, const wire::Join& packet) {
   if (has_node(installed.members, from)) {
-    if (packet.ring_seq < installed.ring.seq) return drop("join from before this ring");
+    if (packet.ring_seq < installed.ring.seq) return drop("join message older than the current membership");
     return gather_with(from, packet, GatherReason::member_gathers, msg::totem::node_gathers(from));
   }
   auto& let_in = backoff[from].let_in;

@@ -13,7 +13,8 @@ constexpr unsigned deaf_visits = 12;
 
 void Ring::Core::on_packet(NodeId from, const wire::Token& packet) {
   auto* ring = circuit();
-  if (ring == nullptr || packet.ring != ring->ring || from != ring->previous) return drop("token of another ring");
+  if (ring == nullptr || packet.ring != ring->ring || from != ring->previous)
+    return drop("token with a different ring ID or an unexpected sender");
   if (packet.token_seq <= ring->token_seq) return on_token_copy(packet);
   if (packet.seq < ring->last_seq || packet.seq.value - live_log().aru().value > live_log().limit() ||
       packet.aru > packet.seq)
@@ -28,7 +29,7 @@ void Ring::Core::on_packet(NodeId from, const wire::Token& packet) {
       enter_operational();
     }
   } else if (packet.phase != wire::Phase::regular) {
-    return drop("recovery token on an installed ring");
+    return drop("recovery token received after recovery finished");
   }
   visit(packet);
 }
@@ -129,7 +130,7 @@ void Ring::Core::send_cancel() {
 void Ring::Core::on_packet(NodeId from, const wire::HoldCancel& packet) {
   auto* operational = std::get_if<Operational>(&state);
   if (operational == nullptr || packet.ring != installed.ring || !has_node(installed.members, from))
-    return drop("hold cancel of another ring");
+    return drop("hold-cancel message for a different membership");
   ++counters.hold_cancels_received;
   operational->circuit.idle_visits = 0;
   release_held();

@@ -91,14 +91,16 @@ void Ring::Core::on(const Start& input) {
 }
 
 void Ring::Core::on(const Receive& input) {
-  if (std::holds_alternative<Stopped>(state) || input.from == self || input.from.value == 0) return drop("not for us");
+  if (std::holds_alternative<Stopped>(state) || input.from == self || input.from.value == 0)
+    return drop("packet with an invalid sender, or received while stopped");
   hear(input.from);
   std::visit([&](const auto& packet) { on_packet(input.from, packet); }, input.packet);
 }
 
 void Ring::Core::on(const PeerUp& input) {
   if (input.node == self || input.node.value == 0) return;
-  if (!up.contains(input.node) && up.size() + 1 >= wire::max_nodes) return drop("more peers than a ring can have");
+  if (!up.contains(input.node) && up.size() + 1 >= wire::max_nodes)
+    return drop("peer exceeds the maximum number of nodes");
   const bool is_news = up.insert(input.node).second;
   if (!is_news) return;
   left.erase(input.node);

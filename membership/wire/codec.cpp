@@ -128,7 +128,7 @@ class Decoder {
     id.rep = NodeId(in_.u32());
     id.seq = in_.u64();
     require(id.seq <= max_ring_seq, "ring number out of range");
-    require((id.rep.value == 0) == (id.seq == 0), "half a ring id");
+    require((id.rep.value == 0) == (id.seq == 0), "incomplete ring ID");
     return id;
   }
   RingId ring() {

@@ -88,7 +88,7 @@ void on_tick(int /*signal*/) {
   const bool hangs = ticks >= ticks_until_hang && elapsed >= time_until_hang;
   if (hangs && !recorder.is_hang_recorded.exchange(true)) record(CrashCount::hang);
   if (ticks >= ticks_until_exit && elapsed >= time_until_exit) {
-    constexpr std::string_view message = "fatal: the resource manager has computed for 3 s without a result: exiting\n";
+    constexpr std::string_view message = "fatal: the resource manager is stuck in a computation after 3 s; exiting\n";
     [[maybe_unused]] const auto written = ::write(STDERR_FILENO, message.data(), message.size());
     ::_exit(EX_SOFTWARE);
   }

@@ -57,12 +57,12 @@ int main(int argc, char** argv) {
   config.name = "relevo-resmgrd";
   bool only_left = false;
   relevo::args::OptionGroup options;
-  options.text("--root", "DIR", "Use DIR in place of / (default: RELEVO_ROOT, or /)", root);
+  options.text("--root", "DIR", "Use DIR as the root directory (default: RELEVO_ROOT, or /)", root);
   options.text("--log-level", "LEVEL", "Set the log level: error, warning, notice, info (default), debug or trace",
                level);
-  options.text("--log-file", "FILE", "Write the log to this file too", config.logfile);
+  options.text("--log-file", "FILE", "Also write the log to this file", config.logfile);
   options.version("relevo-resmgrd " RELEVO_VERSION);
-  options.flag("--left", "List the resources that the last run did not stop, and exit", only_left);
+  options.flag("--left", "List the resources that the daemon left running when it last exited, then exit", only_left);
   relevo::args::DaemonOptions command_line(
       "relevo-resmgrd", "Place, start, monitor and stop the resources of a cluster.", std::move(options));
   if (const auto ended = command_line.parse(argc, argv)) {

@@ -15,7 +15,7 @@ std::vector<cib::Operation> Draft::operations() const {
   const auto text = cib::difference(original_.root(), copy_.root(), false);
   if (!text || text->empty() || !patch.load_string(text->c_str())) return {};
   auto operations = cib::patch_operations(original_, patch.first_child());
-  RELEVO_ASSERT(operations.has_value(), "a difference fits what it was made from");
+  RELEVO_ASSERT(operations.has_value(), "the CIB diff does not apply to the original CIB");
   return std::move(*operations);
 }
 

@@ -24,11 +24,12 @@ void add_actions(FenceTable& table) {
   };
   for (const std::string_view action : {"reboot", "off", "on", "list", "monitor", "status"}) {
     table.options.push_back({keep(fmt::format("pcmk_{}_action", action)), text, action, "",
-                             keep(fmt::format("What the agent is asked for when '{}' is meant", action))});
+                             keep(fmt::format("The agent action to run in place of '{}'.", action))});
     table.options.push_back({keep(fmt::format("pcmk_{}_timeout", action)), duration, "60s", "",
-                             keep(fmt::format("How long '{}' may take with this device", action))});
-    table.options.push_back({keep(fmt::format("pcmk_{}_retries", action)), integer, "2", "",
-                             keep(fmt::format("How often '{}' is tried within that time", action))});
+                             keep(fmt::format("The timeout of the '{}' action on this device.", action))});
+    table.options.push_back(
+        {keep(fmt::format("pcmk_{}_retries", action)), integer, "2", "",
+         keep(fmt::format("The number of attempts for the '{}' action within its timeout.", action))});
   }
 }
 
@@ -36,16 +37,20 @@ FenceTable make_fence_table() {
   FenceTable table;
   table.options = {
       {"pcmk_host_argument", text, "port", "",
-       "The parameter in which the agent wants the name of the node; none: it wants no name"},
-      {"pcmk_host_map", text, "", "", "What the device calls the nodes: node1:1;node2:2,3"},
-      {"pcmk_host_list", text, "", "", "The nodes that this device can fence: node1,node2"},
+       "The agent parameter that receives the name of the target node. 'none' passes no name."},
+      {"pcmk_host_map", text, "", "", "Maps node names to the ports of the device, for example 'node1:1;node2:2,3'."},
+      {"pcmk_host_list", text, "", "", "The nodes that the device can fence, for example 'node1,node2'."},
       {"pcmk_host_check", text, "dynamic-list", "",
-       "How to find out whom it can fence: dynamic-list asks it, static-list reads pcmk_host_list, status asks for "
-       "each node, none means everybody"},
+       "How the cluster determines which nodes the device can fence. 'dynamic-list' asks the device for a list, and "
+       "'status' asks it about each node. 'static-list' uses 'pcmk_host_list' or 'pcmk_host_map'. 'none' assumes "
+       "that the device can fence every node."},
       {"pcmk_delay_max", duration, "0s", "",
-       "Wait a random time up to this before fencing, so that two nodes do not shoot each other"},
-      {"pcmk_delay_base", text, "0s", "", "Wait this long before fencing; for single nodes: node1:1s;node2:5s"},
-      {"pcmk_action_limit", integer, "1", "", "How many actions the device can do at the same time; -1 is any number"},
+       "The upper limit of a random delay before fencing. The delay helps to prevent two nodes from fencing each "
+       "other."},
+      {"pcmk_delay_base", text, "0s", "",
+       "A fixed delay before fencing. To set it per target, write 'node1:1s;node2:5s'."},
+      {"pcmk_action_limit", integer, "1", "",
+       "The maximum number of actions that the device performs at once. -1 means no limit."},
   };
   add_actions(table);
   return table;

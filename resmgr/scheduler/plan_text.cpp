@@ -205,7 +205,7 @@ typename Output::Text describe_reason(const Plan& plan, const Because& because) 
     case Why::unfencing:
       return Output::make(msg::scheduler::unfencing_required, "required by {} monitor", resource());
     case Why::loop:
-      return Output::make(msg::scheduler::ordering_cycle, "a loop of orders");
+      return Output::make(msg::scheduler::ordering_cycle, "an ordering cycle");
   }
   return {};
 }

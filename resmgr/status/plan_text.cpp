@@ -84,7 +84,7 @@ Result<std::string> plan_difference(const cib::Document& before, const cib::Docu
                       old->second.details == p.details && old->second.hold == p.hold;
     if (!same && p.verdict != Verdict::leave) out += line(p);
   }
-  if (out.empty()) return std::string("This change would start, stop or move nothing.\n");
+  if (out.empty()) return std::string("This change would not start, stop or move any resource.\n");
   return "This change would:\n" + out;
 }
 

@@ -1,4 +1,4 @@
-// What ocf:heartbeat:IPaddr2 says about itself. Parameter names and defaults are those of the agent it stands in for.
+// The metadata of ocf:heartbeat:IPaddr2. Parameter names and defaults are those of the standard agent.
 #include "agents/ocf/resource.d/heartbeat/IPaddr2/settings.hpp"
 
 namespace relevo::agents::ipaddr2 {
@@ -6,55 +6,62 @@ namespace {
 
 std::vector<ParameterInfo> parameters() {
   const std::string only_default =
-      "With any value but the default the IPaddr2 of the package resource-agents does the work.";
+      "A non-default value selects the standard IPaddr2 agent from the resource-agents package.";
   return {
-      {"ip", "string", "", "IPv4 or IPv6 address", "The virtual address to bring up, in dotted or colon notation.",
-       true, true},
+      {"ip", "string", "", "IPv4 or IPv6 address", "The IPv4 or IPv6 address. This parameter is required.", true, true},
       {"nic", "string", "", "Network interface",
-       "Where the address goes. Left out, it is the interface whose network contains it. A label may follow a colon."},
+       "The network interface, optionally followed by a colon and a label. If unset, the agent uses the interface "
+       "whose subnet contains the address."},
       {"cidr_netmask", "string", "", "Prefix length",
-       "24 or 255.255.255.0. Left out, it is that of the network the address belongs to."},
+       "The prefix length or netmask, such as '24' or '255.255.255.0'. If unset, the agent uses the prefix length of "
+       "the subnet that contains the address."},
       {"broadcast", "string", "", "Broadcast address",
-       "IPv4 only. Left out or +, it follows from the prefix; - is the network's own address."},
-      {"proto", "string", "", "Protocol of the address", only_default},
+       "The IPv4 broadcast address. If unset or '+', it is derived from the prefix. The value '-' selects the "
+       "network address."},
+      {"proto", "string", "", "Address protocol", only_default},
       {"iflabel", "string", "", "Interface label",
-       "IPv4 only: the address is labelled NIC:LABEL. At most 15 characters in all."},
+       "Labels an IPv4 address as 'NIC:LABEL'. The whole label can have at most 15 characters."},
       {"lvs_support", "boolean", "false", "LVS direct routing", only_default},
       {"lvs_ipv6_addrlabel", "boolean", "true", "IPv6 address labels for LVS",
-       "Means something only with lvs_support."},
-      {"lvs_ipv6_addrlabel_value", "integer", "99", "Value of the IPv6 address label",
-       "Means something only with lvs_support."},
-      {"clusterip_hash", "string", "sourceip-sourceport", "Hash of a shared address", only_default},
-      {"clusterip_firewall", "string", "auto", "Firewall tool of a shared address", only_default},
-      {"clusterip_hash_seed", "string", "", "Hash seed of a shared address", only_default},
-      {"clusterip_table", "string", "mangle", "Firewall table of a shared address", only_default},
-      {"clusterip_chain", "string", "PREROUTING", "Firewall chain of a shared address", only_default},
-      {"clusterip_mac_mangle", "boolean", "false", "Rewriting of the shared MAC", only_default},
-      {"mac", "string", "", "MAC of a shared address", only_default},
-      {"unique_clone_address", "boolean", "false", "One address for each clone instance",
-       "Adds the instance's number to the last octet."},
+       "This parameter applies only if 'lvs_support' is enabled."},
+      {"lvs_ipv6_addrlabel_value", "integer", "99", "IPv6 address label value",
+       "This parameter applies only if 'lvs_support' is enabled."},
+      {"clusterip_hash", "string", "sourceip-sourceport", "Cluster IP hash function", only_default},
+      {"clusterip_firewall", "string", "auto", "Cluster IP firewall tool", only_default},
+      {"clusterip_hash_seed", "string", "", "Cluster IP hash seed", only_default},
+      {"clusterip_table", "string", "mangle", "Cluster IP firewall table", only_default},
+      {"clusterip_chain", "string", "PREROUTING", "Cluster IP firewall chain", only_default},
+      {"clusterip_mac_mangle", "boolean", "false", "Rewrite the cluster IP MAC address", only_default},
+      {"mac", "string", "", "Cluster IP MAC address", only_default},
+      {"unique_clone_address", "boolean", "false", "Use a separate address for each clone instance",
+       "Adds the clone instance number to the last octet of the address."},
       {"arp_interval", "integer", "200", "Milliseconds between announcements",
-       "Gratuitous ARP packets and neighbour advertisements."},
+       "The interval between gratuitous ARP packets or neighbor advertisements, in milliseconds."},
       {"arp_count", "integer", "5", "Number of announcements after a start",
-       "The first is sent before the start ends."},
-      {"arp_count_refresh", "integer", "0", "Number of announcements at each monitor", "0 sends none."},
+       "The number of address announcements after a start. The first is sent before the start completes."},
+      {"arp_count_refresh", "integer", "0", "Number of announcements per monitor operation",
+       "The number of address announcements at each monitor operation. 0 sends none."},
       {"arp_bg", "boolean", "", "Announce in the background",
-       "All announcements but the first are always sent in the background."},
-      {"arp_sender", "string", "", "Program that announces",
-       "send_arp, iputils_arping, libnet_arping or ipoibarping; announcements are native whatever is named."},
-      {"send_arp_opts", "string", "", "Options of that program", "Without effect: announcements are native."},
-      {"flush_routes", "boolean", "false", "Flush the routing cache at stop",
-       "Without effect: Linux has had no such cache since 3.6."},
-      {"run_arping", "boolean", "false", "Look for a duplicate IPv4 address", only_default},
-      {"nodad", "boolean", "false", "No duplicate address detection", "IPv6 only: the address is usable at once."},
-      {"noprefixroute", "boolean", "false", "No route to the network",
-       "The kernel does not add a route for the address's network."},
+       "Accepted for compatibility. It has no effect, because all announcements except the first are always sent in "
+       "the background."},
+      {"arp_sender", "string", "", "Program that sends announcements",
+       "Accepted for compatibility. It has no effect, because the agent sends the announcements itself."},
+      {"send_arp_opts", "string", "", "Options for the announcement program",
+       "Accepted for compatibility. It has no effect, because the agent sends the announcements itself."},
+      {"flush_routes", "boolean", "false", "Flush the routing cache on stop",
+       "Accepted for compatibility. It has no effect, because Linux 3.6 and later have no routing cache."},
+      {"run_arping", "boolean", "false", "Check for a duplicate IPv4 address", only_default},
+      {"nodad", "boolean", "false", "Skip duplicate address detection",
+       "Skips IPv6 duplicate address detection, so that the address is usable immediately."},
+      {"noprefixroute", "boolean", "false", "Do not add a subnet route",
+       "Prevents the kernel from adding a route for the subnet of the address."},
       {"preferred_lft", "string", "forever", "Preferred lifetime",
-       "Seconds, or forever; 0 keeps the address from being chosen as a source."},
+       "The preferred lifetime in seconds, or 'forever'. With 0, the kernel does not choose the address as a source "
+       "address."},
       {"network_namespace", "string", "", "Network namespace",
-       "Name of the namespace (ip netns) that the address lives in."},
-      {"check_link_status", "boolean", "true", "Check the link",
-       "An address on an interface without a carrier does not count as running."},
+       "The network namespace in which to create the address, as listed by 'ip netns'. Such an address has no lease."},
+      {"check_link_status", "boolean", "true", "Check the link status",
+       "If true, the address counts as stopped while its interface has no carrier."},
   };
 }
 
@@ -66,8 +73,8 @@ Metadata metadata() {
   m.version = "1.0";
   m.short_text = "Manages virtual IPv4 and IPv6 addresses";
   m.long_text =
-      "Adds a virtual IP address to an interface, tells the neighbours about it, and removes it again. "
-      "Native: addresses by netlink, announcements by raw socket, no other program is run.";
+      "Adds a virtual IP address to a network interface, announces it on the subnet, and removes it on stop. "
+      "This built-in agent uses netlink and raw sockets, and runs no external programs.";
   m.parameters = parameters();
   m.actions = {
       {"start", "20s"},        {"stop", "20s"},    {"status", "20s", "10s", "0"}, {"monitor", "20s", "10s", "0"},

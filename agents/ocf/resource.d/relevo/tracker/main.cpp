@@ -35,10 +35,11 @@ constexpr const char* caller_variable = "RELEVO_TRACKER_CALLER";
 Metadata metadata() {
   Metadata m{"tracker",
              "1.0",
-             "Checks that decide who has an address",
-             "Runs checks on each node and publishes, for each address, a priority that their results raise and lower. "
-             "'relevo import keepalived' and 'relevo vip' set it up. Its parameters: check-NAME, script-NAME, "
-             "instance-NAME and others that belong to these.",
+             "Runs health checks for virtual IPs",
+             "Runs health checks on each node and publishes the node's priority for each virtual IP. The check results "
+             "raise or lower the priority. "
+             "'relevo import keepalived' and 'relevo vip' configure this agent through the parameters check-NAME, "
+             "script-NAME, instance-NAME and related ones.",
              {},
              {{"start", "20s"},
               {"stop", "20s"},
