@@ -88,7 +88,7 @@ install: programs
 	  if [ -e /etc/pam.d/relevo ]; then :; \
 	  elif [ -e /etc/pam.d/common-auth ]; then install -m 644 packaging/pam/debian /etc/pam.d/relevo; \
 	  elif [ -e /etc/pam.d/password-auth ]; then install -m 644 packaging/pam/fedora /etc/pam.d/relevo; \
-	  else echo "Warning: no PAM file fits this distribution. Write /etc/pam.d/relevo; packaging/pam has examples." >&2; fi; \
+	  else echo "Warning: there is no PAM configuration for this distribution. Create /etc/pam.d/relevo from an example in packaging/pam." >&2; fi; \
 	  if command -v systemd-sysusers >/dev/null; then systemd-sysusers $(PREFIX)/lib/sysusers.d/relevo*.conf; fi; \
 	  if [ /etc/systemd/system/relevo-hostd.service -ef $(PREFIX)/lib/systemd/system/relevo-hostd.service ]; then \
 	    systemctl link $(PREFIX)/lib/systemd/system/relevo-hostd-helper.service; fi; \
@@ -119,7 +119,7 @@ uninstall:
 	@rm -rf $(DESTDIR)$(PREFIX)/lib/relevo $(DESTDIR)$(PREFIX)/share/doc/relevo $(DESTDIR)$(PREFIX)/include/relevo
 	@[ "$(notdir $(PREFIX))" != relevo ] || find $(DESTDIR)$(PREFIX) -type d -empty -delete  # a prefix such as /opt/relevo
 	@if [ -z "$(DESTDIR)" ] && [ -d /run/systemd/system ]; then systemctl daemon-reload; fi
-	@echo "Relevo is removed. Configuration and state are kept: /etc/relevo, /etc/corosync, /etc/pam.d/relevo, /var/lib/relevo"
+	@echo "Relevo was uninstalled. The configuration and state were kept: /etc/relevo, /etc/corosync, /etc/pam.d/relevo, /var/lib/relevo"
 
 # CHAOS passes options, such as CHAOS="--clusters 5 --only a_disk_is_full".
 chaos: programs
@@ -128,7 +128,7 @@ chaos: programs
 
 # The type checker and the accessibility checker of the web UI come from npm.
 web-packages:
-	@command -v npm >/dev/null || { echo "Cannot download the checkers of the web UI: npm is missing. Install the package npm." >&2; exit 1; }
+	@command -v npm >/dev/null || { echo "Cannot download the tools that check the web UI: npm is missing. Install the npm package." >&2; exit 1; }
 	@npm install --loglevel=error --no-audit --no-fund --prefix build/npm typescript@5 preact@11 axe-core@4
 
 web-check: export RELEVO_NODE_MODULES = $(CURDIR)/build/npm/node_modules
@@ -161,24 +161,24 @@ help:
 	@echo "  make                  Build everything in $(BUILD). JOBS=N limits the parallel compile jobs."
 	@echo "  make demo             Install missing packages, build, and show a failover on three simulated nodes."
 	@echo "  make install          Install the programs (root). Accepts PREFIX=/usr/local and DESTDIR=."
-	@echo "  make uninstall        Remove what 'make install' installed (root)."
+	@echo "  make uninstall        Remove the files that 'make install' installed (root)."
 	@echo "  make deb              Build the Debian packages in $(BUILD)/deb."
 	@echo "  make clean            Remove the build directories."
 	@echo "Test"
 	@echo "  make test             Install missing packages, build, and run the tests. ONLY=REGEX selects tests."
-	@echo "  make test-services    Fail over PostgreSQL, Galera, Redis, nginx and haproxy in labs (root). ONLY=REGEX selects some."
+	@echo "  make test-services    Fail over PostgreSQL, Galera, Redis, nginx and haproxy in labs (root). ONLY=REGEX selects tests."
 	@echo "  make test-sanitizers  Run the unit tests and a short simulation under ASan and UBSan."
-	@echo "  make lint             Check the format and run the linters. ONLY=TOOL selects one, such as clang-tidy."
+	@echo "  make lint             Check the formatting and run the linters. ONLY=TOOL selects one, such as clang-tidy."
 	@echo "  make format           Format the C++ files that 'make lint' checks."
 	@echo "  make verify           Run the tests, then check the Promela model of ring formation."
 	@echo "  make chaos            Inject random faults into lab clusters (root). Accepts ROUNDS=300 and SEED=N."
 	@echo "  make web-check        Check the web UI in a browser (root). Needs chromium and npm."
-	@echo "  make bench            Run the benchmarks. ONLY=PATTERN selects some."
+	@echo "  make bench            Run the benchmarks. ONLY=PATTERN selects benchmarks."
 	@echo "  make check-platforms  Run 'make demo' and 'make test' on minimal Debian 12 and 13 systems (root)."
 	@echo "Install packages (root; no service is started or enabled)"
-	@echo "  make deps             Install what the build and 'make demo' need."
-	@echo "  make deps-tests       Install what 'make test' needs."
-	@echo "  make deps-deb         Install what 'make deb' needs."
+	@echo "  make deps             Install the dependencies of the build and of 'make demo'."
+	@echo "  make deps-tests       Install the dependencies of 'make test'."
+	@echo "  make deps-deb         Install the dependencies of 'make deb'."
 	@echo "  make deps-optional    Install the large packages that some tests need, such as a browser and PostgreSQL."
 	@echo "  make deps-services    Install the databases and agents that 'make test-services' needs."
 	@echo "  make deps-peers       Install Pacemaker, Corosync, pcs and keepalived for comparison tests and benchmarks."

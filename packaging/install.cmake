@@ -1,5 +1,5 @@
-# Where everything goes at `cmake --install`. The programs find each other and their agents by their own place (common/io/installation.hpp),
-# so a tree may be installed anywhere, and moved. Units have real paths in them and are written when the prefix is known.
+# The rules for `cmake --install`. The programs locate each other and the agents by relative paths (common/io/installation.hpp),
+# so the installed tree is relocatable. The units contain absolute paths, so they are generated at install time.
 include(GNUInstallDirs)
 
 install(TARGETS relevo RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
@@ -25,12 +25,12 @@ install(CODE "
 ")
 install(SCRIPT ${CMAKE_SOURCE_DIR}/packaging/install_links.cmake)
 
-# The client library: one archive of what these rooms have compiled, and the headers that its users include.
+# The client library: one static archive of these modules, and its public headers.
 add_library(relevo-client STATIC $<TARGET_OBJECTS:relevo_membership_client> $<TARGET_OBJECTS:relevo_common_io>
   $<TARGET_OBJECTS:relevo_common_ipc> $<TARGET_OBJECTS:relevo_common_base> $<TARGET_OBJECTS:relevo_common_message>)
 set_target_properties(relevo-client PROPERTIES LINKER_LANGUAGE CXX)
 set(libdir ${CMAKE_INSTALL_LIBDIR})
-if(CMAKE_LIBRARY_ARCHITECTURE)  # where Debian's tools look, below any prefix
+if(CMAKE_LIBRARY_ARCHITECTURE)  # Debian's multiarch directory, under any prefix
   set(libdir lib/${CMAKE_LIBRARY_ARCHITECTURE})
 endif()
 file(RELATIVE_PATH to_prefix /${libdir}/pkgconfig /)

@@ -1,9 +1,9 @@
-# Runs at `cmake --install`: what depends on the prefix, or is no file of the build. Everything is added to the manifest, by which
-# `make uninstall` takes it away.
-cmake_path(ABSOLUTE_PATH CMAKE_INSTALL_PREFIX NORMALIZE)  # units need it so
+# Runs during `cmake --install`, and creates the links and the generated files. Each file is added to the manifest, so that
+# `make uninstall` removes it.
+cmake_path(ABSOLUTE_PATH CMAKE_INSTALL_PREFIX NORMALIZE)  # the units require absolute paths
 set(root "$ENV{DESTDIR}${CMAKE_INSTALL_PREFIX}")
 
-# Under the field's names, in a folder that is in nobody's PATH unless he wants that.
+# Links with the names of the compatible tools. Their directory is not in the default PATH.
 file(MAKE_DIRECTORY "${root}/lib/relevo/compat")
 foreach(name IN LISTS names)
   file(CREATE_LINK ../../../${bindir}/relevo "${root}/lib/relevo/compat/${name}" SYMBOLIC)
@@ -28,13 +28,13 @@ foreach(shell IN ITEMS bash:bash-completion/completions/relevo fish:fish/vendor_
   list(APPEND CMAKE_INSTALL_MANIFEST_FILES "${completion}")
 endforeach()
 
-# Manual pages, by what the programs say of themselves.
+# Generate the manual pages from the --help output of the programs.
 set(daemons relevo-membershipd relevo-resmgrd relevo-hostd relevo-arbiter)
 list(TRANSFORM daemons PREPEND "${root}/${sbindir}/" OUTPUT_VARIABLE programs)
 set(write_page python3 "${units}/../manual_page.py" "${root}/share/man")
 execute_process(COMMAND ${write_page} 1 "${root}/${bindir}/relevo" COMMAND_ERROR_IS_FATAL ANY)
 execute_process(COMMAND ${write_page} 8 ${programs} COMMAND_ERROR_IS_FATAL ANY)
-execute_process(COMMAND ${write_page} 5 "${units}/../../docs/guide/cluster-conf.md" cluster.conf "the configuration of a cluster's membership"
+execute_process(COMMAND ${write_page} 5 "${units}/../../docs/guide/cluster-conf.md" cluster.conf "Relevo cluster membership configuration file"
   COMMAND_ERROR_IS_FATAL ANY)
 foreach(page man1/relevo.1 man5/cluster.conf.5)
   list(APPEND CMAKE_INSTALL_MANIFEST_FILES "${CMAKE_INSTALL_PREFIX}/share/man/${page}")

@@ -1,5 +1,5 @@
-// `relevo demo`: the main job shown from a client's place. Makes a lab, takes its active host's power away, tells
-// what the client noticed, and leaves nothing behind.
+// `relevo demo`: creates a lab, powers off the active node, prints the downtime that a client measures, and removes
+// the lab.
 #include <unistd.h>
 
 #include <cstdlib>
@@ -42,16 +42,18 @@ class Demo {
     if (auto done = make_cluster(); !done) return done;
     if (auto done = power_failure(); !done) return done;
     if (auto done = power_returns(); !done) return done;
-    if (auto done = maintenance("standby", "nodo1 is put in standby, as for maintenance: its work goes elsewhere");
+    if (auto done = maintenance("standby",
+                                "Putting nodo1 in standby, as for maintenance. The virtual IP moves to another node");
         !done)
       return done;
-    return maintenance("unstandby", "nodo1 may work again: it is preferred, so the address comes back");
+    return maintenance("unstandby",
+                       "Taking nodo1 out of standby. It is the preferred node, so the virtual IP fails back");
   }
 
-  /// What a reader wants to have at the end, in one place.
+  /// Prints the downtime of each step.
   void print_result() const {
     say("");
-    for (const auto& [what, gap] : gaps_) say("Gap after {}: {} ms", what, gap);
+    for (const auto& [what, gap] : gaps_) say("Downtime after {}: {} ms", what, gap);
   }
 
  private:
@@ -69,11 +71,11 @@ class Demo {
   }
 
   Status make_cluster() {
-    tell("Three hosts and a client are made on this machine, in namespaces of their own.");
+    tell("Creating three nodes and a client on this machine, each in its own namespaces.");
     auto made = bring_up(lab_, [this](const std::string& line) { tell("  " + line); });
     if (!made) return made;
     up_ = true;
-    tell(fmt::format("The virtual IP {} is a resource of the cluster; nodo1 is preferred for it.", vip_address(lab_)));
+    tell(fmt::format("The cluster manages the virtual IP {}. Setting nodo1 as its preferred node.", vip_address(lab_)));
     auto preferred = on_nodo1({"constraint", "location", "VIP", "prefers", "nodo1.example.com=INFINITY"});
     if (!preferred) return preferred;
     auto probe = Probe::start(lab_, host("client"), vip_address(lab_));
@@ -82,12 +84,12 @@ class Demo {
     const auto began = Probe::now_ns();
     if (auto answered = wait_for_answer([](const Host& who) { return who.name == "nodo1"; }, began); !answered)
       return pass(answered.error());
-    tell("The client asks the address for an echo every 5 ms, and nodo1 answers.");
+    tell("The client pings the virtual IP every 5 ms. The replies come from nodo1.");
     return settle();
   }
 
   Status power_failure() {
-    tell("POWER FAILURE: nodo1 loses its power now. No goodbye, every process dead, links gone.");
+    tell("Simulating a power failure: disconnecting nodo1 and killing all its processes.");
     const auto at = Probe::now_ns();
     if (auto off = switch_off(lab_, host("nodo1")); !off) return off;
     const auto who = wait_for_answer([](const Host& h) { return h.name != "nodo1"; }, at);
@@ -96,7 +98,7 @@ class Demo {
   }
 
   Status power_returns() {
-    tell("nodo1 gets its power back, boots, and joins the others. It is preferred: the address returns to it.");
+    tell("Powering nodo1 on. It rejoins the cluster, and the virtual IP fails back to it.");
     const auto at = Probe::now_ns();
     if (auto on = switch_on(lab_, host("nodo1")); !on) return on;
     if (auto started = start_cluster_on(lab_, host("nodo1")); !started) return started;
@@ -122,7 +124,7 @@ class Demo {
     if (!gap) return fail(msg::lab::demo_no_reply(what));
     const auto ms = std::chrono::ceil<std::chrono::milliseconds>(*gap).count();
     gaps_.emplace_back(what, ms);
-    tell(fmt::format("  {} answers now. The client was without an answer for {} ms.", who.name, ms));
+    tell(fmt::format("  {} now holds the virtual IP. The client received no reply for {} ms.", who.name, ms));
     const auto holders = vip_holders(lab_);
     if (holders != std::vector{who.name}) return fail(msg::lab::demo_wrong_vip_count(holders.size()));
     return {};
@@ -180,7 +182,11 @@ void run_again_in_user_namespace() {
 }  // namespace
 
 int run_demo(const std::vector<std::string>& args) {
-  Options options("relevo demo", "A cluster of three hosts on this machine loses the active one; a client measures.");
+  Options options("relevo demo",
+                  "Create a temporary three-node lab, cut the power of the active node, and print the downtime.\n"
+                  "The demo also shows failback and standby. It removes the lab when it finishes.\n\n"
+                  "Example:\n"
+                  "  relevo demo");
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   if (!check_rights()) run_again_in_user_namespace();
   defer_interrupts();
@@ -192,7 +198,7 @@ int run_demo(const std::vector<std::string>& args) {
   }
   if (interrupted()) return print_error(Error(msg::lab::demo_interrupted()));
   if (!told) return print_error(told.error(), msg::lab::demo_removed());
-  print_line("Everything the demonstration made is removed again.");
+  print_line("The demo lab was removed.");
   return exit_ok;
 }
 

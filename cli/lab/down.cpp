@@ -129,7 +129,11 @@ void sweep() {
 
 int down_main(const std::vector<std::string>& args) {
   std::string name = "lab";
-  auto options = lab_options({"relevo lab down", "Removes a lab: hosts, processes, networks, files."}, name);
+  auto options = lab_options({"relevo lab down",
+                              "Remove a lab, including its hosts, processes, networks and files.\n\n"
+                              "Example:\n"
+                              "  relevo lab down --name test"},
+                             name);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   if (auto rights = check_rights(); !rights) return print_error(rights.error());
   if (auto named = check_lab_name(name); !named) return print_usage_error(named.error().reason);
@@ -139,7 +143,7 @@ int down_main(const std::vector<std::string>& args) {
   if (!removed) return print_error(removed.error());
   lock->remove();
   sweep();
-  say("Lab '{}' {}", name, *removed == 0 ? "was not up: nothing to remove" : "is gone");
+  say("Lab '{}' {}", name, *removed == 0 ? "does not exist, so there is nothing to remove" : "was removed");
   return exit_ok;
 }
 

@@ -156,8 +156,11 @@ Result<Captured> capture_in(const Lab& lab, const Host& host, const std::vector<
 
 int exec_main(const std::vector<std::string>& args) {
   std::string name = "lab";
-  auto options = lab_options(
-      {"relevo lab exec NODE -- CMD [ARG...]", "Runs CMD as on that host and ends with its exit code."}, name);
+  auto options = lab_options({"relevo lab exec NODE -- CMD [ARG...]",
+                              "Run a command on a lab host, and exit with the status of that command.\n\n"
+                              "Example:\n"
+                              "  relevo lab exec nodo1 -- crm_mon -1"},
+                             name);
   // Both `exec NODE -- CMD` and `exec NODE CMD`: what follows the host's name is never taken for our own options,
   // except --name before the two dashes.
   const auto dashes = std::find(args.begin(), args.end(), "--");

@@ -51,8 +51,11 @@ Result<std::vector<std::string>> ports_meant(const Lab& lab, const std::vector<s
 }  // namespace
 
 int link_down_main(const std::vector<std::string>& args) {
-  return fault_verb({"relevo lab link-down NODE [LINK]", "Takes the carrier from all links of a host, or from one."}, 1,
-                    2, args, [](const Lab& lab, Faults& faults, const auto& words) -> Status {
+  return fault_verb({"relevo lab link-down NODE [LINK]",
+                     "Disconnect all network links of a host, or only LINK. Links are numbered from 0.\n\n"
+                     "Example:\n"
+                     "  relevo lab link-down nodo1"},
+                    1, 2, args, [](const Lab& lab, Faults& faults, const auto& words) -> Status {
                       const auto ports = ports_meant(lab, words);
                       if (!ports) return pass(ports.error());
                       faults.down.insert(ports->begin(), ports->end());
@@ -61,8 +64,11 @@ int link_down_main(const std::vector<std::string>& args) {
 }
 
 int link_up_main(const std::vector<std::string>& args) {
-  return fault_verb({"relevo lab link-up NODE [LINK]", "Gives the carrier back."}, 1, 2, args,
-                    [](const Lab& lab, Faults& faults, const auto& words) -> Status {
+  return fault_verb({"relevo lab link-up NODE [LINK]",
+                     "Reconnect all network links of a host, or only LINK. Links are numbered from 0.\n\n"
+                     "Example:\n"
+                     "  relevo lab link-up nodo1"},
+                    1, 2, args, [](const Lab& lab, Faults& faults, const auto& words) -> Status {
                       const auto ports = ports_meant(lab, words);
                       if (!ports) return pass(ports.error());
                       for (const auto& port : *ports) faults.down.erase(port);
@@ -71,8 +77,12 @@ int link_up_main(const std::vector<std::string>& args) {
 }
 
 int partition_main(const std::vector<std::string>& args) {
-  return fault_verb({"relevo lab partition SIDE:SIDE[:SIDE...]",
-                     "Cuts every packet between the sides, both ways: partition 1:2,3. Who is on no side sees all."},
+  return fault_verb({"relevo lab partition GROUP:GROUP[:GROUP...]",
+                     "Block all traffic between groups of hosts.\n"
+                     "A GROUP is a comma-separated list of host names or node numbers.\n"
+                     "Hosts that are in no group can still reach every host.\n\n"
+                     "Example:\n"
+                     "  relevo lab partition 1:2,3"},
                     1, 1, args, [](const Lab& lab, Faults& faults, const auto& words) -> Status {
                       const auto sides = parse_sides(lab, words[0]);
                       if (!sides) return pass(sides.error());
@@ -86,8 +96,13 @@ int partition_main(const std::vector<std::string>& args) {
 }
 
 int one_way_main(const std::vector<std::string>& args) {
-  return fault_verb({"relevo lab one-way FROM:TO", "Loses the packets from one side to the other, not those back."}, 1,
-                    1, args, [](const Lab& lab, Faults& faults, const auto& words) -> Status {
+  return fault_verb({"relevo lab one-way FROM:TO",
+                     "Drop all packets from one group of hosts to another.\n"
+                     "The opposite direction is not affected.\n"
+                     "FROM and TO are comma-separated lists of host names or node numbers.\n\n"
+                     "Example:\n"
+                     "  relevo lab one-way 1:2"},
+                    1, 1, args, [](const Lab& lab, Faults& faults, const auto& words) -> Status {
                       const auto sides = parse_sides(lab, words[0]);
                       if (!sides) return pass(sides.error());
                       if (sides->size() != 2) return fail(ErrorKind::invalid, msg::lab::one_way_needs_two_sides());
@@ -98,8 +113,12 @@ int one_way_main(const std::vector<std::string>& args) {
 }
 
 int loss_main(const std::vector<std::string>& args) {
-  return fault_verb({"relevo lab loss NODE PERCENT", "Loses a share of a host's packets, each way; 0% ends it."}, 2, 2,
-                    args, [](const Lab& lab, Faults& faults, const auto& words) -> Status {
+  return fault_verb({"relevo lab loss NODE PERCENT",
+                     "Drop a percentage of a host's packets in each direction.\n"
+                     "Specify 0% to stop dropping packets.\n\n"
+                     "Example:\n"
+                     "  relevo lab loss nodo1 10%"},
+                    2, 2, args, [](const Lab& lab, Faults& faults, const auto& words) -> Status {
                       const auto host = find_host(lab, words[0]);
                       if (!host) return pass(host.error());
                       const auto share = parse_loss(words[1]);
@@ -111,8 +130,12 @@ int loss_main(const std::vector<std::string>& args) {
 }
 
 int delay_main(const std::vector<std::string>& args) {
-  return fault_verb({"relevo lab delay NODE TIME", "Adds a time to a host's packets, each way: delay nodo1 5ms."}, 2, 2,
-                    args, [](const Lab& lab, Faults& faults, const auto& words) -> Status {
+  return fault_verb({"relevo lab delay NODE TIME",
+                     "Delay a host's packets in each direction, by up to 10s.\n"
+                     "This requires sch_netem in the kernel.\n\n"
+                     "Example:\n"
+                     "  relevo lab delay nodo1 5ms"},
+                    2, 2, args, [](const Lab& lab, Faults& faults, const auto& words) -> Status {
                       const auto host = find_host(lab, words[0]);
                       if (!host) return pass(host.error());
                       const auto time = parse_duration(words[1]);
@@ -124,8 +147,11 @@ int delay_main(const std::vector<std::string>& args) {
 }
 
 int heal_main(const std::vector<std::string>& args) {
-  return run_verb({"relevo lab heal", "Ends every network fault: cuts, losses, delays, links without carrier."}, 0, 0,
-                  args, [](const Lab& lab, const std::vector<std::string>&) -> Status {
+  return run_verb({"relevo lab heal",
+                   "Remove all network faults: partitions, packet loss, delays and disconnected links.\n\n"
+                   "Example:\n"
+                   "  relevo lab heal"},
+                  0, 0, args, [](const Lab& lab, const std::vector<std::string>&) -> Status {
                     auto lock = Lock::take(lab.name, std::chrono::seconds(30));
                     if (!lock) return pass(lock.error());
                     return heal(lab);

@@ -17,12 +17,12 @@ namespace {
 constexpr int exit_off = 2;  // the result of `status` for a node that is off; no error may use this code
 
 constexpr const char* metadata = R"(<?xml version="1.0" ?>
-<resource-agent name="fence_relevo_lab" shortdesc="The power switch of a lab">
-<longdesc>Switches nodes of a lab that 'relevo lab up' has made off and on. It needs no parameters, and reaches the nodes of its own lab only.</longdesc>
+<resource-agent name="fence_relevo_lab" shortdesc="Fence agent for the nodes of a Relevo lab">
+<longdesc>Powers the nodes of a lab off and on. The agent needs no parameters. It controls only the nodes of its own lab.</longdesc>
 <parameters>
-<parameter name="action" unique="0" required="1"><getopt mixed="-o, --action=[action]"/><content type="string"/><shortdesc lang="en">What is to be done</shortdesc></parameter>
-<parameter name="plug" unique="0" required="0" obsoletes="port"><getopt mixed="-n, --plug=[node]"/><content type="string"/><shortdesc lang="en">The node: nodo2, or its full name</shortdesc></parameter>
-<parameter name="port" unique="0" required="0" deprecated="1"><getopt mixed="-n, --plug=[node]"/><content type="string"/><shortdesc lang="en">The node: nodo2, or its full name</shortdesc></parameter>
+<parameter name="action" unique="0" required="1"><getopt mixed="-o, --action=[action]"/><content type="string"/><shortdesc lang="en">Action to perform</shortdesc></parameter>
+<parameter name="plug" unique="0" required="0" obsoletes="port"><getopt mixed="-n, --plug=[node]"/><content type="string"/><shortdesc lang="en">Short or full name of the node, such as nodo2</shortdesc></parameter>
+<parameter name="port" unique="0" required="0" deprecated="1"><getopt mixed="-n, --plug=[node]"/><content type="string"/><shortdesc lang="en">Short or full name of the node, such as nodo2</shortdesc></parameter>
 </parameters>
 <actions>
 <action name="on" automatic="0"/><action name="off"/><action name="reboot"/><action name="status"/><action name="list"/><action name="monitor"/><action name="metadata"/>
@@ -63,9 +63,13 @@ int fail_with_usage(const UserMessage& message) {
 
 int fence_agent_main(const std::vector<std::string>& args) {
   std::string action, node;
-  Options options("fence_relevo_lab -o ACTION [-n NODE]", "Switches a node of this lab off or on.");
-  options.value("-o,--action", "ACTION", "on, off, reboot, status, list, monitor, metadata", action);
-  options.value("-n,--plug", "NODE", "which one", node);
+  Options options("fence_relevo_lab -o ACTION [-n NODE]",
+                  "Power a node of this lab off or on, or show its power state.\n\n"
+                  "Example:\n"
+                  "  fence_relevo_lab -o status -n nodo2");
+  options.value("-o,--action", "ACTION", "Perform this action: on, off, reboot, status, list, monitor or metadata",
+                action);
+  options.value("-n,--plug", "NODE", "Act on this node", node);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended == exit_ok ? exit_ok : exit_failed;
   if (args.empty()) read_stdin_parameters(action, node);
   if (action == "metadata") {

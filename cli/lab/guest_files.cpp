@@ -19,13 +19,13 @@ std::string hosts_file(const Lab& lab, const Host& self) {
 }
 
 std::string resolv_conf(const Lab& lab) {
-  if (!lab.dns) return "# this lab has no DNS host: 'relevo lab up --dns' makes one\n";
+  if (!lab.dns) return "# This lab has no name server. To add one, create the lab with 'relevo lab up --dns'.\n";
   return "search example.com\nnameserver 172.31.0.10\noptions timeout:1 attempts:2\n";
 }
 
-/// What people type on a real host. Only the cluster's services are known, by both of their names.
+/// A substitute for systemctl. It handles only the cluster services, under their Relevo and their compatible names.
 constexpr const char* systemctl = R"(#!/bin/sh
-# Hosts of a lab have no systemd: this answers for the services of the cluster.
+# This lab host does not run systemd. This substitute for systemctl handles only the cluster services.
 set -f
 verb= units= now= code=0
 for word; do
@@ -35,13 +35,13 @@ for word; do
     *) if [ "$verb" ]; then units="$units ${word%.service}"; else verb=$word; fi ;;
   esac
 done
-[ "$units" ] || { echo "hosts of a lab have no systemd; try 'systemctl status corosync pacemaker pcsd'" >&2; exit 1; }
+[ "$units" ] || { echo "This lab host does not run systemd. Specify a cluster service: corosync, pacemaker or pcsd." >&2; exit 1; }
 for unit in $units; do
   case $unit in
     corosync | relevo-membershipd) program=relevo-membershipd ;;
     pacemaker | relevo-resmgrd) program=relevo-resmgrd ;;
     pcsd | relevo-hostd) program=relevo-hostd ;;
-    *) echo "Unit $unit.service could not be found: a lab's host has the services of the cluster only" >&2; exit 4 ;;
+    *) echo "Unit $unit.service could not be found. This lab host has only the cluster services." >&2; exit 4 ;;
   esac
   pid=$(pidof $program) && state=active || state=inactive
   [ $program = relevo-hostd ] || [ -e /var/lib/relevo/enabled ] && boot=enabled || boot=disabled
@@ -51,11 +51,11 @@ for unit in $units; do
     is-active:*) echo $state; [ $state = active ] || code=3 ;;
     is-enabled:*) echo $boot; [ $boot = enabled ] || code=1 ;;
     start:*:active | enable:relevo-hostd:* | stop:*:inactive) ;;
-    restart:relevo-hostd:*) kill $pid ;;  # its keeper starts it again
-    *:relevo-hostd:*) echo "$unit runs as long as a lab's host does" >&2; code=1 ;;
+    restart:relevo-hostd:*) kill $pid ;;  # relevo-keeper restarts it
+    *:relevo-hostd:*) echo "Cannot $verb $unit: this service always runs on a lab host." >&2; code=1 ;;
     start:* | stop:* | enable:* | disable:*) relevo cluster $verb >/dev/null || code=1 ;;
     restart:*) relevo cluster stop >/dev/null; relevo cluster start >/dev/null || code=1 ;;
-    *) echo "'systemctl $verb' is not there: hosts of a lab have no systemd" >&2; exit 1 ;;
+    *) echo "'systemctl $verb' requires a lab that was created with --systemd." >&2; exit 1 ;;
   esac
 done
 [ "$verb$now" != enableyes ] || "$0" start $units || code=1

@@ -28,8 +28,11 @@ std::string ssh_wrapper_script(const Lab& lab) {
 int inventory_main(const std::vector<std::string>& args) {
   std::string name = "lab";
   auto options = lab_options({"relevo lab inventory > hosts.json",
-                              "The hosts for Ansible, as 'ansible-playbook -i hosts.json' takes them; for playbooks "
-                              "that start services make the lab with --systemd."},
+                              "Print an Ansible inventory of the lab hosts, as JSON.\n"
+                              "If a playbook starts services, create the lab with --systemd.\n\n"
+                              "Examples:\n"
+                              "  relevo lab inventory > hosts.json\n"
+                              "  ansible-playbook -i hosts.json site.yml"},
                              name);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   if (auto permitted = check_rights(); !permitted) return print_error(permitted.error());
@@ -49,7 +52,7 @@ int inventory_main(const std::vector<std::string>& args) {
                   {"ansible_ssh_transfer_method", "piped"},
                   {"ansible_python_interpreter", "/usr/bin/python3"},
                   {"ansible_become", false},
-                  {"ansible_remote_tmp", "/tmp/.ansible"},  // home folders are shared and read-only
+                  {"ansible_remote_tmp", "/tmp/.ansible"},  // home directories are shared and read-only
                   {"virtual_ip", vip_address(*lab)},
                   {"virtual_ip_prefix", prefix_of(*lab)}}},
                 {"children", groups}}}});

@@ -1,4 +1,4 @@
-// The table of the lab's verbs.
+// The subcommands of `relevo lab`.
 #include "cli/lab/lab.hpp"
 
 #include "cli/lab/enter.hpp"
@@ -15,22 +15,22 @@ namespace relevo::cli::lab {
 
 int run(const std::vector<std::string>& args) {
   static const CommandTable table = {
-      {"up", "make a lab: nodes, a client, a cluster", up_main},
-      {"down", "remove it", down_main},
-      {"status", "hosts, addresses, who has the virtual IP", status_main},
-      {"exec", "run a command on a host", exec_main},
-      {"inventory", "the hosts for Ansible", inventory_main},
-      {"power-off", "hard death of a host", power_off_main},
-      {"power-on", "its return", power_on_main},
-      {"pause", "stop all processes of a host", pause_main},
-      {"resume", "let them go on", resume_main},
-      {"link-down", "pull a cable", link_down_main},
-      {"link-up", "plug it in again", link_up_main},
-      {"partition", "cut the network in parts", partition_main},
-      {"one-way", "lose packets in one direction", one_way_main},
-      {"loss", "lose a share of the packets", loss_main},
-      {"delay", "slow a host's packets down", delay_main},
-      {"heal", "end all network faults", heal_main},
+      {"up", "Create a simulated cluster and a client on this machine", up_main},
+      {"down", "Remove a lab", down_main},
+      {"status", "Show the hosts, their addresses and the network faults", status_main},
+      {"exec", "Run a command on a host", exec_main},
+      {"inventory", "Print an Ansible inventory of the hosts", inventory_main},
+      {"power-off", "Simulate a power failure of a host", power_off_main},
+      {"power-on", "Power a host on", power_on_main},
+      {"pause", "Suspend all processes of a host", pause_main},
+      {"resume", "Resume the processes of a paused host", resume_main},
+      {"link-down", "Disconnect the network links of a host", link_down_main},
+      {"link-up", "Reconnect the network links of a host", link_up_main},
+      {"partition", "Block all traffic between groups of hosts", partition_main},
+      {"one-way", "Drop all packets from one group of hosts to another", one_way_main},
+      {"loss", "Drop a percentage of a host's packets", loss_main},
+      {"delay", "Delay a host's packets", delay_main},
+      {"heal", "Remove all network faults", heal_main},
       {"keeper", "", keeper_main},
       {"fence-agent", "", fence_agent_main},
   };

@@ -40,12 +40,19 @@ bool is_paused(const Machine& machine) {
 }
 
 int power_off_main(const Words& args) {
-  return host_verb({"relevo lab power-off NODE", "Hard death of a host: links gone, every process killed, at once."},
+  return host_verb({"relevo lab power-off NODE",
+                    "Simulate a power failure: disconnect a host and kill all its processes.\n\n"
+                    "Example:\n"
+                    "  relevo lab power-off nodo1"},
                    args, switch_off);
 }
 
 int power_on_main(const Words& args) {
-  return host_verb({"relevo lab power-on NODE", "The host comes back with its disk, and its cluster unless --bare."},
+  return host_verb({"relevo lab power-on NODE",
+                    "Power a host on. The host keeps its files in /etc and /var.\n"
+                    "The cluster starts on a node, unless the lab was created with --bare.\n\n"
+                    "Example:\n"
+                    "  relevo lab power-on nodo1"},
                    args, [](const Lab& lab, const Host& host) -> Status {
                      if (auto done = switch_on(lab, host); !done) return done;
                      if (lab.bare || host.role != Host::Role::node) return {};
@@ -54,8 +61,12 @@ int power_on_main(const Words& args) {
 }
 
 int pause_main(const Words& args) {
-  return host_verb({"relevo lab pause NODE", "SIGSTOP to every process of a host, which keeps its addresses."}, args,
-                   [](const Lab& lab, const Host& host) -> Status {
+  return host_verb({"relevo lab pause NODE",
+                    "Suspend all processes of a host with SIGSTOP.\n"
+                    "The host keeps its addresses and still responds to ping.\n\n"
+                    "Example:\n"
+                    "  relevo lab pause nodo1"},
+                   args, [](const Lab& lab, const Host& host) -> Status {
                      const auto machine = running_machine(lab, host);
                      if (!machine) return pass(machine.error());
                      return stop_all(machine->init);
@@ -63,8 +74,11 @@ int pause_main(const Words& args) {
 }
 
 int resume_main(const Words& args) {
-  return host_verb({"relevo lab resume NODE", "SIGCONT to every process of a host."}, args,
-                   [](const Lab& lab, const Host& host) -> Status {
+  return host_verb({"relevo lab resume NODE",
+                    "Resume all processes of a paused host with SIGCONT.\n\n"
+                    "Example:\n"
+                    "  relevo lab resume nodo1"},
+                   args, [](const Lab& lab, const Host& host) -> Status {
                      const auto machine = running_machine(lab, host);
                      if (!machine) return pass(machine.error());
                      continue_all(machine->init);

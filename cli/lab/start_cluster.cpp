@@ -84,14 +84,14 @@ Status start_cluster_on(const Lab& lab, const Host& host) {
 
 Status start_cluster(const Lab& lab, const std::function<void(const std::string&)>& tell) {
   const auto nodes = nodes_of(lab);
-  tell(fmt::format("starting the cluster on {} nodes", nodes.size()));
+  tell(fmt::format("Starting the cluster on {} nodes", nodes.size()));
   if (auto started = start_all(lab, nodes); !started) return started;
   for (const auto& node : nodes)
     if (!wait_until([&] { return interrupted() || sees_all(lab, node); }, std::chrono::seconds(30),
                     std::chrono::milliseconds(50)))
       return fail(ErrorKind::timeout, msg::lab::cluster_not_formed(node.name, lab.nodes));
   if (interrupted()) return fail(msg::lab::interrupted());
-  tell(fmt::format("one ring of {} nodes, with quorum", nodes.size()));
+  tell(fmt::format("All {} nodes have joined, and the cluster has quorum", nodes.size()));
   auto set = relevo_on(lab, nodes[0], {"property", "set", "stonith-enabled=false"});
   if (!set) return pass(set.error());
   // As pcs sets it in a new cluster: a host that comes back does not take from the others what runs well there.

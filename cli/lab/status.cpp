@@ -69,9 +69,13 @@ std::vector<std::string> vip_holders(const Lab& lab) {
 int status_main(const std::vector<std::string>& args) {
   std::string name = "lab";
   bool as_json = false;
-  auto options =
-      lab_options({"relevo lab status [--json]", "The hosts, their addresses, and who has the virtual IP."}, name);
-  options.flag("--json", "for programs", as_json);
+  auto options = lab_options({"relevo lab status [--json]",
+                              "Show each host's power state and addresses, the node that holds the virtual IP,\n"
+                              "and the active network faults.\n\n"
+                              "Example:\n"
+                              "  relevo lab status"},
+                             name);
+  options.flag("--json", "Print the status as JSON", as_json);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   if (auto rights = check_rights(); !rights) return print_error(rights.error());
   const auto lab = load(name);

@@ -81,15 +81,19 @@ Status bring_up(Lab lab, const std::function<void(const std::string&)>& tell) {
 
 int up_main(const std::vector<std::string>& args) {
   Lab lab;
-  auto options = lab_options({"relevo lab up [--nodes N] [--links K] [--vip ADDR/PREFIX] [--bare] [--dns] [--systemd]",
-                              "Makes N hosts and a client on this machine and starts a cluster on them."},
+  auto options = lab_options({"relevo lab up [--nodes N] [--links N] [--vip ADDR/PREFIX] [--bare] [--dns] [--systemd]",
+                              "Create simulated nodes and a client on this machine, and start a cluster on the nodes.\n"
+                              "The nodes are named nodo1, nodo2, and so on. The lab does not change the network\n"
+                              "of this machine.\n\n"
+                              "Example:\n"
+                              "  relevo lab up --vip 172.31.0.100/16"},
                              lab.name);
-  options.number("--nodes", "how many nodes (default: 3)", lab.nodes, 1, max_nodes);
-  options.number("--links", "how many networks between them (default: 1)", lab.links, 1, max_lab_links);
-  options.value("--vip", "ADDR/PREFIX", "make a virtual IP resource, for example 172.31.0.100/16", lab.vip);
-  options.flag("--bare", "the hosts only: no cluster is configured or started", lab.bare);
-  options.flag("--systemd", "the nodes boot a real systemd, with the cluster's units", lab.systemd);
-  options.flag("--dns", "a name server too: www.example.com is the virtual IP", lab.dns);
+  options.number("--nodes", "Create N nodes (default: 3)", lab.nodes, 1, max_nodes);
+  options.number("--links", "Connect the hosts with N separate networks (default: 1)", lab.links, 1, max_lab_links);
+  options.value("--vip", "ADDR/PREFIX", "Create a virtual IP resource named VIP", lab.vip);
+  options.flag("--bare", "Create only the hosts, without configuring or starting a cluster", lab.bare);
+  options.flag("--systemd", "Boot systemd on each node, with the cluster units installed", lab.systemd);
+  options.flag("--dns", "Add a name server that resolves www.example.com to the virtual IP", lab.dns);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   if (lab.bare && !lab.vip.empty()) return print_usage_error(msg::lab::vip_needs_cluster());
   defer_interrupts();

@@ -1,4 +1,4 @@
-# The hosts of packaging/vagrant. For yours: other names, addresses and password.
+# Inventory for the machines of packaging/vagrant. Replace the names, addresses and password with your own.
 all:
   vars:
     virtual_ip: 172.31.0.100

@@ -1,4 +1,5 @@
-# Two nodes, one virtual IP, a name server: `ansible-playbook -i hosts.yml site.yml`. Addresses stand in the inventory.
+# Creates a two-node cluster with a virtual IP, and a name server. The addresses are set in the inventory.
+# Usage: ansible-playbook -i hosts.yml site.yml
 - hosts: dns
   become: true
   gather_facts: false

@@ -1,6 +1,6 @@
 #cloud-config
-# User data for each machine of a cluster: the same for all of them. Yours are the names, the addresses and the key.
-packages: [relevo, relevo-hostd, resource-agents]  # from a repository of yours; leave the line out where the image has them
+# Use the same user data on every node. Replace the node names, the addresses and the key with your own.
+packages: [relevo, relevo-hostd, resource-agents]  # from your own repository; omit this line if the image includes them
 write_files:
   - path: /etc/corosync/corosync.conf
     permissions: "0644"

@@ -1,4 +1,4 @@
-# rpmbuild -bb --build-in-place packaging/rpm/relevo.spec, in a checkout. The install rules are those of CMake, as for every other package.
+# To build the packages, run this command in a checkout: rpmbuild -bb --build-in-place packaging/rpm/relevo.spec
 %global daemons relevo-resmgrd.service relevo-membershipd.service
 %{!?_unitdir: %global _unitdir %{_exec_prefix}/lib/systemd/system}
 %{!?_sysusersdir: %global _sysusersdir %{_exec_prefix}/lib/sysusers.d}
@@ -6,7 +6,7 @@
 Name:           relevo
 Version:        %(sed -nE 's/^project.relevo VERSION ([0-9.]+).*/\1/p' CMakeLists.txt)
 Release:        1%{?dist}
-Summary:        High-availability cluster: membership, resource manager, commands
+Summary:        High-availability cluster manager
 License:        Apache-2.0
 BuildRequires:  boost-devel >= 1.81, bzip2-devel, cmake >= 3.25, golang-github-evanw-esbuild, expected-devel, fmt-devel >= 9, gcc-c++ >= 12
 BuildRequires:  json-devel >= 3.11, libmnl-devel, libsodium-devel, ncurses-devel, ninja-build, openssl-devel >= 3, pam-devel
@@ -16,39 +16,43 @@ Recommends:     relevo-hostd
 Suggests:       resource-agents, fence-agents
 
 %description
-A handful of machines act as one: when one dies, what ran there is started on
-another before a client notices. It speaks the formats and commands of
-Corosync, Pacemaker and pcs.
+Relevo monitors the nodes and services of a Linux cluster. When a node fails,
+Relevo moves its virtual IPs and services to a healthy node. It is compatible
+with the commands and configuration formats of Corosync, Pacemaker and pcs.
 
-This package can be installed beside Corosync and Pacemaker, and starts nothing
-by itself. The commands under their known names are in /usr/lib/relevo/compat.
+This package can be installed alongside Corosync and Pacemaker. It does not
+start any service. The compatible commands, such as pcs and crm_mon, are in
+/usr/lib/relevo/compat.
 
 %package hostd
-Summary:        Administration of a Relevo cluster: hosts among themselves, web page
+Summary:        Administration daemon and web UI for Relevo clusters
 Requires:       %{name} = %{version}-%{release}
 
 %description hostd
-With it one host is enough to make a cluster, to start it and to end it. It
-listens on TCP port 2224, once it is started: systemctl enable --now
-relevo-hostd.
+relevo-hostd lets you create, start and stop a cluster from a single host. It
+also serves the web UI. It listens on TCP port 2224.
+
+To start the daemon, run "systemctl enable --now relevo-hostd".
 
 %package arbiter
-Summary:        Third host's vote for Relevo clusters that fall into two halves
+Summary:        Quorum device for Relevo clusters
 Requires:       systemd
 
 %description arbiter
-Two nodes that lose sight of each other cannot know which of them should go
-on. A third host, that needs neither the cluster's software nor its key, tells
-them. It listens on TCP port 5403, once it is started.
+When a cluster splits into two equal partitions, the quorum device (arbiter)
+gives its vote to one of them. This prevents split-brain in two-node clusters.
+
+The arbiter runs on a host outside the cluster, and needs neither the cluster
+software nor the cluster key. It listens on TCP port 5403.
 
 %package devel
-Summary:        Library for programs that take part in a Relevo cluster
+Summary:        Client library for Relevo clusters (development files)
 Requires:       expected-devel, fmt-devel
 
 %description devel
-They see the ring's configurations and whether this half may act, and talk in
-groups in which every member gets the same messages in the same order.
-pkg-config knows it as relevo-client.
+The library lets a program track cluster membership and quorum, and exchange
+messages in process groups. All members of a group receive the same messages
+in the same order. The pkg-config name is relevo-client.
 
 %prep
 
@@ -66,7 +70,7 @@ install -d %{buildroot}%{_localstatedir}/log/relevo
 sed -i 's:/etc/default/:/etc/sysconfig/:' %{buildroot}%{_unitdir}/relevo-arbiter.service
 find %{buildroot} -name 'librelevo-client.a' -o -name 'relevo-client.pc' | sed 's:^%{buildroot}::' > build/release/library.files
 
-# Nothing is started by an installation, and nothing stopped by an update: `pcs cluster renew` changes what runs.
+# Installation starts no service, and an upgrade stops none. Run `pcs cluster renew` to restart the daemons after an upgrade.
 %post
 systemd-sysusers relevo.conf || :
 %{?systemd_post:%systemd_post %{daemons}}

@@ -222,7 +222,7 @@ std::vector<FailoverScenario> failover_scenarios(const Service& service, bool ch
     const auto& failure = simulator.simulate(weighted);
     const bool stays = failure.next == holder && failure.rival_priority;
     out.push_back({event_of(weighted, all[*holder].node_name).text(), name(failure.next), name(holder),
-                   stays ? fmt::format("{} against {}", failure.priority, *failure.rival_priority) : ""});
+                   stays ? fmt::format("priority {} versus {}", failure.priority, *failure.rival_priority) : ""});
   }
   return out;
 }

@@ -212,7 +212,7 @@ bool apply_heartbeat_interval(const ImportPlan& plan) {
 }
 
 int apply_import(session::Session& session, ImportPlan plan, const ImportOptions& settings) {
-  const std::string no_change_message = "Nothing to do: all is as these files say.";
+  const std::string no_change_message = "Nothing to do: the cluster configuration already matches these files.";
   auto wanted = build_import_change(session.document(), plan);
   for (const auto& refusal : wanted.conflicts) (void)print_error({refusal, ErrorKind::invalid});
   if (!wanted.conflicts.empty()) return exit_failed;
@@ -314,14 +314,13 @@ int apply_import(session::Session& session, ImportPlan plan, const ImportOptions
   reports::warn_if_fencing_blocks(session);
   (void)apply_heartbeat_interval(plan);
   if (!stopped.empty() && !settings.as_json)
-    say("keepalived has ended on {} and does not start at boot any more. The way back: 'relevo vip remove ADDRESS', "
-        "then "
-        "'systemctl enable --now keepalived' on each server",
+    say("keepalived was stopped and disabled on {}. To roll back, run 'relevo vip remove ADDRESS' for each virtual IP, "
+        "and then 'systemctl enable --now keepalived' on each node.",
         join(stopped, ", "));
   if (is_first && !settings.as_json)
-    say("When the network between the servers breaks, both sides have the address, as with keepalived. To have it only "
-        "where most servers are: pcs resource meta RESOURCE requires=quorum");
-  const int code = finish_import(plan, settings, true, "Done. Who has which address:");
+    say("Warning: if the nodes lose contact, both sides hold the virtual IP (split-brain), as with keepalived. To run "
+        "it only in a partition that has quorum, run 'pcs resource meta RESOURCE requires=quorum'.");
+  const int code = finish_import(plan, settings, true, "The import is complete. Status of the virtual IPs:");
   if (settings.as_json) return code;
   auto current = cluster_admin::open_cluster();
   if (!current) return print_error(current.error());

@@ -37,7 +37,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::string_view example_command = "relevo import keepalived nodo1=FILE nodo2=FILE --plan";
+constexpr std::string_view example_command = "relevo import keepalived node1=FILE node2=FILE --plan";
 
 /// Reads a configuration file. Accepts only regular files, because reading a pipe or a device might never finish.
 Result<SourceFile> read_source(const std::string& path) {
@@ -194,10 +194,11 @@ void print_join_commands(const std::vector<std::string>& servers, bool takes_ove
   const auto lines = join_commands(servers);
   if (!lines) return (void)hostd::client::print_errors(lines.error());
   for (const auto& [server, line] : *lines)
-    say("\n{} has not joined yet. Type there within 10 minutes, as root:\n{}", server, line);
-  say("\nBetween the servers UDP port 5405, TCP port {} and ping must pass.",
+    say("\n{} has not joined the cluster yet. Run this command on that host as root, within 10 minutes:\n{}", server,
+        line);
+  say("\nAllow UDP port 5405, TCP port {} and ICMP echo (ping) between the nodes.",
       hostd::read_settings(io::find_root("")).value_or(hostd::Settings{}).port);
-  if (takes_over) say("Then type this import again: until then keepalived goes on, and nothing is taken over.");
+  if (takes_over) say("Then run this import again. Until then, keepalived continues to manage the virtual IPs.");
 }
 
 /// Applies the plan, and prints join commands for the nodes that are not in the cluster yet. Returns the exit code.
@@ -220,15 +221,19 @@ int apply_and_invite(session::Session& session, ImportPlan plan, const ImportOpt
 int import_keepalived(const std::vector<std::string>& args) {
   ImportOptions settings;
   std::vector<std::string> words;
-  Options options("relevo import keepalived [SERVER=]FILE... [--plan] [--json] [--checks-decide] [--take-over]",
-                  "Takes over the addresses, priorities, checks and scripts of keepalived: give the keepalived.conf of "
-                  "each server. Says who holds which address when, and what in the files never worked.");
-  options.flag("--plan", "only say it, change nothing; works before there is a cluster, too", settings.dry_run);
-  options.flag("--json", "for programs", settings.as_json);
-  options.flag("--checks-decide", "a failed check moves the address, whatever the priorities are",
+  Options options("relevo import keepalived [NODE=]FILE... [--plan] [--json] [--checks-decide] [--take-over]",
+                  "Import the virtual IPs, priorities, health checks and notify scripts of keepalived.\n"
+                  "Specify the keepalived.conf of each node. The output shows which node holds each\n"
+                  "virtual IP after each failure, and warns about settings that never worked.\n\n"
+                  "Examples:\n"
+                  "  relevo import keepalived node1=a.conf node2=b.conf --plan\n"
+                  "  relevo import keepalived node1=a.conf node2=b.conf --take-over");
+  options.flag("--plan", "Show the result without changing anything (needs no cluster)", settings.dry_run);
+  options.flag("--json", "Print the result as JSON", settings.as_json);
+  options.flag("--checks-decide", "Fail over to a healthy node when a check fails, regardless of priorities",
                settings.checks_decide);
-  options.flag("--take-over", "stop keepalived where it still runs, and take over its addresses", settings.take_over);
-  options.value("-f,--file", "CIB", "change this file instead of the cluster", settings.target.file);
+  options.flag("--take-over", "Stop keepalived on all nodes, and take over its virtual IPs", settings.take_over);
+  options.value("-f,--file", "CIB", "Change this CIB file instead of the running cluster", settings.target.file);
   if (const auto early_exit = options.words(0, 64).parse_or_end(args, words)) return *early_exit;
   if (words.empty()) return print_usage_error(msg::keepalived::files_required(), verbatim(example_command));
 
@@ -256,7 +261,7 @@ int import_keepalived(const std::vector<std::string>& args) {
     if (settings.as_json) print_json(plan_json(plan, false));
     return print_error(Error(msg::keepalived::files_have_errors()));
   }
-  if (plan.services.empty()) return finish_import(plan, settings, false, "There is no address to take over.");
+  if (plan.services.empty()) return finish_import(plan, settings, false, "The files contain no virtual IP to import.");
   if (settings.dry_run) return finish_import(plan, settings, false, "Nothing was changed.");
   if (is_new) {
     if (const auto created = create_first_node(plan); !created) return hostd::client::print_errors(created.error());

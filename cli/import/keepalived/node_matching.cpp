@@ -58,7 +58,7 @@ Status match_files_to_nodes(std::vector<NodeFile>& node_files, const std::vector
   for (const auto& host : hosts) names.push_back(host.name);
   for (std::size_t i = 0; i < node_files.size(); ++i)
     example_arguments.push_back(
-        fmt::format("{}={}", i < names.size() ? names[i] : "SERVER", node_files[i].configuration.file));
+        fmt::format("{}={}", i < names.size() ? names[i] : "NODE", node_files[i].configuration.file));
   const auto help = msg::keepalived::hint_specify_nodes(join(names, ", "), join(example_arguments, " "));
   std::set<std::string> taken;
   for (auto& node_file : node_files) {

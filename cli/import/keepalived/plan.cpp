@@ -104,8 +104,8 @@ void add_service(std::vector<std::string>& lines, const ImportPlan& plan, const 
   for (const auto& route : routes) lines.push_back("  route " + route);
   const bool nopreempt = service.candidates.front().nopreempt;
   lines.push_back(fmt::format("  priorities: {}; {}", join(servers, ", "),
-                              nopreempt ? "the address stays where it is when a better server comes back"
-                                        : "the address returns to the better server"));
+                              nopreempt ? "failback is disabled (nopreempt)"
+                                        : "the virtual IP fails back to the node with the highest priority"));
   for (const auto& check : checks_of(plan, service))
     lines.push_back(fmt::format("  check {}: {} ({})", check.name, check.subject, check.effect));
   std::set<std::pair<std::string, std::string>> scripts;
@@ -114,11 +114,12 @@ void add_service(std::vector<std::string>& lines, const ImportPlan& plan, const 
   if (service.groups.front() != nullptr)
     for (const auto& script : service.groups.front()->scripts) scripts.emplace(script.event, script.command);
   for (const auto& [event, command] : scripts)
-    lines.push_back(fmt::format("  script {}: {}", event.empty() ? "at every change" : "for " + event, command));
+    lines.push_back(fmt::format("  script {}: {}", event.empty() ? "for every state change" : "for " + event, command));
 
   if (service.candidates.size() == 1) {
-    lines.push_back(fmt::format("    only {} may hold it: give the files of the other servers, too",
-                                service.candidates.front().node_name));
+    lines.push_back(fmt::format(
+        "    only {} can hold this virtual IP. To enable failover, also specify the files of the other nodes",
+        service.candidates.front().node_name));
     lines.emplace_back();
     return;
   }

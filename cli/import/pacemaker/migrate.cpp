@@ -31,11 +31,13 @@ Status require_root() {
 
 int check(const Words& args) {
   bool as_json = false;
-  Options options(
-      "relevo migrate check [--json]",
-      "What a move of this Pacemaker cluster to Relevo would meet. Changes nothing. Exit code: 0 when all is "
-      "well, 1 when there is something to know, 2 when something has to be mended first.");
-  options.flag("--json", "for programs", as_json);
+  Options options("relevo migrate check [--json]",
+                  "Check whether this Pacemaker cluster can be migrated to Relevo. Nothing is changed.\n"
+                  "The exit status is 0 if it can be migrated, 1 if there are warnings, and 2 if you\n"
+                  "must fix something first.\n\n"
+                  "Example:\n"
+                  "  relevo migrate check");
+  options.flag("--json", "Print the results as JSON", as_json);
   if (const auto early_exit = options.words(0, 0).parse_or_end(args)) return *early_exit;
   if (const auto root = require_root(); !root) return print_error(root.error());
   const auto findings = preflight_migration();
@@ -50,20 +52,23 @@ int check(const Words& args) {
     return code;
   }
   for (const auto& finding : findings) print(finding);
-  print_line(code == 2 ? "Mend what has FAIL first. Nothing was changed."
-                       : "Ready: 'relevo migrate go' on every node. Nothing was changed.");
+  print_line(code == 2 ? "Fix the items marked FAIL before you migrate. Nothing was changed."
+                       : "Ready to migrate. Run 'relevo migrate go' on every node. Nothing was changed.");
   return code;
 }
 
 int backup(const Words& args) {
   Options options("relevo migrate backup FILE",
-                  "Keeps this node's files of Corosync and Pacemaker, with keys, and which services start at boot. "
-                  "'tar -xjf FILE -C /' brings them back.");
+                  "Save the Corosync and Pacemaker files of this node to an archive.\n"
+                  "The archive includes the keys, and records which services start at boot.\n"
+                  "To restore the files, run 'tar -xjf FILE -C /'.\n\n"
+                  "Example:\n"
+                  "  relevo migrate backup /root/pacemaker.tar.bz2");
   Words words;
   if (const auto early_exit = options.words(1, 1).parse_or_end(args, words)) return *early_exit;
   if (const auto root = require_root(); !root) return print_error(root.error());
   if (const auto saved = back_up(words[0]); !saved) return print_error(saved.error());
-  say("{}: this node. The same on the others, then 'relevo migrate go'", words[0]);
+  say("Saved the files of this node to {}. Back up the other nodes, then run 'relevo migrate go'.", words[0]);
   return exit_ok;
 }
 
@@ -74,13 +79,18 @@ int run_switch(const Words& args, bool is_rollback) {
                   : Direction{pacemaker_stack(), relevo_stack(), "relevo migrate go", "relevo migrate back"};
   std::uint32_t limit = 600;
   MigrationOptions settings;
-  Options options(direction.command + " [--without NODE]... [--wait-limit S]",
-                  fmt::format("Type it on every node. When the last one has it, all of them end {} and start {}; "
-                              "services run on where they are.",
-                              direction.from.name, direction.to.name));
-  options.values("--without", "NODE", "this node is switched off, and you have made sure of it",
+  Options options(direction.command + " [--without NODE]... [--wait-limit N]",
+                  fmt::format("Replace {0} with {1}. Run this command on every node.\n"
+                              "The switch begins when the command is running on all nodes.\n"
+                              "Resources keep running, but are not monitored during the switch.\n\n"
+                              "Example:\n"
+                              "  {2}",
+                              is_rollback ? "Relevo" : "Corosync and Pacemaker",
+                              is_rollback ? "Corosync and Pacemaker" : "Relevo", direction.command));
+  options.values("--without", "NODE",
+                 "Do not wait for NODE. Warning: if NODE is not powered off, resources can run twice",
                  settings.powered_off_nodes);
-  options.number("--wait-limit", "seconds to wait for the other nodes (default: 600)", limit, 1, 86400);
+  options.number("--wait-limit", "Wait at most N seconds for the other nodes (default: 600)", limit, 1, 86400);
   if (const auto early_exit = options.words(0, 0).parse_or_end(args)) return *early_exit;
   settings.wait_limit = std::chrono::seconds(limit);
   if (const auto root = require_root(); !root) return print_error(root.error());
@@ -107,13 +117,14 @@ int run_switch(const Words& args, bool is_rollback) {
 }  // namespace
 
 int run(const Words& args) {
-  return run_command(
-      "relevo migrate",
-      {{"check", "what would be different, what has to be mended; changes nothing", check},
-       {"backup", "FILE: keep this node's files of Corosync and Pacemaker", backup},
-       {"go", "from Pacemaker to Relevo, services run on", [](const Words& a) { return run_switch(a, false); }},
-       {"back", "from Relevo to Pacemaker, the same way", [](const Words& a) { return run_switch(a, true); }}},
-      args);
+  return run_command("relevo migrate",
+                     {{"check", "Check whether this Pacemaker cluster can be migrated", check},
+                      {"backup", "Save the Corosync and Pacemaker files of this node to an archive", backup},
+                      {"go", "Replace Corosync and Pacemaker with Relevo, without stopping resources",
+                       [](const Words& a) { return run_switch(a, false); }},
+                      {"back", "Return to Corosync and Pacemaker, without stopping resources",
+                       [](const Words& a) { return run_switch(a, true); }}},
+                     args);
 }
 
 }  // namespace relevo::cli::migrate

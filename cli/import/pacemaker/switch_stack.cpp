@@ -311,7 +311,7 @@ Status StackSwitcher::run() {
     if (auto copied = copy_cib_file(); !copied) return copied;
   if (is_stack_running(direction_.from)) {
     if (auto left = stop_old_stack(); !left) return left;
-    say("{} has ended on this node", direction_.from.name);
+    say("{} has stopped on this node", direction_.from.name);
   }
   if (&direction_.to == &relevo_stack() && !is_stack_running(direction_.to))
     if (auto written = write_token(); !written) return written;

@@ -1,11 +1,11 @@
-# The scenario's name server: www.example.com is the virtual IP.
+# Installs a name server that resolves www.example.com to the virtual IP.
 - name: Install dnsmasq
   ansible.builtin.shell: apt-get update && apt-get install -y dnsmasq
   args:
     creates: /lib/systemd/system/dnsmasq.service
   environment: {DEBIAN_FRONTEND: noninteractive}
 
-- name: Tell it the names
+- name: Configure the DNS records
   ansible.builtin.copy:
     dest: /etc/dnsmasq.d/example.conf
     mode: "0644"
@@ -17,7 +17,7 @@
       {% endfor %}
   register: names
 
-- name: Run it
+- name: Start and enable dnsmasq
   ansible.builtin.service:
     name: dnsmasq
     state: "{{ 'restarted' if names.changed else 'started' }}"

@@ -1,7 +1,8 @@
 #!/usr/bin/python3
-"""Ansible module: gives the cluster the properties, resources and constraints of the role's variables, in one change.
+"""Ansible module that applies the properties, resources and constraints of the role's variables in one change.
 
-pcs builds them on a copy of the configuration. With --check only the plan is shown. It makes no cluster: the role does, before.
+The module runs pcs on a copy of the CIB and then pushes the difference. With --check, it only shows the plan.
+The cluster must already exist.
 """
 import os
 import shlex
@@ -12,8 +13,8 @@ import xml.etree.ElementTree as ET
 from ansible.module_utils.basic import AnsibleModule
 
 RESOURCES = ("primitive", "group", "clone", "master", "bundle")
-OF_PEOPLE = ("target-role", "is-managed", "maintenance")  # what 'pcs resource disable' and the like have set stays
-ENTRIES = {  # ha_cluster_...: keys that an entry must have, keys that it may have
+OF_PEOPLE = ("target-role", "is-managed", "maintenance")  # preserved if set manually, as by 'pcs resource disable'
+ENTRIES = {  # the required and the optional keys of each ha_cluster_* variable
     "cluster_properties": ("attrs", ""),
     "node_options": ("node_name", "attributes utilization pcs_address corosync_addresses"),
     "resource_primitives": ("id agent", "instance_attrs meta_attrs operations utilization copy_operations_from_agent"),
@@ -26,7 +27,7 @@ ENTRIES = {  # ha_cluster_...: keys that an entry must have, keys that it may ha
 
 
 class Refused(Exception):
-    """Why nothing was changed."""
+    """An error that stops the module before it changes the cluster."""
 
 
 def run(*words):
@@ -41,11 +42,11 @@ def check(variable, entries):
     for number, entry in enumerate(entries, 1):
         where = f"ha_cluster_{variable}, entry {number}"
         if not isinstance(entry, dict):
-            raise Refused(f"{where}: '{entry}' is no dictionary")
+            raise Refused(f"{where}: '{entry}' is not a dictionary")
         for key in [key for key in must if key not in entry]:
-            raise Refused(f"{where}: '{key}' is missing")
+            raise Refused(f"{where}: the required key '{key}' is missing")
         for key in [key for key in entry if key not in must + may]:
-            raise Refused(f"{where}: '{key}' is not known, only {', '.join(must + may)}")
+            raise Refused(f"{where}: unknown key '{key}'. Valid keys are: {', '.join(must + may)}")
 
 
 def text(value):
@@ -53,7 +54,7 @@ def text(value):
 
 
 def pairs(options):
-    """[{name: ip, value: 10.0.0.1}] as pcs wants it."""
+    """Converts [{name: ip, value: 10.0.0.1}] to the pcs arguments ["ip=10.0.0.1"]."""
     return [f"{option['name']}={text(option['value'])}" for option in options or []]
 
 
@@ -66,7 +67,7 @@ def clone_id(clone):
 
 
 class Copy:
-    """The configuration in a file, on which pcs works."""
+    """A copy of the CIB in a file, which pcs edits."""
 
     def __init__(self, path):
         self.path = path
@@ -106,7 +107,7 @@ class Copy:
                         *shlex.split(rule or f"'#uname' eq {one['node']}"))
 
     def pair(self, kind, one, first, then, detail):
-        """A colocation or an order; `detail` is what may stand before a resource: its role or its action."""
+        """Adds a colocation or order constraint. `detail` is the key that qualifies a resource: "role" or "action"."""
         options = pairs(one.get("options"))
         if one.get("resource_sets"):
             name = "-".join(resource for part in one["resource_sets"] for resource in part["resource_ids"])
@@ -130,7 +131,7 @@ class Copy:
 
 
 def take_out(resources, wanted, keep_others):
-    """Makes room for what the variables name. Gives the groups and clones that somebody made around such resources."""
+    """Removes the resources that will be recreated. Returns the manually created groups and clones that contain them."""
     parts = {part for group in wanted["resource_groups"] for part in group["resource_ids"]} | {clone["resource_id"] for clone in wanted["resource_clones"]}
     alone = {one["id"] for one in wanted["resource_primitives"]} - parts
     named = alone | parts | {one["id"] for one in wanted["resource_groups"]} | {clone_id(one) for one in wanted["resource_clones"]}
@@ -142,9 +143,9 @@ def take_out(resources, wanted, keep_others):
         resources.remove(top)
         if keep_others and inside - named:
             if inside & named - alone:
-                raise Refused(f"the cluster has '{top.get('id')}' with {', '.join(sorted(inside))}, and the variables do not name "
-                              f"{', '.join(sorted(inside - named))}: name it there, or take it out with 'pcs resource'; "
-                              "with relevo_keep_others: false all goes that they do not name")
+                raise Refused(f"'{top.get('id')}' contains resources that the variables do not define: "
+                              f"{', '.join(sorted(inside - named))}. Add them to the variables, or remove them with 'pcs resource'. "
+                              "To delete all resources that the variables do not define, set relevo_keep_others to false")
             around.append(top)
     return around
 
@@ -161,7 +162,7 @@ def put_back(resources, around):
 
 
 def as_people_set(now, wanted):
-    """What somebody stopped by hand is not started: (resource, option) of today that the variables leave open."""
+    """Yields (resource, option) for each manual setting that the variables do not override, such as a stopped resource."""
     named = {one.get("id"): one for one in wanted.iter() if one.tag in RESOURCES}
     for resource in now.iter():
         new = named.get(resource.get("id"))
@@ -173,7 +174,7 @@ def as_people_set(now, wanted):
 
 
 def build(now, path, wanted, keep_others):
-    """Writes to `path` what the configuration in the file `now` becomes; gives whether that differs."""
+    """Applies the variables to the CIB in the file `now`, and writes the result to `path`. Returns whether it differs."""
     old, new = ET.parse(now), ET.parse(now)
     around = take_out(new.find("configuration/resources"), wanted, keep_others)
     constraints = new.find("configuration/constraints")
@@ -199,9 +200,9 @@ def build(now, path, wanted, keep_others):
     constraints = new.find("configuration/constraints")
     made = {one.get("id") for one in constraints}
     if len(made) < sum(len(wanted[f"constraints_{kind}"]) for kind in ("location", "colocation", "order")):
-        raise Refused("two constraints of the variables are for the same resources: give each an 'id' of its own")
+        raise Refused("two constraints in the variables have the same ID. Give each constraint a unique 'id'")
     constraints.extend(one for one in others if one.get("id") not in made)
-    for section in ("resources", "constraints"):  # all stays in its place
+    for section in ("resources", "constraints"):  # keep the existing order
         places = {one.get("id"): place for place, one in enumerate(old.find(f"configuration/{section}"))}
         part = new.find(f"configuration/{section}")
         part[:] = sorted(part, key=lambda one: places.get(one.get("id"), len(places)))  # pylint: disable=cell-var-from-loop
@@ -230,7 +231,8 @@ def main():
     except Refused as why:
         module.fail_json(msg=f"Nothing was changed: {why}")
     except (KeyError, TypeError) as error:
-        module.fail_json(msg=f"Nothing was changed: an entry of the variables lacks {error} or has another form than in the role's defaults/main.yml")
+        module.fail_json(msg=f"Nothing was changed: an entry in the variables has a missing key or a wrong type ({error}). "
+                             "See defaults/main.yml in the role for the expected structure")
 
 
 if __name__ == "__main__":

@@ -1,5 +1,5 @@
-# From a bare Debian 12 to a running cluster. A second run changes nothing.
-- name: Look whether Relevo is installed
+# Installs Relevo on Debian 12 and creates a running cluster. The tasks are idempotent.
+- name: Check whether Relevo is installed
   ansible.builtin.command: "{{ relevo_prefix }}/bin/relevo --version"
   register: relevo_found
   changed_when: false
@@ -9,7 +9,7 @@
 - name: Install Relevo
   when: relevo_found.rc != 0
   block:
-    - name: Bring the packages
+    - name: Copy the packages to the host
       ansible.builtin.copy:
         src: "{{ item }}"
         dest: /var/cache/
@@ -21,43 +21,43 @@
       environment: {DEBIAN_FRONTEND: noninteractive}
       when: relevo_package | length > 0
 
-    - name: Build and install it from the checkout
+    - name: Build and install Relevo from source
       ansible.builtin.command: "make deps install PREFIX={{ relevo_prefix }}"
       args:
         chdir: "{{ relevo_checkout }}"
       when: relevo_package | length == 0
 
-- name: Give the administrator a password
+- name: Set the password of the hacluster user
   ansible.builtin.user:
     name: hacluster
     password: "{{ ha_cluster_hacluster_password | password_hash('sha512', (inventory_hostname | hash('sha256'))[:16]) }}"
   no_log: true
 
-- name: Run the administration daemon
+- name: Start and enable relevo-hostd
   ansible.builtin.service:
     name: relevo-hostd
     state: started
     enabled: true
 
-- name: Make the cluster
+- name: Create the cluster
   run_once: true
   environment: {PATH: "{{ relevo_path }}"}
   block:
-    - name: Ask whether the hosts know each other
+    - name: Check whether the hosts are authenticated
       ansible.builtin.command: "pcs pcsd status {{ ansible_play_hosts | join(' ') }}"
       register: relevo_hosts
       changed_when: false
       failed_when: false
       check_mode: false
 
-    - name: Let the hosts know each other
+    - name: Authenticate the hosts to each other
       ansible.builtin.command: >-
         pcs host auth -u hacluster -p {{ ha_cluster_hacluster_password | quote }}
         {% for host in ansible_play_hosts %}{{ host }} addr={{ relevo_options[host].pcs_address | default(hostvars[host].relevo_address | default(hostvars[host].ansible_host | default(host))) }} {% endfor %}
       no_log: true
       when: relevo_hosts.rc != 0
 
-    - name: Give all hosts the same configuration and key
+    - name: Distribute the cluster configuration and key
       ansible.builtin.command: >-
         pcs cluster setup {{ ha_cluster_cluster_name }}
         {% for host in ansible_play_hosts %}{{ host }} {% for address in relevo_options[host].corosync_addresses | default([]) %}addr={{ address }} {% endfor %}{% endfor %}
@@ -65,7 +65,7 @@
         creates: /etc/corosync/corosync.conf
       register: relevo_setup
 
-- name: Give them a key of yours
+- name: Install the provided cluster key
   ansible.builtin.copy:
     src: "{{ ha_cluster_corosync_key_src }}"
     dest: /etc/corosync/authkey
@@ -73,14 +73,14 @@
   no_log: true
   when: relevo_setup is changed and ha_cluster_corosync_key_src
 
-- name: Run the cluster, now and after each boot
+- name: Start and enable the cluster services
   ansible.builtin.service:
     name: "{{ item }}"
     state: started
     enabled: true
   loop: [relevo-membershipd, relevo-resmgrd]
 
-- name: Configure what runs on it
+- name: Configure the cluster resources
   run_once: true
   environment: {PATH: "{{ relevo_path }}"}
   block:
@@ -93,7 +93,7 @@
       changed_when: false
       check_mode: false
 
-    - name: Show the plan, and make one change of all
+    - name: Apply the properties, resources and constraints
       relevo_configuration:
         node_options: "{{ ha_cluster_node_options }}"
         cluster_properties: "{{ ha_cluster_cluster_properties }}"
