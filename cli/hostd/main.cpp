@@ -229,16 +229,16 @@ int main(int argc, char** argv) {
   std::optional<std::uint16_t> port;
   bool with_password = false, print_key = false;
   args::OptionGroup options;
-  options.text("--root", "DIR", "Use DIR in place of / (default: RELEVO_ROOT, or /)", root);
-  options.text("--listen", "ADDRESS", "Listen on this IP address (default: the one in hostd.conf, or all)", listen);
-  options.port("--port", "Listen on this TCP port (default: the one in hostd.conf, or 2224)", port);
+  options.text("--root", "DIR", "Use DIR as the root directory (default: RELEVO_ROOT, or /)", root);
+  options.text("--listen", "ADDRESS", "Listen on this IP address (default: from hostd.conf, or all addresses)", listen);
+  options.port("--port", "Listen on this TCP port (default: from hostd.conf, or 2224)", port);
   options.version("relevo-hostd " RELEVO_VERSION);
   options.flag("--key", "Print the key fingerprint that 'pcs host auth' shows for this host, and exit", print_key);
   options.choice("--half", "", {"helper", "network"}, process);  // for the systemd units
   options.text("--account", "USER", "", account);                // for verify_account(), as are the next two
   options.flag("--password", "", with_password);
   options.text("--from", "ADDRESS", "", client_address);
-  args::DaemonOptions command_line("relevo-hostd", "Serve the web UI and perform operations on several hosts.",
+  args::DaemonOptions command_line("relevo-hostd", "Serve the web UI and run cluster commands across hosts.",
                                    std::move(options));
   if (const auto ended = command_line.parse(argc, argv)) {
     fmt::print(ended->code == 0 ? stdout : stderr, "{}", ended->text);

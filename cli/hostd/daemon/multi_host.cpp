@@ -33,7 +33,7 @@ void MultiHostCommands::run_on_hosts(const nlohmann::json& args, const Responder
                                                         {"enable", "", "Cluster Enabled"},
                                                         {"disable", "", "Cluster Disabled"},
                                                         {"destroy", "", "Successfully destroyed cluster"},
-                                                        {"renew", "", "Runs what is installed"}}};
+                                                        {"renew", "", "Now running the installed version"}}};
   const auto* found = std::find_if(verbs.begin(), verbs.end(), [&](const auto& v) { return verb == v.name; });
   if (found == verbs.end()) return responder.end(error_reply(400, msg::hostd::unknown_cluster_command(verb)));
   const auto names = texts_of(args.value("hosts", nlohmann::json()));

@@ -166,7 +166,7 @@ void PcsdHandler::serve(const Route& route, const std::string& user, const Form&
     case Operation::destroy:
       return run_cluster_command("destroy", "Successfully destroyed cluster", respond);
     case Operation::disable_sbd:
-      return respond(text_response("SBD is not used here"));
+      return respond(text_response("SBD is not in use on this node"));
     case Operation::certificate:
       return services_.execute(
           user, "certificate", {{"certificate", form.value("ssl_cert")}, {"key", form.value("ssl_key")}},

@@ -1,4 +1,4 @@
-# The page: bundled by esbuild, packed into one source file. No built file is committed.
+# esbuild bundles the web UI, and pack.py converts the bundle to one source file. Generated files are not committed.
 find_program(ESBUILD esbuild REQUIRED)
 set(bundle ${CMAKE_CURRENT_BINARY_DIR}/bundle)
 file(GLOB_RECURSE page_sources CONFIGURE_DEPENDS *.ts *.tsx *.js *.json *.css)
@@ -11,5 +11,5 @@ add_custom_command(
   COMMAND python3 -B pack.py ${CMAKE_CURRENT_BINARY_DIR}/files.cpp vendor/preact/LICENSE ${bundle}
   WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}
   DEPENDS ${page_sources} index.html icon.svg pack.py translations.py ${catalogue} ${PROJECT_SOURCE_DIR}/common/message/generate.py
-  COMMENT "Bundling the page" VERBATIM)
+  COMMENT "Bundling the web UI" VERBATIM)
 relevo_library(cli_hostd_web PURE SOURCES ${CMAKE_CURRENT_BINARY_DIR}/files.cpp)

@@ -38,10 +38,10 @@ def fences_what_hangs(lab, browser):
     browser.wait("a way to fence it", f"document.querySelector(`{head} [aria-label^='Fence']`)")
     reading.picture(browser, "fence")
     browser.click(f"{head} [aria-label^='Fence']")
-    confirm(browser, "nodo3", "loses its power")
+    confirm(browser, "nodo3", "loses power immediately")
     browser.run("location.hash = '#/timeline'")
     browser.wait_text("nodo3 was fenced", ".timeline")
-    browser.wait_text("hacluster (web page)", ".timeline")
+    browser.wait_text("hacluster (web UI)", ".timeline")
     open_map(browser)
     browser.wait("the node to be back", f"document.querySelector(`{head} .good`)", 60)
     expect(True, "a node that hangs is fenced from the page, told in the timeline, and comes back")
@@ -61,7 +61,7 @@ def vouches_for_what_is_off(lab, browser):
     expect(not re.search(r"\d\sd\s", urgent), f"nobody is said to be silent for days who has just been lost")
     reading.look(browser, "not fenced")
     reading.picture(browser, "not-fenced")
-    browser.click("[aria-labelledby=urgent] [aria-label^='I have']")
+    browser.click("[aria-labelledby=urgent] [aria-label^='Confirm power-off']")
     confirm(browser, "nodo2", "is powered off")
     wait_until("the address to be elsewhere", lambda: lab.wait_one_owner() != "nodo2")
     expect(True, "where the device fails, whoever has switched the host off says so, and what it ran starts elsewhere")
@@ -75,7 +75,7 @@ def tells_whose_view(lab, browser):
     for node in ("nodo2", "nodo3"):
         lab.lab("power-off", node)
     browser.wait_text("No quorum since", ".alone-here")
-    browser.wait_text("only what nodo1 sees", ".alone-here")
+    browser.wait_text("as seen from nodo1", ".alone-here")
     for view in ("now", "map"):
         browser.run(f"location.hash = '#/{view}'")
         browser.wait_text("No quorum since", ".alone-here")
@@ -89,14 +89,14 @@ def says_how_old_it_is(lab, browser):
     """The host that the page comes from hangs; the browser's clock is put forward, so nobody has to wait."""
     lab.lab("pause", "nodo1")
     try:
-        browser.wait_text("No answer for", ".lost")
+        browser.wait_text("No response for", ".lost")
         browser.wait_text("old", ".live")
         reading.look(browser, "old")
         browser.run("window.clock = Date.now; Date.now = () => clock() + 15_000; 0")
         browser.wait("the nodes' own addresses", "document.querySelectorAll('.lost a').length === 3")
         reading.picture(browser, "old")
         browser.run("Date.now = () => clock() + (12 * 3600 - 100) * 1000; 0")
-        browser.wait_text("This session ends at", "main [role=alert]")
+        browser.wait_text("This session expires at", "main [role=alert]")
         browser.run("Date.now = clock; 0")
     finally:
         lab.lab("resume", "nodo1")

@@ -36,7 +36,7 @@ def tells_what_is_where(lab, browser):
     answer = json.loads(lab.sh("nodo1", "relevo", "simulate", "--kill", f"{holder}.example.com", "--json"))
     after = next(one["after"] for one in answer["resources"] if one["resource"] == "VIP")
     successor = re.fullmatch(r"Started (\w+)\.example\.com", after).group(1)
-    browser.wait_text(f"{successor} takes it", "[data-resource=VIP] dl")
+    browser.wait_text(f"fails over to {successor}", "[data-resource=VIP] dl")
     expect(True, f"3: the address is on {holder}, since when, and {successor} would take it, as 'relevo simulate --kill' says")
 
 
@@ -49,7 +49,7 @@ def follows_the_shell(lab, browser):
     browser.run("location.hash = '#/timeline'")
     browser.wait(f"the move from {holder} with its duration, its reasons and who wanted it", f"""
       [...document.querySelectorAll('.timeline li')].map((one) => one.innerText).some((text) =>
-        /VIP {holder} → {successor}, [\\d.]+\\ss without it: .*standby; {successor} was the only one left/.test(text) && text.includes('by root'))""")
+        /VIP {holder} → {successor}, [\\d.]+\\ss of downtime: .*standby; {successor} was the only one left/.test(text) && text.includes('by root'))""")
     asked = [one for one in browser.requests if "/events" in one]
     expect(browser.run("window.mark") == 1 and not asked, f"4: after 'pcs node standby' card and timeline follow without a reload or a request {asked or ''}")
     lab.sh(holder, "pcs", "node", "unstandby", f"{holder}.example.com")
@@ -74,7 +74,7 @@ def changes_from_the_page(lab, browser):
     browser.run("""window.told = ''; new MutationObserver(() => window.told += document.getElementById('main').innerText)
       .observe(document.getElementById('main'), {childList: true, subtree: true}); 0""")
     browser.click("dialog footer .main")
-    browser.wait("the page to know where its address goes", f"window.told.includes('This address moves to {successor}')")
+    browser.wait("the page to know where its address goes", f"window.told.includes('The virtual IP is moving to {successor}')")
     lab.wait_owner(successor)
     browser.wait("the same sheet to say that it is done", "document.querySelector('dialog .outcome .good')", 30)
     expect(changes(lab) == before + 1, "5: confirmed: the address moves, the sheet says when it is done, and the configuration has changed once")
@@ -116,7 +116,7 @@ def makes_resources(lab, browser):
     """One that cannot start, while fencing is on by mistake."""
     lab.sh("nodo1", "pcs", "property", "set", "stonith-enabled=true")
     go(browser, "now")
-    browser.wait_text("without a fence device", "[aria-labelledby=urgent]")
+    browser.wait_text("no fence device is configured", "[aria-labelledby=urgent]")
     browser.click("[aria-labelledby=urgent] .acts button")
     browser.wait_text("pcs property set stonith-enabled=false", "dialog")
     browser.click("dialog footer .main")
@@ -214,7 +214,7 @@ def edits_constraints(lab, browser):
     browser.press("Escape")
     lab.sh("nodo1", "sh", "-c", command)
     expect(bond() == before | {"score": "50"}, "the command that the page shows does the same")
-    browser.wait_text("(50)", ".plain")
+    browser.wait_text("(score 50)", ".plain")
     browser.click(".plain button")
     browser.focus("dialog input")
     browser.type("INFINITY")
@@ -267,7 +267,7 @@ def tells_faults_at_fields(browser):
     browser.run("document.getElementById('field-ip').select()")
     browser.type("172.31.0.200")
     browser.click("main form .main")
-    browser.wait_text("at 172.31.0.200, which its certificate does not have yet", "dialog .warnings")
+    browser.wait_text("certificate does not cover 172.31.0.200", "dialog .warnings")
     expect(True, "who makes another address hears that browsers will ask there")
     browser.press("Escape")
 
@@ -286,7 +286,7 @@ def changes_options(browser):
     browser.run("document.querySelector('.code').closest('details').open = true; document.querySelector('.code input').select()")
     browser.type("soon")
     browser.click(".code button")
-    browser.wait_text("This must be a time", ".code .alarm")
+    browser.wait_text("The value must be a duration", ".code .alarm")
     browser.wait("the field to be ready for another one", "!document.querySelector('dialog') && document.activeElement.matches('.code input[aria-invalid=true]')")
     expect(True, "a time of an operation that is none is told at its field")
     browser.run("document.activeElement.select()")
@@ -350,12 +350,12 @@ def gives_roles(browser):
         browser.run(f"""(() => {{ const field = document.querySelector('dialog select'); field.value = '{role}';
           field.dispatchEvent(new Event('change', {{bubbles: true}})); }})()""")
         if role == "admin":
-            browser.wait_text("decides what runs as root on every host", "dialog")
+            browser.wait_text("can run programs as root on every node", "dialog")
     browser.type("vera")
     browser.click("dialog footer .main")
     browser.wait_text("vera", "dialog .plain")
     look(browser, "roles")
-    expect(browser.text("dialog .plain").split() == ["vera", "looks"], "an admin says who may look")
+    expect(browser.text("dialog .plain").split() == ["vera", "Viewer"], "an administrator assigns the Viewer role")
     browser.press("Escape")
 
 

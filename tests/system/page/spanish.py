@@ -90,7 +90,7 @@ def changes(lab, browser):
         lab.sh("nodo1", "pcs", *command.split(), check=False)
     browser.wait("the failure to be told", "location.hash = '#/timeline', document.querySelector('.timeline')?.innerText.includes('broken falló')")
     browser.run("location.hash = '#/map'")
-    browser.wait_text("en espera", "[data-node='nodo3.example.com']")
+    browser.wait_text("en standby", "[data-node='nodo3.example.com']")
     look(browser, "after many changes and a failure")
     look(browser, "why something runs where it runs", *(f"resource/{one}" for one in ("VIP", "both", "broken", "copies", "two")))
     lab.sh("nodo1", "pcs", "node", "unstandby", "nodo3.example.com")
@@ -111,7 +111,7 @@ def fences(lab, browser):
     lab.sh("nodo1", "pcs", "property", "set", "stonith-enabled=true")
     lab.lab("power-off", "nodo2")
     browser.run("location.hash = '#/now'")
-    browser.wait_text("No se pudo aislar nodo2", "[aria-labelledby=urgent]", 60)
+    browser.wait_text("No se pudo aplicar fencing a nodo2", "[aria-labelledby=urgent]", 60)
     look(browser, "with a node that is lost and could not be fenced")
     look(browser, "why nothing of it starts", "resource/copies")
 
@@ -127,7 +127,7 @@ def is_alone(lab, browser):
         browser.focus("dialog form input")
         browser.type("nodo1")
     browser.click("dialog footer .main")
-    browser.wait_text("ahora no se puede cambiar nada", "dialog [role=alert]")
+    browser.wait_text("No se puede aplicar el cambio: el clúster no tiene quórum", "dialog [role=alert]")
     expect(browser.run("!document.querySelector('.unsaid')"), "so is the answer to who wants to change something then")
 
 

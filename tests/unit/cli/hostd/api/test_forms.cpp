@@ -43,10 +43,10 @@ TEST_CASE("forms: a constraint gets other values, and keeps its id and what else
     return std::pair(describe_constraint(changed)["text"].get<std::string>(), done->equivalent_command);
   };
   const auto place = text_after({{"do", "constraint"}, {"id", "l"}, {"node", "nodo2"}, {"score", "50"}});
-  CHECK(place.first == "VIP prefers nodo2.example.com with 50");
+  CHECK(place.first == "VIP prefers nodo2.example.com with score 50");
   CHECK(place.second == R"(cibadmin --modify --xml-text '<rsc_location id="l" node="nodo2.example.com" score="50"/>')");
   CHECK(text_after({{"do", "constraint"}, {"id", "c"}, {"score", "-7"}}).first ==
-        "web runs apart from VIP if it can (-7)");
+        "web does not run on the same node as VIP if possible (score -7)");
   CHECK(text_after({{"do", "constraint"}, {"id", "order"}, {"kind", "Serialize"}}).first ==
         "web starts after VIP (Serialize)");
   const auto moved = intended({{"do", "constraint"}, {"id", "l"}, {"score", "1"}}, document);

@@ -318,8 +318,8 @@ TEST_CASE("details: constraints are sentences, and scores have their reasons", "
   REQUIRE(settings);
   INFO((*settings)["constraints"].dump());
   REQUIRE((*settings)["constraints"].size() == 2);
-  CHECK((*settings)["constraints"][0]["text"] == "web runs with VIP");
-  CHECK((*settings)["constraints"][1]["text"] == "VIP prefers nodo1.example.com with INFINITY");
+  CHECK((*settings)["constraints"][0]["text"] == "web runs on the same node as VIP");
+  CHECK((*settings)["constraints"][1]["text"] == "VIP prefers nodo1.example.com with score INFINITY");
   const auto why = explanation_of(document, "VIP", today);
   REQUIRE(why);
   INFO(why->dump(2));
