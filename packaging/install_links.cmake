@@ -34,7 +34,7 @@ list(TRANSFORM daemons PREPEND "${root}/${sbindir}/" OUTPUT_VARIABLE programs)
 set(write_page python3 "${units}/../manual_page.py" "${root}/share/man")
 execute_process(COMMAND ${write_page} 1 "${root}/${bindir}/relevo" COMMAND_ERROR_IS_FATAL ANY)
 execute_process(COMMAND ${write_page} 8 ${programs} COMMAND_ERROR_IS_FATAL ANY)
-execute_process(COMMAND ${write_page} 5 "${units}/../../docs/guide/cluster-conf.md" cluster.conf "Relevo cluster membership configuration file"
+execute_process(COMMAND ${write_page} 5 "${units}/../../docs/guide/cluster-conf.md" cluster.conf "Relevo cluster configuration file"
   COMMAND_ERROR_IS_FATAL ANY)
 foreach(page man1/relevo.1 man5/cluster.conf.5)
   list(APPEND CMAKE_INSTALL_MANIFEST_FILES "${CMAKE_INSTALL_PREFIX}/share/man/${page}")
