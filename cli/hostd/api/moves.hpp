@@ -21,7 +21,7 @@ struct Move {
   std::optional<std::size_t> stop{};  ///< the stop on the old node; not set if that node was lost
   std::optional<std::size_t> cause{};
   UserMessage cause_message{};     ///< the description of the cause, with secrets hidden
-  UserMessage placement_reason{};  ///< why the new node was chosen: `n2 was the only one left`; empty if unknown
+  UserMessage placement_reason{};  ///< why the new node was chosen: `n2 was the only eligible node`; empty if unknown
   /// The downtime, or 0 if it is unknown. It lasts from the resource failure, the node failure or the beginning of the
   /// stop until the end of the start.
   std::int64_t downtime_ms = 0;

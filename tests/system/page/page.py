@@ -49,7 +49,7 @@ def follows_the_shell(lab, browser):
     browser.run("location.hash = '#/timeline'")
     browser.wait(f"the move from {holder} with its duration, its reasons and who wanted it", f"""
       [...document.querySelectorAll('.timeline li')].map((one) => one.innerText).some((text) =>
-        /VIP {holder} → {successor}, [\\d.]+\\ss of downtime: .*standby; {successor} was the only one left/.test(text) && text.includes('by root'))""")
+        /VIP {holder} → {successor}, [\\d.]+\\ss of downtime: .*standby; {successor} was the only eligible node/.test(text) && text.includes('by root'))""")
     asked = [one for one in browser.requests if "/events" in one]
     expect(browser.run("window.mark") == 1 and not asked, f"4: after 'pcs node standby' card and timeline follow without a reload or a request {asked or ''}")
     lab.sh(holder, "pcs", "node", "unstandby", f"{holder}.example.com")
