@@ -1,4 +1,4 @@
-# Checks of README.md and docs/. docs/CONTRIBUTING.md describes them.
+# Checks of README.md, docs/, and the English of the message catalogue and the web UI. docs/CONTRIBUTING.md describes them.
 add_executable(test_docs_tables print_tables.cpp)
 target_link_libraries(test_docs_tables PRIVATE relevo_cli_compat_pcs relevo_resmgr_model nlohmann_json::nlohmann_json)
 set_target_properties(test_docs_tables PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)

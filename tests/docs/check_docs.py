@@ -1,19 +1,21 @@
-"""Checks README.md and the pages under docs/.
+"""Checks README.md, the pages under docs/, and the English of the message catalogue and the web UI.
 
 usage: check_docs.py links|wording|spelling|manual_page|checker
 
   links        every relative link and anchor resolves, the manual's index lists every page, and files that
                the source tree mentions under docs/ exist
-  wording      no prose matches a pattern of wording-patterns.txt
-  spelling     codespell finds nothing
+  wording      no prose, message or web UI text matches a pattern of wording-patterns.txt
+  spelling     codespell finds nothing in the same texts
   manual_page  a table that is converted to a manual page keeps its column headings
-  checker      the link and wording checks detect planted faults
+  checker      the link, wording and spelling checks detect planted faults
 """
 
+import json
 import re
 import subprocess
 import sys
 import tempfile
+import tomllib
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
@@ -22,6 +24,8 @@ from skips import need_program
 
 HERE = Path(__file__).resolve().parent
 SOURCE_DIRECTORIES = ("agents", "cli", "common", "membership", "packaging", "resmgr", "tests")
+CATALOGUE = SOURCE / "common/message/catalogue"
+WEB_WORDS = SOURCE / "cli/hostd/web/words/en.json"
 
 
 def broken_links(page: Path) -> Iterator[str]:
@@ -53,14 +57,58 @@ def broken_references_in_sources() -> Iterator[str]:
                         yield f"{file}: docs/{name} does not exist"
 
 
-def discouraged_wording(page: Path) -> Iterator[str]:
-    """Code and one-word table cells are exempt, because they quote commands, output and values."""
-    patterns = [line.split("\t") for line in (HERE / "wording-patterns.txt").read_text(encoding="utf-8").splitlines()]
+def english_files() -> list[Path]:
+    return [*all_pages(), *sorted(CATALOGUE.glob("*.toml")), WEB_WORDS]
+
+
+def messages(file: Path) -> Iterator[tuple[str, str]]:
+    """Yields the location and English text of each entry in a catalogue file or in the words of the web UI.
+
+    Placeholders are replaced, because their names are not displayed.
+    """
+    text = file.read_text(encoding="utf-8")
+    if file.suffix == ".toml":
+        entries = {f"{name}.{form}": entry[form] for name, entry in tomllib.loads(text).items()
+                   for form in ("en", "web_en") if form in entry}
+    else:
+        entries = json.loads(text)
+    for key, message in entries.items():
+        for line in message.splitlines():
+            yield f"{file}: {key}", re.sub(r"\{\w+\}", "VALUE", line)
+
+
+def prose(page: Path) -> Iterator[tuple[str, str]]:
+    """Code and one-word table cells are replaced, because they quote commands, output and values."""
     for number, line in prose_lines(page.read_text(encoding="utf-8")):
-        prose = re.sub(r"(?<=\| )\w+(?= \|)", "CODE", without_code_spans(line))
+        yield f"{page}:{number}", re.sub(r"(?<=\| )\w+(?= \|)", "CODE", without_code_spans(line))
+
+
+def page_lines(page: Path) -> Iterator[tuple[str, str]]:
+    for number, line in enumerate(page.read_text(encoding="utf-8").splitlines(), 1):
+        yield f"{page}:{number}", line
+
+
+def discouraged_wording(file: Path) -> Iterator[str]:
+    """A single word in quotes is exempt, because it is a literal value."""
+    patterns = [line.split("\t") for line in (HERE / "wording-patterns.txt").read_text(encoding="utf-8").splitlines()]
+    for location, text in prose(file) if file.suffix == ".md" else messages(file):
         for name, pattern in patterns:
-            for found in re.finditer(pattern, prose):
-                yield f'{page}:{number}: "{found[0].strip()}" ({name}): see "Writing rules" in docs/CONTRIBUTING.md'
+            for found in re.finditer(pattern, re.sub(r"'\w+'", "VALUE", text)):
+                yield f'{location}: "{found[0].strip()}" ({name}): see "Writing rules" in docs/CONTRIBUTING.md'
+
+
+def misspellings(*files: Path) -> Iterator[str]:
+    """Gives codespell only the English lines, because the catalogue also contains Spanish."""
+    need_program("codespell", "codespell")
+    lines = [line for file in files for line in (page_lines(file) if file.suffix == ".md" else messages(file))]
+    with tempfile.TemporaryDirectory() as directory:
+        Path(directory, "english.txt").write_text("".join(f"{text}\n" for _, text in lines), encoding="utf-8")
+        done = subprocess.run(["codespell", "english.txt"], cwd=directory, text=True, capture_output=True, check=False)
+    findings = re.findall(r"^english\.txt:(\d+): (.*)", done.stdout, re.M)
+    for number, correction in findings:
+        yield f"{lines[int(number) - 1][0]}: {correction}"
+    if done.returncode != 0 and not findings:
+        yield f"codespell failed with exit code {done.returncode}: {done.stdout}{done.stderr}"
 
 
 def check_links() -> Iterator[str]:
@@ -71,15 +119,12 @@ def check_links() -> Iterator[str]:
 
 
 def check_wording() -> Iterator[str]:
-    for page in all_pages():
-        yield from discouraged_wording(page)
+    for file in english_files():
+        yield from discouraged_wording(file)
 
 
 def check_spelling() -> Iterator[str]:
-    need_program("codespell", "codespell")
-    done = subprocess.run(["codespell", *map(str, all_pages())], text=True, capture_output=True, check=False)
-    if done.returncode != 0:
-        yield done.stdout + done.stderr
+    yield from misspellings(*english_files())
 
 
 def check_manual_page() -> Iterator[str]:
@@ -92,19 +137,34 @@ def check_manual_page() -> Iterator[str]:
 
 
 def check_checker() -> Iterator[str]:
-    cases: list[tuple[Callable[[Path], Iterator[str]], str, int]] = [
-        (broken_links, "# A `b` c\n[ok](#a-b-c) [ok](page.md#a-b-c) `[code](missing.md)`\n", 0),
-        (broken_links, "# Title\n[file](missing.md) ![picture](missing.webp) [anchor](#missing)\n", 3),
-        (broken_links, "```sh\n# comment\n```\n[anchor](#comment)\n", 1),
-        (discouraged_wording, "Nobody looks after it.\n", 2),
-        (discouraged_wording, "It prints `nobody has it`.\n```\nnobody has it\n```\n", 0),
+    # Each case has a check, the name and content of a file, and one fragment for each expected finding.
+    cases: list[tuple[Callable[[Path], Iterator[str]], str, str, list[str]]] = [
+        (broken_links, "page.md", "# A `b` c\n[ok](#a-b-c) [ok](page.md#a-b-c) `[code](missing.md)`\n", []),
+        (broken_links, "page.md", "# Title\n[file](missing.md) ![picture](missing.webp) [anchor](#missing)\n",
+         ["missing.md", "missing.webp", "#missing"]),
+        (broken_links, "page.md", "```sh\n# comment\n```\n[anchor](#comment)\n", ["#comment"]),
+        (discouraged_wording, "page.md", "Nobody looks after it.\n", ["Nobody", "looks after"]),
+        (discouraged_wording, "page.md", "It prints `nobody has it`.\n```\nnobody has it\n```\n", []),
+        (discouraged_wording, "area.toml", '[a]\nen = "nobody has it"\n[b]\nen = "ok"\nweb_en = "start anew"\n', ["a.en", "b.web_en"]),
+        (discouraged_wording, "area.toml", '# nobody\n[nobody]\nen = "{nobody} failed"\nes = "nobody"\n', []),
+        (discouraged_wording, "area.toml", "[a]\nen = \"use the role 'nobody'\"\n", []),
+        (discouraged_wording, "en.json", '{"nobody": "{nobody} failed", "bar.help": "Reload the page"}', ["bar.help"]),
+        (misspellings, "page.md", "# Title\n```\nrecieve\n```\n", ["page.md:3: recieve"]),
+        (misspellings, "area.toml", '[a]\nen = "one\\ntwo"\n[b]\nen = "recieve"\nweb_en = "seperate"\n',
+         ["b.en: recieve", "b.web_en: seperate"]),
+        (misspellings, "area.toml", '[a]\nen = "{recieve} failed"\nes = "recieve"\nweb_es = "recieve"\n', []),
+        (misspellings, "en.json", '{"recieve": "OK", "bar.help": "Seperate"}', ["bar.help: Seperate"]),
     ]
+    for file in (CATALOGUE / "general.toml", WEB_WORDS):
+        if file not in english_files() or not list(messages(file)):
+            yield f"{file} is not checked"
     with tempfile.TemporaryDirectory() as directory:
-        page = Path(directory, "page.md")
-        for check, text, expected in cases:
-            page.write_text(text, encoding="utf-8")
-            if len(found := list(check(page))) != expected:
-                yield f"expected {expected} findings in {text!r}, got {found}"
+        for check, name, text, expected in cases:
+            file = Path(directory, name)
+            file.write_text(text, encoding="utf-8")
+            found = list(check(file))
+            if len(found) != len(expected) or not all(fragment in finding for fragment, finding in zip(expected, found)):
+                yield f"expected the findings {expected} in {text!r}, got {found}"
 
 
 def main() -> int:
