@@ -12,9 +12,11 @@ namespace {
 
 constexpr const char* usage =
     "Usage: corosync-blackbox\n"
-    "The last notes of this node's membership daemon, oldest first, whatever its log level.\n"
-    "  --root DIR     the cluster whose files are below DIR\n"
-    "  -h, -V\n";
+    "Print the recent log messages of the membership daemon on this node, oldest first.\n"
+    "The output includes messages below the configured log level.\n"
+    "  --root DIR     Use DIR instead of / as the root directory\n"
+    "  -h             Show this help and exit\n"
+    "  -V             Show the version and exit\n";
 
 const std::vector<tool::Option>& options() {
   static const std::vector<tool::Option> all{{'h', "help"}, {'V', "version"}, {0, "root", true}};

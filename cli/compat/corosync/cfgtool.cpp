@@ -15,17 +15,18 @@ namespace {
 
 constexpr const char* usage =
     "Usage: corosync-cfgtool [-i LINK] [-b] -s | -n | -R | -L | -k NODEID | -a NODEID | -H [--force]\n"
-    "  -s         the links of this node, and who is connected over each\n"
-    "  -b         with -s: one letter a node (n this node, 3 connected, 1 not)\n"
-    "  -i LINK    with -s: only the link with this number or address\n"
-    "  -n         the nodes that are reachable, with their links\n"
-    "  -R         the whole cluster takes over the configuration file of this node\n"
-    "  -L         the log files of this node are opened again\n"
-    "  -k NODEID  that node leaves the cluster: its membership daemon ends\n"
-    "  -a NODEID  the addresses of a node\n"
-    "  -H         the membership daemon of this node ends; --force is accepted: nothing here can veto it\n"
-    "  --root DIR the cluster whose files are below DIR\n"
-    "  -h, -V\n";
+    "  -s             Show the links of this node and the nodes that are connected over each link\n"
+    "  -b             With -s, print one character per node (n: this node, 3: connected, 1: disconnected)\n"
+    "  -i LINK        With -s, show only the link with this number or address\n"
+    "  -n             List the reachable nodes and their links\n"
+    "  -R             Apply the configuration file of this node to all nodes\n"
+    "  -L             Reopen the log files on this node\n"
+    "  -k NODEID      Stop the membership daemon on the given node, so that the node leaves the cluster\n"
+    "  -a NODEID      Print the addresses of a node\n"
+    "  -H             Stop the membership daemon on this node (--force is accepted and ignored)\n"
+    "  --root DIR     Use DIR instead of / as the root directory\n"
+    "  -h             Show this help and exit\n"
+    "  -V             Show the version and exit\n";
 
 const std::vector<tool::Option>& options() {
   static const std::vector<tool::Option> all{

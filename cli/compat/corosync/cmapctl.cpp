@@ -22,16 +22,28 @@ namespace {
 constexpr int look_again_ms = 250;
 
 constexpr const char* usage =
-    "Usage: corosync-cmapctl [-b] [-q] [-m icmap|stats] [PREFIX...]      the keys (that begin so)\n"
-    "       corosync-cmapctl [-b] [-q] [-m icmap|stats] -g KEY...        these keys; -q: only the values\n"
-    "       corosync-cmapctl -s KEY TYPE VALUE                           sets a key; TYPE: i8 .. i64, u8 .. u64, flt, dbl, str\n"
-    "       corosync-cmapctl -d KEY... | -D PREFIX...                    deletes keys\n"
-    "       corosync-cmapctl -p FILE                                     what a file says: KEY TYPE VALUE, ^KEY, ^^PREFIX\n"
-    "       corosync-cmapctl [-m icmap|stats] -t KEY | -T PREFIX         shows changes until q or the end of the input\n"
-    "       corosync-cmapctl -C knet|ipc|totem|schedmiss|all             clears statistics\n"
-    "Set can be: quorum.expected_votes, quorum.cancel_wait_for_all for the cluster; logging.debug (on, off, trace),\n"
-    "uidgid.uid.NUMBER and uidgid.gid.NUMBER (1) for this node. Everything else comes from the configuration file.\n"
-    "-b is accepted: no key here is binary. --root DIR: the cluster whose files are below DIR. -h, -V.\n";
+    "Usage: corosync-cmapctl [-b] [-q] [-m icmap|stats] [COMMAND | PREFIX...]\n"
+    "Without a command, list all keys, or the keys that start with PREFIX.\n"
+    "Commands:\n"
+    "  -g KEY...         Print these keys\n"
+    "  -s KEY TYPE VALUE\n"
+    "                    Set a key; TYPE is i8, i16, i32, i64, u8, u16, u32, u64, flt, dbl or str\n"
+    "  -d KEY...         Delete these keys\n"
+    "  -D PREFIX...      Delete the keys that start with PREFIX\n"
+    "  -p FILE           Apply the lines in FILE: 'KEY TYPE VALUE' sets a key; '^KEY' and '^^PREFIX' delete keys\n"
+    "  -t KEY            Show changes to a key until you type q or the input ends\n"
+    "  -T PREFIX         Show changes to the keys that start with PREFIX\n"
+    "  -C GROUP          Clear statistics; GROUP is knet, ipc, totem, schedmiss or all\n"
+    "Options:\n"
+    "  -m icmap|stats    Select the configuration keys (icmap, default) or the statistics (stats)\n"
+    "  -q                Print only the values\n"
+    "  -b                Ignored; accepted for compatibility\n"
+    "  --root DIR        Use DIR instead of / as the root directory\n"
+    "  -h                Show this help and exit\n"
+    "  -V                Show the version and exit\n"
+    "You can set quorum.expected_votes and quorum.cancel_wait_for_all for the whole cluster.\n"
+    "You can set logging.debug (on, off or trace), uidgid.uid.NUMBER and uidgid.gid.NUMBER (1) for this node.\n"
+    "All other keys are read-only. To change a setting, edit the configuration file.\n";
 
 const std::vector<tool::Option>& options() {
   static const std::vector<tool::Option> all{

@@ -8,14 +8,14 @@
 namespace relevo::cli::corosync {
 namespace {
 
-
 constexpr const char* usage =
     "Usage: corosync-cpgtool [-d DELIMITER] [-e] [-n]\n"
-    "  -d DELIMITER   one line a member, with this between the fields\n"
-    "  -e             group names byte by byte, also what cannot be printed\n"
-    "  -n             only the names of the groups\n"
-    "  --root DIR     the cluster whose files are below DIR\n"
-    "  -h, -V\n";
+    "  -d DELIMITER   Print one line per group member, with DELIMITER between the fields\n"
+    "  -e             Do not escape unprintable characters in group names\n"
+    "  -n             List only the group names\n"
+    "  --root DIR     Use DIR instead of / as the root directory\n"
+    "  -h             Show this help and exit\n"
+    "  -V             Show the version and exit\n";
 
 const std::vector<tool::Option>& options() {
   static const std::vector<tool::Option> all{{'d', "delimiter", true}, {'e', "raw"}, {'n', "names"}, {'h', "help"},

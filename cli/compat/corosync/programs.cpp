@@ -10,8 +10,7 @@ namespace {
 
 int print_version(const std::vector<std::string>& args) {
   if (!tool::asks_version(args, {"-v", "--version"})) return tool::report_version_only("corosync");
-  fmt::print("Corosync Cluster Engine, version '3.1.7'\nThe programs of relevo {}, which speak its formats\n",
-             RELEVO_VERSION);
+  fmt::print("Corosync Cluster Engine, version '3.1.7'\nProvided by relevo {} for compatibility\n", RELEVO_VERSION);
   return 0;
 }
 

@@ -17,22 +17,24 @@ constexpr int quorate = 0;
 constexpr int not_quorate = 2;
 
 constexpr const char* usage =
-    "Usage: corosync-quorumtool [-s | -l | -m | -W q|x | -e VOTES | -v VOTES [-n NODEID] | -f] [-p] [-i] [-a] [-H] [-o a|n|i]\n"
-    "  -s             the quorum and the members (default); exit 0 quorate, 2 not quorate, 1 error\n"
-    "  -l             the members\n"
-    "  -p             as -s (or with -l), with the Qdevice column also where there is no arbiter\n"
-    "  -m             as -s, again at every change, until Ctrl-C\n"
-    "  -W q|x         waits until this partition is quorate (q), or until it is not (x)\n"
-    "  -e VOTES       changes the expected votes of the whole cluster\n"
-    "  -v VOTES       changes the votes of a node (-n; else this one), in the configuration of the whole cluster\n"
-    "  -f             the arbiter is taken out: says where\n"
-    "  -n NODEID      with -v; else checked and without effect, as in the original\n"
-    "  -i             addresses instead of names\n"
-    "  -a             every address of a node\n"
-    "  -H             node ids in hexadecimal\n"
-    "  -o a|n|i       sorts by address, name or node id\n"
-    "  --root DIR     the cluster whose files are below DIR\n"
-    "  -h, -V\n";
+    "Usage: corosync-quorumtool [-s | -l | -m | -W q|x | -e VOTES | -v VOTES [-n NODEID] | -f] [-p] [-i] [-a] [-H] [-o "
+    "a|n|i]\n"
+    "  -s             Show quorum and members (default); exit with 0 if quorate, 2 if not, and 1 on error\n"
+    "  -l             List the members\n"
+    "  -p             Include the Qdevice column even if there is no quorum device\n"
+    "  -m             Show the status again after every change, until you press Ctrl-C\n"
+    "  -W q|x         Wait until this partition has quorum (q) or does not have quorum (x)\n"
+    "  -e VOTES       Set the expected votes of the cluster\n"
+    "  -v VOTES       Set the votes of a node, and save them in the configuration of every node\n"
+    "  -f             Not supported; run 'relevo quorum device remove' to remove the quorum device\n"
+    "  -n NODEID      With -v, select the node (default: this node)\n"
+    "  -i             Show addresses instead of node names\n"
+    "  -a             Show all addresses of each node\n"
+    "  -H             Show node IDs in hexadecimal\n"
+    "  -o a|n|i       Sort by address (a), name (n) or node ID (i)\n"
+    "  --root DIR     Use DIR instead of / as the root directory\n"
+    "  -h             Show this help and exit\n"
+    "  -V             Show the version and exit\n";
 
 const std::vector<tool::Option>& options() {
   static const std::vector<tool::Option> all{

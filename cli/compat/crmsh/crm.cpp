@@ -62,7 +62,8 @@ Words names_of(const CommandTable& level) {
 
 void print_help() {
   fmt::print(
-      "Usage: crm [LEVEL] COMMAND ...      without words: a prompt\n\n"
+      "Usage: crm [LEVEL] COMMAND ...\n"
+      "Run crm without arguments to open an interactive prompt.\n\n"
       "  status [full|xml]\n  verify\n  configure {}\n",
       join(Configure::commands(), "|"));
   for (const auto& [name, level] : levels()) fmt::print("  {} {}\n", name, join(names_of(level), "|"));

@@ -254,11 +254,11 @@ int start_cluster(const Words& words) {
   cluster_admin::StartRequest request;
   bool wait = false;
   Options options("crm cluster start [--no-wait | --wait-limit=S | --root=DIR]", "Start the cluster on this node.");
-  options.value("--root", "DIR", "use DIR instead of / as the root directory", request.root);
-  options.flag("--wait", "wait until the node is up (default); =N waits at most N seconds", wait, request.wait_s, 1,
-               cluster_admin::longest_start_wait_s);
-  options.flag("--no-wait", "return without waiting", request.no_wait);
-  options.number("--wait-limit", "wait at most this many seconds (default: 60)", request.wait_s, 1,
+  options.value("--root", "DIR", "Use DIR instead of / as the root directory", request.root);
+  options.flag("--wait", "Wait until the node is online (default); --wait=N waits at most N seconds", wait,
+               request.wait_s, 1, cluster_admin::longest_start_wait_s);
+  options.flag("--no-wait", "Return without waiting for the node", request.no_wait);
+  options.number("--wait-limit", "Wait at most this many seconds (default: 60)", request.wait_s, 1,
                  cluster_admin::longest_start_wait_s);
   if (const auto ended = options.words(0, 0).parse_or_end(first_argument(words))) return *ended;
   return cluster_admin::start_local_node(request);
@@ -270,8 +270,8 @@ int stop_cluster(const Words& words) {
   std::string root;
   bool if_running = false;
   Options options("crm cluster stop [--if-running | --root=DIR]", "Stop the resources and the cluster on this node.");
-  options.value("--root", "DIR", "use DIR instead of / as the root directory", root);
-  options.flag("--if-running", "exit with 0 if the cluster is not running on this node", if_running);
+  options.value("--root", "DIR", "Use DIR instead of / as the root directory", root);
+  options.flag("--if-running", "Exit with status 0 if the cluster is not running on this node", if_running);
   if (const auto ended = options.words(0, 0).parse_or_end(first_argument(words))) return *ended;
   return supervisor::stop_local_node(io::find_root(root), if_running);
 }

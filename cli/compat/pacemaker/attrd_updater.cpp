@@ -16,17 +16,20 @@ namespace {
 
 constexpr const char* attrd_usage =
     "Usage: attrd_updater -n NAME (-U VALUE | -Q | -D) [-N NODE | -A]\n"
-    "  -n, --name NAME        the attribute\n"
-    "  -U, --update VALUE     set it (also -v and -B)\n"
-    "  -Q, --query            print the value\n"
-    "  -D, --delete           remove it\n"
-    "  -N, --node NODE        the node (default: this one)\n"
-    "  -A, --all              with -Q: of all nodes\n"
-    "  -d, --delay TIME       resources follow the new value after this time, with what else has changed\n"
-    "  -p, --private          keep a new attribute out of the CIB, so that it moves no resource\n"
-    "  -s, --set ID; -l, --lifetime; -R, --refresh; -Y, --update-delay: taken without effect\n"
-    "      --root DIR         the cluster whose files are below DIR\n"
-    "  -h, --help\n";
+    "  -n, --name NAME        Select the transient node attribute\n"
+    "  -U, --update VALUE     Set the attribute to VALUE (aliases: -v, -B)\n"
+    "  -Q, --query            Print the value of the attribute\n"
+    "  -D, --delete           Delete the attribute\n"
+    "  -N, --node NODE        Select the node (default: this node)\n"
+    "  -A, --all              With -Q, print the value on every node\n"
+    "  -d, --delay TIME       Wait this long for further changes before the cluster acts on the new value\n"
+    "  -p, --private          Keep a new attribute out of the CIB, so that it does not affect resources\n"
+    "  -s, --set ID           Ignored; accepted for compatibility\n"
+    "  -l, --lifetime TIME    Ignored; accepted for compatibility\n"
+    "  -R, --refresh          Ignored; accepted for compatibility\n"
+    "  -Y, --update-delay     Ignored; accepted for compatibility\n"
+    "      --root DIR         Use DIR instead of / as the root directory\n"
+    "  -h, --help             Show this help and exit\n";
 
 const std::vector<tool::Option>& attrd_options() {
   static const std::vector<tool::Option> all{{'n', "name", true},    {'U', "update", true},

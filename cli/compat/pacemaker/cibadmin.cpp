@@ -21,30 +21,34 @@ namespace {
 
 constexpr const char* usage =
     "Usage: cibadmin COMMAND [options]\n"
+    "Query or change the CIB as XML.\n"
     "Commands:\n"
-    "  -Q, --query            print the CIB, a section (-o) or what an XPath (-A) matches\n"
-    "  -C, --create           add the given XML\n"
-    "  -M, --modify           merge the given XML into the element of the same name and id\n"
-    "  -R, --replace          put the given XML in the place of the element of the same name and id\n"
-    "  -D, --delete           remove the element that the given XML or the XPath names\n"
-    "  -d, --delete-all       with -A: remove every match\n"
-    "  -E, --erase            empty the configuration (needs --force)\n"
-    "  -B, --bump             raise the epoch\n"
-    "  -P, --patch            carry out the given changes, as crm_diff writes them\n"
-    "      --md5-sum          the digest of the given XML; -a, --empty [SCHEMA]: an empty CIB\n"
+    "  -Q, --query            Print the CIB, one section (-o), or the matches of an XPath expression (-A)\n"
+    "  -C, --create           Add the input XML to the CIB\n"
+    "  -M, --modify           Merge the input XML into the element with the same name and ID\n"
+    "  -R, --replace          Replace the element with the same name and ID with the input XML\n"
+    "  -D, --delete           Delete the element that matches the input XML or the XPath expression\n"
+    "  -d, --delete-all       With -A, delete every matching element\n"
+    "  -E, --erase            Erase the configuration (requires --force)\n"
+    "                         Warning: this deletes all resources and constraints\n"
+    "  -B, --bump             Increment the epoch of the CIB\n"
+    "  -P, --patch            Apply a patch in the format of crm_diff\n"
+    "      --md5-sum          Print the MD5 digest of the input XML\n"
+    "  -a, --empty [SCHEMA]   Print an empty CIB\n"
     "Options:\n"
-    "  -X, --xml-text XML     the XML on the command line\n"
-    "  -x, --xml-file FILE    in a file\n"
-    "  -p, --xml-pipe         on standard input\n"
-    "  -o, --scope SECTION    work on this section\n"
-    "  -A, --xpath XPATH      work on what this matches\n"
-    "  -n, --no-children      with -Q: without what stands inside\n"
-    "  -c, --allow-create     with -M: add what is not there\n"
-    "  -f, --force            really\n"
-    "  -l, --local            accepted: every node answers queries itself\n"
-    "      --root DIR         the cluster whose files are below DIR\n"
-    "  -V, --verbose, -s, --sync-call   accepted\n"
-    "  -h, --help\n";
+    "  -X, --xml-text XML     Use XML as the input\n"
+    "  -x, --xml-file FILE    Read the input from FILE\n"
+    "  -p, --xml-pipe         Read the input from standard input\n"
+    "  -o, --scope SECTION    Limit the command to one section of the CIB\n"
+    "  -A, --xpath XPATH      Select elements with an XPath expression\n"
+    "  -n, --no-children      With -Q, omit child elements\n"
+    "  -c, --allow-create     With -M, create the element if it does not exist\n"
+    "  -f, --force            Confirm --erase\n"
+    "  -l, --local            Ignored; accepted for compatibility\n"
+    "  -s, --sync-call        Ignored; accepted for compatibility\n"
+    "  -V, --verbose          Ignored; accepted for compatibility\n"
+    "      --root DIR         Use DIR instead of / as the root directory\n"
+    "  -h, --help             Show this help and exit\n";
 
 const std::vector<tool::Option>& options() {
   static const std::vector<tool::Option> all{
@@ -193,9 +197,9 @@ std::optional<int> answer_at_once(const tool::Arguments& arguments) {
   return exit_ok;
 }
 
-/// The cluster's configuration is always of the newest schema that this version knows.
+/// Implements --upgrade, which has nothing to do because Relevo reads the syntax of older schemas directly.
 int upgrade() {
-  fmt::print("The configuration is of the newest schema already\n");
+  fmt::print("The configuration already uses the latest schema\n");
   return exit_ok;
 }
 

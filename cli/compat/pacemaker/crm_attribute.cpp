@@ -1,5 +1,4 @@
-// crm_attribute and its kin for agents, crm_master and attrd_updater: one attribute of a node, the cluster's options or
-// the defaults; see programs.hpp.
+// crm_attribute and crm_master: query and change a node attribute, a cluster property or a default.
 
 #include "cli/cib_admin/attributes.hpp"
 #include "cli/compat/pacemaker/environment.hpp"
@@ -14,23 +13,24 @@ namespace {
 
 constexpr const char* usage =
     "Usage: crm_attribute -n NAME [-t TYPE] [-N NODE] [-G | -v VALUE | -D]\n"
-    "  -n, --name NAME        the attribute\n"
-    "  -t, --type TYPE        crm_config, nodes, rsc_defaults or op_defaults (default: nodes with -N, -l, -z or -p, "
-    "else crm_config)\n"
-    "  -N, --node NODE        the node (default: this one)\n"
-    "  -l, --lifetime TIME    forever, or reboot: until the node leaves the cluster (type status means the same)\n"
-    "  -p, --promotion[=RSC]  the promotion score of this resource (default: that of the agent which asks)\n"
-    "  -z, --utilization      what the node has to offer, instead of its attributes\n"
-    "  -s, --set-name ID      only in the set with this id\n"
-    "  -i, --id ID            select the attribute with this XML id\n"
-    "  -P, --pattern REGEX    select the attributes whose name matches (with -G, or with -l reboot)\n"
-    "  -G, --query            print the value; without -n, print all attributes\n"
-    "  -v, --update VALUE     set it\n"
-    "  -D, --delete           remove it\n"
-    "  -d, --default VALUE    with -G: print this when it is not set\n"
-    "  -q, --quiet            with -G: only the value\n"
-    "      --root DIR         the cluster whose files are below DIR\n"
-    "  -h, --help\n";
+    "Show, set or delete a node attribute, a cluster property, or a resource or operation default.\n"
+    "  -n, --name NAME        Select the attribute by name\n"
+    "  -t, --type TYPE        Select the CIB section: crm_config, nodes, status, rsc_defaults or op_defaults\n"
+    "                         (default: a node attribute with -N, -l, -z or -p; otherwise crm_config)\n"
+    "  -N, --node NODE        Select the node (default: this node)\n"
+    "  -l, --lifetime TIME    Keep the value permanently (forever) or until the node leaves the cluster (reboot)\n"
+    "  -p, --promotion[=RSC]  Select the promotion score of a resource (default: $OCF_RESOURCE_INSTANCE)\n"
+    "  -z, --utilization      Select a utilization attribute of the node\n"
+    "  -s, --set-name ID      Use only the attribute set with this ID\n"
+    "  -i, --id ID            Select the attribute with this XML ID\n"
+    "  -P, --pattern REGEX    Select the attributes whose names match (requires -G or -l reboot)\n"
+    "  -G, --query            Print the value; without -n, print all attributes\n"
+    "  -v, --update VALUE     Set the attribute to VALUE\n"
+    "  -D, --delete           Delete the attribute\n"
+    "  -d, --default VALUE    With -G, print VALUE if the attribute is not set\n"
+    "  -q, --quiet            With -G, print only the value\n"
+    "      --root DIR         Use DIR instead of / as the root directory\n"
+    "  -h, --help             Show this help and exit\n";
 
 const std::vector<tool::Option>& options() {
   static const std::vector<tool::Option> all{{'n', "name", true},
@@ -69,7 +69,7 @@ bool is_transient(const tool::Arguments& arguments) {
   return arguments.value("type") == "status" || (lifetime == "reboot" && !arguments.has("utilization"));
 }
 
-/// A node's own: named as one, or asked for in a way that only nodes know.
+/// Returns whether the options imply a node attribute.
 bool means_node(const tool::Arguments& arguments) {
   for (const auto* name : {"node", "lifetime", "promotion", "utilization"})
     if (arguments.has(name)) return true;
@@ -128,12 +128,13 @@ int crm_master(const std::vector<std::string>& args) {
   if (args.empty() || args[0] == "--help" || args[0] == "-h") {
     fmt::print(
         "Usage: crm_master [-G | -v SCORE | -D] [-N NODE] [-l reboot|forever]\n"
-        "The promotion score of the resource whose agent asks: the same as 'crm_attribute --promotion'.\n");
+        "Show, set or delete the promotion score of a resource. Resource agents use this command.\n"
+        "It is equivalent to 'crm_attribute --promotion'.\n");
     return args.empty() ? int{exit_usage} : int{exit_ok};
   }
   std::vector<std::string> all{"--promotion"};
   for (std::size_t i = 0; i < args.size(); ++i) {
-    // Its own way to name the resource.
+    // crm_master names the resource with -r instead of --promotion.
     if ((args[i] == "-r" || args[i] == "--resource") && i + 1 < args.size())
       all[0] = "--promotion=" + args[++i];
     else if (args[i].starts_with("--resource="))

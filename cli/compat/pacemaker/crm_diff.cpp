@@ -14,14 +14,17 @@ namespace {
 
 constexpr const char* diff_usage =
     "Usage: crm_diff (-o FILE | -O XML) (-n FILE | -N XML | -p FILE) [-u]\n"
-    "  -o, --original FILE         the XML to start from; - is standard input\n"
-    "  -O, --original-string XML   the same on the command line\n"
-    "  -n, --new FILE              print what has to change to get there; exit code 1 when something has\n"
-    "  -N, --new-string XML        the same on the command line\n"
-    "  -p, --patch FILE            print the original with these changes\n"
-    "  -u, --no-version            do not compare the versions, and make a patch that fits any\n"
-    "  -c, --cib; -s, --stdin      taken without effect\n"
-    "  -h, --help\n";
+    "Print the differences between two CIBs as a patch, or apply a patch.\n"
+    "A comparison exits with status 1 if the CIBs differ.\n"
+    "  -o, --original FILE         Read the original CIB from FILE (- for standard input)\n"
+    "  -O, --original-string XML   Use XML as the original CIB\n"
+    "  -n, --new FILE              Compare the original with the CIB in FILE\n"
+    "  -N, --new-string XML        Compare the original with XML\n"
+    "  -p, --patch FILE            Apply the patch in FILE to the original, and print the result\n"
+    "  -u, --no-version            Ignore the CIB versions, and create a patch that applies to any version\n"
+    "  -c, --cib                   Ignored; accepted for compatibility\n"
+    "  -s, --stdin                 Ignored; accepted for compatibility\n"
+    "  -h, --help                  Show this help and exit\n";
 
 const std::vector<tool::Option>& diff_options() {
   static const std::vector<tool::Option> all{{'o', "original", true},

@@ -14,15 +14,16 @@ namespace {
 
 constexpr const char* usage =
     "Usage: crm_node -n | -i | -l | -p | -q | -N ID | -R NAME\n"
-    "  -n, --name             this node's name\n"
-    "  -i, --cluster-id       this node's id\n"
-    "  -l, --list             all nodes: id, name, member or lost\n"
-    "  -p, --partition        the names of the members of this partition\n"
-    "  -q, --quorum           1 when this partition has quorum, else 0\n"
-    "  -N, --name-for-id ID   the name of the node with this id\n"
-    "  -R, --remove NAME      forget a node that has left for good (needs --force)\n"
-    "      --root DIR         the cluster whose files are below DIR\n"
-    "  -h, --help\n";
+    "Show node names, node IDs and quorum, or remove a node.\n"
+    "  -n, --name             Print the name of this node\n"
+    "  -i, --cluster-id       Print the ID of this node\n"
+    "  -l, --list             List all nodes with their ID, name and state (member or lost)\n"
+    "  -p, --partition        List the members of this partition\n"
+    "  -q, --quorum           Print 1 if this partition has quorum, and 0 otherwise\n"
+    "  -N, --name-for-id ID   Print the name of the node with this ID\n"
+    "  -R, --remove NAME      Remove a node that has permanently left the cluster (requires --force)\n"
+    "      --root DIR         Use DIR instead of / as the root directory\n"
+    "  -h, --help             Show this help and exit\n";
 
 const std::vector<tool::Option>& options() {
   static const std::vector<tool::Option> all{{'n', "name"},         {'i', "cluster-id"}, {'l', "list"},

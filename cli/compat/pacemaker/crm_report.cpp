@@ -17,15 +17,16 @@ namespace {
 
 constexpr const char* report_usage =
     "Usage: crm_report [options] [DEST]\n"
-    "What others need to help with this node goes into DEST.tar.bz2, without passwords.\n"
-    "  -f, --from TIME     logs since then, as '2026-12-24 18:00:00' (default: a day ago)\n"
-    "  -t, --to TIME       logs until then (default: now)\n"
-    "      --dest DEST     the same as the word DEST\n"
-    "  -d, --as-directory  a folder instead of an archive\n"
-    "  -S, --single-node   is always so: call it on each node\n"
-    "      --root DIR      the cluster whose files are below DIR\n"
-    "  -v, --version\n"
-    "  -h, --help\n";
+    "Write the status, configuration, history and logs of this node to DEST.tar.bz2 for troubleshooting.\n"
+    "Passwords in the CIB are omitted.\n"
+    "  -f, --from TIME     Include logs from TIME, such as '2026-12-24 18:00:00' (default: one day ago)\n"
+    "  -t, --to TIME       Include logs up to TIME (default: now)\n"
+    "      --dest DEST     Set the name of the report\n"
+    "  -d, --as-directory  Write a directory instead of an archive\n"
+    "  -S, --single-node   Ignored; a report always covers only this node\n"
+    "      --root DIR      Use DIR instead of / as the root directory\n"
+    "  -v, --version       Show the version and exit\n"
+    "  -h, --help          Show this help and exit\n";
 
 const std::vector<tool::Option>& report_options() {
   static const std::vector<tool::Option> all{

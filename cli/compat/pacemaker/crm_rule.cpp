@@ -18,12 +18,14 @@ namespace {
 
 constexpr const char* rule_usage =
     "Usage: crm_rule -c -r RULE [-X XML] [-d DATE]\n"
-    "  -c, --check            exit code 0: the rule holds; 110: it has ended; 111: not yet\n"
-    "  -r, --rule ID          the rule; may be given more than once\n"
-    "  -X, --xml-text XML     the CIB; - is standard input (default: that of the cluster)\n"
-    "  -d, --date DATE        at this time instead of now\n"
-    "      --root DIR         the cluster whose files are below DIR\n"
-    "  -h, --help\n";
+    "Check whether a date-based rule is in effect.\n"
+    "The exit status is 0 if the rule is in effect, 110 if it has expired, and 111 if it is not yet in effect.\n"
+    "  -c, --check            Check the rule\n"
+    "  -r, --rule ID          Select the rule (can be repeated)\n"
+    "  -X, --xml-text XML     Use XML as the CIB (- for standard input; default: the running cluster)\n"
+    "  -d, --date DATE        Evaluate the rule at DATE instead of the current time\n"
+    "      --root DIR         Use DIR instead of / as the root directory\n"
+    "  -h, --help             Show this help and exit\n";
 
 constexpr int exit_expired = 110, exit_not_yet = 111, exit_indeterminate = 112;
 

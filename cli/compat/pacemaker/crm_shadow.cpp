@@ -13,17 +13,24 @@ namespace {
 
 constexpr const char* shadow_usage =
     "Usage: crm_shadow COMMAND [-f]\n"
-    "  -c, --create NAME          copy the cluster's configuration; -r, --reset NAME: copy it again\n"
-    "  -e, --create-empty NAME    a copy with nothing in it\n"
-    "  -C, --commit NAME          give the copy's configuration to the cluster (needs --force)\n"
-    "  -D, --delete NAME          remove the copy (needs --force)\n"
-    "  -w, --which                which copy is in use; -F, --file: where it is; -p, --display: what is in it\n"
-    "  -d, --diff                 what in it differs from the cluster\n"
-    "  -f, --force                really\n"
-    "  -b, --batch; -a, --all; -v, --validate-with; -s, --switch NAME: taken; no shell is started in any case\n"
-    "      --root DIR             the cluster whose files are below DIR\n"
-    "  -h, --help\n"
-    "A copy is used while the environment says CIB_shadow=NAME.\n";
+    "Manage shadow CIBs, which are copies of the CIB for testing changes.\n"
+    "To use a shadow CIB, set the environment variable CIB_shadow to its name. No shell is started.\n"
+    "  -c, --create NAME          Create a shadow CIB from the configuration of the cluster\n"
+    "  -e, --create-empty NAME    Create an empty shadow CIB\n"
+    "  -r, --reset NAME           Overwrite a shadow CIB with the configuration of the cluster\n"
+    "  -C, --commit NAME          Apply the configuration in a shadow CIB to the cluster (requires --force)\n"
+    "  -D, --delete NAME          Delete a shadow CIB (requires --force)\n"
+    "  -s, --switch NAME          Show how to select a shadow CIB\n"
+    "  -w, --which                Print the name of the active shadow CIB\n"
+    "  -F, --file                 Print the path of the active shadow CIB\n"
+    "  -p, --display              Print the contents of the active shadow CIB\n"
+    "  -d, --diff                 Show the differences between the active shadow CIB and the cluster\n"
+    "  -f, --force                Confirm --commit or --delete, or overwrite an existing shadow CIB\n"
+    "  -b, --batch                Ignored; accepted for compatibility\n"
+    "  -a, --all                  Ignored; accepted for compatibility\n"
+    "  -v, --validate-with NAME   Ignored; accepted for compatibility\n"
+    "      --root DIR             Use DIR instead of / as the root directory\n"
+    "  -h, --help                 Show this help and exit\n";
 
 const std::vector<tool::Option>& shadow_options() {
   static const std::vector<tool::Option> all{{'w', "which"},        {'p', "display"},      {'d', "diff"},

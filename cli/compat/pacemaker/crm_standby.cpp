@@ -16,14 +16,15 @@ namespace {
 
 constexpr const char* standby_usage =
     "Usage: crm_standby (-G | -v on|off | -D) [-N NODE] [-l forever|reboot]\n"
-    "  -G, --query            whether the node is in standby: it keeps no resources then\n"
-    "  -v, --update VALUE     on or off\n"
-    "  -D, --delete           as if nobody had ever said anything\n"
-    "  -N, --node NODE        the node (default: this one)\n"
-    "  -l, --lifetime TIME    forever, or reboot: until the node leaves the cluster\n"
-    "  -q, --quiet            with -G: only the value\n"
-    "      --root DIR         the cluster whose files are below DIR\n"
-    "  -h, --help\n";
+    "Show or change the standby mode of a node. A node in standby mode runs no resources.\n"
+    "  -G, --query            Show whether the node is in standby mode\n"
+    "  -v, --update on|off    Turn standby mode on or off\n"
+    "  -D, --delete           Delete the standby attribute\n"
+    "  -N, --node NODE        Select the node (default: this node)\n"
+    "  -l, --lifetime TIME    Keep the setting permanently (forever) or until the node leaves the cluster (reboot)\n"
+    "  -q, --quiet            With -G, print only the value\n"
+    "      --root DIR         Use DIR instead of / as the root directory\n"
+    "  -h, --help             Show this help and exit\n";
 
 const std::vector<tool::Option>& standby_options() {
   static const std::vector<tool::Option> all{
@@ -35,14 +36,16 @@ const std::vector<tool::Option>& standby_options() {
 
 constexpr const char* failcount_usage =
     "Usage: crm_failcount (-G | -D) -r RESOURCE [-n OPERATION [-I INTERVAL]] [-N NODE]\n"
-    "  -G, --query            how often the resource failed on the node\n"
-    "  -D, --delete           forget its failures there\n"
-    "  -r, --resource ID      the resource\n"
-    "  -n, --operation NAME   with -G: only this operation; -I, --interval TIME: the one with this interval\n"
-    "  -N, --node NODE        the node (default: this one)\n"
-    "  -q, --quiet            with -G: only the number\n"
-    "      --root DIR         the cluster whose files are below DIR\n"
-    "  -h, --help\n";
+    "Show or reset the fail count of a resource on a node.\n"
+    "  -G, --query            Show the fail count\n"
+    "  -D, --delete           Clear the failures of the resource on the node\n"
+    "  -r, --resource ID      Select the resource\n"
+    "  -n, --operation NAME   With -G, count only the failures of this operation\n"
+    "  -I, --interval TIME    With -n, select the operation that has this interval\n"
+    "  -N, --node NODE        Select the node (default: this node)\n"
+    "  -q, --quiet            With -G, print only the number\n"
+    "      --root DIR         Use DIR instead of / as the root directory\n"
+    "  -h, --help             Show this help and exit\n";
 
 const std::vector<tool::Option>& failcount_options() {
   static const std::vector<tool::Option> all{

@@ -15,17 +15,27 @@ namespace {
 
 constexpr const char* ticket_usage =
     "Usage: crm_ticket COMMAND [-t TICKET] [options]\n"
-    "  -l, --info             which tickets there are, granted or revoked; -L, --details: with all attributes\n"
-    "  -w, --raw              only their names; -q, --query-xml: as XML\n"
-    "  -c, --constraints      what depends on -t\n"
-    "  -g, --grant            give -t to this site (needs --force: nobody looks whether another site has it)\n"
-    "  -r, --revoke           take it away (needs --force: what depends on it may be fenced)\n"
-    "  -s, --standby          stop what depends on it in order; -a, --activate: the opposite\n"
-    "  -G, --get-attr NAME [-d DEFAULT]; -S, --set-attr NAME -v VALUE; -D, --delete-attr NAME\n"
-    "  -C, --cleanup          forget -t\n"
-    "  -f, --force            really\n"
-    "      --root DIR         the cluster whose files are below DIR\n"
-    "  -h, --help\n";
+    "Show, grant and revoke the tickets of this site in a multi-site cluster.\n"
+    "  -l, --info                    List the tickets and whether they are granted\n"
+    "  -L, --details                 List the tickets with all their attributes\n"
+    "  -w, --raw                     List only the ticket names\n"
+    "  -q, --query-xml               Print the state of the tickets as XML\n"
+    "  -c, --constraints             Show the constraints that depend on the ticket\n"
+    "  -g, --grant                   Grant the ticket to this site (requires --force)\n"
+    "                                Warning: this does not check whether another site holds the ticket\n"
+    "  -r, --revoke                  Revoke the ticket (requires --force)\n"
+    "                                Warning: nodes that run dependent resources may be fenced\n"
+    "  -s, --standby                 Put the ticket in standby, which stops its dependent resources cleanly\n"
+    "  -a, --activate                Take the ticket out of standby\n"
+    "  -G, --get-attr NAME           Print an attribute of the ticket\n"
+    "  -d, --default VALUE           With -G, print VALUE if the attribute is not set\n"
+    "  -S, --set-attr NAME -v VALUE  Set an attribute of the ticket\n"
+    "  -D, --delete-attr NAME        Delete an attribute of the ticket\n"
+    "  -C, --cleanup                 Delete the state of the ticket\n"
+    "  -t, --ticket TICKET           Select the ticket\n"
+    "  -f, --force                   Confirm a command that grants or revokes the ticket\n"
+    "      --root DIR                Use DIR instead of / as the root directory\n"
+    "  -h, --help                    Show this help and exit\n";
 
 const std::vector<tool::Option>& ticket_options() {
   static const std::vector<tool::Option> all{{'l', "info"},

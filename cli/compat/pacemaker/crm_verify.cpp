@@ -17,17 +17,18 @@ namespace {
 
 constexpr const char* usage =
     "Usage: crm_verify -L | -x FILE | -X XML | -p [options]\n"
-    "  -L, --live-check       the running cluster's CIB\n"
-    "  -x, --xml-file FILE    a file, packed with bzip2 or not (- = standard input)\n"
-    "  -X, --xml-text XML     the command line\n"
-    "  -p, --xml-pipe         standard input\n"
-    "  -S, --save-xml FILE    write what was checked to that file\n"
-    "  -V, --verbose          say what is wrong; twice: warnings too\n"
-    "      --output-as FORMAT text (default), xml, or json: what was found as data\n"
-    "      --output-to FILE   write there (- = standard output)\n"
-    "      --root DIR         the cluster whose files are below DIR\n"
-    "  -$, --version\n"
-    "  -?, -h, --help\n";
+    "Check a CIB for configuration errors.\n"
+    "  -L, --live-check        Check the CIB of the running cluster\n"
+    "  -x, --xml-file FILE     Check FILE, which can be compressed with bzip2 (- for standard input)\n"
+    "  -X, --xml-text XML      Check the given XML\n"
+    "  -p, --xml-pipe          Read the CIB from standard input\n"
+    "  -S, --save-xml FILE     Save the checked CIB to FILE\n"
+    "  -V, --verbose           Show the errors; specify twice to also show warnings\n"
+    "      --output-as FORMAT  Set the output format: text (default), xml or json\n"
+    "      --output-to FILE    Write the XML or JSON output to FILE (- for standard output)\n"
+    "      --root DIR          Use DIR instead of / as the root directory\n"
+    "  -$, --version           Show the version and exit\n"
+    "  -?, -h, --help          Show this help and exit\n";
 
 const std::vector<tool::Option>& options() {
   static const std::vector<tool::Option> all{

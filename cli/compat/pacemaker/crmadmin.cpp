@@ -17,15 +17,16 @@ namespace {
 
 constexpr const char* admin_usage =
     "Usage: crmadmin -D | -S NODE | -N [TYPES] | -P\n"
-    "  -D, --dc_lookup        the node that plans for all (it is no other than the rest)\n"
-    "  -S, --status NODE      whether the node leads, and whether the cluster is at rest (S_IDLE)\n"
-    "  -N, --nodes [TYPES]    all nodes; TYPES: all, cluster, guest, remote\n"
-    "  -B, --bash-export      with -N: as 'export NAME=ID'\n"
-    "  -P, --pacemakerd       whether the cluster runs on this node\n"
-    "  -q, --quiet            only the answer\n"
-    "  -t, --timeout TIME     taken without effect: the answer is known here\n"
-    "      --root DIR         the cluster whose files are below DIR\n"
-    "  -h, --help\n";
+    "Show the Designated Controller (DC), the controller state of a node, or the list of nodes.\n"
+    "  -D, --dc_lookup        Print the name of the DC\n"
+    "  -S, --status NODE      Show the controller state of the node (S_IDLE on the DC of an idle cluster)\n"
+    "  -N, --nodes [TYPES]    List the nodes of these types: all (default), cluster, guest or remote\n"
+    "  -B, --bash-export      With -N, print each node as 'export NAME=ID'\n"
+    "  -P, --pacemakerd       Show whether the cluster is running on this node\n"
+    "  -q, --quiet            Print only the result\n"
+    "  -t, --timeout TIME     Ignored; accepted for compatibility\n"
+    "      --root DIR         Use DIR instead of / as the root directory\n"
+    "  -h, --help             Show this help and exit\n";
 
 const std::vector<tool::Option>& admin_options() {
   static const std::vector<tool::Option> all{

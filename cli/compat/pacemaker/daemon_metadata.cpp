@@ -103,16 +103,16 @@ int run_daemon_command(const std::string& program, const std::vector<std::string
   const auto is_cib_option = [](std::string_view name) { return is_among(cib_options, name); };
   const auto is_controller_option = [](std::string_view name) { return is_among(controller_options, name); };
   if (program == "pacemaker-based")
-    return print_option_metadata(program, "Options of the configuration itself", model::cluster_options(),
+    return print_option_metadata(program, "Cluster properties for the CIB manager", model::cluster_options(),
                                  is_cib_option);
   if (program == "pacemaker-controld")
-    return print_option_metadata(program, "Options of how nodes work together", model::cluster_options(),
+    return print_option_metadata(program, "Cluster properties for the controller", model::cluster_options(),
                                  is_controller_option);
   if (program == "pacemaker-fenced")
     return print_option_metadata(program, "Options that all fence devices accept", model::fence_device_options(),
                                  [](std::string_view) { return true; });
   return print_option_metadata(
-      program, "Options of where resources run and what is done for that", model::cluster_options(),
+      program, "Cluster properties for the scheduler", model::cluster_options(),
       [&](std::string_view name) { return !is_cib_option(name) && !is_controller_option(name); });
 }
 

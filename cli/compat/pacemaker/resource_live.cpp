@@ -153,7 +153,7 @@ int restart(Call& call) {
   // A resource with one instance may start on another node.
   const auto locations = active_on(call, uses_ban ? *node : std::string());
   if (locations.empty()) return report("crm_resource", Error(msg::pacemaker_tool::restart_did_not_start(call.id)));
-  if (!call.arguments.has("quiet")) fmt::print("{} was restarted and runs on {}\n", call.id, locations[0].node);
+  if (!call.arguments.has("quiet")) fmt::print("{} was restarted and is running on {}\n", call.id, locations[0].node);
   return exit_ok;
 }
 

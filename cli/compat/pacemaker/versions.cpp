@@ -15,9 +15,10 @@ namespace {
 
 constexpr const char* error_usage =
     "Usage: crm_error [-X] [CODE...]\n"
-    "  -X, --exit    what an exit code of the cluster's programs means; without it: a number of the system's errors\n"
-    "  -l, --list    all exit codes\n"
-    "  -h, --help\n";
+    "Describe error codes. By default, CODE is a system error number (errno).\n"
+    "  -X, --exit    Treat CODE as an exit status of the cluster tools\n"
+    "  -l, --list    List all exit statuses of the cluster tools\n"
+    "  -h, --help    Show this help and exit\n";
 
 const std::vector<tool::Option>& error_options() {
   static const std::vector<tool::Option> all{{'X', "exit"}, {'r', "rc"},      {'l', "list"},
@@ -57,7 +58,7 @@ int pacemakerd(const std::vector<std::string>& args) {
     return exit_ok;
   }
   if (!tool::asks_version(args, {"-$", "--version"})) return tool::report_version_only("pacemakerd");
-  fmt::print("Pacemaker 2.1.5\nThe programs of relevo {}, which speak its formats\n", RELEVO_VERSION);
+  fmt::print("Pacemaker 2.1.5\nProvided by relevo {} for compatibility\n", RELEVO_VERSION);
   return exit_ok;
 }
 

@@ -73,7 +73,7 @@ Status run_alert_agent(alerts::Call call, const io::Root& root) {
   if (result.exit_code != 0)
     return fail(recipient.empty() ? msg::pcs::alert_failed(result.exit_code)
                                   : msg::pcs::alert_failed_for_recipient(recipient, result.exit_code));
-  fmt::print("The program{} ended well\n", recipient.empty() ? "" : " for " + recipient);
+  fmt::print("The alert agent ran successfully{}\n", recipient.empty() ? "" : " for " + recipient);
   return {};
 }
 

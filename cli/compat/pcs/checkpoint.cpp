@@ -57,7 +57,7 @@ Result<cib::Document> configuration_at(const cib::Document& live, const std::vec
 }
 
 void list_changes(const std::vector<events::Entry>& changes, const model::IsSecret& is_secret) {
-  if (changes.empty()) fmt::print("No checkpoints yet: one comes with each change\n");
+  if (changes.empty()) fmt::print("No checkpoints yet. Each configuration change creates one.\n");
   for (const auto& change : changes) {
     const std::time_t seconds = change.at.seconds;
     std::tm parts{};

@@ -158,9 +158,9 @@ int print_completion(const std::vector<std::string>& args) {
        "for name in relevo pcs\n  complete -c $name -f -a '(COMP_LINE=(commandline -cp) relevo complete)'\nend\n"}};
   const auto found = args.size() == 1 ? lines.find(args.front()) : lines.end();
   if (found == lines.end()) {
-    fmt::print(
-        stderr,
-        "Usage: relevo completion bash|zsh|fish\nFor bash: echo 'eval \"$(relevo completion bash)\"' >> ~/.bashrc\n");
+    fmt::print(stderr,
+               "Usage: relevo completion bash|zsh|fish\nPrint a completion script for your shell.\n"
+               "Example: echo 'eval \"$(relevo completion bash)\"' >> ~/.bashrc\n");
     return args.size() == 1 && args.front() == "--help" ? 0 : 1;
   }
   fmt::print("{}", found->second);

@@ -6,173 +6,260 @@ namespace relevo::cli::pcs {
 std::string_view manual_of_other_commands() {
   return R"(
 constraint [config] [--full] [--all]
-  All constraints; with their ids; also rules whose time is over.
+  List all constraints. --full shows their IDs, and --all includes expired rules.
 constraint location RESOURCE prefers|avoids NODE[=SCORE]...
-  Where a resource likes to run, or does not. Without a score: INFINITY, that is always, where it can.
+  Make a resource prefer or avoid the named nodes. The default score is INFINITY.
+  To apply the constraint to all resources whose names match a pattern, write 'regexp%PATTERN' as the resource.
+  Example: relevo constraint location web prefers node1=100
 constraint location RESOURCE rule [id=ID] [constraint-id=ID] [score=SCORE|score-attribute=NAME] [role=Promoted|Unpromoted] [resource-discovery=always|never|exclusive] EXPRESSION
 constraint rule add CONSTRAINT [id=ID] [score=SCORE|score-attribute=NAME] [role=ROLE] EXPRESSION
-  The same by a condition. EXPRESSION:
-    ATTRIBUTE eq|ne|lt|gt|lte|gte [string|integer|number|version] VALUE     '#uname' is the node's name
+  Place a resource according to a rule, in a new or an existing location constraint. EXPRESSION is one of:
+    ATTRIBUTE eq|ne|lt|gt|lte|gte [string|integer|number|version] VALUE
     defined|not_defined ATTRIBUTE
-    date gt|lt DATE,  date in_range DATE to DATE,  date in_range DATE to duration hours=8
+    date gt|lt DATE
+    date in_range DATE to DATE
+    date in_range DATE to duration hours=8
     date-spec hours=9-16 weekdays=1-5
-    EXPRESSION and|or EXPRESSION,  ( EXPRESSION )
+    EXPRESSION and|or EXPRESSION
+    ( EXPRESSION )
+  The attribute '#uname' contains the node name.
+  Example: relevo constraint location web rule score=-INFINITY not_defined pingd
 constraint location add ID RESOURCE NODE SCORE [resource-discovery=always|never|exclusive]
-  One with an id of your own.
+  Create a location constraint with the given ID.
 constraint location [config [resources [RESOURCE...]|nodes [NODE...]]] [--full] [--all]
-  Location constraints, by resource or by node.
-  A RESOURCE of a location constraint may be 'regexp%PATTERN': all whose names fit.
+  List the location constraints, grouped by resource or by node.
 constraint colocation add [ROLE] RESOURCE with [ROLE] RESOURCE [SCORE] [id=ID] [influence=true|false] [node-attribute=NAME]
-  The first runs where the second runs; with a negative score elsewhere. ROLE: Promoted, Unpromoted, Started, Stopped.
+  Keep the first resource on the same node as the second. A negative score keeps them on different nodes.
+  ROLE is Promoted, Unpromoted, Started or Stopped.
+  Example: relevo constraint colocation add web with VIP
 constraint colocation set RESOURCE... [sequential=true|false] [role=ROLE] [set RESOURCE... ]... [setoptions [id=ID] [score=SCORE]]
-  The same for any number of resources.
+  Create a colocation constraint for one or more sets of resources.
 constraint colocation delete|remove RESOURCE RESOURCE
+  Delete the colocation constraints between two resources.
 constraint order [ACTION] RESOURCE then [ACTION] RESOURCE [kind=Mandatory|Optional|Serialize] [symmetrical=true|false] [require-all=true|false] [id=ID]
-  The second starts after the first, and stops before it. ACTION: start, stop, promote, demote.
+  Start the second resource after the first, and stop them in reverse order.
+  ACTION is start, stop, promote or demote.
+  Example: relevo constraint order VIP then web
 constraint order set RESOURCE... [sequential=true|false] [require-all=true|false] [action=ACTION] [set RESOURCE... ]... [setoptions [id=ID] [kind=KIND] [symmetrical=true|false]]
-  The same for any number of resources.
+  Create an ordering constraint for one or more sets of resources.
 constraint order delete|remove RESOURCE...
-  Takes resources out of every order.
+  Remove resources from all ordering constraints.
 constraint ticket add TICKET [ROLE] RESOURCE [loss-policy=fence|stop|freeze|demote] [id=ID]
+  Allow a resource to run only while the cluster holds a ticket.
 constraint ticket set RESOURCE... [role=ROLE] [set RESOURCE... ]... setoptions ticket=TICKET [loss-policy=POLICY] [id=ID]
+  Allow sets of resources to run only while the cluster holds a ticket.
 constraint ticket delete|remove TICKET RESOURCE
-  What may run only while this site has the ticket.
+  Delete the constraint that makes a resource depend on a ticket.
 constraint colocation|order|ticket [config] [--full]
-  Only those.
+  List the constraints of one type. --full shows their IDs.
 constraint delete|remove ID...
+  Delete constraints by ID. Run 'constraint --full' to see the IDs.
 constraint rule delete|remove ID...
-  Constraints and rules by their ids; 'constraint --full' shows them.
+  Delete rules by ID. Run 'constraint --full' to see the IDs.
 constraint ref RESOURCE...
-  The constraints that name a resource.
+  List the constraints that refer to a resource.
 property [config] [NAME...] [--all] [--defaults]
-  Options of the cluster as they are set; with those that are not; only the defaults.
+  Show the cluster properties that are set.
+  --all also shows the defaults of the other properties, and --defaults shows only the defaults.
 property describe [NAME...]
-  What the options are for.
+  Show the description, allowed values and default of cluster properties.
 property set NAME=VALUE... [--force]
+  Set cluster properties.
+  Example: relevo property set maintenance-mode=true
 property unset NAME...
+  Reset cluster properties to their defaults.
 node standby|unstandby [NODE...|--all] [--wait[=SECONDS]]
-  Everything leaves the node; it may come back.
+  Move all resources off a node (standby), or allow the node to run resources again (unstandby).
+  Example: relevo node standby node1
 node maintenance|unmaintenance [NODE...|--all] [--wait[=SECONDS]]
-  What runs there is left alone, also when it fails.
+  Stop or resume managing the resources on a node.
+  In maintenance mode, the resources keep running but are not recovered if they fail.
 node attribute [NODE] [--name NAME]
+  Show node attributes.
 node attribute NODE NAME=VALUE...
-  Attributes that rules of constraints ask for; an empty value removes one.
+  Set node attributes, which rules can test. An empty value removes an attribute.
+  Example: relevo node attribute node1 site=east
 node utilization [NODE] [--name NAME]
+  Show the capacity of nodes.
 node utilization NODE NAME=NUMBER...
-  What a node has to offer (cpu=8 ram=32000), for placement-strategy.
+  Set the capacity of a node. The capacity applies when the placement-strategy property is set.
+  Example: relevo node utilization node1 cpu=8 ram=32000
 stonith create NAME AGENT [OPTION=VALUE...] [op ACTION OPTION=VALUE...]... [meta OPTION=VALUE...] [--disabled]
+  Create a fence device. The cluster fences failed nodes only if the stonith-enabled property is true.
+  Example: relevo stonith create ipmi1 fence_ipmilan ip=192.0.2.11 username=admin password=secret pcmk_host_list=node1
 stonith [status] [DEVICE] [node=NODE]
+  Show the status of the fence devices.
 stonith config [DEVICE...] [--output-format text|cmd|json]
-  Which there are, and how they are configured.
+  Show the configuration of the fence devices.
 stonith fence NODE [--off]
-  Switches a node off and on again, or only off. What ran there starts elsewhere.
+  Fence a node now. The node is rebooted, unless you pass --off.
+  Example: relevo stonith fence node2
 stonith confirm NODE [--force]
-  You vouch that the node is off, where no device can do it. It asks for the node's name.
+  Declare that a node is powered off, so that its resources can start on other nodes.
+  Without --force, you must type the node name to confirm.
+  Warning: if the node is still running, this can corrupt data.
 stonith history
 stonith history show [NODE]
+  Show the fencing history.
 stonith history cleanup [NODE]
+  Remove the failed actions from the fencing history.
 stonith history update
-  What was switched off, and what went wrong; 'cleanup' forgets the failures.
+  Accepted for compatibility. Every node already has the complete fencing history.
 stonith sbd status
-  Not in use: fence devices switch nodes off.
+  Report that SBD is not in use. Relevo does not support SBD.
 stonith list [FILTER] [--nodesc]
+  List the fence agents that are installed on this node. --nodesc omits their descriptions.
 stonith describe AGENT [--full]
-  The fence agents of this machine, and what they take.
+  Show the parameters of a fence agent. --full includes the options that all fence devices accept.
 stonith delete|remove|enable|disable DEVICE...
+  Delete, enable or disable fence devices.
 stonith update DEVICE OPTION=VALUE...
+  Change the parameters of a fence device.
 stonith meta DEVICE OPTION=VALUE...
+  Set meta attributes of a fence device.
 stonith op add|delete|remove DEVICE ACTION [OPTION=VALUE...]
-  Devices that switch nodes off. With stonith-enabled=true what ran on a lost node starts elsewhere once it is off.
+  Add or remove an operation of a fence device.
 stonith level [config]
+  List the fencing levels.
 stonith level add LEVEL TARGET DEVICE...
+  Add a fencing level. The cluster tries level 1 first, and tries the next level if that fails.
+  TARGET is a node name, 'regexp%PATTERN' or 'attrib%NAME=VALUE'.
+  Example: relevo stonith level add 1 node1 ipmi1
 stonith level delete|remove LEVEL [target TARGET] [stonith DEVICE...]
+  Delete a fencing level.
 stonith level clear [target TARGET | stonith DEVICE...]
+  Delete all fencing levels, or only those with the given target or devices.
 stonith level verify
-  Which devices are tried first (level 1) and next. TARGET: a node, 'regexp%PATTERN' or 'attrib%NAME=VALUE'.
+  Check that the nodes and devices in the fencing levels exist.
 cluster cib [FILE] [scope=SECTION|--config]
-  The configuration as XML, on the screen or into a file: 'pcs -f FILE ...' then works on the file.
+  Print the CIB as XML, or save it to a file. To edit the saved file, pass '-f FILE' to other commands.
+  Example: relevo cluster cib cib.xml
 cluster cib-push FILE [diff-against=ORIGINAL|scope=SECTION|--config] [--wait[=SECONDS]]
-  A file back into the cluster. With diff-against only what differs between the files.
+  Load a CIB file into the cluster. With diff-against, apply only the differences between the two files.
+  Example: relevo cluster cib-push cib.xml --config
 cluster edit [scope=SECTION|--config]
-  The configuration in $EDITOR.
+  Edit the CIB in $EDITOR.
 cluster report [--from TIME] [--to TIME] FILE
-  What others need to help, in one archive: state, configuration without passwords, history, logs of this node. TIME is '2026-12-24 18:00:00'; left out, it is the last day.
+  Write the status, configuration, history and logs of this node to an archive for troubleshooting.
+  Passwords in the CIB are omitted. The default period is the last day.
+  Example: relevo cluster report --from '2026-12-24 18:00:00' report
 cluster verify [--full]
-  Whether the configuration is sound; with warnings.
+  Check the configuration for errors. --full also shows warnings.
 cluster cib-upgrade
+  Upgrade the CIB to the latest schema version that Relevo supports.
 cluster corosync
-  This node's file of the membership.
+  Print the cluster.conf file of this node.
 cluster config [show]
-  The cluster's name, its nodes and their addresses.
+  Show the cluster name and the addresses of the nodes.
 cluster reload|sync [corosync]
-  The file of this node is taken over on all nodes, or on none.
+  Apply the cluster.conf file of this node to all nodes. If any node rejects the file, no node applies it.
 cluster setup NAME (NODE [addr=ADDRESS]...)... [transport udp|udpu|knet [OPTIONS]] [totem OPTIONS] [quorum OPTIONS] [--force] [--start] [--enable]
-  A new cluster of hosts that know each other ('pcs host auth'): all of them get it, or none.
+  Create a cluster on hosts that you have authenticated with 'host auth'.
+  Warning: --force destroys any existing cluster on those hosts.
+  Example: relevo cluster setup web node1 node2 --start --enable
 cluster start|stop|enable|disable|destroy [--all|NODE...]
-  This node, all nodes or some.
+  Start or stop the cluster, enable or disable it at boot, or destroy it. Without arguments, act on this node only.
+  Warning: 'destroy' permanently deletes the configuration, key and state of the cluster.
 cluster node add NODE [addr=ADDRESS]... [--start] [--enable]
+  Add a node to the running cluster.
 cluster node remove NODE... [--skip-offline]
-  While the cluster runs; nothing moves but what ran on a removed node.
+  Remove nodes from the running cluster, and move their resources to other nodes.
+  --skip-offline removes a node that is unreachable.
 cluster link add NODE=ADDRESS... [options NAME=VALUE...]
 cluster link delete|remove NUMBER...
 cluster link update NUMBER [NODE=ADDRESS]... [options NAME=VALUE...]
-  The networks that the nodes hear each other by; also while the cluster runs.
+  Add, remove or change a network link between the nodes. The cluster can keep running.
 cluster renew [--all|NODE...]
-  After an update: the daemons become those that are installed, while the services go on.
+  Restart the cluster daemons after an upgrade, without stopping resources.
 cluster status|key
-  The daemons of this node; the keys of the cluster.
+  Show the daemons, membership and quorum of this node (status), or manage the cluster keys (key).
 host auth (HOST [addr=ADDRESS[:PORT]])... [-u USER] [-p PASSWORD]
-  These hosts and this one trust each other from now on.
+  Authenticate this host and the named hosts to each other with a password.
+  Example: relevo host auth node1 node2
 host deauth [HOST]...
-  They do not any more.
+  Stop trusting the named hosts, or all hosts.
 host invite [addr=ADDRESS]
-  A line for another host, good once for 10 minutes: no password has to be typed there.
+  Print a command that authenticates another host without a password. The command is valid once, for 10 minutes.
 host join INVITATION
-  Typed on that host.
+  Accept an invitation from 'host invite'. Run this command on the invited host.
 host tokens [end NAME|all]
-  Who administers these hosts with another pcs, and an end to that.
+  List the login tokens of the original pcs client, or revoke them with 'end'.
 tag [config [TAG...]]
+  List tags and their resources.
 tag create TAG RESOURCE...
+  Create a tag. A tag is a name for several resources, which you can use in constraints.
+  Example: relevo tag create frontend VIP web
 tag delete|remove TAG...
+  Delete tags without deleting their resources.
 tag update TAG [add RESOURCE... [--before RESOURCE|--after RESOURCE]] [remove RESOURCE...]
-  One name for several resources: constraints may use it.
+  Add resources to a tag, or remove resources from it.
 alert [config]
+  List the alerts and their recipients.
 alert create path=PROGRAM [id=ID] [description=TEXT] [options NAME=VALUE...] [meta NAME=VALUE...]
+  Create an alert. The cluster runs the alert agent PROGRAM on node, resource and fencing events.
+  Example: relevo alert create id=mail path=/usr/lib/relevo/alerts/mail
 alert update ALERT [path=PROGRAM] [description=TEXT] [options NAME=VALUE...] [meta NAME=VALUE...]
+  Change the agent, description or options of an alert.
 alert delete|remove ALERT...
+  Delete alerts and their recipients.
 alert recipient add ALERT value=TEXT [id=ID] [description=TEXT] [options NAME=VALUE...] [meta NAME=VALUE...]
+  Add a recipient to an alert. The value, such as an email address, is passed to the alert agent.
+  Example: relevo alert recipient add mail value=ops@example.com
 alert recipient update RECIPIENT [value=TEXT] [description=TEXT] [options NAME=VALUE...] [meta NAME=VALUE...]
+  Change the value, description or options of a recipient.
 alert recipient delete|remove RECIPIENT...
-  Programs that are told what happens, and whom they tell.
+  Delete recipients.
 alert test ALERT
-  Calls the program now, on this node and as the cluster does: it is told that this node is a member.
+  Run an alert agent on this node with a test event. The event reports that this node is a cluster member.
 acl [config]
+  Show the access control lists (ACLs).
+  Warning: Relevo stores ACLs but does not enforce them.
 acl enable|disable
+  Set the enable-acl cluster property.
+  Warning: Relevo stores ACLs but does not enforce them.
 acl role create ROLE [description=TEXT] [read|write|deny xpath XPATH|id ID]...
 acl role delete|remove ROLE
 acl role assign ROLE [to] [user|group] NAME
 acl role unassign ROLE [from] [user|group] NAME
+  Create or delete an ACL role, or change which users and groups have it.
+  Warning: Relevo stores ACLs but does not enforce them.
 acl user|group create NAME [ROLE...]
 acl user|group delete|remove NAME
+  Create or delete an ACL user or group.
+  Warning: Relevo stores ACLs but does not enforce them.
 acl permission add ROLE read|write|deny xpath XPATH|id ID...
 acl permission delete|remove PERMISSION
-  Who may see and change what. This version keeps it in the configuration and does not enforce it.
+  Add permissions to an ACL role, or delete a permission.
+  Warning: Relevo stores ACLs but does not enforce them.
 status [--full] [--hide-inactive]
-  The whole cluster.
+  Show the status of the cluster. With --json, print it as JSON.
+  --full adds node attributes, fail counts and the fencing history. --hide-inactive omits stopped resources.
 status resources [RESOURCE|TAG] [node=NODE] [--hide-inactive]
+  Show which resources run on which nodes.
 status nodes [corosync|both|config]
+  Show the status of the nodes.
 status cluster|corosync|quorum|pcsd|xml
-  A part of it.
+  Show one part of the status: the summary (cluster), the members (corosync), the votes (quorum),
+  or the reachable nodes (pcsd). 'xml' prints the whole status as XML.
 config [show] [--corosync_conf FILE]
-  Everything that is configured.
+  Show the whole configuration as text.
 config backup [FILE]
+  Write the configuration and the cluster key to an archive, or to standard output.
+  Warning: the archive contains the cluster key. Store it securely.
+  Example: relevo config backup cluster-backup
 config restore [FILE] [--local]
-  All files of the configuration, in one archive with the keys: keep it safe. A cluster that runs gets its resources back, a stopped node all files.
+  Restore a backup from a file or from standard input.
+  If the cluster is running on this node, only the CIB configuration is restored. Otherwise, all files are restored.
+  --local refuses to restore while the cluster is running on this node.
 config checkpoint
+  List the checkpoints. A checkpoint is the configuration after a change.
+  Run 'relevo history' to see the effects of each change.
 config checkpoint view NUMBER
+  Show the configuration at a checkpoint.
 config checkpoint diff NUMBER NUMBER|live
+  Compare a checkpoint with another checkpoint, or with the current configuration (live).
 config checkpoint restore NUMBER [--plan]
-  The configuration as it was after each change that stands; 'relevo history' says what came of them.
+  Restore the configuration from a checkpoint. --plan only shows the effect.
 )";
 }
 

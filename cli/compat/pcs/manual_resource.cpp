@@ -6,89 +6,129 @@ namespace relevo::cli::pcs {
 std::string_view manual_of_resources() {
   return R"(
 resource [status [RESOURCE] [node=NODE]] [--hide-inactive]
-  What is running, where.
+  Show which resources run on which nodes. --hide-inactive omits stopped resources.
 resource config [RESOURCE...] [--output-format text|cmd|json]
-  How resources are configured: as text, as the commands that make them, as JSON.
+  Show the resource configuration as text, as commands, or as JSON.
 resource create NAME [CLASS:[PROVIDER:]]AGENT [OPTION=VALUE...] [op ACTION OPTION=VALUE...]... [meta OPTION=VALUE...] [clone|promotable [ID] [OPTION=VALUE...] | --group ID [--before RESOURCE | --after RESOURCE] | bundle ID] [--with RESOURCE] [--disabled] [--no-default-ops] [--wait[=SECONDS]]
-  A new resource, which the cluster starts at once.
-    --with RESOURCE     runs where that one runs, and starts after it
-    --group ID          a member of the group, which is made when there is none
-    clone, promotable   one on every node; one or more of them may be promoted
-    --no-default-ops    of the operations that the agent suggests only the monitors
-  Examples: resource create VIP IPaddr2 ip=10.0.0.100
-            resource create web systemd:nginx --with VIP
+  Create a resource and start it.
+    --with RESOURCE     Colocate the new resource with RESOURCE, and start it after RESOURCE
+    --group ID          Add the resource to a group, and create the group if necessary
+    clone               Run an instance of the resource on every node
+    promotable          Create a clone in which some instances are promoted
+    --disabled          Do not start the resource
+    --no-default-ops    Add only the monitor operations that the agent suggests
+  Example: relevo resource create VIP IPaddr2 ip=10.0.0.100
+  Example: relevo resource create web systemd:nginx --with VIP
 resource delete|remove RESOURCE... [--force]
-  Stops resources, groups, clones or bundles and takes them out of the configuration, with the constraints that name them.
+  Stop resources and delete them, together with the constraints that refer to them.
+  --force deletes them without waiting for them to stop.
 resource update RESOURCE [OPTION=VALUE...] [op ACTION OPTION=VALUE...]... [meta OPTION=VALUE...] [--wait[=SECONDS]]
-  Other parameters; an empty value removes one. An operation takes the place of the first of its action.
+  Change the parameters of a resource. An empty value removes a parameter.
+  An operation replaces the first existing operation with the same action.
+  Example: relevo resource update VIP ip=10.0.0.101
 resource meta RESOURCE OPTION=VALUE...
-  Other meta attributes, such as resource-stickiness or migration-threshold.
+  Set meta attributes of a resource, such as resource-stickiness or migration-threshold.
+  Example: relevo resource meta web resource-stickiness=100
 resource op add RESOURCE ACTION [OPTION=VALUE...] [--force]
+  Add an operation to a resource. A second operation with the same action requires --force.
+  Example: relevo resource op add web monitor interval=30s
 resource op remove|delete RESOURCE ACTION [OPTION=VALUE...]
 resource op remove|delete OPERATION_ID
-  One more operation, or one less. A second one of the same action needs --force.
+  Remove an operation from a resource.
 resource group add GROUP RESOURCE... [--before RESOURCE | --after RESOURCE] [--wait[=SECONDS]]
-  Resources that run in one place, one after the other. The group is made when there is none.
+  Add resources to a group, and create the group if necessary.
+  The members of a group run on the same node and start in order.
+  Example: relevo resource group add website VIP web
 resource group remove|delete GROUP [RESOURCE...]
 resource ungroup GROUP [RESOURCE...]
-  Takes resources, or all, out of the group. They stay.
+  Remove the named resources, or all resources, from a group without deleting them.
 resource group list
-  Groups and their members.
+  List the groups and their members.
 resource clone RESOURCE|GROUP [ID] [OPTION=VALUE...] [--wait[=SECONDS]]
+  Run a resource or group on several nodes. By default, one instance runs on every node.
 resource promotable RESOURCE|GROUP [ID] [OPTION=VALUE...] [--wait[=SECONDS]]
-  One on every node; of a promotable clone some are promoted.
+  Create a clone in which some instances are promoted, such as a database primary.
 resource unclone CLONE|RESOURCE|GROUP
-  One again.
+  Convert a clone back into a single resource or group.
 resource bundle create BUNDLE container docker|podman image=IMAGE [OPTION=VALUE...] [network OPTION=VALUE...] [port-map OPTION=VALUE...]... [storage-map OPTION=VALUE...]... [meta OPTION=VALUE...] [--disabled]
 resource bundle reset BUNDLE container image=IMAGE ...
 resource bundle update BUNDLE [container OPTION=VALUE...] [network OPTION=VALUE...] [port-map|storage-map add OPTION=VALUE...|remove ID...]... [meta OPTION=VALUE...]
-  Containers that the cluster runs, with or without a resource in them.
+  Edit the configuration of a container bundle. Relevo cannot yet run a resource inside a bundle.
 resource enable RESOURCE... [--wait[=SECONDS]]
+  Allow resources to start.
 resource disable RESOURCE... [--safe [--no-strict]] [--simulate] [--wait[=SECONDS]]
+  Stop resources and keep them stopped. --simulate only shows the effect.
+  --safe refuses the change if other resources would move or stop. --no-strict allows other resources to move.
 resource safe-disable RESOURCE... [--no-strict] [--wait[=SECONDS]]
-  Lets the cluster run them, or keeps them stopped. A safe one is refused when others would be moved or stopped; with --no-strict only when they would be stopped.
+  Disable resources only if no other resource would move or stop. --no-strict allows other resources to move.
 resource manage|unmanage RESOURCE... [--monitor]
-  Whether the cluster starts, stops and recovers them; with --monitor also whether it looks after them.
+  Set whether the cluster starts, stops and recovers resources.
+  --monitor also enables or disables their monitor operations.
 resource restart RESOURCE [NODE] [--wait=SECONDS]
-  Stops and starts it; a clone also on one node only.
+  Stop a resource and start it again. For a clone, name a node to restart only the instance on that node.
 resource move RESOURCE [NODE] [--promoted] [--wait[=SECONDS]]
-  To another node, once: it stays there as far as its stickiness holds it.
+  Move a resource to another node, without leaving a constraint behind.
+  The resource can move back if its stickiness is too low.
+  Example: relevo resource move web node2
 resource move-with-constraint RESOURCE [NODE] [lifetime=PT10M] [--promoted] [--wait[=SECONDS]]
-  The same with a constraint that stays, or ends by itself.
+  Move a resource by creating a location constraint.
+  The constraint remains until its lifetime expires or you run 'resource clear'.
 resource ban RESOURCE [NODE] [lifetime=PT10M] [--promoted] [--wait[=SECONDS]]
+  Prevent a resource from running on a node. The default is the node on which it is running.
+  The ban remains until its lifetime expires or you run 'resource clear'.
+  Example: relevo resource ban web node1 lifetime=PT1H
 resource clear RESOURCE [NODE] [--promoted] [--expired] [--wait[=SECONDS]]
-  Forbids it a node until 'clear', which also ends what a move left.
+  Remove the constraints that 'ban' and 'move-with-constraint' created. --expired removes only the expired ones.
 resource cleanup [RESOURCE] [node=NODE]
+  Clear the failures of resources, so that the cluster tries to start them again.
+  Example: relevo resource cleanup web node=node1
 resource refresh [RESOURCE] [node=NODE]
-  Forgets failures, or everything, and looks again: the cluster tries once more.
+  Discard the operation history of resources and probe their state again.
 resource failcount [show [RESOURCE] [node=NODE] [operation=ACTION [interval=TIME]]] [--full]
+  Show the fail counts of resources. --full lists each operation separately.
 resource failcount reset [RESOURCE] [node=NODE]
-  How often what has failed, where.
+  Reset the fail counts of resources. This is the same as 'resource cleanup'.
 resource utilization [RESOURCE [NAME=NUMBER...]]
-  What it uses of a node, for clusters with a placement-strategy.
+  Show or set the capacity that a resource needs. It applies when the placement-strategy property is set.
 resource relocate show|dry-run|run [RESOURCE...]
+  Show (show, dry-run) or perform (run) the moves that would happen without resource stickiness.
 resource relocate clear
-  What would move if nothing held resources where they are; 'run' moves it. 'clear' ends what a run has left that was cut short.
+  Remove the constraints that an interrupted 'resource relocate run' left behind.
 resource relations RESOURCE [--full]
-  What it is tied to, as a tree.
+  Show a tree of the constraints and groups that connect a resource to other resources.
 resource debug-start|debug-stop|debug-monitor|debug-promote|debug-demote RESOURCE [--full]
-  Runs its agent here and now, past the cluster, and shows what the agent says.
+  Run the agent of a resource directly on this node and show its output.
+  Warning: this bypasses the cluster. Starting a resource that is running on another node can corrupt data.
 resource list [FILTER] [--nodesc]
+  List the resource agents that are installed on this node. --nodesc omits their descriptions.
 resource describe [CLASS:[PROVIDER:]]AGENT [--full]
+  Show the parameters of a resource agent.
+  Example: relevo resource describe IPaddr2
 resource standards
+  List the supported agent standards.
 resource providers
+  List the installed OCF providers.
 resource agents [CLASS[:PROVIDER]]
-  What agents are installed on this node, and what they take.
+  List the names of all agents, or those of one standard or provider.
 resource defaults [config] [--full] [--all]
+  Show the default meta attributes of resources. --all includes expired sets.
 resource defaults [update] OPTION=VALUE...
+  Set default meta attributes for all resources that do not set their own.
+  Example: relevo resource defaults update resource-stickiness=100
 resource op defaults [config] [--full] [--all]
+  Show the default options of operations. --all includes expired sets.
 resource op defaults [update] OPTION=VALUE...
-  What holds for resources and operations that say nothing else.
+  Set default options, such as timeout, for all operations that do not set their own.
 resource defaults set create [id=ID] [score=SCORE] meta OPTION=VALUE... [rule CONDITION [and|or CONDITION]...]
+  Create a set of default meta attributes. A set with a rule applies only where the rule matches.
+  CONDITION is 'resource CLASS:PROVIDER:TYPE' or 'date gt|lt DATE'.
 resource defaults set update ID [meta] OPTION=VALUE...
+  Change the values in a set of default meta attributes.
 resource defaults set remove|delete ID...
+  Delete sets of default meta attributes.
 resource op defaults set create|update|remove ...
-  The same for some of them. CONDITION: resource CLASS:PROVIDER:TYPE, op ACTION [interval=TIME], date gt|lt DATE.
+  Manage sets of default operation options. The syntax is that of 'resource defaults set'.
+  A rule can also contain the condition 'op ACTION [interval=TIME]'.
 )";
 }
 

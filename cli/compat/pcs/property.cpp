@@ -65,7 +65,7 @@ Status describe(const Arguments& arguments) {
   for (const auto& option : chosen) {
     fmt::print("{}\n", option.name);
     if (!option.alias_of.empty())
-      fmt::print("  Another name of {}\n", option.alias_of);
+      fmt::print("  Alias of {}\n", option.alias_of);
     else
       fmt::print("  {}\n", option.description);
     if (!option.choices.empty()) fmt::print("  Allowed values: {}\n", join(split(option.choices, '|'), ", "));

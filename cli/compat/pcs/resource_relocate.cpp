@@ -116,7 +116,7 @@ Status show(Session& session, Arguments arguments) {
   const bool in_resources = zero_stickiness(draft.section("resources")),
              in_defaults = zero_stickiness(draft.section("rsc_defaults"));
   if (!in_resources && !in_defaults) {
-    fmt::print("Nothing holds a resource where it is: each runs where it is best\n");
+    fmt::print("No resources would move, because no resource stickiness is configured\n");
     return {};
   }
   fmt::print("Without stickiness:\n");

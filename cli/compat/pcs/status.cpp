@@ -84,7 +84,7 @@ std::string_view state_of_membership(const std::string& root) {
   const auto daemon = RingDaemon::connect(root, std::chrono::seconds(2));
   if (daemon) return "active";
   if (daemon.error().kind == ErrorKind::not_connected) return "inactive";
-  return daemon.error().kind == ErrorKind::timeout ? "does not answer" : "cannot be asked";
+  return daemon.error().kind == ErrorKind::timeout ? "not responding" : "unknown (query failed)";
 }
 
 Status full_status(const Arguments& arguments) {
@@ -189,7 +189,7 @@ Status status_resources(const Arguments& arguments, bool fence_devices) {
   if (arguments.json)
     fmt::print("{}\n", status::resources_json(*cluster));
   else if (cluster->resource_texts.empty())
-    fmt::print("{}\n", !arguments.empty() || !arguments.node.empty() ? "Nothing of it runs there"
+    fmt::print("{}\n", !arguments.empty() || !arguments.node.empty() ? "No matching resources"
                        : fence_devices                               ? "NO stonith devices configured"
                                                                      : "NO resources configured");
   else

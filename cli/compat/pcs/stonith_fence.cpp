@@ -113,9 +113,7 @@ Status sbd_command(Arguments arguments) {
   if (verb != "status" && verb != "config")
     return fail(ErrorKind::unsupported,
                 msg::pcs::sbd_unsupported(verb.empty() ? "stonith sbd" : "stonith sbd " + verb));
-  fmt::print(
-      "SBD is not in use: this version has no watchdog and no shared disk that fences. Fence devices do: pcs "
-      "stonith\n");
+  fmt::print("SBD is not in use. Relevo does not support SBD. Run 'pcs stonith' to list the fence devices.\n");
   return {};
 }
 

@@ -48,7 +48,7 @@ int run(const std::vector<std::string>& args) {
     return 0;
   }
   if (options->version) {
-    fmt::print("crm_mon of relevo {} (speaks crm_mon 2.1.5)\n", RELEVO_VERSION);
+    fmt::print("crm_mon (relevo {}), compatible with crm_mon 2.1.5\n", RELEVO_VERSION);
     return 0;
   }
   options->cib_file = session::selected_file(options->cib_file);
