@@ -3,9 +3,8 @@
 usage: generate_reference.py BUILD_DIRECTORY [--write]
 
 Only the text between "<!-- begin generated: NAME -->" and "<!-- end generated -->" in a page is generated.
-Names, syntax, types and defaults come from the programs. Descriptions come from descriptions/NAME.txt, in lines of
-the form "KEY: TEXT", where KEY may contain the wildcard "*". An option without such a line gets the description that
-the program has for it. A line whose KEY matches nothing is an error.
+The text comes from the --help output of the commands, the metadata of the agents, and the option tables that
+print_tables.cpp prints. To change a description, change it in the program.
 """
 
 import difflib
@@ -16,44 +15,74 @@ import subprocess
 import sys
 import tempfile
 from collections.abc import Iterator
-from fnmatch import fnmatchcase
+from itertools import groupby
 from pathlib import Path
+from textwrap import dedent
 from typing import Any
 from xml.etree import ElementTree
 
 from markdown import GUIDE
 
-HERE = Path(__file__).resolve().parent
 GENERATED = re.compile(r"(<!-- begin generated: (\S+) -->\n).*?(<!-- end generated -->)", re.S)
-OMITTED_OPTIONS = ("--help", "--root", "--name")  # the command reference describes them once
+OMITTED_OPTIONS = ("--help", "--root")  # the command reference describes them once
+ALIASES_OF_TOOLS = (["mon"], ["quorum", "status"])  # their --help describes crm_mon and corosync-quorumtool
+# Text in single quotes, and long options.
+LITERAL = re.compile(r"(?<!\w)'([^']+)'(?!\w)|(?<![\w-])(--[a-z][\w=-]*)")
 
 
-def description_lines(name: str) -> list[str]:
-    text = (HERE / "descriptions" / f"{name}.txt").read_text(encoding="utf-8")
-    return [line for line in text.splitlines() if line]
+def markdown_sentence(text: str) -> str:
+    """Converts plain text to Markdown, and adds the final full stop that help lines omit."""
+    pieces = LITERAL.sub(lambda found: f"`{found[1] or found[2]}`", text.strip()).split("`")
+    pieces[::2] = [re.sub(r"[\\*<\[]|(?<!\w)_", r"\\\g<0>", prose) for prose in pieces[::2]]
+    return "`".join(pieces) + ("" if pieces[-1].endswith((".", ":")) else ".")
 
 
-def describe(name: str, own_descriptions: dict[str, str]) -> dict[str, str]:
-    """Returns the description of each option. The first matching line of the descriptions file wins."""
-    written: dict[str, str] = {}
-    for line in description_lines(name):
-        key, text = line.split(": ", 1)
-        matches = [option for option in own_descriptions if fnmatchcase(option, key)]
-        if not matches:
-            sys.exit(f"descriptions/{name}.txt describes '{key}', which no longer exists. Remove or rename the line.")
-        written = dict.fromkeys(matches, text) | written
-    return {option: text.rstrip(".") + "." for option, text in own_descriptions.items()} | written
+def table(headings: list[str], rows: list[list[str]]) -> Iterator[str]:
+    for cells in (headings, ["---"] * len(headings), *rows):
+        yield "| " + " | ".join(cell.replace("|", r"\|") for cell in cells) + " |"
 
 
-def option_table(name: str, options: list[dict[str, str]]) -> Iterator[str]:
-    descriptions = describe(name, {row["name"]: row["description"] for row in options if not row["alias_of"]})
-    yield "| Name | Type | Default | Description |"
-    yield "| --- | --- | --- | --- |"
-    for row in options:
-        kind = ", ".join(f"`{choice}`" for choice in row["choices"].split("|")) if row["choices"] else row["type"]
-        default = f"`{row['default']}`" if row["default"] else "None"
-        text = f"Alias of `{row['alias_of']}`." if row["alias_of"] else descriptions[row["name"]]
-        yield f"| `{row['name']}` | {kind} | {default} | {text} |"
+def option_table(options: list[dict[str, str]]) -> Iterator[str]:
+    rows = [
+        [
+            f"`{row['name']}`",
+            ", ".join(f"`{choice}`" for choice in row["choices"].split("|")) if row["choices"] else row["type"],
+            f"`{row['default']}`" if row["default"] else "None",
+            f"Alias of `{row['alias_of']}`." if row["alias_of"] else markdown_sentence(row["description"]),
+        ]
+        for row in options
+    ]
+    return table(["Name", "Type", "Default", "Description"], rows)
+
+
+def option_row(line: str) -> list[str] | None:
+    """Splits the help line of an option. Only one space follows an option that is wider than its column."""
+    found = re.match(r" +(-\S.*?)  +(\S.*)", line) or re.match(r" +(-\S+(?: -\S+)*(?: [^\sa-z]+)?) (.*)", line)
+    return [found[1], found[2]] if found else None
+
+
+def help_as_markdown(text: str) -> Iterator[str]:
+    """Converts a description. Option lines become a table, and other indented lines become a code block."""
+    # The pcs manual has one "Example: COMMAND" line for each example.
+    text = re.sub(r"(^Example: .*\n)+", lambda run: "Example:\n" + run[0].replace("Example:", " "), text, flags=re.M)
+    for is_indented, group in groupby(text.splitlines(), lambda line: line.startswith(" ") if line else None):
+        lines = [line for line in group if line not in ("", "Options:")]
+        options = [row for line in lines if (row := option_row(line))]
+        if not is_indented:
+            for paragraph in re.split(r"\n(?=Examples?:|Warning:)", "\n".join(lines)) if lines else []:
+                yield from (markdown_sentence(paragraph.replace("\n", " ")), "")
+        elif len(options) < len(lines):
+            yield from ("```", dedent("\n".join(lines)), "```", "")
+        elif shown := [row for row in options if not row[0].startswith(OMITTED_OPTIONS)]:
+            rows = [[f"`{names}`", markdown_sentence(about)] for names, about in shown]
+            yield from table(["Option", "Description"], rows)
+            yield ""
+
+
+def heading_of(command: str, usages: str) -> str:
+    """Returns the command followed by the subcommands in its usage lines, such as "resource enable, disable"."""
+    subcommands = "|".join(re.findall(r"^\S+ ([a-z][a-z|-]*)\s", usages, re.M)).split("|")
+    return f"{command} {', '.join(dict.fromkeys(subcommands))}".strip()
 
 
 class Programs:
@@ -65,10 +94,10 @@ class Programs:
         self.environment = {"PATH": os.defpath, "RELEVO_ROOT": empty_root}
         self.tables: dict[str, Any] = json.loads(self.output(build / "tests/test_docs_tables"))
 
-    def output(self, program: Path, *arguments: str) -> str:
+    def output(self, program: Path, *arguments: str, **variables: str) -> str:
         return subprocess.run(
             [str(program), *arguments],
-            env=self.environment,
+            env=self.environment | variables,
             stdin=subprocess.DEVNULL,
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,
@@ -93,55 +122,60 @@ class Programs:
             for content in parameter.iter("content")
         ]
         if options:
-            yield from option_table(f"{provider}-{name}", options)
+            yield from option_table(options)
             yield ""
         yield "Actions: " + ", ".join(f"`{action.attrib['name']}`" for action in metadata.iter("action")) + "."
 
-    def is_in_pcs_manual(self, command: list[str]) -> bool:
-        return any(
-            len(usage.split()) >= len(command)
-            and all(word in choices.strip("[]").split("|") for word, choices in zip(command, usage.split()))
-            for usage in self.tables["pcs-usages"]
-        )
+    def help(self, command: list[str], **variables: str) -> str:
+        return self.output(self.build / "bin/relevo", *command, "--help", **variables)
 
-    def native_usages(self, command: list[str]) -> Iterator[str]:
-        """Yields the syntax of a command and of its subcommands, as --help shows it, unless the pcs manual has it."""
-        text = self.output(self.build / "bin/relevo", *command, "--help")
-        if "\nCommands:\n" in text:
-            for subcommand in re.findall(r"^  ([a-z-]+)  ", text.split("\nCommands:\n")[1], re.M):
-                yield from self.native_usages([*command, subcommand])
-        elif command == ["vip"]:  # its help lists the subcommands as usage lines
-            yield "vip [--json]"
-            for choices in re.findall(r"^ +relevo vip ([a-z|]+)", text, re.M):
-                for subcommand in choices.split("|"):
-                    yield from self.native_usages(["vip", subcommand])
-        elif not self.is_in_pcs_manual(command):
-            name = " ".join(command)
-            found = re.search(rf"Usage: (?:relevo|pcs) ({name}\b.*)", text)
-            usage = found[1].replace(" [--root DIR]", "") if found else name
-            for option in re.findall(r"^  (-.*?)(?:  | [a-z])", text, re.M) if found else []:
-                names = re.findall(r"(?<![\w-])--?[a-z][\w-]*", option)
-                if not any(name in OMITTED_OPTIONS or re.search(rf"(?<!-){name}\b", usage) for name in names):
-                    usage += f" [{option.replace(', ', '|')}]"
-            yield usage
+    def summaries(self, command: list[str]) -> dict[str, str]:
+        return dict(re.findall(r"^  ([a-z-]+)  +(\S.*)", self.help(command), re.M))
+
+    def subcommands(self, command: list[str]) -> list[str]:
+        """Returns the subcommands that shell completion lists, followed by those that only the pcs manual has."""
+        names = self.help(command, RELEVO_LIST_FOR_COMPLETION="1").splitlines()
+        if not names or not all(re.fullmatch(r"[a-z][a-z-]*", name) for name in names):
+            return []
+        for usage in self.tables["pcs-usages"]:
+            if found := re.match(" ".join([*command, "([a-z|-]+)"]), usage):
+                names += found[1].split("|")
+        return list(dict.fromkeys(names))
+
+    def help_entries(self, command: list[str]) -> Iterator[tuple[str, str]]:
+        """Yields the usage lines and the description of a command, or of each of its subcommands."""
+        text = self.help(command)
+        if subcommands := self.subcommands(command):
+            if found := re.match(r"Usage: relevo (.*?)  +(.*)", text):  # the command also runs without a subcommand
+                yield found[1] + "\n", found[2]
+            for name in subcommands:
+                yield from self.help_entries([*command, name])
+        elif found := re.match(r"Usage: ((?:relevo|pcs) .*\n(?: +(?:relevo|pcs) .*\n)*)", text):
+            yield re.sub(r"^ *(relevo|pcs) | \[--root DIR\]", "", found[1], flags=re.M), text[found.end() :]
+        elif text.startswith(command[0] + " "):  # the format of the pcs manual
+            for usages, description in re.findall(r"((?:^\S.*\n)+)((?:^ .*\n)*)", text, re.M):
+                yield usages, dedent(description)
+        elif command in ALIASES_OF_TOOLS:
+            yield " ".join(command) + " [OPTION...]\n", self.summaries(command[:-1])[command[-1]]
+        else:
+            sys.exit(f"Cannot parse the output of 'relevo {' '.join(command)} --help':\n{text}")
 
     def command_reference(self) -> Iterator[str]:
-        """Each line of commands.txt is a heading, or describes the usage lines that begin with its key."""
-        lines = description_lines("commands")
-        usages: dict[str, list[str]] = {line.split(": ")[0]: [] for line in lines if not line.startswith("#")}
-        for usage in [*self.tables["pcs-usages"], *self.native_usages([])]:
-            keys = [key for key in usages if re.match(re.escape(key) + r"(?![\w-])", usage)]
-            if not keys:
-                sys.exit(f"descriptions/commands.txt does not describe 'relevo {usage}'. Add a line for it.")
-            usages[max(keys, key=len)].append(usage)
-        for line in lines:
-            if line.startswith("#"):
-                yield from (line, "")
-                continue
-            key, text = line.split(": ", 1)
-            if not usages[key]:
-                sys.exit(f"descriptions/commands.txt describes '{key}', which no longer exists. Remove the line.")
-            yield from (text, "", "```", *(f"relevo {usage}" for usage in usages[key]), "```", "")
+        """Yields one section for each command, in the order of 'relevo --help'."""
+        seen: set[tuple[str, str]] = set()
+        for name, summary in self.summaries([]).items():
+            yield from (f"## relevo {name}", "")
+            entries = [entry for entry in dict.fromkeys(self.help_entries([name])) if entry not in seen]
+            seen.update(entries)
+            if len(entries) > 1:
+                yield from (markdown_sentence(summary), "")
+            heading = name
+            for usages, description in entries:
+                previous, heading = heading, heading_of(name, usages)
+                if heading != previous and len(entries) > 1:
+                    yield from (f"### relevo {heading}", "")
+                yield from ("```", *(f"relevo {usage}" for usage in usages.splitlines()), "```", "")
+                yield from help_as_markdown(description)
 
     def section(self, name: str) -> str:
         if name == "commands":
@@ -149,7 +183,7 @@ class Programs:
         elif name.startswith("ocf:"):
             lines = self.agent_table(name)
         else:
-            lines = option_table(name, self.tables[name])
+            lines = option_table(self.tables[name])
         return "\n" + "\n".join(lines).strip() + "\n\n"
 
 
