@@ -38,12 +38,13 @@ void ChangeSummary::print() {
   if (!session_->refresh()) return;
   const auto moves = edit::moves_text(before_, primitive_locations(*session_));
   if (!idle)
-    fmt::print("Done{}{}; the cluster is still at work: 'relevo status' shows it. ", moves.empty() ? "" : ": ", moves);
+    fmt::print("Done{}{}. Actions are still in progress; run 'relevo status' to follow them. ",
+               moves.empty() ? "" : ": ", moves);
   else if (moves.empty())
-    fmt::print("Done; what runs stays as it is. ");
+    fmt::print("Done. No resources were started, stopped or moved. ");
   else
     fmt::print("{} in {:.1f} s. ", moves, elapsed.count());
-  fmt::print("Back: relevo undo\n");
+  fmt::print("To revert the change, run 'relevo undo'.\n");
 }
 
 }  // namespace relevo::cli::cib_admin

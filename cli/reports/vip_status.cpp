@@ -28,13 +28,14 @@ std::string age_text(std::int64_t seconds) {
   return seconds < 172'800 ? fmt::format("{} h", seconds / 3600) : fmt::format("{} days", seconds / 86'400);
 }
 
-/// Describes the effect of one check: `+100 chk_http`, `-20 chk_http fails for 12 s`, `interface eth0 fails for 3 min`.
-/// A weighted tracked file has a value instead of a result, so its text omits "fails".
+/// Describes the effect of one check: `+100 chk_http`, `-20 chk_http failing for 12 s`, `interface eth0 failing for 3
+/// min`. A weighted tracked file has a value instead of a result, so its text omits "failing".
 std::string check_effect_text(const vip_score::CheckEffect& part, std::int64_t now) {
   const auto points = part.points.value_or(0) == 0 ? "" : fmt::format("{:+} ", *part.points);
   if (part.failed_since == 0) return points + part.check;
   const bool is_number = part.check.starts_with("file ") && !points.empty();
-  return fmt::format("{}{}{} for {}", points, part.check, is_number ? "" : " fails", age_text(now - part.failed_since));
+  return fmt::format("{}{}{} for {}", points, part.check, is_number ? "" : " failing",
+                     age_text(now - part.failed_since));
 }
 
 /// Explains a node's priority, such as `3, +100 chk_releasevip`. The configured priority is shown first if any check
@@ -47,7 +48,7 @@ std::string priority_explanation(const edit::vip::NodePriority& one, std::int64_
       why.push_back(std::to_string(one.reasons->base));
     for (const auto& part : parts) why.push_back(check_effect_text(part, now));
   }
-  if (one.is_waiting) why.emplace_back("waits before it takes the address from another");
+  if (one.is_waiting) why.emplace_back("waiting for the preemption delay");
   return relevo::join(why, ", ");
 }
 
@@ -67,7 +68,7 @@ std::vector<std::string> priority_lines(const std::vector<edit::vip::NodePriorit
 /// Returns the lines below an address: its `relevo vip check` checks and their failures, or else its priorities.
 std::vector<std::string> detail_lines(const VipStatus& status, std::int64_t now) {
   if (status.checks.empty()) return priority_lines(status.priorities, now);
-  std::vector<std::string> out = {"checked: " + relevo::join(status.checks, ", ")};
+  std::vector<std::string> out = {"health checks: " + relevo::join(status.checks, ", ")};
   for (const auto& one : status.priorities) {
     if (!one.reasons) continue;
     std::vector<std::string> failed;
@@ -155,7 +156,7 @@ nlohmann::json to_json(const VipStatus& status) {
 
 void print_vip_status(session::Session& session) {
   const auto all = vip_statuses(session);
-  if (all.empty()) say("No address is shared yet: 'relevo vip add ADDRESS'");
+  if (all.empty()) say("No virtual IPs are configured. Run 'relevo vip add ADDRESS' to create one.");
   for (const auto& line : status_lines(all, std::time(nullptr))) print_line(line);
   if (const auto warning = relevo::explain::legacy_vip_warning(session.document())) print_warning(*warning);
 }

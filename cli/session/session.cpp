@@ -9,6 +9,7 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/session/cib_input.hpp"
+#include "cli/session/plan_footer.hpp"
 #include "cli/support/process.hpp"
 #include "common/base/rng.hpp"
 #include "common/io/file.hpp"
@@ -166,7 +167,8 @@ Status Session::show_plan(std::vector<cib::Operation> operations, const std::str
   if (!applied) return pass(applied.error());
   auto text = status::plan_difference(document_, applied->document, wall_now(), snapshot_.holds);
   if (!text) return pass(text.error());
-  fmt::print("{}Nothing was changed.\n", *text);
+  fmt::print("{}", *text);
+  print_plan_footer();
   return {};
 }
 

@@ -371,7 +371,7 @@ std::string text_of(const ActionExplanation& explanation) {
   fmt::format_to(to, "{}{}: {}\n", explanation.key, place(explanation.node), explanation.state);
   for (const auto& reason : explanation.reasons) fmt::format_to(to, "  {}: {}\n", reason.cause, reason.message);
   for (const auto& [title, dependencies] :
-       {std::pair("waits for", &explanation.waits_for), std::pair("before", &explanation.before)})
+       {std::pair("waits for", &explanation.waits_for), std::pair("runs before", &explanation.before)})
     for (const auto& one : *dependencies)
       fmt::format_to(to, "  {}: {}{}{}\n", title, one.key, place(one.node),
                      one.constraint.empty() ? "" : fmt::format(" (order constraint {})", one.constraint));

@@ -14,7 +14,7 @@ constexpr std::size_t max_side_effects = 10;
 void put_reasons(std::string& out, const std::vector<Reason>& reasons) {
   auto to = std::back_inserter(out);
   for (const auto& reason : reasons) fmt::format_to(to, "  {:>11}  {}\n", to_string(reason.score), reason.message);
-  if (reasons.empty()) fmt::format_to(to, "  {:>11}  nothing speaks for or against it\n", 0);
+  if (reasons.empty()) fmt::format_to(to, "  {:>11}  no scores apply\n", 0);
 }
 
 void put_remedy(std::string& out, const Remedy& remedy) {
@@ -22,14 +22,14 @@ void put_remedy(std::string& out, const Remedy& remedy) {
     fmt::format_to(std::back_inserter(out), "{:>15}: {}\n", what, text);
   };
   for (std::size_t i = 0; i < remedy.steps.size(); ++i) line(i == 0 ? "to run here" : "and", remedy.steps[i].message);
-  for (const auto& one : remedy.replaces) line("this replaces", one);
+  for (const auto& one : remedy.replaces) line("replaces", one);
   for (std::size_t i = 0; i < remedy.side_effects.size(); ++i) {
     const auto& one = remedy.side_effects[i];
     if (i == max_side_effects)
-      return line("then also", fmt::format("{} more, see --json", remedy.side_effects.size() - i));
-    line("then also", fmt::format("{}: {} -> {}", one.resource, one.before, one.after));
+      return line("side effect", fmt::format("{} more (use --json to list all)", remedy.side_effects.size() - i));
+    line("side effect", fmt::format("{}: {} -> {}", one.resource, one.before, one.after));
   }
-  for (const auto& one : remedy.obstacles) line("in the way", one);
+  for (const auto& one : remedy.obstacles) line("obstacle", one);
 }
 
 }  // namespace
@@ -44,15 +44,16 @@ std::string text_of(const Explanation& explanation, std::string_view node) {
   for (const auto& one : explanation.nodes) {
     if (!node.empty() && one.node != node) continue;
     fmt::format_to(to, "  {}: {}{}{}\n", one.node, to_string(one.score),
-                   one.unusable.empty() ? "" : fmt::format(" (not available: it {})", one.unusable),
+                   one.unusable.empty() ? "" : fmt::format(" (unavailable: the node {})", one.unusable),
                    !one.chosen     ? ""
-                   : one.runs_here ? " <- it stays here"
-                                   : " <- chosen");
+                   : one.runs_here ? " <- current node"
+                                   : " <- selected node");
     put_reasons(out, one.reasons);
     if (one.remedy) put_remedy(out, *one.remedy);
   }
   if (explanation.promotion) {
-    fmt::format_to(to, "  promotion: {}, it shall be {}\n", to_string(*explanation.promotion), explanation.next_role);
+    fmt::format_to(to, "  promotion score: {} (next role: {})\n", to_string(*explanation.promotion),
+                   explanation.next_role);
     put_reasons(out, explanation.promotion_reasons);
   }
   for (const auto& one : explanation.blocked_actions) fmt::format_to(to, "  cannot run: {}\n", one);

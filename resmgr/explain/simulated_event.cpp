@@ -23,26 +23,27 @@ using cib::edit::Operations;
 
 /// In the order of the enum EventKind, because word() uses the enum as an index.
 constexpr std::array<EventOption, 20> words{{
-    {EventKind::fail, "fail", "RESOURCE[@NODE]", "its monitor fails"},
-    {EventKind::cleanup, "cleanup", "RESOURCE", "its failures are cleaned up"},
-    {EventKind::standby, "standby", "NODE", "the node is put in standby"},
-    {EventKind::unstandby, "unstandby", "NODE", "the node is taken out of standby"},
-    {EventKind::maintenance, "maintenance", "NODE", "the node is put in maintenance"},
-    {EventKind::unmaintenance, "unmaintenance", "NODE", "the node is taken out of maintenance"},
-    {EventKind::kill, "kill", "NODE", "the node fails at once"},
-    {EventKind::stop, "stop", "NODE", "the cluster is stopped there in an orderly way"},
-    {EventKind::start, "start", "NODE", "the node comes up"},
-    {EventKind::grant, "grant", "TICKET", "the ticket is granted"},
-    {EventKind::revoke, "revoke", "TICKET", "the ticket is revoked"},
-    {EventKind::activate, "activate", "TICKET", "the ticket is no longer in standby"},
-    {EventKind::remove, "delete", "CONSTRAINT", "the constraint is deleted"},
-    {EventKind::location, "location", "RESOURCE=NODE[:SCORE]", "a location constraint is added for that node"},
-    {EventKind::disable, "disable", "RESOURCE", "the resource is disabled"},
-    {EventKind::enable, "enable", "RESOURCE", "the resource is enabled"},
-    {EventKind::unmanage, "unmanage", "RESOURCE", "the resource is left alone"},
-    {EventKind::manage, "manage", "RESOURCE", "the resource is managed again"},
-    {EventKind::meta, "meta", "RESOURCE:NAME=VALUE", "the resource has that meta attribute"},
-    {EventKind::property, "property", "NAME=VALUE", "the cluster has that property"},
+    {EventKind::fail, "fail", "RESOURCE[@NODE]", "Simulate a failed monitor operation of the resource"},
+    {EventKind::cleanup, "cleanup", "RESOURCE", "Simulate clearing the failures of the resource"},
+    {EventKind::standby, "standby", "NODE", "Simulate putting the node into standby"},
+    {EventKind::unstandby, "unstandby", "NODE", "Simulate taking the node out of standby"},
+    {EventKind::maintenance, "maintenance", "NODE", "Simulate putting the node into maintenance mode"},
+    {EventKind::unmaintenance, "unmaintenance", "NODE", "Simulate taking the node out of maintenance mode"},
+    {EventKind::kill, "kill", "NODE", "Simulate a crash of the node"},
+    {EventKind::stop, "stop", "NODE", "Simulate a clean shutdown of the cluster on the node"},
+    {EventKind::start, "start", "NODE", "Simulate the node coming online"},
+    {EventKind::grant, "grant", "TICKET", "Simulate granting the ticket"},
+    {EventKind::revoke, "revoke", "TICKET", "Simulate revoking the ticket"},
+    {EventKind::activate, "activate", "TICKET", "Simulate taking the ticket out of standby"},
+    {EventKind::remove, "delete", "CONSTRAINT", "Simulate deleting the constraint"},
+    {EventKind::location, "location", "RESOURCE=NODE[:SCORE]",
+     "Simulate a location constraint (default score: INFINITY)"},
+    {EventKind::disable, "disable", "RESOURCE", "Simulate disabling the resource"},
+    {EventKind::enable, "enable", "RESOURCE", "Simulate enabling the resource"},
+    {EventKind::unmanage, "unmanage", "RESOURCE", "Simulate making the resource unmanaged"},
+    {EventKind::manage, "manage", "RESOURCE", "Simulate making the resource managed"},
+    {EventKind::meta, "meta", "RESOURCE:NAME=VALUE", "Simulate setting a meta attribute of the resource"},
+    {EventKind::property, "property", "NAME=VALUE", "Simulate setting a cluster property"},
 }};
 
 pugi::xml_node configured_resource(const cib::Document& document, std::string_view id) {
@@ -167,7 +168,7 @@ class EventApplier {
             row.task == scheduler::AgentTask::monitor && row.enabled && row.interval.count() > 0)
           result.interval = row.interval;
     }
-    result.reason = "supposed";
+    result.reason = "Simulated failure";
     StatusWriter record(document_.root(), now_.at);
     record.count_failure(where, result.resource, fmt::format("monitor_{}", result.interval.count()));
     record.write(where, result);

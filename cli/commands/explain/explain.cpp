@@ -118,9 +118,14 @@ int explain(const std::vector<std::string>& args) {
   InputOptions input;
   std::string node, action;
   Options options("relevo explain RESOURCE [--node NODE] | --action KEY[@NODE]",
-                  "Why a resource is where it is, or why an action is planned and what it waits for.");
-  options.value("--node,-n", "NODE", "this node only, and what would have to change for it", node)
-      .value("--action,-a", "KEY[@NODE]", "an action, as in VIP_start_0@n1", action)
+                  "Show why a resource runs where it does, or why an action is planned and what it waits for.\n"
+                  "See 'Explain and preview decisions' (explain.md) in the manual.\n\n"
+                  "Examples:\n"
+                  "  relevo explain web\n"
+                  "  relevo explain web --node node2\n"
+                  "  relevo explain --action web_start@node1");
+  options.value("--node,-n", "NODE", "Show only this node, and the changes that would move the resource to it", node)
+      .value("--action,-a", "KEY[@NODE]", "Explain this action, for example web_start_0@node1", action)
       .words(0, 1);
   input.declare(options);
   std::vector<std::string> words;

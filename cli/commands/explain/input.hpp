@@ -18,10 +18,11 @@ struct InputOptions {
 
   void declare(Options& options) {
     options
-        .value("--file,-f", "FILE", "a CIB or a saved input instead of the running cluster (- is standard input)", file)
-        .value("--root", "DIR", "the cluster whose files are below DIR", root)
-        .value("--at", "TIME", "plan for that time (ISO 8601, UTC)", at)
-        .flag("--json", "as data", json);
+        .value("--file,-f", "FILE", "Read a CIB or saved scheduler input instead of the live cluster ('-' for stdin)",
+               file)
+        .value("--root", "DIR", "Use the files under DIR instead of /", root)
+        .value("--at", "TIME", "Evaluate date rules at this time (ISO 8601, UTC)", at)
+        .flag("--json", "Print the result as JSON", json);
   }
 };
 

@@ -70,7 +70,7 @@ std::string transition_text(const SimulatedTransition& transition) {
   auto text = status::pacemaker::summary_text(transition.plan);
   for (const auto& action : transition.plan.actions)
     if (is_shutdown(action)) text += fmt::format("  * Shutdown   {}\n", transition.plan.nodes[action.node].name);
-  if (!text.empty()) text += "  in this order:\n";
+  if (!text.empty()) text += "  Actions, in order:\n";
   for (const auto& line : steps_of(transition))
     if (!line.starts_with("  * Pseudo action:")) text += "  " + line + "\n";
   return text;
@@ -106,14 +106,14 @@ Status check_property(relevo::explain::EventKind kind, const std::string& subjec
 void print(const std::vector<std::string>& descriptions, const std::vector<Comparison>& rows,
            const relevo::explain::SimulationResult& simulation) {
   auto text =
-      descriptions.empty() ? std::string("As things are:\n") : "What if " + join(descriptions, ", and ") + ":\n";
+      descriptions.empty() ? std::string("No simulated events:\n") : "What if " + join(descriptions, ", and ") + ":\n";
   text += table(rows) + "\n";
   for (std::size_t i = 0; i < simulation.transitions.size(); ++i)
-    text +=
-        (i == 0 ? "What the cluster would do:\n" : "And then:\n") + transition_text(simulation.transitions[i]) + "\n";
-  if (simulation.transitions.empty()) text += "The cluster would do nothing.\n";
-  if (!simulation.is_stable) text += "It would go on like this: the cluster does not come to rest.\n";
-  print_line(text + "Nothing was changed: this was on paper.");
+    text += (i == 0 ? "The cluster would make these changes:\n" : "Next transition:\n") +
+            transition_text(simulation.transitions[i]) + "\n";
+  if (simulation.transitions.empty()) text += "The cluster would take no action.\n";
+  if (!simulation.is_stable) text += "The cluster would not reach a stable state. Further transitions are not shown.\n";
+  print_line(text + "This was a simulation. Nothing was changed.");
 }
 
 }  // namespace
@@ -123,8 +123,12 @@ int simulate(const std::vector<std::string>& args) {
   std::vector<std::vector<std::string>> event_arguments(kinds.size());
   InputOptions input;
   Options options("relevo simulate [--standby NODE] [--kill NODE] [--delete CONSTRAINT] ...",
-                  "What if: what the cluster would do, and where everything would be. All suppositions hold together. "
-                  "Nothing is changed.");
+                  "Show what the cluster would do after the given events, without changing anything.\n"
+                  "You can repeat and combine the event options. All events are applied together.\n"
+                  "See 'Simulate a failure' (explain.md) in the manual.\n\n"
+                  "Examples:\n"
+                  "  relevo simulate --kill node1\n"
+                  "  relevo simulate --standby node1 --disable web");
   for (std::size_t i = 0; i < kinds.size(); ++i)
     options.values(fmt::format("--{}", kinds[i].name), std::string(kinds[i].subject), std::string(kinds[i].help),
                    event_arguments[i]);

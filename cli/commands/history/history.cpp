@@ -8,6 +8,7 @@
 #include <ctime>
 #include <nlohmann/json.hpp>
 
+#include "cli/session/plan_footer.hpp"
 #include "cli/session/secrets.hpp"
 #include "cli/session/session.hpp"
 #include "cli/support/exit_codes.hpp"
@@ -59,7 +60,7 @@ Result<Entries> read_history(const io::Root& root, const std::function<bool(std:
 
 std::string author_of(const events::Entry& entry) {
   if (entry.user.empty() && entry.client.empty()) return "the cluster";
-  return fmt::format("{}@{} by {}", entry.user, entry.origin, entry.client);
+  return fmt::format("{}@{} via {}", entry.user, entry.origin, entry.client);
 }
 
 /// A line break in a value must not look like the start of another entry.
@@ -121,11 +122,15 @@ int show(const std::vector<std::string>& args) {
   bool only_changes = false, as_json = false;
   Options options(
       "relevo history [-n NUMBER] [--changes] [--json]",
-      "What people changed and what came of it, the newest last. A node that was off has it from the others.");
-  options.number("-n,--lines", "so many entries at most", max_entries, 1, 100000);
-  options.flag("--changes", "only changes of the configuration", only_changes);
-  options.flag("--json", "for programs", as_json);
-  options.value("--root", "DIR", "everything below this folder instead of /", prefix);
+      "List configuration changes and cluster events, oldest first.\n"
+      "If relevo-hostd is running, a node that was offline receives the missed events from the other nodes.\n\n"
+      "Examples:\n"
+      "  relevo history -n 50\n"
+      "  relevo history --changes");
+  options.number("-n,--lines", "Show only the last N entries (default: 20)", max_entries, 1, 100000);
+  options.flag("--changes", "Show only configuration changes", only_changes);
+  options.flag("--json", "Print the entries as JSON", as_json);
+  options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   auto entries = read_history(io::find_root(prefix), [&](std::string_view text) {
     auto part = events::decode(text);
@@ -153,10 +158,13 @@ int undo(const std::vector<std::string>& args) {
   session::CibSource source;
   bool plan = false, force = false;
   Options options("relevo undo [--plan] [--force]",
-                  "Takes back the last change of the configuration; once more, the one before it.");
-  options.flag("--plan", "only say what would happen", plan);
-  options.flag("-y,--yes,--force", "do not ask", force);
-  options.value("--root", "DIR", "everything below this folder instead of /", source.root);
+                  "Revert the last configuration change. Run the command again to revert the change before that.\n\n"
+                  "Examples:\n"
+                  "  relevo undo --plan\n"
+                  "  relevo undo --yes");
+  options.flag("--plan", "Show the effect without changing anything", plan);
+  options.flag("-y,--yes,--force", "Do not ask for confirmation", force);
+  options.value("--root", "DIR", "Use the files under DIR instead of /", source.root);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
 
   auto session = session::Session::open(source);
@@ -171,16 +179,16 @@ int undo(const std::vector<std::string>& args) {
   const auto is_private =
       session::secrets_in(session::with_metadata_cache(metadata::ask_agent), &session->document(), history);
   const auto last = events::without_secrets(undo->change, is_private);
-  say("Undoes what {} did at {}:", author_of(last), format_local_time(last.at));
+  say("Change to revert, made by {} at {}:", author_of(last), format_local_time(last.at));
   for (const auto& sentence : last.description) say("  {}", on_one_line(sentence));
   for (const auto& object : undo->deletes) say("Warning: this deletes {}.", object);
   if (undo->changes_nothing)
-    say("That command left the configuration as it was. The next undo reverts the change before it.");
+    say("That command did not change the configuration. The next undo reverts the change before it.");
   if (const auto shown = print_consequences(session->document(), applied->document, now, session->snapshot().holds);
       !shown)
     return print_error(shown.error());
-  if (plan || (!force && ::isatty(STDIN_FILENO) == 1 && !says_yes("Do it? [y/N] "))) {
-    say("Nothing was changed.");
+  if (plan || (!force && ::isatty(STDIN_FILENO) == 1 && !says_yes("Revert this change? [y/N] "))) {
+    session::print_plan_footer();
     return exit_ok;
   }
   // The operations start with their own version guard. There is no retry, because the user confirmed this undo only.

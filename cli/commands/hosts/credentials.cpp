@@ -21,8 +21,12 @@ constexpr std::int64_t day = std::int64_t{24} * 3600;
 }  // namespace
 
 int invite_main(const std::vector<std::string>& args) {
-  Options options("relevo host invite [addr=ADDRESS]",
-                  "Prints what another host joins with: once, within 10 minutes, without a password.");
+  Options options(
+      "relevo host invite [addr=ADDRESS]",
+      "Print a command that authenticates another host without a password.\n"
+      "The command is valid once, for 10 minutes. With addr=, the other host connects to this host at ADDRESS.\n\n"
+      "Examples:\n"
+      "  relevo host invite");
   std::vector<std::string> words;
   if (const auto ended = options.words(0, 1).parse_or_end(args, words)) return *ended;
   auto request = nlohmann::json::object();
@@ -31,13 +35,17 @@ int invite_main(const std::vector<std::string>& args) {
   if (!words.empty()) request["address"] = words[0].substr(5);
   const auto made = hostd::client::request_hostd(io::find_root(""), "invite", request);
   if (!made) return hostd::client::print_errors(made.error());
-  say("Type this on the other host within 10 minutes. Whoever has it may join, so show it to nobody else:");
+  say("Run this command on the other host within 10 minutes. Keep it secret, because anyone who has it can join:");
   print_line("relevo host join " + text_of(*made, "line"));
   return exit_ok;
 }
 
 int join_main(const std::vector<std::string>& args) {
-  Options options("relevo host join INVITATION", "This host and the one that invites trust each other from now on.");
+  Options options("relevo host join INVITATION",
+                  "Accept an invitation from 'relevo host invite'. Run this command on the invited host.\n"
+                  "The two hosts are then authenticated to each other.\n\n"
+                  "Examples:\n"
+                  "  relevo host join INVITATION");
   std::vector<std::string> words;
   if (const auto ended = options.words(1, 1).parse_or_end(args, words)) return *ended;
   const auto joined = hostd::client::request_hostd(io::find_root(""), "accept", {{"line", words[0]}});
@@ -49,10 +57,13 @@ int join_main(const std::vector<std::string>& args) {
 int certificate_main(const std::vector<std::string>& args) {
   Options options(
       "relevo host certificate [new [NAME|ADDRESS]...]",
-      "Prints the certificate that browsers are shown, and on standard error for whom it is good. With 'new' all hosts "
-      "take another one: for the names and addresses of all hosts, the addresses that the cluster moves, and those "
-      "that "
-      "are given, which later ones have, too.");
+      "Print the TLS certificate of the web UI. The names that it covers are printed on standard error.\n"
+      "With 'new', create a new certificate and install it on all hosts.\n"
+      "The new certificate covers the names and addresses of all hosts, the virtual IPs, and any names that you add.\n"
+      "Later certificates also cover the names that you add.\n\n"
+      "Examples:\n"
+      "  relevo host certificate > cluster.crt\n"
+      "  relevo host certificate new cluster.example.com");
   std::vector<std::string> words;
   if (const auto ended = options.parse_or_end(args, words)) return *ended;
   const bool is_new = !words.empty() && words[0] == "new";
@@ -72,8 +83,13 @@ int certificate_main(const std::vector<std::string>& args) {
 }
 
 int tokens_main(const std::vector<std::string>& args) {
-  Options options("relevo host tokens [end NAME|all]",
-                  "Logins of pcs clients outside the cluster (compat-pcsd), and their end.");
+  Options options(
+      "relevo host tokens [end NAME|all]",
+      "List the login tokens of external pcs clients, which connect through the pcsd-compatible API (compat-pcsd).\n"
+      "With 'end', revoke the named token, or all tokens.\n\n"
+      "Examples:\n"
+      "  relevo host tokens\n"
+      "  relevo host tokens end all");
   std::vector<std::string> words;
   if (const auto ended = options.words(0, 2).parse_or_end(args, words)) return *ended;
   const auto root = io::find_root("");
@@ -87,10 +103,10 @@ int tokens_main(const std::vector<std::string>& args) {
   if (!tokens) return hostd::client::print_errors(tokens.error());
   for (const auto& [name, token] : tokens->items()) {
     const auto left = static_cast<std::int64_t>(resmgr::number_of(token, "until")) - std::time(nullptr);
-    say("{}: {} from {}, for {} more days", name, text_of(token, "user"), text_of(token, "address"),
+    say("{}: {} from {}, expires in {} day(s)", name, text_of(token, "user"), text_of(token, "address"),
         (left + day - 1) / day);
   }
-  if (tokens->empty()) say("There are none");
+  if (tokens->empty()) say("No login tokens");
   return exit_ok;
 }
 

@@ -139,11 +139,14 @@ Status show_keys(const nlohmann::json& found, nlohmann::json& hosts, const std::
 int auth(const Args& args) {
   std::string user, password, prefix, expected;
   Options options("pcs host auth (<host name> [addr=<address>[:<port>]])... [-u <username>] [-p <password>]",
-                  "This host and the named ones trust each other from now on.");
-  options.value("-u", "NAME", "the administrator's account (asked for when left out)", user);
-  options.value("-p", "PASSWORD", "its password (asked for when left out)", password);
-  options.value("--fingerprint", "KEY", "the key that the host must have", expected);
-  options.value("--root", "DIR", "everything below this folder instead of /", prefix);
+                  "Authenticate this host and the named hosts to each other with a password.\n\n"
+                  "Examples:\n"
+                  "  pcs host auth node1 node2 -u hacluster\n"
+                  "  pcs host auth node1 addr=192.168.1.11 node2 addr=192.168.1.12");
+  options.value("-u", "NAME", "Log in as this user (prompted for if omitted)", user);
+  options.value("-p", "PASSWORD", "Log in with this password (prompted for if omitted)", password);
+  options.value("--fingerprint", "KEY", "Require the host key to have this fingerprint", expected);
+  options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);
   Args words;
   if (const auto ended = options.parse_or_end(args, words)) return *ended;
   auto hosts = read_hosts(words);
@@ -178,7 +181,9 @@ int auth_nodes(const Args& args) {
   if (!args.empty() && !args[0].starts_with('-')) return auth(args);
   if (std::any_of(args.begin(), args.end(), [](const auto& word) { return word == "--help" || word == "-h"; })) {
     say("Usage: pcs cluster auth [-u <username>] [-p <password>]\n\n"
-        "Authenticate all nodes of the cluster configuration to each other.");
+        "Authenticate all nodes of the cluster to each other.\n\n"
+        "Examples:\n"
+        "  pcs cluster auth -u hacluster");
     return exit_ok;
   }
   if (const auto names = configured_nodes(io::find_root("")); !names) return hostd::client::print_errors(names.error());
@@ -216,7 +221,11 @@ Status check_known(const Args& names, const Args& all) {
 }
 
 int deauth(const Args& args) {
-  Options options("pcs host deauth [<host name>...]", "The hosts that trust each other forget the named ones, or all.");
+  Options options("pcs host deauth [<host name>...]",
+                  "Stop trusting the named hosts, or all hosts if you name none.\n"
+                  "The change applies to all hosts that are authenticated to each other.\n\n"
+                  "Examples:\n"
+                  "  pcs host deauth node3");
   Args names;
   if (const auto ended = options.parse_or_end(args, names)) return *ended;
   const auto root = io::find_root("");
@@ -240,16 +249,20 @@ std::optional<SetupOptions> parse_setup_options(const Args& args, int& code) {
   bool ignored = false;
   Options options(
       "pcs cluster setup <cluster name> (<node name> [addr=<address>]...)... [transport ...] [totem ...] [quorum ...]",
-      "Makes a cluster of these hosts: all of them get it, or none.");
-  options.flag("--force", "also where a cluster is configured, which is destroyed", out.force);
-  options.flag("--start", "start it afterwards", out.start);
-  options.flag("--enable", "start it at boot", out.enable);
-  options.flag("--wait", "wait until it has started (the default), for so many seconds with =N", out.wait, out.seconds,
-               1, 3600);
-  options.flag("--no-keys-sync", "accepted: a new cluster needs the same key everywhere", ignored);
-  options.flag("--no-cluster-uuid", "accepted: there is none", ignored);
-  options.value("--corosync_conf", "FILE", "only write the configuration there", out.file);
-  options.value("--root", "DIR", "everything below this folder instead of /", out.prefix);
+      "Create a cluster on authenticated hosts. Run 'pcs host auth' first.\n"
+      "If the setup fails on one host, no host is configured.\n"
+      "Warning: --force destroys any existing cluster on these hosts.\n\n"
+      "Examples:\n"
+      "  pcs cluster setup mycluster node1 node2 --start --enable");
+  options.flag("--force", "Destroy any existing cluster on these hosts first", out.force);
+  options.flag("--start", "Start the cluster after creating it", out.start);
+  options.flag("--enable", "Enable the cluster to start at boot", out.enable);
+  options.flag("--wait", "Wait for the start to finish (default); --wait=N waits up to N seconds", out.wait,
+               out.seconds, 1, 3600);
+  options.flag("--no-keys-sync", "Ignored; all nodes always receive the cluster key", ignored);
+  options.flag("--no-cluster-uuid", "Ignored; Relevo does not create a cluster UUID", ignored);
+  options.value("--corosync_conf", "FILE", "Write the configuration to FILE instead of creating the cluster", out.file);
+  options.value("--root", "DIR", "Use the files under DIR instead of /", out.prefix);
   if (const auto ended = options.parse_or_end(args, out.words)) {
     code = *ended;
     return std::nullopt;
@@ -301,7 +314,7 @@ int setup(const Args& args) {
       hostd::client::request_hostd(root, "setup", {{"hosts", names}, {"config", text}, {"force", opts->force}});
   if (!done) return hostd::client::print_errors(done.error());
   if (cluster->transport != "knet")
-    say("Note: 'transport {}' asks for no encryption; this cluster encrypts always.", cluster->transport);
+    say("Note: Relevo always encrypts cluster traffic, even with 'transport {}'.", cluster->transport);
   if (opts->enable) code = std::max(code, hostd::client::run_on_hosts(root, "enable", names));
   if (opts->start) code = std::max(code, cluster_admin::start_and_verify(root, names, opts->seconds));
   return code;
@@ -309,7 +322,11 @@ int setup(const Args& args) {
 
 /// `pcs pcsd status`. Returns 2 if any host is offline, which scripts rely on.
 int show_hosts(const Args& args) {
-  Options options("pcs pcsd status [<host name>...]", "Which hosts answer. Exit code 2 when one does not.");
+  Options options("pcs pcsd status [<host name>...]",
+                  "Show whether relevo-hostd is reachable on the named hosts, or on all known hosts.\n"
+                  "The exit status is 2 if any host is offline.\n\n"
+                  "Examples:\n"
+                  "  pcs pcsd status node1 node2");
   Args names;
   if (const auto ended = options.parse_or_end(args, names)) return *ended;
   const auto root = io::find_root("");
@@ -338,18 +355,22 @@ int show_clusters(const Args& names) {
     const auto answer = state.value("answer", nlohmann::json::object());
     const bool runs = resmgr::flag_of(answer, "running");
     if (!runs) code = exit_failed;
-    // Each line starts with the host name. It is not repeated if the error already starts with it.
-    if (const auto host_error = hostd::protocol::stored_message(state, "message").text(); !host_error.empty())
-      say("  {}{}", host_error.starts_with(name) ? "" : name + ": ", host_error);
+    // The host name is not repeated if the error already names that host.
+    if (const auto error = hostd::protocol::stored_message(state, "message"); !error.empty())
+      say("  {}", error.argument("host") == verbatim(name) ? error : msg::general::context(name, error));
     else
-      say("  {}: {}{}", name, runs ? "the cluster runs" : "the cluster does not run",
-          resmgr::flag_of(answer, "enabled") ? ", and starts at boot" : "");
+      say("  {}: {}{}", name, runs ? "the cluster is running" : "the cluster is not running",
+          resmgr::flag_of(answer, "enabled") ? " (enabled at boot)" : "");
   }
   return code;
 }
 
 int pcsd_deauth(const Args& args) {
-  Options options("pcs pcsd deauth [<name>...]", "End the named logins of pcs clients outside the cluster, or all.");
+  Options options("pcs pcsd deauth [<name>...]",
+                  "Revoke the named login tokens of external pcs clients, or all tokens if you name none.\n"
+                  "Run 'relevo host tokens' to list the tokens.\n\n"
+                  "Examples:\n"
+                  "  pcs pcsd deauth");
   Args names;
   if (const auto ended = options.parse_or_end(args, names)) return *ended;
   int code = exit_ok;
@@ -358,7 +379,10 @@ int pcsd_deauth(const Args& args) {
 }
 
 int sync_certificates(const Args& args) {
-  Options options("pcs pcsd sync-certificates", "Send the certificate of the web UI to all hosts.");
+  Options options("pcs pcsd sync-certificates",
+                  "Send the TLS certificate of the web UI to all hosts.\n\n"
+                  "Examples:\n"
+                  "  pcs pcsd sync-certificates");
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   const auto done = hostd::client::request_hostd(io::find_root(""), "sync-certificate", nlohmann::json::object());
   if (!done) return hostd::client::print_errors(done.error());
@@ -367,8 +391,11 @@ int sync_certificates(const Args& args) {
 }
 
 int install_certificate(const Args& args) {
-  Options options("pcs pcsd certkey <certificate file> <key file>",
-                  "Install a certificate and its key for the web UI on all hosts. Both files are in PEM format.");
+  Options options(
+      "pcs pcsd certkey <certificate file> <key file>",
+      "Install a TLS certificate and its key for the web UI on all hosts. Both files must be in PEM format.\n\n"
+      "Examples:\n"
+      "  pcs pcsd certkey cluster.crt cluster.key");
   Args files;
   if (const auto ended = options.parse_or_end(args, files)) return *ended;
   if (files.size() != 2)
@@ -386,21 +413,21 @@ int install_certificate(const Args& args) {
 
 int host_main(const Args& args) {
   return run_command("pcs host",
-                     {{"auth", "make this host and the named ones trust each other", auth},
-                      {"deauth", "forget the named hosts, or all", deauth},
-                      {"invite", "print what another host joins with, without a password", invite_main},
-                      {"join", "accept an invitation", join_main},
-                      {"certificate", "the web page's certificate, or a new one", certificate_main},
-                      {"tokens", "logins of pcs clients outside the cluster, and their end", tokens_main}},
+                     {{"auth", "Authenticate hosts to each other with a password", auth},
+                      {"deauth", "Stop trusting the named hosts, or all hosts", deauth},
+                      {"invite", "Print a command that authenticates another host without a password", invite_main},
+                      {"join", "Accept an invitation from 'host invite'", join_main},
+                      {"certificate", "Print or replace the TLS certificate of the web UI", certificate_main},
+                      {"tokens", "List or revoke the login tokens of external pcs clients", tokens_main}},
                      args);
 }
 
 CommandTable cluster_commands() {
-  return {{"setup", "make a cluster of several hosts: all of them get it, or none", setup},
-          {"node", "add and remove hosts while it runs", node_main},
-          {"link", "add and remove networks that the nodes hear each other by", link_main},
-          {"auth", "make all its hosts trust each other", auth_nodes},
-          {"renew", "after an update: run what is installed", renew_main}};
+  return {{"setup", "Create a cluster on authenticated hosts", setup},
+          {"node", "Add or remove a node while the cluster is running", node_main},
+          {"link", "Add, remove or change a network link between the nodes", link_main},
+          {"auth", "Authenticate all nodes of the cluster to each other", auth_nodes},
+          {"renew", "Restart the cluster daemons after an upgrade, without stopping resources", renew_main}};
 }
 
 bool targets_other_hosts(const Args& args) {
@@ -422,11 +449,16 @@ int cluster_main(const Args& args) {
   bool all = false, force = false, wait = false;
   std::uint32_t seconds = 0;
   std::string prefix;
-  Options options(fmt::format("pcs cluster {} [--all | <node>...]", args[0]), "The same on several hosts at once.");
-  options.flag("--all", "on every node of the cluster", all);
-  options.flag("--force", "stop nodes also when the others lose their quorum by it", force);
-  options.flag("--wait", "it is waited for; with =N so many seconds for a start", wait, seconds, 1, 3600);
-  options.value("--root", "DIR", "everything below this folder instead of /", prefix);
+  Options options(fmt::format("pcs cluster {} [--all | <node>...]", args[0]),
+                  fmt::format("Run 'cluster {0}' on the named nodes, or on all nodes.\n\n"
+                              "Examples:\n"
+                              "  pcs cluster {0} --all",
+                              args[0]));
+  options.flag("--all", "Run the command on all nodes of the cluster", all);
+  options.flag("--force", "Stop the nodes even if the remaining nodes lose quorum", force);
+  options.flag("--wait", "Wait for the result (default); --wait=N waits up to N seconds for a start", wait, seconds, 1,
+               3600);
+  options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);
   Args names;
   if (const auto ended = options.parse_or_end(rest, names)) return *ended;
   const auto root = io::find_root(prefix);
@@ -447,13 +479,12 @@ int cluster_main(const Args& args) {
 }
 
 int pcsd_main(const Args& args) {
-  return run_command(
-      "pcs pcsd",
-      {{"status", "which hosts answer", show_hosts},
-       {"certkey", "CERTIFICATE KEY: files of your own for the web page, on all hosts", install_certificate},
-       {"deauth", "[NAME...]: end logins of pcs clients outside the cluster, or all", pcsd_deauth},
-       {"sync-certificates", "", sync_certificates}},
-      args);
+  return run_command("pcs pcsd",
+                     {{"status", "Show which hosts are reachable", show_hosts},
+                      {"certkey", "Install your own TLS certificate for the web UI on all hosts", install_certificate},
+                      {"deauth", "Revoke the login tokens of external pcs clients", pcsd_deauth},
+                      {"sync-certificates", "", sync_certificates}},
+                     args);
 }
 
 }  // namespace relevo::cli::hosts

@@ -111,12 +111,30 @@ Result<std::string> edited_config(const std::string& verb, const Args& words, co
   return result;
 }
 
-int change_links(const std::string& verb, const Args& args) {
+/// The name and the help of a subcommand.
+struct LinkHelp {
+  const char *verb, *operands, *about;
+};
+constexpr LinkHelp add_help{"add", "NODE=ADDRESS... [options NAME=VALUE...]",
+                            "Add a network link between the nodes. Specify an address for every node.\n\n"
+                            "Examples:\n"
+                            "  pcs cluster link add node1=10.0.1.11 node2=10.0.1.12"};
+constexpr LinkHelp delete_help{"delete", "NUMBER...",
+                               "Remove the network links with these numbers.\n\n"
+                               "Examples:\n"
+                               "  pcs cluster link delete 1"};
+constexpr LinkHelp update_help{"update", "NUMBER [NODE=ADDRESS]... [options NAME=VALUE...]",
+                               "Change the addresses or options of a network link.\n\n"
+                               "Examples:\n"
+                               "  pcs cluster link update 1 options link_priority=10"};
+
+int change_links(const LinkHelp& help, const Args& args) {
+  const std::string verb = help.verb;
   std::string prefix;
   bool force = false;
-  Options options("pcs cluster link " + verb, "The networks that the nodes hear each other by.");
-  options.flag("--force", "accepted", force);
-  options.value("--root", "DIR", "everything below this folder instead of /", prefix);
+  Options options(fmt::format("pcs cluster link {} {}", help.verb, help.operands), help.about);
+  options.flag("--force", "Ignored; accepted for compatibility with pcs", force);
+  options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);
   Args words;
   if (const auto ended = options.words(verb == "update" ? 2 : 1, 99).parse_or_end(args, words)) return *ended;
   const auto file = session::read_config_file(io::find_root(prefix));
@@ -131,12 +149,12 @@ int change_links(const std::string& verb, const Args& args) {
 }  // namespace
 
 int link_main(const Args& args) {
-  const auto verb = [](const char* name) { return [name](const Args& words) { return change_links(name, words); }; };
+  const auto verb = [](LinkHelp help) { return [help](const Args& words) { return change_links(help, words); }; };
   return run_command("pcs cluster link",
-                     {{"add", "NODE=ADDRESS... [options ...]: one more network to hear each other by", verb("add")},
-                      {"delete", "NUMBER...: do without it", verb("delete")},
-                      {"remove", "", verb("delete")},
-                      {"update", "NUMBER [NODE=ADDRESS]... [options ...]: change it", verb("update")}},
+                     {{"add", "Add a network link between the nodes", verb(add_help)},
+                      {"delete", "Remove network links", verb(delete_help)},
+                      {"remove", "", verb(delete_help)},
+                      {"update", "Change the addresses or options of a network link", verb(update_help)}},
                      args);
 }
 

@@ -66,14 +66,17 @@ int add(const Args& args) {
   bool start = false, enable = false, force = false, wait = false, ignored = false;
   std::uint32_t seconds = 0;
   Options options("pcs cluster node add <node name> [addr=<node address>]... [--start] [--enable]",
-                  "A host comes into the running cluster.");
-  options.flag("--start", "start it there afterwards", start);
-  options.flag("--enable", "start it at boot", enable);
-  options.flag("--force", "also when the host is in a cluster, which is destroyed there", force);
-  options.flag("--wait", "wait until it has started (the default), for so many seconds with =N", wait, seconds, 1,
+                  "Add a node to the running cluster. Authenticate the host with 'pcs host auth' first.\n"
+                  "Warning: --force destroys any existing cluster on that host.\n\n"
+                  "Examples:\n"
+                  "  pcs cluster node add node3 --start --enable");
+  options.flag("--start", "Start the cluster on the new node", start);
+  options.flag("--enable", "Enable the cluster to start at boot on the new node", enable);
+  options.flag("--force", "Destroy any existing cluster on the host first", force);
+  options.flag("--wait", "Wait for the start to finish (default); --wait=N waits up to N seconds", wait, seconds, 1,
                3600);
-  options.flag("--no-watchdog-validation", "accepted: no watchdog is used", ignored);
-  options.value("--root", "DIR", "everything below this folder instead of /", prefix);
+  options.flag("--no-watchdog-validation", "Ignored; Relevo does not use a watchdog", ignored);
+  options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);
   Args words, addresses;
   if (const auto ended = options.words(1, 99).parse_or_end(args, words)) return *ended;
   auto name = words[0];
@@ -110,7 +113,7 @@ int add(const Args& args) {
     (void)hostd::client::run_on_hosts(root, "destroy", {name});
     return code;
   }
-  say("{}: in the cluster now", name);
+  say("{}: added to the cluster", name);
   int code = enable ? hostd::client::run_on_hosts(root, "enable", {name}) : exit_ok;
   if (start) code = std::max(code, cluster_admin::start_and_verify(root, {name}, seconds));
   return code;
@@ -119,10 +122,15 @@ int add(const Args& args) {
 int remove(const Args& args) {
   std::string prefix;
   bool skip = false, force = false;
-  Options options("pcs cluster node remove <node name>... [--skip-offline]", "Hosts leave the cluster and forget it.");
-  options.flag("--skip-offline", "also hosts that cannot be reached", skip);
-  options.flag("--force", "the same", force);
-  options.value("--root", "DIR", "everything below this folder instead of /", prefix);
+  Options options("pcs cluster node remove <node name>... [--skip-offline]",
+                  "Remove nodes from the running cluster, and delete the cluster configuration on them.\n"
+                  "Their resources move to the remaining nodes first.\n"
+                  "Warning: a node that you remove with --skip-offline may still be running resources.\n\n"
+                  "Examples:\n"
+                  "  pcs cluster node remove node3");
+  options.flag("--skip-offline", "Remove a node even if it is unreachable", skip);
+  options.flag("--force", "Same as --skip-offline", force);
+  options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);
   Args names;
   if (const auto ended = options.words(1, 99).parse_or_end(args, names)) return *ended;
   const auto root = io::find_root(prefix);
@@ -136,7 +144,7 @@ int remove(const Args& args) {
     if (resmgr::flag_of(known->value(name, nlohmann::json::object()), "is_this") && configured->size() > 1) {
       if (const auto left = remove_local_node(root, name, *configured); !left)
         return hostd::client::print_errors(left.error());
-      say("{}: no longer in the cluster", name);
+      say("{}: removed from the cluster", name);
       continue;
     }
     const auto file = session::read_config_file(root);
@@ -160,7 +168,7 @@ int remove(const Args& args) {
     if (const auto done = session::change_everywhere(prefix, *file, *text); !done)
       return hostd::client::print_errors(done.error());
     (void)node_admin::remove_node({.name = name, .force = true, .root = prefix});
-    say("{}: no longer in the cluster", name);
+    say("{}: removed from the cluster", name);
   }
   return exit_ok;
 }
@@ -169,8 +177,8 @@ int remove(const Args& args) {
 
 int node_main(const Args& args) {
   return run_command("pcs cluster node",
-                     {{"add", "a host comes into the running cluster", add},
-                      {"remove", "nodes leave it; what runs there moves first", remove},
+                     {{"add", "Add a node to the running cluster", add},
+                      {"remove", "Move the resources off nodes and remove the nodes from the cluster", remove},
                       {"delete", "", remove}},
                      args);
 }

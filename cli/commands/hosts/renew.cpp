@@ -89,9 +89,12 @@ Status renew_local_node() {
 int renew_main(const Args& args) {
   bool all = false;
   Options options("relevo cluster renew [--all | <node>...]",
-                  "After an update: the daemons of this node, or of others one after the other, become those that are "
-                  "installed. Services go on, and nobody looks after them meanwhile (some seconds a node).");
-  options.flag("--all", "every node of the cluster", all);
+                  "Restart the cluster daemons after an upgrade, without stopping resources.\n"
+                  "The command restarts this node's daemons, or those of the named nodes, one node at a time.\n"
+                  "Resources are not monitored or recovered for a few seconds per node.\n\n"
+                  "Examples:\n"
+                  "  relevo cluster renew --all");
+  options.flag("--all", "Restart the daemons on all nodes of the cluster", all);
   Args names;
   if (const auto ended = options.words(0, 99).parse_or_end(args, names)) return *ended;
   if (all && !names.empty()) return print_usage_error(msg::hosts::all_with_nodes());
@@ -105,7 +108,7 @@ int renew_main(const Args& args) {
     if (const auto renewed = renew_local_node(); !renewed) return hostd::client::print_errors(renewed.error());
     if (const auto restarted = restart_outdated_hostd(root); !restarted)
       return hostd::client::print_errors(restarted.error());
-    print_line("This node runs what is installed");
+    print_line("This node is now running the installed version");
     return exit_ok;
   }
   int code = exit_ok;
@@ -116,7 +119,7 @@ int renew_main(const Args& args) {
       code =
           hostd::client::print_errors(current.error());  // the cluster is healthy, so the other nodes are still renewed
     else
-      say("{}: Runs what is installed", name);
+      say("{}: Now running the installed version", name);
   }
   return code;
 }

@@ -11,6 +11,7 @@
 #include "cli/commands/mon/history_tail.hpp"
 #include "cli/commands/mon/layout.hpp"
 #include "cli/session/cib_source.hpp"
+#include "cli/session/plan_footer.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/output.hpp"
 #include "cli/terminal/screen.hpp"
@@ -29,7 +30,7 @@ namespace {
 
 using Arguments = std::vector<std::string>;
 
-constexpr const char* keys_line = " Enter why  s standby  m move  c cleanup  u undo  / find  ? help  q quit ";
+constexpr const char* keys_line = " Enter explain  s standby  m move  c cleanup  u undo  / filter  ? help  q quit ";
 constexpr const char* help_text =
     "Up, Down   Select a node or resource (also j, k, PgUp, PgDn, Home, End)\n"
     "Enter      Explain where a resource runs, or simulate the failure of a node\n"
@@ -174,7 +175,7 @@ class Console {
         break;
       case '?':
       case 'h':
-        show(help_text, "any key: back");
+        show(help_text, "Press any key to return");
         break;
       case '\n':
       case '\r':
@@ -211,13 +212,13 @@ class Console {
 
   void explain() {
     const auto at = selected(dashboard_, view_state_);
-    if (!at.resource.empty()) show(output_of({"explain", at.resource}), "any key: back");
-    if (!at.node.empty()) show(output_of({"simulate", "--kill", at.node}), "any key: back");
+    if (!at.resource.empty()) show(output_of({"explain", at.resource}), "Press any key to return");
+    if (!at.node.empty()) show(output_of({"simulate", "--kill", at.node}), "Press any key to return");
   }
 
   void toggle_standby() {
     const auto at = selected(dashboard_, view_state_);
-    if (at.node.empty()) return show(msg::status::select_node().text() + "\n", "any key: back");
+    if (at.node.empty()) return show(msg::status::select_node().text() + "\n", "Press any key to return");
     const auto row = std::find_if(dashboard_.nodes.begin(), dashboard_.nodes.end(),
                                   [&](const auto& n) { return n.full_name == at.node; });
     const bool is_standby = row != dashboard_.nodes.end() && row->state == "standby";
@@ -228,7 +229,7 @@ class Console {
   /// Runs the command `args` on the selected resource. For a clone instance, it passes the ID of the primitive.
   void on_resource(Arguments args, bool has_plan) {
     const auto at = selected(dashboard_, view_state_);
-    if (at.resource.empty()) return show(msg::status::select_resource().text() + "\n", "any key: back");
+    if (at.resource.empty()) return show(msg::status::select_resource().text() + "\n", "Press any key to return");
     args.push_back(at.resource.substr(0, at.resource.find(':')));
     change(args, has_plan ? with_option(args, "--plan") : Arguments{});
   }
@@ -240,15 +241,12 @@ class Console {
 
   /// Shows the output of the command `plan`, if given. After confirmation, runs `args` and shows its output.
   void change(const Arguments& args, const Arguments& plan) {
-    auto what = "relevo " + join(args, " ") + "\n\n" + (plan.empty() ? std::string() : output_of(plan));
-    // The last line of a --plan would read like the result of the question that follows.
-    constexpr std::string_view end_of_plan = "\nNothing was changed.\n";
-    if (const auto at = what.rfind(end_of_plan); at != std::string::npos) what.replace(at, end_of_plan.size(), "\n");
-    if (ask(what, "y: do it   any other key: leave it") != 'y') return;
-    bottom_line(" ...");
+    const auto preview = "relevo " + join(args, " ") + "\n\n" + (plan.empty() ? std::string() : output_of(plan));
+    if (ask(preview, "Press y to confirm, or any other key to cancel") != 'y') return;
+    bottom_line(" Running...");
     refresh();
     const auto output = output_of(args);
-    if (!trim(output).empty()) show(output, "any key: back");
+    if (!trim(output).empty()) show(output, "Press any key to return");
   }
 
   void show(const std::string& text, const std::string& keys) { (void)ask(text, keys); }
@@ -277,6 +275,7 @@ class Console {
     if (!root_.empty()) spec.arguments.insert(spec.arguments.end(), {"--root", root_});
     for (const auto* name : {"PATH", "LANG", "LC_ALL", "TZ", "RELEVO_ROOT", "HOME"})
       if (const char* value = std::getenv(name)) spec.environment[name] = value;
+    spec.environment[session::omit_plan_footer_variable] = "1";
     spec.timeout = std::chrono::seconds(60);
     const auto done = io::run_and_wait(spec);
     if (!done.started) return done.error.text() + "\n";

@@ -126,9 +126,9 @@ std::vector<Line> draw(const status::Dashboard& dashboard, const ViewState& view
                                   view_state.cursor < nodes.size() ? std::optional(view_state.cursor) : std::nullopt);
   const auto node_names = name_width(nodes, [](const status::NodeRow& r) -> const std::string& { return r.name; }, 8);
   lines.push_back(
-      {fmt::format("{:<{}}  {:<{}} RUNS", "NODE", node_names, "STATE", state_width), status::RowStyle::heading});
+      {fmt::format("{:<{}}  {:<{}} RESOURCES", "NODE", node_names, "STATE", state_width), status::RowStyle::heading});
   for (auto i = node_window.first; i < node_window.first + node_window.count; ++i)
-    lines.push_back({fmt::format("{:<{}}  {:<{}} {:>4}", truncate_text(nodes[i]->name, node_names), node_names,
+    lines.push_back({fmt::format("{:<{}}  {:<{}} {:>9}", truncate_text(nodes[i]->name, node_names), node_names,
                                  nodes[i]->state, state_width, nodes[i]->running),
                      nodes[i]->row_style, i == view_state.cursor});
   if (node_window.count < nodes.size())
@@ -145,7 +145,7 @@ std::vector<Line> draw(const status::Dashboard& dashboard, const ViewState& view
   const auto names = name_width(resources, [](const status::ResourceRow& r) -> const std::string& { return r.id; }, 8);
   const auto node_width =
       name_width(resources, [](const status::ResourceRow& r) -> const std::string& { return r.node; }, 6);
-  auto heading = fmt::format("{:<{}}  {:<{}}  {:<{}} {:<{}} WHAT", "RESOURCE", names, "NODE", node_width, "STATE",
+  auto heading = fmt::format("{:<{}}  {:<{}}  {:<{}} {:<{}} DETAILS", "RESOURCE", names, "NODE", node_width, "STATE",
                              state_width, "SINCE", age_width);
   if (part.count < resources.size())
     heading += fmt::format("   {}-{} of {}", part.first + 1, part.first + part.count, resources.size());
@@ -158,7 +158,7 @@ std::vector<Line> draw(const status::Dashboard& dashboard, const ViewState& view
                      row.since == 0 ? "" : age_text(view_state.now - row.since), age_width, row.detail),
          row.row_style, at == i});
   }
-  lines.push_back({"LAST", status::RowStyle::heading});
+  lines.push_back({"RECENT EVENTS", status::RowStyle::heading});
   for (auto i = dashboard.events.size() - events; i < dashboard.events.size(); ++i)
     lines.push_back(
         {fmt::format("{}  {}", clock_text(dashboard.events[i].at), dashboard.events[i].text), status::RowStyle::plain});

@@ -43,8 +43,11 @@ using Words = std::vector<std::string>;
 
 int show(const Words& args) {
   bool as_json = false;
-  Options options("relevo vip [--json]", "Which server has which address, and since when.");
-  options.flag("--json", "for programs", as_json);
+  Options options("relevo vip [--json]",
+                  "Show which node holds each virtual IP, and which health checks fail.\n\n"
+                  "Examples:\n"
+                  "  relevo vip --json");
+  options.flag("--json", "Print the status as JSON", as_json);
   if (const auto early_exit = options.words(0, 0).parse_or_end(args)) return *early_exit;
   auto session = cluster_admin::open_cluster();
   if (!session) return print_error(session.error());
@@ -87,13 +90,18 @@ Words online_nodes(session::Session& session) {
 }
 
 int invite(const Words& args) {
-  Options options("relevo vip invite", "Prints what another server joins with: once, within 10 minutes.");
+  Options options("relevo vip invite",
+                  "Print a join command for one more node. The command is valid once, for 10 minutes.\n\n"
+                  "Examples:\n"
+                  "  relevo vip invite");
   if (const auto early_exit = options.words(0, 0).parse_or_end(args)) return *early_exit;
   if (!cluster_admin::has_cluster_config())
     return print_error({msg::vip_command::not_configured(), ErrorKind::not_found});
   const auto line = cluster_admin::create_join_command();
   if (!line) return hostd::client::print_errors(line.error());
-  say("Type this on another server within 10 minutes, as root, and it takes over when this one fails:\n{}", *line);
+  say("To add a node for failover, run this command on it as root within 10 minutes:\n"
+      "{}",
+      *line);
   return exit_ok;
 }
 
@@ -195,7 +203,7 @@ int plan_address(session::Session& session, edit::EditResult creation, const std
   for (const auto& refusal : creation.errors) (void)print_error({refusal, ErrorKind::invalid});
   if (!creation.errors.empty()) return exit_failed;
   if (!node_list.empty() || !checks.empty())
-    say("The first start is shown. --prefer and --check take effect after it, and can move the address.");
+    say("This plan shows only the initial start. --prefer and --check apply afterwards and can move the address.");
   session::CommitOptions commit_options;
   commit_options.plan = true;
   const auto shown = session.commit(std::move(creation.operations), commit_options);
@@ -207,17 +215,21 @@ int add(const Words& args) {
   bool plan = false, force = false, no_failback = false, without_quorum = false;
   std::string node_list;
   Words checks;
-  Options options("relevo vip add ADDRESS",
-                  "Add a virtual IP that fails over between this node and the nodes that join it.");
-  options.flag("--plan", "show what would happen, and change nothing", plan);
-  options.flag("--force", "add the address even if another host seems to use it", force);
-  options.value("--prefer", "SERVER,SERVER", "run the address on the first available node in this list", node_list);
-  options.flag("--stay", "do not move the address back when a preferred node returns", no_failback);
-  options.flag("--without-quorum", "keep it on the last node standing; in a split-brain, both sides have it",
-               without_quorum);
-  options.values(
-      "--check", "WHAT",
-      "where it fails, another server takes the address: 'process nginx', 'file /run/ready' or 'command LINE'", checks);
+  Options options(
+      "relevo vip add ADDRESS",
+      "Create a virtual IP that fails over between the nodes of the cluster.\n"
+      "On a host without a cluster, also create the cluster and print a join command for the next node.\n"
+      "Warning: with --without-quorum, every side of a network partition holds the address (split-brain).\n\n"
+      "Examples:\n"
+      "  relevo vip add 192.168.1.20\n"
+      "  relevo vip add 192.168.1.21/24 --prefer node1,node2 --check 'process nginx'");
+  options.flag("--plan", "Show the effect without changing anything", plan);
+  options.flag("--force", "Add the address even if another host is already using it", force);
+  options.value("--prefer", "NODE,NODE", "Set the preferred nodes, highest priority first", node_list);
+  options.flag("--stay", "Do not fail back when a preferred node returns", no_failback);
+  options.flag("--without-quorum", "Keep the address running without quorum", without_quorum);
+  options.values("--check", "CHECK",
+                 "Fail over if this health check fails: 'process NAME', 'file PATH' or 'command COMMAND'", checks);
   Words words;
   if (const auto early_exit = options.words(1, 1).parse_or_end(args, words)) return *early_exit;
   const auto scripts = scripts_for(checks);
@@ -279,22 +291,26 @@ int add(const Words& args) {
     }
   for (const auto& one : reports::vip_statuses(*session)) {
     if (one.address != text) continue;
-    say("{}: {}", text, one.node.empty() ? "not yet active on any node" : one.node + " has it");
+    say("{}: {}", text, one.node.empty() ? "not yet active on any node" : one.node + " holds the virtual IP");
     const auto lines = reports::status_lines({one}, std::time(nullptr));
     for (std::size_t i = 1; i < lines.size(); ++i) print_line(lines[i]);
   }
   reports::warn_if_fencing_blocks(*session);
   if (is_first) say("Created a cluster with fencing disabled. Configure fencing before you add shared storage.");
   if (edit::node_names(session->document()).size() <= 1) {
-    say("This server is alone.");
+    say("This is the only node in the cluster.");
     if (const int failed = invite({}); failed != exit_ok) return failed;
   }
   return mark_complete(*session, wanted.id);
 }
 
 int repair(const Words& args) {
-  Options options("relevo vip repair",
-                  "Replace the cluster properties that earlier releases set with settings of each virtual IP.");
+  Options options(
+      "relevo vip repair",
+      "Remove the unsafe cluster properties that earlier releases of 'vip add' and the keepalived import set.\n"
+      "Each virtual IP gets its own settings instead.\n\n"
+      "Examples:\n"
+      "  relevo vip repair");
   if (const auto early_exit = options.words(0, 0).parse_or_end(args)) return *early_exit;
   auto session = cluster_admin::open_cluster();
   if (!session) return print_error(session.error());
@@ -305,13 +321,17 @@ int repair(const Words& args) {
     return exit_ok;
   }
   if (const int code = commit_and_wait(*session, draft); code != exit_ok) return code;
-  say("These cluster properties have their default values again: {}.", relevo::join(removed, ", "));
+  say("Reset these cluster properties to their defaults: {}.", relevo::join(removed, ", "));
   say("With three or more nodes, an address from 'relevo vip add' now needs quorum. Imported addresses do not.");
   return exit_ok;
 }
 
 int join_cluster(const Words& args) {
-  Options options("relevo vip join LINE", "This server shares the addresses of the one that printed the line.");
+  Options options("relevo vip join TOKEN",
+                  "Join this host to the cluster that printed the join command.\n"
+                  "To get a join command, run 'relevo vip invite' on a node of that cluster.\n\n"
+                  "Examples:\n"
+                  "  relevo vip join TOKEN");
   Words words;
   if (const auto early_exit = options.words(1, 1).parse_or_end(args, words)) return *early_exit;
   // The argument has five comma-separated fields. Checking its shape detects an incomplete copy and paste.
@@ -332,7 +352,7 @@ int join_cluster(const Words& args) {
   };
   if (!wait_until(has_configuration, std::chrono::seconds(30), std::chrono::milliseconds(100)))
     return print_error(Error(msg::vip_command::configuration_not_received()));
-  say("This server and {} share their addresses now:", *name);
+  say("This node has joined the cluster of {}. Virtual IPs:", *name);
   return show({});
 }
 
@@ -370,9 +390,13 @@ int change_addresses(const Words& words,
 
 /// Runs `relevo vip release`, which bans addresses from a node. Refuses if no other online node could take over.
 int release(const Words& args) {
-  Options options("relevo vip release [ADDRESS] [SERVER]",
-                  "Another server than this one, or the named one, takes the address, or all; 'relevo vip return' ends "
-                  "that.");
+  Options options(
+      "relevo vip release [ADDRESS] [NODE]",
+      "Move a virtual IP away from this node, or from the named node. Without ADDRESS, move all virtual IPs.\n"
+      "The address stays away from that node until you run 'relevo vip return'.\n\n"
+      "Examples:\n"
+      "  relevo vip release\n"
+      "  relevo vip release 192.168.1.20 node1");
   Words words;
   if (const auto early_exit = options.words(0, 2).parse_or_end(args, words)) return *early_exit;
   return change_addresses(words,
@@ -390,9 +414,12 @@ int release(const Words& args) {
 
 /// Runs `relevo vip take`, which moves addresses to a node by a location constraint.
 int take(const Words& args) {
-  Options options("relevo vip take [ADDRESS] [SERVER]",
-                  "This server, or the named one, takes the address, or all, as long as it lives; 'relevo vip return' "
-                  "ends that.");
+  Options options("relevo vip take [ADDRESS] [NODE]",
+                  "Move a virtual IP to this node, or to the named node. Without ADDRESS, move all virtual IPs.\n"
+                  "The address still fails over if that node fails. Run 'relevo vip return' to undo this command.\n\n"
+                  "Examples:\n"
+                  "  relevo vip take\n"
+                  "  relevo vip take 192.168.1.20 node2");
   Words words;
   if (const auto early_exit = options.words(0, 2).parse_or_end(args, words)) return *early_exit;
   return change_addresses(words,
@@ -406,9 +433,12 @@ int take(const Words& args) {
 
 int prefer(const Words& args) {
   bool no_failback = false;
-  Options options("relevo vip prefer ADDRESS SERVER[,SERVER]...",
-                  "Run the virtual IP on the first available node in this list.");
-  options.flag("--stay", "do not move the address back when a preferred node returns", no_failback);
+  Options options("relevo vip prefer ADDRESS NODE[,NODE]...",
+                  "Set the preferred nodes of a virtual IP, highest priority first.\n"
+                  "The address runs on the first available node in the list.\n\n"
+                  "Examples:\n"
+                  "  relevo vip prefer 192.168.1.20 node1,node2");
+  options.flag("--stay", "Do not fail back when a preferred node returns", no_failback);
   Words words;
   if (const auto early_exit = options.words(2, 2).parse_or_end(args, words)) return *early_exit;
   const auto is_ip = [](const std::string& word) { return parse_ip(word.substr(0, word.find('/'))).has_value(); };
@@ -425,9 +455,13 @@ int prefer(const Words& args) {
 }
 
 int check(const Words& args) {
-  Options options("relevo vip check ADDRESS WHAT...|none",
-                  "What must be well on the server that has the address: 'process nginx', 'file /run/ready', 'command "
-                  "LINE'. Where one fails another server takes it. These take the place of earlier ones.");
+  Options options("relevo vip check ADDRESS CHECK...|none",
+                  "Replace the health checks of a virtual IP. 'none' removes all checks.\n"
+                  "A check is 'process NAME', 'file PATH' or 'command COMMAND'.\n"
+                  "If a check fails on the active node, the address moves to a node on which all checks pass.\n\n"
+                  "Examples:\n"
+                  "  relevo vip check 192.168.1.20 'process nginx' 'file /run/ready'\n"
+                  "  relevo vip check 192.168.1.20 none");
   Words words;
   if (const auto early_exit = options.words(2, 20).parse_or_end(args, words)) return *early_exit;
   Words inputs(words.begin() + 1, words.end());
@@ -451,7 +485,11 @@ int check(const Words& args) {
 
 /// Runs `relevo vip return`, which removes the constraints of `release` and `take`.
 int clear_moves(const Words& args) {
-  Options options("relevo vip return [ADDRESS]", "Ends what 'release' and 'take' began.");
+  Options options("relevo vip return [ADDRESS]",
+                  "Remove the constraints that 'vip release' and 'vip take' created.\n"
+                  "Without ADDRESS, remove them for all virtual IPs.\n\n"
+                  "Examples:\n"
+                  "  relevo vip return 192.168.1.20");
   Words words;
   if (const auto early_exit = options.words(0, 1).parse_or_end(args, words)) return *early_exit;
   return change_addresses(words, [](session::Session& session, const reports::VipStatus& one, const std::string&) {
@@ -492,7 +530,10 @@ int remove_address(session::Session& session, const reports::VipStatus& status, 
 }
 
 int remove(const Words& args) {
-  Options options("relevo vip remove ADDRESS", "Nobody has the address any more.");
+  Options options("relevo vip remove ADDRESS",
+                  "Stop a virtual IP and delete it from the cluster.\n\n"
+                  "Examples:\n"
+                  "  relevo vip remove 192.168.1.20");
   Words words;
   if (const auto early_exit = options.words(1, 1).parse_or_end(args, words)) return *early_exit;
   auto session = cluster_admin::open_cluster();
@@ -528,17 +569,21 @@ int run(const Words& args) {
   if (wants_help && list_for_completion(known)) return exit_ok;
   if (!wants_help)
     (void)print_usage_error(msg::vip_command::unknown_command(args[0], edit::suggestion_suffix(args[0], known)));
-  say("Usage: relevo vip                      who has which address\n"
-      "       relevo vip add ADDRESS          share one; prints the line for the next server\n"
-      "       relevo vip invite               the same line again, for one more server\n"
-      "       relevo vip join LINE            typed there\n"
-      "       relevo vip release|take [ADDRESS] [SERVER]   this server, or that one, gives it away or takes it\n"
-      "       relevo vip return [ADDRESS]     both of these end\n"
-      "       relevo vip prefer ADDRESS SERVER,SERVER   who should have it\n"
-      "       relevo vip check ADDRESS 'process nginx'  what must be well there; 'none' ends that\n"
-      "       relevo vip remove ADDRESS\n"
-      "       relevo vip repair               correct the cluster properties that earlier releases set\n"
-      "       relevo vip apply [SERVER=]FILE...         do what these keepalived.conf say");
+  say("Usage: relevo vip [--json]                      Show which node holds each virtual IP, and which health checks "
+      "fail\n"
+      "       relevo vip add ADDRESS                   Create a virtual IP, and a cluster if this host has none\n"
+      "       relevo vip invite                        Print a join command for one more node\n"
+      "       relevo vip join TOKEN                    Join this host to the cluster that printed the join command\n"
+      "       relevo vip release [ADDRESS] [NODE]      Move virtual IPs away from a node\n"
+      "       relevo vip take [ADDRESS] [NODE]         Move virtual IPs to a node\n"
+      "       relevo vip return [ADDRESS]              Undo 'release' and 'take'\n"
+      "       relevo vip prefer ADDRESS NODE,NODE      Set the preferred nodes, highest priority first\n"
+      "       relevo vip check ADDRESS CHECK...|none   Replace or remove the health checks of a virtual IP\n"
+      "       relevo vip remove ADDRESS                Delete a virtual IP\n"
+      "       relevo vip repair                        Remove the unsafe cluster properties that earlier releases set\n"
+      "       relevo vip apply [NODE=]FILE...          Import keepalived files (alias of 'relevo import "
+      "keepalived')\n\n"
+      "Run 'relevo vip COMMAND --help' for options and examples.");
   return wants_help ? exit_ok : exit_usage;
 }
 
