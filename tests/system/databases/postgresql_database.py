@@ -11,6 +11,8 @@ RUN_DIRECTORY = "install -d -o postgres -g postgres /run/postgresql"
 SMALL = """shared_buffers = 16MB
 wal_keep_size = 64MB
 autovacuum = off"""
+# If the virtual IP moves while a standby is connecting to it, no timeout of PostgreSQL ends that connection attempt.
+KEEPALIVES = "keepalives_idle=5 keepalives_interval=2 keepalives_count=3"
 
 
 class Postgresql(Database):
@@ -49,7 +51,7 @@ class Paf(Postgresql):
 listen_addresses = '*'
 hot_standby_feedback = on
 logging_collector = on
-primary_conninfo = 'host={VIP} application_name=$(hostname -s)'
+primary_conninfo = 'host={VIP} application_name=$(hostname -s) {KEEPALIVES}'
 synchronous_standby_names = 'ANY 1 (*)'
 wal_retrieve_retry_interval = 1s
 wal_receiver_timeout = 10s
@@ -114,6 +116,7 @@ END
     def resources(self) -> str:
         return f"""pcs -f cib.xml resource create db ocf:heartbeat:pgsql pgctl={BIN}/pg_ctl psql={BIN}/psql pgdata={self.data} \\
                 rep_mode=sync node_list="{" ".join(self.nodes)}" master_ip={VIP} restore_command=false xlog_check_count=1 \\
+                primary_conninfo_opt="{KEEPALIVES}" \\
                 op monitor interval=5s timeout=60s op monitor interval=4s timeout=60s role=Promoted \\
                 meta migration-threshold=1 promotable notify=true
             pcs -f cib.xml constraint colocation add vip with Promoted db-clone INFINITY
