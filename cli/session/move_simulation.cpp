@@ -10,6 +10,7 @@
 #include "common/message/codes/session.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
+#include "resmgr/history/node_history.hpp"
 #include "resmgr/planner/planner.hpp"
 
 namespace relevo::cli::session {
@@ -30,22 +31,22 @@ Result<PlacementMap> placements_of(const cib::Document& document, const std::str
   return placement_map;
 }
 
-/// Returns the lrm_resources element that holds the node's operation history.
-pugi::xml_node node_op_history(const cib::Document& document, const std::string& node) {
+/// Returns the operation history of the node with this name.
+op_history::NodeHistory node_op_history(const cib::Document& document, const std::string& node) {
   const auto matches = [&](const pugi::xml_node& state) { return xml::attribute_or(state, "uname") == node; };
-  return document.section("status").find_child(matches).child("lrm").child("lrm_resources");
+  return op_history::NodeHistory(document.section("status").find_child(matches));
 }
 
 /// Simulates a completed move by swapping the resource's operation history between the source and the target node.
 void swap_op_history(const cib::Document& document, const planner::Placement& p) {
   auto from = node_op_history(document, p.from), to = node_op_history(document, p.to);
   const auto id = p.resource.substr(0, p.resource.rfind(':'));
-  const auto source_history = xml::child(from, "lrm_resource", id), target_history = xml::child(to, "lrm_resource", id);
-  if (!source_history || !to) return;
-  if (target_history) from.append_copy(target_history);
-  to.append_copy(source_history);
-  from.remove_child(source_history);
-  if (target_history) to.remove_child(target_history);
+  const auto source_history = from.find(id), target_history = to.find(id);
+  if (!source_history || !to.resource_list()) return;
+  if (target_history) from.resource_list().append_copy(target_history.element());
+  to.resource_list().append_copy(source_history.element());
+  from.remove(source_history);
+  to.remove(target_history);
 }
 
 /// Returns whether a constraint refers to the resource, its members or its parents in `rsc`, `with-rsc` or a set.
@@ -162,13 +163,12 @@ UserMessage failed_action(const cib::Document& document, const std::string& reso
   };
   for (const auto& state : document.section("status").children("node_state")) {
     if (xml::attribute_or(state, "crmd") != "online") continue;  // ignore the history of offline nodes
-    for (const auto& record : state.child("lrm").child("lrm_resources").children("lrm_resource")) {
-      const std::string id(xml::attribute_or(record, "id"));
+    for (const auto record : op_history::NodeHistory(state).resources()) {
+      const auto id = record.id();
       // The recovery stop overwrites the last result of a failed start, so read the separate failure entry.
-      const auto last = xml::child(record, "lrm_rsc_op", id + (action == "stop" ? "_last_0" : "_last_failure_0"));
-      if (!is_part(id) || xml::attribute_or(last, "operation") != action || xml::attribute_or(last, "rc-code") == "0")
-        continue;
-      const auto reason = xml::attribute_or(last, "exit-reason");
+      const auto last = action == "stop" ? record.last() : record.last_failure();
+      if (!is_part(id) || last.task() != action || last.has_rc(model::ocf_ok)) continue;
+      const auto reason = last.exit_reason();
       const auto failure = msg::session::action_failed(action, id, xml::attribute_or(state, "uname"));
       return reason.empty() ? failure : msg::general::context(failure, reason);
     }

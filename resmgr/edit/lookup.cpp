@@ -8,6 +8,7 @@
 #include "common/message/codes/edit.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/history/node_history.hpp"
 
 namespace relevo::edit {
 namespace {
@@ -68,13 +69,12 @@ Agent agent_of(const pugi::xml_node& primitive) {
 }
 
 bool has_history(const cib::Document& document, std::string_view id) {
-  bool found = false;
-  each_element(document.section("status"), [&](const pugi::xml_node& node) {
-    const auto recorded =
-        std::string_view(node.name()) == "lrm_resource" ? xml::attribute_or(node, "id") : std::string_view();
-    found = found || (!recorded.empty() && (recorded == id || recorded.substr(0, recorded.rfind(':')) == id));
-  });
-  return found;
+  for (const auto& state : document.section("status").children("node_state"))
+    for (const auto resource : op_history::NodeHistory(state).resources()) {
+      const auto recorded = resource.id();
+      if (!recorded.empty() && (recorded == id || recorded.substr(0, recorded.rfind(':')) == id)) return true;
+    }
+  return false;
 }
 
 Result<pugi::xml_node> find_node(const cib::Document& document, const std::string& name) {

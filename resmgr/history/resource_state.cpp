@@ -3,7 +3,30 @@
 
 #include <cstdint>
 
+#include "resmgr/history/entry_id.hpp"
+
 namespace relevo::op_history {
+namespace {
+
+bool reports_promoted(Entry entry) {
+  const auto rc = entry.rc().value_or(model::ocf_ok);
+  return rc == model::ocf_promoted || rc == model::ocf_failed_promoted || rc == model::ocf_degraded_promoted;
+}
+
+bool is_later(Entry entry, Entry other) { return entry.call_id().value_or(0) > other.call_id().value_or(0); }
+
+/// Returns whether the resource may be active after its last non-recurring operation.
+bool may_be_active_after(Entry last) {
+  const auto rc = last.rc().value_or(model::ocf_ok);
+  const bool pending = last.status() == model::OpStatus::pending;
+  if (last.task() == "stop") return rc != model::ocf_ok;
+  if (last.task() == "monitor")
+    return !pending &&
+           (rc == model::ocf_ok || rc == model::ocf_error || rc == model::ocf_degraded || reports_promoted(last));
+  return pending || (rc != model::ocf_not_running && rc != model::ocf_not_installed);
+}
+
+}  // namespace
 
 bool has_known_state(ResourceEntries resource) {
   for (const auto entry : resource.entries())
@@ -37,6 +60,23 @@ std::optional<ActiveInstance> certainly_active(ResourceEntries resource) {
   // An instance may be promoted from the request of a promote until a demote has succeeded.
   instance.promoted = (task == "promote" && (is_pending || !failed_since)) || (task == "demote" && !succeeded);
   return instance;
+}
+
+bool may_be_active(ResourceEntries resource) {
+  const auto last = resource.last();
+  if (last && may_be_active_after(last)) return true;
+  // A live migration to this node does not replace the entry of the last operation.
+  const auto arrival = resource.find(operation_key(resource.id(), "migrate_from", {}));
+  return arrival.has_rc(model::ocf_ok) && is_later(arrival, last);
+}
+
+bool may_be_promoted(ResourceEntries resource) {
+  const auto last = resource.last();
+  // A failed stop replaces the entry of the demote before it, so the role is unknown.
+  if (last.task() == "promote" || last.task() == "stop" || reports_promoted(last)) return true;
+  if (last.task() == "demote" && last.rc().value_or(model::ocf_ok) != model::ocf_ok) return true;
+  const auto failure = resource.last_failure();
+  return reports_promoted(failure) && is_later(failure, last);
 }
 
 bool newest_entry_shows_active(ResourceEntries resource) {

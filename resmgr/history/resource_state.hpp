@@ -27,6 +27,15 @@ struct ActiveInstance {
 /// keep the resource stopped, so an uncertain history counts as not active.
 [[nodiscard]] std::optional<ActiveInstance> certainly_active(ResourceEntries resource);
 
+/// Returns whether nothing proves that the resource is stopped. A pending or failed operation may have taken effect.
+///
+/// The scheduler uses this for a node that has left the cluster, where a wrong answer of "stopped" would start a second
+/// instance.
+[[nodiscard]] bool may_be_active(ResourceEntries resource);
+
+/// Returns whether a resource that may be active may also be promoted.
+[[nodiscard]] bool may_be_promoted(ResourceEntries resource);
+
 /// Returns whether the entry with the highest call ID leaves the resource active. A failure counts as active, unless
 /// its exit code is "not running" or "not installed". A failed stop always counts as active.
 ///

@@ -3,8 +3,10 @@
 
 #include <algorithm>
 #include <set>
+#include <vector>
 
 #include "common/xml/tree.hpp"
+#include "resmgr/history/node_history.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
@@ -30,12 +32,11 @@ void remove_unwanted(pugi::xml_node parent, const std::function<bool(const pugi:
 /// Removes the operation history of filtered resources. The status would otherwise show them as orphans.
 void remove_histories(pugi::xml_node status, const std::function<bool(std::string_view)>& is_removed) {
   for (const auto& state : status.children("node_state")) {
-    auto histories = state.child("lrm").child("lrm_resources");
-    for (auto history = histories.child("lrm_resource"); history;) {
-      const auto next = history.next_sibling("lrm_resource");
-      if (is_removed(xml::attribute_or(history, "id"))) histories.remove_child(history);
-      history = next;
-    }
+    op_history::NodeHistory history(state);
+    std::vector<op_history::ResourceEntries> removed;
+    for (const auto resource : history.resources())
+      if (is_removed(resource.id())) removed.push_back(resource);
+    for (const auto resource : removed) history.remove(resource);
   }
 }
 

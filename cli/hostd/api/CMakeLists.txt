@@ -2,6 +2,6 @@ relevo_library(cli_hostd_api SHELL DEPS relevo_cli_hostd_core relevo_cli_hostd_d
   relevo_cli_hostd_web relevo_cli_session relevo_cli_supervisor relevo_common_base relevo_common_config
   relevo_common_io relevo_common_io_http relevo_common_log relevo_common_message relevo_common_xml
   relevo_resmgr_cib relevo_resmgr_client relevo_resmgr_edit relevo_resmgr_events_log relevo_resmgr_explain
-  relevo_resmgr_metadata relevo_resmgr_model relevo_resmgr_planner relevo_resmgr_scheduler relevo_resmgr_status
+  relevo_resmgr_history relevo_resmgr_metadata relevo_resmgr_model relevo_resmgr_planner relevo_resmgr_scheduler relevo_resmgr_status
   nlohmann_json::nlohmann_json PkgConfig::SODIUM)
 target_compile_definitions(relevo_cli_hostd_api PRIVATE RELEVO_VERSION="${PROJECT_VERSION}")

@@ -9,6 +9,7 @@
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/explain/simulate.hpp"
 #include "resmgr/explain/simulated_event.hpp"
+#include "resmgr/history/node_history.hpp"
 #include "resmgr/planner/planner.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
 
@@ -75,14 +76,13 @@ DowntimeEstimator::DowntimeEstimator(const cib::Document& document, const std::v
     if (move.is_typical)
       (move.stop ? timings_[move.resource].move_ms : timings_[move.resource].failover_ms) = move.downtime_ms;
   for (const auto& state : document.section("status").children("node_state"))
-    for (const auto& record : state.child("lrm").child("lrm_resources").children("lrm_resource")) {
-      auto& timings = timings_[std::string(xml::attribute_or(record, "id"))];
-      for (const auto& entry : record.children("lrm_rsc_op")) {
-        const auto task = xml::attribute_or(entry, "operation");
-        if ((task != "start" && task != "stop") || xml::attribute_or(entry, "rc-code") != "0") continue;
-        auto& last = task == "start" ? timings.start : timings.stop;
-        const auto when = parse_int(xml::attribute_or(entry, "last-rc-change")).value_or(0);
-        if (when > last.at) last = {when, parse_int(xml::attribute_or(entry, "exec-time")).value_or(0)};
+    for (const auto record : op_history::NodeHistory(state).resources()) {
+      auto& timings = timings_[std::string(record.id())];
+      for (const auto entry : record.entries()) {
+        if ((entry.task() != "start" && entry.task() != "stop") || !entry.has_rc(model::ocf_ok)) continue;
+        auto& last = entry.task() == "start" ? timings.start : timings.stop;
+        const auto when = entry.changed_at().value_or(WallTime{}).seconds;
+        if (when > last.at) last = {when, entry.exec_time().value_or(std::chrono::milliseconds{}).count()};
       }
     }
 }

@@ -18,6 +18,7 @@
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/cib/quorum_exemptions.hpp"
 #include "resmgr/events/log/legacy_text.hpp"
+#include "resmgr/model/ocf.hpp"
 #include "resmgr/model/score.hpp"
 #include "resmgr/status/dashboard.hpp"
 
@@ -49,9 +50,6 @@ std::string_view state_of(const status::ResourceLine& resource, bool has_failed)
   if (resource.role == "Promoted") return "promoted";
   return resource.role == "Unpromoted" ? "unpromoted" : "started";
 }
-
-/// The return code that the operation history records for a pending operation.
-constexpr int pending_rc = 193;
 
 /// A pending start or stop.
 struct PendingOperation {
@@ -262,7 +260,7 @@ class StateBuilder {
   [[nodiscard]] std::optional<PendingOperation> pending_operation(const std::string& resource) const {
     for (const auto& line : inputs_.cluster.history)
       for (const auto& one : line.operations)
-        if (line.resource == resource && one.rc == pending_rc && is_healthy(line.node) &&
+        if (line.resource == resource && one.rc == model::ocf_unknown && is_healthy(line.node) &&
             (one.task == "start" || one.task == "stop"))
           return PendingOperation{line.node, one.task == "stop", one.at};
     return std::nullopt;

@@ -13,7 +13,7 @@
 #include "common/message/codes/planner.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
-#include "resmgr/model/ocf.hpp"
+#include "resmgr/history/resource_state.hpp"
 #include "resmgr/scheduler/holds/held_actions.hpp"
 
 namespace relevo::scheduler {
@@ -25,45 +25,6 @@ struct AbsentCopy {
   bool promoted = false;
   bool in_maintenance = false;
 };
-
-std::int64_t entry_number(const pugi::xml_node& entry, const char* name) {
-  return parse_int(xml::attribute_or(entry, name)).value_or(0);
-}
-
-bool reports_promoted(const pugi::xml_node& entry) {
-  const auto rc = entry_number(entry, "rc-code");
-  return rc == model::ocf_promoted || rc == model::ocf_failed_promoted || rc == model::ocf_degraded_promoted;
-}
-
-/// Returns whether the resource may be active after its last non-recurring operation. A pending or failed operation
-/// may have taken effect.
-bool may_be_active_after(const pugi::xml_node& last) {
-  const auto task = xml::attribute_or(last, "operation");
-  const auto rc = entry_number(last, "rc-code");
-  const bool pending = entry_number(last, "op-status") == static_cast<int>(model::OpStatus::pending);
-  if (task == "stop") return rc != model::ocf_ok;
-  if (task == "monitor")
-    return !pending &&
-           (rc == model::ocf_ok || rc == model::ocf_error || rc == model::ocf_degraded || reports_promoted(last));
-  return pending || (rc != model::ocf_not_running && rc != model::ocf_not_installed);
-}
-
-/// Returns whether a resource that may be active may also be promoted.
-bool may_be_promoted_after(const pugi::xml_node& record, const std::string& id, const pugi::xml_node& last) {
-  const auto task = xml::attribute_or(last, "operation");
-  // A failed stop replaces the entry of the demote before it, so the role is unknown.
-  if (task == "promote" || task == "stop" || reports_promoted(last)) return true;
-  if (task == "demote" && entry_number(last, "rc-code") != model::ocf_ok) return true;
-  const auto failure = xml::child(record, "lrm_rsc_op", id + "_last_failure_0");
-  return reports_promoted(failure) && entry_number(failure, "call-id") > entry_number(last, "call-id");
-}
-
-/// Returns whether a live migration brought the resource to the node after the operation `last`.
-bool migrated_in_since(const pugi::xml_node& record, const std::string& id, const pugi::xml_node& last) {
-  const auto arrival = xml::child(record, "lrm_rsc_op", id + "_migrate_from_0");
-  return arrival && xml::attribute_or(arrival, "rc-code") == "0" &&
-         entry_number(arrival, "call-id") > entry_number(last, "call-id");
-}
 
 /// Returns whether the node is in maintenance mode. Its resources are then not stopped, even if it leaves or is cut
 /// off.
@@ -88,13 +49,10 @@ std::multimap<std::string, AbsentCopy> copies_on_absent_nodes(const cib::Documen
     const bool has_left = !in_membership && xml::attribute_or(state, "expected") != "member";
     const bool is_unmanaged = !is_member && is_node_in_maintenance(cib, uuid);
     if (!has_left && !is_unmanaged) continue;
-    for (const auto& resource : state.child("lrm").child("lrm_resources").children("lrm_resource")) {
-      const std::string id(xml::attribute_or(resource, "id"));
-      const auto last = xml::child(resource, "lrm_rsc_op", id + "_last_0");
-      if ((last && may_be_active_after(last)) || migrated_in_since(resource, id, last))
-        all.emplace(id, AbsentCopy{std::string(xml::attribute_or(state, "uname")),
-                                   may_be_promoted_after(resource, id, last), is_unmanaged});
-    }
+    for (const auto resource : op_history::NodeHistory(state).resources())
+      if (op_history::may_be_active(resource))
+        all.emplace(resource.id(), AbsentCopy{std::string(xml::attribute_or(state, "uname")),
+                                              op_history::may_be_promoted(resource), is_unmanaged});
   }
   return all;
 }

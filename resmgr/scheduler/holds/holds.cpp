@@ -11,6 +11,7 @@
 #include "common/message/codes/controller.hpp"
 #include "common/message/codes/planner.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/history/node_history.hpp"
 #include "resmgr/model/ocf.hpp"
 #include "resmgr/scheduler/fence_devices/devices.hpp"
 #include "resmgr/scheduler/holds/absent_nodes.hpp"
@@ -91,11 +92,10 @@ void hold_unsafe_activations(const model::Holds& holds, Plan& plan) {
 void hold_behind_pending_stops(const cib::Document& document, Plan& plan) {
   std::set<std::pair<std::string_view, std::string_view>> stopping;
   for (const auto& state : document.section("status").children("node_state"))
-    for (const auto& resource : state.child("lrm").child("lrm_resources").children("lrm_resource"))
-      for (const auto& entry : resource.children("lrm_rsc_op"))
-        if (xml::attribute_or(entry, "operation") == "stop" &&
-            parse_int(xml::attribute_or(entry, "op-status")) == static_cast<int>(model::OpStatus::pending))
-          stopping.emplace(xml::attribute_or(state, "uname"), xml::attribute_or(resource, "id"));
+    for (const auto resource : op_history::NodeHistory(state).resources())
+      for (const auto entry : resource.entries())
+        if (entry.task() == "stop" && entry.status() == model::OpStatus::pending)
+          stopping.emplace(xml::attribute_or(state, "uname"), resource.id());
   if (stopping.empty()) return;
   for (Action& action : plan.actions) {
     const bool is_recurring = action.task == Task::monitor && action.interval.count() > 0;

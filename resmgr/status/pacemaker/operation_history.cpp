@@ -8,6 +8,7 @@
 
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/history/node_history.hpp"
 #include "resmgr/model/ocf.hpp"
 #include "resmgr/status/pacemaker/instance_state.hpp"
 
@@ -65,12 +66,12 @@ class OperationLister {
     }
   }
 
-  /// Adds one `lrm_resource` element.
-  void add(std::string_view node, const pugi::xml_node& element) {
-    const auto resource = xml::attribute_or(element, "id");
+  /// Adds the history of one resource on a node.
+  void add(std::string_view node, op_history::ResourceEntries recorded) {
+    const auto resource = recorded.id();
     HistoryLine history;
-    for (const auto& child : element.children("lrm_rsc_op")) {
-      const auto entry = scheduler::read_history_entry(child);
+    for (const auto stored : recorded.entries()) {
+      const auto entry = scheduler::read_history_entry(stored.element());
       if (!failures_.empty() && failures_.contains({node, entry.text("id")})) add_failure(node, resource, entry);
       // A probe that found the resource stopped is not listed.
       if (!is_named_probe(entry) || entry.result != model::ocf_not_running)
@@ -148,7 +149,7 @@ void add_operation_history(ClusterStatus& status, const scheduler::ClusterState&
   // The tables of ClusterState have neither that order nor those nodes.
   OperationLister lister(status, cluster);
   for (const auto& state : status_section.children("node_state"))
-    for (const auto& resource : state.child("lrm").child("lrm_resources").children("lrm_resource"))
+    for (const auto resource : op_history::NodeHistory(state).resources())
       lister.add(xml::attribute_or(state, "uname"), resource);
   add_refused_probes(status, cluster);
 }

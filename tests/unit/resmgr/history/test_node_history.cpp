@@ -80,4 +80,23 @@ TEST_CASE("A monitor that found the resource stopped counts only if it ran after
   CHECK_FALSE(newest_entry_shows_active(later.resource()));
 }
 
+TEST_CASE("A resource may be active unless its history proves a stop") {
+  const auto stopped = entry_xml("A_last_0", "stop", 5, 0);
+  CHECK_FALSE(may_be_active(SampleHistory("").resource()));
+  CHECK_FALSE(may_be_active(SampleHistory(stopped).resource()));
+  CHECK(may_be_active(SampleHistory(entry_xml("A_last_0", "stop", 5, 1)).resource()));
+  CHECK(may_be_active(SampleHistory(entry_xml("A_last_0", "start", -1, 193, -1)).resource()));
+  CHECK(may_be_active(SampleHistory(stopped + entry_xml("A_migrate_from_0", "migrate_from", 6, 0)).resource()));
+  CHECK_FALSE(may_be_active(SampleHistory(stopped + entry_xml("A_migrate_from_0", "migrate_from", 4, 0)).resource()));
+}
+
+TEST_CASE("An instance may be promoted until a demote has succeeded") {
+  const auto demoted = entry_xml("A_last_0", "demote", 5, 0);
+  CHECK(may_be_promoted(SampleHistory(entry_xml("A_last_0", "promote", 5, 1)).resource()));
+  CHECK(may_be_promoted(SampleHistory(entry_xml("A_last_0", "demote", 5, 1)).resource()));
+  CHECK_FALSE(may_be_promoted(SampleHistory(demoted).resource()));
+  CHECK(may_be_promoted(SampleHistory(demoted + entry_xml("A_last_failure_0", "monitor", 6, 8)).resource()));
+  CHECK_FALSE(may_be_promoted(SampleHistory(demoted + entry_xml("A_last_failure_0", "monitor", 4, 8)).resource()));
+}
+
 }  // namespace relevo::op_history::test
