@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 #include <unistd.h>
 
+#include "common/base/link_exit_reasons.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codec.hpp"
 #include "common/message/codes/agent.hpp"
@@ -84,7 +85,8 @@ std::string Call::state_folder() const {
 std::string reason_lines(const Call& call, std::string_view type, const Answer& answer) {
   if (answer.reason.empty()) return {};
   if (answer.code == model::ocf_ok) return "WARNING: " + answer.reason.text() + "\n";
-  auto lines = call.variable("OCF_EXIT_REASON_PREFIX").value_or("ocf-exit-reason:") + answer.reason.text() + "\n";
+  auto lines =
+      call.variable("OCF_EXIT_REASON_PREFIX").value_or("ocf-exit-reason:") + exit_reason_text(answer.reason) + "\n";
   // Another agent that calls this one passes on its own environment, but does not expect the additional line.
   const auto prefix = call.variable("RELEVO_ENCODED_REASON_PREFIX");
   if (prefix && call.variable("OCF_RESOURCE_TYPE") == type) lines += *prefix + encode_message(answer.reason) + "\n";

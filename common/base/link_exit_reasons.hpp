@@ -24,7 +24,6 @@ namespace relevo {
   if (!reason.code().empty()) return std::nullopt;
 
   // The frozen wording of earlier releases. Never change these phrases.
-  // The CIB stores only the English text of a reason, so the four entries above must keep this wording too.
   constexpr std::string_view frozen_phrases[][2] = {
       {"the link of ", " is down"}, {"interface ", " does not exist"}, {" network that contains ", ": give "}};
   const auto text = reason.text();
@@ -35,6 +34,26 @@ namespace relevo {
     if (const auto end = rest.find(after); end != std::string::npos) return rest.substr(0, end);
   }
   return std::nullopt;
+}
+
+/// Returns a sentence in the frozen wording for a reason that has one of the codes above, and nothing for other
+/// reasons.
+[[nodiscard]] inline std::optional<std::string> frozen_link_reason(const UserMessage& reason) {
+  const auto missing = missing_link(reason);
+  if (!missing || reason.code().empty()) return std::nullopt;
+  if (!reason.find(msg::agent::link_down).empty()) return "the link of " + *missing + " is down";
+  if (!reason.find(msg::net::interface_missing).empty()) return "interface " + *missing + " does not exist";
+  return "there is no network that contains " + *missing + ": give nic and cidr_netmask";
+}
+
+/// Returns the text with which an agent reports an exit reason.
+///
+/// The CIB stores only this text, and missing_link() must recognize it there. If the wording in the catalogue does not
+/// contain the frozen phrases, the frozen sentence replaces it.
+[[nodiscard]] inline std::string exit_reason_text(const UserMessage& reason) {
+  auto text = reason.text();
+  if (missing_link(verbatim(text)) == missing_link(reason)) return text;
+  return frozen_link_reason(reason).value_or(text);
 }
 
 }  // namespace relevo

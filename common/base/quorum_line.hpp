@@ -11,7 +11,7 @@
 
 namespace relevo {
 
-/// Returns a line such as "ring 1.2a of nodes 1, 2; quorate: 2 of 2 expected votes, 2 needed".
+/// Returns a line such as "ring ID 1.2a, nodes 1, 2; quorate: 2 of 2 expected votes, 2 needed".
 inline std::string quorum_line(const QuorumView& view) {
   std::vector<std::uint32_t> members;
   members.reserve(view.members.size());

@@ -139,10 +139,12 @@ TEST_CASE("IPaddr2: a wrong parameter is named, and a stop with wrong parameters
       {{{"ip", "10.9.0.9"}, {"nic", "eth7"}}, 5, "interface eth7 does not exist"},
       {{{"ip", "192.0.2.1"}},
        5,
-       "no interface of this node has a network that contains 192.0.2.1: give nic and cidr_netmask"},
+       "no interface of this node has a network that contains 192.0.2.1: give the interface in nic and the prefix "
+       "length in cidr_netmask"},
       {{{"ip", "10.9.0.9"}, {"lvs_support", "true"}},
        6,
-       "lvs_support=true requires the IPaddr2 agent from the package resource-agents. Install that package on every node"},
+       "lvs_support=true requires the IPaddr2 agent from the package resource-agents. Install that package on every "
+       "node"},
       {{{"ip", "10.9.0.9"}, {"arp_count", "many"}},
        2,
        "parameter arp_count: 'many' is not a whole number from 0 to 1000"},

@@ -68,7 +68,8 @@ TEST_CASE("net: the loopback interface is listed and found, an unknown one is na
 TEST_CASE("net: an address that belongs nowhere asks for what is missing", "[net]") {
   const auto place = find_interface(*parse_ip("203.0.113.77"), "lo", {});
   REQUIRE_FALSE(place);
-  CHECK(place.error().message == "lo has no network that contains 203.0.113.77: give cidr_netmask");
+  CHECK(place.error().message ==
+        "lo has no network that contains 203.0.113.77: give the prefix length in cidr_netmask");
   CHECK(place.error().reason == msg::net::no_network_on_interface("lo", "203.0.113.77"));
   CHECK(find_interface(*parse_ip("203.0.113.77"), "lo", 32));
 }

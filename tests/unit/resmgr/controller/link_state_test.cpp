@@ -1,6 +1,7 @@
 // Tests that the controller clears a failure caused by a missing network link after the link has returned.
 #include <catch2/catch.hpp>
 
+#include "common/base/link_exit_reasons.hpp"
 #include "common/message/codes/agent.hpp"
 #include "common/message/codes/controller.hpp"
 #include "resmgr/controller/replica/history.hpp"
@@ -50,7 +51,7 @@ TEST_CASE("cables: what failed without a carrier is forgotten when the link has 
           "[controller]") {
   auto node = with_configuration(addresses, "", 1);
   node.feed(LinksUp{{"lo"}, {}});
-  fail_start(node, "VIP", msg::agent::link_down("eth0").text());
+  fail_start(node, "VIP", exit_reason_text(msg::agent::link_down("eth0")));
   fail_start(node, "OTHER", "another host on eth0 has 10.0.0.2");
   node.pass(std::chrono::seconds(60));
   CHECK(is_banned(node, "VIP"));
@@ -64,7 +65,7 @@ TEST_CASE("cables: what failed without a carrier is forgotten when the link has 
 
 TEST_CASE("cables: a node that reaches no other leaves them time to come back first", "[controller]") {
   auto node = with_configuration(addresses, "", 2);
-  fail_start(node, "VIP", msg::agent::link_down("eth0").text());
+  fail_start(node, "VIP", exit_reason_text(msg::agent::link_down("eth0")));
   node.feed(LinksUp{{"eth0"}, {}});
   node.pass(std::chrono::seconds(15));
   CHECK(is_banned(node, "VIP"));

@@ -75,7 +75,8 @@ TEST_CASE("exit reasons: a missing link is recognized by its code, and by its te
   for (const auto& [reason, missing] : cases) {
     INFO(reason.text());
     CHECK(missing_link(reason) == missing);
-    CHECK(missing_link(verbatim(reason.text())) == missing);
+    CHECK(missing_link(verbatim(exit_reason_text(reason))) == missing);
+    CHECK(missing_link(verbatim(frozen_link_reason(reason).value_or(""))) == missing);
   }
   CHECK_FALSE(missing_link(msg::agent::address_in_use("eth0", "10.0.0.1")));
   CHECK_FALSE(missing_link(UserMessage()));
