@@ -1,4 +1,4 @@
-// The multi-call binary: which program it is called as, and which verb. It does nothing itself.
+// The multi-call binary. It selects a command from the program name and the first argument.
 #include <unistd.h>
 
 #include <algorithm>
@@ -46,7 +46,7 @@ int not_available(const std::string& name) {
   return print_error({msg::cli::program_not_available(name), ErrorKind::unsupported});
 }
 
-/// The programs of the field that this binary stands in for: those that the build makes links for.
+/// Returns the names of the compatible tools, such as pcs. The build creates a link to this binary for each one.
 const std::vector<std::string>& field_names() {
   static const std::vector<std::string> names = split(RELEVO_FIELD_NAMES, ' ');
   return names;
@@ -63,9 +63,9 @@ Args with_word(const std::string& word, const Args& args) {
   return out;
 }
 
-/// The daemons of this node, and the configuration as XML.
+/// Dispatches `relevo cluster` to the local, multi-host or pcs implementation of the subcommand.
 int run_cluster(Args args) {
-  // Of pcs: hosts that do not answer are noticed without it.
+  // This pcs option is ignored, because unreachable hosts are detected without it.
   std::erase_if(args, [](const auto& word) { return word.starts_with("--request-timeout="); });
   if (hosts::targets_other_hosts(args)) return hosts::cluster_main(args);
   const bool is_pcs = !args.empty() && (pcs::is_cib_subcommand(args[0]) || pcs::is_unimplemented("cluster " + args[0]));
@@ -73,7 +73,7 @@ int run_cluster(Args args) {
 }
 
 int run_pcs(const Args& args) {
-  // The hosts are asked themselves. Without relevo-hostd the ring says who is there.
+  // `status pcsd` queries each host. Without relevo-hostd, it reports the membership instead.
   const bool asks_hosts = args.size() > 1 && args[0] == "status" && args[1] == "pcsd" &&
                           io::file_exists(io::find_root("").hostd_socket()) &&
                           std::find(args.begin(), args.end(), "--root") == args.end();
@@ -89,8 +89,8 @@ int run_pcs_cluster(Args args) {
 /// `quorum status` is an alias of corosync-quorumtool, and accepts all of its options.
 int run_quorum(const Args& args) {
   auto table = quorum::commands();
-  table.insert(table.begin(),
-               Command{"status", "votes and members, as corosync-quorumtool shows them", corosync::quorumtool});
+  table.insert(table.begin(), Command{"status", "Show the votes and members, in the format of corosync-quorumtool",
+                                      corosync::quorumtool});
   return run_command("relevo quorum", table, args);
 }
 
@@ -110,30 +110,12 @@ int run_as(const std::string& name, const Args& args) {
   return not_available(name);
 }
 
-/// pcs-like verbs go where pcs goes; they are listed here so that a mistyped one is suggested.
-void add_pcs_verbs(CommandTable& table) {
-  const std::pair<const char*, const char*> there[] = {{"property", "cluster properties"},
-                                                       {"resource", "create, move, clean up, delete resources"},
-                                                       {"constraint", "where resources may run"},
-                                                       {"node", "standby and maintenance of nodes"},
-                                                       {"status", "the cluster, its nodes and resources"},
-                                                       {"stonith", "devices that switch nodes off"},
-                                                       {"tag", "one name for several resources"},
-                                                       {"alert", "programs that are told what happens"},
-                                                       {"acl", "who may see and change what"},
-                                                       {"config", "everything that is configured, as text"}};
-  for (const auto& [verb, summary] : there)
-    table.push_back(
-        {verb, summary, [name = std::string(verb)](const Args& args) { return run_pcs(with_word(name, args)); }});
-  // What pcs has besides says itself what does the same here.
-  table.push_back({"host", "make hosts trust each other: auth, deauth", hosts::host_main});
-  table.push_back({"pcsd", "", hosts::pcsd_main});
-  for (const auto* verb : {"client", "booth", "dr", "qdevice"})
-    table.push_back(
-        {verb, "", [name = std::string(verb)](const Args& args) { return pcs::run(with_word(name, args)); }});
+/// Returns a command that pcs implements. It needs a table entry to appear in the help and in suggestions.
+Command pcs_command(const std::string& name, const std::string& summary) {
+  return {name, summary, [name](const Args& args) { return run_pcs(with_word(name, args)); }};
 }
 
-/// Without words the view to work in; with crm_mon's options, and into a file, crm_mon.
+/// Opens the dashboard. With options, or without a terminal, runs crm_mon instead.
 int live_view(const Args& args) {
   return args.empty() && ::isatty(STDOUT_FILENO) == 1 && ::isatty(STDIN_FILENO) == 1 ? mon::run("")
                                                                                      : crm_mon::run(args);
@@ -155,29 +137,81 @@ int complete(const Args& args) {
   return pcs::complete(args, std::find(args.begin(), args.end(), "pcs") != args.end() ? Args{} : names);
 }
 
-CommandTable verbs() {
-  CommandTable table = {
-      {"keygen", "make the cluster's key", cluster::keygen},
-      {"cluster", "start, stop and look at this node's daemons; the configuration as XML", run_cluster},
+/// A titled section of `relevo --help`.
+struct CommandGroup {
+  std::string title;
+  CommandTable commands;
+};
+
+/// Returns the commands in the order of the help, with the most common ones first.
+std::vector<CommandGroup> command_groups() {
+  return {
+      {"Common tasks",
+       {pcs_command("status", "Show the status of the cluster, its nodes and its resources"),
+        {"vip", "Create and manage virtual IPs", run_vip},
+        pcs_command("resource", "Create, move, clean up and delete resources"),
+        pcs_command("node", "Put nodes in standby or maintenance mode, and set node attributes"),
+        {"cluster", "Create, start, stop and administer the cluster", run_cluster},
+        {"mon", "Open the terminal dashboard; with options or redirected output, run crm_mon", live_view}}},
+      {"Cluster configuration",
+       {pcs_command("config", "Show, back up or restore the configuration"),
+        pcs_command("constraint", "Control where resources run and in which order they start"),
+        pcs_command("stonith", "Configure fence devices and fence nodes"),
+        pcs_command("property", "Show or set cluster properties"),
+        pcs_command("alert", "Manage alert agents and their recipients"),
+        pcs_command("tag", "Manage tags, which name sets of resources"),
+        pcs_command("acl", "Edit access control lists (stored, but not enforced)"),
+        {"undo", "Revert the last configuration change", history::undo}}},
+      {"Diagnosis and planning",
+       {{"explain", "Show why a resource runs where it does, or why an action is planned", explain::explain},
+        {"history", "List configuration changes and cluster events", history::show},
+        {"simulate", "Show what the cluster would do after an event, such as a node failure", explain::simulate},
+        {"membership", "Show the cluster membership and network links, or reload cluster.conf", membership_view::run}}},
+      {"Hosts and quorum",
+       {{"host", "Authenticate hosts to each other, and manage certificates and tokens", hosts::host_main},
+        {"quorum", "Show quorum, recover from quorum loss, or manage the quorum device", run_quorum},
+        {"keygen", "Create a cluster key file", cluster::keygen}}},
+      {"Migration to Relevo",
+       {{"import", "Import keepalived configuration files", keepalived::import_main},
+        {"migrate", "Migrate from Pacemaker, or back, without stopping resources", migrate::run}}},
+      {"Testing and shell integration",
+       {{"demo", "Demonstrate a failover in a temporary three-node lab", lab::run_demo},
+        {"lab", "Create and control a simulated cluster on this machine", lab::run},
+        {"completion", "Print a completion script for bash, zsh or fish", pcs::print_completion}}},
   };
-  table.push_back({"membership", "ring, quorum and links: status, a table, a live view", membership_view::run});
-  table.push_back({"quorum", "votes, expected votes, the end of a wait; the arbiter", run_quorum});
-  add_pcs_verbs(table);
-  table.push_back({"explain", "why a resource is where it is, why an action is planned", explain::explain});
-  table.push_back({"simulate", "what if: a node fails, a constraint goes ...", explain::simulate});
-  table.push_back({"history", "who changed what, and what came of it", history::show});
-  table.push_back({"undo", "take back the last change", history::undo});
-  table.push_back({"vip", "an address that servers share, without a word about clusters", run_vip});
-  table.push_back({"import", "bring the files of keepalived: who would hold which address", keepalived::import_main});
-  table.push_back({"migrate", "a Pacemaker cluster becomes one of Relevo, and back; services run on", migrate::run});
-  table.push_back({"mon", "the live view, to look at and to work in (with options: crm_mon)", live_view});
-  table.push_back({"lab", "clusters on this machine, with faults on demand", lab::run});
-  table.push_back({"demo", "see a cluster survive a power failure, in a minute", lab::run_demo});
-  table.push_back({"completion", "TAB completion for bash, zsh or fish", pcs::print_completion});
+}
+
+/// Returns all commands, including the hidden ones.
+CommandTable verbs() {
+  CommandTable table;
+  for (const auto& group : command_groups()) table.insert(table.end(), group.commands.begin(), group.commands.end());
+  table.push_back({"pcsd", "", hosts::pcsd_main});
+  // These unsupported pcs commands print the Relevo equivalent.
+  for (const auto* name : {"client", "booth", "dr", "qdevice"}) table.push_back(pcs_command(name, ""));
   table.push_back({"complete", "", complete});
   for (const auto& name : field_names())
     table.push_back({name, "", [name](const Args& args) { return run_as(name, args); }});
   return table;
+}
+
+/// Returns the text of `relevo --help`. packaging/manual_page.py and tests/docs/generate_reference.py parse it.
+std::string main_help() {
+  std::string text =
+      "Usage: relevo COMMAND ...\n\n"
+      "Manage a high-availability cluster. When a node fails, Relevo moves its virtual IPs and services to another "
+      "node.\n\n"
+      "Commands:\n";
+  for (const auto& group : command_groups())
+    text += fmt::format("\n{}:\n{}", group.title, command_lines(group.commands));
+  return text +
+         "\nExamples:\n"
+         "  relevo status                              Show the nodes and resources\n"
+         "  relevo vip add 192.168.1.20                Create a virtual IP\n"
+         "  relevo resource create web systemd:nginx   Run nginx as a cluster resource\n"
+         "  relevo node standby node1 --plan           Preview moving all resources off node1\n"
+         "  relevo explain web                         Show why the resource web runs where it does\n\n"
+         "Run 'relevo COMMAND --help' for the subcommands and options of a command.\n"
+         "Run 'man relevo' for exit statuses, files and further documentation.\n";
 }
 
 int dispatch(const std::string& called_as, const Args& args) {
@@ -187,7 +221,7 @@ int dispatch(const std::string& called_as, const Args& args) {
     say("relevo {}", RELEVO_VERSION);
     return exit_ok;
   }
-  return run_command("relevo", verbs(), args);
+  return run_command("relevo", verbs(), args, main_help());
 }
 
 }  // namespace
@@ -198,7 +232,7 @@ int main(int argc, char** argv) {
   try {
     return relevo::cli::dispatch(name, {argv + (argc > 0 ? 1 : 0), argv + argc});
   } catch (const std::exception& failure) {
-    // Only libraries throw; what they throw ends the command with their words.
+    // Only libraries throw exceptions. Report the message and exit.
     return relevo::cli::print_error(
         {relevo::msg::cli::unexpected_exception(failure.what()), relevo::ErrorKind::failed});
   }

@@ -1,24 +1,42 @@
-"""Manual pages made of what programs say of themselves at --help, so that both tell the same. FOLDER is share/man.
+"""Generates manual pages from the --help output of programs, or from a page of the guide. DIRECTORY is share/man.
 
-usage: manual_page.py FOLDER SECTION PROGRAM...
-       manual_page.py FOLDER SECTION GUIDE.md NAME ABOUT    of a page of the guide
+usage: manual_page.py DIRECTORY SECTION PROGRAM...
+       manual_page.py DIRECTORY SECTION GUIDE.md NAME ABOUT
 """
 import os
 import re
 import subprocess
 import sys
 
-MORE = {
-    "relevo": "Under the names of the field (pcs, crm, crm_mon, cibadmin ...) the same program understands the words of those tools; the links "
-              "are in lib/relevo/compat. 'relevo COMMAND --help' tells the rest.",
-    "relevo-membershipd": "Configuration: /etc/relevo/cluster.conf, else /etc/corosync/corosync.conf. SIGHUP takes a changed file over on all nodes.",
-    "relevo-resmgrd": "State: /var/lib/relevo. SIGTERM hands the resources over first.",
-    "relevo-hostd": "The web UI is at https://HOST:2224/manage. /etc/relevo/hostd.conf can set another port and address; see hostd-conf.md in the manual.",
-    "relevo-arbiter": "It runs on a host that is no node; docs/guide/arbiter.md tells how nodes use it.",
+NOTES = {
+    "relevo": "When it is called as pcs, crm, crm_mon, cibadmin or another compatible tool, relevo accepts the arguments of that tool. "
+              "The links with these names are in lib/relevo/compat under the installation prefix.",
+    "relevo-membershipd": "The daemon reads /etc/relevo/cluster.conf, or /etc/corosync/corosync.conf if that file does not exist. "
+                          "SIGHUP applies a changed file to all nodes.",
+    "relevo-resmgrd": "The daemon stores its state in /var/lib/relevo. On SIGTERM, it moves the resources off this node before it exits.",
+    "relevo-hostd": "The web UI is at https://HOST:2224/manage. To change the port or address, edit /etc/relevo/hostd.conf. "
+                    "See hostd-conf.md in the manual.",
+    "relevo-arbiter": "Run the arbiter on a host that is not a cluster node. To connect a cluster to it, see arbiter.md in the manual.",
 }
+COMPATIBLE_TOOL_NOTE = "This command is part of Relevo. It is a link to relevo(1), and is compatible with the tool of the same name."
 
-
-FIELD_NAME = "This is Relevo, under the name that scripts and people know: the same program as relevo(1)."
+# Sections that the manual page of relevo has in addition to its help.
+RELEVO_SECTIONS = {
+    "EXIT STATUS": {
+        "0": "The command succeeded.",
+        "1": "The command failed.",
+        "2": "The arguments are invalid.",
+        "3": "This version does not support the command.",
+        "4": "The cluster is not running on this node.",
+        "5": "The command timed out. The change may still have been applied.",
+        "": "Commands that imitate pcs or a Pacemaker or Corosync tool use the exit statuses of the original.",
+    },
+    "FILES": {
+        "/etc/relevo/cluster.conf": "The nodes, links and quorum options of the cluster. See cluster.conf(5).",
+        "/etc/relevo/authkey": "The cluster key, which encrypts and authenticates cluster traffic.",
+        "/var/lib/relevo": "The state of this node, including the CIB.",
+    },
+}
 
 
 def escaped(text):
@@ -27,7 +45,7 @@ def escaped(text):
 
 
 def plain(text):
-    """What markdown marks stands for itself in a terminal."""
+    """Removes Markdown links and emphasis, and escapes the rest for roff."""
     return escaped(re.sub(r"\[([^]]*)\]\([^)]*\)", r"\1", re.sub(r"\*\*|`|(?<!\w)\*(?=\w)|(?<=\w)\*(?!\w)", "", text.replace("\\|", "|"))).strip())
 
 
@@ -65,22 +83,38 @@ def page_of_program(section, program):
     done = subprocess.run([program, "--help"], text=True, capture_output=True, check=False)
     lines = (done.stdout or done.stderr).splitlines()
     usage = next((i for i, line in enumerate(lines) if line.startswith("Usage:")), None)
-    if usage is None:  # a name that only answers a question or two
+    if usage is None:  # some compatible tools print no usage line
         usage, lines = 0, [f"Usage: {name}", *lines]
-    about = " ".join(line.strip() for line in lines[:usage] if line.strip()) or "high-availability cluster"
+    about = " ".join(line.strip() for line in lines[:usage] if line.strip()) or "manage a high-availability cluster"
     about = re.sub(rf"^{name}(: | - )", "", about).rstrip(".")
     out = [f'.TH {name.upper()} {section} "" Relevo', ".SH NAME", f"{escaped(name)} \\- {escaped(about)}", ".SH SYNOPSIS",
            ".B " + escaped(re.sub(r"^Usage: \S+", name, lines[usage]))]
-    item = None
+    heading, in_list = "SYNOPSIS", False
     for line in lines[usage + 1:]:
+        if f"'man {name}'" in line:  # the pointer to this page
+            continue
         if re.match(r"^[A-Z][a-z]+:$", line):
-            out.append(".SH " + line[:-1].upper())
+            heading = line[:-1].upper()
+            out.append(".SH " + heading)
+        elif heading == "COMMANDS" and re.match(r"^[A-Z][A-Za-z ]+:$", line):  # the title of a group of commands
+            out.append(".SS " + line[:-1])
         elif found := re.match(r"^  (\S.*?)(?:\s{2,}(.*))?$", line):
             out += [".TP", ".B " + escaped(found[1]), escaped(found[2] or "")]
-            item = True
-        elif line.strip():
-            out += [escaped(line.strip())] if item else [".PP", escaped(line.strip())]
-    out += [".SH NOTES", escaped(MORE.get(name, FIELD_NAME)), ".SH SEE ALSO", "The manual in share/doc/relevo/guide. Start with README.md."]
+            in_list = True
+        elif not line.strip():
+            in_list = False
+        elif name == "relevo" and heading == "SYNOPSIS":
+            heading = "DESCRIPTION"
+            out += [".SH " + heading, escaped(line)]
+        else:
+            out += [escaped(line.strip())] if in_list else [".PP", escaped(line.strip())]
+    if name == "relevo":
+        for heading, entries in RELEVO_SECTIONS.items():
+            out.append(".SH " + heading)
+            for term, text in entries.items():
+                out += [".TP", ".B " + escaped(term), escaped(text)] if term else [".PP", escaped(text)]
+    out += [".SH NOTES", escaped(NOTES.get(name, COMPATIBLE_TOOL_NOTE)), ".SH SEE ALSO",
+            "The full manual is in share/doc/relevo/guide under the installation prefix. Start with README.md."]
     return [line for line in out if line]
 
 

@@ -106,7 +106,7 @@ Status start_daemons(const StartRequest& request) {
 
 int start_local_node(const StartRequest& request) {
   if (auto started = start_daemons(request); !started) return print_error(started.error());
-  print_line(request.no_wait ? "The cluster is being started on this node" : "The cluster runs on this node");
+  print_line(request.no_wait ? "The cluster is starting on this node" : "The cluster is running on this node");
   return exit_ok;
 }
 

@@ -23,17 +23,17 @@ nlohmann::json process_json(const ProcessId& process) {
 
 void print_daemon(const char* name, const supervisor::DaemonRecord& daemon) {
   if (is_alive(daemon.process))
-    say("  {:<20} runs (process {}{})", name, daemon.process.pid,
-        daemon.restarts > 0 ? fmt::format(", restarted {} times", daemon.restarts) : "");
+    say("  {:<20} running (PID {}{})", name, daemon.process.pid,
+        daemon.restarts > 0 ? fmt::format(", restarts: {}", daemon.restarts) : "");
   else
-    say("  {:<20} does not run{}", name, daemon.last_end.empty() ? "" : " (" + daemon.last_end.text() + ")");
+    say("  {:<20} not running{}", name, daemon.last_end.empty() ? "" : " (" + daemon.last_end.text() + ")");
 }
 
 void print_ring(const supervisor::RingSummary& ring) {
   say("Cluster {}, this node is {}", ring.cluster, ring.node);
   say("  ring {} ({}), {} of {} nodes: {}", ring.ring, ring.state, ring.members.size(),
       ring.members.size() + ring.missing.size(), join(ring.members, ", "));
-  if (!ring.missing.empty()) say("  not in the ring: {}", join(ring.missing, ", "));
+  if (!ring.missing.empty()) say("  missing nodes: {}", join(ring.missing, ", "));
   say("  quorum: {}{}", ring.quorate ? "yes" : "no",
       ring.quorum_reason.empty() ? "" : " (" + ring.quorum_reason.text() + ")");
 }
@@ -117,15 +117,16 @@ int print_local_status(const io::Root& root, bool as_json) {
   if (report)
     print_ring(ring);
   else if (report.error().kind == ErrorKind::not_connected)
-    say("The cluster does not run on this node: {}", report.error().message);
+    say("The cluster is not running on this node: {}", report.error().message);
   else
-    say("Whether the cluster runs on this node cannot be said: {}", report.error().message);
+    say("Cannot determine whether the cluster is running on this node: {}", report.error().message);
   for (std::size_t i = 0; i < supervisor::daemon_names.size(); ++i)
     print_daemon(supervisor::daemon_names[i], running.daemons[i]);
   if (const auto text = service_manager->status_text(running); !text.empty()) say("  {:<20} {}", "supervisor", text);
-  for (const auto& trouble : ring.troubles) say("  trouble: {}", trouble);
+  for (const auto& trouble : ring.troubles) say("  problem: {}", trouble);
   if (!outdated.empty())
-    say("  {} was updated and runs on as it was: 'relevo cluster renew' takes the new one, services go on",
+    say("  The old version of {} is still running. "
+        "Run 'relevo cluster renew' to restart the daemons without stopping resources.",
         join(outdated, " and "));
   return code;
 }

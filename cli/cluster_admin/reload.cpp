@@ -18,7 +18,7 @@ int reload_config(const std::string& root, bool as_json) {
   if (as_json)
     print_json({{"reloaded", true}, {"text", *done}});
   else
-    print_line(done->empty() ? "the configuration is in force" : *done);
+    print_line(done->empty() ? "The configuration has been applied to the cluster" : *done);
   return exit_ok;
 }
 

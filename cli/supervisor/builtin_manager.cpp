@@ -97,7 +97,7 @@ bool BuiltinManager::is_enabled() const { return hostd_starts_cluster(root_); }
 Running BuiltinManager::processes() const { return what_runs(root_); }
 
 std::string BuiltinManager::status_text(const Running& running) const {
-  return is_alive(running.supervisor) ? fmt::format("runs (process {})", running.supervisor.pid) : std::string();
+  return is_alive(running.supervisor) ? fmt::format("running (PID {})", running.supervisor.pid) : std::string();
 }
 
 UserMessage BuiltinManager::unsupervised_warning(const Running& running) const {

@@ -25,8 +25,15 @@ namespace fs = std::filesystem;
 int enable_disable_main(const std::vector<std::string>& args, bool enabled) {
   std::string prefix;
   Options options(enabled ? "relevo cluster enable" : "relevo cluster disable",
-                  enabled ? "This node starts its cluster at boot." : "This node does not start its cluster at boot.");
-  options.value("--root", "DIR", "everything below this folder instead of /", prefix);
+                  enabled ? "Start the cluster on this node automatically at boot.\n"
+                            "To change other nodes, pass their names or --all.\n\n"
+                            "Example:\n"
+                            "  relevo cluster enable --all"
+                          : "Do not start the cluster on this node at boot. A running cluster is not stopped.\n"
+                            "To change other nodes, pass their names or --all.\n\n"
+                            "Example:\n"
+                            "  relevo cluster disable node2");
+  options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   const auto done = ServiceManager::select(io::find_root(prefix))->set_enabled(enabled);
   return done ? exit_ok : print_error(done.error());
@@ -99,9 +106,16 @@ int disable_main(const std::vector<std::string>& args) { return enable_disable_m
 
 int destroy_main(const std::vector<std::string>& args) {
   std::string prefix;
-  Options options("relevo cluster destroy",
-                  "Stops the cluster on this node and removes its configuration, key and state.");
-  options.value("--root", "DIR", "everything below this folder instead of /", prefix);
+  Options options(
+      "relevo cluster destroy",
+      "Stop the cluster on this node, and remove its configuration, key and state.\n"
+      "To destroy the cluster on other nodes, pass their names or --all.\n"
+      "The removed files are kept in /var/lib/relevo/destroyed until the next time you run this command.\n"
+      "Warning: this command stops all resources on the affected nodes, and does not ask for confirmation.\n\n"
+      "Examples:\n"
+      "  relevo cluster destroy\n"
+      "  relevo cluster destroy --all");
+  options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   const auto root = io::find_root(prefix);
   const auto destroy_lock = acquire_destroy_lock(root);
@@ -115,7 +129,8 @@ int destroy_main(const std::vector<std::string>& args) {
   print_line("Removing all cluster configuration files...");
   if (auto disabled = ServiceManager::select(root)->set_enabled(false); !disabled) return print_error(disabled.error());
   if (auto moved = back_up_cluster_files(root); !moved) return print_error(moved.error());
-  say("What this node knew of the cluster is kept in {}/destroyed until the next time.", root.state_dir());
+  say("A backup of the removed files is kept in {}/destroyed until the next 'relevo cluster destroy'.",
+      root.state_dir());
   return exit_ok;
 }
 

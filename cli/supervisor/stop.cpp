@@ -45,9 +45,14 @@ int stop_main(const std::vector<std::string>& args) {
   std::string prefix;
   bool if_running = false;
   Options options("relevo cluster stop [--if-running] [--root DIR]",
-                  "Hands this node's resources over and stops its daemons. With --all, or names of nodes: those.");
-  options.value("--root", "DIR", "everything below this folder instead of /", prefix);
-  options.flag("--if-running", "exit with 0 if the cluster is not running on this node", if_running);
+                  "Move the resources off this node, and then stop its cluster daemons.\n"
+                  "To stop other nodes, pass their names or --all.\n\n"
+                  "Examples:\n"
+                  "  relevo cluster stop\n"
+                  "  relevo cluster stop node2\n"
+                  "  relevo cluster stop --all");
+  options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);
+  options.flag("--if-running", "Exit with status 0 if the cluster is not running on this node", if_running);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   return stop_local_node(io::find_root(prefix), if_running);
 }

@@ -360,10 +360,11 @@ std::chrono::seconds patience(std::uint32_t hangs) { return longest_silence * (1
 int supervise_main(const std::vector<std::string>& args) {
   std::string prefix;
   bool stand_in = false, stop = false;
-  Options options("relevo cluster supervise [--root DIR]", "Runs and restarts this node's daemons.");
-  options.value("--root", "DIR", "everything below this folder instead of /", prefix);
-  options.flag("--stand-in", "wait until the supervisor that runs dies, and take over", stand_in);
-  options.flag("--stop", "stop the daemons that an earlier supervisor left", stop);
+  Options options("relevo cluster supervise [--root DIR]",
+                  "Run the cluster daemons of this node, and restart them if they fail.");
+  options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);
+  options.flag("--stand-in", "Wait as a standby, and replace the running supervisor if it fails", stand_in);
+  options.flag("--stop", "Stop the daemons that a previous supervisor left running", stop);
   if (const auto words = options.words(0, 0).parse(args); !words) return print_usage_error(words.error().reason);
   const auto root = io::find_root(prefix);
   ::prctl(PR_SET_NAME, stand_in ? "relevo-standin" : "relevo-super");

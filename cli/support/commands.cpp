@@ -1,4 +1,4 @@
-// Finding a sub-command. The commands themselves live in the rooms of their own.
+// Looks up a subcommand in a table, and prints the list of subcommands.
 #include "cli/support/commands.hpp"
 
 #include <algorithm>
@@ -19,16 +19,23 @@ std::vector<std::string> listed_commands(const CommandTable& table) {
   return names;
 }
 
-void list(const std::string& program, const CommandTable& table) {
+void list(const std::string& program, const CommandTable& table, const std::string& help) {
   if (list_for_completion(listed_commands(table))) return;
-  say("Usage: {} COMMAND ...\n\nCommands:", program);
-  for (const auto& command : table)
-    if (!command.summary.empty()) say("  {:<16} {}", command.name, command.summary);
+  print_help(help.empty() ? fmt::format("Usage: {} COMMAND ...\n\nCommands:\n{}", program, command_lines(table)) : help,
+             {});
 }
 
 }  // namespace
 
-int run_command(const std::string& program, const CommandTable& table, const std::vector<std::string>& args) {
+std::string command_lines(const CommandTable& table) {
+  std::string lines;
+  for (const auto& command : table)
+    if (!command.summary.empty()) lines += fmt::format("  {:<16} {}\n", command.name, command.summary);
+  return lines;
+}
+
+int run_command(const std::string& program, const CommandTable& table, const std::vector<std::string>& args,
+                const std::string& help) {
   if (args.size() > 1 && args[0] == "help" && args[1] != "help") {
     std::vector<std::string> asked(args.begin() + 1, args.end());
     // Only command names are passed on: after `--` or an option that takes a value, --help would be an argument.
@@ -36,10 +43,10 @@ int run_command(const std::string& program, const CommandTable& table, const std
                 asked.end());
     asked.resize(std::min<std::size_t>(asked.size(), 2));
     asked.emplace_back("--help");
-    return run_command(program, table, asked);
+    return run_command(program, table, asked, help);
   }
   if (args.empty() || args[0] == "help" || args[0] == "--help" || args[0] == "-h") {
-    list(program, table);
+    list(program, table, help);
     return args.empty() ? exit_usage : exit_ok;
   }
   for (const auto& command : table)

@@ -17,7 +17,12 @@ struct Command {
 };
 using CommandTable = std::vector<Command>;
 
-/// Runs `args[0]` of the table. Without a word, or with help, prints the list; a wrong word names the nearest.
-int run_command(const std::string& program, const CommandTable& table, const std::vector<std::string>& args);
+/// Returns one help line for each command that is not hidden.
+[[nodiscard]] std::string command_lines(const CommandTable& table);
+
+/// Runs the command `args[0]`, or suggests a similar name if the table has no such command.
+/// Without arguments, or with `help`, prints the text `help`. If that is empty, it prints the list of commands.
+int run_command(const std::string& program, const CommandTable& table, const std::vector<std::string>& args,
+                const std::string& help = {});
 
 }  // namespace relevo::cli

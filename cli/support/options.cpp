@@ -11,7 +11,7 @@
 namespace relevo::cli {
 
 Options::Options(std::string usage, std::string about) : usage_(std::move(usage)), about_(std::move(about)) {
-  flag("--help,-h", "show this text", help_wanted_);
+  flag("--help,-h", "Show this help and exit", help_wanted_);
 }
 
 Options& Options::add(const std::string& names, args::Value value, std::string placeholder, std::string help,

@@ -13,13 +13,13 @@ namespace relevo::cli::cluster {
 
 int run(const std::vector<std::string>& args, const CommandTable& more) {
   CommandTable table = {
-      {"start", "start the cluster on this node; with --all, or names: there", start_main},
-      {"stop", "hand the resources over and stop it; --all, names", supervisor::stop_main},
-      {"status", "show the local daemons, the membership and quorum", status_main},
-      {"enable", "start it at boot", supervisor::enable_main},
-      {"disable", "do not start it at boot", supervisor::disable_main},
-      {"destroy", "stop it and forget it on this node", supervisor::destroy_main},
-      {"key", "list, rotate and retire the keys of the cluster", key_main},
+      {"start", "Start the cluster on this node, on the named nodes, or on all nodes", start_main},
+      {"stop", "Stop the cluster on this node, on the named nodes, or on all nodes", supervisor::stop_main},
+      {"status", "Show the daemons, membership and quorum of this node", status_main},
+      {"enable", "Start the cluster automatically at boot", supervisor::enable_main},
+      {"disable", "Do not start the cluster at boot", supervisor::disable_main},
+      {"destroy", "Stop the cluster and remove its configuration, key and state", supervisor::destroy_main},
+      {"key", "List, rotate or retire cluster keys", key_main},
       {"supervise", "", supervisor::supervise_main},
       {"alone", "", supervisor::check_other_stack_main},
   };

@@ -1,4 +1,4 @@
-// The three verbs of `relevo cluster key`, asked of the local membership daemon.
+// The subcommands of `relevo cluster key`. Each one sends a request to the local membership daemon.
 #include "cli/commands/cluster/key.hpp"
 
 #include <algorithm>
@@ -19,7 +19,7 @@
 namespace relevo::cli::cluster {
 namespace {
 
-/// A rotation needs a write on every node; who waits longer than this learns no more here.
+/// The timeout of a key command. It is long because a rotation writes to disk on every node.
 constexpr Duration answer_limit = 60s;
 
 Result<nlohmann::json> ask_keys(const io::Root& root) {
@@ -47,9 +47,9 @@ Status tell(const io::Root& root, const std::string& command) {
   return {};
 }
 
-/// `nodo1, nodo2`: who has a key, and of whom it is not known.
+/// Lists the nodes that have a key, and then the nodes that have not confirmed it.
 std::string holders_text(const nlohmann::json& key, const nlohmann::json& report) {
-  if (key.value("state", "") == "retire") return "nobody: it opens nothing any more";
+  if (key.value("state", "") == "retire") return "none (the key is no longer accepted)";
   std::vector<std::string> have, unknown;
   const auto contains = [](const nlohmann::json& list, const nlohmann::json& id) { return std::find(list.begin(), list.end(), id) != list.end(); };
   for (const auto& node : report["nodes"]) {
@@ -57,18 +57,23 @@ std::string holders_text(const nlohmann::json& key, const nlohmann::json& report
     if (contains(key["holders"], node["id"])) {
       have.push_back(name);
     } else {
-      unknown.push_back(name + (contains(report["members"], node["id"]) ? " (lacks it)" : " (away)"));
+      unknown.push_back(name + (contains(report["members"], node["id"]) ? " (key missing)" : " (offline)"));
     }
   }
-  return join(have, ", ") + (unknown.empty() ? "" : "; not known of " + join(unknown, ", "));
+  return join(have, ", ") + (unknown.empty() ? "" : "; not confirmed on " + join(unknown, ", "));
 }
 
 int list_keys(const std::vector<std::string>& args) {
   std::string prefix;
   bool as_json = false;
-  Options options("relevo cluster key list [--json]", "The keys of the cluster: id, state, date of birth, who has them. No secrets.");
-  options.value("--root", "DIR", "everything below this folder instead of /", prefix);
-  options.flag("--json", "for programs", as_json);
+  Options options(
+      "relevo cluster key list [--json]",
+      "List the cluster keys with their ID, state, creation date and fingerprint, and the nodes that have them.\n"
+      "The secret part of a key is never shown.\n\n"
+      "Example:\n"
+      "  relevo cluster key list");
+  options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);
+  options.flag("--json", "Print the result as JSON", as_json);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   const auto report = ask_keys(io::find_root(prefix));
   if (!report) return print_error(report.error());
@@ -76,15 +81,15 @@ int list_keys(const std::vector<std::string>& args) {
     print_json(*report);
     return exit_ok;
   }
-  say("{:>3}  {:<7} {:<20}  {:<11}  {}", "ID", "STATE", "CREATED", "FINGERPRINT", "WHO HAS IT");
+  say("{:>3}  {:<7} {:<20}  {:<11}  {}", "ID", "STATE", "CREATED", "FINGERPRINT", "NODES");
   for (const auto& key : (*report)["keys"])
     say("{:>3}  {:<7} {:<20}  {:<11}  {}", key.value("id", 0), key.value("state", ""), key.value("created", ""),
         key.value("fingerprint", ""), holders_text(key, *report));
-  if (const auto problem = report->value("problem", ""); !problem.empty()) say("last problem: {}", problem);
+  if (const auto problem = report->value("problem", ""); !problem.empty()) say("Last error: {}", problem);
   return exit_ok;
 }
 
-/// Until every configured node seals with the new key only and the former ones are retired.
+/// Waits until the old keys are retired. Returns early if a node is offline, because that delays the retirement.
 int wait_for_retirement(const io::Root& root) {
   io::Loop loop;
   io::Timer timer(loop);
@@ -98,11 +103,12 @@ int wait_for_retirement(const io::Root& root) {
     const auto& keys = (*report)["keys"];
     const auto left = std::count_if(keys.begin(), keys.end(), [](const auto& k) { return k.value("state", "") == "accept"; });
     if (left == 0) {
-      say("the former keys are retired");
+      say("The old keys are retired.");
       return loop.stop();
     }
     if ((*report)["members"].size() < (*report)["nodes"].size()) {
-      say("nodes are away: the former keys stay accepted until they are back, or until `relevo cluster key retire ID --force`");
+      say("Some nodes are offline, so the old keys remain valid until those nodes return. "
+          "To retire a key now, run 'relevo cluster key retire --force ID'.");
       return loop.stop();
     }
     timer.after(1s, look);
@@ -117,29 +123,37 @@ int rotate_key(const std::vector<std::string>& args) {
   bool wait = false;
   bool force = false;
   Options options("relevo cluster key rotate [--wait] [--force]",
-                  "Makes a new key, gives it to all nodes, and seals with it once all have it. Nothing stops meanwhile.");
-  options.value("--root", "DIR", "everything below this folder instead of /", prefix);
-  options.flag("--wait", "end only when the former key is retired", wait);
-  options.flag("--force", "also when nodes are away: they catch up when they come back", force);
+                  "Create a new cluster key and distribute it to all nodes. The cluster keeps running.\n"
+                  "The nodes start to encrypt with the new key when all of them have saved it.\n"
+                  "See \"Rotate the cluster key\" in the manual.\n\n"
+                  "Example:\n"
+                  "  relevo cluster key rotate --wait");
+  options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);
+  options.flag("--wait", "Wait until the old key is retired", wait);
+  options.flag("--force", "Rotate even if nodes are offline; they receive the new key when they return", force);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   const auto root = io::find_root(prefix);
   if (const auto done = tell(root, force ? "key-rotate force" : "key-rotate"); !done) return print_error(done.error());
-  say("all members seal with the new key; the former one is accepted until it is retired");
+  say("All online nodes now use the new key. The old key is accepted until it is retired.");
   return wait ? wait_for_retirement(root) : exit_ok;
 }
 
 int retire_key(const std::vector<std::string>& args) {
   std::string prefix;
   bool force = false;
-  Options options("relevo cluster key retire [--force] ID", "A former key opens nothing any more, and its secret is forgotten everywhere.");
-  options.value("--root", "DIR", "everything below this folder instead of /", prefix);
-  options.flag("--force", "also when nodes are away that may have no other key", force);
+  Options options("relevo cluster key retire [--force] ID",
+                  "Stop accepting an old key, and erase its secret on all nodes.\n"
+                  "Warning: an offline node that has only this key cannot rejoin until you copy the key file to it.\n\n"
+                  "Example:\n"
+                  "  relevo cluster key retire 7");
+  options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);
+  options.flag("--force", "Retire the key even if offline nodes may have no other key", force);
   std::vector<std::string> words;
   if (const auto ended = options.words(1, 1).parse_or_end(args, words)) return *ended;
   const auto id = parse_uint(words.front());
   if (!id || *id < 1 || *id > 255) return print_usage_error(msg::cluster::invalid_key_id(words.front()));
   if (const auto done = tell(io::find_root(prefix), fmt::format("key-retire {}{}", *id, force ? " force" : "")); !done) return print_error(done.error());
-  say("key {} is retired", *id);
+  say("Key {} is retired.", *id);
   return exit_ok;
 }
 
@@ -147,9 +161,9 @@ int retire_key(const std::vector<std::string>& args) {
 
 int key_main(const std::vector<std::string>& args) {
   static const CommandTable table = {
-      {"list", "ids, states, and who has them", list_keys},
-      {"rotate", "make a new key active on all nodes", rotate_key},
-      {"retire", "let a former key open nothing any more", retire_key},
+      {"list", "List the cluster keys and the nodes that have them", list_keys},
+      {"rotate", "Create a new key and activate it on all nodes", rotate_key},
+      {"retire", "Stop accepting an old key", retire_key},
   };
   return run_command("relevo cluster key", table, args);
 }

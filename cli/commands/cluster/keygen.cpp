@@ -1,4 +1,4 @@
-// Making the cluster's key, as a keyring or raw. It writes one file and never over another, unless told to.
+// Creates the cluster key file, as a keyring or as a raw key. An existing file is replaced only with --force.
 #include <fcntl.h>
 #include <sys/random.h>
 #include <sys/stat.h>
@@ -107,11 +107,18 @@ int keygen(const std::vector<std::string>& args) {
   std::string file;
   std::uint32_t size = 0;
   bool force = false;
-  Options options("relevo keygen [--force] [FILE]", "Makes the keyring that all nodes of a cluster share.");
-  options.value("--root", "DIR", "write below this folder instead of /", root);
-  options.value("-k,--key-file", "FILE", "where to (default: the key file beside this node's configuration)", file);
-  options.number("-s,--size", "a raw key of so many bytes, as corosync-keygen makes them, instead of a keyring", size, 128, 4096);
-  options.flag("--force", "replace a key that exists", force);
+  Options options("relevo keygen [--force] [FILE]",
+                  "Create a cluster key file. All nodes of a cluster need the same file.\n"
+                  "The default file is /etc/relevo/authkey, or /etc/corosync/authkey if this node uses corosync.conf.\n"
+                  "Warning: if you replace the key on only one node, that node cannot rejoin the cluster.\n\n"
+                  "Examples:\n"
+                  "  relevo keygen\n"
+                  "  relevo keygen --size 256 cluster.key");
+  options.value("--root", "DIR", "Use the files under DIR instead of /", root);
+  options.value("-k,--key-file", "FILE", "Write the key to FILE (default: authkey in the configuration directory)",
+                file);
+  options.number("-s,--size", "Create a raw key of N bytes in Corosync's format instead of a keyring", size, 128, 4096);
+  options.flag("--force", "Replace an existing key file", force);
   std::vector<std::string> words;
   if (const auto ended = options.words(0, 1).parse_or_end(args, words)) return *ended;
   if (!words.empty() && !file.empty()) return print_usage_error(msg::cluster::key_file_given_twice());
@@ -119,7 +126,7 @@ int keygen(const std::vector<std::string>& args) {
                     : !file.empty() ? file
                                     : supervisor::usual_key_path(io::find_root(root));
   if (auto made = make_key(path, size == 0 ? new_keyring() : new_raw_key(size), force); !made) return print_error(made.error());
-  say("{}: a new key, readable by its owner only. Copy it to the other nodes, mode 0400.", path);
+  say("Created the cluster key {}. Copy it to the other nodes, and keep its mode 0400.", path);
   return exit_ok;
 }
 
@@ -130,13 +137,18 @@ int corosync_keygen(const std::vector<std::string>& args) {
   bool force = false;
   bool less_secure = false;
   std::string source;
-  Options options("corosync-keygen [-k FILE] [-s SIZE] [-r FILE] [-l]", "Makes a raw key that all nodes of a cluster share.");
-  options.value("--root", "DIR", "write below this folder instead of /", root);
-  options.value("-k,--key-file", "FILE", "where to (default: the key file beside this node's configuration)", file);
-  options.number("-s,--size", "bytes of the key (default: 256)", size, 128, 4096);
-  options.value("-r,--random-file", "FILE", "where the random bytes come from (default: the kernel's generator)", source);
-  options.flag("-l,--less-secure", "accepted: the kernel's generator never waits for the keyboard", less_secure);
-  options.flag("--force", "replace a key that exists", force);
+  Options options("corosync-keygen [-k FILE] [-s SIZE] [-r FILE] [-l]",
+                  "Create a raw cluster key in Corosync's format. All nodes of a cluster need the same file.\n\n"
+                  "Example:\n"
+                  "  corosync-keygen -k cluster.key");
+  options.value("--root", "DIR", "Use the files under DIR instead of /", root);
+  options.value("-k,--key-file", "FILE", "Write the key to FILE (default: authkey in the configuration directory)",
+                file);
+  options.number("-s,--size", "Set the key size in bytes (default: 256)", size, 128, 4096);
+  options.value("-r,--random-file", "FILE",
+                "Read random bytes from FILE (default: the kernel's random number generator)", source);
+  options.flag("-l,--less-secure", "Ignored; accepted for compatibility", less_secure);
+  options.flag("--force", "Replace an existing key file", force);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   const auto path = !file.empty() ? file : supervisor::usual_key_path(io::find_root(root));
   say("Corosync Cluster Engine Authentication key generator.");

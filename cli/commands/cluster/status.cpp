@@ -9,9 +9,13 @@ namespace relevo::cli::cluster {
 int status_main(const std::vector<std::string>& args) {
   std::string prefix;
   bool as_json = false;
-  Options options("relevo cluster status [--json] [--root DIR]", "What runs on this node, its ring, its quorum.");
-  options.value("--root", "DIR", "everything below this folder instead of /", prefix);
-  options.flag("--json", "for programs", as_json);
+  Options options("relevo cluster status [--json] [--root DIR]",
+                  "Show the daemons, membership and quorum of this node.\n"
+                  "To see on which nodes the cluster is running, pass --all.\n\n"
+                  "Example:\n"
+                  "  relevo cluster status");
+  options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);
+  options.flag("--json", "Print the result as JSON", as_json);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   return cluster_admin::print_local_status(io::find_root(prefix), as_json);
 }

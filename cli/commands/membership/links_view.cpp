@@ -84,7 +84,7 @@ std::string pulse(const Json& now, const Json* before, double seconds) {
                      now.value("members", Json::array()).size(), now.value("nodes", Json::array()).size(),
                      quorum.value("quorate", false) ? "with quorum" : "WITHOUT quorum") +
          fmt::format(
-             "Rotation {} ms (average {})  delivered {:.0f}/s  frames sent {:.0f}/s, again {:.0f}/s  tokens {:.0f}/s  "
+             "Rotation {} ms (average {})  delivered {:.0f}/s  frames sent {:.0f}/s, resent {:.0f}/s  tokens {:.0f}/s  "
              "queued {}\n\n",
              ms(static_cast<std::int64_t>(link_counter(now, "ring.rotation_us"))),
              ms(static_cast<std::int64_t>(link_counter(now, "ring.average_rotation_us"))),

@@ -1,4 +1,4 @@
-// The verbs of `relevo membership`: options, questions to the daemon, what is printed.
+// The subcommands of `relevo membership`. They query the membership daemon and print its report.
 #include "cli/commands/membership/membership.hpp"
 
 #include <nlohmann/json.hpp>
@@ -23,10 +23,10 @@ struct Common {
   bool json = false;
 };
 
-/// Parses; a number is the exit code with which the verb ends at once.
+/// Parses the options. Returns an exit code if the command must exit immediately.
 std::optional<int> parse(Options& options, Common& common, const Args& args) {
-  options.value("--root", "DIR", "everything below this folder instead of /", common.root);
-  options.flag("--json", "for programs", common.json);
+  options.value("--root", "DIR", "Use the files under DIR instead of /", common.root);
+  options.flag("--json", "Print the result as JSON", common.json);
   return options.words(0, 0).parse_or_end(args);
 }
 
@@ -34,7 +34,7 @@ int not_there(const Error& error) {
   return print_error(error, start_hint(error));
 }
 
-/// A daemon of before the keys' report has none: that is no reason to show nothing.
+/// Returns null if the key report is unavailable, as with an older daemon. The rest of the status is still shown.
 nlohmann::json keys_of(RingDaemon& daemon) {
   const auto keys = daemon.report("keys");
   return keys ? *keys : nlohmann::json();
@@ -42,7 +42,10 @@ nlohmann::json keys_of(RingDaemon& daemon) {
 
 int status_main(const Args& args) {
   Common common;
-  Options options("relevo membership status [--json] [--root DIR]", "Ring, quorum, links, timers and keys of this node, and what to do.");
+  Options options("relevo membership status [--json] [--root DIR]",
+                  "Show the membership, quorum, links, timers and keys of this node, with advice on any problem.\n\n"
+                  "Example:\n"
+                  "  relevo membership status");
   if (const auto ended = parse(options, common, args)) return *ended;
   auto daemon = RingDaemon::connect(common.root);
   if (!daemon) return not_there(daemon.error());
@@ -61,7 +64,10 @@ int status_main(const Args& args) {
 
 int links_main(const Args& args) {
   Common common;
-  Options options("relevo membership links [--json] [--root DIR]", "Every link to every node: state, loss, latency, MTU, packets.");
+  Options options("relevo membership links [--json] [--root DIR]",
+                  "Show the state, packet loss, latency, MTU and packet counts of each link to the other nodes.\n\n"
+                  "Example:\n"
+                  "  relevo membership links");
   if (const auto ended = parse(options, common, args)) return *ended;
   auto daemon = RingDaemon::connect(common.root);
   if (!daemon) return not_there(daemon.error());
@@ -81,11 +87,16 @@ int top_main(const Args& args) {
   TopOptions top;
   std::uint32_t interval = 1000;
   std::string sort = "node";
-  Options options("relevo membership top [--once] [--interval MS] [--sort node|loss|latency|traffic] [--json] [--root DIR]",
-                  "The links and the ring, live. Keys: q ends, n l t b sort by node, loss, latency, traffic.");
-  options.flag("--once", "one table after one interval, then the end; so is --json", top.once);
-  options.number("--interval", "milliseconds between two tables", interval, 100, 3'600'000);
-  options.value("--sort", "COLUMN", "node, loss, latency or traffic", sort);
+  Options options(
+      "relevo membership top [--once] [--interval MS] [--sort node|loss|latency|traffic] [--json] [--root DIR]",
+      "Show the link statistics continuously, with traffic rates.\n"
+      "Press n, l, t or b to sort by node, packet loss, latency or traffic. Press q to quit.\n\n"
+      "Examples:\n"
+      "  relevo membership top --sort latency\n"
+      "  relevo membership top --once");
+  options.flag("--once", "Print one table after one interval and exit (implied by --json)", top.once);
+  options.number("--interval", "Refresh the table every N milliseconds (default: 1000)", interval, 100, 3'600'000);
+  options.value("--sort", "COLUMN", "Sort by node, loss, latency or traffic (default: node)", sort);
   if (const auto ended = parse(options, common, args)) return *ended;
   if (!sort_of(sort, top.sort)) return print_usage_error(msg::command::invalid_sort_column(sort));
   top.root = common.root;
@@ -96,7 +107,12 @@ int top_main(const Args& args) {
 
 int reload_main(const Args& args) {
   Common common;
-  Options options("relevo membership reload [--root DIR]", "The whole cluster takes over the configuration file of this node, or nobody.");
+  Options options(
+      "relevo membership reload [--root DIR]",
+      "Apply the cluster.conf file of this node to all nodes. If a node rejects the file, no node applies it.\n"
+      "This is the same as 'relevo cluster reload corosync'.\n\n"
+      "Example:\n"
+      "  relevo membership reload");
   if (const auto ended = parse(options, common, args)) return *ended;
   return cluster_admin::reload_config(common.root, common.json);
 }
@@ -105,10 +121,10 @@ int reload_main(const Args& args) {
 
 int run(const Args& args) {
   static const CommandTable table = {
-      {"status", "ring, quorum, links, timers, keys, and what to do", status_main},
-      {"links", "a table of the links: loss, latency, MTU", links_main},
-      {"top", "the same, live, with rates", top_main},
-      {"reload", "take over the configuration file, cluster wide", reload_main},
+      {"status", "Show the membership, quorum, links, timers and keys of this node", status_main},
+      {"links", "Show the state, packet loss, latency and MTU of each link", links_main},
+      {"top", "Show the link statistics continuously, with traffic rates", top_main},
+      {"reload", "Apply the cluster.conf file of this node to all nodes", reload_main},
   };
   return run_command("relevo membership", table, args);
 }

@@ -19,8 +19,9 @@ std::string ring_part(const Json& report) {
   for (const auto& node : report.at("nodes")) (node.value("member", false) ? in : out).push_back(text(node, "name"));
   auto text_of = fmt::format("Cluster {}, this node is {} (id {})\n", text(report, "cluster_name"), text(report, "name"), number(report, "node_id"));
   text_of += fmt::format("Ring      {} ({}{}), {} of {} nodes: {}\n", text(report, "ring_id"), text(report, "state"),
-                         report.value("synced", true) ? "" : ", groups not complete yet", in.size(), in.size() + out.size(), join(in, ", "));
-  if (!out.empty()) text_of += fmt::format("          not in it: {}\n", join(out, ", "));
+                         report.value("synced", true) ? "" : ", synchronizing process groups", in.size(),
+                         in.size() + out.size(), join(in, ", "));
+  if (!out.empty()) text_of += fmt::format("          missing nodes: {}\n", join(out, ", "));
   return text_of;
 }
 
@@ -30,8 +31,9 @@ std::string quorum_part(const Json& report) {
                          number(q, "expected_votes"), number(q, "quorum"));
   if (!text(q, "reason").empty()) out += fmt::format("          {}\n", text(q, "reason"));
   if (q.value("device_configured", false))
-    out += fmt::format("Arbiter   {}, {} ({} votes)\n", q.value("device_alive", false) ? "answers" : "DOES NOT ANSWER",
-                       q.value("device_vote", false) ? "votes for this partition" : "does not vote for this partition", number(q, "device_votes"));
+    out += fmt::format("Arbiter   {}, {} (votes: {})\n", q.value("device_alive", false) ? "connected" : "NOT CONNECTED",
+                       q.value("device_vote", false) ? "voting for this partition" : "not voting for this partition",
+                       number(q, "device_votes"));
   return out;
 }
 
@@ -45,16 +47,17 @@ std::string links_part(const Json& report) {
       worst = std::max(worst, number(link, "loss_permille"));
     }
   const auto options = report.value("options", Json::object());
-  return fmt::format("Links     {} of {} up, worst loss {:.1f} %, mode {}\n", up, all, static_cast<double>(worst) / 10, text(options, "link_mode"));
+  return fmt::format("Links     {} of {} up, highest packet loss {:.1f} %, mode {}\n", up, all,
+                     static_cast<double>(worst) / 10, text(options, "link_mode"));
 }
 
 std::string timers_part(const Json& report) {
   const auto options = report.value("options", Json::object());
   return fmt::format(
-      "Timers    profile {}: heartbeat {} ms, link timeout {} ms and adaptive, token {} ms, consensus {} ms\n"
-      "          a node that dies silently is out of the ring after about {} ms\n",
-      text(options, "profile"), number(options, "heartbeat_ms"), number(options, "link_timeout_ms"), number(options, "token_ms"),
-      number(options, "consensus_ms"), expected_detection_ms(report));
+      "Timers    profile {}: heartbeat {} ms, link timeout {} ms (adaptive), token {} ms, consensus {} ms\n"
+      "          an unresponsive node is removed from the membership after about {} ms\n",
+      text(options, "profile"), number(options, "heartbeat_ms"), number(options, "link_timeout_ms"),
+      number(options, "token_ms"), number(options, "consensus_ms"), expected_detection_ms(report));
 }
 
 std::string keys_part(const Json& keys) {
@@ -79,8 +82,8 @@ Result<std::string> status_text(const Json& report, const Json& keys) {
   try {
     auto out = ring_part(report) + quorum_part(report) + links_part(report) + timers_part(report) + keys_part(keys) + programs_part(report);
     const auto list = advice(report, keys);
-    if (list.empty()) return out + "\nNothing to do.\n";
-    out += "\nTo do:\n";
+    if (list.empty()) return out + "\nNo problems found.\n";
+    out += "\nRecommended actions:\n";
     for (const auto& a : list) out += fmt::format("  * {}\n    {}\n", a.problem, a.action);
     return out;
   } catch (const Json::exception& e) {

@@ -19,7 +19,7 @@ namespace {
 
 using Json = nlohmann::json;
 
-constexpr const char* keys_line = " q quit  sort: n node  l loss  t latency  b traffic  arrows scroll ";
+constexpr const char* keys_line = " q: quit  Sort by n: node, l: loss, t: latency, b: traffic  Arrow keys: scroll ";
 
 std::chrono::milliseconds in_ms(Duration d) { return std::chrono::duration_cast<std::chrono::milliseconds>(d); }
 
@@ -109,13 +109,13 @@ class Live {
   }
 
   void draw() {
-    std::string text = "Waiting for relevo-membershipd on this node ...\n";
+    std::string text = "Waiting for relevo-membershipd on this node...\n";
     if (now_) {
       const Duration between = before_ ? Duration(now_->at - before_->at) : Duration{};
       const auto table = top_text(now_->report, before_ ? &before_->report : nullptr, between, options_.sort);
       text = table ? *table : table.error().message;
     }
-    screen_.draw(text, status_.empty() ? keys_line : fmt::format(" {}  (q quit)", status_));
+    screen_.draw(text, status_.empty() ? keys_line : fmt::format(" {}  (q: quit)", status_));
   }
 
   TopOptions options_;

@@ -21,7 +21,7 @@ struct Common {
 };
 
 void declare(Options& options, Common& common, const char* force) {
-  options.value("--root", "DIR", "everything below this folder instead of /", common.root);
+  options.value("--root", "DIR", "Use the files under DIR instead of /", common.root);
   options.flag("--force", force, common.force);
 }
 
@@ -30,7 +30,7 @@ int change(const Common& common, const session::ConfigFile& file, const std::str
   const auto done = session::change_everywhere(common.root, file, text);
   if (done) {
     print_line(*done);
-    say("Nothing has to be restarted.");
+    say("No restart is required.");
     return exit_ok;
   }
   if (done.error().kind != ErrorKind::not_connected || !common.force)
@@ -38,7 +38,8 @@ int change(const Common& common, const session::ConfigFile& file, const std::str
                                          ? msg::quorum_command::cluster_not_running_hint()
                                          : UserMessage());
   if (const auto here = session::change_here(file, text); !here) return print_error(here.error());
-  say("{}: changed on this node only. Copy it to every other node before the cluster is started anywhere.", file.path);
+  say("Changed {} on this node only. Copy the file to all other nodes before you start the cluster on any node.",
+      file.path);
   return exit_ok;
 }
 
@@ -55,9 +56,14 @@ Status check_token(const io::Root& root, const session::ConfigFile& file) {
 
 int device_add(const std::vector<std::string>& args) {
   Common common;
-  Options options("relevo quorum device add [timeout=MS] [sync_timeout=MS] model net host=HOST [algorithm=ffsplit|lms] [port=N] [tie_breaker=WHO]",
-                  "Gives the cluster an arbiter: in the configuration of all nodes of the ring at once, or of none.");
-  declare(options, common, "also without the arbiter's token; where the cluster does not run, in this node's file only");
+  Options options(
+      "relevo quorum device add [timeout=MS] [sync_timeout=MS] model net host=HOST [algorithm=ffsplit|lms] "
+      "[port=N] [tie_breaker=lowest|highest|NODE_ID]",
+      "Add a quorum device (arbiter) to the cluster. The change is applied on all online nodes, or on none.\n"
+      "See \"Add a quorum device\" in the manual.\n\n"
+      "Example:\n"
+      "  relevo quorum device add model net host=192.0.2.7 algorithm=ffsplit");
+  declare(options, common, "Allow a missing arbiter token; if the cluster is stopped, change only this node's file");
   std::vector<std::string> words;
   if (const auto ended = options.parse_or_end(args, words)) return *ended;
   const auto device = read_device_words(words);
@@ -71,15 +77,21 @@ int device_add(const std::vector<std::string>& args) {
   if (const auto token = check_token(root, *file); !token && !common.force) return print_error(token.error());
   const auto code = change(common, *file, edited->text);
   if (code != exit_ok) return code;
-  if (!edited->removed.empty()) say("Taken out, because it does not go with an arbiter: {}", join(edited->removed, ", "));
-  say("Every node needs {}/arbiter.token. 'relevo quorum device status' shows whether the arbiter answers and votes.", root.config_dir());
+  if (!edited->removed.empty())
+    say("Removed options that conflict with a quorum device: {}", join(edited->removed, ", "));
+  say("Every node needs the file {}/arbiter.token. Run 'relevo quorum device status' to check the connection.",
+      root.config_dir());
   return exit_ok;
 }
 
 int device_remove(const std::vector<std::string>& args) {
   Common common;
-  Options options("relevo quorum device remove", "Takes the arbiter out of the configuration of all nodes of the ring at once, or of none.");
-  declare(options, common, "where the cluster does not run, from this node's file only");
+  Options options(
+      "relevo quorum device remove",
+      "Remove the quorum device (arbiter) from the cluster. The change is applied on all online nodes, or on none.\n\n"
+      "Example:\n"
+      "  relevo quorum device remove");
+  declare(options, common, "If the cluster is stopped, change only this node's configuration file");
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   const auto file = session::read_config_file(io::find_root(common.root));
   if (!file) return print_error(file.error());
@@ -88,8 +100,8 @@ int device_remove(const std::vector<std::string>& args) {
   const auto code = change(common, *file, *edited);
   const auto config = config::parse_cluster_config(*edited, file->path);
   if (code == exit_ok && config && config->nodes.size() == 2 && !config->quorum.two_node)
-    say("Two nodes without an arbiter: the death of one now stops both. Only with fencing, set quorum.two_node: 1 in {} and run "
-        "'relevo membership reload'.",
+    say("Warning: the cluster now has two nodes and no quorum device. If one node fails, the other loses quorum. "
+        "To prevent this, configure fencing, set quorum.two_node: 1 in {}, and run 'relevo membership reload'.",
         file->path);
   return code;
 }

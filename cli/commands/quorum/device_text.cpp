@@ -67,7 +67,7 @@ std::string device_text(const DeviceFacts& facts) {
   out += fmt::format("{:<24}{}\n{:<24}{}:{}\n", "Cluster name:", facts.cluster, "QNetd host:", facts.host, facts.port);
   out += fmt::format("{:<24}{}\n{:<24}{}\n", "Algorithm:", algorithm_text(facts.algorithm), "Tie-breaker:", tie_breaker_text(facts.tie_breaker));
   out += fmt::format("{:<24}{}\n", "State:", facts.alive ? "Connected" : "Connect failed");
-  if (!facts.trouble.empty()) out += fmt::format("{:<24}{}\n", "Trouble:", facts.trouble);
+  if (!facts.trouble.empty()) out += fmt::format("{:<24}{}\n", "Reason:", facts.trouble);
   out += fmt::format("{:<24}{}\n{:<24}{}\n", "Vote:", vote_text(facts), "Votes:", facts.votes);
   return out;
 }

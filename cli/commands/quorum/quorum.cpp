@@ -27,9 +27,9 @@ int heuristics(const Args&) {
 
 int device(const Args& args) {
   static const CommandTable table = {
-      {"add", "put an arbiter into the configuration of all nodes", device_add},
-      {"remove", "take it out again", device_remove},
-      {"status", "what this node has with the arbiter", device_status},
+      {"add", "Add a quorum device (arbiter) to the cluster", device_add},
+      {"remove", "Remove the quorum device from the cluster", device_remove},
+      {"status", "Show the connection to the quorum device, and its vote", device_status},
       {"update", "", update},
       {"heuristics", "", heuristics},
   };
@@ -38,8 +38,11 @@ int device(const Args& args) {
 
 int config(const Args& args) {
   std::string root;
-  Options options("relevo quorum config", "The quorum options in the configuration file of this node.");
-  options.value("--root", "DIR", "everything below this folder instead of /", root);
+  Options options("relevo quorum config",
+                  "Show the quorum options in the configuration file of this node.\n\n"
+                  "Example:\n"
+                  "  relevo quorum config");
+  options.value("--root", "DIR", "Use the files under DIR instead of /", root);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   const auto file = session::read_config_file(io::find_root(root));
   if (!file) return print_error(file.error());
@@ -53,10 +56,10 @@ int config(const Args& args) {
 
 CommandTable commands() {
   return {
-      {"config", "the quorum options of the configuration", config},
-      {"expected-votes", "change the expected votes of the running cluster", expected_votes},
-      {"unblock", "wait no longer for nodes that are off for certain", unblock},
-      {"device", "the arbiter: add, remove, status", device},
+      {"config", "Show the quorum options in the configuration file of this node", config},
+      {"expected-votes", "Change the expected votes of the running cluster", expected_votes},
+      {"unblock", "Stop waiting for nodes that have not joined since the cluster started", unblock},
+      {"device", "Add or remove the quorum device (arbiter), or show its status", device},
   };
 }
 

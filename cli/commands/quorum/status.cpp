@@ -33,10 +33,14 @@ Result<DeviceFacts> ask(const std::string& root) {
 int device_status(const std::vector<std::string>& args) {
   std::string root;
   bool as_json = false, full = false;
-  Options options("relevo quorum device status [--json]", "Whether this node talks with the arbiter, and whether that votes for its partition.");
-  options.value("--root", "DIR", "everything below this folder instead of /", root);
-  options.flag("--json", "for programs", as_json);
-  options.flag("--full", "accepted: everything is shown", full);
+  Options options(
+      "relevo quorum device status [--json]",
+      "Show whether this node is connected to the quorum device (arbiter), and whether its partition has the vote.\n\n"
+      "Example:\n"
+      "  relevo quorum device status");
+  options.value("--root", "DIR", "Use the files under DIR instead of /", root);
+  options.flag("--json", "Print the result as JSON", as_json);
+  options.flag("--full", "Ignored; accepted for compatibility with pcs", full);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   const auto facts = ask(root);
   if (!facts)

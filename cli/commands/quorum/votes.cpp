@@ -62,8 +62,14 @@ Result<Json> report_after_wait(RingDaemon& daemon) {
 int expected_votes(const std::vector<std::string>& args) {
   std::string root;
   std::vector<std::string> words;
-  Options options("relevo quorum expected-votes VOTES", "Changes the expected votes of the running cluster, and no file.");
-  options.value("--root", "DIR", "everything below this folder instead of /", root);
+  Options options(
+      "relevo quorum expected-votes VOTES",
+      "Change the expected votes of the running cluster. The change is not saved in the configuration file.\n"
+      "Warning: before you lower the value, power off the missing nodes. Otherwise a split-brain can corrupt data.\n"
+      "See \"Recover from quorum loss\" in the manual.\n\n"
+      "Example:\n"
+      "  relevo quorum expected-votes 1");
+  options.value("--root", "DIR", "Use the files under DIR instead of /", root);
   if (const auto ended = options.words(1, 1).parse_or_end(args, words)) return *ended;
   if (const auto votes = parse_uint(words[0]); !votes || *votes == 0)
     return print_error({msg::quorum_command::expected_votes_invalid(words[0]), ErrorKind::invalid});
@@ -78,9 +84,12 @@ int unblock(const std::vector<std::string>& args) {
   std::string root;
   bool force = false;
   Options options("relevo quorum unblock [--force]",
-                  "Ends the wait for all nodes after a start. ONLY when every node that is missing is off for certain.");
-  options.value("--root", "DIR", "everything below this folder instead of /", root);
-  options.flag("--force", "does not ask whether the missing nodes are off", force);
+                  "Stop waiting for nodes that have not joined since the cluster started.\n"
+                  "Warning: those nodes must be powered off. Otherwise resources can run twice and corrupt data.\n\n"
+                  "Example:\n"
+                  "  relevo quorum unblock");
+  options.value("--root", "DIR", "Use the files under DIR instead of /", root);
+  options.flag("--force", "Do not ask for confirmation", force);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   const auto daemon = RingDaemon::connect(root);
   if (!daemon) return not_there(daemon.error());
