@@ -365,7 +365,7 @@ int supervise_main(const std::vector<std::string>& args) {
   options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);
   options.flag("--stand-in", "Wait as a standby, and replace the running supervisor if it fails", stand_in);
   options.flag("--stop", "Stop the daemons that a previous supervisor left running", stop);
-  if (const auto words = options.words(0, 0).parse(args); !words) return print_usage_error(words.error().reason);
+  if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   const auto root = io::find_root(prefix);
   ::prctl(PR_SET_NAME, stand_in ? "relevo-standin" : "relevo-super");
   ::umask(022);
