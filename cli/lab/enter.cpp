@@ -94,7 +94,7 @@ Status join_host(const Machine& machine) {
 
 Result<pid_t> fork_in(const Lab& lab, const Host& host, const std::function<int()>& body) {
   const auto machine = machine_of(lab, host);
-  if (!machine) return fail(ErrorKind::not_found, msg::lab::host_off(host.name));
+  if (!machine) return fail(ErrorKind::not_found, msg::lab::host_off(host.name, lab.name));
   const auto outer = ::fork();
   if (outer < 0) return fail(msg::cli::fork_failed(io::errno_text(errno)));
   if (outer > 0) return outer;

@@ -110,7 +110,7 @@ Result<Faults> load_faults(const Lab& lab) {
   const auto text = io::read_file(faults_path(lab), 1U << 20);
   if (!text) return faults;
   const auto json = nlohmann::json::parse(*text, nullptr, false);
-  if (!json.is_object()) return fail(msg::lab::fault_file_corrupt(faults_path(lab)));
+  if (!json.is_object()) return fail(msg::lab::fault_file_corrupt(faults_path(lab), lab.name));
   const auto list = [&](const char* key) {
     const auto it = json.find(key);
     return it != json.end() && it->is_array() ? *it : nlohmann::json::array();
@@ -139,9 +139,10 @@ std::vector<std::string> describe(const Faults& faults) {
   std::vector<std::string> lines;
   for (const auto& [from, to] : faults.cuts) lines.push_back(fmt::format("packets from {} to {} are lost", from, to));
   for (const auto& [host, share] : faults.loss)
-    lines.push_back(fmt::format("{} loses {}.{:02}% of its packets each way", host, share / 100, share % 100));
+    lines.push_back(fmt::format("{} loses {}.{:02}% of its packets in each direction", host, share / 100, share % 100));
   for (const auto& [host, time] : faults.delay_us)
-    lines.push_back(fmt::format("{} has {}.{:03} ms more each way", host, time / 1000, time % 1000));
+    lines.push_back(
+        fmt::format("{} has an added delay of {}.{:03} ms in each direction", host, time / 1000, time % 1000));
   for (const auto& port : faults.down) lines.push_back(fmt::format("port {} has no carrier", port));
   return lines;
 }

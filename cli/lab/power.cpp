@@ -17,7 +17,7 @@ using Words = std::vector<std::string>;
 
 Result<Machine> running_machine(const Lab& lab, const Host& host) {
   if (auto machine = machine_of(lab, host)) return *machine;
-  return fail(ErrorKind::not_found, msg::lab::host_off(host.name));
+  return fail(ErrorKind::not_found, msg::lab::host_off(host.name, lab.name));
 }
 
 /// One host named by the first word, under the lab's lock.

@@ -89,7 +89,7 @@ Status start_cluster(const Lab& lab, const std::function<void(const std::string&
   for (const auto& node : nodes)
     if (!wait_until([&] { return interrupted() || sees_all(lab, node); }, std::chrono::seconds(30),
                     std::chrono::milliseconds(50)))
-      return fail(ErrorKind::timeout, msg::lab::cluster_not_formed(node.name, lab.nodes));
+      return fail(ErrorKind::timeout, msg::lab::cluster_not_formed(node.name, lab.nodes, lab.name));
   if (interrupted()) return fail(msg::lab::interrupted());
   tell(fmt::format("All {} nodes have joined, and the cluster has quorum", nodes.size()));
   auto set = relevo_on(lab, nodes[0], {"property", "set", "stonith-enabled=false"});
