@@ -33,9 +33,10 @@ std::string address_text(const VirtualAddress& address) {
 
 /// Describes how a check with this weight affects the priority or the eligibility of a node.
 std::string effect_text(const Weight& weight) {
-  if (weight.points == 0) return weight.reverse ? "must fail for a server to hold the address" : "must hold";
+  if (weight.points == 0)
+    return weight.reverse ? "must fail for the node to be eligible" : "must pass for the node to be eligible";
   const int points = weight.reverse ? -weight.points : weight.points;
-  return fmt::format("{:+} points while it {}", points, weight.points > 0 ? "is well" : "fails");
+  return fmt::format("{:+} points while it {}", points, weight.points > 0 ? "passes" : "fails");
 }
 
 /// Describes a process check: `process haproxy`, `at least 2 processes haproxy` or `2 to 5 processes haproxy`.
@@ -69,7 +70,7 @@ std::vector<CheckDescription> checks_of(const ImportPlan& plan, const Service& s
                          ? "the number in " + what.command
                          : fmt::format("every {} s: {}", seconds_text(what.interval), what.command);
       auto effect = weighted.check.kind == CheckKind::file && weighted.weight.points != 0
-                        ? fmt::format("{:+} points for each 1 in it",
+                        ? fmt::format("{:+} points multiplied by that number",
                                       weighted.weight.reverse ? -weighted.weight.points : weighted.weight.points)
                         : effect_text(weighted.weight);
       all.emplace(weighted.check, CheckDescription{weighted.check.name, std::move(subject), std::move(effect)});

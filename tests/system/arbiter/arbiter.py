@@ -128,7 +128,7 @@ def device_while_running(nodes, arbiter):
     must("already defined" in device(nodes[0], "add", *host).stderr, "a second device is refused")
     before = nodes[0].file()
     done = device(nodes[0], "remove")
-    must(done.returncode == 0 and "Nothing has to be restarted." in done.stdout, f"quorum device remove ({done.stderr.strip()})")
+    must(done.returncode == 0 and "No restart is required." in done.stdout, f"quorum device remove ({done.stderr.strip()})")
     wait_for("removed: four votes are expected on every node", lambda: all(n.quorum().get("expected_votes") == 4 for n in nodes))
     wait_for("removed: no node's file has a device any more", lambda: all("device" not in n.file() for n in nodes))
     must(device(nodes[1], "status").returncode == 1, "status of a device that is gone is an error")

@@ -95,7 +95,7 @@ def it_is_typed_on_a_node(lab):
     known = [lab.sh(node, "cat", "/var/lib/pcsd/known-hosts") for node in lab.nodes()]
     expect(known[0] == known[1] and set(json.loads(known[0])["known_hosts"]) == {ONE, TWO}, "pcs host auth on a node: all nodes keep that login")
     pcs(lab, "cluster", "stop", "--all", on="nodo1")
-    expect("does not run" in members(lab) and "does not run" in members(lab, "nodo2"), "and --all needs no file copied there")
+    expect("not running" in members(lab) and "not running" in members(lab, "nodo2"), "and --all needs no file copied there")
     lab.sh("nodo2", "mkdir", "-p", "/run/home")
     pcs(lab, "cluster", "start", "--all", on="nodo2")
     wait_until("one ring of both", lambda: "2 of 2 nodes" in members(lab))
@@ -114,7 +114,7 @@ def it_is_changed_and_ended(lab):
     expect(True, "pcs cluster node remove, node add")
     copy_here(lab)
     pcs(lab, "cluster", "stop", "--all")
-    expect("does not run" in members(lab) and "does not run" in members(lab, "nodo2"), "pcs cluster stop --all")
+    expect("not running" in members(lab) and "not running" in members(lab, "nodo2"), "pcs cluster stop --all")
     pcs(lab, "cluster", "start", "--all", "--wait")
     wait_until("one ring of both once more", lambda: "2 of 2 nodes" in members(lab))
     pcs(lab, "cluster", "destroy", "--all")
@@ -124,7 +124,7 @@ def it_is_changed_and_ended(lab):
 
 def logins_end(lab):
     lab.sh("nodo1", "relevo", "host", "tokens", "end", "all")
-    wait_until("the other host knows it", lambda: "There are none" in lab.sh("nodo2", "relevo", "host", "tokens"))
+    wait_until("the other host knows it", lambda: "No login tokens" in lab.sh("nodo2", "relevo", "host", "tokens"))
     said = pcs(lab, "cluster", "start", ONE, TWO, check=False)
     expect(all(f"Unable to authenticate to {name}" in said for name in (ONE, TWO)), "relevo host tokens end: that login is worth nothing on all hosts")
 

@@ -223,7 +223,7 @@ def know_each_other():
         lab.sh("nodo2", "pcs", "cluster", "stop", "nodo1", "nodo2")
         log = lab.sh("nodo2", "sh", "-c", "cat /var/log/relevo/resmgrd.log")
         expect(log.count("quick started on") == 1 and "quorum lost" not in log, "all are stopped together: nothing starts elsewhere first, and nobody is left without quorum")
-        expect("does not run" in lab.sh("nodo1", "pcs", "cluster", "status", check=False), "stop --all without 'host auth': the cluster's key is enough")
+        expect("not running" in lab.sh("nodo1", "pcs", "cluster", "status", check=False), "stop --all without 'host auth': the cluster's key is enough")
         remember_together(lab)
         take_another_port(lab)
 

@@ -42,11 +42,11 @@ def take_former_package(servers, node, lines):
         servers.type(node, f"dpkg -i {folder}/former.deb; systemd-sysusers; systemctl enable --now relevo-hostd")
     before = servers.sh(node, "pidof", "relevo-hostd")
     said = servers.type(node, f"dpkg -i {DEB}/relevo_*.deb")
-    expect("relevo-hostd is a package of its own" in said and "relevo-arbiter" not in said and servers.sh(node, "pidof", "relevo-hostd") == before,
+    expect("relevo-hostd is now a separate package" in said and "relevo-arbiter" not in said and servers.sh(node, "pidof", "relevo-hostd") == before,
            "an update of the one package tells that relevo-hostd, which runs on, has its own")
     said = servers.type(node, lines, folder=DEB)
     is_there = servers.sh(node, "systemctl", "is-enabled", "relevo-hostd").strip() == "enabled"
-    expect(is_there and set(before.split()) <= set(servers.sh(node, "pidof", "relevo-hostd").split()) and "of its own" not in said, "with its package it is there as before, the same process")
+    expect(is_there and set(before.split()) <= set(servers.sh(node, "pidof", "relevo-hostd").split()) and "separate package" not in said, "with its package it is there as before, the same process")
     now = servers.type(node, "systemctl restart relevo-hostd; systemctl is-active relevo-hostd relevo-hostd-helper; pidof relevo-hostd").split()
     expect(now[:2] == ["active"] * 2 and not set(now) & set(before.split()), "restarted it is the new one, in two units")
 

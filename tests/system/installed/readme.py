@@ -67,7 +67,7 @@ def take_package(servers, lines):
     expect(packages < now and units_now == units and active == ["inactive"] * 3,
            f"the package takes nothing away ({'also Pacemaker stays' if 'pacemaker install ok installed' in now else 'no Pacemaker here'}), "
            "enables nothing and starts nothing")
-    expect("Gap after power-off" in servers.type("nodo1", f"{SOURCE}/packaging/debian/tests/demo"), "the package's own test passes")
+    expect("Downtime after power-off" in servers.type("nodo1", f"{SOURCE}/packaging/debian/tests/demo"), "the package's own test passes")
     servers.fails("nodo1", f"relevo vip add {ADDRESS}", "systemctl start relevo-hostd")
     servers.fails("nodo1", "pcs resource create VIP ocf:heartbeat:IPaddr2 ip=" + ADDRESS, "not running")
     servers.fails("nodo1", "relevo cluster start", "pcs cluster setup")
@@ -81,7 +81,7 @@ def take_package(servers, lines):
 def take_checkout(servers, lines):
     servers.type("nodo2", lines)
     servers.type("nodo2", "rm -rf relevo")
-    expect("Gap after power-off" in servers.type("nodo2", "relevo demo"), "installed from a checkout that is gone, the demonstration runs")
+    expect("Downtime after power-off" in servers.type("nodo2", "relevo demo"), "installed from a checkout that is gone, the demonstration runs")
 
 
 def share_address(servers, line):

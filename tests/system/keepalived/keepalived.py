@@ -191,7 +191,7 @@ def check_2(lab):
         holder(lab, then, f"2: the file {'appears' if touched else 'goes'} on {node}: {then} has the address")
     def priorities():
         shown = lab.sh("nodo2", "relevo", "vip")
-        return all(text in shown for text in ("nodo1 103 (3, +100 chk_releasevip)", "nodo2 102 (2, +100 chk_releasevip)", "nodo3 1 (chk_releasevip fails for "))
+        return all(text in shown for text in ("nodo1 103 (3, +100 chk_releasevip)", "nodo2 102 (2, +100 chk_releasevip)", "nodo3 1 (chk_releasevip failing for "))
     wait_until("'relevo vip' tells the priorities", priorities)
     expect(True, "2: every server tells the priorities with their parts, and what fails")
     lab.sh("nodo3", "rm", "/tmp/releasevip")

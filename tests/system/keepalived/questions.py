@@ -36,7 +36,7 @@ def listen(lab, node):
 def failing(lab):
     """By server: the checks that `relevo vip` names."""
     lines = lab.sh("nodo1", "relevo", "vip").splitlines()
-    return {node: set(re.findall(r"(\w+) fails", line)) for line in lines for node in lab.nodes() if line.strip().startswith(node)}
+    return {node: set(re.findall(r"(\w+) failing", line)) for line in lines for node in lab.nodes() if line.strip().startswith(node)}
 
 
 def test():

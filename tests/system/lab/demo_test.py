@@ -25,10 +25,10 @@ def whole():
     demo = subprocess.Popen([RELEVO, "demo"], stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
     out, err = demo.communicate(timeout=60)
     expect(demo.returncode == 0, f"the demonstration ends well\n{out}{err}")
-    gap = re.search(r"^Gap after power-off: (\d+) ms$", out, re.M)
+    gap = re.search(r"^Downtime after power-off: (\d+) ms$", out, re.M)
     expect(gap and int(gap.group(1)) <= 1000, f"the gap after a power failure is at most a second ({gap and gap.group(1)} ms)")
     for what in ("power-on", "standby", "unstandby"):
-        expect(re.search(rf"^Gap after {what}: \d+ ms$", out, re.M), f"the gap after {what} is told")
+        expect(re.search(rf"^Downtime after {what}: \d+ ms$", out, re.M), f"the gap after {what} is told")
     expect(time.monotonic() - began < 60, "it takes less than a minute")
     wait_until(f"nothing is left {traces(demo.pid)}", lambda: not traces(demo.pid), 5)
 
@@ -41,7 +41,7 @@ def as_nobody():
         skip_part("the user nobody cannot read the build directory or cannot create user namespaces")
         return
     done = typed(f"{RELEVO} demo")
-    expect(done.returncode == 0 and "Gap after power-off" in done.stdout, f"it runs without root's rights\n{done.stderr}")
+    expect(done.returncode == 0 and "Downtime after power-off" in done.stdout, f"it runs without root's rights\n{done.stderr}")
 
 
 def interrupted():

@@ -152,7 +152,7 @@ def users(tool):
 
 def blackbox(tool):
     out, _ = tool("nodo1", "corosync-blackbox")
-    expect(re.search(r"^\d{4}-\d\d-\d\d [\d:.]+ debug: local program \d+ connected", out, re.M), "the black box has what the log's level leaves out")
+    expect(re.search(r"^\d{4}-\d\d-\d\d [\d:.]+ debug: local client \d+ connected", out, re.M), "the black box has what the log's level leaves out")
     tool("nodo1", "corosync-blackbox", "-h")
     tool("nodo1", "corosync-blackbox", "-x", code=1)
 
@@ -209,7 +209,7 @@ def quorumtool(tool):
     expect("Quorum information" in out, "-m shows the state at once")
     for words, word in ((["-e", "0"], "New expected votes value"), (["-e", "x"], "New expected votes value"), (["-e", "65000"], "Unable to set expected votes"),
                         (["-v", "x"], "New votes value"), (["-f"], "configuration file"),
-                        (["-o", "z"], "-o"), (["-W", "z"], "-W"), (["-Z"], "unknown option"), (["surplus"], "no argument")):
+                        (["-o", "z"], "-o"), (["-W", "z"], "-W"), (["-Z"], "unknown option"), (["surplus"], "accepts only options")):
         _, err = tool("nodo1", "corosync-quorumtool", *words, code=1)
         expect(word in err, f"quorumtool {' '.join(words)}: the error says '{word}'")
 
@@ -230,7 +230,7 @@ def cpgtool(tool):
 
 def membership(tool):
     out, _ = tool("nodo1", "relevo", "membership", "status")
-    for word in ("Ring ", "3 of 3 nodes", "Quorum    yes", "Links     4 of 4 up", "Timers    profile", "is out of the ring after about", "relevo-resmgrd ("):
+    for word in ("Ring ", "3 of 3 nodes", "Quorum    yes", "Links     4 of 4 up", "Timers    profile", "is removed from the membership after about", "relevo-resmgrd ("):
         expect(word in out, f"membership status says '{word.strip()}'")
     report = tool.json("nodo1", "relevo", "membership", "status", "--json")
     expect(report["quorum"]["quorate"] and 0 < report["expected_detection_ms"] < 10_000 and isinstance(report["advice"], list), "status --json")

@@ -51,7 +51,7 @@ def is_taken_back(bed):
     owner = bed.owner()
     with bed.pinged():
         one, two = (bed.type(node, "go") for node in bed.nodes())
-        read_until(one, "Pacemaker has ended")
+        read_until(one, "Pacemaker has stopped")
         for node, typed in (("nodo1", one), ("nodo2", two)):
             bed.interrupt(node)
             finish(node, typed, "go", code=1)

@@ -21,7 +21,7 @@ def test():
         expect("WARN  nodo3 is offline" in said and " ping" not in said, "'check' names the dead node, once")
         with bed.pinged():
             one, two = (bed.type(node, words) for node in BOTH)
-            read_until(one, "Pacemaker has ended")
+            read_until(one, "Pacemaker has stopped")
             bed.interrupt("nodo1")
             said = finish("nodo1", one, words, code=1)
             expect("Run 'relevo migrate go' again to continue" in said, "interrupted halfway it says what runs, and how to go on")

@@ -38,7 +38,7 @@ def check_interrupted_add(lab: Lab) -> None:
     # The second attempt is interrupted after it has created the address, while it waits for the check.
     shell(lab, "nodo1", f"{add} & until cibadmin -Q 2>&1 | grep -q IPaddr2; do kill -0 $! || exit; sleep 0.05; done; kill -KILL $!")
     added = shell(lab, "nodo1", add).stdout
-    expect("nodo1 has it" in added and "checked: file /tmp" in added, "a repeated 'vip add' completes an interrupted one")
+    expect("nodo1 holds the virtual IP" in added and "health checks: file /tmp" in added, "a repeated 'vip add' completes an interrupted one")
     expect(shell(lab, "nodo1", add, check=False).returncode != 0, "after that, the address is a duplicate")
     expect(properties(lab) == {"stonith-enabled"}, "'vip add' sets no property except stonith-enabled")
 

@@ -69,7 +69,7 @@ TEST_CASE("config: nodes that contradict each other are refused", "[config]") {
   CHECK(error_of(with("", node(1, "10.0.0.1", "ring1_addr: 10.1.0.1\n") + node(2, "10.0.0.2"))).find("same number") !=
         std::string::npos);
   CHECK_THAT(error_of(with("", node(1, "10.0.0.1") + "node {\nring0_addr: 10.0.0.2\n}\n")),
-             Catch::Contains("no 'nodeid'. Add the line 'nodeid: 2' to its section"));
+             Catch::Contains("no 'nodeid'. Add the line 'nodeid: 2' to that section"));
   CHECK(error_of("totem {\nversion: 2\n}\n").find("no nodes") != std::string::npos);
 }
 

@@ -295,7 +295,8 @@ TEST_CASE("sessions: a program that does not read is bounded, told goodbye, and 
   (*deaf)->start(
       [&](const io::Frame& frame) {
         if (frame.type != static_cast<std::uint16_t>(ipc::MembershipFrame::goodbye)) return;
-        goodbye = ipc::decode_goodbye(frame.payload).value().reason.find("does not read its events") != std::string::npos;
+        goodbye =
+            ipc::decode_goodbye(frame.payload).value().reason.find("is not reading its events") != std::string::npos;
       },
       [&](const UserMessage& reason) { lost = reason.text(); });
   CHECK(f.until([&] { return !lost.empty(); }));

@@ -182,7 +182,7 @@ TEST_CASE("ring: a stored number near the end of all is gone on from, and at the
     totem::Ring ring{totem::Options{}};
     const auto nothing = ring.step(totem::Start{n1, used_up, 10}, Instant{});
     REQUIRE(nothing.refused);
-    CHECK(nothing.refused->message.find("ring number") != std::string::npos);
+    CHECK(nothing.refused->message.find("stored ring ID") != std::string::npos);
     CHECK_FALSE(nothing.store);
     CHECK(nothing.sends.empty());
     CHECK(ring.view().ring == RingId{});

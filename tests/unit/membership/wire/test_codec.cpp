@@ -83,7 +83,7 @@ TEST_CASE("codec: what is against a rule is refused with its name", "[wire]") {
   CHECK(refusal(Join{1, ring, {NodeId(2), NodeId(2)}, {}, false}) == "join: nodes not sorted");
   CHECK(refusal(Join{1, ring, {NodeId(0)}, {}, false}) == "join: node 0");
   CHECK(refusal(Join{1, ring, first_nodes(max_nodes + 1), {}, false}) == "join: too many nodes");
-  CHECK(refusal(Join{1, {NodeId(1), 0}, {}, {}, false}) == "join: half a ring id");
+  CHECK(refusal(Join{1, {NodeId(1), 0}, {}, {}, false}) == "join: incomplete ring ID");
   CHECK(refusal(Join{max_ring_seq + 1, ring, {}, {}, false}) == "join: ring number out of range");
   CHECK(refusal(MergeDetect{ring, {}, {}, false}) == "merge_detect: no members");
   auto t = token();

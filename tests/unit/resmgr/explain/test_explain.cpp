@@ -58,8 +58,8 @@ TEST_CASE("explain: contributions add up to the score and name their constraint"
   CHECK(text_of(web) ==
         "web: it stays on n1\n"
         "  decided by: n1: the only node that can run the resource\n"
-        "  n1: 0 <- it stays here\n"
-        "            0  nothing speaks for or against it\n"
+        "  n1: 0 <- current node\n"
+        "            0  no scores apply\n"
         "  n2: -INFINITY\n"
         "    -INFINITY  colocation web-with-db with db, which is on n1\n");
 }

@@ -15,10 +15,10 @@ const nlohmann::json keys = nlohmann::json::parse(R"({"state": "settled", "keys"
 TEST_CASE("membership status: ring, quorum and why, timers, keys, programs, and what to do", "[tools]") {
   const auto text = status_text(test::report(), keys).value();
   CHECK(has(text, "Cluster demo, this node is one (id 1)\n"));
-  CHECK(has(text, "Ring      1.10 (operational), 2 of 3 nodes: one, two\n          not in it: three\n"));
+  CHECK(has(text, "Ring      1.10 (operational), 2 of 3 nodes: one, two\n          missing nodes: three\n"));
   CHECK(has(text, "Quorum    yes: 2 of 3 votes, 2 needed\n          2 of 3 votes are present, 2 are needed\n"));
-  CHECK(has(text, "Links     1 of 4 up, worst loss 100.0 %, mode passive\n"));
-  CHECK(has(text, "out of the ring after about 165 ms\n"));
+  CHECK(has(text, "Links     1 of 4 up, highest packet loss 100.0 %, mode passive\n"));
+  CHECK(has(text, "removed from the membership after about 165 ms\n"));
   CHECK(has(text, "Keys      7 (active); settled\n"));
   CHECK(has(text, "relevo-resmgrd (77)"));
   CHECK(has(text, "  * three is not reachable\n"));

@@ -48,7 +48,7 @@ TEST_CASE("quorum device status: why there is no connection is told while there 
     auto said = report(alive, alive, false);
     said["quorum"]["device_trouble"] = "the arbiter's token is missing";
     const auto read = device_facts(said, "10.0.0.9", "5403", "ffsplit", "lowest").value();
-    CHECK(says(read, "Connect failed\nTrouble:                the arbiter's token is missing\n") == !alive);
+    CHECK(says(read, "Connect failed\nReason:                 the arbiter's token is missing\n") == !alive);
     CHECK(device_json(read).at("trouble") == (alive ? "" : "the arbiter's token is missing"));
   }
 }

@@ -107,9 +107,9 @@ TEST_CASE("vip: people read how a priority comes about", "[vip]") {
   const auto lines = status_lines({shared, shared, other}, 1060);
   const std::string gap(19, ' ');
   CHECK(lines == std::vector<std::string>{"10.0.0.1           nodo1, for 60 s", gap + "nodo1 103 (3, +100 release)",
-                                          gap + "nodo2 80 (100, -20 haproxy fails for 70 s)",
-                                          gap + "nodo3 none (interface eth0 fails for 3 min)",
-                                          gap + "nodo4 150 (waits before it takes the address from another)",
+                                          gap + "nodo2 80 (100, -20 haproxy failing for 70 s)",
+                                          gap + "nodo3 none (interface eth0 failing for 3 min)",
+                                          gap + "nodo4 150 (waiting for the preemption delay)",
                                           "10.0.0.1           nodo1, for 60 s", "10.0.0.1           nodo1, for 60 s",
-                                          gap + "checked: process nginx"});
+                                          gap + "health checks: process nginx"});
 }
