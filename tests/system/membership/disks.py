@@ -40,8 +40,8 @@ class Run(Daemon):
         return self.process.poll() is None
 
     def wait_for_ring(self):
-        wait_until(f"a ring or an end:\n{self.said()}", lambda: "installed" in self.said() or not self.runs(), 15)
-        assert "installed" in self.said(), self.said()
+        wait_until(f"the daemon forms a membership or exits:\n{self.said()}", lambda: "new membership formed" in self.said() or not self.runs(), 15)
+        assert "new membership formed" in self.said(), self.said()
 
     def damage(self, command):
         run("nsenter", "-t", self.process.pid, "-m", "sh", "-c", f"cd {self.state} && {command}")
