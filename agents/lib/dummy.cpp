@@ -25,7 +25,7 @@ Metadata dummy_metadata(bool pacemaker) {
              {},
              {}};
   m.parameters.push_back({"state", "string", "/run/resource-agents/Dummy-RESOURCE.state", "State file",
-                          "The file that exists while the resource is running.", true});
+                          "The path of the state file, which exists while the resource is running.", true});
   if (pacemaker) {
     m.parameters.push_back(
         {"passwd", "string", "", "Password", "An unused value that is treated as a secret.", false, false, true});

@@ -183,7 +183,7 @@ void run_again_in_user_namespace() {
 
 int run_demo(const std::vector<std::string>& args) {
   Options options("relevo demo",
-                  "Create a temporary three-node lab, cut the power of the active node, and print the downtime.\n"
+                  "Create a temporary three-node lab, power off the active node, and print the downtime.\n"
                   "The demo also shows failback and standby. It removes the lab when it finishes.\n\n"
                   "Example:\n"
                   "  relevo demo");

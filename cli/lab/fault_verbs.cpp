@@ -80,7 +80,7 @@ int partition_main(const std::vector<std::string>& args) {
   return fault_verb({"relevo lab partition GROUP:GROUP[:GROUP...]",
                      "Block all traffic between groups of hosts.\n"
                      "A GROUP is a comma-separated list of host names or node numbers.\n"
-                     "Hosts that are in no group can still reach every host.\n\n"
+                     "Hosts that are not in any group can still reach every host.\n\n"
                      "Example:\n"
                      "  relevo lab partition 1:2,3"},
                     1, 1, args, [](const Lab& lab, Faults& faults, const auto& words) -> Status {

@@ -50,7 +50,7 @@ int power_off_main(const Words& args) {
 int power_on_main(const Words& args) {
   return host_verb({"relevo lab power-on NODE",
                     "Power a host on. The host keeps its files in /etc and /var.\n"
-                    "The cluster starts on a node, unless the lab was created with --bare.\n\n"
+                    "If the host is a node, the cluster starts on it, unless the lab was created with --bare.\n\n"
                     "Example:\n"
                     "  relevo lab power-on nodo1"},
                    args, [](const Lab& lab, const Host& host) -> Status {

@@ -17,7 +17,7 @@ Status check_rights() {
 
 Options lab_options(const VerbText& text, std::string& name) {
   Options options(text.usage, text.about);
-  options.value("--name", "LAB", "Use the lab with this name (default: lab)", name);
+  options.value("--name", "LAB", "Specify the lab name (default: lab)", name);
   return options;
 }
 

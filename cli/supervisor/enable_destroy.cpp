@@ -26,11 +26,11 @@ int enable_disable_main(const std::vector<std::string>& args, bool enabled) {
   std::string prefix;
   Options options(enabled ? "relevo cluster enable" : "relevo cluster disable",
                   enabled ? "Start the cluster on this node automatically at boot.\n"
-                            "To change other nodes, pass their names or --all.\n\n"
+                            "To do this on other nodes, pass their names or --all.\n\n"
                             "Example:\n"
                             "  relevo cluster enable --all"
-                          : "Do not start the cluster on this node at boot. A running cluster is not stopped.\n"
-                            "To change other nodes, pass their names or --all.\n\n"
+                          : "Do not start the cluster on this node at boot. This does not stop a running cluster.\n"
+                            "To do this on other nodes, pass their names or --all.\n\n"
                             "Example:\n"
                             "  relevo cluster disable node2");
   options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);

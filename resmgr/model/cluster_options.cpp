@@ -70,22 +70,22 @@ auto value_or_default(std::string_view name, std::optional<std::string_view> con
 const std::vector<ClusterOption>& cluster_options() {
   static const std::vector<ClusterOption> table{
       {"batch-limit", integer, "0", "",
-       "The maximum number of actions that run at once in the cluster. 0 sets no fixed limit."},
+       "The maximum number of actions that can run in parallel across the cluster. 0 means no fixed limit."},
       {"cancel-removed-actions", boolean, "true", "", "", "stop-orphan-actions"},
       {"cluster-delay", duration, "60s", "",
-       "The time that is added to the timeout of an action before the cluster treats its result as lost."},
+       "How long the cluster waits after an action's timeout before it considers the result lost."},
       {"cluster-ipc-limit", integer, "500", "", "Accepted for compatibility with Pacemaker. It has no effect."},
-      {"cluster-name", text, "", "", "The name of the cluster in status output."},
+      {"cluster-name", text, "", "", "The cluster name shown in status output."},
       {"cluster-recheck-interval", duration, "15min", "",
-       "The longest time between two scheduler runs when no event occurs."},
+       "The maximum interval between scheduler runs when the cluster is idle."},
       {"concurrent-fencing", boolean, "false", "", "Whether the cluster may fence several nodes at the same time."},
       {"dc-deadtime", duration, "20s", "",
-       "How long a starting cluster waits for missing nodes before it fences them or acts without them."},
+       "How long the cluster waits for missing nodes at startup before it fences them or continues without them."},
       {"election-timeout", duration, "2min", "", "Accepted for compatibility with Pacemaker. It has no effect."},
       {"enable-acl", boolean, "false", "",
        "Accepted for compatibility with Pacemaker. Warning: Relevo does not enforce ACLs."},
       {"enable-startup-probes", boolean, "true", "",
-       "Whether the cluster checks which resources are already active on a node that joins."},
+       "Whether the cluster probes a joining node for resources that are already active."},
       {"fence-reaction", choice, "stop", "stop|panic",
        "What a node does when it is notified that it has been fenced. 'stop' stops its resources and its resource "
        "manager. 'panic' reboots the node immediately."},
@@ -106,11 +106,11 @@ const std::vector<ClusterOption>& cluster_options() {
       {"load-threshold", text, "80%", "", "Accepted for compatibility with Pacemaker. It has no effect."},
       {"maintenance-mode", boolean, "false", "", "If true, the cluster does not start, stop or monitor any resource."},
       {"migration-limit", integer, "-1", "",
-       "The maximum number of live migrations that a node takes part in at once. -1 means no limit."},
+       "The maximum number of concurrent live migrations to or from a node. -1 means no limit."},
       {"no-quorum-policy", choice, "stop", "stop|freeze|ignore|demote|fence|suicide",
        "What a partition without quorum does with its resources."},
       {"node-action-limit", integer, "0", "",
-       "The maximum number of actions that run at once on one node. 0 means twice the number of processors."},
+       "The maximum number of actions that can run in parallel on one node. 0 means twice the number of CPUs."},
       {"node-health-base", score, "0", "", "The initial health score of each node under the 'progressive' strategy."},
       {"node-health-green", score, "0", "", "The score of a health attribute whose value is 'green'."},
       {"node-health-red", score, "-INFINITY", "", "The score of a health attribute whose value is 'red'."},
@@ -128,11 +128,11 @@ const std::vector<ClusterOption>& cluster_options() {
       {"placement-strategy", choice, "default", "default|utilization|minimal|balanced",
        "Whether and how node capacity (utilization) affects the placement of resources."},
       {"priority-fencing-delay", duration, "0", "",
-       "The delay before fencing the node that has the highest total resource priority. That node then wins a fence "
-       "race."},
+       "The delay before fencing the node that has the highest total resource priority. The delay lets that node win a "
+       "fence race."},
       {"relevo-guard-time", duration, "300ms", "",
-       "Without fencing, how long the cluster waits before it recovers the resources of a lost node. An isolated "
-       "node uses this time to stop them."},
+       "How long the cluster waits before it recovers a lost node's resources when fencing is disabled. This gives an "
+       "isolated node time to stop its resources."},
       {"relevo-process-grace", duration, "3s", "",
        "How long the cluster waits for a crashed 'relevo-resmgrd' to restart before it recovers the resources of "
        "that node."},
@@ -163,8 +163,8 @@ const std::vector<ClusterOption>& cluster_options() {
        "Whether the cluster stops resources that you delete from the configuration."},
       {"stop-removed-resources", boolean, "true", "", "", "stop-orphan-resources"},
       {"symmetric-cluster", boolean, "true", "",
-       "If true, resources may run on any node by default. If false, they need a location constraint that allows a "
-       "node."},
+       "If true, resources may run on any node by default. If false, a resource runs only on nodes that a location "
+       "constraint allows."},
       {"transition-delay", duration, "0s", "", "Accepted for compatibility with Pacemaker. It has no effect."},
   };
   return table;

@@ -24,7 +24,7 @@ void add_actions(FenceTable& table) {
   };
   for (const std::string_view action : {"reboot", "off", "on", "list", "monitor", "status"}) {
     table.options.push_back({keep(fmt::format("pcmk_{}_action", action)), text, action, "",
-                             keep(fmt::format("The agent action to run in place of '{}'.", action))});
+                             keep(fmt::format("The agent action to run instead of '{}'.", action))});
     table.options.push_back({keep(fmt::format("pcmk_{}_timeout", action)), duration, "60s", "",
                              keep(fmt::format("The timeout of the '{}' action on this device.", action))});
     table.options.push_back(
@@ -48,9 +48,9 @@ FenceTable make_fence_table() {
        "The upper limit of a random delay before fencing. The delay helps to prevent two nodes from fencing each "
        "other."},
       {"pcmk_delay_base", text, "0s", "",
-       "A fixed delay before fencing. To set it per target, write 'node1:1s;node2:5s'."},
+       "A fixed delay before fencing. To set a different delay for each node, use the form 'node1:1s;node2:5s'."},
       {"pcmk_action_limit", integer, "1", "",
-       "The maximum number of actions that the device performs at once. -1 means no limit."},
+       "The maximum number of actions that the device can perform in parallel. -1 means no limit."},
   };
   add_actions(table);
   return table;

@@ -124,7 +124,7 @@ int rotate_key(const std::vector<std::string>& args) {
   bool force = false;
   Options options("relevo cluster key rotate [--wait] [--force]",
                   "Create a new cluster key and distribute it to all nodes. The cluster keeps running.\n"
-                  "The nodes start to encrypt with the new key when all of them have saved it.\n"
+                  "The new key is used for encryption once every node has saved it.\n"
                   "See \"Rotate the cluster key\" in the manual.\n\n"
                   "Example:\n"
                   "  relevo cluster key rotate --wait");

@@ -11,7 +11,7 @@ int status_main(const std::vector<std::string>& args) {
   bool as_json = false;
   Options options("relevo cluster status [--json] [--root DIR]",
                   "Show the daemons, membership and quorum of this node.\n"
-                  "To see on which nodes the cluster is running, pass --all.\n\n"
+                  "To see which nodes the cluster is running on, use --all.\n\n"
                   "Example:\n"
                   "  relevo cluster status");
   options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);

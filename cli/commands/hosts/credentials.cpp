@@ -21,12 +21,12 @@ constexpr std::int64_t day = std::int64_t{24} * 3600;
 }  // namespace
 
 int invite_main(const std::vector<std::string>& args) {
-  Options options(
-      "relevo host invite [addr=ADDRESS]",
-      "Print a command that authenticates another host without a password.\n"
-      "The command is valid once, for 10 minutes. With addr=, the other host connects to this host at ADDRESS.\n\n"
-      "Examples:\n"
-      "  relevo host invite");
+  Options options("relevo host invite [addr=ADDRESS]",
+                  "Print a command that authenticates another host without a password.\n"
+                  "The command works once and expires in 10 minutes. With addr=, the other host connects to this host "
+                  "at ADDRESS.\n\n"
+                  "Examples:\n"
+                  "  relevo host invite");
   std::vector<std::string> words;
   if (const auto ended = options.words(0, 1).parse_or_end(args, words)) return *ended;
   auto request = nlohmann::json::object();
@@ -57,10 +57,10 @@ int join_main(const std::vector<std::string>& args) {
 int certificate_main(const std::vector<std::string>& args) {
   Options options(
       "relevo host certificate [new [NAME|ADDRESS]...]",
-      "Print the TLS certificate of the web UI. The names that it covers are printed on standard error.\n"
+      "Print the TLS certificate of the web UI. The names that it covers are printed to standard error.\n"
       "With 'new', create a new certificate and install it on all hosts.\n"
       "The new certificate covers the names and addresses of all hosts, the virtual IPs, and any names that you add.\n"
-      "Later certificates also cover the names that you add.\n\n"
+      "The added names are also included in future certificates.\n\n"
       "Examples:\n"
       "  relevo host certificate > cluster.crt\n"
       "  relevo host certificate new cluster.example.com");

@@ -222,7 +222,7 @@ Status check_known(const Args& names, const Args& all) {
 
 int deauth(const Args& args) {
   Options options("pcs host deauth [<host name>...]",
-                  "Stop trusting the named hosts, or all hosts if you name none.\n"
+                  "Deauthenticate the named hosts, or all hosts if none are specified.\n"
                   "The change applies to all hosts that are authenticated to each other.\n\n"
                   "Examples:\n"
                   "  pcs host deauth node3");
@@ -250,14 +250,14 @@ std::optional<SetupOptions> parse_setup_options(const Args& args, int& code) {
   Options options(
       "pcs cluster setup <cluster name> (<node name> [addr=<address>]...)... [transport ...] [totem ...] [quorum ...]",
       "Create a cluster on authenticated hosts. Run 'pcs host auth' first.\n"
-      "If the setup fails on one host, no host is configured.\n"
+      "If setup fails on any host, none of the hosts is configured.\n"
       "Warning: --force destroys any existing cluster on these hosts.\n\n"
       "Examples:\n"
       "  pcs cluster setup mycluster node1 node2 --start --enable");
   options.flag("--force", "Destroy any existing cluster on these hosts first", out.force);
   options.flag("--start", "Start the cluster after creating it", out.start);
   options.flag("--enable", "Enable the cluster to start at boot", out.enable);
-  options.flag("--wait", "Wait for the start to finish (default); --wait=N waits up to N seconds", out.wait,
+  options.flag("--wait", "Wait for the cluster to start (default); --wait=N waits up to N seconds", out.wait,
                out.seconds, 1, 3600);
   options.flag("--no-keys-sync", "Ignored; all nodes always receive the cluster key", ignored);
   options.flag("--no-cluster-uuid", "Ignored; Relevo does not create a cluster UUID", ignored);
@@ -414,7 +414,7 @@ int install_certificate(const Args& args) {
 int host_main(const Args& args) {
   return run_command("pcs host",
                      {{"auth", "Authenticate hosts to each other with a password", auth},
-                      {"deauth", "Stop trusting the named hosts, or all hosts", deauth},
+                      {"deauth", "Deauthenticate the named hosts, or all hosts", deauth},
                       {"invite", "Print a command that authenticates another host without a password", invite_main},
                       {"join", "Accept an invitation from 'host invite'", join_main},
                       {"certificate", "Print or replace the TLS certificate of the web UI", certificate_main},

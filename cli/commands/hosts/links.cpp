@@ -120,7 +120,7 @@ constexpr LinkHelp add_help{"add", "NODE=ADDRESS... [options NAME=VALUE...]",
                             "Examples:\n"
                             "  pcs cluster link add node1=10.0.1.11 node2=10.0.1.12"};
 constexpr LinkHelp delete_help{"delete", "NUMBER...",
-                               "Remove the network links with these numbers.\n\n"
+                               "Remove network links by link number.\n\n"
                                "Examples:\n"
                                "  pcs cluster link delete 1"};
 constexpr LinkHelp update_help{"update", "NUMBER [NODE=ADDRESS]... [options NAME=VALUE...]",

@@ -73,7 +73,7 @@ int add(const Args& args) {
   options.flag("--start", "Start the cluster on the new node", start);
   options.flag("--enable", "Enable the cluster to start at boot on the new node", enable);
   options.flag("--force", "Destroy any existing cluster on the host first", force);
-  options.flag("--wait", "Wait for the start to finish (default); --wait=N waits up to N seconds", wait, seconds, 1,
+  options.flag("--wait", "Wait for the cluster to start (default); --wait=N waits up to N seconds", wait, seconds, 1,
                3600);
   options.flag("--no-watchdog-validation", "Ignored; Relevo does not use a watchdog", ignored);
   options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);

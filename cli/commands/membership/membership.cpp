@@ -43,7 +43,7 @@ nlohmann::json keys_of(RingDaemon& daemon) {
 int status_main(const Args& args) {
   Common common;
   Options options("relevo membership status [--json] [--root DIR]",
-                  "Show the membership, quorum, links, timers and keys of this node, with advice on any problem.\n\n"
+                  "Show this node's membership, quorum, links, timers and keys, and suggest fixes for any problems.\n\n"
                   "Example:\n"
                   "  relevo membership status");
   if (const auto ended = parse(options, common, args)) return *ended;

@@ -59,11 +59,12 @@ int device_add(const std::vector<std::string>& args) {
   Options options(
       "relevo quorum device add [timeout=MS] [sync_timeout=MS] model net host=HOST [algorithm=ffsplit|lms] "
       "[port=N] [tie_breaker=lowest|highest|NODE_ID]",
-      "Add a quorum device (arbiter) to the cluster. The change is applied on all online nodes, or on none.\n"
+      "Add a quorum device (arbiter) to the cluster. The change is applied atomically on all online nodes.\n"
       "See \"Add a quorum device\" in the manual.\n\n"
       "Example:\n"
       "  relevo quorum device add model net host=192.0.2.7 algorithm=ffsplit");
-  declare(options, common, "Allow a missing arbiter token; if the cluster is stopped, change only this node's file");
+  declare(options, common,
+          "Skip the arbiter.token check; if the cluster is stopped, update only this node's configuration");
   std::vector<std::string> words;
   if (const auto ended = options.parse_or_end(args, words)) return *ended;
   const auto device = read_device_words(words);
@@ -88,7 +89,7 @@ int device_remove(const std::vector<std::string>& args) {
   Common common;
   Options options(
       "relevo quorum device remove",
-      "Remove the quorum device (arbiter) from the cluster. The change is applied on all online nodes, or on none.\n\n"
+      "Remove the quorum device (arbiter) from the cluster. The change is applied atomically on all online nodes.\n\n"
       "Example:\n"
       "  relevo quorum device remove");
   declare(options, common, "If the cluster is stopped, change only this node's configuration file");

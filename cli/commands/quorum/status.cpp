@@ -33,11 +33,11 @@ Result<DeviceFacts> ask(const std::string& root) {
 int device_status(const std::vector<std::string>& args) {
   std::string root;
   bool as_json = false, full = false;
-  Options options(
-      "relevo quorum device status [--json]",
-      "Show whether this node is connected to the quorum device (arbiter), and whether its partition has the vote.\n\n"
-      "Example:\n"
-      "  relevo quorum device status");
+  Options options("relevo quorum device status [--json]",
+                  "Show whether this node is connected to the quorum device (arbiter), and whether its partition has "
+                  "the device's vote.\n\n"
+                  "Example:\n"
+                  "  relevo quorum device status");
   options.value("--root", "DIR", "Use the files under DIR instead of /", root);
   options.flag("--json", "Print the result as JSON", as_json);
   options.flag("--full", "Ignored; accepted for compatibility with pcs", full);

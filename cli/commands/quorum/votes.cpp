@@ -64,7 +64,7 @@ int expected_votes(const std::vector<std::string>& args) {
   std::vector<std::string> words;
   Options options(
       "relevo quorum expected-votes VOTES",
-      "Change the expected votes of the running cluster. The change is not saved in the configuration file.\n"
+      "Set the number of expected votes in the running cluster. The change is not saved in the configuration file.\n"
       "Warning: before you lower the value, power off the missing nodes. Otherwise a split-brain can corrupt data.\n"
       "See \"Recover from quorum loss\" in the manual.\n\n"
       "Example:\n"
@@ -83,11 +83,12 @@ int expected_votes(const std::vector<std::string>& args) {
 int unblock(const std::vector<std::string>& args) {
   std::string root;
   bool force = false;
-  Options options("relevo quorum unblock [--force]",
-                  "Stop waiting for nodes that have not joined since the cluster started.\n"
-                  "Warning: those nodes must be powered off. Otherwise resources can run twice and corrupt data.\n\n"
-                  "Example:\n"
-                  "  relevo quorum unblock");
+  Options options(
+      "relevo quorum unblock [--force]",
+      "Stop waiting for nodes that have not joined since the cluster started.\n"
+      "Warning: those nodes must be powered off. Otherwise a resource can run on two nodes and corrupt data.\n\n"
+      "Example:\n"
+      "  relevo quorum unblock");
   options.value("--root", "DIR", "Use the files under DIR instead of /", root);
   options.flag("--force", "Do not ask for confirmation", force);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;

@@ -44,7 +44,7 @@ using Words = std::vector<std::string>;
 int show(const Words& args) {
   bool as_json = false;
   Options options("relevo vip [--json]",
-                  "Show which node holds each virtual IP, and which health checks fail.\n\n"
+                  "Show which node holds each virtual IP, and which health checks are failing.\n\n"
                   "Examples:\n"
                   "  relevo vip --json");
   options.flag("--json", "Print the status as JSON", as_json);
@@ -91,7 +91,7 @@ Words online_nodes(session::Session& session) {
 
 int invite(const Words& args) {
   Options options("relevo vip invite",
-                  "Print a join command for one more node. The command is valid once, for 10 minutes.\n\n"
+                  "Print a join command for a new node. The command works once and expires in 10 minutes.\n\n"
                   "Examples:\n"
                   "  relevo vip invite");
   if (const auto early_exit = options.words(0, 0).parse_or_end(args)) return *early_exit;
@@ -218,8 +218,8 @@ int add(const Words& args) {
   Options options(
       "relevo vip add ADDRESS",
       "Create a virtual IP that fails over between the nodes of the cluster.\n"
-      "On a host without a cluster, also create the cluster and print a join command for the next node.\n"
-      "Warning: with --without-quorum, every side of a network partition holds the address (split-brain).\n\n"
+      "If this host is not in a cluster, also create the cluster and print a join command for the next node.\n"
+      "Warning: with --without-quorum, the address is active on both sides of a network partition (split-brain).\n\n"
       "Examples:\n"
       "  relevo vip add 192.168.1.20\n"
       "  relevo vip add 192.168.1.21/24 --prefer node1,node2 --check 'process nginx'");
@@ -305,12 +305,11 @@ int add(const Words& args) {
 }
 
 int repair(const Words& args) {
-  Options options(
-      "relevo vip repair",
-      "Remove the unsafe cluster properties that earlier releases of 'vip add' and the keepalived import set.\n"
-      "Each virtual IP gets its own settings instead.\n\n"
-      "Examples:\n"
-      "  relevo vip repair");
+  Options options("relevo vip repair",
+                  "Remove unsafe cluster properties set by earlier releases of 'vip add' and 'import keepalived'.\n"
+                  "They are replaced with settings on each virtual IP.\n\n"
+                  "Examples:\n"
+                  "  relevo vip repair");
   if (const auto early_exit = options.words(0, 0).parse_or_end(args)) return *early_exit;
   auto session = cluster_admin::open_cluster();
   if (!session) return print_error(session.error());
@@ -393,7 +392,7 @@ int release(const Words& args) {
   Options options(
       "relevo vip release [ADDRESS] [NODE]",
       "Move a virtual IP away from this node, or from the named node. Without ADDRESS, move all virtual IPs.\n"
-      "The address stays away from that node until you run 'relevo vip return'.\n\n"
+      "The address cannot run on that node until you run 'relevo vip return'.\n\n"
       "Examples:\n"
       "  relevo vip release\n"
       "  relevo vip release 192.168.1.20 node1");

@@ -271,7 +271,7 @@ int stop_cluster(const Words& words) {
   bool if_running = false;
   Options options("crm cluster stop [--if-running | --root=DIR]", "Stop the resources and the cluster on this node.");
   options.value("--root", "DIR", "Use DIR instead of / as the root directory", root);
-  options.flag("--if-running", "Exit with status 0 if the cluster is not running on this node", if_running);
+  options.flag("--if-running", "Do not fail if the cluster is already stopped on this node", if_running);
   if (const auto ended = options.words(0, 0).parse_or_end(first_argument(words))) return *ended;
   return supervisor::stop_local_node(io::find_root(root), if_running);
 }

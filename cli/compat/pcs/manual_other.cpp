@@ -13,7 +13,7 @@ constraint location RESOURCE prefers|avoids NODE[=SCORE]...
   Example: relevo constraint location web prefers node1=100
 constraint location RESOURCE rule [id=ID] [constraint-id=ID] [score=SCORE|score-attribute=NAME] [role=Promoted|Unpromoted] [resource-discovery=always|never|exclusive] EXPRESSION
 constraint rule add CONSTRAINT [id=ID] [score=SCORE|score-attribute=NAME] [role=ROLE] EXPRESSION
-  Place a resource according to a rule, in a new or an existing location constraint. EXPRESSION is one of:
+  Create a rule-based location constraint, or add a rule to an existing one. EXPRESSION is one of:
     ATTRIBUTE eq|ne|lt|gt|lte|gte [string|integer|number|version] VALUE
     defined|not_defined ATTRIBUTE
     date gt|lt DATE
@@ -72,17 +72,17 @@ node standby|unstandby [NODE...|--all] [--wait[=SECONDS]]
   Move all resources off a node (standby), or allow the node to run resources again (unstandby).
   Example: relevo node standby node1
 node maintenance|unmaintenance [NODE...|--all] [--wait[=SECONDS]]
-  Stop or resume managing the resources on a node.
+  Put a node into maintenance mode, or take it out of maintenance mode.
   In maintenance mode, the resources keep running but are not recovered if they fail.
 node attribute [NODE] [--name NAME]
   Show node attributes.
 node attribute NODE NAME=VALUE...
-  Set node attributes, which rules can test. An empty value removes an attribute.
+  Set node attributes for use in rules. An empty value removes an attribute.
   Example: relevo node attribute node1 site=east
 node utilization [NODE] [--name NAME]
-  Show the capacity of nodes.
+  Show node utilization attributes (the capacity that each node provides).
 node utilization NODE NAME=NUMBER...
-  Set the capacity of a node. The capacity applies when the placement-strategy property is set.
+  Set the utilization attributes of a node. They take effect only if the placement-strategy property is set.
   Example: relevo node utilization node1 cpu=8 ram=32000
 stonith create NAME AGENT [OPTION=VALUE...] [op ACTION OPTION=VALUE...]... [meta OPTION=VALUE...] [--disabled]
   Create a fence device. The cluster fences failed nodes only if the stonith-enabled property is true.
@@ -104,7 +104,7 @@ stonith history show [NODE]
 stonith history cleanup [NODE]
   Remove the failed actions from the fencing history.
 stonith history update
-  Accepted for compatibility. Every node already has the complete fencing history.
+  Do nothing. This command exists for compatibility. Every node already has the complete fencing history.
 stonith sbd status
   Report that SBD is not in use. Relevo does not support SBD.
 stonith list [FILTER] [--nodesc]
@@ -118,7 +118,7 @@ stonith update DEVICE OPTION=VALUE...
 stonith meta DEVICE OPTION=VALUE...
   Set meta attributes of a fence device.
 stonith op add|delete|remove DEVICE ACTION [OPTION=VALUE...]
-  Add or remove an operation of a fence device.
+  Add or remove a fence device operation.
 stonith level [config]
   List the fencing levels.
 stonith level add LEVEL TARGET DEVICE...
@@ -135,13 +135,13 @@ cluster cib [FILE] [scope=SECTION|--config]
   Print the CIB as XML, or save it to a file. To edit the saved file, pass '-f FILE' to other commands.
   Example: relevo cluster cib cib.xml
 cluster cib-push FILE [diff-against=ORIGINAL|scope=SECTION|--config] [--wait[=SECONDS]]
-  Load a CIB file into the cluster. With diff-against, apply only the differences between the two files.
+  Load a CIB file into the cluster. With diff-against, apply only the differences between ORIGINAL and FILE.
   Example: relevo cluster cib-push cib.xml --config
 cluster edit [scope=SECTION|--config]
   Edit the CIB in $EDITOR.
 cluster report [--from TIME] [--to TIME] FILE
   Write the status, configuration, history and logs of this node to an archive for troubleshooting.
-  Passwords in the CIB are omitted. The default period is the last day.
+  Passwords in the CIB are omitted. By default, the report covers the last 24 hours.
   Example: relevo cluster report --from '2026-12-24 18:00:00' report
 cluster verify [--full]
   Check the configuration for errors. --full also shows warnings.
@@ -177,9 +177,9 @@ host auth (HOST [addr=ADDRESS[:PORT]])... [-u USER] [-p PASSWORD]
   Authenticate this host and the named hosts to each other with a password.
   Example: relevo host auth node1 node2
 host deauth [HOST]...
-  Stop trusting the named hosts, or all hosts.
+  Deauthenticate the named hosts, or all hosts.
 host invite [addr=ADDRESS]
-  Print a command that authenticates another host without a password. The command is valid once, for 10 minutes.
+  Print a command that authenticates another host without a password. The command works once and expires in 10 minutes.
 host join INVITATION
   Accept an invitation from 'host invite'. Run this command on the invited host.
 host tokens [end NAME|all]
@@ -187,7 +187,7 @@ host tokens [end NAME|all]
 tag [config [TAG...]]
   List tags and their resources.
 tag create TAG RESOURCE...
-  Create a tag. A tag is a name for several resources, which you can use in constraints.
+  Create a tag. A tag is a named set of resources that you can use in constraints.
   Example: relevo tag create frontend VIP web
 tag delete|remove TAG...
   Delete tags without deleting their resources.
@@ -221,7 +221,7 @@ acl role create ROLE [description=TEXT] [read|write|deny xpath XPATH|id ID]...
 acl role delete|remove ROLE
 acl role assign ROLE [to] [user|group] NAME
 acl role unassign ROLE [from] [user|group] NAME
-  Create or delete an ACL role, or change which users and groups have it.
+  Create or delete an ACL role, or change its assignment to users and groups.
   Warning: Relevo stores ACLs but does not enforce them.
 acl user|group create NAME [ROLE...]
 acl user|group delete|remove NAME
@@ -239,7 +239,7 @@ status resources [RESOURCE|TAG] [node=NODE] [--hide-inactive]
 status nodes [corosync|both|config]
   Show the status of the nodes.
 status cluster|corosync|quorum|pcsd|xml
-  Show one part of the status: the summary (cluster), the members (corosync), the votes (quorum),
+  Show one section of the status: the summary (cluster), membership (corosync), quorum votes (quorum),
   or the reachable nodes (pcsd). 'xml' prints the whole status as XML.
 config [show] [--corosync_conf FILE]
   Show the whole configuration as text.
@@ -250,12 +250,12 @@ config backup [FILE]
 config restore [FILE] [--local]
   Restore a backup from a file or from standard input.
   If the cluster is running on this node, only the CIB configuration is restored. Otherwise, all files are restored.
-  --local refuses to restore while the cluster is running on this node.
+  With --local, the command fails if the cluster is running on this node.
 config checkpoint
-  List the checkpoints. A checkpoint is the configuration after a change.
+  List the checkpoints. A checkpoint is a snapshot of the configuration, taken after each change.
   Run 'relevo history' to see the effects of each change.
 config checkpoint view NUMBER
-  Show the configuration at a checkpoint.
+  Show the configuration saved in a checkpoint.
 config checkpoint diff NUMBER NUMBER|live
   Compare a checkpoint with another checkpoint, or with the current configuration (live).
 config checkpoint restore NUMBER [--plan]

@@ -14,9 +14,9 @@ resource create NAME [CLASS:[PROVIDER:]]AGENT [OPTION=VALUE...] [op ACTION OPTIO
     --with RESOURCE     Colocate the new resource with RESOURCE, and start it after RESOURCE
     --group ID          Add the resource to a group, and create the group if necessary
     clone               Run an instance of the resource on every node
-    promotable          Create a clone in which some instances are promoted
+    promotable          Create a clone whose instances can be promoted
     --disabled          Do not start the resource
-    --no-default-ops    Add only the monitor operations that the agent suggests
+    --no-default-ops    Do not add the agent's default operations, except monitor
   Example: relevo resource create VIP IPaddr2 ip=10.0.0.100
   Example: relevo resource create web systemd:nginx --with VIP
 resource delete|remove RESOURCE... [--force]
@@ -24,13 +24,13 @@ resource delete|remove RESOURCE... [--force]
   --force deletes them without waiting for them to stop.
 resource update RESOURCE [OPTION=VALUE...] [op ACTION OPTION=VALUE...]... [meta OPTION=VALUE...] [--wait[=SECONDS]]
   Change the parameters of a resource. An empty value removes a parameter.
-  An operation replaces the first existing operation with the same action.
+  An 'op' clause replaces the first existing operation that has the same action.
   Example: relevo resource update VIP ip=10.0.0.101
 resource meta RESOURCE OPTION=VALUE...
   Set meta attributes of a resource, such as resource-stickiness or migration-threshold.
   Example: relevo resource meta web resource-stickiness=100
 resource op add RESOURCE ACTION [OPTION=VALUE...] [--force]
-  Add an operation to a resource. A second operation with the same action requires --force.
+  Add an operation to a resource. To add a second operation with the same action, use --force.
   Example: relevo resource op add web monitor interval=30s
 resource op remove|delete RESOURCE ACTION [OPTION=VALUE...]
 resource op remove|delete OPERATION_ID
@@ -47,7 +47,7 @@ resource group list
 resource clone RESOURCE|GROUP [ID] [OPTION=VALUE...] [--wait[=SECONDS]]
   Run a resource or group on several nodes. By default, one instance runs on every node.
 resource promotable RESOURCE|GROUP [ID] [OPTION=VALUE...] [--wait[=SECONDS]]
-  Create a clone in which some instances are promoted, such as a database primary.
+  Create a promotable clone, for example for a database with a primary and replicas.
 resource unclone CLONE|RESOURCE|GROUP
   Convert a clone back into a single resource or group.
 resource bundle create BUNDLE container docker|podman image=IMAGE [OPTION=VALUE...] [network OPTION=VALUE...] [port-map OPTION=VALUE...]... [storage-map OPTION=VALUE...]... [meta OPTION=VALUE...] [--disabled]
@@ -68,30 +68,31 @@ resource restart RESOURCE [NODE] [--wait=SECONDS]
   Stop a resource and start it again. For a clone, name a node to restart only the instance on that node.
 resource move RESOURCE [NODE] [--promoted] [--wait[=SECONDS]]
   Move a resource to another node, without leaving a constraint behind.
-  The resource can move back if its stickiness is too low.
+  The resource may move back if its stickiness is too low.
   Example: relevo resource move web node2
 resource move-with-constraint RESOURCE [NODE] [lifetime=PT10M] [--promoted] [--wait[=SECONDS]]
   Move a resource by creating a location constraint.
   The constraint remains until its lifetime expires or you run 'resource clear'.
 resource ban RESOURCE [NODE] [lifetime=PT10M] [--promoted] [--wait[=SECONDS]]
-  Prevent a resource from running on a node. The default is the node on which it is running.
+  Prevent a resource from running on a node. NODE defaults to the resource's current node.
   The ban remains until its lifetime expires or you run 'resource clear'.
   Example: relevo resource ban web node1 lifetime=PT1H
 resource clear RESOURCE [NODE] [--promoted] [--expired] [--wait[=SECONDS]]
   Remove the constraints that 'ban' and 'move-with-constraint' created. --expired removes only the expired ones.
 resource cleanup [RESOURCE] [node=NODE]
-  Clear the failures of resources, so that the cluster tries to start them again.
+  Clear resource failures, so that the cluster tries to start the failed resources again.
   Example: relevo resource cleanup web node=node1
 resource refresh [RESOURCE] [node=NODE]
   Discard the operation history of resources and probe their state again.
 resource failcount [show [RESOURCE] [node=NODE] [operation=ACTION [interval=TIME]]] [--full]
-  Show the fail counts of resources. --full lists each operation separately.
+  Show resource fail counts. --full lists each operation separately.
 resource failcount reset [RESOURCE] [node=NODE]
-  Reset the fail counts of resources. This is the same as 'resource cleanup'.
+  Reset resource fail counts. This is the same as 'resource cleanup'.
 resource utilization [RESOURCE [NAME=NUMBER...]]
-  Show or set the capacity that a resource needs. It applies when the placement-strategy property is set.
+  Show or set the utilization attributes of a resource (the capacity that it requires).
+  They take effect only if the placement-strategy property is set.
 resource relocate show|dry-run|run [RESOURCE...]
-  Show (show, dry-run) or perform (run) the moves that would happen without resource stickiness.
+  Move resources to their preferred nodes, ignoring stickiness. 'show' and 'dry-run' only preview the moves.
 resource relocate clear
   Remove the constraints that an interrupted 'resource relocate run' left behind.
 resource relations RESOURCE [--full]
@@ -111,24 +112,24 @@ resource providers
 resource agents [CLASS[:PROVIDER]]
   List the names of all agents, or those of one standard or provider.
 resource defaults [config] [--full] [--all]
-  Show the default meta attributes of resources. --all includes expired sets.
+  Show the resource defaults (default meta attributes). --all includes expired sets.
 resource defaults [update] OPTION=VALUE...
   Set default meta attributes for all resources that do not set their own.
   Example: relevo resource defaults update resource-stickiness=100
 resource op defaults [config] [--full] [--all]
-  Show the default options of operations. --all includes expired sets.
+  Show the operation defaults. --all includes expired sets.
 resource op defaults [update] OPTION=VALUE...
   Set default options, such as timeout, for all operations that do not set their own.
 resource defaults set create [id=ID] [score=SCORE] meta OPTION=VALUE... [rule CONDITION [and|or CONDITION]...]
-  Create a set of default meta attributes. A set with a rule applies only where the rule matches.
+  Create a set of default meta attributes. If the set has a rule, it applies only when the rule matches.
   CONDITION is 'resource CLASS:PROVIDER:TYPE' or 'date gt|lt DATE'.
 resource defaults set update ID [meta] OPTION=VALUE...
   Change the values in a set of default meta attributes.
 resource defaults set remove|delete ID...
   Delete sets of default meta attributes.
 resource op defaults set create|update|remove ...
-  Manage sets of default operation options. The syntax is that of 'resource defaults set'.
-  A rule can also contain the condition 'op ACTION [interval=TIME]'.
+  Manage sets of default operation options. The syntax is the same as for 'resource defaults set'.
+  A rule can also contain the expression 'op ACTION [interval=TIME]'.
 )";
 }
 

@@ -88,7 +88,7 @@ int run_switch(const Words& args, bool is_rollback) {
                               is_rollback ? "Relevo" : "Corosync and Pacemaker",
                               is_rollback ? "Corosync and Pacemaker" : "Relevo", direction.command));
   options.values("--without", "NODE",
-                 "Do not wait for NODE. Warning: if NODE is not powered off, resources can run twice",
+                 "Do not wait for NODE. Warning: unless NODE is powered off, a resource can run on two nodes",
                  settings.powered_off_nodes);
   options.number("--wait-limit", "Wait at most N seconds for the other nodes (default: 600)", limit, 1, 86400);
   if (const auto early_exit = options.words(0, 0).parse_or_end(args)) return *early_exit;

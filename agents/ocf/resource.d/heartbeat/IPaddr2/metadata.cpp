@@ -6,7 +6,7 @@ namespace {
 
 std::vector<ParameterInfo> parameters() {
   const std::string only_default =
-      "A non-default value selects the standard IPaddr2 agent from the resource-agents package.";
+      "If this is set to a non-default value, the standard IPaddr2 agent from resource-agents is used instead.";
   return {
       {"ip", "string", "", "IPv4 or IPv6 address", "The IPv4 or IPv6 address. This parameter is required.", true, true},
       {"nic", "string", "", "Network interface",
@@ -20,7 +20,7 @@ std::vector<ParameterInfo> parameters() {
        "network address."},
       {"proto", "string", "", "Address protocol", only_default},
       {"iflabel", "string", "", "Interface label",
-       "Labels an IPv4 address as 'NIC:LABEL'. The whole label can have at most 15 characters."},
+       "Labels an IPv4 address as 'NIC:LABEL'. The full label is limited to 15 characters."},
       {"lvs_support", "boolean", "false", "LVS direct routing", only_default},
       {"lvs_ipv6_addrlabel", "boolean", "true", "IPv6 address labels for LVS",
        "This parameter applies only if 'lvs_support' is enabled."},
@@ -38,9 +38,11 @@ std::vector<ParameterInfo> parameters() {
       {"arp_interval", "integer", "200", "Milliseconds between announcements",
        "The interval between gratuitous ARP packets or neighbor advertisements, in milliseconds."},
       {"arp_count", "integer", "5", "Number of announcements after a start",
-       "The number of address announcements after a start. The first is sent before the start completes."},
+       "The number of gratuitous ARP packets or neighbor advertisements to send when the resource starts. The first is "
+       "sent before the start action completes."},
       {"arp_count_refresh", "integer", "0", "Number of announcements per monitor operation",
-       "The number of address announcements at each monitor operation. 0 sends none."},
+       "The number of gratuitous ARP packets or neighbor advertisements to send during each monitor operation. 0 sends "
+       "none."},
       {"arp_bg", "boolean", "", "Announce in the background",
        "Accepted for compatibility. It has no effect, because all announcements except the first are always sent in "
        "the background."},
@@ -59,9 +61,10 @@ std::vector<ParameterInfo> parameters() {
        "The preferred lifetime in seconds, or 'forever'. With 0, the kernel does not choose the address as a source "
        "address."},
       {"network_namespace", "string", "", "Network namespace",
-       "The network namespace in which to create the address, as listed by 'ip netns'. Such an address has no lease."},
+       "The network namespace in which to create the address, as listed by 'ip netns'. An address in a namespace has "
+       "no lease, so it does not expire."},
       {"check_link_status", "boolean", "true", "Check the link status",
-       "If true, the address counts as stopped while its interface has no carrier."},
+       "If true, the resource is reported as stopped while its interface has no carrier."},
   };
 }
 
