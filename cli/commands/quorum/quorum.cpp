@@ -57,7 +57,7 @@ int config(const Args& args) {
 CommandTable commands() {
   return {
       {"config", "Show the quorum options in the configuration file of this node", config},
-      {"expected-votes", "Change the expected votes of the running cluster", expected_votes},
+      {"expected-votes", "Set the number of expected votes in the running cluster", expected_votes},
       {"unblock", "Stop waiting for nodes that have not joined since the cluster started", unblock},
       {"device", "Add or remove the quorum device (arbiter), or show its status", device},
   };

@@ -179,7 +179,8 @@ host auth (HOST [addr=ADDRESS[:PORT]])... [-u USER] [-p PASSWORD]
 host deauth [HOST]...
   Deauthenticate the named hosts, or all hosts.
 host invite [addr=ADDRESS]
-  Print a command that authenticates another host without a password. The command works once and expires in 10 minutes.
+  Print a command that authenticates another host without a password.
+  The command works once and expires in 10 minutes.
 host join INVITATION
   Accept an invitation from 'host invite'. Run this command on the invited host.
 host tokens [end NAME|all]

@@ -224,7 +224,7 @@ int import_keepalived(const std::vector<std::string>& args) {
   Options options("relevo import keepalived [NODE=]FILE... [--plan] [--json] [--checks-decide] [--take-over]",
                   "Import the virtual IPs, priorities, health checks and notify scripts of keepalived.\n"
                   "Specify the keepalived.conf of each node. The output shows which node holds each\n"
-                  "virtual IP after each failure, and warns about settings that had no effect in keepalived.\n\n"
+                  "virtual IP after each failure, and warns about settings that did not work in keepalived.\n\n"
                   "Examples:\n"
                   "  relevo import keepalived node1=a.conf node2=b.conf --plan\n"
                   "  relevo import keepalived node1=a.conf node2=b.conf --take-over");
