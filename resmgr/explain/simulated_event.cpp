@@ -23,14 +23,14 @@ using cib::edit::Operations;
 
 /// In the order of the enum EventKind, because word() uses the enum as an index.
 constexpr std::array<EventOption, 20> words{{
-    {EventKind::fail, "fail", "RESOURCE[@NODE]", "Simulate a failed monitor operation of the resource"},
-    {EventKind::cleanup, "cleanup", "RESOURCE", "Simulate clearing the failures of the resource"},
+    {EventKind::fail, "fail", "RESOURCE[@NODE]", "Simulate a monitor failure for the resource"},
+    {EventKind::cleanup, "cleanup", "RESOURCE", "Simulate cleaning up the resource"},
     {EventKind::standby, "standby", "NODE", "Simulate putting the node into standby"},
     {EventKind::unstandby, "unstandby", "NODE", "Simulate taking the node out of standby"},
     {EventKind::maintenance, "maintenance", "NODE", "Simulate putting the node into maintenance mode"},
     {EventKind::unmaintenance, "unmaintenance", "NODE", "Simulate taking the node out of maintenance mode"},
-    {EventKind::kill, "kill", "NODE", "Simulate a crash of the node"},
-    {EventKind::stop, "stop", "NODE", "Simulate a clean shutdown of the cluster on the node"},
+    {EventKind::kill, "kill", "NODE", "Simulate a node crash"},
+    {EventKind::stop, "stop", "NODE", "Simulate stopping the cluster cleanly on the node"},
     {EventKind::start, "start", "NODE", "Simulate the node coming online"},
     {EventKind::grant, "grant", "TICKET", "Simulate granting the ticket"},
     {EventKind::revoke, "revoke", "TICKET", "Simulate revoking the ticket"},
@@ -40,9 +40,9 @@ constexpr std::array<EventOption, 20> words{{
      "Simulate a location constraint (default score: INFINITY)"},
     {EventKind::disable, "disable", "RESOURCE", "Simulate disabling the resource"},
     {EventKind::enable, "enable", "RESOURCE", "Simulate enabling the resource"},
-    {EventKind::unmanage, "unmanage", "RESOURCE", "Simulate making the resource unmanaged"},
-    {EventKind::manage, "manage", "RESOURCE", "Simulate making the resource managed"},
-    {EventKind::meta, "meta", "RESOURCE:NAME=VALUE", "Simulate setting a meta attribute of the resource"},
+    {EventKind::unmanage, "unmanage", "RESOURCE", "Simulate putting the resource into unmanaged mode"},
+    {EventKind::manage, "manage", "RESOURCE", "Simulate returning the resource to managed mode"},
+    {EventKind::meta, "meta", "RESOURCE:NAME=VALUE", "Simulate setting a resource meta attribute"},
     {EventKind::property, "property", "NAME=VALUE", "Simulate setting a cluster property"},
 }};
 

@@ -67,7 +67,7 @@ TEST_CASE("IPaddr2: an IPv6 address that another host has is not taken", "[agent
   hosts.settle();
   const auto result = run_agent(agent, "start", state, {{"ip", "fd00:9::2"}});
   CHECK(result.exit_code == 1);
-  CHECK(result.err == "ocf-exit-reason:another host on the network of va already uses fd00:9::2\n");
+  CHECK(result.err == "ocf-exit-reason:another host on the va network already uses fd00:9::2\n");
   CHECK_FALSE(has(hosts.here("ip -o -6 addr show va"), "fd00:9::2/"));
 }
 
@@ -143,12 +143,14 @@ TEST_CASE("IPaddr2: a wrong parameter is named, and a stop with wrong parameters
        "length in cidr_netmask"},
       {{{"ip", "10.9.0.9"}, {"lvs_support", "true"}},
        6,
-       "lvs_support=true requires the IPaddr2 agent from the package resource-agents. Install that package on every "
+       "lvs_support=true requires the IPaddr2 agent from the resource-agents package. Install that package on every "
        "node"},
       {{{"ip", "10.9.0.9"}, {"arp_count", "many"}},
        2,
        "parameter arp_count: 'many' is not a whole number from 0 to 1000"},
-      {{{"ip", "10.9.0.9"}, {"nodad", "maybe"}}, 2, "parameter nodad: 'maybe' is neither true nor false"},
+      {{{"ip", "10.9.0.9"}, {"nodad", "maybe"}},
+       2,
+       "parameter nodad: 'maybe' is not a valid boolean. Use true or false"},
       {{{"ip", "10.9.0.9"}, {"nic", "va"}, {"iflabel", "a-label-too-long"}},
        2,
        "label va:a-label-too-long is longer than 15 characters"},

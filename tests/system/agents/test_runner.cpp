@@ -133,7 +133,7 @@ TEST_CASE(
   CHECK(garbage.rc == 1);
   CHECK(b.run(Bench::operation("early", "start")).exit_reason.text() == "the disk is on fire");
   CHECK(b.run(Bench::operation("odd", "start")).exit_reason.text() ==
-        "resource agent exited with 77, which is not an OCF exit code");
+        "resource agent exited with status 77, which is not a valid OCF exit code");
 }
 
 TEST_CASE(

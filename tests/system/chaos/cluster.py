@@ -31,7 +31,7 @@ AT_REST = ["relevo-init", "relevo-super", "relevo-standin", "relevo-membersh", "
 BAD = re.compile(r" (error|critical): |assert|terminate called|Sanitizer|did not stop in time")
 EXCUSED = re.compile(r"No space left|Read-only file system|Input/output error|lost the connection to the membership daemon")
 # Mounting a file system over the state directory hides a temporary file that a daemon is about to rename.
-HIDDEN_BY_MOUNT = re.compile(r"(/var/lib/relevo/\S+: cannot [a-z ]+|cannot keep the previous version as /var/lib/relevo/\S+): No such file or directory")
+HIDDEN_BY_MOUNT = re.compile(r"(/var/lib/relevo/\S+: cannot [a-z ]+|cannot back up the previous version to /var/lib/relevo/\S+): No such file or directory")
 CRASHED = re.compile(r"signal (4|6|7|8|11)\b|exited with status [1-9]")
 
 

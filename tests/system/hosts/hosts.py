@@ -65,7 +65,7 @@ def greet(lab):
     key = lab.sh("nodo2", "relevo-hostd", "--key").strip()
     login = ["-u", "hacluster", "-p", "secret", "--fingerprint"]
     other = typed(lab, "nodo1", "", "pcs", "host", "auth", *HOSTS[2:], *login, key[::-1], check=False)
-    expect(other.returncode == 1 and f"{TWO} has the key {key}, which does not match --fingerprint. No password was sent" in other.stderr, "--fingerprint: a host with another key gets no password")
+    expect(other.returncode == 1 and f"{TWO} presented the host key {key}, which does not match --fingerprint. No password was sent" in other.stderr, "--fingerprint: a host with another key gets no password")
     expect(f"{TWO}: key {key}\n{TWO}: Authorized" in typed(lab, "nodo1", "", "pcs", "host", "auth", *HOSTS[2:], *login, key).stdout, "a new key is shown, as the host itself shows it")
     done = typed(lab, "nodo1", "hacluster\nsecret\n", "pcs", "host", "auth", *HOSTS)
     expect(f"{ONE}: Authorized" in done.stdout and f"{TWO}: Authorized" in done.stdout, "pcs host auth: both hosts")

@@ -87,7 +87,7 @@ def test() -> None:
         for node in lab.nodes():
             lab.sh(node, "sh", "-c", write_back)
         failed = files.bring(lab, "nodo1=/tmp/nodo1.conf", "nodo2=/tmp/nodo2.conf", "--take-over")
-        expect(failed.returncode == 1 and re.search("keepalived runs again on nodo1.*, nodo2", failed.stderr),
+        expect(failed.returncode == 1 and re.search("keepalived is running again on nodo1.*, nodo2", failed.stderr),
                f"a failed take-over is rolled back: {failed.stderr}")
         wait_until("keepalived has the address again", lambda: interface_with_address(lab, "nodo1") == "vrrp_ext", 60)
         if has_systemd:

@@ -52,7 +52,7 @@ def splits(lab):
         wait_until("the client talks to the first server", lambda: talks_to(lab, "nodo1"), limit=5)
         hear(lab, "it heals: the better server tells the neighbours and calls its script again", "MASTER", "BACKUP")
         expect(all(gained for _, node, gained in first.events + second.events if node == "nodo1"), "and has had them all the while")
-    wait_until("the history records the duplicate address", lambda: any(f"{ADDRESS} is active on several nodes, and keeps running only on nodo1" in lab.sh(node, "relevo", "history") for node in lab.nodes()))
+    wait_until("the history records the duplicate address", lambda: any(f"{ADDRESS} is active on several nodes: stopping it on all nodes except nodo1" in lab.sh(node, "relevo", "history") for node in lab.nodes()))
 
 
 def comes_back(lab):

@@ -42,7 +42,7 @@ class ReloadNode(Node):
         """A node whose disk is still busy with the change before says so, and means it."""
         for _ in range(50):
             yes, words = self.ask(CONTROL, "reload", timeout=15)
-            if yes or "is being written to its file. Try again" not in words:
+            if yes or "is being saved to disk. Try again" not in words:
                 break
             time.sleep(0.1)
         return yes, words
@@ -71,7 +71,7 @@ def test_refusals(nodes):
     good = nodes[0].file()
     for text, word in ((good.replace("token: 5000", "token: soon"), "milliseconds"),
                        (good.replace("cluster_name: probe", "cluster_name: other"), "cannot be changed"),
-                       (good.replace("10.70.0.2", "10.70.0.77"), "node 2 refused: ring0_addr of this node, 10.70.0.77"),
+                       (good.replace("10.70.0.2", "10.70.0.77"), "node 2 refused: this node's ring0_addr (10.70.0.77)"),
                        (good.replace("10.70.0.3", "nowhere.invalid"), "does not resolve"),
                        (good.replace("nodeid: 3", "nodeid: 9"), "cannot change the ID")):
         nodes[0].change(text)
@@ -96,7 +96,7 @@ def test_disk(net, nodes):
     """One node cannot write its file."""
     folder = os.path.dirname(nodes[0].etc("cluster.conf"))
     inside = lambda command: run("nsenter", "-t", nodes[0].process.pid, "-m", "sh", "-c", command)
-    trouble = "the active configuration could not be saved to its file"
+    trouble = "the active configuration could not be saved to disk"
     inside(f"mount --bind {folder} {folder} && mount -o remount,bind,ro {folder}")
     yes, words = nodes[1].ask(CONTROL, "node-votes 2 3", timeout=15)
     must(not yes and "node 1 refused: the configuration cannot be written" in words, "a node whose disk takes nothing says no for all", words)
@@ -110,7 +110,7 @@ def test_disk(net, nodes):
     must(not yes and words.startswith(trouble), "the next change is refused there with that, not with advice to bring the old file back", words)
     inside(f"umount {folder}")
     yes, words = nodes[0].reload()
-    must(yes and "the active configuration was written to" in words, "a reload rewrites the file once the disk is writable", words)
+    must(yes and "the active configuration was saved to" in words, "a reload rewrites the file once the disk is writable", words)
     must("quorum_votes: 3" in nodes[0].file() and "quorum_votes: 3" in nodes[2].file(), "and takes back nothing")
     yes, words = nodes[1].ask(CONTROL, "node-votes 2 1", timeout=15)
     must(yes, "another node changes them", words)

@@ -104,7 +104,7 @@ def test_retired(nodes, probes):
             must(nodes[0].cluster_key("retire", str(id), "--force").returncode == 0, f"key {id} is retired by force")
     again(nodes[2], probes)
     wait_for("the node with only a retired key is named by the others", lambda: all(
-        "node 3 (10.78.0.3) still uses key" in n.said() and "which is retired: copy the key file of another node to it" in n.said() for n in nodes[:2]))
+        "node 3 (10.78.0.3) still uses key" in n.said() and "which is retired. Copy the key file to that node from another node" in n.said() for n in nodes[:2]))
     wait_for("the node with the retired key logs how to get the new one", lambda: "copy the key file from one of them" in nodes[2].said())
     must(probes[2].members() == "3" and probes[0].members() == "1,2", "it never joins")
     nodes[2].end()

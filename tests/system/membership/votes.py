@@ -8,7 +8,7 @@ from netkit import RELEVO, Node, cluster_conf, main, must, run, waiter  # noqa: 
 
 KEY = os.urandom(64)
 wait_for = waiter(20, every=0.05)
-DANGER = "Make sure that these nodes are powered off or cannot reach shared storage: 'm3'. Otherwise resources can run on two nodes at once and corrupt data"
+DANGER = "Make sure that these nodes are powered off or cannot reach shared storage: 'm3'. Otherwise resources can run on two nodes at the same time and corrupt data"
 
 
 def quorum(node):

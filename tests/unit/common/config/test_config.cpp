@@ -81,16 +81,21 @@ TEST_CASE("config: one note names the nodes that have an IP address for want of 
   REQUIRE(config->notes.size() == 1);
   CHECK(config->notes[0].level == Level::warning);
   CHECK(config->notes[0].message.text() ==
-        "f: nodes without a name are identified by their address (node 2: 10.0.0.2, node 1: 10.0.0.1), whereas Pacemaker used their host names. Add a line 'name: HOSTNAME' to the section of each");
+        "f: nodes without a name are identified by their address (node 2: 10.0.0.2, node 1: 10.0.0.1), whereas "
+        "Pacemaker used their host names. Add a line 'name: HOSTNAME' to each of these node sections");
 }
 
 TEST_CASE("config: a gap in the link numbers is refused with what to write instead", "[config]") {
-  CHECK(error_of(with("interface {\nlinknumber: 1\nmcastport: 5500\n}\n", "node {\nnodeid: 1\nring1_addr: 10.1.0.1\n}\n")) ==
-        "cluster.conf: line 9: node 1 has ring1_addr but no ring0_addr: link numbers must be consecutive. On every node, write ring0_addr instead of ring1_addr, 'linknumber: 0' on line 4");
+  CHECK(error_of(
+            with("interface {\nlinknumber: 1\nmcastport: 5500\n}\n", "node {\nnodeid: 1\nring1_addr: 10.1.0.1\n}\n")) ==
+        "cluster.conf: line 9: node 1 has ring1_addr but no ring0_addr: link numbers must be consecutive. On every "
+        "node, use ring0_addr instead of ring1_addr, 'linknumber: 0' on line 4");
   CHECK_THAT(error_of(with("", node(1, "10.0.0.1", "ring2_addr: 10.2.0.1\nring3_addr: 10.3.0.1\n"))),
-             Catch::EndsWith("On every node, write ring1_addr instead of ring2_addr, ring2_addr instead of ring3_addr"));
-  CHECK_THAT(error_of(with("", "node {\nnodeid: 1\nring1_addr: 10.1.0.1\n}\n" + node(2, "10.0.0.2", "ring1_addr: 10.1.0.2\n"))),
-             Catch::EndsWith("no ring0_addr: other nodes have one, and every node needs an address for each link"));
+             Catch::EndsWith("On every node, use ring1_addr instead of ring2_addr, ring2_addr instead of ring3_addr"));
+  CHECK_THAT(
+      error_of(
+          with("", "node {\nnodeid: 1\nring1_addr: 10.1.0.1\n}\n" + node(2, "10.0.0.2", "ring1_addr: 10.1.0.2\n"))),
+      Catch::EndsWith("no ring0_addr: other nodes use that link, and every node needs an address for each link"));
 }
 
 TEST_CASE("config: broken syntax names the line", "[config]") {

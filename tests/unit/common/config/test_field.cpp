@@ -59,8 +59,9 @@ TEST_CASE("field: without a provider votes are counted all the same", "[config]"
       "totem {\nversion: 2\n}\nnodelist {\nnode {\nnodeid: 1\nname: a\nring0_addr: 10.0.0.1\n}\nnode {\nnodeid: "
       "2\nname: b\nring0_addr: 10.0.0.2\n}\n}\n");
   CHECK(silent.quorum.configured);
-  CHECK_THAT(warnings(silent),
-             Catch::Contains("neither of the two nodes has quorum alone. Add that section, with 'two_node: 1'"));
+  CHECK_THAT(
+      warnings(silent),
+      Catch::Contains("the other loses quorum. Add a quorum section with that provider and either 'two_node: 1'"));
   const auto votes = parse("", 3, 1, "quorum {\nexpected_votes: 3\n}\n");
   REQUIRE(votes);
   CHECK(votes->quorum.configured);
@@ -115,7 +116,7 @@ TEST_CASE("field: a link-local address needs its interface", "[config]") {
 
 TEST_CASE("field: hosts that Corosync found without a node list are asked for by name", "[config]") {
   CHECK_THAT(refusal("totem {\nversion: 2\ninterface {\nbindnetaddr: 10.0.0.0\nmcastaddr: 239.1.1.1\n}\n}\n"),
-             Catch::Contains("add a nodelist section"));
+             Catch::Contains("Add a nodelist section"));
   CHECK_THAT(refusal("totem {\nversion: 2\ninterface {\nmember {\nmemberaddr: 10.0.0.1\n}\nmember {\nmemberaddr: "
                      "10.0.0.2\n}\n}\n}\n"),
              Catch::Contains("a node section for each host (10.0.0.1, 10.0.0.2)"));

@@ -342,7 +342,7 @@ TEST_CASE("unix socket: a frame longer than this server takes ends the connectio
   const auto fd = raw_client(dir / "s");
   write_raw(fd, {0xe9, 3, 0, 0, 1, 0});
   REQUIRE(run_until(loop, [&] { return !closed.empty(); }));
-  CHECK_THAT(closed, Catch::Contains("1001 bytes, and the limit is 1000"));
+  CHECK_THAT(closed, Catch::Contains("1001 bytes, which exceeds the limit of 1000"));
 }
 
 TEST_CASE("unix socket: a closed connection whose peer never reads does not stay for ever", "[io]") {

@@ -30,7 +30,7 @@ TEST_CASE("xml: what is not well-formed is refused with its line", "[xml]") {
   CHECK(error_of("") == "line 1: the XML has no root element");
   CHECK(error_of("<a>\n<b>\n</a>") == "line 3: found </a>, but expected </b>");
   CHECK(error_of("<a>\n<b x='1'\n x='2'/></a>") == "line 3: attribute 'x' appears twice");
-  CHECK(error_of("<a/>\n<b/>") == "line 2: <b> is a second root element, and only one is allowed");
+  CHECK(error_of("<a/>\n<b/>") == "line 2: <b> is a second root element, but only one is allowed");
   CHECK(error_of("<a/>\nwords") == "line 1: text is not allowed outside the root element");
   CHECK(error_of("<a>\n\n") == "line 3: the XML ends before <a> is closed");
   CHECK(error_of("<a b=1/>") == "line 1: the value of attribute 'b' must be quoted");
@@ -104,7 +104,7 @@ TEST_CASE("xml: depth, size and the number of attributes have limits", "[xml]") 
   CHECK(error_of(wide + "/>") == "line 1: <a> has more than the 256 attributes allowed");
   xml::Limits limits;
   limits.max_bytes = 10;
-  CHECK(error_of("<a b='123'/>", limits) == "the XML has 12 bytes, and the limit is 10");
+  CHECK(error_of("<a b='123'/>", limits) == "the XML is too large (12 bytes, maximum 10)");
 }
 
 TEST_CASE("xml: what is read and printed reads as the same tree, for random trees", "[xml]") {

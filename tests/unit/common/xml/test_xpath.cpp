@@ -47,7 +47,7 @@ TEST_CASE("xpath: what could cost the square of the tree is refused", "[xml]") {
 
 TEST_CASE("xpath: what is no XPath, or selects no elements, is an error with its reason", "[xml]") {
   CHECK(found("") == "error: an XPath must not be empty");
-  CHECK(found(std::string(1025, 'a')) == "error: the XPath has 1025 bytes, and the limit is 1024");
+  CHECK(found(std::string(1025, 'a')) == "error: the XPath is too long (1025 bytes, maximum 1024)");
   for (const auto* bad : {"//[", "//a[", "//a]", "count(//a)", "'text'", "//a[@b='c]", "$x", "id('x')", "document('x')", "a b",
                           "//", "1", "concat('a','b')", "\x01", "@", "a::b"}) {
     INFO(bad);

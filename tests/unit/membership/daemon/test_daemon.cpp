@@ -205,7 +205,7 @@ TEST_CASE("arbiter link: why there is no connection is kept for the report", "[d
   link.configure(device);
   REQUIRE(run_until(loop, [&] { return !link.trouble().empty(); }));
   CHECK_THAT(link.trouble().text(),
-             Catch::Contains("the arbiter's token is missing: run 'relevo-arbiter add-cluster'"));
+             Catch::Contains("the arbiter's token is missing. Run 'relevo-arbiter add-cluster'"));
   CHECK_FALSE(link.has_token());
   ShellFacts facts;
   facts.arbiter_trouble = link.trouble();

@@ -162,7 +162,7 @@ TEST_CASE("sessions: a group's name that is too long is rejected, and the progra
   client->join(std::string(129, 'g'));
   CHECK(why.empty());
   REQUIRE(f.until([&] { return !why.empty(); }));
-  CHECK(why == "a group name must have 1 to 128 bytes, not 129");
+  CHECK(why == "a group name must be 1 to 128 bytes long, not 129");
   client->join("g");
   CHECK(f.until([&] { return f.asked.size() == 2; }));
 }

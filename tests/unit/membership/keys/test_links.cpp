@@ -183,7 +183,10 @@ TEST_CASE("links: with only a retired key both sides say so every 10 s, and it c
   const auto hellos = net.node(1).counters().hellos_sent;
   net.run(25s);
   CHECK(net.texts(1).empty());
-  CHECK(notes_with(net, 1, "node 2 (10.0.0.2) still uses key 1, which is retired: copy the key file of another node to it") >= 2);
+  CHECK(notes_with(
+            net, 1,
+            "node 2 (10.0.0.2) still uses key 1, which is retired. Copy the key file to that node from another node") >=
+        2);
   CHECK(notes_with(net, 1, "still uses key 1") <= 3);
   CHECK(notes_with(net, 2, "this node uses key 1. Check authkey and cluster_name. If the other nodes have rotated the key, copy the key file from one of them") >= 2);
   CHECK(notes_with(net, 2, "cannot be authenticated") <= 3);

@@ -157,7 +157,7 @@ TEST_CASE("rotation: without all nodes nothing is retired by itself, an operator
 TEST_CASE("rotation: what makes no sense is refused with the reason, and nothing is sent", "[keys]") {
   Bus bus(3);
   bus.rotate(1);
-  CHECK(refused(bus, "comparing"));
+  CHECK(refused(bus, "key synchronization between the nodes is still in progress"));
   bus.meet({1, 2, 3}, false);
   bus.rotate(1);
   CHECK(refused(bus, "no quorum"));
@@ -376,9 +376,9 @@ TEST_CASE("rotation: where all keys together are too many, the refusals name a w
   for (auto n : {1U, 2U}) bus.boot(n);
   bus.form({1, 2});
   while (bus.step()) REQUIRE(bus.all_hear());
-  CHECK(bus.said("this node already uses 8 keys"));
+  CHECK(bus.said("this node already has the maximum of 8 keys in use"));
   bus.retire(1, 100, true);
-  CHECK(refused(bus, "copy the key file of one node to the nodes that differ"));
+  CHECK(refused(bus, "copy the key file from one node to the nodes with different keys"));
   bus.kill(2);
   bus.files[2] = bus.files[1];
   bus.boot(2);

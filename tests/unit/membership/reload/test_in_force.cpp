@@ -55,7 +55,7 @@ TEST_CASE("in force: a change names its keys, nodes, and what needs a restart", 
   REQUIRE(difference);
   CHECK(texts_of(difference->changed) == std::vector<std::string>{"system.sched_rr: the default -> no",
                                                                   "totem.link_mode: the default -> active",
-                                                                  "totem.token: 3000 -> 4000", "node 3 (n3) is new"});
+                                                                  "totem.token: 3000 -> 4000", "node 3 (n3) added"});
   CHECK(difference->restart == std::vector<std::string>{"system.sched_rr"});
   CHECK_FALSE(difference->removes_self);
   CHECK(compare(read(next), read(now), NodeId(3))->removes_self);

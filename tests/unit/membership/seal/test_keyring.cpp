@@ -92,7 +92,8 @@ TEST_CASE("keyring: a key that stands twice, that protects nothing, or that is o
   for (int id = 1; id <= 8; ++id) full += line(id, static_cast<std::uint8_t>(10 * id));
   CHECK(refusal(full).empty());
   CHECK(has(refusal(full + line(9, 90)), "line 10: the file has more than 8 keys"));
-  CHECK(has(refusal("relevo-keyring 1\n" + line(1, 10) + line(2, 10)), "line 3: key 2 is the same as an earlier one"));
+  CHECK(has(refusal("relevo-keyring 1\n" + line(1, 10) + line(2, 10)),
+            "line 3: key 2 is a duplicate of an earlier key in the file"));
   CHECK(has(refusal("relevo-keyring 1\nkey 1 active - " + std::string(43, 'A') + "=\n"), "one repeated byte"));
   CHECK(has(refusal(full + "#" + std::string(seal::max_key_file, 'x') + "\n"), "the maximum is 4096"));
 }

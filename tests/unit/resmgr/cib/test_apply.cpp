@@ -62,7 +62,8 @@ TEST_CASE("cib: operations happen all or none", "[cib]") {
   REQUIRE_FALSE(applied);
   CHECK(applied.error().kind == ErrorKind::not_found);
   CHECK(applied.error().message ==
-        "operation 2 of 2, remove in 'constraints': there is no such <rsc_location> in /cib/configuration/constraints");
+        "operation 2 of 2, remove in 'constraints': there is no matching <rsc_location> in "
+        "/cib/configuration/constraints");
   CHECK(start.text() == before);
 }
 
@@ -71,7 +72,8 @@ TEST_CASE("cib: what is invalid only between two operations is fine", "[cib]") {
   const auto end = after(start, {{Verb::remove, "resources", "<primitive id=\"VIP\"/>"}, {Verb::remove, "constraints", "<rsc_location id=\"l\"/>"}});
   CHECK(section_text(end, "resources") == "<resources/>");
   CHECK(error_of(start, {{Verb::remove, "resources", "<primitive id=\"VIP\"/>"}}) ==
-        "/cib/configuration/constraints/rsc_location[@id='l']: rsc=\"VIP\" must name a resource, template or tag, but no element has that id");
+        "/cib/configuration/constraints/rsc_location[@id='l']: rsc=\"VIP\" must refer to a resource, template or tag, "
+        "but no element has that id");
 }
 
 TEST_CASE("cib: create refuses what exists and what has no clear place", "[cib]") {
@@ -151,7 +153,7 @@ TEST_CASE("cib: replacing the whole cib keeps the status and refuses what is old
   CHECK(section_text(end, "status") == status);
   CHECK(end.version() == Version{0, 8, 0});
   CHECK(error_of(start, {{Verb::replace, "", "<cib epoch=\"6\" admin_epoch=\"0\"><configuration/></cib>"}}) ==
-        "the version 0.6 is older than the cluster's 0.7");
+        "configuration version 0.6 is older than the cluster's current version 0.7");
 }
 
 TEST_CASE("cib: a replaced configuration is complete again", "[cib]") {
@@ -199,7 +201,7 @@ TEST_CASE("cib: erase empties the configuration, bump raises the epoch", "[cib]"
 
 TEST_CASE("cib: bad XML, bad paths and bad sections are refused", "[cib]") {
   CHECK(error_of(document(), {{Verb::modify, "resources", "<primitive"}}) ==
-        "modify in 'resources': the XML of the change: line 1: the start tag of <primitive> is not terminated");
+        "modify in 'resources': the XML input: line 1: the start tag of <primitive> is not terminated");
   CHECK(error_of(document(), {{Verb::modify, "rescources", primitive}}).find("unknown section 'rescources'. The sections are: cib,") != std::string::npos);
   CHECK(error_of(document(), {{Verb::create, "//x", primitive}}) == "create in '//x': nothing matches //x");
   CHECK(error_of(document(), {{Verb::modify, "resources", "<primitive id=\"VIP\">words</primitive>"}}).ends_with("this element must not contain text"));

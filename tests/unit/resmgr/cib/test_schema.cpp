@@ -50,7 +50,7 @@ TEST_CASE("cib: required attributes and children must be there", "[cib]") {
   CHECK(fault("<group id=\"g\"/>") == resources_path + "/group[@id='g']: the child element <primitive> is missing");
   CHECK(fault("<clone id=\"c\"/>") == resources_path + "/clone[@id='c']: exactly one <primitive> or <group> is required");
   CHECK(fault("<primitive id=\"a\" class=\"ocf\" type=\"x\"/>") ==
-        resources_path + "/primitive[@id='a']: class 'ocf' needs 'provider', such as 'heartbeat'");
+        resources_path + "/primitive[@id='a']: class 'ocf' requires a 'provider' attribute, such as 'heartbeat'");
   CHECK(fault("<primitive id=\"a\"/>") == resources_path + "/primitive[@id='a']: either 'class' and 'type', or 'template', is required");
 }
 
@@ -58,16 +58,22 @@ TEST_CASE("cib: an id stands once, and is a name", "[cib]") {
   CHECK(fault(sample::primitive + sample::primitive) ==
         resources_path + "/primitive[@id='VIP']: the id 'VIP' is already used by /cib/configuration/resources/primitive[@id='VIP']");
   CHECK(fault("<primitive id=\"1 a\" class=\"lsb\" type=\"x\"/>") ==
-        resources_path + "/primitive[@id='1 a']: id=\"1 a\" must be an id: letters, digits, '.', '-' and '_', not beginning with a digit");
+        resources_path +
+            "/primitive[@id='1 a']: id=\"1 a\" must be an id that contains only letters, digits, '.', '-' and '_' and "
+            "does not start with a digit");
 }
 
 TEST_CASE("cib: references must lead to something of the right kind", "[cib]") {
-  CHECK(constraint_fault("<rsc_location id=\"l\" rsc=\"VIQ\" node=\"n1\" score=\"1\"/>") ==
-        constraints_path + "/rsc_location[@id='l']: rsc=\"VIQ\" must name a resource, template or tag, but no element has that id");
+  CHECK(
+      constraint_fault("<rsc_location id=\"l\" rsc=\"VIQ\" node=\"n1\" score=\"1\"/>") ==
+      constraints_path +
+          "/rsc_location[@id='l']: rsc=\"VIQ\" must refer to a resource, template or tag, but no element has that id");
   CHECK(constraint_fault("<rsc_location id=\"l\" rsc=\"l\" node=\"n1\" score=\"1\"/>") ==
-        constraints_path + "/rsc_location[@id='l']: rsc=\"l\" must name a resource, template or tag, but that id belongs to a <rsc_location>");
+        constraints_path +
+            "/rsc_location[@id='l']: rsc=\"l\" must refer to a resource, template or tag, but that id belongs to a "
+            "<rsc_location>");
   CHECK(fault("<primitive id=\"a\" template=\"t\"/>") ==
-        resources_path + "/primitive[@id='a']: template=\"t\" must name a template, but no element has that id");
+        resources_path + "/primitive[@id='a']: template=\"t\" must refer to a template, but no element has that id");
 }
 
 TEST_CASE("cib: scores, numbers, booleans and words are checked", "[cib]") {

@@ -229,7 +229,7 @@ TEST_CASE("restart: the log does not blame the quorum when the sync is late", "[
   auto node = launch(after_death_of(old));
   connect(node);
   node.pass(10s);
-  CHECK_THAT(node.log, Contains("stopping every resource on this node: the resource manager has not synchronized"));
+  CHECK_THAT(node.log, Contains("stopping every resource on this node: the resource manager did not synchronize"));
 }
 
 TEST_CASE("restart: the promotion score survives, and the primary stays promoted", "[restart]") {

@@ -33,5 +33,5 @@ TEST_CASE("rule: nesting and size are limited", "[verbs]") {
   CHECK(nested(30000).size() < 400);
   CHECK(rule_refusal(chain_of(33, true)).empty());
   CHECK_THAT(rule_refusal(chain_of(34, true)), Catch::Contains("more than 32 levels"));
-  CHECK_THAT(rule_refusal(chain_of(20000, false)), Catch::Contains("more than 1000 conditions"));
+  CHECK_THAT(rule_refusal(chain_of(20000, false)), Catch::Contains("more than 1000 expressions"));
 }

@@ -70,6 +70,7 @@ TEST_CASE("executor: time-outs and signals are failures of their own", "[executo
 
 TEST_CASE("executor: an exit code that OCF does not know is reported with its number", "[executor]") {
   CHECK(outcome_of(ended(77), start).rc == 77);
-  CHECK(outcome_of(ended(77), start).reason.text() == "resource agent exited with 77, which is not an OCF exit code");
+  CHECK(outcome_of(ended(77), start).reason.text() ==
+        "resource agent exited with status 77, which is not a valid OCF exit code");
   CHECK(outcome_of(ended(190), start).reason.empty());
 }

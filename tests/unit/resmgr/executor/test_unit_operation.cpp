@@ -120,7 +120,8 @@ TEST_CASE("units: a start fails if the service is skipped, exits or is restarted
     failed.result = "exit-code";
     failed.exit_status = 3;
     CHECK(start.feed(failed) == "=1");
-    CHECK(start.reason() == "web.service stopped just after its start (exit code 3). See 'journalctl -u web.service'");
+    CHECK(start.reason() ==
+          "web.service stopped immediately after starting (exit code 3). See 'journalctl -u web.service'");
   }
   SECTION("restarted") {
     auto running = with_drop_in(web_unit("active"));

@@ -84,7 +84,7 @@ TEST_CASE("explain: a member of a group goes with the one before it, and no cons
   const auto& elsewhere = told[1].nodes[1];
   REQUIRE_FALSE(elsewhere.reasons.empty());
   CHECK(elsewhere.reasons[0].constraint.empty());
-  CHECK(elsewhere.reasons[0].message.text() == "colocation within the group with a, which is on n1");
+  CHECK(elsewhere.reasons[0].message.text() == "implicit group colocation with a, which is on n1");
 }
 
 TEST_CASE("explain: what a bundle implies names no constraint of others", "[advice]") {

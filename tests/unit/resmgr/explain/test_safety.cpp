@@ -62,5 +62,5 @@ TEST_CASE("safety: a quorum or fencing property under a rule is reported", "[adv
          </cluster_property_set></crm_config><nodes/><resources/><constraints/></configuration><status/></cib>)");
   const auto warnings = explain::safety_warnings(document.value(), std::nullopt);
   REQUIRE(warnings.size() == 1);
-  CHECK_THAT(warnings[0].text(), Catch::StartsWith("fencing-enabled is in a property set with a rule"));
+  CHECK_THAT(warnings[0].text(), Catch::StartsWith("fencing-enabled is in a property set that has a rule"));
 }

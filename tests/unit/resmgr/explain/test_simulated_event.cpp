@@ -83,7 +83,7 @@ TEST_CASE("supposition: failures and tickets", "[advice]") {
 TEST_CASE("simulated event: each has a description, and an error names the expected form", "[advice]") {
   const auto document = at_rest(small_cib(dummy("web")));
   CHECK(told(document, {EventKind::standby, "n1"}) == "node n1 is put in standby");
-  CHECK(told(document, {EventKind::fail, "web"}) == "the monitor of web fails on n1");
+  CHECK(told(document, {EventKind::fail, "web"}) == "the monitor operation for web fails on n1");
   CHECK(told(document, {EventKind::location, "web=n2:500"}) == "a location constraint gives web a score of 500 on n2");
   CHECK(told(document, {EventKind::standby, "n4"}) == "Error: node 'n4' does not exist; did you mean 'n1'?");
   CHECK(told(document, {EventKind::disable, "webb"}) == "Error: resource 'webb' does not exist; did you mean 'web'?");
@@ -94,7 +94,7 @@ TEST_CASE("simulated event: each has a description, and an error names the expec
   CHECK(told(document, {EventKind::location, "web=n2:much"}) ==
         "Error: 'much' is not a valid score. Use a number, INFINITY or -INFINITY");
   CHECK(told(document, {EventKind::location, "web"}) ==
-        "Error: 'web' is not a valid location. Use RESOURCE=NODE or RESOURCE=NODE:SCORE");
+        "Error: 'web' is not a valid location constraint. Use RESOURCE=NODE or RESOURCE=NODE:SCORE");
   CHECK(told(document, {EventKind::meta, "web=1"}) ==
         "Error: 'web=1' is not a valid meta attribute setting. Use RESOURCE:NAME=VALUE");
   CHECK(told(document, {EventKind::property, "a"}) == "Error: 'a' is not a valid property setting. Use NAME=VALUE");

@@ -111,7 +111,7 @@ TEST_CASE("job: who never answers is given up") {
   CHECK(it.job.on_time(*end - 1ms).empty());
   CHECK_FALSE(it.job.outcome());
   CHECK(it.job.on_time(*end).empty());
-  CHECK(it.job.outcome()->reason.text() == "a: n1 did not report the result of the fence agent in time");
+  CHECK(it.job.outcome()->reason.text() == "a: timed out waiting for n1 to report the fence agent's result");
   CHECK_FALSE(it.job.next_deadline());
 }
 

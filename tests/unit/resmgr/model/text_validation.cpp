@@ -36,7 +36,7 @@ TEST_CASE("text rule: control characters, bytes that are no UTF-8 and endless te
   CHECK(model::check_name(msg::model::attribute_name(), std::string(model::max_name_bytes, 'n')).has_value());
   const auto refused = model::check_name(msg::model::attribute_name(), std::string(model::max_name_bytes + 1, 'n'));
   REQUIRE_FALSE(refused.has_value());
-  CHECK(refused.error().message == "the attribute's name has 4097 bytes, more than the 4096 allowed");
+  CHECK(refused.error().message == "the attribute name is 4097 bytes long, but the limit is 4096");
 }
 
 TEST_CASE("text rule: what cannot be read again becomes question marks, the rest stays", "[model]") {

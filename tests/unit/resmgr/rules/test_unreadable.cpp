@@ -49,7 +49,7 @@ TEST_CASE("rules: an id-ref that leads nowhere or back is told, another one is n
   REQUIRE(all[2].size() == 1);
   CHECK(all[2][0].find("no rule with the id 'b'") != std::string::npos);
   REQUIRE(all[3].size() == 1);
-  CHECK(all[3][0].find("circular id-ref reference") != std::string::npos);
+  CHECK(all[3][0].find("circular id-ref between rules") != std::string::npos);
 }
 
 // With every rule followed to the end of the chain, and each searched for in the whole document, this would take hours.

@@ -61,10 +61,10 @@ TEST_CASE("membership status: why the arbiter gives no vote is told in the daemo
   auto report = test::report();
   const auto first = [&] { return advice(report, {})[0]; };
   report["quorum"]["device_configured"] = true;
-  CHECK(first().problem.text() == "the arbiter does not answer");
+  CHECK(first().problem.text() == "the arbiter is not responding");
   report["quorum"]["device_trouble"] = "10.0.0.9:5403: Connection refused";
   report["quorum"]["device_has_token"] = true;
-  CHECK(first().problem.text() == "the arbiter does not answer: 10.0.0.9:5403: Connection refused");
+  CHECK(first().problem.text() == "the arbiter is not responding: 10.0.0.9:5403: Connection refused");
   CHECK(has(first().action.text(), "TCP 5403"));
   report["quorum"]["device_trouble"] = "the arbiter's token is missing: run 'relevo-arbiter add-cluster'";
   report["quorum"]["device_has_token"] = false;

@@ -99,7 +99,7 @@ TEST_CASE("crm: what is wrong is refused with its reason", "[crm]") {
   CHECK_THAT(refusal("group g nosuch", document), Catch::Contains("nosuch"));
   CHECK_THAT(refusal("location l a often: n1", document), Catch::Contains("is not a valid score"));
   CHECK_THAT(refusal("primitive b Dummy params x", document), Catch::Contains("not in the form NAME=VALUE"));
-  CHECK_THAT(refusal("primitive b \"Dummy", document), Catch::Contains("is missing in:"));
+  CHECK_THAT(refusal("primitive b \"Dummy", document), Catch::Contains("missing closing \" in:"));
 }
 
 TEST_CASE("crm: resource sets keep their boundaries and options", "[crm]") {

@@ -176,6 +176,6 @@ TEST_CASE("together: a host does not accept the invitation of another one with i
   };
   const auto invited = ask(first, "invite", {{"address", "127.0.0.1"}});
   REQUIRE(invited.ok());
-  CHECK(ask(copy, "accept", {{"line", invited.body["line"]}}).message().starts_with("both hosts are called debian"));
+  CHECK(ask(copy, "accept", {{"line", invited.body["line"]}}).message().starts_with("both hosts are named debian"));
   CHECK(first.host->shared_data().store().get("host/debian").dump().find(copy.key) == std::string::npos);
 }

@@ -35,8 +35,8 @@ TEST_CASE("settings: an error names the file, the line, the word and what fits",
   CHECK(error("# ports\nport: 70000\n") == "hostd.conf: line 2: 'port' must be a number from 1 to 65535, not '70000'");
   CHECK(error("bind: nodo1") == "hostd.conf: line 1: 'bind' must be an IP address of this host, or 'all', not 'nodo1'");
   CHECK(error("compat-pcsd: maybe") == "hostd.conf: line 1: 'compat-pcsd' must be 'yes' or 'no', not 'maybe'");
-  CHECK(error("change-for: 1s") == "hostd.conf: line 1: 'change-for' must be a time from 2min to 24h, not '1s'");
-  CHECK(error("watch-for: ever") == "hostd.conf: line 1: 'watch-for' must be a time from 5min to 720h, not 'ever'");
+  CHECK(error("change-for: 1s") == "hostd.conf: line 1: 'change-for' must be a duration from 2min to 24h, not '1s'");
+  CHECK(error("watch-for: ever") == "hostd.conf: line 1: 'watch-for' must be a duration from 5min to 720h, not 'ever'");
   CHECK(error("prot: 3333") ==
         "hostd.conf: line 1: unknown option 'prot' (did you mean 'port'?). The valid options are: port, bind, "
         "compat-pcsd, change-for, watch-for");

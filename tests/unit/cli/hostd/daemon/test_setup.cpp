@@ -71,8 +71,8 @@ TEST_CASE("set-up: where all is well it goes on, without a word", "[hostd]") {
 TEST_CASE("set-up: each thing that would keep a cluster from running is told before anything changes", "[hostd]") {
   io::Loop loop;
   const auto now = loop.wall().seconds;
-  check_refused(try_setup({{"time", now - 60}}), "s behind this host's. Synchronize the clocks");
-  check_refused(try_setup({{"time", now + 60}}, true), "s ahead of this host's");
+  check_refused(try_setup({{"time", now - 60}}), "s behind the local clock. Synchronize the clocks");
+  check_refused(try_setup({{"time", now + 60}}, true), "s ahead of the local clock");
   check_refused(try_setup({{"addresses", {"172.31.0.12"}}}), "the address 172.31.0.11 is not configured on that host");
   check_refused(try_setup({{"running", true}}), "--force");
   check_refused(try_setup({{"configured", true}}), "--force");

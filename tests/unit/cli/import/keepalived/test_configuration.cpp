@@ -74,9 +74,9 @@ TEST_CASE("keepalived: routes that the holder has, as far as they can be carried
 
 TEST_CASE("keepalived: every word is carried, told or named as unknown", "[keepalived]") {
   const auto read = values(instance("use_vmac\nlvs_sync_daemon_inteface eth0\ngarp_master_delay 5\nnotify /a ; /b"));
-  CHECK(said(read.findings, 5).starts_with("use_vmac: the virtual IP now uses the node's own MAC"));
+  CHECK(said(read.findings, 5).starts_with("use_vmac: the virtual IP will use the node's own MAC"));
   CHECK(said(read.findings, 6).starts_with("'lvs_sync_daemon_inteface' is not a keepalived keyword"));
-  CHECK(said(read.findings, 7).starts_with("garp_master_delay: this timing is not imported"));
+  CHECK(said(read.findings, 7).starts_with("garp_master_delay: this ARP setting is not imported"));
   CHECK(said(read.findings, 8).starts_with("keepalived never ran this command, because it reads ';' as a user name"));
 }
 

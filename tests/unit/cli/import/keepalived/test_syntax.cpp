@@ -101,7 +101,7 @@ TEST_CASE("keepalived: what a template left behind is an error with its line", "
 }
 
 TEST_CASE("keepalived: limits are kept and unclosed blocks told", "[keepalived]") {
-  CHECK(first_error(read(std::string(max_file_size + 1, 'a'))).find("larger than the limit of 1 MiB") !=
+  CHECK(first_error(read(std::string(max_file_size + 1, 'a'))).find("exceeds the size limit of 1 MiB") !=
         std::string::npos);
   CHECK(first_error(read("a\nb {\nc")) == "dir/main.conf:2 the block that begins here is not closed");
   CHECK(first_error(read("# one comment\ra {\r}\r")).find("CR line endings") != std::string::npos);
