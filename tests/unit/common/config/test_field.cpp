@@ -45,7 +45,7 @@ std::string utf16(const std::string& text, bool big, bool mark) {
 
 }  // namespace
 
-TEST_CASE("field: two_node gives way to auto_tie_breaker, so never do both halves act", "[config]") {
+TEST_CASE("corosync.conf: auto_tie_breaker overrides two_node to prevent split-brain", "[config]") {
   const auto config = parse("", 2, 1, quorum("two_node: 1\nauto_tie_breaker: 1\n"));
   REQUIRE(config);
   CHECK_FALSE(config->quorum.two_node);
@@ -54,7 +54,7 @@ TEST_CASE("field: two_node gives way to auto_tie_breaker, so never do both halve
   CHECK_THAT(warnings(*config), Catch::Contains("two_node is ignored"));
 }
 
-TEST_CASE("field: without a provider votes are counted all the same", "[config]") {
+TEST_CASE("corosync.conf: votes are counted even if no quorum provider is set", "[config]") {
   const auto silent = read(
       "totem {\nversion: 2\n}\nnodelist {\nnode {\nnodeid: 1\nname: a\nring0_addr: 10.0.0.1\n}\nnode {\nnodeid: "
       "2\nname: b\nring0_addr: 10.0.0.2\n}\n}\n");
@@ -68,7 +68,7 @@ TEST_CASE("field: without a provider votes are counted all the same", "[config]"
   CHECK(votes->quorum.expected_votes == 3);
 }
 
-TEST_CASE("field: of lines that stand twice the last counts, sections that stand twice are one", "[config]") {
+TEST_CASE("corosync.conf: a repeated option uses its last value, and repeated sections are merged", "[config]") {
   const auto config = parse("token: 1000\ntoken: 2000\n", 2, 1,
                             quorum("two_node: 1\n") + "totem {\njoin: 60\n}\nquorum {\nwait_for_all: 0\n}\n");
   REQUIRE(config);
@@ -82,7 +82,7 @@ TEST_CASE("field: of lines that stand twice the last counts, sections that stand
         "cluster.conf: line 5: 'token' is also set on line 4. The last value, '2000', is used\n");
 }
 
-TEST_CASE("field: with udp and udpu a node without an id has that of its IPv4 address", "[config]") {
+TEST_CASE("corosync.conf: with udp and udpu, a missing node ID is derived from the IPv4 address", "[config]") {
   const auto config = read(without_ids("transport: udpu\n"));
   CHECK(config.nodes[0].id == NodeId(168362241));  // what Corosync 3.1.7 shows for 10.9.1.1
   CHECK(config.nodes[1].id == NodeId(3232246028));
@@ -92,7 +92,8 @@ TEST_CASE("field: with udp and udpu a node without an id has that of its IPv4 ad
   CHECK_THAT(refusal(without_ids("transport: udpu\n", "fd00::1 fd00::2")), Catch::Contains("Add the line 'nodeid: 1'"));
 }
 
-TEST_CASE("field: the sample of Corosync's package is no cluster", "[config]") {
+TEST_CASE("corosync.conf: the packaged sample file with only a loopback address is detected as unfinished",
+          "[config]") {
   const auto file = [](const std::string& address) {
     return read(
         "totem {\nversion: 2\ncluster_name: debian\n}\nnodelist {\nnode {\nname: node1\nnodeid: 1\nring0_addr: " +
@@ -104,7 +105,7 @@ TEST_CASE("field: the sample of Corosync's package is no cluster", "[config]") {
     CHECK_FALSE(config::is_unfinished(file(address)));
 }
 
-TEST_CASE("field: a link-local address needs its interface", "[config]") {
+TEST_CASE("corosync.conf: a link-local address requires an interface name", "[config]") {
   const auto file = [](const std::string& address) {
     return "totem {\nversion: 2\n}\nnodelist {\nnode {\nname: a\nnodeid: 1\nring0_addr: " + address + "\n}\n}\n" +
            quorum("");
@@ -114,7 +115,7 @@ TEST_CASE("field: a link-local address needs its interface", "[config]") {
   CHECK(read(file("fe80::1%eth0")).nodes[0].addresses[0] == "fe80::1%eth0");
 }
 
-TEST_CASE("field: hosts that Corosync found without a node list are asked for by name", "[config]") {
+TEST_CASE("corosync.conf: a file without a nodelist is rejected with instructions for adding one", "[config]") {
   CHECK_THAT(refusal("totem {\nversion: 2\ninterface {\nbindnetaddr: 10.0.0.0\nmcastaddr: 239.1.1.1\n}\n}\n"),
              Catch::Contains("Add a nodelist section"));
   CHECK_THAT(refusal("totem {\nversion: 2\ninterface {\nmember {\nmemberaddr: 10.0.0.1\n}\nmember {\nmemberaddr: "
@@ -122,14 +123,16 @@ TEST_CASE("field: hosts that Corosync found without a node list are asked for by
              Catch::Contains("a node section for each host (10.0.0.1, 10.0.0.2)"));
 }
 
-TEST_CASE("field: which address of a name is taken says the file, or else the host", "[config]") {
+TEST_CASE("corosync.conf: ip_version selects the address family and defaults to the system resolver's choice",
+          "[config]") {
   for (const auto* transport : {"", "transport: udpu\n", "transport: udp\n"})
     CHECK(totem_of(transport, 2).ip_version == config::IpVersion::system);
   CHECK(totem_of("transport: udp\nip_version: ipv6\n", 2).ip_version == config::IpVersion::ipv6);
   CHECK(totem_of("ip_version: ipv6-4\n", 2).ip_version == config::IpVersion::ipv6_4);
 }
 
-TEST_CASE("field: what Corosync passes over is passed over, but not what looks like a mistake", "[config]") {
+TEST_CASE("corosync.conf: unknown and empty entries cause warnings, but misspelled or misplaced ones are errors",
+          "[config]") {
   const auto config =
       parse("cluster_color: blue\nsecauth:\n", 2, 1,
             "monitoring {\npace: 5\n}\nlogging {\nlogging_daemon {\nname: corosync\nsubsys: CFG\n}\n}\n");
@@ -147,14 +150,15 @@ TEST_CASE("field: what Corosync passes over is passed over, but not what looks l
                                                            "of the file. Check for a missing or extra '}' before it"));
 }
 
-TEST_CASE("field: a remark behind a value is named as what it is", "[config]") {
+TEST_CASE("corosync.conf: the error for a comment after a value explains that comments need their own line",
+          "[config]") {
   CHECK_THAT(
       refusal("totem {\nversion: 2\n}\nnodelist {\nnode {\nnodeid: 1\nring0_addr: 10.0.0.1 # first ring\n}\n}\n"),
       Catch::Contains("line 7: '10.0.0.1 # first ring' is not a valid value for 'ring0_addr'") &&
           Catch::Contains("a comment must be on its own line"));
 }
 
-TEST_CASE("field: a long token says how long a silent node may still be alive", "[config]") {
+TEST_CASE("corosync.conf: a long token timeout increases link_timeout unless link_timeout is set", "[config]") {
   const auto t = totem_of("token: 30000\n", 2);
   CHECK(t.token == 30s);
   CHECK(t.link_timeout == 27s);
@@ -171,14 +175,16 @@ TEST_CASE("field: a long token says how long a silent node may still be alive", 
   CHECK(totem_of("profile: fast\ntoken: 1000\n", 2).link_timeout == 20ms);
 }
 
-TEST_CASE("field: an interface section that says nothing of the pace changes and tells nothing of it", "[config]") {
+TEST_CASE("corosync.conf: an interface section without timers sets no link heartbeat and produces no note",
+          "[config]") {
   const auto config = parse("interface {\nlinknumber: 0\nmcastport: 5500\n}\n", 2);
   REQUIRE(config);
   CHECK(config->notes.empty());
   CHECK(config->totem.links[0].heartbeat == 0ms);
 }
 
-TEST_CASE("field: what Windows editors and word processors save is the same file", "[config]") {
+TEST_CASE("corosync.conf: Windows encodings, line endings and no-break spaces do not change the parsed values",
+          "[config]") {
   const auto text = file_text("", 2);
   const auto as_written = read(text).raw;
   std::string crlf, cr, blanks = text;

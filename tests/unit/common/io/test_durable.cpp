@@ -27,14 +27,14 @@ extern "C" int rename(const char* from, const char* to) noexcept {
   return static_cast<int>(syscall(SYS_renameat2, AT_FDCWD, from, AT_FDCWD, to, 0));
 }
 
-TEST_CASE("file: new content is on disk before it gets the name, and the name is before anybody relies on it", "[io]") {
+TEST_CASE("file: a durable write syncs the content, renames the file and then syncs the directory", "[io]") {
   const Scratch dir;
   asked.clear();
   REQUIRE(io::write_file_durably(dir / "f", "new", 0600));
   CHECK(asked == std::vector<std::string>{"sync content", "rename", "sync folder"});
 }
 
-TEST_CASE("file: a link is replaced, and what it leads to is left alone", "[io]") {
+TEST_CASE("file: a durable write replaces a symbolic link and leaves its target unchanged", "[io]") {
   const Scratch dir;
   const std::string elsewhere = dir / "elsewhere", path = dir / "f";
   REQUIRE(io::write_file_durably(elsewhere, "theirs", 0600));

@@ -17,7 +17,7 @@ void put(const Scratch& dir, const std::string& file) {
 
 }  // namespace
 
-TEST_CASE("installation: the build tree, from the tool and from a test program", "[io]") {
+TEST_CASE("installation: relevo and a test program find the same paths in the build tree", "[io]") {
   const Scratch dir;
   for (const auto* file :
        {"bin/relevo", "bin/relevo-resmgrd", "bin/compat/crm_mon", "ocf/resource.d/heartbeat/IPaddr2", "tests/test_x"})
@@ -31,7 +31,7 @@ TEST_CASE("installation: the build tree, from the tool and from a test program",
   }
 }
 
-TEST_CASE("installation: daemons in sbin, the rest below lib, under any prefix", "[io]") {
+TEST_CASE("installation: daemons are found in sbin, and links and agents below lib, under a custom prefix", "[io]") {
   const Scratch dir;
   for (const auto* file : {"opt/r/bin/relevo", "opt/r/sbin/relevo-resmgrd", "opt/r/lib/relevo/compat/crm_mon",
                            "opt/r/lib/relevo/ocf/resource.d/heartbeat/IPaddr2"})
@@ -45,7 +45,7 @@ TEST_CASE("installation: daemons in sbin, the rest below lib, under any prefix",
   }
 }
 
-TEST_CASE("installation: what is missing is named where it belongs", "[io]") {
+TEST_CASE("installation: missing components resolve to their standard paths", "[io]") {
   const Scratch dir;
   put(dir, "usr/sbin/relevo-resmgrd");
   const auto found = io::installation_of(dir / "usr/sbin/relevo-resmgrd");

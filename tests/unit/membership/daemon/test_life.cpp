@@ -49,7 +49,8 @@ struct SilentDaemon {
 
 }  // namespace
 
-TEST_CASE("life: a silence is over with a word, and a gap of our own accuses nobody", "[daemon]") {
+TEST_CASE("heartbeat: a heartbeat resets the timeout, and a pause of the local process does not expire it",
+          "[daemon]") {
   io::HeartbeatTimeout silence(1s, 200ms);
   Instant now{};
   CHECK_FALSE(silence.has_expired(now));
@@ -60,7 +61,7 @@ TEST_CASE("life: a silence is over with a word, and a gap of our own accuses nob
   CHECK(silence.has_expired(now += 200ms));
 }
 
-TEST_CASE("life: who is asked for only when a word is missing is silent since that word", "[daemon]") {
+TEST_CASE("heartbeat: the timeout is measured from the timestamp of the last heartbeat", "[daemon]") {
   io::HeartbeatTimeout silence(120ms, 40ms);
   Instant now{};
   silence.on_heartbeat(now);
@@ -70,7 +71,7 @@ TEST_CASE("life: who is asked for only when a word is missing is silent since th
   CHECK(silence.has_expired(now += 40ms));
 }
 
-TEST_CASE("life: a daemon speaks often enough for those who must notice its silence soon", "[daemon]") {
+TEST_CASE("heartbeat: the daemon sends heartbeats often enough for a 60 ms timeout", "[daemon]") {
   io::Loop loop;
   const Scratch dir;
   membership::SessionHooks hooks;
@@ -89,7 +90,7 @@ TEST_CASE("life: a daemon speaks often enough for those who must notice its sile
   CHECK(lost.empty());
 }
 
-TEST_CASE("life: a daemon that hangs with its socket open counts as gone", "[daemon]") {
+TEST_CASE("heartbeat: a client reports a hung daemon as lost even though the socket is open", "[daemon]") {
   SilentDaemon daemon(ipc::heartbeat_text(400ms));
   std::optional<std::string> lost;
   std::unique_ptr<membership::Client> client;
@@ -101,7 +102,7 @@ TEST_CASE("life: a daemon that hangs with its socket open counts as gone", "[dae
   CHECK(lost->find("is hung") != std::string::npos);
 }
 
-TEST_CASE("life: a daemon of an earlier release is not watched, and asked once only", "[daemon]") {
+TEST_CASE("heartbeat: a client pings a daemon of an older release once and does not monitor it", "[daemon]") {
   SilentDaemon daemon("");
   bool lost = false;
   std::unique_ptr<membership::Client> client;
@@ -114,7 +115,7 @@ TEST_CASE("life: a daemon of an earlier release is not watched, and asked once o
   CHECK(daemon.pings == 1);
 }
 
-TEST_CASE("life: the daemon ends who agreed to a watch and reads nothing any more, and nobody else", "[daemon]") {
+TEST_CASE("heartbeat: the daemon disconnects only a client that enabled heartbeats and stopped reading", "[daemon]") {
   io::Loop loop;
   const Scratch dir;
   std::vector<stack::ClientId> gone;
@@ -158,7 +159,8 @@ TEST_CASE("life: the daemon ends who agreed to a watch and reads nothing any mor
   CHECK(sessions.count() == 2);
 }
 
-TEST_CASE("life: a program sleeps while the daemon lives, and is woken when it hangs", "[daemon]") {
+TEST_CASE("heartbeat: a client rarely wakes while the daemon is healthy, and detects when the daemon hangs",
+          "[daemon]") {
   io::Loop daemons, programs;
   const Scratch dir;
   membership::SessionHooks hooks;

@@ -52,7 +52,7 @@ Extremes over_all_phases(bool icmp, const std::function<bool(std::uint32_t from,
 
 }  // namespace
 
-TEST_CASE("verdicts: a node that hears nothing tells the one that still hears it, so both know at once", "[links]") {
+TEST_CASE("link failure detection: both nodes detect a one-way failure within 5 ms of each other", "[links]") {
   for (const bool icmp : {true, false}) {
     for (const std::uint32_t deaf : {1U, 2U}) {
       const auto seen = over_all_phases(icmp, [deaf](auto, auto to) { return to == deaf; });
@@ -62,7 +62,7 @@ TEST_CASE("verdicts: a node that hears nothing tells the one that still hears it
   }
 }
 
-TEST_CASE("verdicts: where packets overtake each other both ends agree soon after a short cut, and stay so",
+TEST_CASE("link failure detection: with reordered packets, both ends recover from a short outage and stay up",
           "[links]") {
   Rng rng(5);
   test::Net net(2);
@@ -83,7 +83,7 @@ TEST_CASE("verdicts: where packets overtake each other both ends agree soon afte
   }
 }
 
-TEST_CASE("verdicts: two nodes that lose each other notice within a heartbeat", "[links]") {
+TEST_CASE("link failure detection: both nodes detect a two-way failure within one heartbeat of each other", "[links]") {
   for (const bool icmp : {true, false}) {
     const auto seen = over_all_phases(icmp, [](auto, auto) { return true; });
     INFO("icmp " << icmp << ", " << to_ms(seen.soonest) << " to " << to_ms(seen.latest) << " ms, apart "

@@ -223,11 +223,11 @@ std::map<std::string, Bytes> written_by_release() {
 }  // namespace
 
 /// A hidden test case. `test_unit_releases '[write]'` prints the data file for a new release.
-TEST_CASE("releases: the bytes of this build", "[.][write]") {
+TEST_CASE("releases: prints the encoded messages of this build", "[.][write]") {
   for (const auto& [name, message] : examples()) fmt::print("{} {}\n", hex(message.written), name);
 }
 
-TEST_CASE("releases: what 6fc7e33 writes is read, and written the same", "[releases]") {
+TEST_CASE("releases: messages of release 6fc7e33 are decoded, and this build encodes them identically", "[releases]") {
   const auto all = examples();
   const auto written = written_by_release();
   CHECK(written.size() == all.size());
@@ -241,7 +241,7 @@ TEST_CASE("releases: what 6fc7e33 writes is read, and written the same", "[relea
   }
 }
 
-TEST_CASE("releases: what a newer one adds behind the fields known here is left alone", "[releases]") {
+TEST_CASE("releases: fields that a newer release appends to a message are ignored", "[releases]") {
   for (const auto& [name, message] : examples()) {
     if (!message.ends) continue;
     INFO(name);
@@ -255,7 +255,7 @@ TEST_CASE("releases: what a newer one adds behind the fields known here is left 
   }
 }
 
-TEST_CASE("releases: the level is told in the sync, and who does not tell one is the first release", "[releases]") {
+TEST_CASE("releases: the sync note carries the protocol level, including level 0 of the first release", "[releases]") {
   stack::SyncNote note;
   note.level = 3;
   CHECK(stack::decode_sync_note(encode(note)).level == 3);
@@ -263,7 +263,7 @@ TEST_CASE("releases: the level is told in the sync, and who does not tell one is
   CHECK(stack::decode_sync_note(encode(note)).level == 0);
 }
 
-TEST_CASE("releases: who cannot read what was ordered leaves, and names the newer node", "[releases]") {
+TEST_CASE("releases: a node that cannot decode an ordered message leaves and reports the newer node", "[releases]") {
   const auto told = [](Bytes payload) {
     fuzz::World world(3);
     world.run(2s);

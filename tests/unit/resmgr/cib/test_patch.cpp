@@ -50,7 +50,7 @@ std::string error_of_patch(const std::string& changes) {
 
 }  // namespace
 
-TEST_CASE("patch: equal documents have no difference, whatever their versions", "[cib]") {
+TEST_CASE("patch: documents that differ only in version have no difference unless versions are included", "[cib]") {
   const auto start = document();
   auto later = start.clone();
   xml::set_attribute(later.root(), "epoch", "8");
@@ -60,7 +60,7 @@ TEST_CASE("patch: equal documents have no difference, whatever their versions", 
       std::string::npos);
 }
 
-TEST_CASE("patch: a changed value is told with its path and what becomes of the element", "[cib]") {
+TEST_CASE("patch: a changed attribute is listed with the path and the resulting element", "[cib]") {
   CHECK(
       patch_text(with_resources(dummy("a", " description=\"x\"")), with_resources(dummy("a", " description=\"y\""))) ==
       "<diff format=\"2\">\n"
@@ -75,7 +75,7 @@ TEST_CASE("patch: a changed value is told with its path and what becomes of the 
       "</diff>\n");
 }
 
-TEST_CASE("patch: from any list of resources to any other", "[cib]") {
+TEST_CASE("patch: a patch between two random resource lists turns the first into the second", "[cib]") {
   Rng random(7);
   const auto some = [&] {
     std::vector<std::string> names{"a", "b", "c", "d", "e", "f"};
@@ -98,7 +98,7 @@ TEST_CASE("patch: from any list of resources to any other", "[cib]") {
   }
 }
 
-TEST_CASE("patch: what takes the place of something leaves its neighbours alone", "[cib]") {
+TEST_CASE("patch: replacing an element is one operation that does not affect its siblings", "[cib]") {
   const auto from = with_resources(dummy("a") + dummy("b") + dummy("c"));
   const auto to = with_resources(dummy("a") + "<clone id=\"b-clone\">" + dummy("b") + "</clone>" + dummy("c"));
   const auto text = patch_text(from, to);
@@ -108,7 +108,7 @@ TEST_CASE("patch: what takes the place of something leaves its neighbours alone"
   CHECK(operations->front().target == "/cib/configuration/resources/primitive[@id='b']");
 }
 
-TEST_CASE("patch: what rewrites a whole element is refused once somebody else has changed the configuration", "[cib]") {
+TEST_CASE("patch: a guarded patch that rewrites a whole element is rejected after a concurrent change", "[cib]") {
   const auto from = with_resources("<group id=\"g\" description=\"x\">" + dummy("a") + dummy("c") + "</group>");
   const auto shorter = with_resources("<group id=\"g\">" + dummy("a") + dummy("c") + "</group>");
   const auto longer =
@@ -127,14 +127,14 @@ TEST_CASE("patch: what rewrites a whole element is refused once somebody else ha
   }
 }
 
-TEST_CASE("patch: what touches only its own needs no guard", "[cib]") {
+TEST_CASE("patch: setting an attribute and appending an element need no version guard", "[cib]") {
   const auto from = with_resources(dummy("a")), to = with_resources(dummy("a", " description=\"x\"") + dummy("b"));
   auto operations = patch_operations(from, (*xml::parse(patch_text(from, to)))->document_element());
   CHECK_FALSE(add_version_guard(from, *operations));
   CHECK(operations->size() == 2);
 }
 
-TEST_CASE("patch: a section that was not there is made", "[cib]") {
+TEST_CASE("patch: a patch can create and delete a configuration section", "[cib]") {
   const auto from = document();
   const auto to =
       document(sample::wrap(sample::configuration() + "<tags><tag id=\"t\"><obj_ref id=\"VIP\"/></tag></tags>"));
@@ -142,7 +142,8 @@ TEST_CASE("patch: a section that was not there is made", "[cib]") {
   check_both_ways(to, from, patch_text(to, from));
 }
 
-TEST_CASE("patch: what it deletes may be gone; anything else must be there", "[cib]") {
+TEST_CASE("patch: a missing delete target is accepted, but a missing parent, root deletion or wrong version fails",
+          "[cib]") {
   const std::string path = "path=\"/cib/configuration/resources/group[@id='g']\"";
   CHECK(error_of_patch("<change operation=\"delete\" " + path + "/>").empty());
   CHECK(error_of_patch("<change operation=\"create\" position=\"0\" " + path + ">" + dummy("x") + "</change>") ==

@@ -40,7 +40,8 @@ void lose_address(Alone& node) {
 
 }  // namespace
 
-TEST_CASE("apart: who stood still stops what has failed, and waits a second before it starts it", "[controller]") {
+TEST_CASE("peer loss: after a pause, a node stops a failed resource and waits one second before starting it",
+          "[controller]") {
   auto node = holder();
   // Advancing the clock without a Tick simulates a pause of the process.
   node.now += std::chrono::seconds(4);
@@ -52,7 +53,7 @@ TEST_CASE("apart: who stood still stops what has failed, and waits a second befo
   CHECK(obey(node) == "start VIP");
 }
 
-TEST_CASE("apart: who did not stand still waits for nobody with what it had itself", "[controller]") {
+TEST_CASE("peer loss: a node that was not paused restarts its own failed resource immediately", "[controller]") {
   auto node = holder();
   lose_other(node);
   lose_address(node);

@@ -10,7 +10,8 @@ namespace {
 cib::Version version(std::uint64_t epoch) { return {0, epoch, 3}; }
 }  // namespace
 
-TEST_CASE("trail: who went on alone holds what the other one has, not the other way round", "[controller]") {
+TEST_CASE("config ancestry: a configuration with later changes contains its ancestor, but not the reverse",
+          "[controller]") {
   ConfigAncestry both;
   both.record_change(1, version(1), version(5));
   auto alone = both;
@@ -23,7 +24,8 @@ TEST_CASE("trail: who went on alone holds what the other one has, not the other 
   CHECK_FALSE(both.contains(longer));
 }
 
-TEST_CASE("trail: two that both went on alone hold neither the other, whatever their versions", "[controller]") {
+TEST_CASE("config ancestry: neither of two diverged configurations contains the other, regardless of version",
+          "[controller]") {
   ConfigAncestry both;
   both.record_change(1, version(1), version(5));
   auto a = both;
@@ -34,14 +36,15 @@ TEST_CASE("trail: two that both went on alone hold neither the other, whatever t
   CHECK_FALSE(b.contains(a));
 }
 
-TEST_CASE("trail: parts of a breaking ring are places of their own", "[controller]") {
+TEST_CASE("config ancestry: different rings and transitional configurations have different partition hashes",
+          "[controller]") {
   const RingId ring{NodeId(1), 8};
   CHECK(partition_hash(ring, {NodeId(1)}) != partition_hash(ring, {NodeId(2)}));
   CHECK(partition_hash(ring, {}) != partition_hash({NodeId(2), 8}, {}));
   CHECK(partition_hash(ring, {}) == partition_hash(ring, {}));
 }
 
-TEST_CASE("trail: what lies before the first step is taken as known", "[controller]") {
+TEST_CASE("config ancestry: changes before the first recorded step are assumed to be contained", "[controller]") {
   ConfigAncestry old;  // from a release without trails, or installed by an administrator
   ConfigAncestry young;
   young.record_change(9, version(40), version(41));
@@ -54,7 +57,8 @@ TEST_CASE("trail: what lies before the first step is taken as known", "[controll
   CHECK_FALSE(young.contains(ancient));
 }
 
-TEST_CASE("trail: it stays short and comes back from its text", "[controller]") {
+TEST_CASE("config ancestry: the size is limited, the text form round-trips and invalid text is rejected",
+          "[controller]") {
   ConfigAncestry trail;
   for (std::uint64_t i = 0; i < 500; ++i) trail.record_change(~i, version(i), version(i + 1));
   CHECK(trail.steps().size() == ConfigAncestry::max_steps);

@@ -8,7 +8,7 @@ using namespace relevo;
 using namespace relevo::controller;
 using namespace relevo::controller::testing;
 
-TEST_CASE("delay: resources follow an attribute when its delay is over, or with the next thing that happens",
+TEST_CASE("delay: an attribute change affects resources when its delay expires or another change occurs",
           "[controller]") {
   auto node = with_configuration(R"(<primitive id="VIP" class="ocf" provider="heartbeat" type="IPaddr2"/>)",
                                  R"(<rsc_location id="l" rsc="VIP"><rule id="r" score="-INFINITY">
@@ -20,19 +20,19 @@ TEST_CASE("delay: resources follow an attribute when its delay is over, or with 
   CHECK(node.core.snapshot().cib.find("name=\"pingd\" value=\"0\"") != std::string::npos);
   node.pass(std::chrono::milliseconds(4800));
   CHECK(obey(node).empty());
-  SECTION("the first change counts, not the last") {
+  SECTION("a second change does not restart the delay") {
     lost.value = "0.5";
     node.ask(2, lost);
     node.pass(std::chrono::milliseconds(300));
     CHECK(obey(node) == "stop VIP");
   }
-  SECTION("who is in no hurry does not hold up others") {
+  SECTION("a change without a delay triggers scheduling immediately") {
     node.ask(2, AttributeRequest{"n1", "color", "red", {}});
     CHECK(obey(node) == "stop VIP");
   }
 }
 
-TEST_CASE("delay: it travels with the attribute, and an older release that sends none means none", "[controller]") {
+TEST_CASE("delay: the delay of an attribute request survives encoding, including a delay of zero", "[controller]") {
   const auto travels = [](std::chrono::milliseconds delay) {
     const auto back = decode(encode(Command{9, 4, AttributeRequest{"n", "a", "1", delay}}));
     return std::get<AttributeRequest>(std::get<Command>(back.value()).what).delay;

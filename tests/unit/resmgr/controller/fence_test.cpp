@@ -53,7 +53,7 @@ bool runs(const Alone& node, const std::string& resource) {
 
 }  // namespace
 
-TEST_CASE("fence: a node that nobody has seen is given time to boot, then it is fenced and its work goes on",
+TEST_CASE("fence: a node that was never seen is fenced after a startup wait, and resources then start",
           "[controller]") {
   auto node = with_fencing();
   node.pass(std::chrono::seconds(15));
@@ -71,7 +71,7 @@ TEST_CASE("fence: a node that nobody has seen is given time to boot, then it is 
   CHECK(fence_calls(node, 0).empty());
 }
 
-TEST_CASE("fence: it is tried so often in a row, then only when something happens", "[controller]") {
+TEST_CASE("fence: retries stop at stonith-max-attempts and resume after the next cluster change", "[controller]") {
   auto node = with_fencing();
   node.ask(2, property("stonith-max-attempts", "3"));
   node.stored();
@@ -89,7 +89,7 @@ TEST_CASE("fence: it is tried so often in a row, then only when something happen
   CHECK(runs(node, "VIP"));
 }
 
-TEST_CASE("fence: whoever asks hears what came of it", "[controller]") {
+TEST_CASE("fence: the requesting client receives the result", "[controller]") {
   auto node = with_fencing();
   node.replies.clear();
   FenceRequest request;
@@ -98,7 +98,7 @@ TEST_CASE("fence: whoever asks hears what came of it", "[controller]") {
   request.order.client = "pcs";
   node.ask(7, request);
   CHECK(node.replies.empty());
-  SECTION("it has worked") {
+  SECTION("fencing succeeds") {
     CHECK(fence_calls(node, 0) == "off n2");
     REQUIRE(node.replies.size() == 1);
     const auto& record = std::get<model::Fence>(node.replies[0].answer);
@@ -106,18 +106,18 @@ TEST_CASE("fence: whoever asks hears what came of it", "[controller]") {
     CHECK(record.origin == "n1");
     CHECK(record.client == "pcs");
   }
-  SECTION("it has failed") {
+  SECTION("fencing fails") {
     // The retry also waits for the grace period, because this node has only just gained quorum.
     while (!fence_calls(node, 1).empty()) node.pass(std::chrono::seconds(3));
     REQUIRE(node.replies.size() == 1);
     CHECK(std::get<Error>(node.replies[0].answer).message.find("no power") != std::string::npos);
   }
-  SECTION("a person is quicker") {
+  SECTION("an administrator confirms the fence before the device completes") {
     request.order.confirm = true;
     node.ask(8, request);
     CHECK(node.replies.size() == 2);
   }
-  SECTION("the membership daemon dies") {
+  SECTION("the membership daemon fails") {
     node.connected = false;
     node.feed(MembershipLost{verbatim("killed")});
     REQUIRE(node.replies.size() == 1);
@@ -125,14 +125,14 @@ TEST_CASE("fence: whoever asks hears what came of it", "[controller]") {
   }
 }
 
-TEST_CASE("fence: calls of a device leave no trace in the record of operations", "[controller]") {
+TEST_CASE("fence: a failed device call adds no operation history and no fail count", "[controller]") {
   auto node = with_fencing();
   FenceRequest request;
   request.order.node = "n2";
   node.ask(7, request);
   CHECK_FALSE(fence_calls(node, 1).empty());
-  SECTION("at once") {}
-  SECTION("nor when the members tell each other what they have done") {
+  SECTION("immediately after the call") {}
+  SECTION("after the members resynchronize") {
     node.view();
     node.stored();
     CHECK(node.core.is_synced());
@@ -142,7 +142,7 @@ TEST_CASE("fence: calls of a device leave no trace in the record of operations",
   CHECK(cib.find("fail-count-power") == std::string::npos);
 }
 
-TEST_CASE("fence: whoever is fenced and lives gives up everything at once", "[controller]") {
+TEST_CASE("fence: a node that is still running after it was fenced stops all resources immediately", "[controller]") {
   auto node = with_fencing();
   node.pass(std::chrono::seconds(21));
   (void)fence_calls(node, 0);

@@ -32,7 +32,7 @@ Hello hello_of(NodeId node, std::uint8_t level = own_level) {
   return hello;
 }
 
-/// n1, n2 and n3 are in sync and have quorum; n2 runs VIP.
+/// Returns a state in which n1, n2 and n3 are in sync and have quorum. Node n2 runs VIP.
 Replica three_nodes(std::uint8_t level_of_three = own_level) {
   Replica replica;
   replica.set_ring({Configuration::Kind::regular, {one, 8}, {one, two, three}});
@@ -74,7 +74,7 @@ Fenced success(std::uint64_t number) { return {number, true, "n1", "power", {}, 
 
 }  // namespace
 
-TEST_CASE("fences: a lost node that was fenced is down, and nothing runs there", "[controller]") {
+TEST_CASE("fences: a lost node is marked down with no resources only if fencing succeeds", "[controller]") {
   auto replica = three_nodes();
   lose(replica, two);
   CHECK(standing_of(replica, "2") == Standing::lost);
@@ -82,14 +82,14 @@ TEST_CASE("fences: a lost node that was fenced is down, and nothing runs there",
   REQUIRE(number);
   CHECK(replica.has_pending());
   CHECK(replica.fences().records().at(0).state == model::FenceState::pending);
-  SECTION("it has worked") {
+  SECTION("fencing succeeds") {
     CHECK(replica.apply(success(*number)) == FenceEffect::down);
     CHECK(standing_of(replica, "2") == Standing::left);
     CHECK(recorded_resources(replica.cib(), "2").empty());
     CHECK(replica.fences().records().at(0).delegate == "n1");
     CHECK(replica.apply(success(*number)) == FenceEffect::none);
   }
-  SECTION("it has failed") {
+  SECTION("fencing fails") {
     CHECK(replica.apply(Fenced{*number, false, "", "", verbatim("no power"), {1700000009}}) == FenceEffect::failed);
     CHECK(standing_of(replica, "2") == Standing::lost);
     CHECK_FALSE(recorded_resources(replica.cib(), "2").empty());
@@ -98,7 +98,7 @@ TEST_CASE("fences: a lost node that was fenced is down, and nothing runs there",
   CHECK_FALSE(replica.has_pending());
 }
 
-TEST_CASE("fences: a member that was fenced is not fenced again when the membership notices its end", "[controller]") {
+TEST_CASE("fences: a fenced member is not marked lost when it later drops out of the membership", "[controller]") {
   auto replica = three_nodes();
   const auto number = replica.begin_fence(request("n2"));
   REQUIRE(number);
@@ -110,7 +110,7 @@ TEST_CASE("fences: a member that was fenced is not fenced again when the members
   CHECK(standing_of(replica, "3") == Standing::lost);
 }
 
-TEST_CASE("fences: the delivery of a success shows whether a node that joined after the call is alive",
+TEST_CASE("fences: a success is outdated only if the node rejoined after the call and acknowledged the result",
           "[controller]") {
   auto replica = three_nodes();
   lose(replica, two);
@@ -122,12 +122,12 @@ TEST_CASE("fences: the delivery of a success shows whether a node that joined af
   const auto image = replica.image(own_level);
   REQUIRE(replica.load(image, {one, 1},
                        {{{one, 1}, hello_of(one)}, {{two, 2}, hello_of(two)}, {{three, 1}, hello_of(three)}}));
-  SECTION("it has acknowledged the message") {
+  SECTION("the rejoined node has acknowledged the message") {
     CHECK(replica.apply(success(*number)) == FenceEffect::outdated);
     CHECK(standing_of(replica, "2") == Standing::member);
     CHECK_FALSE(recorded_resources(replica.cib(), "2").empty());
   }
-  SECTION("the ring broke up without it") {
+  SECTION("the rejoined node is not in the transitional configuration") {
     replica.ring_breaks({one, three});
     CHECK(replica.apply(success(*number)) == FenceEffect::down);
     lose(replica, two);
@@ -136,13 +136,13 @@ TEST_CASE("fences: the delivery of a success shows whether a node that joined af
   CHECK_FALSE(replica.begin_fence_call(call));
 }
 
-TEST_CASE("fences: the oldest member that is not the target carries it out", "[controller]") {
+TEST_CASE("fences: the oldest member other than the target executes the fence", "[controller]") {
   auto replica = three_nodes();
   CHECK(replica.fencer_of("n2") == groups::Member{one, 1});
   CHECK(replica.fencer_of("n1") == groups::Member{two, 1});
 }
 
-TEST_CASE("fences: one at a time for each node", "[controller]") {
+TEST_CASE("fences: only one fence can be pending per node, and an unknown node is rejected", "[controller]") {
   auto replica = three_nodes();
   const auto number = replica.begin_fence(request("n2"));
   REQUIRE(number);
@@ -154,7 +154,7 @@ TEST_CASE("fences: one at a time for each node", "[controller]") {
   CHECK(replica.begin_fence(request("n9")).error().kind == ErrorKind::not_found);
 }
 
-TEST_CASE("fences: what was done a moment ago is enough for whoever tolerates that", "[controller]") {
+TEST_CASE("fences: a request reuses a successful fence that is within its tolerance", "[controller]") {
   auto replica = three_nodes();
   lose(replica, two);
   const auto first = replica.begin_fence(request("n2"));
@@ -167,7 +167,7 @@ TEST_CASE("fences: what was done a moment ago is enough for whoever tolerates th
   CHECK(begin(replica, again) > *first);
 }
 
-TEST_CASE("fences: a person can vouch only for a node that nobody hears", "[controller]") {
+TEST_CASE("fences: manual confirmation is accepted only for a node that is not a member", "[controller]") {
   auto replica = three_nodes();
   auto vouch = request("n2");
   vouch.order.confirm = true;
@@ -182,7 +182,8 @@ TEST_CASE("fences: a person can vouch only for a node that nobody hears", "[cont
   CHECK_FALSE(replica.has_pending());
 }
 
-TEST_CASE("fences: without quorum nobody fences, nor beside an older release, which is named", "[controller]") {
+TEST_CASE("fences: fencing requires quorum and support on all members, and an older member is reported",
+          "[controller]") {
   auto replica = three_nodes();
   replica.set_quorum({});
   CHECK(replica.begin_fence(request("n2")).error().kind == ErrorKind::no_quorum);
@@ -191,7 +192,7 @@ TEST_CASE("fences: without quorum nobody fences, nor beside an older release, wh
   CHECK_FALSE(three_nodes().member_without_fencing());
 }
 
-TEST_CASE("fences: the history travels to joiners, but to no older release", "[controller]") {
+TEST_CASE("fences: the state image includes the fencing history, except at an older protocol level", "[controller]") {
   auto replica = three_nodes();
   REQUIRE(replica.begin_fence(request("n2")));
   const auto read_back = [&](std::uint8_t level) {
@@ -201,7 +202,7 @@ TEST_CASE("fences: the history travels to joiners, but to no older release", "[c
   CHECK(read_back(1).empty());
 }
 
-TEST_CASE("fences: a node that was let in may run what needs that", "[controller]") {
+TEST_CASE("fences: unfencing sets the #node-unfenced attribute, and the node remains a member", "[controller]") {
   auto replica = three_nodes();
   const auto number = replica.begin_fence(request("n2", "on"));
   CHECK(replica.apply(success(*number)) == FenceEffect::let_in);
@@ -209,7 +210,8 @@ TEST_CASE("fences: a node that was let in may run what needs that", "[controller
   CHECK(standing_of(replica, "2") == Standing::member);
 }
 
-TEST_CASE("fences: 500 are kept, and those at work longer than others", "[controller]") {
+TEST_CASE("fences: the history is limited to 500 entries, and pending entries survive trimming and cleanup",
+          "[controller]") {
   Fences fences;
   FenceEntry entry;
   entry.record.target = "first";
@@ -228,7 +230,8 @@ TEST_CASE("fences: 500 are kept, and those at work longer than others", "[contro
   CHECK(fences.entries().size() == 1);
 }
 
-TEST_CASE("fences: a typed reason is not replicated, and survives a sync on a node that knows it", "[controller]") {
+TEST_CASE("fences: the message code of a failure reason is not replicated, but is kept locally across a sync",
+          "[controller]") {
   const auto reason = msg::controller::fence_safe_mode("n1");
   auto typed = three_nodes(), plain = three_nodes();
   typed.apply(Fenced{begin(typed, request("n2")), false, "", "", reason, {1700000009}});

@@ -58,8 +58,7 @@ std::string group(const std::string& of) {
 
 }  // namespace
 
-TEST_CASE("leaving: a node that is cut off stops a group from its end, with the time-outs of the configuration",
-          "[controller]") {
+TEST_CASE("leaving: an isolated node stops a group in reverse order with the configured timeouts", "[controller]") {
   auto node = with(document(group("")), {{running("fs"), 0}, {running("db"), 0}});
   cut(node);
   CHECK(node.urgent() == "stop db");
@@ -70,7 +69,8 @@ TEST_CASE("leaving: a node that is cut off stops a group from its end, with the 
   CHECK(node.urgent() == "stop fs");
 }
 
-TEST_CASE("leaving: a mandatory order is kept in reverse, resources without one go at once", "[controller]") {
+TEST_CASE("leaving: ordered resources stop in reverse order, and unordered resources stop immediately",
+          "[controller]") {
   const auto primitives =
       fmt::format(R"(<primitive id="a" {0}/><primitive id="b" {0}/><primitive id="c" {0}/>)", dummy);
   auto node = with(document(primitives, R"(<rsc_order id="o1" first="a" then="b"/>)"),
@@ -81,7 +81,7 @@ TEST_CASE("leaving: a mandatory order is kept in reverse, resources without one 
   CHECK(node.urgent() == "stop a");
 }
 
-TEST_CASE("leaving: what is promoted is demoted first, and told of its clone", "[controller]") {
+TEST_CASE("leaving: a promoted instance is demoted first, and its stop has the clone meta attributes", "[controller]") {
   auto clone = fmt::format(
       R"(<clone id="C"><meta_attributes id="cm"><nvpair id="cp" name="promotable" value="true"/></meta_attributes>
     <primitive id="db" {}/></clone>)",
@@ -96,7 +96,7 @@ TEST_CASE("leaving: what is promoted is demoted first, and told of its clone", "
   CHECK(meta.contains("promoted_max"));
 }
 
-TEST_CASE("leaving: a demotion that fails does not keep it from being stopped", "[controller]") {
+TEST_CASE("leaving: an instance is stopped even if its demote fails", "[controller]") {
   auto clone = fmt::format(
       R"(<clone id="C"><meta_attributes id="cm"><nvpair id="cp" name="promotable" value="true"/></meta_attributes>
     <primitive id="db" {}/></clone>)",
@@ -109,8 +109,7 @@ TEST_CASE("leaving: a demotion that fails does not keep it from being stopped", 
   CHECK(node.urgent() == "stop db");
 }
 
-TEST_CASE("leaving: cut off, an address waits for its turn no longer than the others wait for this node",
-          "[controller]") {
+TEST_CASE("leaving: an isolated node stops a VIP out of group order if the preceding stop is slow", "[controller]") {
   auto address = running("vip");
   address.type = "IPaddr2";
   auto node = with(document(group(R"(<primitive id="vip" class="ocf" provider="heartbeat" type="IPaddr2"/>)")),
@@ -124,25 +123,25 @@ TEST_CASE("leaving: cut off, an address waits for its turn no longer than the ot
   CHECK(node.urgent() == "stop fs");
 }
 
-TEST_CASE("leaving: what is not managed is left alone, whatever becomes of the node", "[controller]") {
+TEST_CASE("leaving: an isolated node does not stop unmanaged resources", "[controller]") {
   const auto primitives = fmt::format(R"(<primitive id="mine" {0}/><primitive id="kept" {0}><meta_attributes id="m">
     <nvpair id="mi" name="is-managed" value="false"/></meta_attributes></primitive>)",
                                       dummy);
   auto node = with(document(primitives), {{running("kept"), 0}, {running("mine"), 0}});
-  SECTION("without its membership daemon") {
+  SECTION("the membership daemon is lost") {
     cut(node);
     CHECK(node.urgent() == "stop mine");
     node.end("stop mine");
     node.pass(10s);
     CHECK(node.urgent().empty());
   }
-  SECTION("without quorum") {
+  SECTION("quorum is lost") {
     node.quorum(false);
     CHECK(node.urgent() == "stop mine");
   }
 }
 
-TEST_CASE("leaving: what stands below an unmanaged resource is managed, and is stopped", "[controller]") {
+TEST_CASE("leaving: a managed group member is stopped even if a later member is unmanaged", "[controller]") {
   const auto kept = fmt::format(R"(<primitive id="kept" {}><meta_attributes id="m">
     <nvpair id="mi" name="is-managed" value="false"/></meta_attributes></primitive>)",
                                 dummy);
@@ -153,7 +152,7 @@ TEST_CASE("leaving: what stands below an unmanaged resource is managed, and is s
   CHECK(node.urgent() == "stop mine");
 }
 
-TEST_CASE("leaving: in maintenance a node leaves at once and touches nothing", "[controller]") {
+TEST_CASE("leaving: in maintenance mode, a shutdown completes immediately and stops no resources", "[controller]") {
   auto node = with(document(fmt::format(R"(<primitive id="a" {}/>)", dummy), "",
                             R"(<nvpair id="m" name="maintenance-mode" value="true"/>)"),
                    {{running("a"), 0}});
@@ -163,7 +162,7 @@ TEST_CASE("leaving: in maintenance a node leaves at once and touches nothing", "
   CHECK(node.last.left_running.empty());
 }
 
-TEST_CASE("leaving: the shell is told which resources are not managed, once and when that changes", "[controller]") {
+TEST_CASE("leaving: the set of unmanaged resources is reported initially and after each change", "[controller]") {
   std::vector<std::set<std::string>> told;
   auto node = with(document(fmt::format(R"(<primitive id="a" {}/>)", dummy)), {{running("a"), 0}});
   for (const char* value : {"true", "true", "false"}) {
@@ -174,25 +173,25 @@ TEST_CASE("leaving: the shell is told which resources are not managed, once and 
   CHECK(told == std::vector<std::set<std::string>>{{}, {"a"}, {}});
 }
 
-TEST_CASE("leaving: a stop may take as long as its time-out says", "[controller]") {
+TEST_CASE("leaving: a shutdown waits for a slow or failing stop, up to a limit", "[controller]") {
   Alone node;
   node.start({running("vm")});
   node.feed(done(std::get<Execute>(node.commands[0]).operation, 0));
   node.feed(ShutdownRequested{});
   CHECK(node.urgent() == "stop vm");
-  SECTION("the node waits for its end") {
+  SECTION("the controller exits only after the stop completes") {
     node.pass(10min);
     CHECK_FALSE(node.exited);
     node.end("stop vm");
     CHECK(node.exited);
     CHECK(node.last.left_running.empty());
   }
-  SECTION("until shutdown-escalation is over: then it says what it leaves behind") {
+  SECTION("the controller exits after shutdown-escalation and reports the resource as still running") {
     node.pass(21min);
     CHECK(node.exited);
     CHECK(node.left_running == std::vector<std::string>{"vm"});
   }
-  SECTION("a stop that fails is tried again, and not for ever") {
+  SECTION("a failed stop is retried twice before the controller exits") {
     for (int retry = 0; retry < 2; ++retry) {
       node.end("stop vm", 1);
       node.pass(2500ms);
@@ -205,7 +204,8 @@ TEST_CASE("leaving: a stop may take as long as its time-out says", "[controller]
   }
 }
 
-TEST_CASE("leaving: what a node left running is started nowhere else until its record is cleaned", "[controller]") {
+TEST_CASE("leaving: a resource that failed to stop on a departed node starts elsewhere only after a cleanup",
+          "[controller]") {
   const groups::Member other{NodeId(2), 2};
   Alone node;
   Started started;
@@ -251,7 +251,8 @@ TEST_CASE("leaving: what a node left running is started nowhere else until its r
   CHECK(started_here() == "stuck ");
 }
 
-TEST_CASE("controller: who cleans up a bundle means the parts that it made, not what is named alike", "[controller]") {
+TEST_CASE("controller: a bundle cleanup covers the bundle's own resources, but not others with similar names",
+          "[controller]") {
   // Maintenance mode keeps the controller from stopping the resources that this test reports as running.
   std::vector<std::pair<executor::Operation, int>> found;
   for (const char* name :
@@ -269,7 +270,7 @@ TEST_CASE("controller: who cleans up a bundle means the parts that it made, not 
   CHECK(cleaned == std::set<std::string>{"app:0", "web-0", "web-docker-0", "web-ip-192.168.122.5"});
 }
 
-TEST_CASE("controller: the end of an earlier stop does not hide that the resource has been started again",
+TEST_CASE("controller: a late result of an earlier stop does not overwrite the record of a newer start",
           "[controller]") {
   auto node = with_configuration(R"(<primitive id="VIP" class="ocf" provider="heartbeat" type="IPaddr2"/>)", "", 1);
   REQUIRE(obey(node) == "monitor VIP, start VIP");
@@ -292,7 +293,7 @@ TEST_CASE("controller: the end of an earlier stop does not hide that the resourc
   CHECK(node.core.snapshot().cib.find("operation_key=\"VIP_start_0\"") != std::string::npos);
 }
 
-TEST_CASE("controller: after a short cut no address stays because its agent is slow to stop it", "[controller]") {
+TEST_CASE("controller: VIPs are removed directly if quorum returns while their stop is still running", "[controller]") {
   auto node = with_configuration(R"(<primitive id="VIP" class="ocf" provider="heartbeat" type="IPaddr2"/>)", "", 1);
   REQUIRE(obey(node) == "monitor VIP, start VIP");
   node.quorum(false);
@@ -302,7 +303,7 @@ TEST_CASE("controller: after a short cut no address stays because its agent is s
   CHECK(node.dropped_addresses);
 }
 
-TEST_CASE("controller: after a short cut nothing is taken away when all is stopped", "[controller]") {
+TEST_CASE("controller: VIPs are not removed directly if their stop completes before quorum returns", "[controller]") {
   auto node = with_configuration(R"(<primitive id="VIP" class="ocf" provider="heartbeat" type="IPaddr2"/>)", "", 1);
   REQUIRE(obey(node) == "monitor VIP, start VIP");
   node.quorum(false);

@@ -31,7 +31,8 @@ bool is_banned(const Alone& node, const std::string& resource) {
 
 }  // namespace
 
-TEST_CASE("cables: an address waits for its network", "[controller]") {
+TEST_CASE("link failures: a VIP failure is cleared only when a network that contains the address appears",
+          "[controller]") {
   const std::map<std::string, bool> networks{
       {"10.1.0.7/16", true}, {"10.1.2.0/23", true}, {"10.1.2.0/24", false}, {"fd00::1/8", false}};
   for (const auto& [network, is_its_own] : networks) {
@@ -47,7 +48,7 @@ TEST_CASE("cables: an address waits for its network", "[controller]") {
   }
 }
 
-TEST_CASE("cables: what failed without a carrier is forgotten when the link has been up for a while, nothing else",
+TEST_CASE("link failures: a link-down failure is cleared after the link stays up, and other failures remain",
           "[controller]") {
   auto node = with_configuration(addresses, "", 1);
   node.feed(LinksUp{{"lo"}, {}});
@@ -63,7 +64,7 @@ TEST_CASE("cables: what failed without a carrier is forgotten when the link has 
   CHECK(is_banned(node, "OTHER"));
 }
 
-TEST_CASE("cables: a node that reaches no other leaves them time to come back first", "[controller]") {
+TEST_CASE("link failures: a node without reachable peers waits longer before it clears the failure", "[controller]") {
   auto node = with_configuration(addresses, "", 2);
   fail_start(node, "VIP", exit_reason_text(msg::agent::link_down("eth0")));
   node.feed(LinksUp{{"eth0"}, {}});
@@ -73,7 +74,8 @@ TEST_CASE("cables: a node that reaches no other leaves them time to come back fi
   CHECK_FALSE(is_banned(node, "VIP"));
 }
 
-TEST_CASE("link failures: the code of the local result decides if it has the same text as the CIB", "[controller]") {
+TEST_CASE("link failures: the message code of the local result is used only if its text matches the CIB",
+          "[controller]") {
   const auto failures = [](const UserMessage& recorded, const UserMessage& own) {
     auto result = done(running("VIP"), 5);
     result.exit_reason = recorded;

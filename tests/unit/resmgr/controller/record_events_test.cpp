@@ -25,7 +25,7 @@ QuorumView no_quorum() {
 
 }  // namespace
 
-TEST_CASE("told: what comes in the agreed order has one mark on all hosts, at whatever time they get it",
+TEST_CASE("events: a totally ordered event has the same mark on all nodes, regardless of delivery time",
           "[controller]") {
   auto one = in_sync(), other = in_sync();
   other.now += std::chrono::seconds(3);
@@ -41,7 +41,7 @@ TEST_CASE("told: what comes in the agreed order has one mark on all hosts, at wh
   CHECK(told_of(one, later)[0].mark != told[0].mark);
 }
 
-TEST_CASE("told: what a host says without quorum, or of itself, is its own", "[controller]") {
+TEST_CASE("events: quorum loss and a shutdown request are recorded as local events", "[controller]") {
   auto one = in_sync(), other = in_sync();
   other.now += std::chrono::seconds(3);
   const auto lost = told_of(one, no_quorum());
@@ -55,7 +55,7 @@ TEST_CASE("told: what a host says without quorum, or of itself, is its own", "[c
   CHECK(asked[0].mark != told_of(one, ShutdownRequested{})[0].mark);
 }
 
-TEST_CASE("told: a start says how long it took, and why it was on that node", "[controller]") {
+TEST_CASE("events: a start event includes the duration and the placement reason", "[controller]") {
   auto node = with_configuration(R"(<primitive id="VIP" class="ocf" provider="heartbeat" type="Dummy"/>)", "", 1);
   const auto next_result = [&node](const std::string& task) {
     REQUIRE_FALSE(node.commands.empty());
@@ -76,7 +76,8 @@ TEST_CASE("told: a start says how long it took, and why it was on that node", "[
   CHECK(told[0].choice == model::only_eligible.id);
 }
 
-TEST_CASE("told: what must run with another resource was not the one to choose", "[controller]") {
+TEST_CASE("events: colocated resources have the placement reason 'with', and clone instances have none",
+          "[controller]") {
   const auto dummy = [](const char* id) {
     return fmt::format(R"(<primitive id="{}" class="ocf" provider="heartbeat" type="Dummy"/>)", id);
   };

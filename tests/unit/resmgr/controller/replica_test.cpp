@@ -50,14 +50,14 @@ std::size_t cleaned(Replica& replica, const std::string& node) {
 
 }  // namespace
 
-TEST_CASE("replica: what an absent node has failed is forgotten when somebody names it", "[controller]") {
+TEST_CASE("replica: a cleanup clears a failure on an offline node only if it names that node", "[controller]") {
   auto named = with_absent_failure(1);
   CHECK(cleaned(named, "n2") == 1);
   auto everywhere = with_absent_failure(1);
   CHECK(cleaned(everywhere, "") == 0);
 }
 
-TEST_CASE("replica: beside a node of the first release, which cleans members only, nobody does more", "[controller]") {
+TEST_CASE("replica: at protocol level 0, a cleanup does not clear a failure on an offline node", "[controller]") {
   auto replica = with_absent_failure(0);
   CHECK(cleaned(replica, "n2") == 0);
 }
@@ -79,7 +79,8 @@ TEST_CASE("replica: a pending promote survives an earlier result only if all mem
   CHECK_FALSE(stays_pending(fencing_level));
 }
 
-TEST_CASE("replica: what only an absent node may know is waited for before anything is changed", "[controller]") {
+TEST_CASE("replica: a change is rejected while only an offline node may have the latest configuration",
+          "[controller]") {
   const groups::Member other{NodeId(2), 1};
   const auto refused = [&](std::vector<bool> proven) {
     Image image;
@@ -112,8 +113,7 @@ TEST_CASE("replica: what only an absent node may know is waited for before anyth
   CHECK_FALSE(refused({false, false}));  // a new cluster, before its third node has started
 }
 
-TEST_CASE("replica: who is waiting for a sync gets no later lineage by the ring that it sees meanwhile",
-          "[controller]") {
+TEST_CASE("replica: a new ring does not advance the lineage while a sync is in progress", "[controller]") {
   auto replica = with_absent_failure(own_level);
   const auto see = [&](std::uint64_t seq) {
     replica.set_ring({Configuration::Kind::regular, {NodeId(1), seq}, {NodeId(1)}});

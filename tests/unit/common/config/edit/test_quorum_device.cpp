@@ -37,7 +37,7 @@ TEST_CASE("quorum device edit: the device is appended to the quorum section and 
   CHECK(config->quorum.device.timeout == std::chrono::seconds(5));
 }
 
-TEST_CASE("quorum device edit: removing it gives the file of before", "[config_edit]") {
+TEST_CASE("quorum device edit: removing the device restores the original file", "[config_edit]") {
   const auto edited = add_device(quorum_start + quorum_end, "f", sample_device());
   REQUIRE(edited.has_value());
   const auto removed = remove_device(edited->text, "f");
@@ -45,7 +45,8 @@ TEST_CASE("quorum device edit: removing it gives the file of before", "[config_e
   CHECK(*removed == quorum_start + quorum_end);
 }
 
-TEST_CASE("quorum device edit: what does not go with an arbiter is taken out and named", "[config_edit]") {
+TEST_CASE("quorum device edit: adding a device removes the incompatible two_node option and reports it",
+          "[config_edit]") {
   const auto edited = add_device(quorum_start + "  two_node: 1\n  wait_for_all: 1\n  # two_node: 0\n" + quorum_end, "f",
                                  sample_device());
   REQUIRE(edited.has_value());
@@ -55,7 +56,8 @@ TEST_CASE("quorum device edit: what does not go with an arbiter is taken out and
   CHECK(config::parse_cluster_config(edited->text, "cluster.conf").has_value());
 }
 
-TEST_CASE("quorum device edit: a second device, none to remove and no quorum section are errors", "[config_edit]") {
+TEST_CASE("quorum device edit: a second device, a missing device and a missing quorum section are errors",
+          "[config_edit]") {
   const auto edited = add_device(quorum_start + quorum_end, "f", sample_device());
   REQUIRE(edited.has_value());
   const auto again = add_device(edited->text, "f", sample_device());
@@ -69,7 +71,7 @@ TEST_CASE("quorum device edit: a second device, none to remove and no quorum sec
   CHECK(nowhere.error().message.find("no quorum section") != std::string::npos);
 }
 
-TEST_CASE("quorum device edit: a device elsewhere and one in a comment are not the quorum's", "[config_edit]") {
+TEST_CASE("quorum device edit: removal ignores a device in another section or in a comment", "[config_edit]") {
   CHECK_FALSE(remove_device("resources {\n  device {\n    model: x\n  }\n}\n", "f").has_value());
   CHECK_FALSE(remove_device("quorum {\n  # device {\n  provider: corosync_votequorum\n}\n", "f").has_value());
 }
