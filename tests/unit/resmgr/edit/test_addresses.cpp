@@ -27,14 +27,14 @@ std::vector<std::string> refusals(const Pairs& parameters, const AddressProbe& l
 
 }  // namespace
 
-TEST_CASE("addresses: one that a resource has is refused, however it is written", "[cli]") {
+TEST_CASE("addresses: an address that an IPaddr2 resource uses is rejected for another IPaddr2 resource", "[cli]") {
   CHECK(refusals({{"ip", "10.0.0.9"}}) ==
         std::vector<std::string>{"10.0.0.9 is already used by resource VIP, use --force to override"});
   CHECK(refusals({{"ip", "10.0.0.10"}}).empty());
   CHECK(refusals({{"ip", "10.0.0.9"}}, {}, {"ocf", "heartbeat", "Dummy"}).empty());
 }
 
-TEST_CASE("addresses: a prefix or a typing error in the address is named", "[cli]") {
+TEST_CASE("addresses: an address with a prefix length or invalid syntax is rejected", "[cli]") {
   CHECK(
       refusals({{"ip", "10.0.0.10/16"}})
           .front()
@@ -42,7 +42,7 @@ TEST_CASE("addresses: a prefix or a typing error in the address is named", "[cli
   CHECK(refusals({{"ip", "10.0.0.300"}}).front().starts_with("'10.0.0.300' is not an IPv4 or IPv6 address"));
 }
 
-TEST_CASE("addresses: what the network says of an address is an objection", "[cli]") {
+TEST_CASE("addresses: a node address, a reserved address and an address in use on the network are rejected", "[cli]") {
   const auto say = [](const AddressProbeResult& facts) {
     const auto found =
         refusals({{"ip", "10.0.0.10"}, {"nic", "eth0"}, {"cidr_netmask", "24"}}, [&](const AddressRequest& wish) {
@@ -60,7 +60,7 @@ TEST_CASE("addresses: what the network says of an address is an objection", "[cl
   CHECK(say({.responder_mac = "02:00:00:00:00:01"}).find("already in use") != std::string::npos);
 }
 
-TEST_CASE("addresses: with --force the objection is a warning", "[cli]") {
+TEST_CASE("addresses: with --force a duplicate address causes a warning instead of an error", "[cli]") {
   const auto document = cluster_with_vip();
   EditResult change;
   check_address({document, true}, "new", ip_agent, {{"ip", "10.0.0.9"}}, {}, change);

@@ -20,7 +20,7 @@ cib::Document six_resources() {
       resources)));
 }
 
-/// Moves, wraps, unwraps, renames or removes something at random.
+/// Moves, wraps in a group, ungroups, modifies or removes a random resource.
 void disturb(Draft& draft, Rng& random, int& next_id) {
   auto resources = draft.section("resources");
   std::vector<pugi::xml_node> all;
@@ -52,7 +52,7 @@ void disturb(Draft& draft, Rng& random, int& next_id) {
 
 }  // namespace
 
-TEST_CASE("draft: its operations lead from the original to the copy", "[cli]") {
+TEST_CASE("draft: its operations transform the original into the edited copy", "[cli]") {
   Rng random(7);
   int next_id = 0;
   for (int round = 0; round < 300; ++round) {
@@ -65,7 +65,7 @@ TEST_CASE("draft: its operations lead from the original to the copy", "[cli]") {
   }
 }
 
-TEST_CASE("draft: what somebody else changes meanwhile stays", "[cli]") {
+TEST_CASE("draft: a concurrent change to another nvpair is preserved", "[cli]") {
   const auto original = std::move(*cib::Document::parse(
       R"(<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0"><configuration><crm_config/><nodes/>
 <resources/><constraints/><rsc_defaults><meta_attributes id="d"><nvpair id="d-a" name="a" value="1"/>

@@ -5,13 +5,13 @@
 
 using relevo::edit::moves_text;
 
-TEST_CASE("moves: what started, moved and stopped is named, what stayed is not", "[verbs]") {
+TEST_CASE("moves: the summary lists started, moved and stopped resources and omits unchanged ones", "[verbs]") {
   CHECK(moves_text({{"VIP", "n1"}, {"db", "n1"}, {"old", "n2"}}, {{"VIP", "n2"}, {"db", "n1"}, {"web", "n2"}}) ==
         "VIP moved from n1 to n2, web started on n2, old stopped on n2");
   CHECK(moves_text({{"VIP", "n1"}}, {{"VIP", "n1"}}).empty());
 }
 
-TEST_CASE("moves: copies have the name of their resource, and of many only some are told", "[verbs]") {
+TEST_CASE("moves: clone instances are listed by resource name, and the summary is limited to five items", "[verbs]") {
   CHECK(moves_text({}, {{"K:0", "n1"}, {"K:1", "n2"}}) == "K started on n1, K started on n2");
   CHECK(moves_text({}, {{"a", "n"}, {"b", "n"}, {"c", "n"}, {"d", "n"}, {"e", "n"}, {"f", "n"}, {"g", "n"}}) ==
         "a started on n, b started on n, c started on n, d started on n, e started on n and 2 more");

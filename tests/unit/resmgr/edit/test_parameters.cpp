@@ -25,7 +25,7 @@ std::vector<std::string> refusals_for(const Pairs& parameters) { return relevo::
 
 }  // namespace
 
-TEST_CASE("parameters: of a name and the older one that it obsoletes, either is enough", "[verbs]") {
+TEST_CASE("parameters: a required parameter can be given by its current or its deprecated name", "[verbs]") {
   CHECK(refusals_for({{"ip", "10.0.0.1"}}).empty());
   CHECK(refusals_for({{"ipaddr", "10.0.0.1"}}).empty());
   CHECK(refusals_for({}) ==

@@ -48,7 +48,7 @@ struct Asked : Script {
 
 }  // namespace
 
-TEST_CASE("executor: a fence device starts when its agent's monitor answers", "[executor]") {
+TEST_CASE("executor: a fence device starts when its agent's monitor action succeeds", "[executor]") {
   Script s;
   CHECK(s.execute(of_device("start")) == "run power start");
   CHECK(s.spawned.back().arguments == std::vector<std::string>{"-o", "metadata"});
@@ -75,7 +75,7 @@ TEST_CASE("executor: a probe of a fence device only caches the agent's metadata"
   CHECK(asked.execute(of_device("monitor")) == "power monitor rc=7 status=0");
 }
 
-TEST_CASE("executor: a fence device is watched until it is stopped", "[executor]") {
+TEST_CASE("executor: a fence device is monitored until it is stopped", "[executor]") {
   Asked s;
   CHECK(s.execute(of_device("monitor", 60s)) == "run power monitor");
   CHECK(s.done(0) == "power monitor rc=0 status=0");
@@ -86,7 +86,7 @@ TEST_CASE("executor: a fence device is watched until it is stopped", "[executor]
   CHECK(s.after(60s).empty());
 }
 
-TEST_CASE("executor: an agent is told the node as it calls it, on its standard input alone", "[executor]") {
+TEST_CASE("executor: a fence agent receives the target in its host parameter, on standard input only", "[executor]") {
   Asked s;
   CHECK(s.execute(of_device("off")) == "run power off");
   const auto& spawn = s.spawned.back();
@@ -106,7 +106,7 @@ TEST_CASE("executor: an agent is told the node as it calls it, on its standard i
   CHECK_FALSE(input_of(op, {}));
 }
 
-TEST_CASE("executor: what an agent does not know is not tried", "[executor]") {
+TEST_CASE("executor: an action that the fence agent's metadata does not list is not run", "[executor]") {
   Asked s;
   CHECK(s.execute(of_device("reboot")) == "power reboot rc=3 status=3");
   CHECK(s.results.back().exit_reason.text() == "fence_pdu does not support the action 'reboot'");
@@ -116,7 +116,8 @@ TEST_CASE("executor: what an agent does not know is not tried", "[executor]") {
   CHECK(silent.spawned.back().input.starts_with("action=reboot\n"));
 }
 
-TEST_CASE("executor: a list says whether the node is in it, a status whether it is on", "[executor]") {
+TEST_CASE("executor: the list action reports whether the target is listed, and status whether it is powered on",
+          "[executor]") {
   const auto answer = [](const char* task, const char* out, int exit_code) {
     ChildDone d;
     d.exit_code = exit_code;
@@ -134,7 +135,7 @@ TEST_CASE("executor: a list says whether the node is in it, a status whether it 
   CHECK(answer("off", "", 2) == model::ocf_error);
 }
 
-TEST_CASE("executor: the reason of a failed fence agent is its first error, or its last words", "[executor]") {
+TEST_CASE("executor: the exit reason of a failed fence agent is its first error, or else its last line", "[executor]") {
   Asked s;
   s.execute(of_device("off"));
   s.said("", 1,
@@ -146,14 +147,14 @@ TEST_CASE("executor: the reason of a failed fence agent is its first error, or i
   CHECK(s.results.back().exit_reason.text() == "ModuleNotFoundError: No module named 'y'");
 }
 
-TEST_CASE("executor: secrets are taken out of what an agent says", "[executor]") {
+TEST_CASE("executor: secrets are redacted from the output of a fence agent", "[executor]") {
   auto op = of_device("off");
   op.parameters["snmp_priv_passwd"] = "hunter2-and-more";
   CHECK(redact("login admin/hunter2-and-more, then hunter2 at pdu1", secrets_of(op)) ==
         "login admin/***, then *** at pdu1");
 }
 
-TEST_CASE("executor: a missing fence agent is not installed", "[executor]") {
+TEST_CASE("executor: a missing fence agent is reported as not installed", "[executor]") {
   Script s;
   s.execute(of_device("off"));
   ChildDone d;
@@ -255,7 +256,7 @@ TEST_CASE("executor: the agent's own timeouts are turned off unless disable_time
   CHECK_THAT(*input_of(op, agent), !Catch::Contains("disable_timeout"));
 }
 
-TEST_CASE("executor: a plugin of cluster-glue runs through the program stonith", "[executor]") {
+TEST_CASE("executor: a cluster-glue plugin runs through the stonith program", "[executor]") {
   const auto command = [](const char* task) {
     Script s;
     auto op = of_device(task);

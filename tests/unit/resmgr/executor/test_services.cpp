@@ -61,7 +61,7 @@ TEST_CASE("executor: a cibsecret placeholder fails a start and a fence call, but
   CHECK(s.execute(op) == "db reboot rc=6 status=0");
 }
 
-TEST_CASE("executor: an init script's status is told in the codes of OCF", "[executor]") {
+TEST_CASE("executor: the exit status of an init script is translated into an OCF code", "[executor]") {
   const auto look = service("lsb", "nginx", "monitor");
   CHECK(command(look) == "/etc/init.d/nginx status");
   CHECK(command(service("lsb", "nginx", "start")) == "/etc/init.d/nginx start");
@@ -71,7 +71,7 @@ TEST_CASE("executor: an init script's status is told in the codes of OCF", "[exe
   CHECK(code(service("lsb", "nginx", "start"), 5) == model::ocf_not_installed);
 }
 
-TEST_CASE("executor: the class service is whichever there is, a script or a unit", "[executor]") {
+TEST_CASE("executor: the service class runs /usr/sbin/service and translates its exit status", "[executor]") {
   const auto look = service("service", "nginx", "monitor");
   CHECK(command(look) == "/usr/sbin/service nginx status");
   CHECK(command(service("service", "nginx", "stop")) == "/usr/sbin/service nginx stop");
@@ -81,7 +81,7 @@ TEST_CASE("executor: the class service is whichever there is, a script or a unit
   CHECK(command(service("service", "--status-all", "start")).empty());
 }
 
-TEST_CASE("executor: a service that is not there has surely stopped", "[executor]") {
+TEST_CASE("executor: stopping a service that is not installed succeeds", "[executor]") {
   const auto end = [](const char* klass, const char* task, int exit_code, const char* err) {
     ChildDone done;
     done.exit_code = exit_code;
@@ -95,7 +95,7 @@ TEST_CASE("executor: a service that is not there has surely stopped", "[executor
   CHECK(end("service", "stop", 1, "nginx: unrecognized service\n") == model::ocf_ok);
 }
 
-TEST_CASE("executor: what no service can do is said, and a name is no path", "[executor]") {
+TEST_CASE("executor: an unsupported service operation fails, and a path is rejected as a service name", "[executor]") {
   Script s;
   CHECK(s.execute(service("systemd", "nginx", "promote")) == "web promote rc=3 status=3");
   CHECK(s.results.back().exit_reason.text() == "the service systemd:nginx does not support the operation 'promote'");
@@ -104,7 +104,8 @@ TEST_CASE("executor: what no service can do is said, and a name is no path", "[e
   CHECK(s.spawned.back().program == "/etc/init.d/nginx");
 }
 
-TEST_CASE("executor: the first line of what a service's command complains of is the reason", "[executor]") {
+TEST_CASE("executor: the exit reason of a failed service command is the first line of its standard error",
+          "[executor]") {
   const auto start = service("lsb", "nginx", "start");
   ChildDone done;
   done.exit_code = 1;

@@ -6,7 +6,7 @@
 using namespace relevo;
 using executor::AgentOutputFilter;
 
-TEST_CASE("agent words: each line stands under its resource, with the level that the agent gave it", "[executor]") {
+TEST_CASE("agent output: each line is logged with its resource and a level derived from its prefix", "[executor]") {
   AgentOutputFilter words;
   const auto notes = words.filter(
       "web", "start", false,
@@ -22,7 +22,7 @@ TEST_CASE("agent words: each line stands under its resource, with the level that
   CHECK(notes[3].message.text() == "web (start): no configuration");
 }
 
-TEST_CASE("agent words: a recurring operation that says the same again is not told again, whatever the time",
+TEST_CASE("agent output: repeated output of a recurring operation is logged once, even if its timestamp differs",
           "[executor]") {
   AgentOutputFilter words;
   CHECK(words.filter("web", "monitor", true, "Dec 21 05:12:50 INFO: fine\n").size() == 1);
@@ -32,7 +32,7 @@ TEST_CASE("agent words: a recurring operation that says the same again is not to
   CHECK(words.filter("web", "monitor", false, "Dec 21 05:13:10 ERROR: gone\n").size() == 1);
 }
 
-TEST_CASE("agent words: a flood is cut and counted", "[executor]") {
+TEST_CASE("agent output: excess lines are dropped, and their number is logged", "[executor]") {
   AgentOutputFilter words;
   std::string flood;
   for (int i = 0; i < 1000; ++i) flood += "line\n";

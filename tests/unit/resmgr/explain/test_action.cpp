@@ -30,7 +30,7 @@ const Dependency* find(const std::vector<Dependency>& links, std::string_view ke
 
 }  // namespace
 
-TEST_CASE("action: a start waits for what is ordered before it, and names the constraint", "[advice]") {
+TEST_CASE("action: a start lists the actions that it waits for and their order constraints", "[advice]") {
   const auto document = small_cib(dummy("db") + dummy("web"), db_then_web + std::string(explain::test::web_with_db));
   const auto told = ask(document, "web_start@n1");
   REQUIRE(told.has_value());
@@ -49,7 +49,7 @@ TEST_CASE("action: a start waits for what is ordered before it, and names the co
   CHECK(text_of(start).find("  waits for: db_start_0 on n1 (order constraint db-then-web)\n") != std::string::npos);
 }
 
-TEST_CASE("action: stops go the other way round, by the same constraint", "[advice]") {
+TEST_CASE("action: stops wait in reverse order and refer to the same order constraint", "[advice]") {
   auto document = at_rest(small_cib(dummy("db") + dummy("web"), db_then_web + std::string(explain::test::web_with_db)));
   REQUIRE(apply_event(document, {EventKind::standby, "n1"}, here).has_value());
   const auto told = ask(document, "db_stop_0");
@@ -59,7 +59,7 @@ TEST_CASE("action: stops go the other way round, by the same constraint", "[advi
   CHECK(web->constraint == "db-then-web");
 }
 
-TEST_CASE("action: what is not needed says why", "[advice]") {
+TEST_CASE("action: an action that is not needed is reported with the reason", "[advice]") {
   const auto document = at_rest(small_cib(dummy("web")));
   const auto told = ask(document, "web_start");
   REQUIRE(told.has_value());
@@ -67,7 +67,7 @@ TEST_CASE("action: what is not needed says why", "[advice]") {
   CHECK(told->front().reasons[0].message.text() == "web is already Started on n1");
 }
 
-TEST_CASE("action: what cannot be done names what is missing", "[advice]") {
+TEST_CASE("action: a blocked action is reported with the resource that blocks it", "[advice]") {
   auto document = small_cib(dummy("db") + dummy("web"), db_then_web);
   REQUIRE(apply_event(document, {EventKind::disable, "db"}, here).has_value());
   const auto told = ask(document, "web_start");
@@ -77,7 +77,7 @@ TEST_CASE("action: what cannot be done names what is missing", "[advice]") {
   CHECK(told->front().reasons.back().message.text().find("db") != std::string::npos);
 }
 
-TEST_CASE("action: a group stands for its members, an unknown key names the near one", "[advice]") {
+TEST_CASE("action: a group key selects its members, and an unknown key or a wrong node is an error", "[advice]") {
   const auto document = small_cib(R"(<group id="g">)" + dummy("a") + dummy("b") + "</group>");
   const auto both = ask(document, "g_start_0");
   REQUIRE(both.has_value());

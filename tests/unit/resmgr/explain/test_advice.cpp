@@ -34,7 +34,7 @@ const Finding* find(const std::vector<Finding>& all, FindingCode code) {
 
 }  // namespace
 
-TEST_CASE("settle: a fresh cluster comes to rest with everything started once", "[advice]") {
+TEST_CASE("simulate: a new cluster starts all resources and then needs no further transition", "[advice]") {
   const auto after = at_rest(small_cib(dummy("a") + dummy("b")));
   CHECK(state(after, "a") == "Started n1");
   CHECK(state(after, "b") == "Started n2");
@@ -53,7 +53,7 @@ TEST_CASE("a simulation recovers a resource from a failed node, but not from one
   CHECK(state(at_rest(left), "a") == "Stopped");
 }
 
-TEST_CASE("enact: nothing is done after an operation that was told to fail", "[advice]") {
+TEST_CASE("simulate: no action runs after an operation with an injected failure", "[advice]") {
   auto document = small_cib(dummy("a") + dummy("b"));
   const auto plan = scheduler::plan(document, now);
   REQUIRE(plan.has_value());
@@ -67,7 +67,7 @@ TEST_CASE("enact: nothing is done after an operation that was told to fail", "[a
   CHECK(plan->resources[last.resource].name == "a");
 }
 
-TEST_CASE("verify: a sound configuration without a status has no findings", "[advice]") {
+TEST_CASE("verify: a valid configuration without a status section has no findings", "[advice]") {
   const auto document = small_cib(dummy("a") + R"(<primitive id="f" class="stonith" type="fence_ipmilan"/>)", "", " ",
                                   R"(<nvpair id="o2" name="no-quorum-policy" value="stop"/>)");
   auto text = document.text();
@@ -81,7 +81,7 @@ TEST_CASE("verify: a sound configuration without a status has no findings", "[ad
   CHECK(exit_code(findings) == 0);
 }
 
-TEST_CASE("verify: a constraint of a resource that does not exist is an error and names it", "[advice]") {
+TEST_CASE("verify: a constraint on an unknown resource is an error that identifies the constraint", "[advice]") {
   auto text = small_cib(dummy("a") + dummy("b"), R"(<rsc_order id="o" first="a" then="b"/>)").text();
   text.replace(text.find(R"(then="b")"), 8, R"(then="x")");
   const auto findings = verify(text, here);
@@ -92,7 +92,7 @@ TEST_CASE("verify: a constraint of a resource that does not exist is an error an
   CHECK(exit_code(findings) == 78);
 }
 
-TEST_CASE("verify: orders in a circle are told with the way round, groups included", "[advice]") {
+TEST_CASE("verify: an ordering cycle through a group is reported with its path", "[advice]") {
   const auto document = small_cib(R"(<group id="g">)" + dummy("a") + dummy("b") + "</group>" + dummy("c"),
                                   R"(<rsc_order id="o1" first="b" then="c"/><rsc_order id="o2" first="c" then="a"/>)");
   const auto findings = verify(document.text(), here);
@@ -105,7 +105,7 @@ TEST_CASE("verify: orders in a circle are told with the way round, groups includ
   CHECK(find(verify(fine.text(), here), FindingCode::order_loop) == nullptr);
 }
 
-TEST_CASE("verify: a pair that must be together and apart is a warning, and the exit code stays 0", "[advice]") {
+TEST_CASE("verify: contradictory colocation constraints cause a warning, and the exit code stays 0", "[advice]") {
   const auto document =
       small_cib(dummy("a") + dummy("b"), R"(<rsc_colocation id="c1" rsc="a" with-rsc="b" score="INFINITY"/>
       <rsc_colocation id="c2" rsc="b" with-rsc="a" score="-INFINITY"/>)");
@@ -116,7 +116,7 @@ TEST_CASE("verify: a pair that must be together and apart is a warning, and the 
   CHECK(exit_code(findings) == 0);
 }
 
-TEST_CASE("verify: a resource without any node is told with what forbids each", "[advice]") {
+TEST_CASE("verify: a resource that no node can run is reported with the constraints that ban it", "[advice]") {
   const auto document = small_cib(dummy("b"), R"(<rsc_location id="l1" rsc="b" node="n1" score="-INFINITY"/>
       <rsc_location id="l2" rsc="b" node="n2" score="-INFINITY"/>)");
   const auto findings = verify(document.text(), here);
@@ -126,7 +126,7 @@ TEST_CASE("verify: a resource without any node is told with what forbids each", 
   CHECK(homeless->message.text().find("n1: location constraint l1") != std::string::npos);
 }
 
-TEST_CASE("verify: what is wrong in one place does not hide the rest", "[advice]") {
+TEST_CASE("verify: an error in one constraint does not hide other findings", "[advice]") {
   auto text = small_cib(dummy("a") + dummy("b") + dummy("x"), R"(<rsc_order id="o" first="a" then="x"/>
       <rsc_location id="l1" rsc="b" node="n1" score="-INFINITY"/><rsc_location id="l2" rsc="b" node="n2" score="-INFINITY"/>)")
                   .text();
@@ -136,7 +136,7 @@ TEST_CASE("verify: what is wrong in one place does not hide the rest", "[advice]
   CHECK(find(findings, FindingCode::unplaceable) != nullptr);
 }
 
-TEST_CASE("verify: a node that will be fenced, and one that cannot be, are worth an exit code", "[advice]") {
+TEST_CASE("verify: a failed node that requires fencing causes exit code 78, with or without quorum", "[advice]") {
   const auto device = R"(<primitive id="f" class="stonith" type="fence_ipmilan"/>)";
   auto document = small_cib(dummy("a") + device, "", "", R"(<nvpair id="o2" name="no-quorum-policy" value="stop"/>)");
   REQUIRE(apply_event(document, {EventKind::property, "stonith-enabled=true"}, here).has_value());
@@ -152,7 +152,7 @@ TEST_CASE("verify: a node that will be fenced, and one that cannot be, are worth
   CHECK(exit_code(verify(document.text(), here)) == 78);
 }
 
-TEST_CASE("verify: options that will go are told with what takes their place", "[advice]") {
+TEST_CASE("verify: a deprecated option of an order constraint is reported and causes exit code 78", "[advice]") {
   const auto document = small_cib(R"(<clone id="c">)" + dummy("a") + "</clone>" + dummy("b"),
                                   R"(<rsc_order id="o" first="c" then="b" require-all="false"/>)");
   const auto findings = verify(document.text(), here);

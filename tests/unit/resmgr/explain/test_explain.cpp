@@ -43,7 +43,7 @@ using Texts = std::vector<std::string>;
 
 }  // namespace
 
-TEST_CASE("explain: contributions add up to the score and name their constraint", "[advice]") {
+TEST_CASE("explain: each node is listed with its score and the constraints that contribute to it", "[advice]") {
   const auto told = ask(at_rest(small_cib(dummy("db") + dummy("web"), web_with_db)), "web");
   REQUIRE(told.size() == 1);
   const auto& web = told.front();
@@ -64,12 +64,12 @@ TEST_CASE("explain: contributions add up to the score and name their constraint"
         "    -INFINITY  colocation web-with-db with db, which is on n1\n");
 }
 
-TEST_CASE("explain: the best score is told with the next one", "[advice]") {
+TEST_CASE("explain: the highest score is reported together with the second highest", "[advice]") {
   const auto told = ask(at_rest(small_cib(dummy("a"), R"(<rsc_location id="l" rsc="a" node="n2" score="50"/>)")), "a");
   CHECK(told.front().decision_details.text() == "n2: the highest score (50; next: n1 with 0)");
 }
 
-TEST_CASE("explain: a mistyped name is answered with the near one", "[advice]") {
+TEST_CASE("explain: the error for a mistyped resource name suggests a similar name", "[advice]") {
   const auto document = small_cib(dummy("web"));
   const auto situation = run_scheduler(document, here);
   REQUIRE(situation.has_value());
@@ -78,7 +78,7 @@ TEST_CASE("explain: a mistyped name is answered with the near one", "[advice]") 
   CHECK(told.error().message == "resource 'webb' does not exist; did you mean 'web'?");
 }
 
-TEST_CASE("explain: a member of a group goes with the one before it, and no constraint is named", "[advice]") {
+TEST_CASE("explain: the implicit colocation of a group member refers to no constraint", "[advice]") {
   const auto told = ask(at_rest(small_cib(R"(<group id="g">)" + dummy("a") + dummy("b") + "</group>")), "g");
   REQUIRE(told.size() == 2);
   const auto& elsewhere = told[1].nodes[1];
@@ -87,7 +87,7 @@ TEST_CASE("explain: a member of a group goes with the one before it, and no cons
   CHECK(elsewhere.reasons[0].message.text() == "implicit group colocation with a, which is on n1");
 }
 
-TEST_CASE("explain: what a bundle implies names no constraint of others", "[advice]") {
+TEST_CASE("explain: the implicit constraints of a bundle are not attributed to unrelated constraints", "[advice]") {
   const auto bundle =
       std::string(R"(<bundle id="b"><docker image="i" replicas="2"/><network ip-range-start="10.0.0.1"/>)") +
       dummy("inside") + "</bundle>";
@@ -101,7 +101,7 @@ TEST_CASE("explain: what a bundle implies names no constraint of others", "[advi
   }
 }
 
-TEST_CASE("explain: a failure is told in the agent's own words", "[advice]") {
+TEST_CASE("explain: a failure is reported with the agent's exit code and exit reason", "[advice]") {
   auto document =
       at_rest(small_cib(dummy("a", R"(<operations><op id="m" name="monitor" interval="10s"/></operations>)")));
   REQUIRE(inject_result(document, *parse_operation_spec("a_monitor_10000@n1=7"), now).has_value());
@@ -110,14 +110,14 @@ TEST_CASE("explain: a failure is told in the agent's own words", "[advice]") {
   CHECK(texts_of(told.front().failures) == Texts{"monitor on n1 returned: not running (7): Simulated action result"});
 }
 
-TEST_CASE("explain: a node that takes nothing says why", "[advice]") {
+TEST_CASE("explain: a node in standby is reported as unusable with the reason", "[advice]") {
   auto document = at_rest(small_cib(dummy("a")));
   REQUIRE(apply_event(document, {EventKind::standby, "n2"}, here).has_value());
   const auto told = ask(document, "a");
   CHECK(told.front().nodes[1].unusable.text() == "is in standby");
 }
 
-TEST_CASE("remedy: one preference is enough where the leader can come along", "[advice]") {
+TEST_CASE("remedy: one location preference is enough if the colocation primary can also move", "[advice]") {
   const auto found = remedy(at_rest(small_cib(dummy("db") + dummy("web"), web_with_db)), "web", "n2");
   REQUIRE(found.works);
   CHECK(commands(found) == Texts{"relevo constraint location web prefers n2=INFINITY"});
@@ -126,12 +126,12 @@ TEST_CASE("remedy: one preference is enough where the leader can come along", "[
   CHECK(found.side_effects[0].after == "Started n2");
 }
 
-TEST_CASE("remedy: the smallest score that does is proposed", "[advice]") {
+TEST_CASE("remedy: the smallest sufficient score is proposed", "[advice]") {
   const auto document = at_rest(small_cib(dummy("a"), R"(<rsc_location id="l" rsc="a" node="n1" score="50"/>)"));
   CHECK(commands(remedy(document, "a", "n2")) == Texts{"relevo constraint location a prefers n2=51"});
 }
 
-TEST_CASE("remedy: a preference takes the place of a ban for the same node, and says so", "[advice]") {
+TEST_CASE("remedy: a preference replaces a ban on the same node, and the replaced ban is listed", "[advice]") {
   const auto document =
       at_rest(small_cib(dummy("a"), R"(<rsc_location id="ban" rsc="a" node="n2" score="-INFINITY"/>)"));
   const auto found = remedy(document, "a", "n2");
@@ -139,7 +139,7 @@ TEST_CASE("remedy: a preference takes the place of a ban for the same node, and 
   CHECK(found.replaces == Texts{"ban"});
 }
 
-TEST_CASE("remedy: what binds it to another node has to go", "[advice]") {
+TEST_CASE("remedy: a mandatory location constraint for another node is deleted", "[advice]") {
   const auto document =
       at_rest(small_cib(dummy("a"), R"(<rsc_location id="bound" rsc="a" node="n1" score="INFINITY"/>)"));
   const auto found = remedy(document, "a", "n2");
@@ -147,7 +147,7 @@ TEST_CASE("remedy: what binds it to another node has to go", "[advice]") {
   CHECK(commands(found).back() == "relevo constraint delete bound");
 }
 
-TEST_CASE("remedy: what keeps a leader away has to go too, and nothing else is named", "[advice]") {
+TEST_CASE("remedy: a ban on the colocation primary and the standby state of the node are also removed", "[advice]") {
   const auto ban = std::string(R"(<rsc_location id="ban" rsc="db" node="n2" score="-INFINITY"/>)");
   auto document = at_rest(small_cib(dummy("db") + dummy("web"), web_with_db + ban));
   REQUIRE(apply_event(document, {EventKind::standby, "n2"}, here).has_value());
@@ -155,7 +155,7 @@ TEST_CASE("remedy: what keeps a leader away has to go too, and nothing else is n
                                                          "relevo constraint delete ban", "relevo node unstandby n2"});
 }
 
-TEST_CASE("remedy: a disabled resource is enabled, and a node that is down must come up", "[advice]") {
+TEST_CASE("remedy: a disabled resource is enabled, and an offline node must be started", "[advice]") {
   auto document = small_cib(dummy("a"));
   REQUIRE(apply_event(document, {EventKind::disable, "a"}, here).has_value());
   REQUIRE(apply_event(document, {EventKind::kill, "n1"}, here).has_value());
@@ -163,7 +163,7 @@ TEST_CASE("remedy: a disabled resource is enabled, and a node that is down must 
         Texts{"relevo resource enable a", "n1 must be online (run 'relevo cluster start' on that node)"});
 }
 
-TEST_CASE("remedy: where a copy of the same clone is, no command brings another one", "[advice]") {
+TEST_CASE("remedy: no remedy exists if the node already runs another instance of the clone", "[advice]") {
   const auto found = remedy(at_rest(small_cib(R"(<clone id="c">)" + dummy("a") + "</clone>")), "a", "n2");
   CHECK_FALSE(found.works);
   CHECK(texts_of(found.obstacles) == Texts{"another instance of the clone is already assigned to this node"});

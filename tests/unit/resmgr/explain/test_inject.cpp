@@ -18,7 +18,7 @@ std::string_view state(cib::Document& document, std::string_view node, std::stri
 }
 }  // namespace
 
-TEST_CASE("suppose: a node that fails is still expected, one that leaves is not", "[advice]") {
+TEST_CASE("inject: a failed node remains an expected member, and a node that leaves is expected down", "[advice]") {
   auto document = small_cib(dummy("A"));
   REQUIRE(inject_node_event(document, "n1", NodeEvent::fail, now).has_value());
   REQUIRE(inject_node_event(document, "N2", NodeEvent::leave, now).has_value());
@@ -27,7 +27,7 @@ TEST_CASE("suppose: a node that fails is still expected, one that leaves is not"
   CHECK(state(document, "n2", "expected") == "down");
 }
 
-TEST_CASE("suppose: only a node that comes may be unknown", "[advice]") {
+TEST_CASE("inject: an unknown node can be brought up but cannot be failed", "[advice]") {
   auto document = small_cib(dummy("A"));
   REQUIRE_FALSE(inject_node_event(document, "n9", NodeEvent::fail, now).has_value());
   CHECK(inject_node_event(document, "n9", NodeEvent::fail, now).error().kind == ErrorKind::not_found);
@@ -37,7 +37,7 @@ TEST_CASE("suppose: only a node that comes may be unknown", "[advice]") {
   CHECK(cib::validate(document).has_value());
 }
 
-TEST_CASE("suppose: an operation is named as crm_simulate names it", "[advice]") {
+TEST_CASE("inject: operation specifications are parsed in the syntax of crm_simulate", "[advice]") {
   const auto plain = parse_operation_spec("my_db_monitor_20000@n1.example.com=7");
   REQUIRE(plain.has_value());
   CHECK(plain->resource == "my_db");
@@ -54,7 +54,7 @@ TEST_CASE("suppose: an operation is named as crm_simulate names it", "[advice]")
     CHECK_FALSE(parse_operation_spec(wrong).has_value());
 }
 
-TEST_CASE("suppose: a result that is not the expected one counts as a failure, a probe's never does", "[advice]") {
+TEST_CASE("inject: an unexpected result increments the fail count, except for a probe", "[advice]") {
   auto document = small_cib(dummy("A"));
   StatusWriter record(document.root(), now);
   REQUIRE(inject_result(document, *parse_operation_spec("A_monitor_10000@n1=7"), now).has_value());
@@ -65,7 +65,7 @@ TEST_CASE("suppose: a result that is not the expected one counts as a failure, a
   CHECK_FALSE(inject_result(document, *parse_operation_spec("A_monitor_0@n7=0"), now).has_value());
 }
 
-TEST_CASE("suppose: a ticket that nobody has heard of can be granted", "[advice]") {
+TEST_CASE("inject: an unknown ticket can be granted and put in standby", "[advice]") {
   auto document = small_cib(dummy("A"));
   inject_ticket_event(document, "T", TicketEvent::grant);
   inject_ticket_event(document, "T", TicketEvent::standby);

@@ -25,7 +25,7 @@ pugi::xml_node entry(const cib::Document& document, const char* id) {
 
 }  // namespace
 
-TEST_CASE("record: a start takes the place of the probe before it and has a higher call-id", "[advice]") {
+TEST_CASE("status writer: a start replaces the preceding probe and has a higher call-id", "[advice]") {
   auto document = small_cib(dummy("A"));
   StatusWriter record(document.root(), now);
   record.write("n1", result("monitor", 7, 0, 7));
@@ -37,7 +37,8 @@ TEST_CASE("record: a start takes the place of the probe before it and has a high
   CHECK(cib::validate(document).has_value());
 }
 
-TEST_CASE("record: a failed monitor stands beside the successes and does not replace them", "[advice]") {
+TEST_CASE("status writer: a failed monitor is recorded separately and does not replace successful results",
+          "[advice]") {
   auto document = small_cib(dummy("A"));
   StatusWriter record(document.root(), now);
   record.write("n1", result("start"));
@@ -48,7 +49,7 @@ TEST_CASE("record: a failed monitor stands beside the successes and does not rep
   CHECK(xml::attribute_or(entry(document, "A_last_0"), "operation") == "start");
 }
 
-TEST_CASE("record: a stop ends the monitors of what it stops", "[advice]") {
+TEST_CASE("status writer: a stop removes the recurring monitors of the resource", "[advice]") {
   auto document = small_cib(dummy("A"));
   StatusWriter record(document.root(), now);
   record.write("n1", result("start"));
@@ -58,7 +59,7 @@ TEST_CASE("record: a stop ends the monitors of what it stops", "[advice]") {
   CHECK(xml::attribute_or(entry(document, "A_last_0"), "operation") == "stop");
 }
 
-TEST_CASE("record: a monitor that has no result yet ends as others do", "[advice]") {
+TEST_CASE("status writer: cancelling a pending monitor removes its entry", "[advice]") {
   auto document = small_cib(dummy("A"));
   StatusWriter record(document.root(), now);
   record.write("n1", result("monitor", 0, 10000));
@@ -68,7 +69,8 @@ TEST_CASE("record: a monitor that has no result yet ends as others do", "[advice
   CHECK_FALSE(entry(document, "A_monitor_10000"));
 }
 
-TEST_CASE("record: old histories name a copy of an anonymous clone by its number, and keep it", "[advice]") {
+TEST_CASE("status writer: an existing history entry with a clone instance number is reused and can be deleted",
+          "[advice]") {
   auto document = small_cib(
       dummy("A"), "",
       explain::test::node_state(
@@ -82,7 +84,7 @@ TEST_CASE("record: old histories name a copy of an anonymous clone by its number
   CHECK_FALSE(all.first_child());
 }
 
-TEST_CASE("record: failures are counted, and cleared for their own resource only", "[advice]") {
+TEST_CASE("status writer: failures are counted and cleared per resource", "[advice]") {
   auto document = small_cib(dummy("A") + dummy("AB"));
   StatusWriter record(document.root(), now);
   record.count_failure("n1", "A", "monitor_10000");
@@ -97,7 +99,7 @@ TEST_CASE("record: failures are counted, and cleared for their own resource only
   CHECK(cib::validate(document).has_value());
 }
 
-TEST_CASE("record: a node that is down holds nothing", "[advice]") {
+TEST_CASE("status writer: a node that is set down is offline and has no operation history", "[advice]") {
   auto document = small_cib(dummy("A"));
   StatusWriter record(document.root(), now);
   record.write("n2", result("start"));

@@ -45,14 +45,14 @@ executor::OperationResult failed_monitor() {
 
 }  // namespace
 
-TEST_CASE("alerts: each recipient is one call, and an alert without any is one, too", "[alerts]") {
+TEST_CASE("alerts: an agent is called once per recipient, or once if the alert has no recipients", "[alerts]") {
   CHECK(called("", node_lost).empty());
   CHECK(called(R"(<alert id="log" path="/l"/><alert id="mail" path="/m"><recipient id="r1" value="ops"/>
                   <recipient id="r2" value="boss"/></alert>)",
                node_lost) == "log, mail:ops, mail:boss");
 }
 
-TEST_CASE("alerts: the variables are those of Pacemaker, under both names", "[alerts]") {
+TEST_CASE("alerts: Pacemaker's variables are set with both the CRM_alert_ and the CRM_notify_ prefix", "[alerts]") {
   const auto cib = with_alerts(R"(<alert id="a" path="/p"><recipient id="r" value="ops"/></alert>)");
   auto call = calls_for(resource_event("n1", failed_monitor()), cib, now).at(0);
   add_sequence_and_timestamp(call, 17, {1'700'000'000, 1234, {}});
@@ -82,7 +82,7 @@ TEST_CASE("alerts: the variables are those of Pacemaker, under both names", "[al
   CHECK(call.timeout == std::chrono::seconds(30));
 }
 
-TEST_CASE("alerts: an operation that did not end in time says so", "[alerts]") {
+TEST_CASE("alerts: an operation that timed out has the description 'Timed Out'", "[alerts]") {
   auto result = failed_monitor();
   result.rc = 1;
   CHECK(resource_event("n1", result).variables.at("desc") == "error");
@@ -90,7 +90,7 @@ TEST_CASE("alerts: an operation that did not end in time says so", "[alerts]") {
   CHECK(resource_event("n1", result).variables.at("desc") == "Timed Out");
 }
 
-TEST_CASE("alerts: a fence tells who, by whom, and what came of it", "[alerts]") {
+TEST_CASE("alerts: a fencing event reports the target, the executing node, the requester and the result", "[alerts]") {
   model::Fence fence{"n2", "reboot", model::FenceState::success, "relevo-resmgrd", "n1", "n3", {}};
   CHECK(fencing_event(fence).variables.at("desc") == "Operation reboot of n2 by n3 for relevo-resmgrd@n1: OK");
   CHECK(fencing_event(fence).variables.at("rc") == "0");
@@ -100,7 +100,7 @@ TEST_CASE("alerts: a fence tells who, by whom, and what came of it", "[alerts]")
   CHECK(fencing_event(fence).variables.at("rc") != "0");
 }
 
-TEST_CASE("alerts: filters select kinds, and attributes by their names", "[alerts]") {
+TEST_CASE("alerts: filters select events by kind and attributes by name", "[alerts]") {
   const auto standby = attribute_event({"n1", "1"}, "standby", "on"), other = attribute_event({"n1", "1"}, "x", "1");
   const auto alert = [](const std::string& select) { return R"(<alert id="a" path="/p">)" + select + "</alert>"; };
   const auto resource = resource_event("n1", failed_monitor());
@@ -120,7 +120,7 @@ TEST_CASE("alerts: filters select kinds, and attributes by their names", "[alert
   CHECK(called(one, other).empty());
 }
 
-TEST_CASE("alerts: what a recipient says of itself overrides what its alert says", "[alerts]") {
+TEST_CASE("alerts: the attributes of a recipient override those of its alert", "[alerts]") {
   const auto text = R"(<alert id="a" path="/p">)" + set("instance_attributes", "i", "from", "cluster") +
                     set("instance_attributes", "j", "debug", "1") + set("meta_attributes", "m", "timeout", "15s") +
                     R"(<recipient id="r" value="x">)" + set("instance_attributes", "k", "from", "me") +
@@ -132,7 +132,7 @@ TEST_CASE("alerts: what a recipient says of itself overrides what its alert says
   CHECK(call.timestamp_format == "%s");
 }
 
-TEST_CASE("alerts: who is disabled is not called, and a disabled alert calls nobody", "[alerts]") {
+TEST_CASE("alerts: a disabled recipient is skipped, and a disabled alert skips all recipients", "[alerts]") {
   const auto alert = [](const std::string& own, const std::string& of_one) {
     return R"(<alert id="a" path="/p">)" + own + R"(<recipient id="r" value="x">)" + of_one +
            R"(</recipient><recipient id="s" value="y"/></alert>)";
@@ -145,7 +145,7 @@ TEST_CASE("alerts: who is disabled is not called, and a disabled alert calls nob
   CHECK(programs(with_alerts(alert(off, "")), now).empty());
 }
 
-TEST_CASE("alerts: a rule may give an alert another recipient's hours", "[alerts]") {
+TEST_CASE("alerts: a date rule can disable an alert", "[alerts]") {
   const auto alert = R"(<alert id="a" path="/p"><meta_attributes id="m"><rule id="r" score="0">
     <date_expression id="d" operation="gt" start="2030-01-01"/></rule><nvpair id="e" name="enabled" value="false"/>
     </meta_attributes></alert>)";
@@ -154,7 +154,7 @@ TEST_CASE("alerts: a rule may give an alert another recipient's hours", "[alerts
   CHECK(calls_for(node_lost, cib, {WallTime{1'900'000'000}, {}}).empty());
 }
 
-TEST_CASE("alerts: a timestamp has the formats of date(1)", "[alerts]") {
+TEST_CASE("alerts: timestamps support the formats of date(1)", "[alerts]") {
   EventTime at{1'700'000'000, 98'765, {}};
   at.local.tm_year = 123, at.local.tm_mon = 10, at.local.tm_mday = 4, at.local.tm_hour = 22;
   CHECK(timestamp("%H:%M:%S.%06N", at) == "22:00:00.098765");

@@ -72,8 +72,7 @@ cib::Document state(int updates, bool second_is_member) {
 
 }  // namespace
 
-TEST_CASE("alerts: who has come to the cluster tells whom it meets; a daemon that was started anew tells nothing",
-          "[alerts]") {
+TEST_CASE("alerts: a node sends membership alerts when it joins, but a daemon restart repeats no alerts", "[alerts]") {
   auto booted = told_of_everything(false);
   CHECK(told(booted) == "n1 member");
   booted.pass(std::chrono::seconds(5));
@@ -86,8 +85,7 @@ TEST_CASE("alerts: who has come to the cluster tells whom it meets; a daemon tha
   CHECK(told(restarted).starts_with("web monitor 10000 7, "));
 }
 
-TEST_CASE("alerts: a node that is lost or comes back is told once, one whose process alone has ended is not",
-          "[alerts]") {
+TEST_CASE("alerts: the loss or return of a node causes one alert, and an offline controller causes none", "[alerts]") {
   Alerting alerting;
   alerting.start(true, {});
   CHECK(alerting.collect_changes(state(1, true), "n1").empty());
@@ -97,7 +95,7 @@ TEST_CASE("alerts: a node that is lost or comes back is told once, one whose pro
   CHECK(alerting.collect_changes(state(5, true), "n1") == std::vector{alerts::node_event({"n2", "2"}, true)});
 }
 
-TEST_CASE("alerts: operations are told, but not probes, nor a monitor that says again that all is well", "[alerts]") {
+TEST_CASE("alerts: operations cause alerts, except probes, notifications and repeated monitor successes", "[alerts]") {
   auto node = told_of_everything(true);
   node.feed(done(operation("monitor", 0, 7), 7));
   CHECK(told(node).empty());
@@ -116,7 +114,7 @@ TEST_CASE("alerts: operations are told, but not probes, nor a monitor that says 
   CHECK(told(node).empty());
 }
 
-TEST_CASE("alerts: an attribute is told when it changes, and when it goes", "[alerts]") {
+TEST_CASE("alerts: an attribute causes an alert when it is set, changed or deleted", "[alerts]") {
   auto node = told_of_everything(true);
   node.ask(1, AttributeRequest{"n1", "colour", "green"});
   node.ask(2, AttributeRequest{"n1", "colour", "green"});
@@ -125,7 +123,7 @@ TEST_CASE("alerts: an attribute is told when it changes, and when it goes", "[al
   CHECK(told(node) == "colour=green, colour=red, colour=");
 }
 
-TEST_CASE("alerts: what cannot run on a host is among the cluster's notices until it can", "[alerts]") {
+TEST_CASE("alerts: an agent that cannot run is listed in the cluster notices until the problem is fixed", "[alerts]") {
   auto node = told_of_everything(true);
   const auto notices = [&] { return texts_of(cib::notices(cib::Document::parse(node.core.snapshot().cib).value())); };
   node.pass(std::chrono::seconds(1));
@@ -138,7 +136,7 @@ TEST_CASE("alerts: what cannot run on a host is among the cluster's notices unti
   CHECK(notices().empty());
 }
 
-TEST_CASE("alerts: that a person vouches for a node that is off is told as a fence", "[alerts]") {
+TEST_CASE("alerts: a manual fencing confirmation causes a fencing alert", "[alerts]") {
   auto node = told_of_everything(true);
   FenceRequest request;
   request.order.node = "n2";

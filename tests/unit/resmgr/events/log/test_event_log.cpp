@@ -42,7 +42,7 @@ cib::Document undone(const cib::Document& document, const Entry& entry) {
 
 }  // namespace
 
-TEST_CASE("journal: a change is told in words, whatever tool made it", "[journal]") {
+TEST_CASE("history: a change entry describes the CIB difference and records the user, node and client", "[journal]") {
   const cib::Document empty;
   const auto one = changed(empty, "resources", vip);
   const auto two = changed(one, "resources", stopped, cib::Verb::modify);
@@ -55,7 +55,7 @@ TEST_CASE("journal: a change is told in words, whatever tool made it", "[journal
   CHECK(entry.user + "@" + entry.origin + " " + entry.client == "root@nodo1 pcs");
 }
 
-TEST_CASE("journal: every change can be taken back, and then neither stands", "[journal]") {
+TEST_CASE("history: after an undo, neither the change nor its undo is listed as in effect", "[journal]") {
   const cib::Document empty;
   const auto one = changed(empty, "resources", vip);
   const auto two = changed(one, "resources", R"(<primitive id="VIP" description="ours"/>)", cib::Verb::modify);
@@ -72,7 +72,7 @@ TEST_CASE("journal: every change can be taken back, and then neither stands", "[
   CHECK(changes_in_effect(entries).back().fingerprint_after == fingerprint(one));
 }
 
-TEST_CASE("journal: in a history of an earlier release, what was stopped to be deleted comes back running",
+TEST_CASE("history: in entries of an earlier release, undoing a deletion also undoes the stop just before it",
           "[journal]") {
   const cib::Document empty;
   const auto one = changed(empty, "resources", vip);
@@ -86,13 +86,13 @@ TEST_CASE("journal: in a history of an earlier release, what was stopped to be d
   CHECK(changes_in_effect(entries).size() == 3);
 }
 
-TEST_CASE("journal: of changes that came at once, while the node was away, no way back is claimed", "[journal]") {
+TEST_CASE("history: an entry that combines several missed changes has no undo patch", "[journal]") {
   const cib::Document empty;
   const auto later = changed(changed(empty, "resources", vip), "resources", stopped, cib::Verb::modify);
   CHECK(change_entry(empty, later).undo.empty());
 }
 
-TEST_CASE("journal: what was written can be read, torn and strange lines are passed over", "[journal]") {
+TEST_CASE("history: encoded entries are decoded, and truncated or invalid lines are skipped", "[journal]") {
   const cib::Document empty;
   auto entry = change_entry(empty, changed(empty, "resources", vip));
   entry.at = {1700000000};

@@ -36,7 +36,7 @@ std::vector<std::int64_t> times(const std::string& text) {
 
 }  // namespace
 
-TEST_CASE("journal file: a page of it is read without the rest", "[journal]") {
+TEST_CASE("history file: a read is limited by size and by time range", "[journal]") {
   const Place place;
   for (std::int64_t at = 1000; at < 3000; ++at) (void)append_entry(place.file(), event(at / 2, 100));
   const auto page = read_range(place.file(), 1000, 0, 700);
@@ -53,7 +53,7 @@ TEST_CASE("journal file: a page of it is read without the rest", "[journal]") {
   CHECK(read_range(place.file(), 1U << 20, 5000)->text.empty());
 }
 
-TEST_CASE("journal file: a change that another host has told of is not written again", "[journal]") {
+TEST_CASE("history file: a change that is already recorded is not appended again", "[journal]") {
   const Place place;
   Entry change = event(1000);
   change.version = "0.7";
@@ -74,7 +74,7 @@ TEST_CASE("journal file: a change that another host has told of is not written a
   CHECK(written() == std::vector<std::int64_t>{1000, 1001, 1002, 1003});
 }
 
-TEST_CASE("journal file: a line that is longer than a page comes whole, and is passed over in the search",
+TEST_CASE("history file: a line above the size limit is returned in full, or skipped if outside the time range",
           "[journal]") {
   const Place place;
   for (const std::int64_t at : {1, 2, 3, 4}) (void)append_entry(place.file(), event(at, at == 3 ? 100'000 : 1));
@@ -82,7 +82,7 @@ TEST_CASE("journal file: a line that is longer than a page comes whole, and is p
   CHECK(times(read_range(place.file(), 30, 0, 3)->text) == std::vector<std::int64_t>{2});
 }
 
-TEST_CASE("journal file: more is read until it is enough", "[journal]") {
+TEST_CASE("history file: reading backwards returns at least the entries that the caller needs", "[journal]") {
   const Place place;
   for (std::int64_t at = 0; at < 3000; ++at) (void)append_entry(place.file(), event(at, 200));
   std::size_t longest = 0;
@@ -96,7 +96,7 @@ TEST_CASE("journal file: more is read until it is enough", "[journal]") {
   CHECK_FALSE(read_backwards(place.file() + ".no", no_time_limit, [](std::string_view) { return true; }));
 }
 
-TEST_CASE("journal file: what one adds while another rewrites it is there", "[journal]") {
+TEST_CASE("history file: entries that are appended during a rewrite are preserved", "[journal]") {
   const Place place;
   constexpr int lines = 2000;
   (void)append_entry(place.file(), event(0));

@@ -49,14 +49,14 @@ void check_change_wording(const std::string& sentence, const UserMessage& expect
 
 }  // namespace
 
-TEST_CASE("legacy text: the history of release 00b17e40 is read whole", "[journal]") {
+TEST_CASE("legacy text: the history of release 00b17e40 is read without loss", "[journal]") {
   CHECK(unrecognized_sentences(RELEVO_TEST_DATA "/00b17e40.txt", 82) ==
         std::set<std::string>{"asked to stop: handing the resources over", "leaving",
                               "no resource starts: fencing is enabled and there is no fence device. Create one, or set "
                               "stonith-enabled=false"});
 }
 
-TEST_CASE("legacy text: a history without marks is read whole", "[journal]") {
+TEST_CASE("legacy text: a history without event IDs is read without loss", "[journal]") {
   CHECK(unrecognized_sentences(RELEVO_SOURCE_DIR "/tests/cli/data/history", 13).empty());
 }
 
@@ -107,7 +107,7 @@ TEST_CASE("legacy text: changes are read with their arguments", "[journal]") {
   check_change_wording("db: passwd is not set any more", change::secret_unset("db", "passwd"));
 }
 
-TEST_CASE("legacy text: a secret stays hidden whatever it contains", "[journal]") {
+TEST_CASE("legacy text: a secret is hidden regardless of its content", "[journal]") {
   const std::string sentence = GENERATE(
       "db: passwd is sesame, was sesame", "db: passwd is sesame is not set any more, was sesame",
       "db: passwd is sesame has another value", "db: passwd is not set any more, was sesame", "db: pin is sesame",

@@ -18,7 +18,7 @@ namespace {
 constexpr std::int64_t begin = 1'766'000'000;
 constexpr std::size_t much = 1U << 20;
 
-/// Returns an event without a mark, as the first release wrote it.
+/// Returns an event without an event ID (the `mark` member), as the first release wrote it.
 Entry old_event(std::int64_t at, const std::vector<std::string>& what) {
   auto entry = event_entry({begin + at}, {});
   for (const auto& sentence : what) entry.description.push_back(verbatim(sentence));
@@ -171,7 +171,7 @@ class World {
 
 }  // namespace
 
-TEST_CASE("shared past: whoever was away when, all hosts end with the same, and nothing twice", "[journal]") {
+TEST_CASE("merge: after random outages all hosts have the same history without duplicates", "[journal]") {
   for (unsigned seed = 0; seed < 300; ++seed) {
     INFO("seed " << seed);
     World world(seed);
@@ -181,7 +181,7 @@ TEST_CASE("shared past: whoever was away when, all hosts end with the same, and 
   }
 }
 
-TEST_CASE("shared past: what one host saw alone is told under its name everywhere", "[journal]") {
+TEST_CASE("merge: a node-local event is attributed to its node on every host", "[journal]") {
   const auto cut_off = text_of({event(10, "a", "quorum lost: 1 of 3", "n1"), event(10, "b", "node n2 is lost", "n1")});
   const auto other = text_of({event(11, "c", "node n1 is lost"), event(12, "d", "VIP started on n2")});
   const std::vector<std::string> all = {"10 n1: quorum lost: 1 of 3", "10 n1: node n2 is lost", "11 node n1 is lost",
@@ -190,14 +190,14 @@ TEST_CASE("shared past: what one host saw alone is told under its name everywher
   CHECK(told(asked(cut_off, other)) == all);
 }
 
-TEST_CASE("shared past: the order of a second is that of who saw it", "[journal]") {
+TEST_CASE("merge: events within one second keep the order of the host that recorded them", "[journal]") {
   const auto own = text_of({event(10, "a", "VIP started on n1"), event(20, "d", "VIP started on n2")});
   const auto other = text_of({event(10, "a", "VIP started on n1"), event(20, "b", "node n1 wants to leave"),
                               event(20, "c", "VIP stopped on n1"), event(20, "d", "VIP started on n2")});
   CHECK(asked(own, other) == other);
 }
 
-TEST_CASE("shared past: much comes piece by piece, the newest first", "[journal]") {
+TEST_CASE("merge: a large history is transferred in parts, newest first", "[journal]") {
   std::vector<Entry> entries;
   for (int i = 0; i < 500; ++i) entries.push_back(event(i * 100, std::to_string(i), std::string(100, 'x')));
   const auto other = text_of(entries);
@@ -209,7 +209,7 @@ TEST_CASE("shared past: much comes piece by piece, the newest first", "[journal]
   CHECK(asked({}, other, 20'000) == other);
 }
 
-TEST_CASE("shared past: lines of the first release are taken over, and are not there twice", "[journal]") {
+TEST_CASE("merge: entries of the first release are merged without duplicates", "[journal]") {
   const auto own =
       text_of({old_event(10, {"VIP started on n1", "quorum gained: 2 of 2"}), event(5000, "a", "db started on n1")});
   const auto other =
@@ -225,12 +225,12 @@ TEST_CASE("shared past: lines of the first release are taken over, and are not t
   const auto guest = asked({}, other);
   CHECK(told(guest).front() == "12 VIP started on n1");
   CHECK(delta_for(other, summarize(guest, {begin + 100'000}), much, {begin + 100'000}).text.empty());
-  // If an event exists both with and without a mark, the entry with the mark is kept.
+  // If an event exists both with and without an event ID, the entry with the ID is kept.
   CHECK(told(merge(own, text_of({event(11, "c", "VIP started on n1")}))) ==
         std::vector<std::string>{"10 quorum gained: 2 of 2", "11 VIP started on n1", "5000 db started on n1"});
 }
 
-TEST_CASE("shared past: changes that came at once give way to each of them, and can be taken back then", "[journal]") {
+TEST_CASE("merge: a combined change is replaced by the individual changes with their undo patches", "[journal]") {
   const auto own = text_of({change(1000, 1, 2), change(2000, 2, 5, false), change(2100, 5, 6)});
   const auto other = text_of({change(1000, 1, 2), change(1500, 2, 3), change(1501, 3, 4), change(1502, 4, 5)});
   const auto changes = changes_in_effect(decode(asked(own, other)));
@@ -241,7 +241,7 @@ TEST_CASE("shared past: changes that came at once give way to each of them, and 
   }
 }
 
-TEST_CASE("shared past: what was changed apart and is gone does not stand, however late it was", "[journal]") {
+TEST_CASE("merge: a discarded change from another partition is not in effect, even if it is more recent", "[journal]") {
   const auto apart = text_of({change(1000, 1, 2), change(1700, 2, 77), change(2000, 77, 4)});
   const auto other = text_of({change(1000, 1, 2), change(1500, 2, 3), change(1501, 3, 4)});
   for (const auto& text : {asked(apart, other), asked(other, apart)}) {
@@ -253,7 +253,7 @@ TEST_CASE("shared past: what was changed apart and is gone does not stand, howev
   }
 }
 
-TEST_CASE("shared past: lines of a later release stay where they are, torn ones go", "[journal]") {
+TEST_CASE("merge: lines of a later release keep their position, and truncated lines are dropped", "[journal]") {
   const auto own = text_of({event(1000, "a", "VIP started on n1")}) + "{\"later\": 1}\n{\"at\":17,\"mar{\"at\":18}\n" +
                    text_of({event(2000, "b", "x")});
   const auto filled = merge(own, text_of({event(1500, "c", "VIP started on n2")}));
@@ -261,7 +261,7 @@ TEST_CASE("shared past: lines of a later release stay where they are, torn ones 
   CHECK(filled.find("mar{") == std::string::npos);
 }
 
-TEST_CASE("shared past: what a long journal has thrown away does not come back", "[journal]") {
+TEST_CASE("merge: entries that the retention limit removed are not fetched again", "[journal]") {
   constexpr std::int64_t day = 24 * 3600;
   std::string text;
   for (int i = 0; i < 60; ++i) text += text_of({event(i * day, std::to_string(i), std::string(100'000, 'x'))});
@@ -271,7 +271,7 @@ TEST_CASE("shared past: what a long journal has thrown away does not come back",
   CHECK(delta_for(text, summarize(kept, now), much, now).text.empty());
 }
 
-TEST_CASE("journal: 30 days are kept up to 20 MB, and older ones while all is short", "[journal]") {
+TEST_CASE("history: 30 days are kept up to 20 MB, and older entries are kept while the history is small", "[journal]") {
   constexpr std::int64_t day = 24 * 3600, now = 100 * day;
   const auto days = [&](std::int64_t first, std::int64_t last, std::size_t bytes_a_day) {
     std::string out;
@@ -290,7 +290,8 @@ TEST_CASE("journal: 30 days are kept up to 20 MB, and older ones while all is sh
   CHECK(apply_retention(much_text, {now}).size() < (20U << 20));
 }
 
-TEST_CASE("shared: the slowest clock gives all times, so the time between two events stays true", "[journal]") {
+TEST_CASE("merge: the timestamps of the slowest clock are used, which preserves the intervals between events",
+          "[journal]") {
   const auto journal_of = [](std::int64_t ahead_ms) {
     auto stop = event(5, "a", "VIP stopped on n1"), start = event(5, "b", "VIP started on n2");
     stop.ms = 95 + ahead_ms;
@@ -309,7 +310,7 @@ TEST_CASE("shared: the slowest clock gives all times, so the time between two ev
   CHECK(start.placement_reason == "only");
 }
 
-TEST_CASE("merge: the copy of an earlier release gains the codes of the other copy", "[journal]") {
+TEST_CASE("merge: an event from an earlier release gains the message codes of the other host's copy", "[journal]") {
   const auto old_ms = GENERATE(100, 200, 300);
   const auto old_line =
       fmt::format(R"({{"at":{},"mark":"a","ms":{},"what":["node n1 is lost"]}})", begin, old_ms) + "\n";
