@@ -10,7 +10,7 @@ using namespace relevo;
 using namespace relevo::cli::hostd;
 using namespace relevo::cli::hostd::api;
 
-TEST_CASE("routes: GET changes nothing, and what changes something takes POST only", "[hostd_page]") {
+TEST_CASE("routes: a path resolves to its endpoint, and endpoints that change state accept only POST", "[hostd_page]") {
   for (const auto* path : {"login", "logout", "confirm", "plan", "apply", "cluster/start", "cluster/stop"}) {
     const auto found = find_route("GET", std::string(api_prefix) + path);
     CHECK(found.route == nullptr);
@@ -24,14 +24,15 @@ TEST_CASE("routes: GET changes nothing, and what changes something takes POST on
   CHECK(find_route("GET", "/relevo/v1/agents/ocf:heartbeat:IPaddr2").route->endpoint == Endpoint::agent);
 }
 
-TEST_CASE("routes: only two are for everybody", "[hostd_page]") {
+TEST_CASE("routes: only 'about' and 'login' are available without a session", "[hostd_page]") {
   std::vector<std::string_view> open;
   for (const auto& route : routes())
     if (route.role == Role::none) open.push_back(route.path);
   CHECK(open == std::vector<std::string_view>{"about", "login"});
 }
 
-TEST_CASE("routes: addresses are taken apart with their escapes", "[hostd_page]") {
+TEST_CASE("routes: the path and query of a request target are percent-decoded, and invalid escapes are rejected",
+          "[hostd_page]") {
   const auto target = read_target("/relevo/v1/explain/a%20b%2Fc?before=12&x=%3d");
   REQUIRE(target);
   CHECK(target->path == "/relevo/v1/explain/a b/c");
@@ -42,7 +43,8 @@ TEST_CASE("routes: addresses are taken apart with their escapes", "[hostd_page]"
   CHECK_FALSE(read_target("/%2"));
 }
 
-TEST_CASE("bodies: one object, not too deep, no name twice, nothing unknown", "[hostd_page]") {
+TEST_CASE("request body: must be a JSON object with at most 32 levels and no duplicate or unknown members",
+          "[hostd_page]") {
   CHECK(read_body("")->empty());
   CHECK((*read_body(R"({"a":{"b":1},"c":{"b":2}})"))["c"]["b"] == 2);
   CHECK_FALSE(read_body(R"({"a":1,"a":2})"));
@@ -60,7 +62,8 @@ TEST_CASE("bodies: one object, not too deep, no name twice, nothing unknown", "[
   CHECK_FALSE(check_members({{"user", "ana"}, {"admin", true}}, known));
 }
 
-TEST_CASE("answers: the headers that keep other pages out, and none that holds for a whole name", "[hostd_page]") {
+TEST_CASE("responses: a JSON response has the security headers, but no Strict-Transport-Security or Server header",
+          "[hostd_page]") {
   const auto answer = json_response({{"a", 1}});
   const auto header = [&](const std::string& name) {
     const auto found =
@@ -79,7 +82,7 @@ TEST_CASE("answers: the headers that keep other pages out, and none that holds f
   CHECK(answer.body == "{\"a\":1}\n");
 }
 
-TEST_CASE("answers: each kind of error has its code", "[hostd_page]") {
+TEST_CASE("responses: each error kind maps to an HTTP status code", "[hostd_page]") {
   const auto status = [](ErrorKind kind) { return error_response(Error{verbatim("no"), kind}).status; };
   for (const auto kind : {ErrorKind::no_quorum, ErrorKind::not_connected, ErrorKind::try_again, ErrorKind::timeout})
     CHECK(status(kind) == 503);
@@ -89,7 +92,8 @@ TEST_CASE("answers: each kind of error has its code", "[hostd_page]") {
   CHECK(status(ErrorKind::failed) == 400);
 }
 
-TEST_CASE("answers: a changing request comes from this very page", "[hostd_page]") {
+TEST_CASE("origin check: Origin must match the scheme, host and port, and Sec-Fetch-Site must be same-origin if set",
+          "[hostd_page]") {
   const auto from = [](const std::string& origin, const std::string& site) {
     io::HttpRequest request;
     request.headers = {{"host", "172.31.0.100:2224"}, {"origin", origin}};

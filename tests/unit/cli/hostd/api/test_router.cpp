@@ -38,8 +38,7 @@ void change_concurrently_before(ResourceManager& manager, int attempt) {
 
 }  // namespace
 
-TEST_CASE("front: a login opens the state; a cookie without the page's key, or with another, opens nothing",
-          "[hostd_page]") {
+TEST_CASE("router: reading the state requires both the cookie and the browser key of the same login", "[hostd_page]") {
   World world;
   CHECK(world.get("state").status == 401);
   const auto login = world.log_in("ana");
@@ -54,7 +53,7 @@ TEST_CASE("front: a login opens the state; a cookie without the page's key, or w
   CHECK(me["cluster"] == "shop");
 }
 
-TEST_CASE("front: unknown users and wrong passwords sound alike, and a sent session number is never taken over",
+TEST_CASE("router: an unknown user and a wrong password get the same response, and each login gets a new session ID",
           "[hostd_page]") {
   World world;
   const auto wrong = world.post("login", {{"user", "ana"}, {"password", "x"}});
@@ -73,7 +72,7 @@ TEST_CASE("front: unknown users and wrong passwords sound alike, and a sent sess
   CHECK(number_of(second) != number_of(first));
 }
 
-TEST_CASE("front: after a logout the old cookie and key are worth nothing", "[hostd_page]") {
+TEST_CASE("router: a logout invalidates that session but not the user's other sessions", "[hostd_page]") {
   World world;
   const auto login = world.log_in("ana"), other = world.log_in("ana");
   CHECK(world.post("logout", json::object(), login).status == 200);
@@ -81,7 +80,8 @@ TEST_CASE("front: after a logout the old cookie and key are worth nothing", "[ho
   CHECK(world.get("state", other).status == 200);
 }
 
-TEST_CASE("front: an account that is gone is out, with whatever session", "[hostd_page]") {
+TEST_CASE("router: the session of a removed account gets 401, or 503 if the account cannot be checked",
+          "[hostd_page]") {
   World world;
   const auto login = world.log_in("vera");
   world.accounts.roles.erase("vera");
@@ -93,7 +93,7 @@ TEST_CASE("front: an account that is gone is out, with whatever session", "[host
   CHECK(other.get("state", login).status == 503);  // the account may be valid, so the web UI should retry
 }
 
-TEST_CASE("front: changes from elsewhere are refused", "[hostd_page]") {
+TEST_CASE("router: a POST request with a foreign or missing Origin header is rejected", "[hostd_page]") {
   World world;
   const auto login = world.log_in("ana");
   auto request = world.request("apply", {{"do", "standby"}, {"node", "nodo1"}}, login);
@@ -112,7 +112,8 @@ TEST_CASE("front: changes from elsewhere are refused", "[hostd_page]") {
   CHECK(world.manager->changes.empty());
 }
 
-TEST_CASE("front: each address as each role", "[hostd_page]") {
+TEST_CASE("router: every route enforces its minimum role, and no response contains a configured password",
+          "[hostd_page]") {
   World world;
   const std::map<Role, Login> logins{{Role::none, {}},
                                      {Role::viewer, world.log_in("vera")},
@@ -136,7 +137,7 @@ TEST_CASE("front: each address as each role", "[hostd_page]") {
   CHECK(world.carried_out == std::vector<std::string>{"ana all start", "ana all stop", "ana states ", "ana invite "});
 }
 
-TEST_CASE("front: what was seen is done, once, in the name of who confirmed it", "[hostd_page]") {
+TEST_CASE("router: a previewed change is applied once and is attributed to the user who confirmed it", "[hostd_page]") {
   World world;
   const auto login = world.log_in("olga");
   json order{{"do", "standby"}, {"node", "nodo1"}};
@@ -152,7 +153,8 @@ TEST_CASE("front: what was seen is done, once, in the name of who confirmed it",
   CHECK(json::parse(done.body)["version"] == cib::to_string(world.manager->document.version()));
 }
 
-TEST_CASE("front: when the plan has changed meanwhile nothing is done, and the new one is shown", "[hostd_page]") {
+TEST_CASE("router: if the plan has changed since the preview, nothing is applied and the new plan is returned",
+          "[hostd_page]") {
   World world;
   const auto login = world.log_in("ana");
   json order{{"do", "standby"}, {"node", "nodo1"}};
@@ -167,14 +169,15 @@ TEST_CASE("front: when the plan has changed meanwhile nothing is done, and the n
   CHECK(world.post("apply", order, login).status == 200);
 }
 
-TEST_CASE("front: an operator may not configure, also where the address is open to him", "[hostd_page]") {
+TEST_CASE("router: an operator cannot delete a resource, although the role has access to the apply route",
+          "[hostd_page]") {
   World world;
   const json removal{{"do", "delete"}, {"resource", "web"}, {"digest", ""}};
   CHECK(id_of(world.post("apply", removal, world.log_in("olga"))) == "role");
   CHECK(id_of(world.post("apply", removal, world.log_in("ana"))) == "changed");
 }
 
-TEST_CASE("front: who has pressed no key for a quarter of an hour may look, and changes after a password",
+TEST_CASE("router: an idle session is read-only until the password is confirmed, and setting a secret needs it too",
           "[hostd_page]") {
   World world;
   (void)world.log_in("ana");  // the first login creates the session key
@@ -200,7 +203,7 @@ TEST_CASE("front: who has pressed no key for a quarter of an hour may look, and 
   CHECK(json::parse(confirmed.body)["change_until"] >= now + 900);
 }
 
-TEST_CASE("front: an open page hears nothing more after its logout, without its account, and when its time is over",
+TEST_CASE("router: an event stream is closed after a logout, the removal of the account or the session's expiry",
           "[hostd_page]") {
   World world;
   const auto ana = world.log_in("ana"), vera = world.log_in("vera"), olga = world.log_in("olga");
@@ -224,7 +227,7 @@ TEST_CASE("front: an open page hears nothing more after its logout, without its 
   world.await("event: beat");  // only olga's stream is still open
 }
 
-TEST_CASE("front: an address takes the members that it knows, and no others", "[hostd_page]") {
+TEST_CASE("router: every POST route rejects a body with an unknown member", "[hostd_page]") {
   World world;
   const auto login = world.log_in("ana");
   for (const auto& route : cli::hostd::api::routes()) {
@@ -240,7 +243,8 @@ TEST_CASE("front: an address takes the members that it knows, and no others", "[
   CHECK(world.carried_out.empty());
 }
 
-TEST_CASE("front: a stream begins with the state and follows each change", "[hostd_page]") {
+TEST_CASE("router: an event stream sends the state, then changes and heartbeats, and a ninth stream is refused",
+          "[hostd_page]") {
   World world;
   const auto login = world.log_in("vera");
   CHECK(world.get("live", login).status == 200);
@@ -258,7 +262,7 @@ TEST_CASE("front: a stream begins with the state and follows each change", "[hos
   CHECK(world.get("live", login).status == 429);
 }
 
-TEST_CASE("front: a change brings what has happened, without a request", "[hostd_page]") {
+TEST_CASE("router: the event stream includes new history events, and the state response does not", "[hostd_page]") {
   World world;
   const auto login = world.log_in("vera");
   CHECK(world.get("live", login).status == 200);
@@ -271,7 +275,8 @@ TEST_CASE("front: a change brings what has happened, without a request", "[hostd
   CHECK_FALSE(json::parse(world.get("state", login).body).contains("events"));
 }
 
-TEST_CASE("front: a fence is asked for in the name of who confirmed it, and a refusal says why", "[hostd_page]") {
+TEST_CASE("router: a fencing request is attributed to the user who confirmed it, and a failure returns its reason",
+          "[hostd_page]") {
   World world;
   const auto login = world.log_in("ana");
   json order{{"do", "fence"}, {"node", "nodo2"}};
@@ -287,7 +292,7 @@ TEST_CASE("front: a fence is asked for in the name of who confirmed it, and a re
   CHECK(world.manager->changes.empty());
 }
 
-TEST_CASE("front: a value that is refused names its field", "[hostd_page]") {
+TEST_CASE("router: the error for an invalid value names the field", "[hostd_page]") {
   World world;
   const auto answer = world.post("plan", {{"do", "prefer"}, {"resource", "VIP"}, {"node", "nodo2"}, {"score", "much"}},
                                  world.log_in("vera"));
@@ -297,14 +302,16 @@ TEST_CASE("front: a value that is refused names its field", "[hostd_page]") {
   CHECK(error.at("said").at(0).at("id") == "edit.invalid_score");
 }
 
-TEST_CASE("front: nobody in particular learns that this host takes over, and nothing else", "[hostd_page]") {
+TEST_CASE("router: without a login, 'about' reveals only the API version and whether the node is taking over",
+          "[hostd_page]") {
   World calm, busy;
   busy.manager->document = test::busy_cluster("VIP", "start");
   CHECK(json::parse(calm.get("about").body) == json{{"relevo", 1}});
   CHECK(json::parse(busy.get("about").body) == json{{"relevo", 1}, {"taking_over", true}});
 }
 
-TEST_CASE("front: whoever looks knows where an address goes before it does", "[hostd_page]") {
+TEST_CASE("router: the event stream announces the target node of a virtual IP before the change is applied",
+          "[hostd_page]") {
   World world;
   const auto login = world.log_in("ana");
   CHECK(world.get("live", login).status == 200);
@@ -321,7 +328,7 @@ TEST_CASE("front: whoever looks knows where an address goes before it does", "[h
   CHECK(world.carried_out.empty());
 }
 
-TEST_CASE("front: a resource manager that is stuck keeps nobody from stopping the cluster", "[hostd_page]") {
+TEST_CASE("router: the cluster can be stopped while the resource manager does not respond", "[hostd_page]") {
   World world;
   const auto login = world.log_in("ana");
   CHECK(world.get("state", login).status == 200);
@@ -331,7 +338,7 @@ TEST_CASE("front: a resource manager that is stuck keeps nobody from stopping th
   CHECK(world.carried_out == std::vector<std::string>{"ana all stop"});
 }
 
-TEST_CASE("front: a link that is down is told while somebody looks, though the cluster says nothing of it",
+TEST_CASE("router: the event stream reports a link that is down without a notification from the resource manager",
           "[hostd_page]") {
   World world;
   const auto link = [](const char* address, bool is_up) {
@@ -344,7 +351,8 @@ TEST_CASE("front: a link that is down is told while somebody looks, though the c
   world.await("attention");
 }
 
-TEST_CASE("front: an admin sees the hosts, also one that is silent, and lets others in", "[hostd_page]") {
+TEST_CASE("router: an administrator can list the hosts, including an unreachable one, and invite a new host",
+          "[hostd_page]") {
   World world;
   const auto ana = world.log_in("ana");
   world.book.put("host/nodo2", {{"key", "AAAA"}, {"address", "172.31.0.12"}, {"port", 3333U}}, "nodo1");
@@ -361,7 +369,7 @@ TEST_CASE("front: an admin sees the hosts, also one that is silent, and lets oth
   CHECK(world.carried_out.back() == "ana invite 172.31.0.11");
 }
 
-TEST_CASE("front: hostd.conf says how long a login is good, without a restart", "[hostd_page]") {
+TEST_CASE("router: session lifetimes from hostd.conf take effect without a restart", "[hostd_page]") {
   World world;
   const auto granted = [&](const char* name) {
     const auto answer = json::parse(world.post("login", {{"user", "ana"}, {"password", "anaana"}}).body);
@@ -375,7 +383,7 @@ TEST_CASE("front: hostd.conf says how long a login is good, without a restart", 
   CHECK(std::abs(granted("watch_until") - 7200) < 60);
 }
 
-TEST_CASE("front: how long a request may be depends on who sends it, and a refusal is like all others",
+TEST_CASE("router: the body size limit depends on the route and session, and a 413 has the standard error format",
           "[hostd_page]") {
   World world;
   const auto login = world.log_in("ana");
@@ -390,7 +398,7 @@ TEST_CASE("front: how long a request may be depends on who sends it, and a refus
   CHECK(refused.headers == world.get("nothing").headers);
 }
 
-TEST_CASE("front: the bare address and /ui lead to the page", "[hostd_page]") {
+TEST_CASE("router: /, /ui, /ui/ and /manage/ redirect to /manage", "[hostd_page]") {
   World world;
   for (const auto* path : {"/", "/ui", "/ui/", "/manage/"}) {
     auto request = world.request("", json());
@@ -401,7 +409,7 @@ TEST_CASE("front: the bare address and /ui lead to the page", "[hostd_page]") {
   }
 }
 
-TEST_CASE("front: of many changes at once each bears the name of who sent it", "[hostd_page]") {
+TEST_CASE("router: each of many concurrent changes is attributed to the user who sent it", "[hostd_page]") {
   World world;
   world.accounts.roles["eva"] = Role::admin;
   const std::map<std::string, Login> logins{{"ana", world.log_in("ana")}, {"eva", world.log_in("eva")}};
@@ -423,7 +431,7 @@ TEST_CASE("front: of many changes at once each bears the name of who sent it", "
     CHECK(change.operations.at(0).xml.find("value=\"" + change.user) != std::string::npos);
 }
 
-TEST_CASE("front: a start or stop without nodes affects only the local cluster", "[hostd_page]") {
+TEST_CASE("router: a start or stop without nodes affects only the local cluster", "[hostd_page]") {
   World world;
   const auto login = world.log_in("ana");
   for (const auto* host : {"host/nodo1", "host/nodo2", "host/nodo2.example.com", "host/other"})
@@ -442,7 +450,7 @@ TEST_CASE("front: a start or stop without nodes affects only the local cluster",
   }
 }
 
-TEST_CASE("front: a move removes its constraint only after the cluster has become idle", "[hostd_page]") {
+TEST_CASE("router: a move removes its constraint only after the cluster has become idle", "[hostd_page]") {
   for (const bool times_out : {false, true}) {
     World world;
     world.manager->fails_wait_idle = times_out;
@@ -456,7 +464,7 @@ TEST_CASE("front: a move removes its constraint only after the cluster has becom
   }
 }
 
-TEST_CASE("front: a change that conflicts with a concurrent one is not applied, and gets a new preview",
+TEST_CASE("router: a change that conflicts with a concurrent one is not applied, and gets a new preview",
           "[hostd_page]") {
   World world;
   const auto login = world.log_in("ana");
@@ -477,7 +485,7 @@ TEST_CASE("front: a change that conflicts with a concurrent one is not applied, 
   CHECK(world.manager->changes[0].user == "ana");
 }
 
-TEST_CASE("front: the second step of a move is derived again after a conflict", "[hostd_page]") {
+TEST_CASE("router: the second step of a move is derived again after a conflict", "[hostd_page]") {
   World world;
   const auto login = world.log_in("ana");
   json request{{"do", "move"}, {"resource", "VIP"}, {"node", "nodo2"}};

@@ -17,7 +17,8 @@ const Session ana{"ana", "0123", digest_of("page key"), {1000}, {1900}, {44200}}
 
 }  // namespace
 
-TEST_CASE("session: what was sealed opens with the page's key, on every host that has the seal's", "[hostd_page]") {
+TEST_CASE("session: decryption requires the session key and the browser's key, and fails after the session expires",
+          "[hostd_page]") {
   const auto sealed = encrypt_session(ana, key, {7});
   CHECK(decrypt_session(sealed, "page key", key, {1500}) == ana);
   CHECK_FALSE(decrypt_session(sealed, "another", key, {1500}));
@@ -28,7 +29,8 @@ TEST_CASE("session: what was sealed opens with the page's key, on every host tha
   CHECK(sealed.find("ana") == std::string::npos);
 }
 
-TEST_CASE("session: one changed bit, one character too many or too few, and it does not open", "[hostd_page]") {
+TEST_CASE("session: decryption fails if the cookie has a flipped bit, is truncated or has an extra character",
+          "[hostd_page]") {
   const auto sealed = encrypt_session(ana, key, {7});
   for (std::size_t i = 0; i < sealed.size(); ++i) {
     for (int bit = 0; bit < 8; ++bit) {
@@ -41,14 +43,16 @@ TEST_CASE("session: one changed bit, one character too many or too few, and it d
   CHECK_FALSE(decrypt_session(sealed + "A", "page key", key, {1500}));
 }
 
-TEST_CASE("session: the cookie belongs to this host, to HTTPS and to no script", "[hostd_page]") {
+TEST_CASE("session: the cookie is host-only, Secure and HttpOnly, and is found only by its exact name",
+          "[hostd_page]") {
   CHECK(set_cookie("x") == "__Host-relevo=x; Secure; HttpOnly; SameSite=Strict; Path=/");
   CHECK(set_cookie("") == "__Host-relevo=; Secure; HttpOnly; SameSite=Strict; Path=/; Max-Age=0");
   CHECK(find_cookie("a=1; __Host-relevo=x; b=2") == "x");
   CHECK(find_cookie("__Host-relevo2=x; X__Host-relevo=y").empty());
 }
 
-TEST_CASE("attempts: after five wrong passwords the waits double, for that user at that address only", "[hostd_page]") {
+TEST_CASE("login limiter: after five wrong passwords the delay doubles up to 60 s, only for that user and address",
+          "[hostd_page]") {
   LoginLimiter attempts;
   Instant now{1h};
   const auto try_wrong = [&](const std::string& address) {
@@ -67,7 +71,7 @@ TEST_CASE("attempts: after five wrong passwords the waits double, for that user 
   }
 }
 
-TEST_CASE("attempts: what was wrong a minute ago counts no more", "[hostd_page]") {
+TEST_CASE("login limiter: failed logins expire after one minute", "[hostd_page]") {
   LoginLimiter attempts;
   Instant now{1h};
   for (int i = 0; i < 20; ++i) {
@@ -77,7 +81,7 @@ TEST_CASE("attempts: what was wrong a minute ago counts no more", "[hostd_page]"
   }
 }
 
-TEST_CASE("roles: an account that is locked or removed is out after seconds, unless the host is too busy to say",
+TEST_CASE("role cache: a role is valid for 4 s, and for one minute as a fallback if the account cannot be checked",
           "[hostd_page]") {
   const Instant start{1h};
   RoleCache roles;
@@ -94,7 +98,8 @@ TEST_CASE("roles: an account that is locked or removed is out after seconds, unl
   CHECK_FALSE(roles.recent("ana", start + 62s));
 }
 
-TEST_CASE("attempts: the right password ends the waits, and only two are checked at once", "[hostd_page]") {
+TEST_CASE("login limiter: a correct password causes no delay, and each address is limited to two concurrent checks",
+          "[hostd_page]") {
   LoginLimiter attempts;
   const Instant now{1h};
   for (int i = 0; i < 4; ++i) {

@@ -41,7 +41,8 @@ json picture(const cib::Document& document, bool is_idle = true, const std::stri
 
 }  // namespace
 
-TEST_CASE("state: what runs where, since when, and who would take over", "[hostd_page]") {
+TEST_CASE("state: a healthy cluster reports its votes and each resource's node, start time and failover target",
+          "[hostd_page]") {
   const auto state = picture(test::cluster());
   INFO(state.dump(2));
   CHECK(state["revision"] == "0.7.3");
@@ -68,7 +69,7 @@ TEST_CASE("state: what runs where, since when, and who would take over", "[hostd
   CHECK(state["troubles"][0]["id"] == "no_fencing");
 }
 
-TEST_CASE("state: a resource that nobody runs is down, and stands first", "[hostd_page]") {
+TEST_CASE("state: a stopped resource is listed first and marks the cluster as down", "[hostd_page]") {
   const auto state = picture(test::cluster(R"(<rsc_location id="a" rsc="web" node="nodo1.example.com" score="0"/>)"));
   CHECK(state["cluster"]["verdict"] == "ok");
   auto text = test::cluster_text();
@@ -86,8 +87,7 @@ TEST_CASE("state: a resource that nobody runs is down, and stands first", "[host
   CHECK(picture(*document, false)["resources"][0]["state"] == "starting");  // the cluster is not idle yet
 }
 
-TEST_CASE("state: what takes its time to stop, or is about to start elsewhere, is under way and not down",
-          "[hostd_page]") {
+TEST_CASE("state: a resource that is stopping or is about to start does not mark the cluster as down", "[hostd_page]") {
   const auto web_of = [](const json& state) {
     INFO(state.dump(2));
     CHECK(state["cluster"]["verdict"] == "ok");
@@ -110,7 +110,8 @@ TEST_CASE("state: what takes its time to stop, or is about to start elsewhere, i
   CHECK(starting["moves_to"] == moves.at("web"));
 }
 
-TEST_CASE("state: where the last votes would go, nobody takes over; unless quorum does not matter", "[hostd_page]") {
+TEST_CASE("state: there is no failover target if the failure would lose quorum, unless no-quorum-policy is ignore",
+          "[hostd_page]") {
   const auto* last = "quorate: 2 of 3 expected votes, 2 needed";
   const auto heir = [&](const std::string& text) {
     const auto document = cib::Document::parse(text);
@@ -123,7 +124,7 @@ TEST_CASE("state: where the last votes would go, nobody takes over; unless quoru
   CHECK(heir(text) == "nodo2.example.com");
 }
 
-TEST_CASE("state: without quorum that is the first thing to know", "[hostd_page]") {
+TEST_CASE("state: quorum loss is the first problem listed, and its time comes from the event history", "[hostd_page]") {
   auto text = test::cluster_text();
   const std::string there = R"(uname="nodo2.example.com" in_ccm="true" crmd="online")";
   text.replace(text.find(there), there.size(), R"(uname="nodo2.example.com" in_ccm="false" crmd="offline")");
@@ -161,7 +162,7 @@ TEST_CASE("state: the vote counts come from the arguments of the quorum reason",
   CHECK(state["cluster"]["quorum"] == snapshot.quorum_reason.text());
 }
 
-TEST_CASE("state: a copy for a node that is not there is not missed", "[hostd_page]") {
+TEST_CASE("state: a clone instance for an offline node is not reported as stopped", "[hostd_page]") {
   auto text = test::cluster_text();
   const std::string web = R"(<primitive id="web" class="ocf" provider="heartbeat" type="Dummy"/>)";
   text.replace(text.find(web), web.size(), "<clone id=\"webs\">" + web + "</clone>");
@@ -176,7 +177,8 @@ TEST_CASE("state: a copy for a node that is not there is not missed", "[hostd_pa
   for (const auto& one : state["resources"]) CHECK(one["state"] == "started");
 }
 
-TEST_CASE("state: failures are counted where a number of them makes the resource leave", "[hostd_page]") {
+TEST_CASE("state: fail counts are summed per resource and node, and reported only if migration-threshold is set",
+          "[hostd_page]") {
   auto text = test::cluster_text();
   const auto put = [&](const std::string& before, const std::string& more) { text.insert(text.find(before), more); };
   put("<lrm id=\"1\"", R"(<transient_attributes id="1"><instance_attributes id="t">
@@ -189,7 +191,7 @@ TEST_CASE("state: failures are counted where a number of them makes the resource
   CHECK(counted() == json::array({{{"resource", "VIP"}, {"node", "nodo1.example.com"}, {"count", 3}, {"limit", 5}}}));
 }
 
-TEST_CASE("state: fencing that is on without a device is the first thing to know", "[hostd_page]") {
+TEST_CASE("state: fencing that is enabled without a fence device is the first problem listed", "[hostd_page]") {
   auto text = test::cluster_text();
   const std::string off = R"(name="stonith-enabled" value="false")";
   text.replace(text.find(off), off.size(), R"(name="stonith-enabled" value="true")");
@@ -202,7 +204,7 @@ TEST_CASE("state: fencing that is on without a device is the first thing to know
   CHECK(state["resources"][0]["if_fails"][0]["to"] == "");
 }
 
-TEST_CASE("state: a node that could not be fenced is told until it is back; what it ran is not known to run",
+TEST_CASE("state: failed fencing is reported until the node is fenced or rejoins, and its resources are 'unknown'",
           "[hostd_page]") {
   auto text = test::cluster_text();
   const std::string off = R"(name="stonith-enabled" value="false")";
@@ -245,7 +247,7 @@ TEST_CASE("state: a node that could not be fenced is told until it is back; what
     for (const auto& trouble : other["troubles"]) CHECK(trouble["id"] != "fence_failed");
 }
 
-TEST_CASE("state: a node that could not stop something is to be fenced, though it is online", "[hostd_page]") {
+TEST_CASE("state: an online node with a failed stop is unclean but is not reported as lost", "[hostd_page]") {
   auto text = test::cluster_text();
   const std::string off = R"(name="stonith-enabled" value="false")", resources = "<resources>";
   text.replace(text.find(off), off.size(), R"(name="stonith-enabled" value="true")");
@@ -262,7 +264,8 @@ TEST_CASE("state: a node that could not stop something is to be fenced, though i
   for (const auto& trouble : state["troubles"]) CHECK(trouble["id"] != "node_lost");
 }
 
-TEST_CASE("state: a host without a cluster is told apart from one where it does not run", "[hostd_page]") {
+TEST_CASE("state: a host without a cluster configuration is distinguished from one whose cluster is not running",
+          "[hostd_page]") {
   const auto folder = std::filesystem::temp_directory_path() / fmt::format("relevo-painter-{}", ::getpid());
   const io::Root root{folder.string()};
   std::filesystem::create_directories(folder / "etc/corosync");
@@ -279,7 +282,7 @@ TEST_CASE("state: a host without a cluster is told apart from one where it does 
   std::filesystem::remove_all(folder);
 }
 
-TEST_CASE("state: links belong to their node; without a report there are none, and a lost node has no broken link",
+TEST_CASE("state: link status is added only to nodes in the report, and a node with all links down adds no problem",
           "[hostd_page]") {
   const auto plain = picture(test::cluster());
   const auto with = [&](const std::string& report) {
@@ -296,7 +299,7 @@ TEST_CASE("state: links belong to their node; without a report there are none, a
   CHECK(lost["troubles"] == plain["troubles"]);
 }
 
-TEST_CASE("details: secrets are named, and never sent", "[hostd_page]") {
+TEST_CASE("details: secret parameters are marked, and their values are omitted", "[hostd_page]") {
   const auto private_ip = [](const edit::Agent&) {
     return edit::parse_metadata(
         R"(<resource-agent name="IPaddr2"><parameters><parameter name="ip" private="1"/></parameters></resource-agent>)");
@@ -311,7 +314,7 @@ TEST_CASE("details: secrets are named, and never sent", "[hostd_page]") {
   CHECK_FALSE(settings_of(test::cluster(), "VIPP", {}));
 }
 
-TEST_CASE("details: constraints are sentences, and scores have their reasons", "[hostd_page]") {
+TEST_CASE("details: constraints are described in sentences, and scores list their reasons", "[hostd_page]") {
   const auto document = test::cluster(
       R"(<rsc_location id="l" rsc="VIP" node="nodo1.example.com" score="INFINITY"/><rsc_colocation id="c" rsc="web" with-rsc="VIP" score="INFINITY"/>)");
   const auto settings = settings_of(document, "VIP", {});

@@ -26,7 +26,8 @@ void put_in(json& state, const json& news) {
 
 }  // namespace
 
-TEST_CASE("changes: any row of states, change by change, ends where the whole state is", "[hostd_page]") {
+TEST_CASE("state diff: applying each update reproduces the full state with less than half of the data",
+          "[hostd_page]") {
   Rng rng(7);
   json whole = json::object(), seen = json::object();
   std::size_t of_changes = 0, of_states = 0;

@@ -34,7 +34,8 @@ TYAPYbHpvelL6ePFXclY4g==
 
 }  // namespace
 
-TEST_CASE("certificate: what it says of itself", "[hostd]") {
+TEST_CASE("certificate: parsing returns the expiry time and whether Relevo generated it, and rejects invalid PEM",
+          "[hostd]") {
   io::Loop loop;
   const auto facts = io::read_certificate(resmgr::text_of(old_one(10), "certificate"));
   REQUIRE(facts);
@@ -43,7 +44,7 @@ TEST_CASE("certificate: what it says of itself", "[hostd]") {
   CHECK_FALSE(io::read_certificate("-----BEGIN CERTIFICATE-----\nxyz\n"));
 }
 
-TEST_CASE("certificate: another one is made 30 days before the end, for the names of that day, and not before",
+TEST_CASE("certificate: is renewed with the current names if it expires in 20 days, but not if it expires in 40",
           "[hostd]") {
   io::Loop loop;
   for (const int days : {20, 40}) {
@@ -67,7 +68,7 @@ TEST_CASE("certificate: another one is made 30 days before the end, for the name
   }
 }
 
-TEST_CASE("certificate: a host that joins others takes theirs, and the session key, whoever has the greater name",
+TEST_CASE("certificate: a joining host adopts the existing certificate and session key, even if its name sorts last",
           "[hostd]") {
   io::Loop loop;
   Neighbour old(loop, "nodo1"), guest(loop, "nodo9");
@@ -85,9 +86,8 @@ TEST_CASE("certificate: a host that joins others takes theirs, and the session k
   CHECK(old.host->shared_data().store().get("session/key") == "old");
 }
 
-TEST_CASE(
-    "certificate: hosts that come together get one with the names of all, unless it has them or is the site's own",
-    "[hostd]") {
+TEST_CASE("certificate: is regenerated to include joining hosts, unless it has their names or is a custom one",
+          "[hostd]") {
   io::Loop loop;
   Neighbour host(loop, "nodo1");
   host.answers["names"] = {{"names", {"172.31.0.100"}}};
@@ -109,8 +109,7 @@ TEST_CASE(
   CHECK(after_joining({"nodo4"}) == site_certificate);
 }
 
-TEST_CASE("certificate: the site's own stays when a host is removed, and who removes it learns what is left to do",
-          "[hostd]") {
+TEST_CASE("certificate: removing a host keeps a custom certificate and advises the user to replace it", "[hostd]") {
   io::Loop loop;
   Neighbour host(loop, "nodo1");
   host.book.put("host/nodo2", {{"key", "another"}, {"address", ""}}, "nodo1");
@@ -125,7 +124,7 @@ TEST_CASE("certificate: the site's own stays when a host is removed, and who rem
   CHECK(said.find("pcs pcsd certkey") != std::string::npos);
 }
 
-TEST_CASE("certificate: a name that was asked for stays until another one is", "[hostd]") {
+TEST_CASE("certificate: a requested name is kept on regeneration until a different name is requested", "[hostd]") {
   io::Loop loop;
   Neighbour host(loop, "nodo1");
   host.start();
@@ -141,7 +140,8 @@ TEST_CASE("certificate: a name that was asked for stays until another one is", "
   CHECK(names_after({"web.example.com"}) == json{"localhost", "nodo1", "web.example.com"});
 }
 
-TEST_CASE("certificate: an address that came later changes nothing by itself, and is told to who looks", "[hostd]") {
+TEST_CASE("certificate: an address added later is reported as missing until the certificate is regenerated",
+          "[hostd]") {
   io::Loop loop;
   Neighbour host(loop, "nodo1");
   host.start();

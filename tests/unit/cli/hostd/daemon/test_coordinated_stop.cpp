@@ -62,7 +62,7 @@ class Manager {
 
 }  // namespace
 
-TEST_CASE("leaving: a host goes with the others that are marked, once all is stopped, also after a restart",
+TEST_CASE("coordinated stop: resumes after a restart, follows a marked node, and stops once the cluster is idle",
           "[hostd]") {
   io::Loop loop;
   Manager manager(loop);
@@ -87,7 +87,7 @@ TEST_CASE("leaving: a host goes with the others that are marked, once all is sto
   CHECK_FALSE(io::file_exists(manager.root.run_dir() + "/leaving.json"));
 }
 
-TEST_CASE("leaving: another stop's mark means nothing", "[hostd]") {
+TEST_CASE("coordinated stop: the shutdown attribute of a different stop is ignored", "[hostd]") {
   io::Loop loop;
   Manager manager(loop);
   manager.marks["nodo2"] = "1";
@@ -98,7 +98,7 @@ TEST_CASE("leaving: another stop's mark means nothing", "[hostd]") {
   CHECK_FALSE(manager.marks.contains("nodo1"));
 }
 
-TEST_CASE("leaving: no query follows a stop callback that ends the monitoring", "[hostd]") {
+TEST_CASE("coordinated stop: no query follows a stop callback that ends the monitoring", "[hostd]") {
   io::Loop loop;
   Manager manager(loop);
   manager.marks["nodo1"] = "1766000000";

@@ -48,7 +48,7 @@ bool is_sent_away(HelperWorld& world, uid_t user) {
 
 }  // namespace
 
-TEST_CASE("helper: it knows its words; no path, no program and no option is among them", "[hostd]") {
+TEST_CASE("helper: rejects unknown requests, and paths, shell syntax or options in place of names", "[hostd]") {
   HelperWorld world(::getuid());
   hostd::HelperClient hands(world.loop, world.root.hostd_helper_socket());
   const auto status = [&](const std::string& what, const json& words) {
@@ -69,7 +69,7 @@ TEST_CASE("helper: it knows its words; no path, no program and no option is amon
   CHECK(status("node", json::object()) == 200);
 }
 
-TEST_CASE("helper: a refusal takes a second, however it came about", "[hostd]") {
+TEST_CASE("helper: every failed login takes at least one second and returns the same message", "[hostd]") {
   HelperWorld world(::getuid());
   hostd::HelperClient hands(world.loop, world.root.hostd_helper_socket());
   for (const auto* user : {"root", "nobody-of-that-name", ""}) {
@@ -83,7 +83,8 @@ TEST_CASE("helper: a refusal takes a second, however it came about", "[hostd]") 
   }
 }
 
-TEST_CASE("helper: it listens to root and to the one user that it serves, whatever the socket's mode", "[hostd]") {
+TEST_CASE("helper: accepts connections only from root and the configured user, regardless of the socket's mode",
+          "[hostd]") {
   if (::getuid() != 0) {
     relevo::test::report_skip("changing to another user needs root");
     return;

@@ -4,7 +4,7 @@
 using namespace relevo;
 using namespace relevo::test;
 
-TEST_CASE("past: the hosts of the cluster are asked, and what they have seen is put together", "[hostd]") {
+TEST_CASE("history sync: a host fetches missed events only from the nodes of its cluster", "[hostd]") {
   io::Loop loop;
   Neighbour back(loop, "nodo1"), other(loop, "nodo2"), stranger(loop, "nodo3");
   for (auto* host : {&other, &stranger}) {

@@ -4,7 +4,7 @@
 using namespace relevo;
 using namespace relevo::test;
 
-TEST_CASE("together: hosts that stop are emptied first, but not one that cannot be told to stop", "[hostd]") {
+TEST_CASE("multi-host: reachable hosts are drained before they stop, and an unreachable host is reported", "[hostd]") {
   io::Loop loop;
   Neighbour host(loop, "nodo1"), other(loop, "nodo2");
   other.book.put("host/nodo1", {{"key", host.key}, {"address", ""}}, "nodo1");
@@ -29,7 +29,7 @@ TEST_CASE("together: hosts that stop are emptied first, but not one that cannot 
   CHECK(place("empty") < place("stop"));
 }
 
-TEST_CASE("together: what goes wrong on one host is told while others still work, and not again at the end",
+TEST_CASE("multi-host: an error on one host is sent as it occurs, and the final reply marks it as reported",
           "[hostd]") {
   io::Loop loop;
   Neighbour host(loop, "nodo1");
@@ -48,7 +48,7 @@ TEST_CASE("together: what goes wrong on one host is told while others still work
   CHECK(end->message().find("nodo3") != std::string::npos);
 }
 
-TEST_CASE("together: a host whose own cluster is down has another one empty those that run", "[hostd]") {
+TEST_CASE("multi-host: if the local node is not running, a running node drains the nodes that are to stop", "[hostd]") {
   io::Loop loop;
   Neighbour host(loop, "nodo1"), other(loop, "nodo2");
   other.book.put("host/nodo1", {{"key", host.key}, {"address", ""}}, "nodo1");
@@ -64,7 +64,7 @@ TEST_CASE("together: a host whose own cluster is down has another one empty thos
   CHECK(std::count(host.asked.begin(), host.asked.end(), "empty") == 0);
 }
 
-TEST_CASE("together: a command that cannot be read gets an answer", "[hostd]") {
+TEST_CASE("multi-host: a malformed request gets a reply with status 400", "[hostd]") {
   io::Loop loop;
   Neighbour host(loop, "nodo1");
   host.start();
@@ -77,7 +77,8 @@ TEST_CASE("together: a command that cannot be read gets an answer", "[hostd]") {
   CHECK(json::parse(said)["status"] == 400);
 }
 
-TEST_CASE("together: a name that a shell would read is none, here and from others", "[hostd]") {
+TEST_CASE("multi-host: a host name or address that contains shell syntax or resembles an option is rejected",
+          "[hostd]") {
   io::Loop loop;
   Neighbour host(loop, "nodo1");
   host.start();
@@ -94,9 +95,8 @@ TEST_CASE("together: a name that a shell would read is none, here and from other
   }
 }
 
-TEST_CASE(
-    "together: who is removed opens no session any more and shows no certificate of ours; the book is for root alone",
-    "[hostd]") {
+TEST_CASE("multi-host: removing a host replaces the session key and certificate, and key files have mode 0600",
+          "[hostd]") {
   io::Loop loop;
   Neighbour host(loop, "nodo1");
   host.book.put("host/nodo1", host.entry(1), "nodo1");
@@ -123,7 +123,8 @@ TEST_CASE(
   CHECK(mode(host.root().hostd_socket()) == (own | group));
 }
 
-TEST_CASE("together: a host that stands under another one's name is forgotten like any other", "[hostd]") {
+TEST_CASE("multi-host: removing all hosts also removes an entry that has the local key under another host's name",
+          "[hostd]") {
   io::Loop loop;
   Neighbour host(loop, "nodo1.example.com");
   for (const auto* name : {"nodo1", "nodo1.example.com", "nodo2"})
@@ -136,7 +137,7 @@ TEST_CASE("together: a host that stands under another one's name is forgotten li
   CHECK(host.host->shared_data().store().names("host/") == std::vector<std::string>{"nodo1", "nodo1.example.com"});
 }
 
-TEST_CASE("together: a host that lets a new one in stays known by its address", "[hostd]") {
+TEST_CASE("multi-host: a host keeps its address entry when a joining host has a conflicting entry for it", "[hostd]") {
   io::Loop loop;
   Neighbour old(loop, "nodo1"), fresh(loop, "nodo3", "127.0.0.3");
   old.book.put("host/nodo1", old.entry(1), "nodo0");
@@ -154,7 +155,7 @@ TEST_CASE("together: a host that lets a new one in stays known by its address", 
   CHECK(fresh.host->shared_data().store().get("host/nodo1") == old.entry(old.port()));
 }
 
-TEST_CASE("together: a node that the others know by its key alone tells them its address", "[hostd]") {
+TEST_CASE("multi-host: a node whose entry has only a key adds its address to the shared data", "[hostd]") {
   io::Loop loop;
   Neighbour host(loop, "nodo1");
   host.book.put("host/nodo1", {{"key", host.key}, {"address", ""}}, "nodo2");
@@ -163,7 +164,7 @@ TEST_CASE("together: a node that the others know by its key alone tells them its
   run_until(loop, [&] { return host.host->shared_data().store().get("host/nodo1")["address"] == "127.0.0.1"; });
 }
 
-TEST_CASE("together: a host does not accept the invitation of another one with its name", "[hostd]") {
+TEST_CASE("multi-host: a host rejects an invitation from another host with the same name", "[hostd]") {
   io::Loop loop;
   Neighbour first(loop, "debian"), copy(loop, "debian", "127.0.0.2");
   first.start();

@@ -10,7 +10,7 @@
 using namespace relevo;
 using namespace relevo::test;
 
-TEST_CASE("sharing: a host that was away hears what it missed before it lets anybody in", "[hostd]") {
+TEST_CASE("replication: a host receives the changes that it missed before the initial sync completes", "[hostd]") {
   io::Loop loop;
   Neighbour stayed(loop, "nodo1"), away(loop, "nodo2");
   stayed.book.put("host/nodo2", {{"key", away.key}, {"address", ""}}, "nodo1");
@@ -29,7 +29,7 @@ TEST_CASE("sharing: a host that was away hears what it missed before it lets any
   CHECK(has_ended);
 }
 
-TEST_CASE("sharing: a host whose neighbours say nothing does not wait for them for ever", "[hostd]") {
+TEST_CASE("replication: the initial sync completes even if another host does not respond", "[hostd]") {
   io::Loop loop;
   Neighbour host(loop, "nodo1");
   // This socket accepts connections but never responds.
@@ -53,7 +53,8 @@ TEST_CASE("sharing: a host whose neighbours say nothing does not wait for them f
   CHECK(size < 0);
 }
 
-TEST_CASE("sharing: hosts that were all given another port find each other again", "[hostd]") {
+TEST_CASE("replication: hosts reconnect and update their entries after all of them have moved to the same new port",
+          "[hostd]") {
   io::Loop loop;
   Neighbour one(loop, "nodo1"), two(loop, "nodo2", "127.0.0.2");
   for (auto* host : {&one, &two}) {

@@ -8,7 +8,7 @@
 using namespace relevo;
 using cli::hostd::parse_settings;
 
-TEST_CASE("settings: without a word everything is as usual, and each word counts", "[hostd]") {
+TEST_CASE("settings: an empty file yields the defaults, and each option overrides its default", "[hostd]") {
   const auto usual = parse_settings("# nothing\n\n", "f");
   REQUIRE(usual);
   CHECK(usual->port == 2224);
@@ -27,7 +27,7 @@ TEST_CASE("settings: without a word everything is as usual, and each word counts
   CHECK_FALSE(parse_settings("bind: all\n", "f")->bind);
 }
 
-TEST_CASE("settings: an error names the file, the line, the word and what fits", "[hostd]") {
+TEST_CASE("settings: an error names the file, the line, the option and the valid values", "[hostd]") {
   const auto error = [](const char* text) {
     const auto read = parse_settings(text, "hostd.conf");
     return read ? std::string() : read.error().message;
@@ -45,7 +45,8 @@ TEST_CASE("settings: an error names the file, the line, the word and what fits",
         "hostd.conf: line 2: 'web' starts a section, but this file does not allow sections");
 }
 
-TEST_CASE("settings: a running daemon follows the file, and keeps to what it said while it is wrong", "[hostd]") {
+TEST_CASE("settings: changes to the file take effect at run time, and an invalid file keeps the previous settings",
+          "[hostd]") {
   const auto folder = std::filesystem::temp_directory_path() / ("relevo-settings-" + std::to_string(::getpid()));
   const io::Root root{folder.string()};
   std::filesystem::create_directories(root.config_dir());

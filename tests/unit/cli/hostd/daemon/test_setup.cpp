@@ -61,14 +61,14 @@ void check_refused(const Outcome& outcome, const std::string& why) {
 
 }  // namespace
 
-TEST_CASE("set-up: where all is well it goes on, without a word", "[hostd]") {
+TEST_CASE("setup: succeeds without warnings if all checks pass", "[hostd]") {
   const auto outcome = try_setup(json::object());
   CHECK(outcome.reply.ok());
   CHECK(outcome.has_changed);
   CHECK(outcome.lines == std::vector<std::string>{"Cluster has been successfully set up."});
 }
 
-TEST_CASE("set-up: each thing that would keep a cluster from running is told before anything changes", "[hostd]") {
+TEST_CASE("setup: each failed preflight check is reported before anything is changed", "[hostd]") {
   io::Loop loop;
   const auto now = loop.wall().seconds;
   check_refused(try_setup({{"time", now - 60}}), "s behind the local clock. Synchronize the clocks");
@@ -81,15 +81,15 @@ TEST_CASE("set-up: each thing that would keep a cluster from running is told bef
   check_refused(try_setup(json::object(), false, "totem {\n"), "line 1");
 }
 
-TEST_CASE("set-up: a cluster that will be replaced gives its port back", "[hostd]") {
+TEST_CASE("setup: with --force, the port may be in use by the running cluster that will be replaced", "[hostd]") {
   CHECK(try_setup({{"running", true}, {"taken", {5405}}}, true).reply.ok());
 }
 
-TEST_CASE("set-up: one node's release is no difference", "[hostd]") {
+TEST_CASE("setup: a single host causes no warning about different releases", "[hostd]") {
   CHECK(try_setup({{"version", "0.0.1"}}).lines.size() == 1);
 }
 
-TEST_CASE("set-up: hosts of neighbouring releases make a cluster with a warning, others none, also by force",
+TEST_CASE("setup: adjacent protocol levels cause a warning, and a larger difference is refused even with --force",
           "[hostd]") {
   const auto with_a_newer = [](unsigned levels, bool force) {
     io::Loop loop;
@@ -115,7 +115,7 @@ TEST_CASE("set-up: hosts of neighbouring releases make a cluster with a warning,
                   "Upgrade nodo1 first");
 }
 
-TEST_CASE("set-up: a host that joins is compared with the one that lets it in", "[hostd]") {
+TEST_CASE("setup: a joining host is refused if its release is incompatible with that of the local host", "[hostd]") {
   io::Loop loop;
   Neighbour host(loop, "nodo1"), other(loop, "nodo2");
   other.answers["node"] = {{"time", loop.wall().seconds}, {"version", "9.0"}, {"level", 200}};
