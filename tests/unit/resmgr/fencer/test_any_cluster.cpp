@@ -110,7 +110,7 @@ bool switched_off(const Course& course, const std::string& device) {
 
 }  // namespace
 
-TEST_CASE("any cluster: a job ends, and a success is one") {
+TEST_CASE("random clusters: a job terminates, uses only permitted devices and nodes, and succeeds only after fencing") {
   std::size_t successes = 0, failures = 0;
   for (std::uint64_t seed = 1; seed <= relevo::test::scaled(3000U); ++seed) {
     INFO("seed " << seed);

@@ -17,7 +17,7 @@ relevo::cib::Document two_levels() {
 
 }  // namespace
 
-TEST_CASE("job: a device that fails is tried again from another node, then comes the next level") {
+TEST_CASE("job: retries a failed device from another node, then tries the next level") {
   Carrier it(two_levels(), reboot());
   CHECK(it.run([](const Call& call) { return call.operation.resource == "a" ? fails : works; }) ==
         "a reboot on n1, a reboot on n3, b off on n1, c off on n1, b on on n1, c on on n1");
@@ -28,7 +28,7 @@ TEST_CASE("job: a device that fails is tried again from another node, then comes
   CHECK(it.job.outcome()->reason.text() == "a: 'reboot' on n3: no answer");
 }
 
-TEST_CASE("job: of a level with several devices all have to switch off, and none is switched on before") {
+TEST_CASE("job: fails without powering the target on if one device of a level cannot power it off") {
   Carrier it(two_levels(), reboot());
   CHECK(it.run([](const Call& call) {
     return call.operation.resource == "a" || call.operation.resource == "c" ? fails : works;
@@ -37,7 +37,7 @@ TEST_CASE("job: of a level with several devices all have to switch off, and none
   CHECK(it.job.outcome()->reason.text() == "a: 'reboot' on n3: no answer; c: 'off' on n3: no answer");
 }
 
-TEST_CASE("job: a withdrawn fence switches on again what it has switched off, and fails") {
+TEST_CASE("job: a withdrawn job sends 'on' to the devices that completed 'off', and fails") {
   Carrier it(cluster(device("b") + device("c"), topology(level(1, "target='n2'", "b,c"))), reboot());
   const auto second = it.give(it.job.start(it.now).front(), works);
   REQUIRE(second.front().operation.resource == "c");
@@ -51,28 +51,28 @@ TEST_CASE("job: a withdrawn fence switches on again what it has switched off, an
   CHECK_FALSE(it.job.outcome()->success);
 }
 
-TEST_CASE("job: a node that is off and does not come on again is fenced") {
+TEST_CASE("job: a reboot succeeds if 'off' succeeds and 'on' fails") {
   Carrier it(two_levels(), reboot());
   it.run(
       [](const Call& call) { return call.operation.resource == "a" || call.operation.task == "on" ? fails : works; });
   CHECK(it.job.outcome()->success);
 }
 
-TEST_CASE("job: an agent without reboot gets off and no on") {
+TEST_CASE("job: falls back to 'off' without 'on' if the agent does not support 'reboot'") {
   Carrier it(cluster(device("a", "pcmk_host_check=none")), reboot());
   CHECK(it.run([](const Call& call) { return call.operation.task == "reboot" ? cannot : works; }) ==
         "a reboot on n1, a off on n1");
   CHECK(it.job.outcome()->success);
 }
 
-TEST_CASE("job: where the agent is missing another node runs it, and that is no attempt") {
+TEST_CASE("job: tries another node without counting an attempt if the agent is not installed") {
   Carrier it(cluster(device("a", "pcmk_host_check=none pcmk_reboot_retries=1")), reboot());
   CHECK(it.run([](const Call& call) { return call.node == "n1" ? missing : works; }) ==
         "a reboot on n1, a reboot on n3");
   CHECK(it.job.outcome()->success);
 }
 
-TEST_CASE("job: without a device it fails at once and says why") {
+TEST_CASE("job: fails immediately with a reason if no device can fence the target") {
   Carrier none(cluster(""), reboot());
   CHECK(none.run([](const Call&) { return works; }) == "");
   CHECK(none.job.outcome()->reason.text() == "no fence device is configured");
@@ -81,7 +81,7 @@ TEST_CASE("job: without a device it fails at once and says why") {
   CHECK(other.job.outcome()->reason.text() == "the node is not in pcmk_host_list or pcmk_host_map of a; b is disabled");
 }
 
-TEST_CASE("job: when the node that runs the agent is lost another one runs it") {
+TEST_CASE("job: moves to another node if the executing node is lost, and fails if none remains") {
   Carrier it(cluster(device("a", "pcmk_host_check=none")), reboot());
   REQUIRE(it.job.start(it.now).front().node == "n1");
   const auto next = it.job.on_node_lost("n1", it.now);
@@ -92,7 +92,7 @@ TEST_CASE("job: when the node that runs the agent is lost another one runs it") 
   CHECK_FALSE(it.job.outcome()->success);
 }
 
-TEST_CASE("job: results of earlier calls change nothing") {
+TEST_CASE("job: ignores a late result of an earlier call") {
   Carrier it(cluster(device("a", "pcmk_host_check=none")), reboot());
   const auto first = it.job.start(it.now).front();
   CHECK(it.give(first, fails).empty());
@@ -103,7 +103,7 @@ TEST_CASE("job: results of earlier calls change nothing") {
   CHECK(it.job.outcome()->success);
 }
 
-TEST_CASE("job: who never answers is given up") {
+TEST_CASE("job: fails at the deadline if the executing node does not respond") {
   Carrier it(cluster(device("a", "pcmk_host_check=none")), reboot());
   REQUIRE(it.job.start(it.now).size() == 1);
   const auto end = it.job.next_deadline();
@@ -115,7 +115,7 @@ TEST_CASE("job: who never answers is given up") {
   CHECK_FALSE(it.job.next_deadline());
 }
 
-TEST_CASE("job: an agent gets the time of its device, of the order, or of the cluster") {
+TEST_CASE("job: takes the agent timeout from the device, then the request, then the cluster default") {
   const auto time_of = [](const char* options, JobRequest order) {
     return Carrier(cluster(device("a", options)), std::move(order)).job.start({}).front().operation.timeout;
   };
@@ -124,7 +124,7 @@ TEST_CASE("job: an agent gets the time of its device, of the order, or of the cl
   CHECK(time_of("pcmk_host_check=none pcmk_reboot_timeout=90s", {"n2", "reboot", 0ms, 25s}) == 90s);
 }
 
-TEST_CASE("job: the first attempt waits for the delays, and the second for one second") {
+TEST_CASE("job: applies the configured delays to the first attempt and a one-second delay to the retry") {
   const auto delays = [](const std::string& options, JobRequest order) {
     Carrier it(cluster(device("a", "pcmk_host_check=none " + options)), std::move(order));
     it.run([](const Call&) { return fails; });
@@ -143,7 +143,7 @@ TEST_CASE("job: the first attempt waits for the delays, and the second for one s
   CHECK(random <= 9000);
 }
 
-TEST_CASE("job: the device gets its own name of the node") {
+TEST_CASE("job: passes the mapped name or the node name as the port, unless only a fixed port is configured") {
   const auto port_of = [](const char* options) {
     return Carrier(cluster(device("a", options)), reboot()).job.start({}).front().operation.meta.at("port");
   };
@@ -153,7 +153,7 @@ TEST_CASE("job: the device gets its own name of the node") {
   CHECK(port_of("pcmk_host_map=n2:5 port=3") == "5");
 }
 
-TEST_CASE("job: no fence call is emitted during the delay, but the device is asked for its list") {
+TEST_CASE("job: the delay postpones the fence call but not the 'list' call") {
   Carrier it(cluster(device("a", "pcmk_delay_base=5s")), reboot());
   const auto started = it.now;
   const auto list = it.job.start(it.now).front();
@@ -168,7 +168,7 @@ TEST_CASE("job: no fence call is emitted during the delay, but the device is ask
   CHECK(it.job.has_sent_fence_call());
 }
 
-TEST_CASE("job: a node that is lost during the delay does not get the call") {
+TEST_CASE("job: does not send the call to a node that is lost during the delay") {
   Carrier it(cluster(device("a", "pcmk_host_check=none pcmk_delay_base=5s")), reboot());
   CHECK(it.job.start(it.now).empty());
   CHECK(it.job.on_node_lost("n1", it.now).empty());
@@ -182,7 +182,7 @@ TEST_CASE("job: a node that is lost during the delay does not get the call") {
   CHECK_FALSE(alone.job.outcome()->success);
 }
 
-TEST_CASE("job: the delay of a device at a later level applies too, and the order's delay only once") {
+TEST_CASE("job: applies the device delay at a later level, and the request delay only once") {
   Carrier it(cluster(device("a", "pcmk_reboot_retries=1") + device("b", "pcmk_delay_base=4s"),
                      topology(level(1, "target='n2'", "a") + level(2, "target='n2'", "b"))),
              {"n2", "reboot", 2s});
@@ -202,7 +202,7 @@ TEST_CASE("job: the deadline allows for calls of other targets that are ahead in
   CHECK(patience("pcmk_host_check=none pcmk_action_limit=-1") == 330s);
 }
 
-TEST_CASE("job: time in the device's queue does not cost the second attempt") {
+TEST_CASE("job: time in the device's queue does not reduce the timeout of the second attempt") {
   Carrier it(cluster(device("a", "pcmk_host_check=none")), reboot());
   const auto first = it.job.start(it.now).front();
   relevo::executor::OperationResult result;

@@ -14,7 +14,7 @@ std::string calls(
 
 }  // namespace
 
-TEST_CASE("ways: a device reaches the nodes that it names") {
+TEST_CASE("levels: a device fences the nodes in its host list or host map, or any node with pcmk_host_check=none") {
   CHECK(calls(device("a", "pcmk_host_list=n1,n2")) == "a reboot on n1");
   CHECK(calls(device("a", "pcmk_host_list=n1_N2")) == "a reboot on n1");
   CHECK(calls(device("a", "pcmk_host_map=n1:4;n2:5")) == "a reboot on n1");
@@ -23,7 +23,7 @@ TEST_CASE("ways: a device reaches the nodes that it names") {
   CHECK(calls(device("a", "pcmk_host_check=none")) == "a reboot on n1");
 }
 
-TEST_CASE("ways: a device without names is asked whom it reaches") {
+TEST_CASE("levels: a device without a host list is queried with 'list' or 'status' before it is used") {
   const auto only_n2 = [](const auto& call) {
     return call.operation.task == "list" && call.operation.resource == "a" ? is_no : works;
   };
@@ -31,14 +31,16 @@ TEST_CASE("ways: a device without names is asked whom it reaches") {
   CHECK(calls(device("a", "pcmk_host_check=status")) == "a status on n1, a reboot on n1");
 }
 
-TEST_CASE("ways: whoever cannot list is asked for the node's status, and whoever cannot say that reaches everybody") {
+TEST_CASE(
+    "levels: 'status' replaces an unsupported 'list', and a device that supports neither is assumed to fence "
+    "any node") {
   const auto lists_nothing = [](const auto& call) { return call.operation.task == "list" ? cannot : works; };
   CHECK(calls(device("a"), "<constraints/>", lists_nothing) == "a list on n1, a status on n1, a reboot on n1");
   const auto says_nothing = [](const auto& call) { return call.operation.task == "reboot" ? works : cannot; };
   CHECK(calls(device("a"), "<constraints/>", says_nothing) == "a list on n1, a status on n1, a reboot on n1");
 }
 
-TEST_CASE("ways: disabled devices are left out, and banned nodes run none") {
+TEST_CASE("levels: a disabled device is skipped, and a device does not run on a banned node") {
   CHECK(calls(device("a", "pcmk_host_check=none", "target-role=Stopped")) == "");
   const auto ban = [](const char* node) {
     return fmt::format("<rsc_location id='b-{0}' rsc='a' node='{0}' score='-INFINITY'/>", node);
@@ -48,7 +50,7 @@ TEST_CASE("ways: disabled devices are left out, and banned nodes run none") {
   CHECK(calls(any, "<constraints>" + ban("n1") + ban("n3") + "</constraints>") == "");
 }
 
-TEST_CASE("ways: the node that the device is active on runs it") {
+TEST_CASE("levels: the node on which a device is active runs the agent") {
   const auto document =
       cluster(device("a", "pcmk_host_check=none"), "<constraints/>",
               "<node_state id='3' uname='n3' in_ccm='true' crmd='online' join='member' expected='member'><lrm id='3'>"
@@ -58,7 +60,7 @@ TEST_CASE("ways: the node that the device is active on runs it") {
   CHECK(Carrier(document, reboot()).run([](const auto&) { return works; }) == "a reboot on n3");
 }
 
-TEST_CASE("ways: nobody switches itself off while another node may do it, and never on") {
+TEST_CASE("levels: the target runs its own reboot only if no other node is online, and never powers itself on") {
   const auto document = cluster(device("a", "pcmk_host_check=none"));
   const auto all_work = [](const auto&) { return works; };
   CHECK(Carrier(document, reboot(), {"n2", "n3"}).run(all_work) == "a reboot on n3");
@@ -66,18 +68,18 @@ TEST_CASE("ways: nobody switches itself off while another node may do it, and ne
   CHECK(Carrier(document, {"n2", "on"}, {"n2"}).run(all_work) == "");
 }
 
-TEST_CASE("ways: a device that lets nodes in does so on the node itself, each of them") {
+TEST_CASE("levels: every device that provides unfencing runs 'on' on the target itself") {
   const auto meta = "provides=unfencing";
   const auto document = cluster(device("a", "", meta) + device("b") + device("c", "", meta));
   CHECK(Carrier(document, {"n2", "on"}, all_nodes).run([](const auto&) { return works; }) == "a on on n2, c on on n2");
 }
 
-TEST_CASE("ways: the device with the highest priority comes first") {
+TEST_CASE("levels: the device with the highest priority is tried first") {
   CHECK(calls(device("a", "pcmk_host_check=none") + device("b", "pcmk_host_check=none", "priority=5"), "<constraints/>",
               [](const auto&) { return fails; }) == "b reboot on n1, b reboot on n3, a reboot on n1, a reboot on n3");
 }
 
-TEST_CASE("ways: the topology that names the node wins, then a pattern, then an attribute") {
+TEST_CASE("levels: a topology target matches by node name first, then by pattern, then by attribute") {
   const auto devices = device("a") + device("b") + device("c") + device("d", "pcmk_host_check=none");
   const auto by_attribute = level(1, "target-attribute='rack' target-value='7'", "a");
   const auto by_pattern = level(1, "target-pattern='^n[23]$'", "b");
@@ -88,7 +90,7 @@ TEST_CASE("ways: the topology that names the node wins, then a pattern, then an 
   CHECK(calls(devices, topology(level(1, "target='n3'", "a"))).ends_with("d reboot on n1"));
 }
 
-TEST_CASE("ways: a node can be fenced when some device may reach it") {
+TEST_CASE("levels: can_fence is true if an enabled device may be able to fence the node") {
   CHECK(can_fence(cluster(device("a")), "n2"));
   CHECK(can_fence(cluster(device("a", "pcmk_host_list=n2")), "n2"));
   CHECK_FALSE(can_fence(cluster(device("a", "pcmk_host_list=n1")), "n2"));

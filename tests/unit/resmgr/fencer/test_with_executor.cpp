@@ -1,4 +1,4 @@
-// Storage fencing, unfencing, power checks and host names, from the configuration to the agent's standard input.
+// Tests for storage fencing, unfencing, power checks and host maps, from the CIB to the agent's standard input.
 #include "executors.hpp"
 #include "resmgr/model/fence_parameters.hpp"
 #include "resmgr/scheduler/actions/unfencing.hpp"
@@ -22,7 +22,7 @@ std::string ban(const std::string& device, const std::string& node, const std::s
                      score);
 }
 
-/// Returns whether one device, whose `status` ends as given, proves that n2 is off.
+/// Returns whether one device, whose `status` call has the given result, proves that n2 is off.
 bool proves(const std::string& id, const std::string& options, const std::string& agent, const Exit& status = is_off) {
   Executors nodes;
   nodes.agents[id] = agent;
@@ -33,7 +33,7 @@ bool proves(const std::string& id, const std::string& options, const std::string
 
 }  // namespace
 
-TEST_CASE("a storage device gets off and never on when a node is rebooted") {
+TEST_CASE("a reboot sends 'off' and never 'on' to a storage fence device") {
   const auto agent = GENERATE(std::string(fabric_switch), std::string(scsi_disk), metadata("on off monitor"),
                               metadata("on off reboot monitor", "automatic='1'"));
   const auto meta = GENERATE(std::string(), std::string(unfencing));
@@ -47,11 +47,11 @@ TEST_CASE("a storage device gets off and never on when a node is rebooted") {
   CHECK(nodes.outcome.reason.empty());
 }
 
-TEST_CASE("a device that provides unfencing gets off even if its agent can reboot") {
+TEST_CASE("a reboot sends 'off' to a device that provides unfencing, even if its agent supports 'reboot'") {
   CHECK(Executors().run(cluster(device("s", for_n2, unfencing)), reboot()) == "s off on n1");
 }
 
-TEST_CASE("every device that provides unfencing unfences the node, whatever the levels say") {
+TEST_CASE("unfencing uses every unfencing device of the node, regardless of the fencing levels") {
   Executors nodes;
   nodes.agents = {{"s", scsi_disk}, {"f", fabric_switch}};
   const auto devices = device("p") + device("s", "", unfencing) + device("f", "", unfencing) +
@@ -104,12 +104,12 @@ TEST_CASE("an agent with automatic unfencing provides unfencing without the meta
   CHECK_FALSE(provides(after_probe(power_switch)));
 }
 
-TEST_CASE("any negative location score keeps a node from running the device") {
+TEST_CASE("any negative location score prevents a node from running the device") {
   CHECK(Executors().run(cluster(device("a", for_n2), ban("a", "n1", "-1")), reboot()) == "a reboot on n3");
   CHECK(Executors().run(cluster(device("a", for_n2), ban("a", "n1", "0")), reboot()) == "a reboot on n1");
 }
 
-TEST_CASE("a power check asks once, without delay, and never on the target") {
+TEST_CASE("a power check runs 'status' once, without delay, and never on the target") {
   Executors nodes;
   const auto document = cluster(device("a", for_n2 + " pcmk_delay_base=9s"));
   nodes.behaviour = [](const AgentRun&) { return is_off; };
@@ -124,7 +124,7 @@ TEST_CASE("a power check asks once, without delay, and never on the target") {
   CHECK_FALSE(nodes.outcome.success);
 }
 
-TEST_CASE("a power check needs every device of one level to report off") {
+TEST_CASE("a power check succeeds only if every device of one level reports off") {
   const auto document = cluster(device("bmc") + device("a") + device("b"),
                                 topology(level(1, "target='n2'", "bmc") + level(2, "target='n2'", "a,b")));
   const bool b_is_off = GENERATE(false, true);
@@ -136,7 +136,7 @@ TEST_CASE("a power check needs every device of one level to report off") {
   CHECK(nodes.outcome.success == b_is_off);
 }
 
-TEST_CASE("exit code 2 is proof only if the agent reports nothing but off") {
+TEST_CASE("a power check accepts only exit code 2, and only if the agent prints no error or usage text") {
   CHECK(proves("a", for_n2, power_switch, {2}));
   CHECK(proves("a", for_n2, power_switch, {2, "n2.example.com,n2,OFF\n"}));
   CHECK(proves("a", for_n2, power_switch, {2, "Status: OFF\n", "WARNING: unverified certificate\n"}));
@@ -147,7 +147,7 @@ TEST_CASE("exit code 2 is proof only if the agent reports nothing but off") {
   CHECK_FALSE(proves("a", for_n2, power_switch, {2, "Status: OFF\n", "ERROR: no such machine\n"}));
 }
 
-TEST_CASE("a device that may report a running node as off gives no proof") {
+TEST_CASE("a power check rejects a device that may report a running node as off") {
   for (const auto* id : {"dummy", "kdump", "sbd", "heuristics_ping", "vmware", "scsi"})
     CHECK_FALSE(proves(id, for_n2, power_switch));
   for (const auto& agent : {fabric_switch, scsi_disk, metadata("on off status"), metadata("on off reboot"),
@@ -164,7 +164,7 @@ TEST_CASE("a device that may report a running node as off gives no proof") {
   CHECK_FALSE(nodes.outcome.success);
 }
 
-TEST_CASE("a device that may report another machine's state gives no proof") {
+TEST_CASE("a power check rejects a device that may report the state of another machine") {
   CHECK(proves("a", "ip=bmc2 " + for_n2, management_board));
   CHECK(proves("a", "pcmk_host_map=n1:bmc1;n2:bmc2", management_board));
   CHECK(proves("a", "pcmk_host_check=none", power_switch));
@@ -180,7 +180,7 @@ TEST_CASE("a device that may report another machine's state gives no proof") {
   CHECK(nodes.outcome.success == (listed == "n2"));
 }
 
-TEST_CASE("the result of an executor of an earlier release is no proof") {
+TEST_CASE("a power check rejects a result from an executor of an earlier release") {
   Carrier it(cluster(device("a", for_n2)), with_purpose(Purpose::check_power));
   CHECK(it.run([](const Call&) { return is_no; }) == "a status on n1");
   CHECK_FALSE(it.job.outcome()->success);
@@ -208,7 +208,7 @@ TEST_CASE("a host map accepts colons, equals signs and escapes") {
   CHECK(parse_host_map("n1=fd00::1 n2 :4 n3:\\") == Entries{{"n1", "fd00::1"}, {"n2", ""}, {"n3", ""}});
 }
 
-TEST_CASE("any escaped names survive a host map") {
+TEST_CASE("random escaped names are parsed from a host map unchanged") {
   Rng rng(1);
   constexpr std::string_view alphabet = "ab1:=;, \t\\";
   for (int round = 0; round < 2000; ++round) {
@@ -231,7 +231,7 @@ TEST_CASE("any escaped names survive a host map") {
   }
 }
 
-TEST_CASE("the agent gets the plug that the configuration means") {
+TEST_CASE("the agent receives the target's plug in the configured parameter") {
   const auto plug = [](const std::string& options) {
     Executors nodes;
     nodes.run(cluster(device("a", options)), reboot());
@@ -246,7 +246,7 @@ TEST_CASE("the agent gets the plug that the configuration means") {
   CHECK(plug("pcmk_host_map=n2:5 port=3 pcmk_host_argument=plug") == "port= plug=5 vm=");
 }
 
-TEST_CASE("a device reaches the target if its list has the target's plugs") {
+TEST_CASE("a device can fence the target if its 'list' output contains all plugs of the target") {
   const auto reaches = [](const std::string& list, const std::string& options = {}) {
     Executors nodes;
     nodes.behaviour = [&](const AgentRun&) { return Exit{0, list}; };
@@ -262,7 +262,7 @@ TEST_CASE("a device reaches the target if its list has the target's plugs") {
   CHECK_FALSE(reaches("2,a\n", "pcmk_host_check=dynamic-list pcmk_host_map=n2:2,3"));
 }
 
-TEST_CASE("a device whose list fails is asked for the target's status") {
+TEST_CASE("'status' replaces a failed 'list' unless dynamic-list is configured or the agent lacks 'status'") {
   Executors nodes;
   nodes.behaviour = [](const AgentRun& run) { return Exit{run.get("action") == "list" ? 1 : 0}; };
   CHECK(nodes.run(cluster(device("a")), reboot()) == "a list on n1, a list on n3, a status on n1, a reboot on n1");
@@ -271,7 +271,7 @@ TEST_CASE("a device whose list fails is asked for the target's status") {
   CHECK(nodes.run(cluster(device("a")), reboot()) == "a list on n1, a list on n3");
 }
 
-TEST_CASE("the parameter action replaces a reboot, unless it would leave the node running") {
+TEST_CASE("the 'action' parameter replaces 'reboot', unless that action would leave the node running") {
   const auto calls = [](const std::string& options) {
     return Executors().run(cluster(device("a", for_n2 + " " + options)), reboot());
   };

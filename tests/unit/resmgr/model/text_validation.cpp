@@ -8,7 +8,7 @@
 
 using namespace relevo;
 
-TEST_CASE("text rule: what is taken comes back from a document as it was", "[model]") {
+TEST_CASE("text validation: an accepted value is unchanged after a round trip through XML", "[model]") {
   std::string all;
   for (int c = 1; c < 256; ++c) {
     const std::string text{'a', static_cast<char>(c), 'z'};
@@ -24,8 +24,7 @@ TEST_CASE("text rule: what is taken comes back from a document as it was", "[mod
   CHECK(all.size() > 3 * 90);
 }
 
-TEST_CASE("text rule: control characters, bytes that are no UTF-8 and endless texts are refused with a sentence",
-          "[model]") {
+TEST_CASE("text validation: rejects control characters, invalid UTF-8, and empty or overlong names", "[model]") {
   for (const auto* bad : {"ok\a", "\x1b[0m", "\xff", "cut\xc3", "\xed\xa0\x80"}) {
     CHECK_FALSE(model::check_value(msg::model::attribute_value(), bad).has_value());
     CHECK_FALSE(model::check_name(msg::model::attribute_name(), bad).has_value());
@@ -39,7 +38,7 @@ TEST_CASE("text rule: control characters, bytes that are no UTF-8 and endless te
   CHECK(refused.error().message == "the attribute name is 4097 bytes long, but the limit is 4096");
 }
 
-TEST_CASE("text rule: what cannot be read again becomes question marks, the rest stays", "[model]") {
+TEST_CASE("text validation: replace_invalid_bytes replaces only invalid bytes with question marks", "[model]") {
   CHECK(model::replace_invalid_bytes("a\a\xc3\xa9\xff") == "a?\xc3\xa9?");
   CHECK(model::replace_invalid_bytes("plain\ntext") == "plain\ntext");
 }

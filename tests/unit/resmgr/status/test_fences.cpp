@@ -53,7 +53,7 @@ const std::vector<Fence> three = {fence("n3", "reboot", FenceState::pending, noo
 
 }  // namespace
 
-TEST_CASE("fences: the status shows what still is a trouble, once each", "[view]") {
+TEST_CASE("fences: the default status shows pending actions and unresolved failures without duplicates", "[view]") {
   CHECK(text(cluster_with(three)) ==
         "Failed Fencing Actions:\n"
         "  * reboot of n3 by n1 for relevo-resmgrd@n1 last failed at 2026-12-23 11:59:50Z (no answer)\n"
@@ -62,7 +62,7 @@ TEST_CASE("fences: the status shows what still is a trouble, once each", "[view]
   CHECK(text(cluster_with({})).empty());
 }
 
-TEST_CASE("fences: the whole history has everything, also what was put right later", "[view]") {
+TEST_CASE("fences: the full history includes successes, repeated failures and resolved failures", "[view]") {
   status::TextOptions options;
   options.fences_succeeded = options.all_fences = true;
   const auto all = text(cluster_with(three), options);
@@ -77,7 +77,7 @@ TEST_CASE("fences: the whole history has everything, also what was put right lat
                   "completed='2026-12-23 11:59:50Z'\n") != std::string::npos);
 }
 
-TEST_CASE("fences: programs get all of them as XML and as JSON", "[view]") {
+TEST_CASE("fences: the XML and JSON output contain the fencing history", "[view]") {
   const auto cluster = cluster_with(three);
   const auto xml = status::to_xml(cluster, "crm_mon");
   CHECK(xml.find("  <fence_history>\n    <fence_event action=\"reboot\" target=\"n3\" client=\"relevo-resmgrd\" "
@@ -91,7 +91,7 @@ TEST_CASE("fences: programs get all of them as XML and as JSON", "[view]") {
   CHECK(json["fences"][1]["reason"] == "no answer");
 }
 
-TEST_CASE("fences: a node that was only let in was not switched off", "[view]") {
+TEST_CASE("fences: successful unfencing does not count as fencing and does not resolve a fencing failure", "[view]") {
   CHECK(status::is_successful_fencing(fence("n2", "reboot", FenceState::success, noon)));
   CHECK_FALSE(status::is_successful_fencing(fence("n2", "on", FenceState::success, noon)));
   CHECK_FALSE(status::is_successful_fencing(fence("n2", "off", FenceState::failed, noon)));

@@ -43,7 +43,7 @@ struct Cluster {
     const std::string digest = model::operation_digest({}, std::chrono::milliseconds{0}, std::chrono::milliseconds{0});
     const std::string call = std::to_string(++calls),
                       key = call + ":1:" + std::to_string(expected) + ":0a1b2c3d-0000-4000-8000-0123456789ab";
-    const std::string type = id == "g1" ? "remote" : "Dummy";  // the connection to a guest
+    const std::string type = id == "g1" ? "remote" : "Dummy";  // g1 is the connection to a guest node
     const std::string agent =
         id == "F" ? "class='stonith' type='fence_x'" : "class='ocf' provider='pacemaker' type='" + type + "'";
     histories[node] += "<lrm_resource id='" + id + "' " + agent + "><lrm_rsc_op id='" + id + "-" + node +
@@ -121,7 +121,7 @@ using Names = std::vector<std::string>;
 
 }  // namespace
 
-TEST_CASE("plan: nothing is done for what runs where it shall") {
+TEST_CASE("plan: schedules no action for a resource that runs on its preferred node") {
   Cluster c{.options = no_fencing};
   c.primitive("A");
   c.runs("A", "n1");
@@ -129,7 +129,7 @@ TEST_CASE("plan: nothing is done for what runs where it shall") {
   CHECK(done(c.plan()).empty());
 }
 
-TEST_CASE("plan: a resource starts when every node has said that it does not run there") {
+TEST_CASE("plan: a start waits for the probes on all nodes") {
   Cluster c{.options = no_fencing};
   c.primitive("A");
   c.prefer("A", "n2");
@@ -139,7 +139,7 @@ TEST_CASE("plan: a resource starts when every node has said that it does not run
   CHECK(waits(plan, "A start n2", "A probe n2"));
 }
 
-TEST_CASE("plan: what needs a resource that moves goes down before it and up after it") {
+TEST_CASE("plan: a dependent stops before its dependency moves and starts afterwards") {
   Cluster c{.options = no_fencing};
   c.primitive("A");
   c.primitive("B");
@@ -155,7 +155,7 @@ TEST_CASE("plan: what needs a resource that moves goes down before it and up aft
   CHECK(waits(plan, "B start n2", "A start n2"));
 }
 
-TEST_CASE("plan: an optional order disturbs nobody") {
+TEST_CASE("plan: an optional order constraint does not restart the dependent") {
   Cluster c{.options = no_fencing};
   c.primitive("A");
   c.primitive("B");
@@ -167,7 +167,7 @@ TEST_CASE("plan: an optional order disturbs nobody") {
   CHECK(done(c.plan()) == Names{"A start n2", "A stop n1"});
 }
 
-TEST_CASE("plan: orders that contradict each other are opened, and told") {
+TEST_CASE("plan: a cycle of order constraints is broken with a warning") {
   Cluster c{.options = no_fencing};
   c.primitive("A");
   c.primitive("B");
@@ -178,13 +178,13 @@ TEST_CASE("plan: orders that contradict each other are opened, and told") {
   CHECK(plan.warnings.size() == 1);
 }
 
-TEST_CASE("plan: of machines that wait for each other's room the last one does not, and nobody is warned") {
+TEST_CASE("plan: a utilization cycle between two live migrations is broken without a warning") {
   Cluster c{.options = no_fencing + "<nvpair id='o3' name='placement-strategy' value='utilization'/>"};
   for (const std::string id : {"A", "B"})
     c.primitive(id, "<meta_attributes id='m" + id + "'><nvpair id='n" + id +
                         "' name='allow-migrate' value='true'/></meta_attributes><utilization id='u" + id +
                         "'><nvpair id='v" + id + "' name='memory' value='1'/></utilization>");
-  // plan() wraps this text in instance_attributes. Closing that element makes room for a utilization element.
+  // plan() wraps this text in instance_attributes. The text closes that element to add a utilization element.
   for (const std::string node : {"n1", "n2"})
     c.attributes[node] = "</instance_attributes><utilization id='u" + node + "'><nvpair id='v" + node +
                          "' name='memory' value='2'/></utilization><instance_attributes id='w" + node + "'>";
@@ -198,7 +198,7 @@ TEST_CASE("plan: of machines that wait for each other's room the last one does n
   CHECK(plan.warnings.empty());
 }
 
-TEST_CASE("plan: what ran on a lost node starts elsewhere after the fence") {
+TEST_CASE("plan: a resource of a lost node starts elsewhere after the node is fenced") {
   Cluster c;
   c.resources = fence_device;
   c.primitive("A");
@@ -208,7 +208,7 @@ TEST_CASE("plan: what ran on a lost node starts elsewhere after the fence") {
   CHECK(waits(plan, "A start n2", "stonith n1"));
 }
 
-TEST_CASE("plan: while a lost node is guarded, what may be active there is planned and not done") {
+TEST_CASE("plan: the guard time blocks the start of a resource that may be active on the lost node") {
   Cluster c{.options = no_fencing};
   c.primitive("A");
   c.primitive("B");
@@ -287,7 +287,7 @@ TEST_CASE("plan: the reason for fencing a pending node names the timeout") {
   CHECK(reasons == Names{"peer pending timed out on joining the process group"});
 }
 
-TEST_CASE("plan: operations that nobody has written have the defaults' time, a probe that of the monitor") {
+TEST_CASE("plan: an unconfigured operation uses the op_defaults timeout, and a probe uses the monitor timeout") {
   Cluster c{.options = no_fencing};
   c.primitive("A", "<operations><op id='a1' name='monitor' interval='10s' timeout='7s'/></operations>");
   c.defaults =
@@ -301,7 +301,7 @@ TEST_CASE("plan: operations that nobody has written have the defaults' time, a p
   CHECK(done(plan) == Names{"A monitor n1", "A start n1"});
 }
 
-TEST_CASE("plan: copies of an ordered clone stop one by one, also around one that stays") {
+TEST_CASE("plan: instances of an ordered clone stop in sequence, even if an instance between them keeps running") {
   Cluster c{.options = no_fencing};
   c.histories["n3"];
   c.resources =
@@ -315,7 +315,7 @@ TEST_CASE("plan: copies of an ordered clone stop one by one, also around one tha
   CHECK(waits(plan, "A stop n1", "A stop n3"));
 }
 
-TEST_CASE("plan: a guard holds the copy of a clone that may not run on every node") {
+TEST_CASE("plan: the guard time blocks a clone instance only if clone-max is less than the number of nodes") {
   const auto clone = [](const std::string& most) {
     Cluster c{.options = no_fencing};
     c.resources = "<clone id='C'><meta_attributes id='cm'><nvpair id='cm1' name='clone-max' value='" + most +
@@ -329,7 +329,7 @@ TEST_CASE("plan: a guard holds the copy of a clone that may not run on every nod
   CHECK(clone("2") == Names{"A start n2"});
 }
 
-TEST_CASE("plan: a machine that can migrate does, and what needs it stays up") {
+TEST_CASE("plan: a resource with allow-migrate migrates live, and its dependent keeps running") {
   Cluster c{.options = no_fencing};
   c.primitive("V", "<meta_attributes id='vm'><nvpair id='vm1' name='allow-migrate' value='true'/></meta_attributes>");
   c.primitive("B");
@@ -343,7 +343,7 @@ TEST_CASE("plan: a machine that can migrate does, and what needs it stays up") {
   CHECK(waits(plan, "V stop n1", "V migrate_from n2"));
 }
 
-TEST_CASE("plan: a machine that has failed starts anew with all that ran in it, and nothing is stopped inside") {
+TEST_CASE("plan: a failed guest node restarts with its resources, and no stop is scheduled inside the guest") {
   Cluster c{.options = no_fencing};
   c.primitive("V", "<meta_attributes id='vm'><nvpair id='vm1' name='remote-node' value='g1'/></meta_attributes>");
   c.primitive("A");
@@ -364,7 +364,7 @@ TEST_CASE("plan: a machine that has failed starts anew with all that ran in it, 
   CHECK(waits(plan, "A start g1", "g1 start n1"));
 }
 
-TEST_CASE("plan: a fence device that runs on two nodes starts anew on one") {
+TEST_CASE("plan: a fence device that is active on two nodes stops on both and starts on one") {
   Cluster c;
   c.resources = fence_device;
   c.result("F", "n1", "start", 0, 0);
@@ -372,7 +372,7 @@ TEST_CASE("plan: a fence device that runs on two nodes starts anew on one") {
   CHECK(done(c.plan()) == Names{"F start n1", "F stop n1", "F stop n2"});
 }
 
-TEST_CASE("plan: what seems to run nowhere does not start before a joining node was asked") {
+TEST_CASE("plan: an inactive resource does not start until it has been probed on a joining node") {
   Cluster c;
   c.resources = fence_device;
   c.primitive("A");
@@ -383,7 +383,7 @@ TEST_CASE("plan: what seems to run nowhere does not start before a joining node 
   CHECK(done(c.plan()) == Names{"A start n1"});
 }
 
-TEST_CASE("plan: when a node is lost in a live migration, its target is cleared first") {
+TEST_CASE("plan: if the source of a live migration is lost, the start waits for fencing and for a stop on the target") {
   Cluster c;
   c.resources = fence_device;
   c.primitive("V", "<meta_attributes id='vm'><nvpair id='vm1' name='allow-migrate' value='true'/></meta_attributes>");
@@ -402,7 +402,7 @@ TEST_CASE("plan: when a node is lost in a live migration, its target is cleared 
   CHECK(waits(plan, "V start n2", "stonith n1"));
 }
 
-TEST_CASE("plan: a machine moves alive only when every lost node is fenced") {
+TEST_CASE("plan: a live migration waits until a lost node is fenced") {
   Cluster c;
   c.histories["n3"];
   c.resources = fence_device;
@@ -414,7 +414,7 @@ TEST_CASE("plan: a machine moves alive only when every lost node is fenced") {
   CHECK(waits(c.plan(), "V migrate_to n1", "stonith n3"));
 }
 
-TEST_CASE("plan: people read why something leaves a node") {
+TEST_CASE("plan: the reason for a move names the node in standby") {
   Cluster c{.options = no_fencing};
   c.primitive("A");
   c.runs("A", "n1");
@@ -424,7 +424,7 @@ TEST_CASE("plan: people read why something leaves a node") {
   CHECK(text_of(plan, plan.placements[0].because) == "n1 being in standby");
 }
 
-TEST_CASE("plan: people read what blocks the promotion of a copy that can only start") {
+TEST_CASE("plan: the reason for a blocked promotion names the colocation, and the instances still start") {
   Cluster c{.options = no_fencing};
   c.primitive("A", "<meta_attributes id='am'><nvpair id='am1' name='target-role' value='Stopped'/></meta_attributes>");
   c.primitive("B");
@@ -442,7 +442,7 @@ TEST_CASE("plan: people read what blocks the promotion of a copy that can only s
   CHECK(text_of(plan, promoted->because) == "colocation with B");
 }
 
-TEST_CASE("plan: of two halves, the one that does more is fenced with a delay") {
+TEST_CASE("plan: priority-fencing-delay applies only if the target runs the resources with the higher priority") {
   const auto delay = [](const std::string& node) {
     Cluster c;
     c.options = "<nvpair id='o3' name='priority-fencing-delay' value='15s'/>";
@@ -461,7 +461,7 @@ TEST_CASE("plan: of two halves, the one that does more is fenced with a delay") 
   CHECK(delay("n2") == "0");
 }
 
-TEST_CASE("plan: a device that lets nodes in does so again for other parameters, around all that relies on it") {
+TEST_CASE("plan: resources stop before unfencing and start after it if the parameters of the unfencing device change") {
   Cluster c;
   c.resources =
       "<primitive id='F' class='stonith' type='fence_x'><meta_attributes id='fm'><nvpair id='fm1' name='provides' "
@@ -477,7 +477,8 @@ TEST_CASE("plan: a device that lets nodes in does so again for other parameters,
   CHECK(waits(plan, "A start n1", "stonith n1"));
 }
 
-TEST_CASE("plan: nobody watches for absence where a second copy stays, so no plan undoes the last one") {
+TEST_CASE(
+    "plan: no monitor for the Stopped role starts on a node where a blocked or unmanaged resource is still active") {
   const auto actions = [](const std::string& option, bool watched) {
     Cluster c{.options = no_fencing};
     c.primitive("A", "<meta_attributes id='am'><nvpair id='am1' " + option +
@@ -501,7 +502,7 @@ TEST_CASE("plan: nobody watches for absence where a second copy stays, so no pla
   }
 }
 
-TEST_CASE("plan: on a node that leaves, no monitor begins for what stays there unmanaged") {
+TEST_CASE("plan: no monitor starts for an unmanaged resource on a node that is shutting down") {
   Cluster c{.options = no_fencing};
   c.primitive("A",
               "<meta_attributes id='am'><nvpair id='am1' name='is-managed' value='false'/></meta_attributes>"
@@ -512,7 +513,7 @@ TEST_CASE("plan: on a node that leaves, no monitor begins for what stays there u
   CHECK(done(c.plan()) == Names{"do_shutdown n1"});
 }
 
-TEST_CASE("plan: parameters that are still those of the last start are no reason to restart") {
+TEST_CASE("plan: a parameter change causes a reload if the restart digest is unchanged, and a restart otherwise") {
   Cluster c{.options = no_fencing};
   c.primitive("A");
   c.runs("A", "n1");
@@ -529,7 +530,9 @@ TEST_CASE("plan: parameters that are still those of the last start are no reason
   CHECK(names("op-digest='0' op-restart-digest='0'") == Names{"A start n1", "A stop n1"});
 }
 
-TEST_CASE("plan: old fail counts are cleared where the history has a date, and nothing waits for a fence device") {
+TEST_CASE(
+    "plan: an expired fail count is cleared unless the history has no timestamp or fencing is enabled without"
+    " a device") {
   const auto clears = [](const std::string& options, const std::string& date) {
     Cluster c{.options = options};
     c.primitive("A", "<meta_attributes id='am'><nvpair id='am1' name='failure-timeout' value='60'/></meta_attributes>");

@@ -33,7 +33,7 @@ struct Small {
 
 }  // namespace
 
-TEST_CASE("settle: what runs and shall run is left alone") {
+TEST_CASE("evaluate_rules: a state that holds and should continue to hold is unchanged") {
   Small s;
   const auto a = s.add(true, true);
   const StateChange course = evaluate_rules(s.rules)[a];
@@ -41,7 +41,7 @@ TEST_CASE("settle: what runs and shall run is left alone") {
   CHECK_FALSE((course.ends || course.begins));
 }
 
-TEST_CASE("settle: a restart spreads to what needs it, and not back") {
+TEST_CASE("evaluate_rules: a restart propagates to dependents but not to dependencies") {
   Small s;
   const auto a = s.add(true, true), b = s.add(true, true), c = s.add(true, true);
   s.lean(a, b);
@@ -53,7 +53,8 @@ TEST_CASE("settle: a restart spreads to what needs it, and not back") {
   CHECK((courses[c].ends && courses[c].begins));
 }
 
-TEST_CASE("settle: what needs something that cannot begin ends, and does not begin") {
+TEST_CASE(
+    "evaluate_rules: if a state cannot begin, its active dependents end and its inactive dependents do not begin") {
   Small s;
   const auto a = s.add(false, true), running = s.add(true, true), stopped = s.add(false, true);
   s.rules.states[a].cannot_begin = true;
@@ -65,7 +66,7 @@ TEST_CASE("settle: what needs something that cannot begin ends, and does not beg
   CHECK_FALSE(courses[stopped].begins);
 }
 
-TEST_CASE("settle: what cannot end holds everything that it needs") {
+TEST_CASE("evaluate_rules: a state that cannot end blocks the restart of its dependency") {
   Small s;
   const auto a = s.add(true, true), b = s.add(true, true), c = s.add(true, true);
   s.lean(a, b);
@@ -77,7 +78,7 @@ TEST_CASE("settle: what cannot end holds everything that it needs") {
   CHECK_FALSE((courses[a].ends || courses[c].ends));
 }
 
-TEST_CASE("settle: nothing ends for a beginning that is known to be impossible") {
+TEST_CASE("evaluate_rules: a state that cannot begin ends for a required restart but not for an optional one") {
   Small s;
   const auto a = s.add(true, true);
   s.rules.states[a].restart = RestartNeed::optional;
@@ -87,7 +88,7 @@ TEST_CASE("settle: nothing ends for a beginning that is known to be impossible")
   CHECK(evaluate_rules(s.rules)[a].ends);
 }
 
-TEST_CASE("settle: a state of several holds while enough of them do") {
+TEST_CASE("evaluate_rules: a compound state holds while at least min_members of its members hold") {
   Small s;
   const auto one = s.add(true, false), two = s.add(true, true), user = s.add(true, true);
   s.lean(s.many({one, two}, 1), user);
@@ -96,7 +97,8 @@ TEST_CASE("settle: a state of several holds while enough of them do") {
   CHECK(evaluate_rules(s.rules)[user].ends);
 }
 
-TEST_CASE("settle: a live move disturbs nobody, and ends as a restart when what it needs ends") {
+TEST_CASE(
+    "evaluate_rules: a live migration does not affect dependents, and becomes a restart if a dependency restarts") {
   Small s;
   const auto disk = s.add(true, true), machine = s.add(true, true), user = s.add(true, true);
   s.lean(disk, machine);

@@ -59,14 +59,14 @@ std::string connection(const std::string& target_role) {
 
 }  // namespace
 
-TEST_CASE("nodes: who was removed from the cluster is no node, whatever the status still says") {
+TEST_CASE("nodes: a node_state entry without a configured node is ignored") {
   const auto document = cluster("", "<node_state id='2' uname='n2' in_ccm='false' expected='member'>" + running("A") +
                                         "</node_state><node_state id='g' uname='g'/>"
                                         "<node_state id='r' uname='r' remote_node='true'/>");
   CHECK(read_cluster_state(document, relevo::WallTime{1700000100}).nodes.size() == 1);
 }
 
-TEST_CASE("nodes: a remote node that is down with something running is fenced only if nobody can connect") {
+TEST_CASE("nodes: an offline remote node with an active resource is fenced only if its connection cannot start") {
   const auto coming = remote_with(connection("Started")), disabled = remote_with(connection("Stopped"));
   CHECK(coming.is_unclean);
   CHECK_FALSE(coming.is_fenced);
@@ -74,7 +74,7 @@ TEST_CASE("nodes: a remote node that is down with something running is fenced on
   CHECK(disabled.is_fenced);
 }
 
-TEST_CASE("nodes: who waits before it connects again has the remote node fenced first") {
+TEST_CASE("nodes: with reconnect_interval, a failed remote node is fenced before its connection restarts") {
   const auto is_fenced = [](const std::string& fenced) {
     auto document = cluster(
         "<primitive id='r1' class='ocf' provider='pacemaker' type='remote'><instance_attributes id='i'>"
@@ -99,7 +99,7 @@ TEST_CASE("nodes: who waits before it connects again has the remote node fenced 
   CHECK_FALSE(is_fenced(""));  // without node_fenced, a completed fence would never be recorded
 }
 
-TEST_CASE("nodes: without fencing a remote node that is down runs nothing") {
+TEST_CASE("nodes: without fencing, the resources of an offline remote node are considered stopped") {
   CHECK(remote_with(connection("Stopped")).runs);
   const auto remote = remote_with(connection("Stopped"), "false");
   CHECK_FALSE(remote.is_unclean);
@@ -107,7 +107,7 @@ TEST_CASE("nodes: without fencing a remote node that is down runs nothing") {
   CHECK_FALSE(remote.runs);
 }
 
-TEST_CASE("nodes: who left in peace is fenced for what may still run there, unless that is unmanaged") {
+TEST_CASE("nodes: a node that shut down cleanly is fenced if a managed resource may still be active on it") {
   const auto is_fenced = [](const std::string& managed) {
     auto document = cluster(
         "<primitive id='A' class='ocf' provider='heartbeat' type='Dummy'><meta_attributes id='m'>"

@@ -42,7 +42,7 @@ const Entry watching{"monitor", 10'000, in_progress}, stopping{"stop", 0, in_pro
 
 }  // namespace
 
-TEST_CASE("past: a start in progress may have brought it up, whatever was ordered after it") {
+TEST_CASE("operation history: a pending start, promote or migrate_from makes a resource possibly active") {
   CHECK(may_run({probed, starting}));
   CHECK(may_run({probed, starting, watching}));
   CHECK(may_run({starting, stopping}));
@@ -51,7 +51,7 @@ TEST_CASE("past: a start in progress may have brought it up, whatever was ordere
   CHECK(may_run({probed, {"migrate_from", 0, in_progress}}));
 }
 
-TEST_CASE("past: what is in progress ends nothing before its result is known") {
+TEST_CASE("operation history: a resource remains active while a stop or migrate_to is pending") {
   CHECK(may_run({started, stopping}));
   CHECK(may_run({started, stopping, watching}));
   CHECK(may_run({started, {"migrate_to", 0, in_progress}, watching}));
@@ -59,7 +59,7 @@ TEST_CASE("past: what is in progress ends nothing before its result is known") {
   CHECK_FALSE(may_run({probed, watching}));
 }
 
-TEST_CASE("past: another planner's numbers do not make a start in progress old") {
+TEST_CASE("operation history: a later transition makes a pending start obsolete only if both are from the same DC") {
   const Entry late_probe{"monitor", 0, 7, 7, 50, "a"};
   CHECK(may_run({late_probe, {"start", 0, in_progress, 0, 2, "b"}}));
   CHECK_FALSE(may_run({late_probe, {"start", 0, in_progress, 0, 2, "a"}}));

@@ -35,7 +35,7 @@ relevo::cib::Document promotable(const std::string& option, const std::string& m
 
 }  // namespace
 
-TEST_CASE("options: a cluster option that is written with its default changes nothing, with another value it does",
+TEST_CASE("options: setting a cluster option to its default has no effect, and another value is applied",
           "[scheduler]") {
   const ClusterOptions nothing = read_cluster_state(promotable("", ""), {}).options;
   for (const ClusterOption& option : relevo::model::cluster_options()) {
@@ -53,7 +53,7 @@ TEST_CASE("options: a cluster option that is written with its default changes no
   CHECK(read_cluster_state(document, {}).options.no_quorum == QuorumPolicy::freeze);
 }
 
-TEST_CASE("options: every word that a cluster option may have is known", "[scheduler]") {
+TEST_CASE("options: every listed choice of a cluster option is accepted", "[scheduler]") {
   for (const ClusterOption& option : relevo::model::cluster_options())
     for (auto rest = option.choices; !rest.empty();) {
       const auto word = rest.substr(0, rest.find('|'));
@@ -62,7 +62,7 @@ TEST_CASE("options: every word that a cluster option may have is known", "[sched
     }
 }
 
-TEST_CASE("options: an unreadable one is told and counts as its default", "[scheduler]") {
+TEST_CASE("options: an invalid value is reported and replaced by the default", "[scheduler]") {
   const auto document = promotable(pair_of("stonith-enabled", "perhaps"), "");
   const auto facts = read_cluster_state(document, {});
   REQUIRE(facts.notes.size() == 1);
@@ -71,7 +71,7 @@ TEST_CASE("options: an unreadable one is told and counts as its default", "[sche
   CHECK(facts.options.fencing);
 }
 
-TEST_CASE("options: a meta attribute that is written with its default changes nothing", "[scheduler]") {
+TEST_CASE("options: setting a meta attribute to its default has no effect", "[scheduler]") {
   const auto of_clone = [](const std::string& meta) {
     const auto document = promotable("", meta);
     const auto facts = read_cluster_state(document, {});
