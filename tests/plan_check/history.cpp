@@ -1,4 +1,4 @@
-// Reads the operation history in the most cautious way. See Presence in cluster.hpp.
+// Reads the operation history and assumes the worst case for each resource. See Presence in cluster.hpp.
 //
 // Any attempt to start or promote counts, whatever its result. Only a successful stop, or a monitor that finds the
 // resource stopped, proves that it is inactive. Only those and a successful demote prove that it is not promoted.
@@ -88,7 +88,7 @@ bool proves_inactive(const Entry& entry, bool managed) {
   if (entry.is_probe() && entry.lacks_agent()) return true;
   if (!entry.has_result()) return false;
   if (entry.is_probe() && (entry.rc == rc_not_installed || entry.rc == rc_invalid_parameter)) return true;
-  // A managed resource that has died may have left something behind, so it still needs a stop.
+  // A managed resource that has failed may not have released everything that it uses, so it still needs a stop.
   return entry.rc == rc_not_running && (entry.is_probe() || entry.expected == rc_not_running || !managed);
 }
 
@@ -107,7 +107,7 @@ void apply_entry(const Cluster& cluster, const Entry& entry, Presence& presence)
 
   presence.may_run = true;
   if (!pending && !succeeded) {
-    // A failure that blocks recovery stays in force when further failures follow.
+    // A failure that blocks recovery remains in effect when further failures follow.
     const bool blocked =
         presence.failed_task == "stop" || (!presence.failed_task.empty() && presence.on_fail == "block");
     if (!blocked) {
@@ -149,7 +149,7 @@ class HistoryReader {
         read_resource(resource, node);
     }
     for (std::size_t i = 0, count = entries_.size(); i < count; ++i) follow_migration(i);
-    // Twice, because a guest can run on a remote node.
+    // Two passes are needed, because a guest node can run on a remote node.
     for (int depth = 0; depth < 2; ++depth)
       for (Presence& presence : cluster_.presences)
         if (is_known_empty(presence.node)) set_inactive(presence);

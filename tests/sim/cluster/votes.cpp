@@ -42,7 +42,7 @@ std::vector<NodeId> Bus::undecided() const {
   if (holds_ > 0) return waiting;
   for (const auto& [id, daemon] : daemons_) {
     if (!daemon.up || daemon.paused) continue;
-    // The arbiter waits until every daemon has noticed the loss of its ring and has received the previous vote.
+    // The arbiter waits until every daemon has detected the membership change and has received the previous vote.
     if (daemon.ring->frozen || daemon.delivered < daemon.ring->voted) return {};
     const bool is_half = 2 * daemon.ring->members.size() == daemons_.size();
     if (daemon.quorum.quorate && daemon.quorum.device_vote) return {};

@@ -9,7 +9,7 @@
 using namespace relevo;
 using namespace relevo::test;
 
-TEST_CASE("udp: a probe that is too large for the path costs the packet after it nothing", "[io]") {
+TEST_CASE("udp: a probe that exceeds the path MTU does not cause the next packet to be dropped", "[io]") {
   if (!can_make_hosts()) return;
   const Hosts hosts;
   // The peer routes to a network with an MTU of 1400. The destination does not need to exist, because the router

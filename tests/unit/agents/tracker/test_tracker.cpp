@@ -28,7 +28,7 @@ std::int64_t said(ScoreCalculator& judge) {
 
 }  // namespace
 
-TEST_CASE("tracker: a weight is earned by a good check, or lost with a failed one", "[tracker]") {
+TEST_CASE("tracker: a positive weight applies if the check passes, and a negative weight if it fails", "[tracker]") {
   CHECK(weight_points({"c", 20, false}, true) == 20);
   CHECK(weight_points({"c", 20, false}, false) == 0);
   CHECK(weight_points({"c", -20, false}, true) == 0);
@@ -37,7 +37,7 @@ TEST_CASE("tracker: a weight is earned by a good check, or lost with a failed on
   CHECK(weight_points({"c", -20, true}, false) == 20);
 }
 
-TEST_CASE("tracker: nothing is said before all checks have answered, then only what is new", "[tracker]") {
+TEST_CASE("tracker: the score is published once all checks have a result, and then only when it changes", "[tracker]") {
   auto judge = judge_of({{"check-a", "interval=2"},
                          {"script-a", "true"},
                          {"check-b", ""},
@@ -55,7 +55,7 @@ TEST_CASE("tracker: nothing is said before all checks have answered, then only w
   CHECK(said(judge) == 150'000);
 }
 
-TEST_CASE("tracker: fall and rise count results in a row, but the first one decides", "[tracker]") {
+TEST_CASE("tracker: fall and rise count consecutive results, but the first result applies immediately", "[tracker]") {
   auto judge = judge_of({{"check-a", "fall=2 rise=3"}, {"script-a", "x"}, {"instance-V", "checks=a"}});
   const auto result = [&](bool good) {
     judge.on_check_result("a", good);
@@ -72,7 +72,7 @@ TEST_CASE("tracker: fall and rise count results in a row, but the first one deci
   CHECK(result(false) == 0);
 }
 
-TEST_CASE("tracker: who keeps an address loses it by a failed check only", "[tracker]") {
+TEST_CASE("tracker: a failed check removes the nopreempt bonus, but does not lower priority 255", "[tracker]") {
   auto keeps = judge_of({{"check-a", ""}, {"script-a", "x"}, {"instance-V", "priority=100 checks=a:-5 nopreempt"}});
   keeps.on_check_result("a", true);
   CHECK(said(keeps) == 400'000);
@@ -83,7 +83,7 @@ TEST_CASE("tracker: who keeps an address loses it by a failed check only", "[tra
   CHECK(said(owner) == 255'000);
 }
 
-TEST_CASE("tracker: what cannot be understood is named", "[tracker]") {
+TEST_CASE("tracker: invalid check and instance parameters are rejected", "[tracker]") {
   CHECK_FALSE(read_rules({{"check-a", "intervall=2"}, {"script-a", "x"}}));
   CHECK_FALSE(read_rules({{"check-a", "interval=0"}, {"script-a", "x"}}));
   CHECK_FALSE(read_rules({{"check-a", ""}}));
@@ -93,7 +93,7 @@ TEST_CASE("tracker: what cannot be understood is named", "[tracker]") {
         500ms);
 }
 
-TEST_CASE("tracker: scripts hear of each event once, a backup before it is a master", "[tracker]") {
+TEST_CASE("tracker: notify scripts run once for each state change, and BACKUP precedes the first MASTER", "[tracker]") {
   using Events = std::vector<std::string>;
   NotifyState teller(std::map<std::string, std::string>{});
   CHECK(teller.update("V", true, Held::all) == Events{"BACKUP", "MASTER"});
@@ -119,7 +119,7 @@ TEST_CASE("tracker: scripts hear of each event once, a backup before it is a mas
   CHECK(commands_for(earlier->instances[0], "MASTER", 9) == Commands{{"runuser -u 'x' -- up", "root"}});
 }
 
-TEST_CASE("tracker: a server is the master from its last address that comes to the last one that goes", "[tracker]") {
+TEST_CASE("tracker: a node becomes MASTER when it holds all addresses, and BACKUP when it holds none", "[tracker]") {
   using Events = std::vector<std::string>;
   NotifyState teller(std::map<std::string, std::string>{});
   CHECK(teller.update("V", true, Held::some) == Events{"BACKUP"});
@@ -128,7 +128,7 @@ TEST_CASE("tracker: a server is the master from its last address that comes to t
   CHECK(teller.update("V", true, Held::none) == Events{"BACKUP"});
 }
 
-TEST_CASE("tracker: in a group each instance's scripts hear its own name, then the group's", "[tracker]") {
+TEST_CASE("tracker: a sync group notifies each instance under its own name, and then the group", "[tracker]") {
   const auto rules = read_rules({{"instance-G", "priority=9 addresses=10.0.0.1"},
                                  {"members-G", "A B"},
                                  {"notify-A-any", "a"},
@@ -143,7 +143,7 @@ TEST_CASE("tracker: in a group each instance's scripts hear its own name, then t
         std::vector<std::string>{"INSTANCE \"A\" MASTER 9", "INSTANCE \"B\" MASTER 9", "GROUP \"G\" MASTER 0"});
 }
 
-TEST_CASE("tracker: it tells why a priority is what it is, and since when a check fails", "[tracker]") {
+TEST_CASE("tracker: reports the checks that affect a priority and the time at which each began to fail", "[tracker]") {
   auto judge = judge_of({{"check-a", ""},
                          {"script-a", "a"},
                          {"check-b", ""},
@@ -170,7 +170,7 @@ TEST_CASE("tracker: it tells why a priority is what it is, and since when a chec
   CHECK(reversed.reasons(130).empty());  // the check passes and does not change the priority
 }
 
-TEST_CASE("tracker: questions that need no program, and texts that do", "[tracker]") {
+TEST_CASE("tracker: simple process, carrier and file commands are recognized as built-in checks", "[tracker]") {
   using Kind = BuiltinCheck::Kind;
   CHECK(parse_builtin_check("killall -0 haproxy")->name == "haproxy");
   for (const auto* text : {"/usr/bin/pidof nginx", "pgrep nginx", "pgrep -x nginx"})
@@ -193,7 +193,7 @@ TEST_CASE("tracker: questions that need no program, and texts that do", "[tracke
   CHECK(fits("processes 1 2 initial app -f", "app", {"/usr/bin/app", "-fx"}));
 }
 
-TEST_CASE("tracker: ports and units are asked for without the program that is named", "[tracker]") {
+TEST_CASE("tracker: simple TCP port and systemd unit commands are recognized as built-in checks", "[tracker]") {
   using Kind = BuiltinCheck::Kind;
   const auto asked = [](const std::string& text) {
     const auto question = parse_builtin_check(text);
@@ -222,7 +222,7 @@ TEST_CASE("tracker: ports and units are asked for without the program that is na
     CHECK(asked(other) == "a shell");
 }
 
-TEST_CASE("tracker: systemd tells the state of a unit", "[tracker]") {
+TEST_CASE("tracker: the state of a unit is parsed from systemd's D-Bus reply", "[tracker]") {
   CHECK(active_state_request("a-1.service").find("/org/freedesktop/systemd1/unit/a_2d1_2eservice") !=
         std::string::npos);
   const std::string greeting = "OK 0123\r\n", state("\1s\0\0\6\0\0\0active\0", 15);
@@ -234,8 +234,7 @@ TEST_CASE("tracker: systemd tells the state of a unit", "[tracker]") {
   CHECK((is_active("active") && is_active("reloading") && !is_active("activating") && !is_active("")));
 }
 
-TEST_CASE("tracker: what is watched is looked at when there is news, or when it has to say something again",
-          "[tracker]") {
+TEST_CASE("tracker: a watched check runs only after a watch event or to reach its fall count", "[tracker]") {
   auto judge = judge_of({{"check-a", "interval=5 fall=2"}, {"script-a", "test ! -e /a"}, {"instance-V", "checks=a"}});
   const auto looks = [&](Instant now, bool is_well) {
     if (judge.start_due_checks(now).empty()) return false;
@@ -255,7 +254,8 @@ TEST_CASE("tracker: what is watched is looked at when there is news, or when it 
   CHECK_FALSE(judge.next_deadline());
 }
 
-TEST_CASE("tracker: a file that must be there may be away for a moment", "[tracker]") {
+TEST_CASE("tracker: a passing check for a required file is delayed after a watch event, so the file can be replaced",
+          "[tracker]") {
   auto judge = judge_of({{"check-a", "interval=5"}, {"script-a", "test -e /a"}, {"instance-V", "checks=a"}});
   CHECK(judge.start_due_checks(Instant{} + 1s).size() == 1);
   judge.on_check_result("a", true, 0, true);
@@ -267,7 +267,7 @@ TEST_CASE("tracker: a file that must be there may be away for a moment", "[track
   CHECK(judge.next_deadline() == Instant{} + 4s);
 }
 
-TEST_CASE("tracker: a check that sleeps takes no address away before it has been well", "[tracker]") {
+TEST_CASE("tracker: failures of a check with the 'sleeps' option are ignored until it has passed once", "[tracker]") {
   ScoreCalculator judge(*read_rules({{"check-a", "sleeps"}, {"script-a", "a"}, {"instance-V", "checks=a"}}));
   judge.on_check_result("a", false);
   CHECK(judge.instance_state("V")->is_eligible);
@@ -276,7 +276,7 @@ TEST_CASE("tracker: a check that sleeps takes no address away before it has been
   CHECK_FALSE(judge.instance_state("V")->is_eligible);
 }
 
-TEST_CASE("tracker: who comes back waits behind the others, and not with the address", "[tracker]") {
+TEST_CASE("tracker: a node publishes a low score during the preemption delay, unless it holds the VIP", "[tracker]") {
   const std::map<std::string, std::string> parameters = {
       {"check-a", ""}, {"script-a", "x"}, {"instance-V", "priority=150 checks=a delay=30"}};
   auto judge = judge_of(parameters);
@@ -338,14 +338,15 @@ std::vector<int> places_of_address(bool is_away_on_second, Duration ahead) {
 
 }  // namespace
 
-TEST_CASE("tracker: what fails on all servers, or comes back, moves nothing, whoever sees it first", "[tracker]") {
+TEST_CASE("tracker: a check that fails and recovers on all nodes does not move the VIP, despite clock skew",
+          "[tracker]") {
   for (const auto ahead : {50ms, -50ms}) {
     CHECK(places_of_address(true, ahead) == std::vector<int>{0});
     CHECK(places_of_address(false, ahead) == std::vector<int>{0, 1, 0});
   }
 }
 
-TEST_CASE("tracker: what forbids the address, and a file that gives it away, wait for nobody", "[tracker]") {
+TEST_CASE("tracker: a failure is published immediately if the check has weight 0 or is watched", "[tracker]") {
   const auto after_failure = [](bool is_watched, const std::string& weight) {
     auto judge = judge_of({{"check-a", "interval=2"}, {"script-a", "x"}, {"instance-V", "checks=a:" + weight}});
     const auto says = [&](bool is_well, Duration when) {
@@ -361,7 +362,7 @@ TEST_CASE("tracker: what forbids the address, and a file that gives it away, wai
   CHECK(after_failure(false, "-20") == -1);
 }
 
-TEST_CASE("tracker: new rules for all servers move nothing on the way", "[tracker]") {
+TEST_CASE("tracker: a priority change on all nodes is published in an order that does not move the VIP", "[tracker]") {
   const auto says = [](int before, int priority, bool is_here, Duration when) {
     const auto rules = read_rules({{"instance-V", "priority=" + std::to_string(priority)}});
     ScoreCalculator judge(*rules, false, {{"V", before * vip_score::priority_point}});
@@ -378,7 +379,7 @@ TEST_CASE("tracker: new rules for all servers move nothing on the way", "[tracke
   CHECK((says(150, 110, true, 1s) == 110 && says(105, 140, false, 1s) == 140));
 }
 
-TEST_CASE("tracker: of servers that start together the best one has what it keeps, though another was first",
+TEST_CASE("tracker: with nopreempt, the node with the highest priority gets the VIP if the nodes start together",
           "[tracker]") {
   const auto server = [](int priority, bool is_new_life = true) {
     return ScoreCalculator(*read_rules({{"check-a", ""},
@@ -405,8 +406,7 @@ TEST_CASE("tracker: of servers that start together the best one has what it keep
   CHECK(says(changed, 9s, true) == first_waits);
 }
 
-TEST_CASE("tracker: a check that begins as failed does so when the cluster starts, not when the rules change",
-          "[tracker]") {
+TEST_CASE("tracker: init-fail applies when the cluster starts, but not when the rules change", "[tracker]") {
   const auto rules = read_rules({{"check-a", "init-fail rise=2"}, {"script-a", "a"}, {"instance-V", "checks=a"}});
   ScoreCalculator started(*rules), changed(*rules, false);
   CHECK(said(started) == 0);
@@ -415,7 +415,7 @@ TEST_CASE("tracker: a check that begins as failed does so when the cluster start
   CHECK(said(changed) == 100'000);
 }
 
-TEST_CASE("tracker: the number in a file counts by its weight", "[tracker]") {
+TEST_CASE("tracker: the number in a tracked file is multiplied by the weight", "[tracker]") {
   auto judge = judge_of({{"check-f", "number"}, {"script-f", "/f"}, {"instance-V", "priority=100 checks=f:-10"}});
   const auto with = [&judge](std::int64_t number) {
     judge.on_check_result("f", number == 0, number);
@@ -450,7 +450,7 @@ TEST_CASE("tracker: text after the number in a tracked file is ignored", "[track
   CHECK(tracked_number("down") == 0);
 }
 
-TEST_CASE("tracker: the answer of a big-endian systemd is read", "[tracker]") {
+TEST_CASE("tracker: a big-endian D-Bus reply from systemd is parsed", "[tracker]") {
   const std::string head("B\2\1\1\0\0\0\17\0\0\0\1\0\0\0\5\5\1u\0\0\0\0\1", 24);
   CHECK(parse_active_state("OK 0123\r\n" + head + std::string("\1s\0\0\0\0\0\6active\0", 15)) == "active");
 }

@@ -15,7 +15,7 @@ unsigned refused(const std::string& head, const HttpLimits& limits = {}) {
 
 }  // namespace
 
-TEST_CASE("http: a plain request is read, names in lower case", "[hosts]") {
+TEST_CASE("http: a valid request is parsed and its header names are converted to lowercase", "[hosts]") {
   const auto read =
       read_head("POST /x?y=1 HTTP/1.1\r\nHost: a\r\nCookie: b=1\r\nCOOKIE: c=2\r\nContent-Length: 12\r\n\r\n", {});
   REQUIRE(std::holds_alternative<HttpHead>(read));
@@ -27,7 +27,7 @@ TEST_CASE("http: a plain request is read, names in lower case", "[hosts]") {
   CHECK_FALSE(head.close_connection);
 }
 
-TEST_CASE("http: what two readers could take for two things is refused", "[hosts]") {
+TEST_CASE("http: ambiguous, malformed and unsupported requests are rejected", "[hosts]") {
   CHECK(refused("GET / HTTP/1.1\r\nHost: a\r\n\r\n") == 200);
   CHECK(refused("POST / HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n") == 411);
   CHECK(refused("POST / HTTP/1.1\r\nTransfer-Encoding: odd\r\n\r\n") == 411);
@@ -43,7 +43,7 @@ TEST_CASE("http: what two readers could take for two things is refused", "[hosts
   CHECK(refused("POST / HTTP/1.1\r\nContent-Type: Multipart/form-data; boundary=x\r\n\r\n") == 400);
 }
 
-TEST_CASE("http: beyond the limits nothing is read", "[hosts]") {
+TEST_CASE("http: a request is rejected if its request line, header count or header size exceeds the limit", "[hosts]") {
   const auto line = [](std::size_t size) { return "GET /" + std::string(size - 14, 'a') + " HTTP/1.1\r\n"; };
   CHECK(refused(line(4096) + "\r\n") == 200);
   CHECK(refused(line(4097) + "\r\n") == 414);
@@ -56,7 +56,7 @@ TEST_CASE("http: beyond the limits nothing is read", "[hosts]") {
   CHECK(refused(header(16'385)) == 431);
 }
 
-TEST_CASE("http: a header that proxies repeat is read as one list", "[hosts]") {
+TEST_CASE("http: repeated X-Forwarded-For headers are joined, but a repeated Origin header is rejected", "[hosts]") {
   const auto read = read_head("GET / HTTP/1.1\r\nX-Forwarded-For: a\r\nX-Forwarded-For: b\r\n\r\n", {});
   REQUIRE(std::holds_alternative<HttpHead>(read));
   CHECK(std::get<HttpHead>(read).request.header("x-forwarded-for") == "a, b");

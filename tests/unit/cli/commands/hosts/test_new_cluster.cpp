@@ -9,14 +9,14 @@ using namespace relevo;
 using cli::cluster_admin::config_text;
 using cli::hosts::read_setup;
 
-TEST_CASE("setup: the tutorial's words give the tutorial's file", "[hosts]") {
+TEST_CASE("setup: the tutorial's arguments generate the tutorial's configuration file", "[hosts]") {
   const auto cluster = read_setup({"cluster1", "nodo1.example.com", "addr=172.31.0.11", "nodo2.example.com",
                                    "addr=172.31.0.12", "transport", "udp"});
   REQUIRE(cluster);
   CHECK(config_text(*cluster) == config::test::tutorial);
 }
 
-TEST_CASE("setup: options of links, transport, totem and quorum stand where the daemon reads them", "[hosts]") {
+TEST_CASE("setup: link, transport and quorum options are written to the sections that the daemon reads", "[hosts]") {
   const auto cluster = read_setup({"c",
                                    "a",
                                    "addr=10.0.0.1",
@@ -51,12 +51,12 @@ TEST_CASE("setup: options of links, transport, totem and quorum stand where the 
   CHECK_FALSE(config->quorum.two_node);
 }
 
-TEST_CASE("setup: a name that would be more than a name in the file is refused", "[hosts]") {
+TEST_CASE("setup: a cluster or node name that is empty or contains syntax characters is rejected", "[hosts]") {
   for (const auto* name : {"a\n}\nx {", "a{", "", "nodo1=172.31.0.11"}) CHECK_FALSE(read_setup({name, "nodo1"}));
   for (const auto* node : {"a\n}", ""}) CHECK_FALSE(read_setup({"cluster1", node}));
 }
 
-TEST_CASE("setup: wrong words are named", "[hosts]") {
+TEST_CASE("setup: a usage error identifies the invalid argument", "[hosts]") {
   const auto message = [](const std::vector<std::string>& words) {
     const auto read = read_setup(words);
     return read ? std::string() : read.error().message;

@@ -11,7 +11,7 @@ using cli::hostd::object_of;
 using cli::hostd::SharedStore;
 using cli::hostd::unique_host_names;
 
-TEST_CASE("book: an entry outlives its text, and a removed one stays removed", "[hosts]") {
+TEST_CASE("shared store: entries survive serialization, and a merge does not restore a removed entry", "[hosts]") {
   SharedStore book;
   book.put("host/a", {{"address", "172.31.0.11"}}, "a");
   book.put("host/b", "x", "a");
@@ -26,7 +26,8 @@ TEST_CASE("book: an entry outlives its text, and a removed one stays removed", "
   CHECK(book.get("host/b").is_null());
 }
 
-TEST_CASE("book: what a host began with gives way to what others have, and stays once they have taken it", "[hosts]") {
+TEST_CASE("shared store: a provisional entry loses against a permanent one, and becomes permanent when confirmed",
+          "[hosts]") {
   SharedStore old, guest;
   old.put("web/certificate", "old", "a");
   guest.put_provisional("web/certificate", "new", "z");
@@ -45,7 +46,7 @@ TEST_CASE("book: what a host began with gives way to what others have, and stays
   CHECK(third.get("k") == 2);
 }
 
-TEST_CASE("book: what is no book is refused", "[hosts]") {
+TEST_CASE("shared store: malformed or too deeply nested input is rejected", "[hosts]") {
   for (const auto* text : {"", "{", "[]", R"({"entries": []})", R"({"entries": {"a": 1}})",
                            R"({"entries": {"a": {"count": -1, "by": "x"}}})"})
     CHECK_FALSE(SharedStore::parse(text));
@@ -54,7 +55,7 @@ TEST_CASE("book: what is no book is refused", "[hosts]") {
                                  std::string(deep.size(), ']') + "}}}"));
 }
 
-TEST_CASE("book: hosts that change and meet at random end with the same entries, and lose no last change", "[hosts]") {
+TEST_CASE("shared store: all copies converge after random changes and merges", "[hosts]") {
   for (std::uint64_t seed = 1; seed <= 50; ++seed) {
     Rng rng(seed);
     std::vector<SharedStore> books(4);
@@ -79,7 +80,7 @@ TEST_CASE("book: hosts that change and meet at random end with the same entries,
   }
 }
 
-TEST_CASE("a message that is nested without end is none", "[hosts]") {
+TEST_CASE("a JSON message that exceeds the nesting limit is rejected", "[hosts]") {
   const auto nested = [](std::size_t levels) {
     return "{\"words\":" + std::string(levels, '[') + std::string(levels, ']') + "}";
   };
@@ -90,7 +91,7 @@ TEST_CASE("a message that is nested without end is none", "[hosts]") {
   CHECK_FALSE(resmgr::read_json(nested(1'000'000)));
 }
 
-TEST_CASE("book: a host with several names is shown by one", "[hosts]") {
+TEST_CASE("shared store: a host with several names is listed once, by its node name or its longest name", "[hosts]") {
   SharedStore book;
   for (const auto* name : {"nodo1", "nodo1.example.com", "web"})
     book.put(fmt::format("host/{}", name), {{"key", "a"}}, "");
@@ -99,7 +100,7 @@ TEST_CASE("book: a host with several names is shown by one", "[hosts]") {
   CHECK(unique_host_names(book, {"nodo1", "nodo2"}) == std::set<std::string>{"nodo1", "nodo2"});
 }
 
-TEST_CASE("what must be an object and is none counts as an empty one", "[hosts]") {
+TEST_CASE("object_of returns an empty object if the JSON member is missing or is not an object", "[hosts]") {
   const auto message = nlohmann::json::parse(R"({"words": 5, "answer": {"a": 1}})");
   CHECK(object_of(message, "words").empty());
   CHECK(object_of(message, "missing").empty());

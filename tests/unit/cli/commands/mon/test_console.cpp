@@ -39,7 +39,7 @@ std::string text_of(const std::vector<Line>& lines) {
 
 }  // namespace
 
-TEST_CASE("console: one word says how the cluster is", "[console]") {
+TEST_CASE("console: the overall state reflects offline nodes, failed resources and loss of quorum", "[console]") {
   const cib::Document document;
   auto cluster = cluster_of(1);
   CHECK(status::make_dashboard(cluster, document, {}).state == "OK");
@@ -51,7 +51,7 @@ TEST_CASE("console: one word says how the cluster is", "[console]") {
   CHECK(status::make_dashboard(cluster, document, {}).state == "NO QUORUM");
 }
 
-TEST_CASE("console: what is in trouble stands first, with the agent's own words", "[console]") {
+TEST_CASE("console: a failed resource is listed first, with the agent's exit reason", "[console]") {
   const cib::Document document;
   auto cluster = cluster_of(40);
   cluster.resources[33].failed = true;
@@ -66,7 +66,7 @@ TEST_CASE("console: what is in trouble stands first, with the agent's own words"
   CHECK_THAT(text_of(draw(board, {}, 80, 23)), Catch::Contains("start: no network contains 10.9.9.9"));
 }
 
-TEST_CASE("console: it fits every screen, follows the cursor, and says how much is outside", "[console]") {
+TEST_CASE("console: the output fits the screen, scrolls to the cursor, and shows the total row count", "[console]") {
   const cib::Document document;
   const auto board = status::make_dashboard(cluster_of(500), document, {});
   for (const std::size_t width : {20U, 80U, 200U})
@@ -88,7 +88,7 @@ TEST_CASE("console: it fits every screen, follows the cursor, and says how much 
   CHECK(count_rows(board, look) == 11);
 }
 
-TEST_CASE("console: a failure that has not been cleared is a warning, and names its node", "[console]") {
+TEST_CASE("console: an uncleared failure sets the state to DEGRADED and is shown with its node", "[console]") {
   auto cluster = cluster_of(1);
   status::FailedAction failure;
   failure.resource = "r0";

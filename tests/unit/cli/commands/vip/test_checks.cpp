@@ -49,7 +49,7 @@ std::int64_t worth_with(const cib::Document& document, bool all_well) {
 
 }  // namespace
 
-TEST_CASE("vip: what can be typed as a check", "[vip]") {
+TEST_CASE("vip: process, file and command checks are accepted, and invalid checks are rejected", "[vip]") {
   CHECK(edit::vip::script_for("process nginx").value() == "pidof nginx");
   CHECK(edit::vip::script_for(" file  /run/ready ").value() == "test -e /run/ready");
   CHECK(edit::vip::script_for("command curl -fs http://x | grep ok").value() == "curl -fs http://x | grep ok");
@@ -59,7 +59,8 @@ TEST_CASE("vip: what can be typed as a check", "[vip]") {
     CHECK(edit::vip::check_display_name(edit::vip::script_for(text).value()) == text);
 }
 
-TEST_CASE("vip: checks come, change and go, and leave nothing behind", "[vip]") {
+TEST_CASE("vip: checks can be added and replaced, and removing all of them removes their resource and constraints",
+          "[vip]") {
   const auto first = with_checks(two_nodes(), "a", {"process nginx", "command a b", "command a-b"});
   CHECK(edit::vip::checks_of(first, "a") == std::vector<std::string>{"pidof nginx", "a b", "a-b"});
   const auto both = with_checks(first, "b", {"process nginx"});
@@ -71,7 +72,7 @@ TEST_CASE("vip: checks come, change and go, and leave nothing behind", "[vip]") 
   CHECK(xml::equal(none.section("constraints"), two_nodes().section("constraints")));
 }
 
-TEST_CASE("vip: each server can tell whether it has an address that is checked", "[vip]") {
+TEST_CASE("vip: the tracker's parameters contain the normalized address of a VIP that has health checks", "[vip]") {
   auto document = two_nodes();
   auto set = edit::find_resource(document, "a")->append_child("instance_attributes");
   xml::set_attribute(set, "id", "a-ia");
@@ -87,14 +88,14 @@ TEST_CASE("vip: each server can tell whether it has an address that is checked",
   CHECK(told.ends_with(" addresses=fd00::1"));
 }
 
-TEST_CASE("vip: a failed check weighs more than any preference, and forbids nothing", "[vip]") {
+TEST_CASE("vip: failed checks outweigh any node preference, but do not ban the node", "[vip]") {
   const auto document = with_checks(two_nodes(), "a", {"process nginx", "file /x"});
   const auto well = worth_with(document, true), failed = worth_with(document, false);
   CHECK(failed > 0);
   CHECK(well - failed > 64 * 100 + 100);  // `relevo vip prefer` adds 100 per position in its node list
 }
 
-TEST_CASE("vip: people read how a priority comes about", "[vip]") {
+TEST_CASE("vip: the status shows how the priority of each node is calculated", "[vip]") {
   VipStatus shared{"10.0.0.1", "V", "nodo1", "Started", 1000, "V"};
   shared.priorities = {{"nodo1", 103, false, vip_score::Reasons{3, {{"release", 100, 0}}}},
                        {"nodo2", 80, false, vip_score::Reasons{100, {{"haproxy", -20, 990}}}},

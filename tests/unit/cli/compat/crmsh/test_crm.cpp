@@ -72,27 +72,29 @@ std::string refusal(const std::string& text, const cib::Document& from) {
 
 }  // namespace
 
-TEST_CASE("crm: what was read is written as it was", "[crm]") { CHECK(crmsh::configuration_text(read(shop)) == shop); }
+TEST_CASE("crm: a parsed configuration is printed unchanged", "[crm]") {
+  CHECK(crmsh::configuration_text(read(shop)) == shop);
+}
 
-TEST_CASE("crm: reading a text over what it came from changes nothing", "[crm]") {
+TEST_CASE("crm: loading the same configuration again changes nothing", "[crm]") {
   const auto document = read(shop);
   CHECK(crmsh::configuration_text(read(shop, document)) == shop);
 }
 
-TEST_CASE("crm: what has no words here stands as XML, and is read again", "[crm]") {
+TEST_CASE("crm: a bundle is loaded and printed as an xml statement", "[crm]") {
   const std::string bundle =
       R"(xml <bundle id="web"><docker image="httpd" replicas="2"/><primitive id="httpd" class="ocf" provider="heartbeat" type="apache"/></bundle>)";
   CHECK(crmsh::configuration_text(read(bundle)) == bundle + "\n");
 }
 
-TEST_CASE("crm: members leave and join their group", "[crm]") {
+TEST_CASE("crm: redefining a group adds and removes members, and keeps a removed member as a primitive", "[crm]") {
   auto document = read("primitive a Dummy\nprimitive b Dummy\nprimitive c Dummy\ngroup g a b\n");
   document = read("group g b c\n", document);
   CHECK(crmsh::configuration_text(document, {"g"}) == "group g b c\n");
   CHECK(crmsh::configuration_text(document, {"a"}) == "primitive a Dummy\n");
 }
 
-TEST_CASE("crm: what is wrong is refused with its reason", "[crm]") {
+TEST_CASE("crm: an invalid statement is rejected with the reason", "[crm]") {
   const auto document = read("primitive a Dummy\n");
   CHECK_THAT(refusal("primitive a Dummy", document), Catch::Contains("already has this ID"));
   CHECK_THAT(refusal("primitve b Dummy", document), Catch::Contains("did you mean 'primitive'?"));

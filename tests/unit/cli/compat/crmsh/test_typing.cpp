@@ -35,7 +35,7 @@ bool offers(const std::string& begun, const std::string& word, const std::string
 
 }  // namespace
 
-TEST_CASE("crm prompt: a line is corrected where the cursor stands", "[crm]") {
+TEST_CASE("crm prompt: editing keys insert and delete text at the cursor", "[crm]") {
   CHECK(typed("show") == "show");
   CHECK(typed("ac\x1b[Db") == "abc");
   CHECK(typed("bc\x01"
@@ -49,19 +49,19 @@ TEST_CASE("crm prompt: a line is corrected where the cursor stands", "[crm]") {
   CHECK(typed("stop VIP\x1bOH\x0b") == "");
 }
 
-TEST_CASE("crm prompt: a character of several bytes is one", "[crm]") {
+TEST_CASE("crm prompt: a multibyte UTF-8 character is edited as one character", "[crm]") {
   CHECK(typed("a\xc3\xa4\x7f") == "a");
   CHECK(typed("\xc3\xa4\xc3\xb6\x1b[D\x1b[Dx") == "x\xc3\xa4\xc3\xb6");
 }
 
-TEST_CASE("crm prompt: the arrows go through the lines before and back to the new one", "[crm]") {
+TEST_CASE("crm prompt: the up and down arrow keys browse the history and return to the current line", "[crm]") {
   const std::vector<std::string> before{"first", "second"};
   CHECK(typed("new\x1b[A", before) == "second");
   CHECK(typed("new\x1b[A\x1b[A\x1b[A", before) == "first");
   CHECK(typed("new\x1b[A\x1b[A\x1b[B\x1b[B\x1b[B", before) == "new");
 }
 
-TEST_CASE("crm prompt: only an empty line ends with Ctrl-D", "[crm]") {
+TEST_CASE("crm prompt: Ctrl-D signals end of input only on an empty line", "[crm]") {
   crmsh::LineEditor line(nothing_before);
   CHECK(line.feed('\x04') == crmsh::LineEditor::KeyAction::eof);
   CHECK(line.feed('a') == crmsh::LineEditor::KeyAction::none);
@@ -70,7 +70,7 @@ TEST_CASE("crm prompt: only an empty line ends with Ctrl-D", "[crm]") {
   CHECK(line.feed('\r') == crmsh::LineEditor::KeyAction::enter);
 }
 
-TEST_CASE("crm prompt: a long line shows the part around its cursor", "[crm]") {
+TEST_CASE("crm prompt: a long line scrolls to keep the cursor visible", "[crm]") {
   crmsh::LineEditor line(nothing_before);
   for (const char key : std::string("0123456789")) (void)line.feed(key);
   CHECK(line.window(20).text == "0123456789");
@@ -82,7 +82,7 @@ TEST_CASE("crm prompt: a long line shows the part around its cursor", "[crm]") {
   CHECK(line.window(5).cursor == 0);
 }
 
-TEST_CASE("crm prompt: TAB goes on as far as all candidates agree", "[crm]") {
+TEST_CASE("crm prompt: TAB completes the longest common prefix of the candidates", "[crm]") {
   crmsh::LineEditor line(nothing_before);
   for (const char key : std::string("show w")) (void)line.feed(key);
   CHECK(line.complete({"web1", "web2", "VIP"}).empty());
@@ -95,7 +95,7 @@ TEST_CASE("crm prompt: TAB goes on as far as all candidates agree", "[crm]") {
   CHECK(line.text() == "show web2 timeout=");
 }
 
-TEST_CASE("crm prompt: TAB knows the commands and the cluster's names", "[crm]") {
+TEST_CASE("crm prompt: TAB offers commands, properties, and the names of resources, nodes and constraints", "[crm]") {
   CHECK(offers("", "resource"));
   CHECK(offers("resource ", "move"));
   CHECK(offers("resource move ", "VIP"));

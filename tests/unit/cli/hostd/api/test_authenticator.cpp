@@ -6,7 +6,7 @@
 using namespace relevo;
 using namespace relevo::test;
 
-TEST_CASE("gate: after five wrong passwords there is a wait, which is told; others do not wait", "[hostd_page]") {
+TEST_CASE("authenticator: five failed logins delay further logins only for that user and address", "[hostd_page]") {
   World world;
   const json wrong{{"user", "ana"}, {"password", "x"}}, right{{"user", "ana"}, {"password", "anaana"}};
   for (int i = 0; i < 5; ++i) CHECK(world.post("login", wrong).status == 401);
@@ -21,7 +21,7 @@ TEST_CASE("gate: after five wrong passwords there is a wait, which is told; othe
   CHECK(world.send(elsewhere).status == 200);
 }
 
-TEST_CASE("gate: who has guessed at another door of this host waits here, too", "[hostd_page]") {
+TEST_CASE("authenticator: failed logins at another service of the host also delay web UI logins", "[hostd_page]") {
   World world;
   for (int i = 0; i < 5; ++i) {
     REQUIRE(world.attempts.begin("ana", "10.0.0.9", world.loop.now()) == Duration{});
@@ -30,7 +30,8 @@ TEST_CASE("gate: who has guessed at another door of this host waits here, too", 
   CHECK(world.post("login", {{"user", "ana"}, {"password", "anaana"}}).status == 429);
 }
 
-TEST_CASE("gate: an admin gives roles and takes them back, but not from those who give them", "[hostd_page]") {
+TEST_CASE("authenticator: an administrator can assign and revoke roles, except those of root and hacluster",
+          "[hostd_page]") {
   World world;
   const auto ana = world.log_in("ana");
   const auto given = world.post("roles", {{"user", "vera"}, {"role", "operating"}}, ana);

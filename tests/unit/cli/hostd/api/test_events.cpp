@@ -43,7 +43,7 @@ events::Entry change(std::int64_t at, const std::string& version, const std::str
 
 }  // namespace
 
-TEST_CASE("past: passwords that were changed are told without them", "[hostd_page]") {
+TEST_CASE("events: the values of a changed password are hidden", "[hostd_page]") {
   CHECK(without_secrets("fence1: passwd is hunter2, was hunter1") == "fence1: passwd set to a new value (hidden)");
   CHECK(without_secrets("fence1: password is a is b") == "fence1: password set to a new value (hidden)");
   CHECK(without_secrets("fence1: passwd is not set any more, was hunter1") == "fence1: passwd removed");
@@ -51,7 +51,8 @@ TEST_CASE("past: passwords that were changed are told without them", "[hostd_pag
   CHECK(without_secrets("VIP started on n1") == "VIP started on n1");
 }
 
-TEST_CASE("past: so is what an agent calls private, also of a resource that is gone", "[hostd_page]") {
+TEST_CASE("events: parameters that the agent marks as private are hidden, even for a deleted resource",
+          "[hostd_page]") {
   int asked = 0;
   const auto ask = cli::session::with_metadata_cache([&](const edit::Agent& agent) {
     ++asked;
@@ -72,7 +73,7 @@ TEST_CASE("past: so is what an agent calls private, also of a resource that is g
   CHECK(asked == 3);
 }
 
-TEST_CASE("past: the newest events come first, and pages never tear a second apart", "[hostd_page]") {
+TEST_CASE("events: the newest event is listed first, and events of the same second stay on one page", "[hostd_page]") {
   const std::vector<events::Entry> past{event(1, "a"), event(2, "b"), event(2, "c"), change(3, "0.4", "VIP: ip is 1"),
                                         change(4, "0.5", "VIP: ip is 2")};
   const auto first = events_of(past, {0, 3})["events"];
@@ -86,8 +87,7 @@ TEST_CASE("past: the newest events come first, and pages never tear a second apa
   CHECK(next[0]["what"][0] == "a");
 }
 
-TEST_CASE("past: a deletion is taken back where it was complete, not where the resource was stopped for it",
-          "[hostd_page]") {
+TEST_CASE("events: undo is offered for a deletion, but not for the stop that preceded it", "[hostd_page]") {
   auto stop = change(1, "0.4", "db: target-role is Stopped"),
        removal = change(2, "0.5", "deleted db (ocf:heartbeat:Dummy)");
   removal.fingerprint_before = stop.fingerprint_after;
@@ -102,7 +102,7 @@ TEST_CASE("past: a deletion is taken back where it was complete, not where the r
   for (std::size_t i = 0; i < 4; ++i) CHECK(events[i]["can_undo"] == (i == 2));
 }
 
-TEST_CASE("past: what stopped here and started there is one event, with its reason and who wanted it", "[hostd_page]") {
+TEST_CASE("events: a stop and a start on another node are shown as one move, with its cause and user", "[hostd_page]") {
   std::vector<events::Entry> past{event(10, "VIP started on n1"),           change(100, "0.4", "n1: standby is on"),
                                   timed(101'900, "VIP stopped on n1", 120), timed(102'200, "VIP started on n2", 250),
                                   event(200, "VIP stopped on n2"),          event(201, "VIP started on n2")};
@@ -123,7 +123,7 @@ TEST_CASE("past: what stopped here and started there is one event, with its reas
   CHECK(changed_at(past, "n2") == 0);
 }
 
-TEST_CASE("past: of moves that the first release wrote down the long ones say how long they took", "[hostd_page]") {
+TEST_CASE("events: without millisecond timestamps, downtime is reported only for slow moves", "[hostd_page]") {
   const std::vector<events::Entry> past{
       event(10, "VIP started on n1"),    event(100, "VIP stopped on n1"),   event(107, "VIP started on n2"),
       event(200, "node n2 is lost"),     event(203, "VIP started on n1"),   event(300, "VIP stopped on n1"),
@@ -135,7 +135,7 @@ TEST_CASE("past: of moves that the first release wrote down the long ones say ho
   CHECK(outages == std::vector<int>{0, 0, 3000, 7000});
 }
 
-TEST_CASE("past: a resource is missing from the death of its node, or from its failure", "[hostd_page]") {
+TEST_CASE("events: downtime is measured from the failure of the node or of the resource", "[hostd_page]") {
   const auto moves =
       moves_in({timed(10'000, "VIP started on n1"), timed(100'950, "node n1 is lost"),
                 timed(101'270, "VIP started on n2", 15), timed(200'000, "monitor of VIP on n2 failed: rc 7", 10),
@@ -146,7 +146,7 @@ TEST_CASE("past: a resource is missing from the death of its node, or from its f
   CHECK(moves[1].downtime_ms == 160);
 }
 
-TEST_CASE("past: the next move takes as long as the last one that waited for nobody", "[hostd_page]") {
+TEST_CASE("events: the downtime estimate uses the last move that did not wait for an eligible node", "[hostd_page]") {
   std::vector<events::Entry> past{timed(10'000, "VIP started on n1")};
   const auto outage = [&past](bool is_failure) {
     return DowntimeEstimator(test::cluster(), moves_in(past, 300ms), 300ms).ms("VIP", is_failure);
@@ -166,7 +166,7 @@ TEST_CASE("past: the next move takes as long as the last one that waited for nob
   CHECK(outage(true) == 12'700);
 }
 
-TEST_CASE("past: each reason for a node is a sentence that the page has in its languages", "[hostd_page]") {
+TEST_CASE("events: each placement reason is sent with a message code that the web UI can translate", "[hostd_page]") {
   for (const auto& choice : model::placement_reasons) {
     Move move;
     move.placement_reason = model::placement_reason_message(choice.id, "n2");
@@ -192,7 +192,8 @@ TEST_CASE("events: no value in `said` contains a secret", "[hostd_page]") {
   CHECK(body.dump().find("hunter") == std::string::npos);
 }
 
-TEST_CASE("past: a lost node is a reason, an old change is none; copies of a clone do not move", "[hostd_page]") {
+TEST_CASE("events: a move can be caused by a lost node but not by an old change, and clone starts are not moves",
+          "[hostd_page]") {
   const std::vector<events::Entry> past{event(10, "VIP started on n1"),  change(11, "0.4", "web: ip is 1"),
                                         event(100, "node n1 is lost"),   event(101, "VIP started on n2"),
                                         event(900, "VIP stopped on n2"), event(901, "VIP started on n1"),
@@ -204,7 +205,7 @@ TEST_CASE("past: a lost node is a reason, an old change is none; copies of a clo
   CHECK(moves[1].cause_message.empty());
 }
 
-TEST_CASE("past: a resource that follows a failed one has that failure as its cause", "[hostd_page]") {
+TEST_CASE("events: a move that follows the failure of another resource has that failure as its cause", "[hostd_page]") {
   // The agent's message has the form "NAME is VALUE", and must not be hidden as if it were a parameter.
   const std::string failure = "start of web on n1 failed: nginx.conf is not valid";
   const auto moves =

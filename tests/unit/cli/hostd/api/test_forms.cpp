@@ -32,7 +32,7 @@ constexpr const char* constraints =
 
 }  // namespace
 
-TEST_CASE("forms: a constraint gets other values, and keeps its id and what else it says", "[hostd_page]") {
+TEST_CASE("forms: editing a constraint preserves its ID and its other attributes", "[hostd_page]") {
   const auto document = test::cluster(constraints);
   const auto text_after = [&](const json& body) {
     const auto done = intended(body, document);
@@ -54,7 +54,7 @@ TEST_CASE("forms: a constraint gets other values, and keeps its id and what else
   CHECK(moved->after.text().find("resource-discovery=\"always\"") != std::string::npos);
 }
 
-TEST_CASE("forms: of a constraint only that can be edited which it has", "[hostd_page]") {
+TEST_CASE("forms: only the attributes that apply to a constraint can be edited", "[hostd_page]") {
   const auto document = test::cluster(constraints);
   CHECK(editable_attributes(document, "l") == json{{"node", "nodo1.example.com"}, {"score", "INFINITY"}});
   CHECK(editable_attributes(document, "c") == json{{"score", "INFINITY"}});
@@ -65,7 +65,7 @@ TEST_CASE("forms: of a constraint only that can be edited which it has", "[hostd
     CHECK_FALSE(intended({{"do", "constraint"}, {"id", id}, {name, "5"}}, document));
 }
 
-TEST_CASE("forms: what an explanation proposes can be done as it stands there", "[hostd_page]") {
+TEST_CASE("forms: the 'bring' remedy removes a ban, and is rejected for an offline node", "[hostd_page]") {
   const auto document = test::cluster(R"(<rsc_location id="l" rsc="VIP" node="nodo2.example.com" score="-INFINITY"/>)");
   const auto done = intended({{"do", "bring"}, {"resource", "VIP"}, {"node", "nodo2"}}, document);
   INFO((done ? std::string() : done.error().message));
@@ -80,7 +80,8 @@ TEST_CASE("forms: what an explanation proposes can be done as it stands there", 
   CHECK_FALSE(intended({{"do", "bring"}, {"resource", "VIP"}, {"node", "nodo2"}}, *gone));
 }
 
-TEST_CASE("forms: what is wrong with a value names its field; the rest is told apart", "[hostd_page]") {
+TEST_CASE("forms: an invalid value is reported for its field, and other errors are reported separately",
+          "[hostd_page]") {
   const auto document = test::cluster(constraints);
   const auto said = [&](const json& body) {
     const auto done = intended(body, document);

@@ -33,7 +33,7 @@ Result<Planned> planned(const json& body, const cib::Document& document) {
 
 }  // namespace
 
-TEST_CASE("orders: each has its members, all of them texts, and no others", "[hostd_page]") {
+TEST_CASE("change request: an unknown action or a missing, unknown or non-string member is rejected", "[hostd_page]") {
   CHECK(parse_change_request({{"do", "standby"}, {"node", "nodo1"}, {"digest", "x"}}));
   for (const auto& wrong :
        {json{{"node", "nodo1"}}, json{{"do", "dance"}}, json{{"do", "standby"}}, json{{"do", "standby"}, {"node", 1}},
@@ -44,7 +44,7 @@ TEST_CASE("orders: each has its members, all of them texts, and no others", "[ho
   }
 }
 
-TEST_CASE("orders: who operates may not configure", "[hostd_page]") {
+TEST_CASE("change request: configuration changes and fencing require the administrator role", "[hostd_page]") {
   for (const auto* what :
        {"standby", "unstandby", "maintenance", "unmaintenance", "move", "ban", "clear", "cleanup", "enable", "disable"})
     CHECK(minimum_role({what, json::object()}) == Role::operating);
@@ -54,7 +54,7 @@ TEST_CASE("orders: who operates may not configure", "[hostd_page]") {
   CHECK(minimum_role({"dance", json::object()}) == Role::admin);
 }
 
-TEST_CASE("orders: what the agent calls private is not shown, and takes a password, as what has a telling name",
+TEST_CASE("change request: private and password parameters are marked as secret and hidden in the equivalent command",
           "[hostd_page]") {
   const auto agent = [](const edit::Agent&) {
     return edit::parse_metadata(
@@ -76,7 +76,7 @@ TEST_CASE("orders: what the agent calls private is not shown, and takes a passwo
   CHECK_FALSE(intention("ip").writes_secret);
 }
 
-TEST_CASE("orders: what a shell would read arrives as it was typed, also by the command that does the same",
+TEST_CASE("change request: shell metacharacters are preserved in the CIB and by the equivalent command",
           "[hostd_page]") {
   for (const std::string text :
        {"$(id)", "`id`", "it's \"5\"", "two\nlines", "-rf", "a; b & c | d > e", "* ? ~ #", "%s \\n", "$HOME", "!!"}) {
@@ -102,7 +102,7 @@ TEST_CASE("orders: what a shell would read arrives as it was typed, also by the 
   }
 }
 
-TEST_CASE("orders: meta attributes and operations are changed like parameters", "[hostd_page]") {
+TEST_CASE("change request: meta attributes and operations can be changed", "[hostd_page]") {
   const auto document = test::cluster();
   const auto done =
       planned({{"do", "meta"}, {"resource", "web"}, {"parameters", {{"resource-stickiness", "7"}, {"priority", ""}}}},
@@ -121,7 +121,8 @@ TEST_CASE("orders: meta attributes and operations are changed like parameters", 
   CHECK_FALSE(planned({{"do", "meta"}, {"resource", "nothing"}, {"parameters", {{"priority", "1"}}}}, document));
 }
 
-TEST_CASE("orders: standby tells what moves, how long, and that the page's address is among it", "[hostd_page]") {
+TEST_CASE("change request: a standby preview lists moves and downtime, and warns that the web UI's address moves",
+          "[hostd_page]") {
   const auto document = test::cluster();
   const auto done = planned({{"do", "standby"}, {"node", "nodo1"}}, document);
   REQUIRE(done);
@@ -140,7 +141,7 @@ TEST_CASE("orders: standby tells what moves, how long, and that the page's addre
   CHECK(answer["version"] == "0.7.3");
 }
 
-TEST_CASE("orders: where no other node can take over, the node's name has to be typed", "[hostd_page]") {
+TEST_CASE("change request: standby requires typing the node name if a resource cannot fail over", "[hostd_page]") {
   const auto document = test::cluster(R"(<rsc_location id="l" rsc="VIP" node="nodo2.example.com" score="-INFINITY"/>)");
   const auto done = planned({{"do", "standby"}, {"node", "nodo1"}}, document);
   REQUIRE(done);
@@ -148,7 +149,7 @@ TEST_CASE("orders: where no other node can take over, the node's name has to be 
   CHECK(done->preview.body["confirm_name"] == "nodo1");
 }
 
-TEST_CASE("orders: whoever fences, or vouches that a node is off, types its name and knows what starts elsewhere",
+TEST_CASE("change request: fencing and confirming fencing require typing the node name, and preview the failover",
           "[hostd_page]") {
   for (const auto* what : {"fence", "fence_confirm"}) {
     const json order{{"do", what}, {"node", "nodo1"}};
@@ -166,7 +167,8 @@ TEST_CASE("orders: whoever fences, or vouches that a node is off, types its name
   }
 }
 
-TEST_CASE("orders: what is in force is told from what only moves nothing", "[hostd_page]") {
+TEST_CASE("change request: the preview distinguishes a change that is already in effect from one that moves nothing",
+          "[hostd_page]") {
   const json standby{{"do", "standby"}, {"node", "nodo2"}};
   const auto first = planned(standby, test::cluster());
   REQUIRE(first);
@@ -180,7 +182,7 @@ TEST_CASE("orders: what is in force is told from what only moves nothing", "[hos
   CHECK(cleaned->preview.body["in_force"] == true);
 }
 
-TEST_CASE("orders: a clone that loses one of its copies goes on", "[hostd_page]") {
+TEST_CASE("change request: stopping one of two clone instances does not require typing the node name", "[hostd_page]") {
   auto text = test::cluster_text();
   const std::string web = R"(<primitive id="web" class="ocf" provider="heartbeat" type="Dummy"/>)";
   text.replace(text.find(web), web.size(), "<clone id=\"webs\">" + web + "</clone>");
@@ -195,7 +197,7 @@ TEST_CASE("orders: a clone that loses one of its copies goes on", "[hostd_page]"
   CHECK(done->preview.body["confirm_name"] == "");
 }
 
-TEST_CASE("orders: another plan has another digest, the same one has the same", "[hostd_page]") {
+TEST_CASE("change request: identical plans have the same digest, and different plans do not", "[hostd_page]") {
   const json standby{{"do", "standby"}, {"node", "nodo1"}};
   const auto one = planned(standby, test::cluster()), again = planned(standby, test::cluster());
   const auto other =
@@ -205,7 +207,7 @@ TEST_CASE("orders: another plan has another digest, the same one has the same", 
   CHECK(one->preview.digest != other->preview.digest);
 }
 
-TEST_CASE("orders: a move goes where it is told and lets go afterwards; one that would not stay is refused",
+TEST_CASE("change request: a move removes its temporary constraint, and is rejected if the resource would move back",
           "[hostd_page]") {
   const auto document = test::cluster();
   const json move{{"do", "move"}, {"resource", "VIP"}, {"node", "nodo2"}};
@@ -223,7 +225,7 @@ TEST_CASE("orders: a move goes where it is told and lets go afterwards; one that
   CHECK(refused.error().message.find("Nothing was changed") != std::string::npos);
 }
 
-TEST_CASE("orders: a constraint that contradicts another says so before it is saved", "[hostd_page]") {
+TEST_CASE("change request: the preview warns if a new constraint contradicts an existing one", "[hostd_page]") {
   const auto said = [](const json& order, const char* constraint) {
     const auto document = test::cluster(constraint);
     const auto done = planned(order, document);
@@ -240,7 +242,8 @@ TEST_CASE("orders: a constraint that contradicts another says so before it is sa
   CHECK_FALSE(said({{"do", "apart"}, {"resource", "web"}, {"other", "VIP"}}, first));
 }
 
-TEST_CASE("orders: resources are bound to each other by the same constraints as at the command line", "[hostd_page]") {
+TEST_CASE("change request: colocation and order constraints are created with an equivalent pcs command",
+          "[hostd_page]") {
   const auto made = [](const char* how) {
     const auto done = planned({{"do", how}, {"resource", "web"}, {"other", "VIP"}}, test::cluster());
     REQUIRE(done);
@@ -263,7 +266,7 @@ TEST_CASE("orders: resources are bound to each other by the same constraints as 
   CHECK_FALSE(planned({{"do", "after"}, {"resource", "web"}, {"other", "nothing"}}, test::cluster()));
 }
 
-TEST_CASE("orders: a fence device is made as a resource is, by a command of its own", "[hostd_page]") {
+TEST_CASE("change request: creating a fence device is equivalent to 'pcs stonith create'", "[hostd_page]") {
   const auto order = parse_change_request({{"do", "create"},
                                            {"id", "power"},
                                            {"agent", "stonith:fence_ipmilan"},
@@ -283,7 +286,8 @@ TEST_CASE("orders: a fence device is made as a resource is, by a command of its 
   CHECK(made->operations.at(0).xml.find("class=\"stonith\"") != std::string::npos);
 }
 
-TEST_CASE("orders: a new address that the page's certificate does not have is told", "[hostd_page]") {
+TEST_CASE("change request: the preview warns if the web UI's certificate does not cover a new address",
+          "[hostd_page]") {
   const auto agent = [](const edit::Agent&) {
     return edit::parse_metadata(
         R"(<resource-agent name="IPaddr2"><parameters><parameter name="ip" required="1"/></parameters></resource-agent>)");
@@ -309,14 +313,14 @@ TEST_CASE("orders: a new address that the page's certificate does not have is to
   CHECK(told({{"do", "disable"}, {"resource", "VIP"}}, {"nodo1"}) == 0);
 }
 
-TEST_CASE("orders: a refusal speaks to somebody without a command line", "[hostd_page]") {
+TEST_CASE("change request: the error for an unknown property does not suggest --force", "[hostd_page]") {
   const auto refused = planned({{"do", "property"}, {"name", "no-such-option"}, {"value", "1"}}, test::cluster());
   REQUIRE_FALSE(refused);
   CHECK(refused.error().message.find("no-such-option") != std::string::npos);
   CHECK(refused.error().message.find("--force") == std::string::npos);
 }
 
-TEST_CASE("orders: what runs is stopped before it is deleted", "[hostd_page]") {
+TEST_CASE("change request: a running resource is stopped before it is deleted", "[hostd_page]") {
   const auto document = test::cluster();
   const json removal{{"do", "delete"}, {"resource", "web"}};
   const auto done = planned(removal, document);
@@ -326,7 +330,7 @@ TEST_CASE("orders: what runs is stopped before it is deleted", "[hostd_page]") {
   CHECK(second_step(*parse_change_request(removal), document, today).empty());
 }
 
-TEST_CASE("orders: texts arrive as they were typed, and the command quotes them", "[hostd_page]") {
+TEST_CASE("change request: a property value is stored verbatim and quoted in the equivalent command", "[hostd_page]") {
   const std::string odd = "-$(reboot) 'x' \"y\"\n";
   const auto done = planned({{"do", "property"}, {"name", "cluster-name"}, {"value", odd}}, test::cluster());
   REQUIRE(done);
@@ -334,8 +338,7 @@ TEST_CASE("orders: texts arrive as they were typed, and the command quotes them"
   CHECK(done->preview.body["same_as"] == "pcs property set cluster-name='-$(reboot) '\\''x'\\'' \"y\"\n'");
 }
 
-TEST_CASE("orders: whatever the texts are, there is a plan or a reason, and the result is a sound configuration",
-          "[hostd_page]") {
+TEST_CASE("change request: arbitrary strings produce either a valid CIB or an error message", "[hostd_page]") {
   const auto document = test::cluster(R"(<rsc_location id="l" rsc="VIP" node="nodo1.example.com" score="5"/>)");
   const std::vector<std::string> texts{"VIP",
                                        "nodo1",
@@ -388,7 +391,7 @@ TEST_CASE("orders: whatever the texts are, there is a plan or a reason, and the 
   CHECK(planned_well > 20);
 }
 
-TEST_CASE("orders: a malformed fence agent name is refused", "[hostd_page]") {
+TEST_CASE("change request: a malformed fence agent name is rejected", "[hostd_page]") {
   for (const auto* agent : {"stonith:stonith:fence_x", "stonith:stonith:", "stonith:"}) {
     INFO(agent);
     CHECK_FALSE(planned({{"do", "create"}, {"id", "x"}, {"agent", agent}}, test::cluster()));
