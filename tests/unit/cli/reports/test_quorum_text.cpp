@@ -1,4 +1,4 @@
-// The text of corosync-quorumtool, compared with what the original printed, blank by blank.
+// Tests that the corosync-quorumtool output matches the output of the original tool, including whitespace.
 #include <catch2/catch.hpp>
 
 #include "cli/reports/quorum_text.hpp"
@@ -21,7 +21,7 @@ QuorumText text(const QuorumTextStyle& style = {}) {
 
 }  // namespace
 
-TEST_CASE("quorumtool: the status is that of the original to the last blank", "[quorumtool]") {
+TEST_CASE("quorumtool: the status matches the output of the original tool, including whitespace", "[quorumtool]") {
   CHECK(text().status ==
         "Quorum information\n"
         "------------------\n"
@@ -42,7 +42,7 @@ TEST_CASE("quorumtool: the status is that of the original to the last blank", "[
   CHECK(text().quorate);
 }
 
-TEST_CASE("quorumtool: the members with names, with addresses, with the Qdevice column", "[quorumtool]") {
+TEST_CASE("quorumtool: members are listed by name or address, with an optional Qdevice column", "[quorumtool]") {
   CHECK(text().members ==
         "\nMembership information\n----------------------\n"
         "    Nodeid      Votes Name\n"
@@ -64,7 +64,7 @@ TEST_CASE("quorumtool: the members with names, with addresses, with the Qdevice 
         "         2          1 192.168.77.2\n");
 }
 
-TEST_CASE("quorumtool: without quorum it says that activity is blocked, and shows the flags in their order",
+TEST_CASE("quorumtool: without quorum, the status shows 'Activity blocked' and lists the flags in order",
           "[quorumtool]") {
   auto other = report;
   const auto replace = [&](const std::string& from, const std::string& to) {
@@ -80,13 +80,13 @@ TEST_CASE("quorumtool: without quorum it says that activity is blocked, and show
   CHECK(result.status.find("Flags:            2Node WaitForAll \n") != std::string::npos);
 }
 
-TEST_CASE("quorumtool: a report that is none is an error", "[quorumtool]") {
+TEST_CASE("quorumtool: a malformed report is an error", "[quorumtool]") {
   CHECK_FALSE(quorum_text("", "now", {}));
   CHECK_FALSE(quorum_text("{}", "now", {}));
   CHECK_FALSE(quorum_text(R"({"quorum": {"quorate": "yes"}})", "now", {}));
 }
 
-TEST_CASE("quorumtool: the arbiter's votes are not shown as cast while it gives them to nobody here", "[quorumtool]") {
+TEST_CASE("quorumtool: the arbiter is shown with 0 votes if it does not vote for this partition", "[quorumtool]") {
   auto other = report;
   const auto at = other.find("\"two_node\"");
   other.insert(at, R"("device_configured": true, "device_alive": true, "device_vote": false, "device_votes": 1, )");
@@ -94,7 +94,7 @@ TEST_CASE("quorumtool: the arbiter's votes are not shown as cast while it gives 
   CHECK(members.ends_with("         0          0            Qdevice (votes 1)\n"));
 }
 
-TEST_CASE("quorumtool: with an arbiter there is its column, its flag and its line", "[quorumtool]") {
+TEST_CASE("quorumtool: an arbiter adds the Qdevice column, flag and row", "[quorumtool]") {
   auto other = report;
   const auto at = other.find("\"two_node\"");
   other.insert(at, R"("device_configured": true, "device_alive": true, "device_vote": true, "device_votes": 1, )");

@@ -16,8 +16,7 @@ hostd::Reply ask(io::Loop& loop, hostd::Peers& peers, const hostd::Destination& 
 
 }  // namespace
 
-TEST_CASE("strangers: a host that is not known is refused whatever it asks, and the helper never hears of it",
-          "[hostd]") {
+TEST_CASE("host authentication: requests from an unknown host get status 401 and do not reach the helper", "[hostd]") {
   io::Loop loop;
   Neighbour host(loop, "nodo1"), stranger(loop, "nodo2");
   const auto identity = hostd::Identity::load(stranger.identity_file());
@@ -38,7 +37,7 @@ TEST_CASE("strangers: a host that is not known is refused whatever it asks, and 
   CHECK(host.host->shared_data().store().names("host/").empty());
 }
 
-TEST_CASE("strangers: a known host may ask, but not for the cluster's key, and names no file", "[hostd]") {
+TEST_CASE("host authentication: a known host cannot make local-only requests or pass a path as an ID", "[hostd]") {
   io::Loop loop;
   Neighbour host(loop, "nodo1"), friendly(loop, "nodo2");
   host.book.put("host/nodo2", {{"key", friendly.key}, {"address", ""}}, "nodo1");
@@ -59,7 +58,7 @@ TEST_CASE("strangers: a known host may ask, but not for the cluster's key, and n
   CHECK(ask(loop, peers, to, "outcome", {{"id", "../../../etc/passwd"}}).status == 400);
 }
 
-TEST_CASE("strangers: where another program answers nothing is said to it", "[hostd]") {
+TEST_CASE("host authentication: no request is sent to a service that is not relevo-hostd", "[hostd]") {
   io::Loop loop;
   Neighbour host(loop, "nodo1");
   const auto identity = hostd::Identity::load(host.identity_file());
@@ -78,7 +77,7 @@ TEST_CASE("strangers: where another program answers nothing is said to it", "[ho
   CHECK_FALSE(has_heard);
 }
 
-TEST_CASE("strangers: a host with another key than before is told nothing", "[hostd]") {
+TEST_CASE("host authentication: no request is sent to a host whose key has changed", "[hostd]") {
   io::Loop loop;
   Neighbour host(loop, "nodo1"), other(loop, "nodo2");
   host.book.put("host/nodo2", {{"key", other.key}, {"address", ""}}, "nodo1");

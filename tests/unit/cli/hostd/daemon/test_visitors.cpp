@@ -21,13 +21,14 @@ std::size_t count(std::string_view text, std::string_view part) {
 
 }  // namespace
 
-TEST_CASE("visitors: 5 s for the handshake, 10 s for a head, 30 s for a body", "[hostd]") {
+TEST_CASE("client limits: default timeouts are 5 s for the handshake, 10 s for headers and 30 s for a body",
+          "[hostd]") {
   CHECK(io::TlsLimits{}.handshake == 5s);
   CHECK(io::HttpLimits{}.head_time == 10s);
   CHECK(io::HttpLimits{}.body_time == 30s);
 }
 
-TEST_CASE("visitors: whoever takes longer is out, however he spends the time", "[hostd]") {
+TEST_CASE("client limits: the handshake, header, body and idle timeouts each close the connection", "[hostd]") {
   const auto is_out = [](const char* text, io::HttpLimits limits, int newest = TLS1_3_VERSION) {
     io::Loop loop;
     io::TlsLimits tls;
@@ -56,7 +57,7 @@ TEST_CASE("visitors: whoever takes longer is out, however he spends the time", "
   CHECK(is_out(plain.data(), idle) == "HTTP/1.1 200 OK\r\ncontent-length: 0\r\n\r\n");
 }
 
-TEST_CASE("visitors: who asks and does not take the answer is out, and so is who wants many at once", "[hostd]") {
+TEST_CASE("client limits: a client that pipelines requests and reads no responses is disconnected", "[hostd]") {
   for (const auto request : {plain, last}) {
     io::Loop loop;
     Neighbour host(loop, "nodo1");
@@ -79,7 +80,7 @@ TEST_CASE("visitors: who asks and does not take the answer is out, and so is who
   }
 }
 
-TEST_CASE("visitors: who sends on and on while one request waits for its answer is out", "[hostd]") {
+TEST_CASE("client limits: a client that keeps sending data while a request is pending is disconnected", "[hostd]") {
   io::Loop loop;
   Neighbour host(loop, "nodo1");
   std::vector<io::HttpExchange> waiting;
@@ -97,7 +98,7 @@ TEST_CASE("visitors: who sends on and on while one request waits for its answer 
   CHECK(waiting.at(0).is_disconnected());
 }
 
-TEST_CASE("visitors: of hundreds of requests at once each gets its answer, one after the other", "[hostd]") {
+TEST_CASE("client limits: 1000 pipelined requests are all answered without recursion", "[hostd]") {
   io::Loop loop;
   Neighbour host(loop, "nodo1");
   // Stack addresses of the handler. They would spread if each request were handled recursively within the previous one.
@@ -120,7 +121,7 @@ TEST_CASE("visitors: of hundreds of requests at once each gets its answer, one a
   CHECK(*places.rbegin() - *places.begin() < 10'000);
 }
 
-TEST_CASE("visitors: a request that is not read any further is answered as all others are", "[hostd]") {
+TEST_CASE("client limits: oversized and dropped requests get the configured error response", "[hostd]") {
   io::Loop loop;
   Neighbour host(loop, "nodo1");
   host.limits.body_limit_for = [](const io::HttpRequest&) { return std::size_t{10}; };
@@ -149,7 +150,7 @@ TEST_CASE("visitors: a request that is not read any further is answered as all o
   CHECK(answer(length(10) + "0123456789").find("X-Own: yes\r\n") != std::string::npos);
 }
 
-TEST_CASE("visitors: 32 from one address and 256 together; the next one waits for a place", "[hostd]") {
+TEST_CASE("client limits: connections are limited to 32 per address, and wait if 256 are open in total", "[hostd]") {
   io::Loop loop;
   Neighbour host(loop, "nodo1");
   std::vector<io::HttpExchange> busy;
@@ -180,7 +181,7 @@ TEST_CASE("visitors: 32 from one address and 256 together; the next one waits fo
   next.join();
 }
 
-TEST_CASE("visitors: TLS 1.3, and nothing older", "[hostd]") {
+TEST_CASE("client limits: the server accepts TLS 1.3 and rejects TLS 1.2", "[hostd]") {
   io::Loop loop;
   Neighbour host(loop, "nodo1");
   host.start();
@@ -190,7 +191,7 @@ TEST_CASE("visitors: TLS 1.3, and nothing older", "[hostd]") {
   });
 }
 
-TEST_CASE("visitors: another host that says nothing after its handshake keeps no place", "[hostd]") {
+TEST_CASE("client limits: a peer that sends nothing after the TLS handshake is disconnected", "[hostd]") {
   io::Loop loop;
   Neighbour one(loop, "nodo1"), other(loop, "nodo2");
   const auto identity = hostd::Identity::load(one.identity_file());

@@ -31,7 +31,8 @@ struct Disk {
 
 }  // namespace
 
-TEST_CASE("cluster files: told what became of them, and replaced only when that is meant", "[hostd_compat]") {
+TEST_CASE("cluster files: a write reports its outcome and replaces different content only on request",
+          "[hostd_compat]") {
   const Disk disk;
   CHECK(put_cluster_file(disk.root, ClusterFile::config, config_a, false) == "written");
   CHECK(put_cluster_file(disk.root, ClusterFile::config, config_a, false) == "same_content");
@@ -41,7 +42,8 @@ TEST_CASE("cluster files: told what became of them, and replaced only when that 
   CHECK(disk.text() == config_b);
 }
 
-TEST_CASE("cluster files: what the membership daemon would not take replaces nothing", "[hostd_compat]") {
+TEST_CASE("cluster files: an invalid configuration or a short key is rejected, and a valid key gets mode 0400",
+          "[hostd_compat]") {
   const Disk disk;
   REQUIRE(put_cluster_file(disk.root, ClusterFile::config, config_a, false));
   CHECK_FALSE(put_cluster_file(disk.root, ClusterFile::config, "totem {", true));
@@ -52,7 +54,7 @@ TEST_CASE("cluster files: what the membership daemon would not take replaces not
   CHECK(mode == fs::perms::owner_read);
 }
 
-TEST_CASE("cluster files: a link in their place is replaced, not followed", "[hostd_compat]") {
+TEST_CASE("cluster files: a symbolic link at the destination is replaced, not followed", "[hostd_compat]") {
   const Disk disk;
   const auto elsewhere = disk.root.prefix + "/elsewhere";
   fs::create_directories(fs::path(disk.root.corosync_conf()).parent_path());
@@ -63,14 +65,14 @@ TEST_CASE("cluster files: a link in their place is replaced, not followed", "[ho
   CHECK(disk.text() == config_a);
 }
 
-TEST_CASE("cluster files: resources that are there already stay as they are", "[hostd_compat]") {
+TEST_CASE("cluster files: the initial CIB does not overwrite an existing CIB", "[hostd_compat]") {
   const Disk disk;
   REQUIRE(cli::hostd::write_initial_cib(disk.root, "<cib/>"));
   REQUIRE(cli::hostd::write_initial_cib(disk.root, "<cib epoch=\"1\"/>"));
   CHECK(io::read_file(disk.root.cib_file()) == "<cib/>");
 }
 
-TEST_CASE("cluster files: the hosts that a pcs on this node knows are kept as they grow, and for its own cluster only",
+TEST_CASE("cluster files: the pcs known-hosts file is replaced only by a newer version for the same cluster",
           "[hostd_compat]") {
   const Disk disk;
   const auto share = [&](const std::string& cluster, const std::string& text) {

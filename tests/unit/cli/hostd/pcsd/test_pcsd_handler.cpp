@@ -102,7 +102,7 @@ class CompatWorld {
 
 }  // namespace
 
-TEST_CASE("compat: closed unless hostd.conf opens it, for every address and method", "[hostd_compat]") {
+TEST_CASE("compat: every route returns 404 unless hostd.conf enables the pcsd API", "[hostd_compat]") {
   for (const auto* conf : {"", "compat-pcsd: no\n", "compat-pcsd: perhaps\n", "# compat-pcsd: yes\n"}) {
     CompatWorld world(conf);
     for (const auto& route : pcsd::routes())
@@ -113,7 +113,7 @@ TEST_CASE("compat: closed unless hostd.conf opens it, for every address and meth
   }
 }
 
-TEST_CASE("compat: a login gives a token, and a wrong password an empty answer", "[hostd_compat]") {
+TEST_CASE("compat: a login returns a token, or an empty body if the password is wrong", "[hostd_compat]") {
   CompatWorld world;
   const auto wrong = world.send("POST", "auth", "username=hacluster&password=no");
   CHECK(wrong.status == 200);
@@ -124,13 +124,13 @@ TEST_CASE("compat: a login gives a token, and a wrong password an empty answer",
   CHECK(world.send("POST", "check_auth", "check_auth_only=1", cookie).status == 200);
 }
 
-TEST_CASE("compat: whoever guesses passwords waits", "[hostd_compat]") {
+TEST_CASE("compat: a login gets status 429 after five failed attempts", "[hostd_compat]") {
   CompatWorld world;
   for (int i = 0; i < 5; ++i) CHECK(world.send("POST", "auth", "username=hacluster&password=no").status == 200);
   CHECK(world.send("POST", "auth", "username=hacluster&password=haclusterhacluster").status == 429);
 }
 
-TEST_CASE("compat: a request bears one credential, and each is judged by its own", "[hostd_compat]") {
+TEST_CASE("compat: each request needs exactly one valid token of a user who still has a role", "[hostd_compat]") {
   CompatWorld world;
   const auto mine = world.log_in("hacluster"), other = world.log_in("vera");
   CHECK(world.send("GET", "check_auth", "", mine).status == 200);
@@ -143,7 +143,7 @@ TEST_CASE("compat: a request bears one credential, and each is judged by its own
   CHECK(world.send("GET", "check_auth", "", mine).status == 401);
 }
 
-TEST_CASE("compat: each address as each role, and what changes something not by GET but for those without words",
+TEST_CASE("compat: each route enforces its minimum role, and only the listed admin routes accept GET",
           "[hostd_compat]") {
   CompatWorld world;
   const std::map<Role, std::string> cookies{{Role::none, ""},
@@ -168,7 +168,7 @@ TEST_CASE("compat: each address as each role, and what changes something not by 
     CHECK(world.send("POST", unknown, "", cookies.at(Role::admin)).status == 404);
 }
 
-TEST_CASE("compat: who is no admin may ask how a host is, and nothing else", "[hostd_compat]") {
+TEST_CASE("compat: only the login and status routes are available without the admin role", "[hostd_compat]") {
   std::set<std::string_view> open, for_viewers;
   for (const auto& route : pcsd::routes()) {
     if (route.role == Role::none) open.insert(route.name);
@@ -179,7 +179,7 @@ TEST_CASE("compat: who is no admin may ask how a host is, and nothing else", "[h
                                                   "pacemaker_node_status", "status"});
 }
 
-TEST_CASE("compat: a new member learns who the others are, and refuses a cluster of two kinds", "[hostd_compat]") {
+TEST_CASE("compat: known_hosts_change rejects an invalid host name and a host without relevo-hostd", "[hostd_compat]") {
   CompatWorld world;
   const auto cookie = world.log_in("hacluster");
   const std::string body =
@@ -194,7 +194,7 @@ TEST_CASE("compat: a new member learns who the others are, and refuses a cluster
   CHECK(invalid.body.find("invalid host name") != std::string::npos);
 }
 
-TEST_CASE("compat: files are an enumeration, never a path", "[hostd_compat]") {
+TEST_CASE("compat: put_file accepts only known file types, never a path", "[hostd_compat]") {
   CompatWorld world;
   const auto cookie = world.log_in("hacluster");
   const json files{{"one", {{"type", "corosync_conf"}, {"data", "totem {}"}, {"rewrite_existing", true}}},
@@ -214,7 +214,7 @@ TEST_CASE("compat: files are an enumeration, never a path", "[hostd_compat]") {
   CHECK(world.send("POST", "put_file", "data_json=%7", cookie).status == 400);
 }
 
-TEST_CASE("compat: a pcs on a node has the others keep the hosts that it knows, and nothing else", "[hostd_compat]") {
+TEST_CASE("compat: set_configs stores only the known-hosts file, and get_configs returns it", "[hostd_compat]") {
   CompatWorld world;
   const auto cookie = world.log_in("hacluster");
   world.answer.body["outcome"] = "accepted";
@@ -229,7 +229,7 @@ TEST_CASE("compat: a pcs on a node has the others keep the hosts that it knows, 
   CHECK(world.send("POST", "set_configs", "configs=7", cookie).status == 400);
 }
 
-TEST_CASE("compat: no host says a version that another cluster could have", "[hostd_compat]") {
+TEST_CASE("compat: check_host reports a Relevo version for corosync, pacemaker and pcsd", "[hostd_compat]") {
   CompatWorld world;
   const auto said = json::parse(world.send("GET", "check_host", "", world.log_in("vera")).body);
   CHECK(said["cluster_configuration_exists"] == true);
@@ -237,7 +237,7 @@ TEST_CASE("compat: no host says a version that another cluster could have", "[ho
     CHECK(said["services"][service]["version"].get<std::string>().starts_with("relevo "));
 }
 
-TEST_CASE("compat: who works on a machine that has hacluster's login may do what the same account may do here",
+TEST_CASE("compat: CIB_user restricts a hacluster token to the role of that user and cannot raise a role",
           "[hostd_compat]") {
   CompatWorld world;
   const auto code = [&](const char* typing, const char* route) {

@@ -1,4 +1,4 @@
-// Tests for the credentials that replace a password: the tokens of pcs clients and the invitations for new hosts.
+// Tests for the credentials that replace a password: the tokens of pcs clients and the join tokens for new hosts.
 #include <sodium/utils.h>
 
 #include <catch2/catch.hpp>
@@ -33,7 +33,7 @@ extern "C" int sodium_memcmp(const void* const a, const void* const b, std::size
   return std::memcmp(a, b, size) == 0 ? 0 : -1;
 }
 
-TEST_CASE("tokens: a wrong one is compared in constant time", "[hostd_compat]") {
+TEST_CASE("tokens: a wrong token is compared in constant time", "[hostd_compat]") {
   TokenBook notes;
   const auto token = notes.give("ana");
   compared = 0;
@@ -41,7 +41,7 @@ TEST_CASE("tokens: a wrong one is compared in constant time", "[hostd_compat]") 
   CHECK(compared == 1);
 }
 
-TEST_CASE("tokens: the book knows whose they are, and not what they are", "[hostd_compat]") {
+TEST_CASE("tokens: the shared store identifies the owner of a token but does not contain the token", "[hostd_compat]") {
   TokenBook notes;
   const auto ana = notes.give("ana"), olga = notes.give("olga");
   CHECK(ana.size() == 64);
@@ -52,7 +52,7 @@ TEST_CASE("tokens: the book knows whose they are, and not what they are", "[host
   CHECK(notes.book.text().find(ana) == std::string::npos);
 }
 
-TEST_CASE("tokens: good for 90 days, or until somebody ends them", "[hostd_compat]") {
+TEST_CASE("tokens: a token is valid for 90 days or until it is revoked", "[hostd_compat]") {
   TokenBook notes;
   const auto token = notes.give("ana"), other = notes.give("ana");
   CHECK(owner_of_token(notes.book, token, {today.seconds + 90 * day - 1}));
@@ -66,7 +66,7 @@ TEST_CASE("tokens: good for 90 days, or until somebody ends them", "[hostd_compa
   CHECK(list_tokens(notes.book, today).empty());
 }
 
-TEST_CASE("tokens: a script that logs in for ever does not fill the book", "[hostd_compat]") {
+TEST_CASE("tokens: the oldest token is dropped when repeated logins exceed 100 tokens", "[hostd_compat]") {
   TokenBook notes;
   const auto first = notes.give("ana");
   for (int i = 1; i <= 100; ++i) notes.give("ana", {today.seconds + i});
@@ -74,7 +74,8 @@ TEST_CASE("tokens: a script that logs in for ever does not fill the book", "[hos
   CHECK_FALSE(owner_of_token(notes.book, first, today));
 }
 
-TEST_CASE("invitations: good once, for ten minutes, and read as they were printed", "[hostd_compat]") {
+TEST_CASE("join tokens: a token is valid for one use within ten minutes, and its text form can be parsed",
+          "[hostd_compat]") {
   const auto now = Instant{} + 1h;
   JoinTokenStore invitations;
   const auto secret = invitations.add("172.31.0.11", now), late = invitations.add("172.31.0.11", now);

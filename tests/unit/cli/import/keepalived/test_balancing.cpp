@@ -66,7 +66,7 @@ cib::Document without(const cib::Document& document, const std::string& id) {
 
 }  // namespace
 
-TEST_CASE("keepalived: load balancing becomes a file of its own that says the same", "[keepalived]") {
+TEST_CASE("keepalived: the load balancing settings are extracted into an equivalent configuration", "[keepalived]") {
   const auto whole = parse_config({"k.conf", pair_with(9, balancing)}, "n", nothing_included).statements;
   const auto part = load_balancing_config(whole);
   CHECK(part ==
@@ -76,7 +76,7 @@ TEST_CASE("keepalived: load balancing becomes a file of its own that says the sa
   CHECK(load_balancing_config(parse_config({"k.conf", pair_with(9, "")}, "n", nothing_included).statements).empty());
 }
 
-TEST_CASE("keepalived: the cluster runs that part where the files have it, and only then", "[keepalived]") {
+TEST_CASE("keepalived: the load balancing clone exists only while the files configure load balancing", "[keepalived]") {
   const auto plan = pair_plan(balancing);
   const auto with = after(two_nodes(), build_import_change(two_nodes(), plan).operations);
   CHECK(edit::id_exists(with, "vip-balancing-clone"));
@@ -86,7 +86,8 @@ TEST_CASE("keepalived: the cluster runs that part where the files have it, and o
   CHECK(gone.section("constraints").find_child_by_attribute("rsc", "vip-balancing-clone").empty());
 }
 
-TEST_CASE("keepalived: an address that is removed by hand takes along what came with it", "[keepalived]") {
+TEST_CASE("keepalived: removing a virtual IP manually also removes its imported resources and constraints",
+          "[keepalived]") {
   const auto with = after(two_nodes(), build_import_change(two_nodes(), pair_plan(balancing)).operations);
   const auto one = without(with, "A");
   CHECK(edit::id_exists(one, "vip-balancing-clone"));

@@ -41,7 +41,7 @@ ImportPlan plan_of(const std::vector<std::string>& texts, bool checks_decide = f
 
 }  // namespace
 
-TEST_CASE("keepalived: the priority follows from state only where none is given", "[keepalived]") {
+TEST_CASE("keepalived: the priority is validated, and its default depends on the state keyword", "[keepalived]") {
   CHECK(values(instance("state MASTER")).instances.at(0).priority == 255);
   CHECK(values(instance("state BACKUP")).instances.at(0).priority == 100);
   CHECK(values(instance("state MASTER\npriority 7")).instances.at(0).priority == 7);
@@ -54,14 +54,14 @@ TEST_CASE("keepalived: the priority follows from state only where none is given"
   CHECK(values(instance("priority $PRIORITY")).findings.has_errors());
 }
 
-TEST_CASE("keepalived: state MASTER cancels nopreempt, and the line is named", "[keepalived]") {
+TEST_CASE("keepalived: state MASTER disables nopreempt, and the nopreempt line is reported", "[keepalived]") {
   const auto dropped = values(instance("nopreempt\nstate MASTER"));
   CHECK_FALSE(dropped.instances.at(0).nopreempt);
   CHECK(said(dropped.findings, 5).starts_with("nopreempt has no effect"));
   CHECK(values(instance("nopreempt\nstate BACKUP")).instances.at(0).nopreempt);
 }
 
-TEST_CASE("keepalived: routes that the holder has, as far as they can be carried over", "[keepalived]") {
+TEST_CASE("keepalived: virtual_routes are imported without unsupported options and route types", "[keepalived]") {
   const auto read = values(
       "vrrp_instance V {\ninterface e0\nvirtual_routes {\n10.9.0.0/16 via 10.0.0.1 dev e1 metric 5\n"
       "src 10.0.0.5 to 10.8.0.0/16 via 10.0.0.1\nblackhole 10.7.0.0/16\n}\n}");
@@ -72,7 +72,7 @@ TEST_CASE("keepalived: routes that the holder has, as far as they can be carried
   CHECK(said(read.findings, 4).find("without 'metric'") != std::string::npos);
 }
 
-TEST_CASE("keepalived: every word is carried, told or named as unknown", "[keepalived]") {
+TEST_CASE("keepalived: unsupported, unknown and ineffective settings are reported with their lines", "[keepalived]") {
   const auto read = values(instance("use_vmac\nlvs_sync_daemon_inteface eth0\ngarp_master_delay 5\nnotify /a ; /b"));
   CHECK(said(read.findings, 5).starts_with("use_vmac: the virtual IP will use the node's own MAC"));
   CHECK(said(read.findings, 6).starts_with("'lvs_sync_daemon_inteface' is not a keepalived keyword"));
@@ -80,7 +80,7 @@ TEST_CASE("keepalived: every word is carried, told or named as unknown", "[keepa
   CHECK(said(read.findings, 8).starts_with("keepalived never ran this command, because it reads ';' as a user name"));
 }
 
-TEST_CASE("keepalived: addresses have their length, interface and label", "[keepalived]") {
+TEST_CASE("keepalived: an address is parsed with its prefix length, interface and label", "[keepalived]") {
   const auto read = values(
       "vrrp_instance V {\ninterface eth0\nvirtual_ipaddress {\n10.0.0.1\n10.0.0.2/24 dev eth1 label eth1:x no_track\n"
       "fd00::1\n}\n}\n");
@@ -92,7 +92,7 @@ TEST_CASE("keepalived: addresses have their length, interface and label", "[keep
   CHECK(values("vrrp_instance V {\nvirtual_ipaddress {\n10.0.0.300\n}\n}").findings.has_errors());
 }
 
-TEST_CASE("keepalived: a name that is used twice is an error, and so are too many instances", "[keepalived]") {
+TEST_CASE("keepalived: a duplicate instance name or too many instances is an error", "[keepalived]") {
   CHECK(values("vrrp_instance V {\n}\nvrrp_instance V {\n}").findings.has_errors());
   std::string many;
   for (std::size_t i = 0; i <= max_instances; ++i) many += "vrrp_instance V" + std::to_string(i) + " {\n}\n";
@@ -101,7 +101,7 @@ TEST_CASE("keepalived: a name that is used twice is an error, and so are too man
   CHECK(read.instances.size() == max_instances);
 }
 
-TEST_CASE("keepalived: points of a check, by its weight and direction", "[keepalived]") {
+TEST_CASE("keepalived: a check changes the priority according to its weight and reverse option", "[keepalived]") {
   struct Row {
     Weight weight;
     int good, failed;
@@ -123,7 +123,7 @@ TEST_CASE("keepalived: points of a check, by its weight and direction", "[keepal
   CHECK(stands(10, {-20, false}, true).priority == 1);
 }
 
-TEST_CASE("keepalived: the number in a tracked file counts by its weight", "[keepalived]") {
+TEST_CASE("keepalived: the value of a tracked file is multiplied by its weight", "[keepalived]") {
   const auto with = [](int points, std::int64_t number) {
     SimulatedFailures trouble;
     trouble.file_values["f"] = number;
@@ -136,7 +136,7 @@ TEST_CASE("keepalived: the number in a tracked file counts by its weight", "[kee
   CHECK_FALSE(with(1, -254).is_eligible);
 }
 
-TEST_CASE("keepalived: instances of several servers belong together by address or router id", "[keepalived]") {
+TEST_CASE("keepalived: instances on different nodes are matched by address or router ID", "[keepalived]") {
   const std::string a = "vrrp_instance A {\nvirtual_router_id 1\nvirtual_ipaddress { 10.0.0.1 }\n}\n";
   const std::string b = "vrrp_instance B {\nvirtual_router_id 2\nvirtual_ipaddress { 10.0.0.1 }\n}\n";
   const std::string c = "vrrp_instance C {\nvirtual_router_id 1\nvirtual_ipaddress { 10.0.0.9 }\n}\n";
@@ -151,7 +151,7 @@ TEST_CASE("keepalived: instances of several servers belong together by address o
   CHECK(plan_of({a, v6}).services.size() == 2);
 }
 
-TEST_CASE("keepalived: a check that moves nothing is told, with the weight that would", "[keepalived]") {
+TEST_CASE("keepalived: a weight that is too small to cause a failover is reported with a suggestion", "[keepalived]") {
   const auto text = [](int priority) {
     return "vrrp_script c {\nscript /c\nweight 2\n}\n" +
            instance("priority " + std::to_string(priority) + "\ntrack_script {\nc\n}");
@@ -165,7 +165,7 @@ TEST_CASE("keepalived: a check that moves nothing is told, with the weight that 
   CHECK(said(decided.findings, 11).empty());
 }
 
-TEST_CASE("keepalived: with 'reverse' it is the check's success that speaks against a server", "[keepalived]") {
+TEST_CASE("keepalived: with 'reverse', a successful check can cause a failover", "[keepalived]") {
   const auto text = [](int priority) {
     return "vrrp_script c {\nscript /c\nweight -30 reverse\n}\nvrrp_script d {\nscript /d\nweight 0 reverse\n}\n" +
            instance("priority " + std::to_string(priority) + "\ntrack_script {\nc\nd\n}");
@@ -178,7 +178,7 @@ TEST_CASE("keepalived: with 'reverse' it is the check's success that speaks agai
   CHECK((outcomes[4].event == "d succeeds on n1" && outcomes[4].holder == "n2"));
 }
 
-TEST_CASE("keepalived: words behind a script", "[keepalived]") {
+TEST_CASE("keepalived: text after a quoted script and arguments of an unquoted script are reported", "[keepalived]") {
   const auto check = [](const std::string& line) {
     const auto read = values("vrrp_script c {\nscript " + line + "\n}\n");
     const auto& found = read.checks.at({CheckKind::script, "c"});
@@ -191,26 +191,26 @@ TEST_CASE("keepalived: words behind a script", "[keepalived]") {
   CHECK((open == "/c a" && told.find("without its arguments") != std::string::npos));
 }
 
-TEST_CASE("keepalived: a port that only bash can ask for is told", "[keepalived]") {
+TEST_CASE("keepalived: a script that uses /dev/tcp is reported because it requires bash", "[keepalived]") {
   const auto read = values("vrrp_script c {\nscript \"</dev/tcp/10.0.0.1/80\"\n}\n");
   CHECK(said(read.findings, 1).find("if sh is dash") != std::string::npos);
 }
 
-TEST_CASE("keepalived: a backslash before a quote is for this file, and no part of the command", "[keepalived]") {
+TEST_CASE("keepalived: a backslash that escapes a quote is removed from the command", "[keepalived]") {
   const auto read = values("vrrp_script c {\nscript \"/bin/sh -c \\\"exit 0\\\"\"\n}\n" +
                            instance("notify_master \"/bin/n \\\"a b\\\"\""));
   CHECK(read.checks.at({CheckKind::script, "c"}).command == "/bin/sh -c \"exit 0\"");
   CHECK(read.instances.at(0).scripts.at(0).command == "/bin/n \"a b\"");
 }
 
-TEST_CASE("keepalived: a typo is told, with the word that was meant", "[keepalived]") {
+TEST_CASE("keepalived: a misspelled keyword is reported with a suggested correction", "[keepalived]") {
   CHECK(said(values("vrrp_instanc V {\n}\n").findings, 1).find("did you mean 'vrrp_instance'?") != std::string::npos);
   CHECK(said(values(instance("priorty 5")).findings, 5).find("did you mean 'priority'?") != std::string::npos);
   CHECK_THAT(said(values("global_defs {\nvrrp_higher_prio_send_advert true\n}\n").findings, 2),
              Catch::Contains("no effect"));
 }
 
-TEST_CASE("keepalived: servers with another advert_int understand each other in VRRP 3 only", "[keepalived]") {
+TEST_CASE("keepalived: different advert_int values are reported for VRRP version 2 but not version 3", "[keepalived]") {
   const auto told = [](const std::string& version) {
     const auto plan = plan_of({instance(version + "advert_int 1"), instance(version + "advert_int 2")});
     return !said(plan.findings, 1).empty();

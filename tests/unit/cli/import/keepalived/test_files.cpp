@@ -51,7 +51,7 @@ std::vector<SimulatedFailures> troubles_of(const std::string& event, const Servi
 
 }  // namespace
 
-TEST_CASE("keepalived: the address is held by whom it should be", "[keepalived]") {
+TEST_CASE("keepalived: the expected node holds the virtual IP after each event", "[keepalived]") {
   const auto folder = data_folder();
   if (folder.empty()) return;
   const auto rows = table(folder + "/expected.tsv");
@@ -78,7 +78,7 @@ TEST_CASE("keepalived: the address is held by whom it should be", "[keepalived]"
   }
 }
 
-TEST_CASE("keepalived: real files are read, or refused with a line and a reason", "[keepalived]") {
+TEST_CASE("keepalived: real files are parsed, or rejected with a line number", "[keepalived]") {
   const auto folder = data_folder();
   if (folder.empty()) return;
   std::vector<std::string> refused;
@@ -99,7 +99,7 @@ TEST_CASE("keepalived: real files are read, or refused with a line and a reason"
   CHECK(refused == std::vector<std::string>{"55.conf", "56.conf", "73.conf"});
 }
 
-TEST_CASE("keepalived: keywords that keepalived does not know are named with their lines", "[keepalived]") {
+TEST_CASE("keepalived: unknown keywords in real files are reported with their lines", "[keepalived]") {
   const auto folder = data_folder();
   if (folder.empty()) return;
   const std::vector<std::pair<std::string, std::size_t>> unknown = {{"01", 19}, {"01", 42}, {"27", 15}, {"38", 9},

@@ -63,7 +63,7 @@ std::string members_of(const cib::Document& document, const std::string& group) 
 
 }  // namespace
 
-TEST_CASE("keepalived: an import is made once, and then there is nothing to do", "[keepalived]") {
+TEST_CASE("keepalived: importing the same files again changes nothing", "[keepalived]") {
   const auto plan = imported({{"nodo1", file_with(3)}, {"nodo2", file_with(2)}, {"nodo3", file_with(1)}});
   const auto first = changed(three_nodes(), plan);
   CHECK(edit::find_resource(first, "VI_1")->name() == std::string_view("primitive"));
@@ -75,7 +75,7 @@ TEST_CASE("keepalived: an import is made once, and then there is nothing to do",
   CHECK(xml::equal(first.section("constraints"), second.section("constraints")));
 }
 
-TEST_CASE("keepalived: the checks' process is told each server's priority", "[keepalived]") {
+TEST_CASE("keepalived: the tracker parameters contain the priority, checks and scripts of each node", "[keepalived]") {
   const auto plan = imported({{"nodo1", file_with(3)}, {"nodo2", file_with(2)}});
   const auto told = tracker_parameters(plan, "nodo2");
   CHECK(edit::value_or(told, "instance-VI_1") ==
@@ -87,7 +87,7 @@ TEST_CASE("keepalived: the checks' process is told each server's priority", "[ke
   CHECK(tracker_parameters(plan, "nodo3").empty());
 }
 
-TEST_CASE("keepalived: with preempt_delay a better server takes nothing while it waits, whoever else waits",
+TEST_CASE("keepalived: a node with a higher priority preempts only after its own preempt_delay has expired",
           "[keepalived]") {
   const auto file = [](int priority) {
     return "vrrp_instance V {\npreempt_delay 30\npriority " + std::to_string(priority) +
@@ -113,7 +113,7 @@ TEST_CASE("keepalived: with preempt_delay a better server takes nothing while it
   CHECK(says("nodo2", 30s) + stays < says("nodo1", 30s));
 }
 
-TEST_CASE("keepalived: addresses come and go with the files", "[keepalived]") {
+TEST_CASE("keepalived: an import adds and removes virtual IPs to match the files", "[keepalived]") {
   const auto one = imported({{"nodo1", file_with(3)}}),
              two = imported({{"nodo1", file_with(3, "172.31.0.20\nfd00::2")}});
   const auto none = imported({{"nodo1", "vrrp_instance X {\nvirtual_ipaddress {\n172.31.0.30\n}\n}\n"}});
@@ -128,7 +128,7 @@ TEST_CASE("keepalived: addresses come and go with the files", "[keepalived]") {
   CHECK(edit::find_resource(other, "X"));
 }
 
-TEST_CASE("keepalived: an address that gets company stays what it is", "[keepalived]") {
+TEST_CASE("keepalived: adding a second address leaves the first resource unchanged", "[keepalived]") {
   const auto with = [](const std::string& addresses) { return imported({{"nodo1", file_with(3, addresses)}}); };
   const auto alone = changed(three_nodes(), with("172.31.0.20"));
   const auto two = with("172.31.0.19\n172.31.0.20");
@@ -155,7 +155,7 @@ TEST_CASE("keepalived: an address that gets company stays what it is", "[keepali
   }
 }
 
-TEST_CASE("keepalived: somebody's own group is not taken for an import's by its name", "[keepalived]") {
+TEST_CASE("keepalived: an administrator's group is not treated as imported because of its ID", "[keepalived]") {
   auto document = changed(three_nodes(), imported({{"nodo1", file_with(3)}}));
   auto own = edit::vip::element(document.section("resources"), "group", "VI_1-group");
   edit::vip::set_primitive(edit::vip::element(own, "primitive", "mine"), "pacemaker", "Dummy");
@@ -165,7 +165,8 @@ TEST_CASE("keepalived: somebody's own group is not taken for an import's by its 
   CHECK(members_of(grown, "VI_1") == "VI_1-172.31.0.20 VI_1-172.31.0.21");
 }
 
-TEST_CASE("keepalived: routes come behind an address that takes the place of another", "[keepalived]") {
+TEST_CASE("keepalived: a replacement address precedes the routes in its group, and an added one follows them",
+          "[keepalived]") {
   const auto with = [](const std::string& addresses) {
     return imported({{"nodo1", "vrrp_instance V {\nvirtual_ipaddress {\n" + addresses +
                                    "\n}\nvirtual_routes {\n10.9.0.0/16 via 10.0.0.254\n}\n}\n"}});
@@ -175,7 +176,7 @@ TEST_CASE("keepalived: routes come behind an address that takes the place of ano
   CHECK(members_of(changed(first, with("10.0.0.2/24\n10.0.0.1/24")), "V") == "V-10.0.0.1 V-to-10.9.0.0-16 V-10.0.0.2");
 }
 
-TEST_CASE("keepalived: an address that goes takes along what was said of its place", "[keepalived]") {
+TEST_CASE("keepalived: removing an address also removes its location constraints", "[keepalived]") {
   auto document = changed(three_nodes(), imported({{"nodo1", file_with(3, "172.31.0.20\n172.31.0.21")}}));
   auto wish = edit::vip::element(document.section("constraints"), "rsc_location", "cli-prefer-VI_1-172.31.0.21");
   for (const auto& [name, value] : {std::pair("rsc", "VI_1-172.31.0.21"), {"node", "nodo1"}, {"score", "INFINITY"}})
@@ -185,7 +186,7 @@ TEST_CASE("keepalived: an address that goes takes along what was said of its pla
     CHECK(changed(document, plan).text().find("172.31.0.21") == std::string::npos);
 }
 
-TEST_CASE("keepalived: of equal servers the greater address comes first, in whatever order the files are given",
+TEST_CASE("keepalived: the higher node address breaks a priority tie, regardless of the order of the files",
           "[keepalived]") {
   const auto server = [](int number, int priority) {
     return std::pair(fmt::format("nodo{}", number),
@@ -206,7 +207,8 @@ TEST_CASE("keepalived: of equal servers the greater address comes first, in what
   CHECK(points(changed(equal, imported({server(1, 100), server(2, 95), server(3, 90)}))).empty());
 }
 
-TEST_CASE("keepalived: processes, files and mail in the words of the checks' process", "[keepalived]") {
+TEST_CASE("keepalived: process checks, file checks and notifications are converted to tracker parameters",
+          "[keepalived]") {
   const auto plan = imported({{"nodo1", R"(global_defs {
   router_id gw1
   notification_email { a@x
@@ -276,7 +278,7 @@ vrrp_instance W {
   CHECK((given["broadcast"] == "10.0.0.255" && given["noprefixroute"] == "true"));
 }
 
-TEST_CASE("keepalived: an instance that has only scripts has a place, too", "[keepalived]") {
+TEST_CASE("keepalived: an instance with scripts but no addresses becomes a Dummy resource", "[keepalived]") {
   const auto plan = imported({{"nodo1", "vrrp_instance V {\nvirtual_router_id 5\nnotify_master /m\n}\n"},
                               {"nodo2", "vrrp_instance V {\nvirtual_router_id 5\n}\n"}});
   const auto document = changed(three_nodes(), plan);
@@ -286,7 +288,7 @@ TEST_CASE("keepalived: an instance that has only scripts has a place, too", "[ke
   CHECK(build_import_change(three_nodes(), imported({{"nodo1", "vrrp_instance V {\n}\n"}})).operations.empty());
 }
 
-TEST_CASE("keepalived: a quick advert_int makes the servers quick, unless somebody has set their times",
+TEST_CASE("keepalived: a short advert_int shortens the heartbeat interval unless the administrator set timers",
           "[keepalived]") {
   const auto plan = [](const std::string& lines) {
     return imported({{"nodo1", "vrrp_instance V {\nvirtual_ipaddress {\n10.0.0.1\n}\n" + lines + "\n}\n"}});
@@ -321,7 +323,7 @@ TEST_CASE("keepalived: a quick advert_int makes the servers quick, unless somebo
   CHECK_FALSE(told(make_plan(plan("version 3\nadvert_int 0.1").node_files, false, true)));
 }
 
-TEST_CASE("keepalived: fixed routes are on the servers whose files have them, and go with their lines",
+TEST_CASE("keepalived: a static route runs only on nodes whose files define it, and is removed with its line",
           "[keepalived]") {
   const std::string address = "vrrp_instance V {\nvirtual_ipaddress {\n10.0.0.1\n}\n}\n",
                     routes =
@@ -345,7 +347,7 @@ TEST_CASE("keepalived: fixed routes are on the servers whose files have them, an
                    changed(three_nodes(), imported({{"nodo1", address}, {"nodo2", address}})).section("constraints")));
 }
 
-TEST_CASE("keepalived: what no import made is left alone", "[keepalived]") {
+TEST_CASE("keepalived: the import is refused if a resource that was not imported has the same ID", "[keepalived]") {
   auto document = three_nodes();
   auto other = document.section("resources").append_child("primitive");
   for (const auto& [name, value] : {std::pair("id", "VI_1"), std::pair("class", "ocf"),
@@ -357,7 +359,7 @@ TEST_CASE("keepalived: what no import made is left alone", "[keepalived]") {
   CHECK(refused.conflicts[0].text().starts_with("the ID VI_1 is already used"));
 }
 
-TEST_CASE("keepalived: an address that was shared by hand before is taken over, not doubled", "[keepalived]") {
+TEST_CASE("keepalived: a manually added virtual IP with the same address is replaced, not duplicated", "[keepalived]") {
   auto document = three_nodes();
   auto other = document.section("resources").append_child("primitive");
   for (const auto& [name, value] : {std::pair("id", "address-172.31.0.20"), std::pair("class", "ocf"),
@@ -378,7 +380,7 @@ TEST_CASE("keepalived: an address that was shared by hand before is taken over, 
   CHECK(build_import_change(document, plan).conflicts.size() == 1);
 }
 
-TEST_CASE("keepalived: a file belongs to whom it says, by address, name or path", "[keepalived]") {
+TEST_CASE("keepalived: a file is matched to a node by source address, router_id or path", "[keepalived]") {
   const std::vector<Host> hosts = {{"nodo1", {"10.0.0.1"}}, {"nodo2.example.com", {"10.0.0.2"}}, {"nodo3", {}}};
   const auto file = [](const std::string& path, const std::string& text) {
     return NodeFile{"", read_configuration(path, parse_config({path, text}, "x", {}))};
@@ -400,7 +402,7 @@ TEST_CASE("keepalived: a file belongs to whom it says, by address, name or path"
             .message.find("import keepalived nodo1=a nodo2.example.com=nodo12") != std::string::npos);
 }
 
-TEST_CASE("keepalived: a plan is fitted to what the servers say of themselves", "[keepalived]") {
+TEST_CASE("keepalived: the plan is adjusted to the preflight results of each node", "[keepalived]") {
   const std::string text =
       "vrrp_script c {\nscript /c\n}\nvrrp_instance V {\ninterface e1\nvirtual_ipaddress {\n10.0.0.1\n}\n"
       "track_script {\nc\n}\n}\n";

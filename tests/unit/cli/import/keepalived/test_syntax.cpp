@@ -39,27 +39,27 @@ std::string first_error(const ParsedConfig& text) {
 
 }  // namespace
 
-TEST_CASE("keepalived: braces cut a line wherever they stand", "[keepalived]") {
+TEST_CASE("keepalived: an unquoted brace opens or closes a block anywhere in a line", "[keepalived]") {
   CHECK(outline(read("a VI_1{\nb c\n}").statements) == "a VI_1{b c}");
   CHECK(outline(read("t { a }\ng { x y\n z }").statements) == "t{a};g{x y;z}");
   CHECK(outline(read("v 1 80\n{\r\n\tq\r\n}\r\n").statements) == "v 1 80{q}");
   CHECK(outline(read("a { s \"x { y }\" }").statements) == "a{s x { y }}");
 }
 
-TEST_CASE("keepalived: comments end at the line, and only double quotes protect", "[keepalived]") {
+TEST_CASE("keepalived: # and ! start a comment unless they are escaped or in double quotes", "[keepalived]") {
   CHECK(outline(read("! head\na b # c\nd!e\nf \"# ! g\" 'h #i'").statements) == "a b;d;f # ! g 'h");
   CHECK(outline(read("a \\#b \\!c").statements) == "a #b !c");
   CHECK(outline(read("a # \xb2\xe2\xca\xd4 {\nb").statements) == "a;b");
 }
 
-TEST_CASE("keepalived: lines are for one server or for all others", "[keepalived]") {
+TEST_CASE("keepalived: a conditional line applies to one node or to all other nodes", "[keepalived]") {
   const std::string text = "@n1 a\n@^n1 b\n@n2 c\nd";
   CHECK(outline(read(text, "n1.example.com").statements) == "a;d");
   CHECK(outline(read(text, "n2").statements) == "b;c;d");
   CHECK(first_error(read(text, "")).starts_with("dir/main.conf:1 this line applies only to some nodes"));
 }
 
-TEST_CASE("keepalived: names are replaced when they are used", "[keepalived]") {
+TEST_CASE("keepalived: parameters are expanded when they are used, not when they are defined", "[keepalived]") {
   CHECK(outline(read("$A=10.${B}\n$B=0\nx ${A}.1\n$B=7\nx ${A}.1").statements) == "x 10.0.1;x 10.7.1");
   CHECK(outline(read("$A=1\nx $A $AB \"$A\" ${C}").statements) == "x 1 $AB $A ${C}");
   CHECK(outline(read("x ${_PWD} ${_HASH} ${_INSTANCE}").statements) == "x dir # n1");
@@ -79,7 +79,7 @@ TEST_CASE("keepalived: sequences and lists repeat a line", "[keepalived]") {
             .find("The rest of the file was not read") != std::string::npos);
 }
 
-TEST_CASE("keepalived: included files stand where they are named", "[keepalived]") {
+TEST_CASE("keepalived: an included file is inserted at its include line", "[keepalived]") {
   CHECK(outline(read("a {\ninclude x\n}\nb", "n1", {{"x", "c d"}}).statements) == "a{c d};b");
   const auto text = read("include x", "n1", {{"x", "\nc"}});
   CHECK(to_string(text.statements.at(0).at) == "dir/x:2");
@@ -88,7 +88,8 @@ TEST_CASE("keepalived: included files stand where they are named", "[keepalived]
   CHECK(read("include gone").findings.list().at(0).message.text() == "the file gone does not exist");
 }
 
-TEST_CASE("keepalived: what a template left behind is an error with its line", "[keepalived]") {
+TEST_CASE("keepalived: a template placeholder or merge conflict marker is an error with a line number",
+          "[keepalived]") {
   const std::string not_filled =
       "this line contains an unexpanded template placeholder. Import the file that the template generates";
   for (const std::string line : {"state {{STATE}}", "interface <interface>", "x <interface>:1", "p {$X}", "{% if a %}",
@@ -100,7 +101,7 @@ TEST_CASE("keepalived: what a template left behind is an error with its line", "
   CHECK(first_error(read("a\n<<<<<<< HEAD\nb")).starts_with("dir/main.conf:2 this line is a merge conflict marker"));
 }
 
-TEST_CASE("keepalived: limits are kept and unclosed blocks told", "[keepalived]") {
+TEST_CASE("keepalived: oversized files, deep nesting, unclosed blocks and CR line endings are errors", "[keepalived]") {
   CHECK(first_error(read(std::string(max_file_size + 1, 'a'))).find("exceeds the size limit of 1 MiB") !=
         std::string::npos);
   CHECK(first_error(read("a\nb {\nc")) == "dir/main.conf:2 the block that begins here is not closed");

@@ -59,7 +59,7 @@ constexpr const char* ring =
 
 }  // namespace
 
-TEST_CASE("migrate: fencing that is on, also by default, stops a move", "[migrate]") {
+TEST_CASE("migrate: the check fails if stonith-enabled is true or unset", "[migrate]") {
   for (const auto& options : {std::string(), option("stonith-enabled", "true")}) {
     const auto found = check_cib(cluster(options));
     CHECK(exit_code(found) == 2);
@@ -68,7 +68,7 @@ TEST_CASE("migrate: fencing that is on, also by default, stops a move", "[migrat
   CHECK(exit_code(check_cib(cluster(no_fencing))) == 0);
 }
 
-TEST_CASE("migrate: what Relevo keeps and does not do is a warning, what it cannot run a failure", "[migrate]") {
+TEST_CASE("migrate: an unused fence device is a warning, and a remote or guest node is a failure", "[migrate]") {
   const auto fence = cluster(no_fencing, "<primitive id=\"f\" class=\"stonith\" type=\"fence_ipmilan\"/>");
   CHECK(exit_code(check_cib(fence)) == 1);
   const auto remote = cluster(no_fencing, "<primitive id=\"r\" class=\"ocf\" provider=\"pacemaker\" type=\"remote\"/>");
@@ -80,7 +80,7 @@ TEST_CASE("migrate: what Relevo keeps and does not do is a warning, what it cann
   CHECK(has(check_cib(guest), Severity::fail, "g: "));
 }
 
-TEST_CASE("migrate: the example agent that keeps its state elsewhere needs to be told where", "[migrate]") {
+TEST_CASE("migrate: an ocf:pacemaker:Dummy resource needs an explicit state parameter", "[migrate]") {
   const std::string head = "<primitive id=\"d\" class=\"ocf\" provider=\"pacemaker\" type=\"Dummy\">";
   CHECK(has(check_cib(cluster(no_fencing, head + "</primitive>")), Severity::fail, "d: "));
   const auto told = head +
@@ -89,7 +89,7 @@ TEST_CASE("migrate: the example agent that keeps its state elsewhere needs to be
   CHECK(exit_code(check_cib(cluster(no_fencing, told))) == 0);
 }
 
-TEST_CASE("migrate: a node must have one name in both files", "[migrate]") {
+TEST_CASE("migrate: a node must have the same name in corosync.conf and in the CIB", "[migrate]") {
   const auto config = config::parse_cluster_config(ring, "corosync.conf");
   REQUIRE(config);
   const auto found = check_corosync_conf(*config, "corosync.conf", cluster(no_fencing));
@@ -97,14 +97,14 @@ TEST_CASE("migrate: a node must have one name in both files", "[migrate]") {
   CHECK_FALSE(has(found, Severity::fail, "node 1"));
 }
 
-TEST_CASE("migrate: only variables that are set are named", "[migrate]") {
+TEST_CASE("migrate: only Pacemaker variables that have a value in the defaults file are reported", "[migrate]") {
   const auto found = check_defaults_file("/etc/default/pacemaker",
                                          "# PCMK_debug=no\nVALGRIND_OPTS=x\n\nPCMK_logfile=/x\n PCMK_node=\n");
   REQUIRE(found.size() == 1);
   CHECK(found[0].message.text().find("PCMK_logfile=/x") != std::string::npos);
 }
 
-TEST_CASE("migrate: an agent that is not there is named once", "[migrate]") {
+TEST_CASE("migrate: a missing agent is reported once, even if several resources use it", "[migrate]") {
   const auto two = cluster(no_fencing, "<primitive id=\"b\" class=\"ocf\" provider=\"heartbeat\" type=\"Dummy\"/>");
   CHECK(exit_code(check_agents(two, [](const auto&...) { return true; })) == 0);
   const auto found = check_agents(two, [](const auto&...) { return false; });
@@ -112,7 +112,7 @@ TEST_CASE("migrate: an agent that is not there is named once", "[migrate]") {
   CHECK(has(found, Severity::warn, "ocf:heartbeat:Dummy"));
 }
 
-TEST_CASE("migrate: the way back stops at what Pacemaker does not know", "[migrate]") {
+TEST_CASE("migrate: the rollback check fails for a Relevo-only agent or a keyring", "[migrate]") {
   const auto config = config::parse_cluster_config(ring, "corosync.conf");
   REQUIRE(config);
   CHECK(exit_code(check_rollback(cluster(no_fencing), *config, "raw key")) == 0);
@@ -121,14 +121,14 @@ TEST_CASE("migrate: the way back stops at what Pacemaker does not know", "[migra
   CHECK(has(check_rollback(cluster(no_fencing), *config, "relevo-keyring 1\n"), Severity::fail, "key"));
 }
 
-TEST_CASE("migrate: only nodes that take part are online", "[migrate]") {
+TEST_CASE("migrate: a node whose controller is offline does not count as online", "[migrate]") {
   auto document = cluster(no_fencing);
   CHECK(online_nodes(document, now) == std::set<std::string>{"nodo1", "nodo2"});
   document.section("status").first_child().attribute("crmd").set_value("offline");
   CHECK(online_nodes(document, now) == std::set<std::string>{"nodo2"});
 }
 
-TEST_CASE("migrate: a service that is elsewhere, or would be, is a difference", "[migrate]") {
+TEST_CASE("migrate: actual and planned stops and moves of a resource are reported, but starts are not", "[migrate]") {
   const auto before = cluster(no_fencing);
   CHECK(location_changes(before, cluster(no_fencing), now).empty());
   CHECK(location_changes(before, cluster(no_fencing, {}, "both"), now).empty());
@@ -143,7 +143,7 @@ TEST_CASE("migrate: a service that is elsewhere, or would be, is a difference", 
   CHECK(disruptive_actions(standing, now).size() == 1);
 }
 
-TEST_CASE("migrate: the check fails for whatever needs Corosync or Pacemaker itself", "[migrate]") {
+TEST_CASE("migrate: the check fails for features that require Corosync or Pacemaker", "[migrate]") {
   const auto grade = [](const std::string& resources, const std::string& option = {}) {
     const auto document = cib::Document::parse(
         R"(<cib epoch="1" num_updates="0" admin_epoch="0" validate-with="pacemaker-3.9"><configuration><crm_config>

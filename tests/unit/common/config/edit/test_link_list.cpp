@@ -19,7 +19,7 @@ std::string with_second(const std::string& text) {
 
 }  // namespace
 
-TEST_CASE("links: a new one is there for all nodes, and leaves nothing when it goes", "[config_edit]") {
+TEST_CASE("links: a new link is added to all nodes, and removing it restores the original text", "[config_edit]") {
   const auto text = two_node_text("knet");
   const auto two = with_second(text);
   const auto config = config::parse_cluster_config(two, "test");
@@ -31,7 +31,8 @@ TEST_CASE("links: a new one is there for all nodes, and leaves nothing when it g
   CHECK(*back == text);
 }
 
-TEST_CASE("links: what is changed takes the place of what was there", "[config_edit]") {
+TEST_CASE("links: a change replaces the old address and option, and an empty value removes the option",
+          "[config_edit]") {
   const auto two = with_second(two_node_text("knet"));
   const auto changed = change_link(two, {1, {{"b", "10.1.0.9"}}, {{"knet_link_priority", "7"}}});
   REQUIRE(changed);
@@ -46,13 +47,13 @@ TEST_CASE("links: what is changed takes the place of what was there", "[config_e
   CHECK(config::parse_cluster_config(*plain, "test"));
 }
 
-TEST_CASE("links: a second one makes knet of a transport that knows but one", "[config_edit]") {
+TEST_CASE("links: adding a second link changes the transport from udp to knet", "[config_edit]") {
   const auto two = with_second(two_node_text("udp"));
   CHECK(two.find("transport: knet") != std::string::npos);
   CHECK(config::parse_cluster_config(two, "test"));
 }
 
-TEST_CASE("links: unknown nodes, unknown links and the last one are refused", "[config_edit]") {
+TEST_CASE("links: an unknown node, an unknown link and removal of the last link are rejected", "[config_edit]") {
   const auto text = two_node_text("knet");
   CHECK_FALSE(change_link(text, {1, {{"x", "10.1.0.1"}}, {}}));
   CHECK_FALSE(remove_link(text, 3));

@@ -11,7 +11,8 @@ using namespace relevo;
 using namespace relevo::config;
 using config_test::two_node_text;
 
-TEST_CASE("node list: who comes gets the lowest free id, and who goes leaves nothing", "[config_edit]") {
+TEST_CASE("node list: a new node gets the lowest free ID, and removing it restores the original text",
+          "[config_edit]") {
   const auto text = two_node_text("udp");
   const auto three = add_node(text, "d", {"10.0.0.3"});
   REQUIRE(three);
@@ -34,7 +35,7 @@ TEST_CASE("node list: who comes gets the lowest free id, and who goes leaves not
   CHECK(both->quorum.two_node);
 }
 
-TEST_CASE("node list: a known name, an unknown one and the last node are refused", "[config_edit]") {
+TEST_CASE("node list: a duplicate name, an unknown name and removal of the last node are rejected", "[config_edit]") {
   const auto text = two_node_text("udp");
   CHECK_FALSE(add_node(text, "a", {"10.0.0.9"}));
   CHECK_FALSE(remove_node(text, "x"));
