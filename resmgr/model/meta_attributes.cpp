@@ -13,7 +13,7 @@ const std::vector<ClusterOption>& meta_attributes() {
        "Whether the cluster moves the resource by live migration. The agent must support 'migrate_to' and "
        "'migrate_from'."},
       {"allow-unhealthy-nodes", boolean, "false", "",
-       "Whether the resource may run on a node whose health score would otherwise ban it."},
+       "Whether the resource may run on a node that is marked unhealthy by its health score."},
       {"clone-max", integer, "", "", "The number of clone instances. The default is the number of nodes."},
       {"clone-min", integer, "0", "",
        "The number of instances that must be running before resources ordered after the clone can start."},
