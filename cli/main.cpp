@@ -89,8 +89,8 @@ int run_pcs_cluster(Args args) {
 /// `quorum status` is an alias of corosync-quorumtool, and accepts all of its options.
 int run_quorum(const Args& args) {
   auto table = quorum::commands();
-  table.insert(table.begin(), Command{"status", "Show the votes and members, in the format of corosync-quorumtool",
-                                      corosync::quorumtool});
+  table.insert(table.begin(),
+               Command{"status", "Show the votes and members in corosync-quorumtool format", corosync::quorumtool});
   return run_command("relevo quorum", table, args);
 }
 
@@ -152,10 +152,10 @@ std::vector<CommandGroup> command_groups() {
         pcs_command("resource", "Create, move, clean up and delete resources"),
         pcs_command("node", "Put nodes in standby or maintenance mode, and set node attributes"),
         {"cluster", "Create, start, stop and administer the cluster", run_cluster},
-        {"mon", "Open the terminal dashboard (runs crm_mon if given options or redirected)", live_view}}},
+        {"mon", "Open the terminal dashboard (with options or redirected output, run crm_mon)", live_view}}},
       {"Cluster configuration",
        {pcs_command("config", "Show, back up or restore the configuration"),
-        pcs_command("constraint", "Control where resources run and in which order they start"),
+        pcs_command("constraint", "Manage resource location, colocation and ordering constraints"),
         pcs_command("stonith", "Configure fence devices and fence nodes"),
         pcs_command("property", "Show or set cluster properties"),
         pcs_command("alert", "Manage alert agents and their recipients"),
@@ -173,7 +173,7 @@ std::vector<CommandGroup> command_groups() {
         {"keygen", "Create a cluster key file", cluster::keygen}}},
       {"Migration to Relevo",
        {{"import", "Import keepalived configuration files", keepalived::import_main},
-        {"migrate", "Migrate from or back to Pacemaker without stopping resources", migrate::run}}},
+        {"migrate", "Migrate from Pacemaker, or roll back, without stopping resources", migrate::run}}},
       {"Testing and shell integration",
        {{"demo", "Demonstrate a failover in a temporary three-node lab", lab::run_demo},
         {"lab", "Create and control a simulated cluster on this machine", lab::run},

@@ -64,7 +64,7 @@ int fail_with_usage(const UserMessage& message) {
 int fence_agent_main(const std::vector<std::string>& args) {
   std::string action, node;
   Options options("fence_relevo_lab -o ACTION [-n NODE]",
-                  "Power a node of this lab off or on, or show its power state.\n\n"
+                  "Power a lab node on or off, or show its power state.\n\n"
                   "Example:\n"
                   "  fence_relevo_lab -o status -n nodo2");
   options.value("-o,--action", "ACTION", "Perform this action: on, off, reboot, status, list, monitor or metadata",

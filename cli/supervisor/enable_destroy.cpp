@@ -25,11 +25,11 @@ namespace fs = std::filesystem;
 int enable_disable_main(const std::vector<std::string>& args, bool enabled) {
   std::string prefix;
   Options options(enabled ? "relevo cluster enable" : "relevo cluster disable",
-                  enabled ? "Start the cluster on this node automatically at boot.\n"
+                  enabled ? "Enable the cluster to start at boot on this node.\n"
                             "To do this on other nodes, pass their names or --all.\n\n"
                             "Example:\n"
                             "  relevo cluster enable --all"
-                          : "Do not start the cluster on this node at boot. This does not stop a running cluster.\n"
+                          : "Disable cluster startup at boot on this node. This does not stop a running cluster.\n"
                             "To do this on other nodes, pass their names or --all.\n\n"
                             "Example:\n"
                             "  relevo cluster disable node2");

@@ -363,7 +363,7 @@ int supervise_main(const std::vector<std::string>& args) {
   Options options("relevo cluster supervise [--root DIR]",
                   "Run the cluster daemons of this node, and restart them if they fail.");
   options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);
-  options.flag("--stand-in", "Wait as a standby, and replace the running supervisor if it fails", stand_in);
+  options.flag("--stand-in", "Run as a standby supervisor that takes over if the active one fails", stand_in);
   options.flag("--stop", "Stop the daemons that a previous supervisor left running", stop);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
   const auto root = io::find_root(prefix);

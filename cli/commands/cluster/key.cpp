@@ -68,8 +68,8 @@ int list_keys(const std::vector<std::string>& args) {
   bool as_json = false;
   Options options(
       "relevo cluster key list [--json]",
-      "List the cluster keys with their ID, state, creation date and fingerprint, and the nodes that have them.\n"
-      "The secret part of a key is never shown.\n\n"
+      "List the ID, state, creation date and fingerprint of each cluster key, and which nodes have the key.\n"
+      "Key secrets are not shown.\n\n"
       "Example:\n"
       "  relevo cluster key list");
   options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);
@@ -147,7 +147,7 @@ int retire_key(const std::vector<std::string>& args) {
                   "Example:\n"
                   "  relevo cluster key retire 7");
   options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);
-  options.flag("--force", "Retire the key even if offline nodes may have no other key", force);
+  options.flag("--force", "Retire the key even if offline nodes might still need it", force);
   std::vector<std::string> words;
   if (const auto ended = options.words(1, 1).parse_or_end(args, words)) return *ended;
   const auto id = parse_uint(words.front());

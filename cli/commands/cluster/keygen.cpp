@@ -117,7 +117,7 @@ int keygen(const std::vector<std::string>& args) {
   options.value("--root", "DIR", "Use the files under DIR instead of /", root);
   options.value("-k,--key-file", "FILE", "Write the key to FILE (default: authkey in the configuration directory)",
                 file);
-  options.number("-s,--size", "Create a raw key of N bytes in Corosync's format instead of a keyring", size, 128, 4096);
+  options.number("-s,--size", "Create a raw N-byte key in Corosync's format instead of Relevo's", size, 128, 4096);
   options.flag("--force", "Replace an existing key file", force);
   std::vector<std::string> words;
   if (const auto ended = options.words(0, 1).parse_or_end(args, words)) return *ended;

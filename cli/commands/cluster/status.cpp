@@ -10,7 +10,7 @@ int status_main(const std::vector<std::string>& args) {
   std::string prefix;
   bool as_json = false;
   Options options("relevo cluster status [--json] [--root DIR]",
-                  "Show the daemons, membership and quorum of this node.\n"
+                  "Show the daemon status, cluster membership and quorum state on this node.\n"
                   "To see which nodes the cluster is running on, use --all.\n\n"
                   "Example:\n"
                   "  relevo cluster status");

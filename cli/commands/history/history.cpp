@@ -120,13 +120,12 @@ int show(const std::vector<std::string>& args) {
   std::string prefix;
   std::uint32_t max_entries = 20;
   bool only_changes = false, as_json = false;
-  Options options(
-      "relevo history [-n NUMBER] [--changes] [--json]",
-      "List configuration changes and cluster events, oldest first.\n"
-      "If relevo-hostd is running, a node that was offline receives the missed events from the other nodes.\n\n"
-      "Examples:\n"
-      "  relevo history -n 50\n"
-      "  relevo history --changes");
+  Options options("relevo history [-n NUMBER] [--changes] [--json]",
+                  "List configuration changes and cluster events, oldest first.\n"
+                  "If relevo-hostd is running, the list includes events that occurred while this node was offline.\n\n"
+                  "Examples:\n"
+                  "  relevo history -n 50\n"
+                  "  relevo history --changes");
   options.number("-n,--lines", "Show only the last N entries (default: 20)", max_entries, 1, 100000);
   options.flag("--changes", "Show only configuration changes", only_changes);
   options.flag("--json", "Print the entries as JSON", as_json);

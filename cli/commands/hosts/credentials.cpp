@@ -22,9 +22,9 @@ constexpr std::int64_t day = std::int64_t{24} * 3600;
 
 int invite_main(const std::vector<std::string>& args) {
   Options options("relevo host invite [addr=ADDRESS]",
-                  "Print a command that authenticates another host without a password.\n"
-                  "The command works once and expires in 10 minutes. With addr=, the other host connects to this host "
-                  "at ADDRESS.\n\n"
+                  "Print a command to run on another host, to authenticate that host without a password.\n"
+                  "The command is single-use and expires in 10 minutes.\n"
+                  "Use addr= to set the address that the other host connects to.\n\n"
                   "Examples:\n"
                   "  relevo host invite");
   std::vector<std::string> words;
@@ -57,7 +57,7 @@ int join_main(const std::vector<std::string>& args) {
 int certificate_main(const std::vector<std::string>& args) {
   Options options(
       "relevo host certificate [new [NAME|ADDRESS]...]",
-      "Print the TLS certificate of the web UI. The names that it covers are printed to standard error.\n"
+      "Print the TLS certificate of the web UI. Its subject alternative names are printed to standard error.\n"
       "With 'new', create a new certificate and install it on all hosts.\n"
       "The new certificate covers the names and addresses of all hosts, the virtual IPs, and any names that you add.\n"
       "The added names are also included in future certificates.\n\n"

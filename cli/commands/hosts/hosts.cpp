@@ -223,7 +223,7 @@ Status check_known(const Args& names, const Args& all) {
 int deauth(const Args& args) {
   Options options("pcs host deauth [<host name>...]",
                   "Deauthenticate the named hosts, or all hosts if none are specified.\n"
-                  "The change applies to all hosts that are authenticated to each other.\n\n"
+                  "The change is propagated to all other authenticated hosts.\n\n"
                   "Examples:\n"
                   "  pcs host deauth node3");
   Args names;
@@ -250,7 +250,7 @@ std::optional<SetupOptions> parse_setup_options(const Args& args, int& code) {
   Options options(
       "pcs cluster setup <cluster name> (<node name> [addr=<address>]...)... [transport ...] [totem ...] [quorum ...]",
       "Create a cluster on authenticated hosts. Run 'pcs host auth' first.\n"
-      "If setup fails on any host, none of the hosts is configured.\n"
+      "If setup fails on any host, no hosts are changed.\n"
       "Warning: --force destroys any existing cluster on these hosts.\n\n"
       "Examples:\n"
       "  pcs cluster setup mycluster node1 node2 --start --enable");
@@ -456,7 +456,7 @@ int cluster_main(const Args& args) {
                               args[0]));
   options.flag("--all", "Run the command on all nodes of the cluster", all);
   options.flag("--force", "Stop the nodes even if the remaining nodes lose quorum", force);
-  options.flag("--wait", "Wait for the result (default); --wait=N waits up to N seconds for a start", wait, seconds, 1,
+  options.flag("--wait", "Wait for the result (default); for 'start', --wait=N waits up to N seconds", wait, seconds, 1,
                3600);
   options.value("--root", "DIR", "Use the files under DIR instead of /", prefix);
   Args names;

@@ -90,8 +90,8 @@ int renew_main(const Args& args) {
   bool all = false;
   Options options("relevo cluster renew [--all | <node>...]",
                   "Restart the cluster daemons after an upgrade, without stopping resources.\n"
-                  "The command restarts this node's daemons, or those of the named nodes, one node at a time.\n"
-                  "Resources are not monitored or recovered for a few seconds per node.\n\n"
+                  "By default, only this node's daemons are restarted. Multiple nodes are handled one at a time.\n"
+                  "Resource monitoring and recovery pause for a few seconds during each restart.\n\n"
                   "Examples:\n"
                   "  relevo cluster renew --all");
   options.flag("--all", "Restart the daemons on all nodes of the cluster", all);

@@ -107,12 +107,11 @@ int top_main(const Args& args) {
 
 int reload_main(const Args& args) {
   Common common;
-  Options options(
-      "relevo membership reload [--root DIR]",
-      "Apply the cluster.conf file of this node to all nodes. If a node rejects the file, no node applies it.\n"
-      "This is the same as 'relevo cluster reload corosync'.\n\n"
-      "Example:\n"
-      "  relevo membership reload");
+  Options options("relevo membership reload [--root DIR]",
+                  "Apply this node's cluster.conf to all nodes. If a node rejects the file, no node applies it.\n"
+                  "This is the same as 'relevo cluster reload corosync'.\n\n"
+                  "Example:\n"
+                  "  relevo membership reload");
   if (const auto ended = parse(options, common, args)) return *ended;
   return cluster_admin::reload_config(common.root, common.json);
 }

@@ -86,7 +86,7 @@ int unblock(const std::vector<std::string>& args) {
   Options options(
       "relevo quorum unblock [--force]",
       "Stop waiting for nodes that have not joined since the cluster started.\n"
-      "Warning: those nodes must be powered off. Otherwise a resource can run on two nodes and corrupt data.\n\n"
+      "Warning: power off the missing nodes first. Otherwise a resource can run on two nodes and corrupt data.\n\n"
       "Example:\n"
       "  relevo quorum unblock");
   options.value("--root", "DIR", "Use the files under DIR instead of /", root);

@@ -91,7 +91,7 @@ Words online_nodes(session::Session& session) {
 
 int invite(const Words& args) {
   Options options("relevo vip invite",
-                  "Print a join command for a new node. The command works once and expires in 10 minutes.\n\n"
+                  "Print a join command for a new node. The command is single-use and expires in 10 minutes.\n\n"
                   "Examples:\n"
                   "  relevo vip invite");
   if (const auto early_exit = options.words(0, 0).parse_or_end(args)) return *early_exit;
@@ -227,7 +227,7 @@ int add(const Words& args) {
   options.flag("--force", "Add the address even if another host is already using it", force);
   options.value("--prefer", "NODE,NODE", "Set the preferred nodes, highest priority first", node_list);
   options.flag("--stay", "Do not fail back when a preferred node returns", no_failback);
-  options.flag("--without-quorum", "Keep the address running without quorum", without_quorum);
+  options.flag("--without-quorum", "Keep the address active even if quorum is lost", without_quorum);
   options.values("--check", "CHECK",
                  "Fail over if this health check fails: 'process NAME', 'file PATH' or 'command COMMAND'", checks);
   Words words;
@@ -307,7 +307,7 @@ int add(const Words& args) {
 int repair(const Words& args) {
   Options options("relevo vip repair",
                   "Remove unsafe cluster properties set by earlier releases of 'vip add' and 'import keepalived'.\n"
-                  "They are replaced with settings on each virtual IP.\n\n"
+                  "The properties are replaced with per-resource settings on each virtual IP.\n\n"
                   "Examples:\n"
                   "  relevo vip repair");
   if (const auto early_exit = options.words(0, 0).parse_or_end(args)) return *early_exit;
@@ -327,8 +327,8 @@ int repair(const Words& args) {
 
 int join_cluster(const Words& args) {
   Options options("relevo vip join TOKEN",
-                  "Join this host to the cluster that printed the join command.\n"
-                  "To get a join command, run 'relevo vip invite' on a node of that cluster.\n\n"
+                  "Join this host to an existing cluster.\n"
+                  "To get the full command with its token, run 'relevo vip invite' on a node of that cluster.\n\n"
                   "Examples:\n"
                   "  relevo vip join TOKEN");
   Words words;
@@ -392,7 +392,7 @@ int release(const Words& args) {
   Options options(
       "relevo vip release [ADDRESS] [NODE]",
       "Move a virtual IP away from this node, or from the named node. Without ADDRESS, move all virtual IPs.\n"
-      "The address cannot run on that node until you run 'relevo vip return'.\n\n"
+      "The virtual IP is banned from the node until you run 'relevo vip return'.\n\n"
       "Examples:\n"
       "  relevo vip release\n"
       "  relevo vip release 192.168.1.20 node1");

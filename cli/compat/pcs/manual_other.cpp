@@ -29,7 +29,7 @@ constraint location add ID RESOURCE NODE SCORE [resource-discovery=always|never|
 constraint location [config [resources [RESOURCE...]|nodes [NODE...]]] [--full] [--all]
   List the location constraints, grouped by resource or by node.
 constraint colocation add [ROLE] RESOURCE with [ROLE] RESOURCE [SCORE] [id=ID] [influence=true|false] [node-attribute=NAME]
-  Keep the first resource on the same node as the second. A negative score keeps them on different nodes.
+  Colocate the first resource with the second. A negative score keeps them on different nodes.
   ROLE is Promoted, Unpromoted, Started or Stopped.
   Example: relevo constraint colocation add web with VIP
 constraint colocation set RESOURCE... [sequential=true|false] [role=ROLE] [set RESOURCE... ]... [setoptions [id=ID] [score=SCORE]]
@@ -45,11 +45,11 @@ constraint order set RESOURCE... [sequential=true|false] [require-all=true|false
 constraint order delete|remove RESOURCE...
   Remove resources from all ordering constraints.
 constraint ticket add TICKET [ROLE] RESOURCE [loss-policy=fence|stop|freeze|demote] [id=ID]
-  Allow a resource to run only while the cluster holds a ticket.
+  Allow a resource to run only while TICKET is granted to the cluster.
 constraint ticket set RESOURCE... [role=ROLE] [set RESOURCE... ]... setoptions ticket=TICKET [loss-policy=POLICY] [id=ID]
-  Allow sets of resources to run only while the cluster holds a ticket.
+  Allow sets of resources to run only while TICKET is granted to the cluster.
 constraint ticket delete|remove TICKET RESOURCE
-  Delete the constraint that makes a resource depend on a ticket.
+  Delete a ticket constraint from a resource.
 constraint colocation|order|ticket [config] [--full]
   List the constraints of one type. --full shows their IDs.
 constraint delete|remove ID...
@@ -60,7 +60,7 @@ constraint ref RESOURCE...
   List the constraints that refer to a resource.
 property [config] [NAME...] [--all] [--defaults]
   Show the cluster properties that are set.
-  --all also shows the defaults of the other properties, and --defaults shows only the defaults.
+  --all includes unset properties with their default values. --defaults shows only the default values.
 property describe [NAME...]
   Show the description, allowed values and default of cluster properties.
 property set NAME=VALUE... [--force]
@@ -95,18 +95,18 @@ stonith fence NODE [--off]
   Fence a node now. The node is rebooted, unless you pass --off.
   Example: relevo stonith fence node2
 stonith confirm NODE [--force]
-  Declare that a node is powered off, so that its resources can start on other nodes.
+  Confirm manually that a node is powered off, so that its resources can start on other nodes.
   Without --force, you must type the node name to confirm.
   Warning: if the node is still running, this can corrupt data.
 stonith history
 stonith history show [NODE]
   Show the fencing history.
 stonith history cleanup [NODE]
-  Remove the failed actions from the fencing history.
+  Remove failed fencing actions from the history.
 stonith history update
-  Do nothing. This command exists for compatibility. Every node already has the complete fencing history.
+  Do nothing (accepted for compatibility with pcs). The fencing history is synchronized automatically.
 stonith sbd status
-  Report that SBD is not in use. Relevo does not support SBD.
+  Show the SBD status. Relevo does not support SBD, so it is always reported as not in use.
 stonith list [FILTER] [--nodesc]
   List the fence agents that are installed on this node. --nodesc omits their descriptions.
 stonith describe AGENT [--full]
@@ -135,7 +135,7 @@ cluster cib [FILE] [scope=SECTION|--config]
   Print the CIB as XML, or save it to a file. To edit the saved file, pass '-f FILE' to other commands.
   Example: relevo cluster cib cib.xml
 cluster cib-push FILE [diff-against=ORIGINAL|scope=SECTION|--config] [--wait[=SECONDS]]
-  Load a CIB file into the cluster. With diff-against, apply only the differences between ORIGINAL and FILE.
+  Push a CIB file to the cluster. With diff-against, apply only the differences between ORIGINAL and FILE.
   Example: relevo cluster cib-push cib.xml --config
 cluster edit [scope=SECTION|--config]
   Edit the CIB in $EDITOR.
@@ -148,18 +148,18 @@ cluster verify [--full]
 cluster cib-upgrade
   Upgrade the CIB to the latest schema version that Relevo supports.
 cluster corosync
-  Print the cluster.conf file of this node.
+  Print this node's cluster.conf (Relevo's equivalent of corosync.conf).
 cluster config [show]
-  Show the cluster name and the addresses of the nodes.
+  Show the cluster name and node addresses.
 cluster reload|sync [corosync]
-  Apply the cluster.conf file of this node to all nodes. If any node rejects the file, no node applies it.
+  Apply this node's cluster.conf to all nodes. If any node rejects the file, no node applies it.
 cluster setup NAME (NODE [addr=ADDRESS]...)... [transport udp|udpu|knet [OPTIONS]] [totem OPTIONS] [quorum OPTIONS] [--force] [--start] [--enable]
   Create a cluster on hosts that you have authenticated with 'host auth'.
   Warning: --force destroys any existing cluster on those hosts.
   Example: relevo cluster setup web node1 node2 --start --enable
 cluster start|stop|enable|disable|destroy [--all|NODE...]
   Start or stop the cluster, enable or disable it at boot, or destroy it. Without arguments, act on this node only.
-  Warning: 'destroy' permanently deletes the configuration, key and state of the cluster.
+  Warning: 'destroy' stops all resources on the affected nodes and removes their configuration, key and state.
 cluster node add NODE [addr=ADDRESS]... [--start] [--enable]
   Add a node to the running cluster.
 cluster node remove NODE... [--skip-offline]
@@ -168,23 +168,23 @@ cluster node remove NODE... [--skip-offline]
 cluster link add NODE=ADDRESS... [options NAME=VALUE...]
 cluster link delete|remove NUMBER...
 cluster link update NUMBER [NODE=ADDRESS]... [options NAME=VALUE...]
-  Add, remove or change a network link between the nodes. The cluster can keep running.
+  Add, remove or change a network link between the nodes. You do not need to stop the cluster.
 cluster renew [--all|NODE...]
   Restart the cluster daemons after an upgrade, without stopping resources.
 cluster status|key
-  Show the daemons, membership and quorum of this node (status), or manage the cluster keys (key).
+  Show this node's daemon, membership and quorum status (status), or manage the cluster keys (key).
 host auth (HOST [addr=ADDRESS[:PORT]])... [-u USER] [-p PASSWORD]
   Authenticate this host and the named hosts to each other with a password.
   Example: relevo host auth node1 node2
 host deauth [HOST]...
   Deauthenticate the named hosts, or all hosts.
 host invite [addr=ADDRESS]
-  Print a command that authenticates another host without a password.
-  The command works once and expires in 10 minutes.
+  Print a command to run on another host, to authenticate that host without a password.
+  The command is single-use and expires in 10 minutes.
 host join INVITATION
   Accept an invitation from 'host invite'. Run this command on the invited host.
 host tokens [end NAME|all]
-  List the login tokens of the original pcs client, or revoke them with 'end'.
+  List the login tokens of external pcs clients, or revoke them with 'end'.
 tag [config [TAG...]]
   List tags and their resources.
 tag create TAG RESOURCE...
@@ -211,7 +211,8 @@ alert recipient update RECIPIENT [value=TEXT] [description=TEXT] [options NAME=V
 alert recipient delete|remove RECIPIENT...
   Delete recipients.
 alert test ALERT
-  Run an alert agent on this node with a test event. The event reports that this node is a cluster member.
+  Run an alert agent on this node with a test event.
+  The test event is a node alert for this node, with the state 'member'.
 acl [config]
   Show the access control lists (ACLs).
   Warning: Relevo stores ACLs but does not enforce them.
@@ -241,7 +242,7 @@ status nodes [corosync|both|config]
   Show the status of the nodes.
 status cluster|corosync|quorum|pcsd|xml
   Show one section of the status: the summary (cluster), membership (corosync), quorum votes (quorum),
-  or the reachable nodes (pcsd). 'xml' prints the whole status as XML.
+  or host reachability (pcsd). 'xml' prints the whole status as XML.
 config [show] [--corosync_conf FILE]
   Show the whole configuration as text.
 config backup [FILE]
@@ -251,7 +252,7 @@ config backup [FILE]
 config restore [FILE] [--local]
   Restore a backup from a file or from standard input.
   If the cluster is running on this node, only the CIB configuration is restored. Otherwise, all files are restored.
-  With --local, the command fails if the cluster is running on this node.
+  --local requires the cluster to be stopped on this node.
 config checkpoint
   List the checkpoints. A checkpoint is a snapshot of the configuration, taken after each change.
   Run 'relevo history' to see the effects of each change.
@@ -260,7 +261,7 @@ config checkpoint view NUMBER
 config checkpoint diff NUMBER NUMBER|live
   Compare a checkpoint with another checkpoint, or with the current configuration (live).
 config checkpoint restore NUMBER [--plan]
-  Restore the configuration from a checkpoint. --plan only shows the effect.
+  Restore the configuration from a checkpoint. --plan previews the change without applying it.
 )";
 }
 

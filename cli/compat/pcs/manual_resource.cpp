@@ -53,16 +53,16 @@ resource unclone CLONE|RESOURCE|GROUP
 resource bundle create BUNDLE container docker|podman image=IMAGE [OPTION=VALUE...] [network OPTION=VALUE...] [port-map OPTION=VALUE...]... [storage-map OPTION=VALUE...]... [meta OPTION=VALUE...] [--disabled]
 resource bundle reset BUNDLE container image=IMAGE ...
 resource bundle update BUNDLE [container OPTION=VALUE...] [network OPTION=VALUE...] [port-map|storage-map add OPTION=VALUE...|remove ID...]... [meta OPTION=VALUE...]
-  Edit the configuration of a container bundle. Relevo cannot yet run a resource inside a bundle.
+  Create, reset or update a container bundle. Running a resource inside a bundle is not supported yet.
 resource enable RESOURCE... [--wait[=SECONDS]]
   Allow resources to start.
 resource disable RESOURCE... [--safe [--no-strict]] [--simulate] [--wait[=SECONDS]]
-  Stop resources and keep them stopped. --simulate only shows the effect.
+  Stop resources and keep them stopped. --simulate previews the change without applying it.
   --safe refuses the change if other resources would move or stop. --no-strict allows other resources to move.
 resource safe-disable RESOURCE... [--no-strict] [--wait[=SECONDS]]
   Disable resources only if no other resource would move or stop. --no-strict allows other resources to move.
 resource manage|unmanage RESOURCE... [--monitor]
-  Set whether the cluster starts, stops and recovers resources.
+  Put resources into managed or unmanaged mode. The cluster does not start, stop or recover unmanaged resources.
   --monitor also enables or disables their monitor operations.
 resource restart RESOURCE [NODE] [--wait=SECONDS]
   Stop a resource and start it again. For a clone, name a node to restart only the instance on that node.
@@ -96,9 +96,9 @@ resource relocate show|dry-run|run [RESOURCE...]
 resource relocate clear
   Remove the constraints that an interrupted 'resource relocate run' left behind.
 resource relations RESOURCE [--full]
-  Show a tree of the constraints and groups that connect a resource to other resources.
+  Show a tree of the resources that are related to RESOURCE through constraints or groups.
 resource debug-start|debug-stop|debug-monitor|debug-promote|debug-demote RESOURCE [--full]
-  Run the agent of a resource directly on this node and show its output.
+  Run a resource's agent directly on this node and show its output.
   Warning: this bypasses the cluster. Starting a resource that is running on another node can corrupt data.
 resource list [FILTER] [--nodesc]
   List the resource agents that are installed on this node. --nodesc omits their descriptions.
@@ -112,12 +112,12 @@ resource providers
 resource agents [CLASS[:PROVIDER]]
   List the names of all agents, or those of one standard or provider.
 resource defaults [config] [--full] [--all]
-  Show the resource defaults (default meta attributes). --all includes expired sets.
+  Show the resource defaults (default meta attributes). --all includes sets whose rules have expired.
 resource defaults [update] OPTION=VALUE...
   Set default meta attributes for all resources that do not set their own.
   Example: relevo resource defaults update resource-stickiness=100
 resource op defaults [config] [--full] [--all]
-  Show the operation defaults. --all includes expired sets.
+  Show the operation defaults. --all includes sets whose rules have expired.
 resource op defaults [update] OPTION=VALUE...
   Set default options, such as timeout, for all operations that do not set their own.
 resource defaults set create [id=ID] [score=SCORE] meta OPTION=VALUE... [rule CONDITION [and|or CONDITION]...]

@@ -222,13 +222,13 @@ int import_keepalived(const std::vector<std::string>& args) {
   ImportOptions settings;
   std::vector<std::string> words;
   Options options("relevo import keepalived [NODE=]FILE... [--plan] [--json] [--checks-decide] [--take-over]",
-                  "Import the virtual IPs, priorities, health checks and notify scripts of keepalived.\n"
-                  "Specify the keepalived.conf of each node. The output shows which node holds each\n"
-                  "virtual IP after each failure, and warns about settings that did not work in keepalived.\n\n"
+                  "Import the virtual IPs, priorities, health checks and notify scripts from keepalived.\n"
+                  "Specify each node's keepalived.conf. The output shows which node would hold each\n"
+                  "virtual IP in each failure scenario, and warns about settings that have no effect in keepalived.\n\n"
                   "Examples:\n"
                   "  relevo import keepalived node1=a.conf node2=b.conf --plan\n"
                   "  relevo import keepalived node1=a.conf node2=b.conf --take-over");
-  options.flag("--plan", "Show the result without changing anything (needs no cluster)", settings.dry_run);
+  options.flag("--plan", "Show the result without changing anything (does not require a cluster)", settings.dry_run);
   options.flag("--json", "Print the result as JSON", settings.as_json);
   options.flag("--checks-decide", "Fail over to a healthy node when a check fails, regardless of priorities",
                settings.checks_decide);

@@ -81,8 +81,8 @@ int run_switch(const Words& args, bool is_rollback) {
   MigrationOptions settings;
   Options options(direction.command + " [--without NODE]... [--wait-limit N]",
                   fmt::format("Replace {0} with {1}. Run this command on every node.\n"
-                              "The switch begins when the command is running on all nodes.\n"
-                              "Resources keep running, but are not monitored during the switch.\n\n"
+                              "The migration begins once the command has been started on all nodes.\n"
+                              "Resources keep running, but are not monitored during the migration.\n\n"
                               "Example:\n"
                               "  {2}",
                               is_rollback ? "Relevo" : "Corosync and Pacemaker",
