@@ -48,7 +48,7 @@ def ignored_quorum(lab: Lab, client: Client) -> None:
 def fast_timers(lab: Lab, client: Client) -> None:
     # The views read cluster.conf. The daemons keep their timers, because the file is not reloaded.
     shell(lab, f"cp {CLUSTER_CONF} /run/cluster.conf; sed -i '/^totem/a profile: fast' {CLUSTER_CONF}")
-    check_warning(lab, client, "fencing is enabled with fast timers",
+    check_warning(lab, client, "fencing is enabled with a short token timeout",
                   "pcs property set stonith-enabled=true", "pcs property set stonith-enabled=false")
     shell(lab, f"cp /run/cluster.conf {CLUSTER_CONF}")
 

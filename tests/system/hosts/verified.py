@@ -71,7 +71,8 @@ def generated_configuration_is_logged(lab: Lab) -> None:
     lab.sh("nodo1", "sh", "-ec", "relevo cluster stop; rm -rf /var/log/corosync /var/log/relevo/corosync.log; relevo cluster start")
     log = wait_until("the log is in /var/log/relevo", lambda: lab.sh("nodo1", "cat", "/var/log/relevo/corosync.log", check=False), 10)
     expect("relevo-membershipd[" in log, "without /var/log/corosync, the membership log is written to /var/log/relevo")
-    expect("has no effect" not in log, "no line of the generated configuration is logged as having no effect")
+    expect("has no effect" not in log and "ignoring unknown" not in log,
+           "no line of the generated configuration is logged as having no effect")
 
 
 def start_blocked_join(lab: Lab) -> "Future[subprocess.CompletedProcess[str]]":

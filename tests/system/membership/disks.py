@@ -79,7 +79,7 @@ def story(net):
     runs_on(net, fill, "a full disk")
     runs_on(net, "mount -o remount,ro $PWD", "a read-only disk")
     runs_on(net, "rm -f *", "deleted files")
-    starts(net, "echo torn > ringid_1", "ringid_1: not a ring ID file")
+    starts(net, "echo torn > ringid_1", "ringid_1: invalid ring ID file header")
     starts(net, "head -c 40 /dev/urandom > ringid_1 && cp ringid_1 ringid_1.bak", "no ring ID is stored")
     starts(net, "echo x > ringid_1 && chmod 000 ringid_1 && chown 1234 ringid_1", "ringid_1")
 

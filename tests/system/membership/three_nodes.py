@@ -206,7 +206,7 @@ def test_damaged_state(nodes, probes):
     probes[2].stop()
     probes[2] = Told(nodes[2])
     wait_for("a node with a damaged ring number file comes back", all_have(probes, "1,2,3"))
-    must("not a ring ID file" in nodes[2].said(), "says what is damaged")
+    must("invalid ring ID file header" in nodes[2].said(), "says what is damaged")
     must(nodes[2].stored() > before, "and goes on behind its old numbers")
 
 

@@ -129,7 +129,7 @@ def users(tool):
     tool("nodo1", *as_nobody, code=1)
     tool("nodo1", "corosync-cmapctl", "-s", "uidgid.uid.65533", "u8", "1")
     _, err = tool("nodo1", *as_nobody, code=1)
-    reason = "user 65534 may not use the membership daemon"
+    reason = "user 65534 is not authorized to connect to the membership daemon"
     expect(reason in err, "where others are admitted, who is not hears it from the daemon")
     for words, first in ((["corosync-quorumtool", "-e", "3"], "Cannot initialize CMAP service\n"),
                          (["corosync-cfgtool", "-R"], "Could not initialize corosync configuration API error 11\n"),

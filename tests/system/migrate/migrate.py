@@ -40,7 +40,7 @@ def is_kept(bed):
 def is_given_up(bed):
     """One node types it, the other does not."""
     one = bed.type("nodo1", "go")
-    read_until(one, "Nothing changes until then")
+    read_until(one, "The migration starts when all nodes are ready")
     bed.interrupt("nodo1")
     finish("nodo1", one, "go", code=1)
     expect("maintenance" not in bed.script("nodo1", "cibadmin --query"), "Ctrl-C before the other node has it: nothing has changed")

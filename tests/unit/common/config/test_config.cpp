@@ -92,10 +92,10 @@ TEST_CASE("config: a gap in the link numbers is refused with what to write inste
         "node, use ring0_addr instead of ring1_addr, 'linknumber: 0' on line 4");
   CHECK_THAT(error_of(with("", node(1, "10.0.0.1", "ring2_addr: 10.2.0.1\nring3_addr: 10.3.0.1\n"))),
              Catch::EndsWith("On every node, use ring1_addr instead of ring2_addr, ring2_addr instead of ring3_addr"));
-  CHECK_THAT(
-      error_of(
-          with("", "node {\nnodeid: 1\nring1_addr: 10.1.0.1\n}\n" + node(2, "10.0.0.2", "ring1_addr: 10.1.0.2\n"))),
-      Catch::EndsWith("no ring0_addr: other nodes use that link, and every node needs an address for each link"));
+  CHECK_THAT(error_of(with(
+                 "", "node {\nnodeid: 1\nring1_addr: 10.1.0.1\n}\n" + node(2, "10.0.0.2", "ring1_addr: 10.1.0.2\n"))),
+             Catch::EndsWith("no ring0_addr: other nodes use that link, and every node needs an address for each link. "
+                             "Add the missing address"));
 }
 
 TEST_CASE("config: broken syntax names the line", "[config]") {

@@ -140,9 +140,8 @@ TEST_CASE("corosync.conf: unknown and empty entries cause warnings, but misspell
   REQUIRE(config);
   CHECK(warnings(*config) ==
         "cluster.conf: line 5: 'secauth' has no value and is ignored\n"
-        "cluster.conf: line 4: 'cluster_color' has no effect: there is no such option in totem\n"
-        "cluster.conf: line 19: section 'monitoring' has no effect: there is no such section in the top level of the "
-        "file\n");
+        "cluster.conf: line 4: ignoring unknown option 'cluster_color' in totem\n"
+        "cluster.conf: line 19: ignoring unknown section 'monitoring' in the top level of the file\n");
   CHECK_THAT(error_of("two_node: 1\n", 2),
              Catch::Contains("'two_node' belongs in quorum, not in totem. Move the line there"));
   CHECK_THAT(error_of("tokenn: 1\n", 2), Catch::Contains("did you mean 'token'?"));

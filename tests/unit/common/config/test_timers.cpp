@@ -131,7 +131,7 @@ TEST_CASE("timers: a short token of an old corosync.conf makes the links' times 
   }
   const auto notes = parse("token: 250\n", 2)->notes;
   REQUIRE(notes.size() == 1);
-  CHECK_THAT(notes[0].message.text(), Catch::Contains("link_timeout is set to 200 ms and the heartbeat interval to 100 ms"));
+  CHECK_THAT(notes[0].message.text(), Catch::Contains("link_timeout of 200 ms and a heartbeat interval of 100 ms"));
   CHECK(parse("token: 1000\n", 2)->notes.empty());
   CHECK(totem_of("token: 2000\nprofile: wan\n", 2).heartbeat == 300ms);
   CHECK_THAT(error_of("token: 140\nheartbeat_interval: 60\n", 2), Catch::Contains("shorter than two heartbeat intervals"));

@@ -154,7 +154,7 @@ TEST_CASE("ring store: a disk that fails is survived until the reserved numbers 
     seq += 4;
   }
   run_until(loop, [&] { return !store.trouble().empty(); }, 5s);
-  CHECK_THAT(store.trouble().text(), Catch::Contains("must leave the cluster"));
+  CHECK_THAT(store.trouble().text(), Catch::Contains("will leave the cluster"));
   CHECK_FALSE(store.store(seq + ring_block));
   REQUIRE(io::make_directories(folder));
   CHECK(store.store(seq + ring_block));

@@ -105,5 +105,6 @@ TEST_CASE("a node refuses the DC's request to start a second copy, and logs it a
   CHECK(out.commands.empty());
   std::string logged;
   for (const auto& line : out.notes) logged += line.message.text() + "\n";
-  CHECK_THAT(logged, Catch::Contains("refused to start S3 on n2: it may still be active on n3. This is a bug"));
+  CHECK_THAT(logged,
+             Catch::Contains("start of S3 on n2 was blocked: the resource may still be active on n3. This is a bug"));
 }

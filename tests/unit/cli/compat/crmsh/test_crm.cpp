@@ -96,7 +96,7 @@ TEST_CASE("crm: redefining a group adds and removes members, and keeps a removed
 
 TEST_CASE("crm: an invalid statement is rejected with the reason", "[crm]") {
   const auto document = read("primitive a Dummy\n");
-  CHECK_THAT(refusal("primitive a Dummy", document), Catch::Contains("already has this ID"));
+  CHECK_THAT(refusal("primitive a Dummy", document), Catch::Contains("the ID is already used"));
   CHECK_THAT(refusal("primitve b Dummy", document), Catch::Contains("did you mean 'primitive'?"));
   CHECK_THAT(refusal("group g nosuch", document), Catch::Contains("nosuch"));
   CHECK_THAT(refusal("location l a often: n1", document), Catch::Contains("is not a valid score"));

@@ -56,7 +56,7 @@ TEST_CASE("keepalived: a conditional line applies to one node or to all other no
   const std::string text = "@n1 a\n@^n1 b\n@n2 c\nd";
   CHECK(outline(read(text, "n1.example.com").statements) == "a;d");
   CHECK(outline(read(text, "n2").statements) == "b;c;d");
-  CHECK(first_error(read(text, "")).starts_with("dir/main.conf:1 this line applies only to some nodes"));
+  CHECK(first_error(read(text, "")).starts_with("dir/main.conf:1 this conditional line (@) depends on the node name"));
 }
 
 TEST_CASE("keepalived: parameters are expanded when they are used, not when they are defined", "[keepalived]") {
