@@ -77,7 +77,7 @@ const RENEW_AFTER_S = 60;
 let renewed = 0;
 /** Somebody is at the keyboard: the time in which changes need no password begins anew. */
 export async function stayActive() {
-  if (!app.session || Date.now() / 1000 - renewed < RENEW_AFTER_S) return;
+  if (!app.session || Math.abs(Date.now() / 1000 - renewed) < RENEW_AFTER_S) return;
   renewed = Date.now() / 1000;
   const answer = await call<{ change_until: number }>("me", { active: true }).catch(() => null);
   if (answer && app.session) change({ session: { ...app.session, change_until: answer.change_until } });

@@ -82,9 +82,10 @@ async function run() {
   if (isRunning) return;
   isRunning = true;
   for (let tries = 0; isWanted && app.session; ) {
-    const begun = Date.now();
+    // The monotonic clock is needed here. If the time of day were set back, the pause would last that much longer.
+    const begun = performance.now();
     tries = (await listen(tryLimit(tries))) ? 0 : tries + 1;
-    await pause(Math.max(0, betweenTries(tries) - (Date.now() - begun)));
+    await pause(Math.max(0, betweenTries(tries) - (performance.now() - begun)));
   }
   isRunning = false;
 }

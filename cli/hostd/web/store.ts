@@ -78,7 +78,7 @@ export const serverNow = () => Date.now() / 1000 + app.ahead;
 
 export const SILENCE_MS = 2500;
 /** Nothing was heard for so long that what is shown may be wrong. */
-export const isStale = () => Date.now() - app.heard > SILENCE_MS;
+export const isStale = () => Math.abs(Date.now() - app.heard) > SILENCE_MS;
 
 /** The node to which the cluster moves the address that this page comes from. */
 export const comingHost = () => {

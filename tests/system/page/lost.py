@@ -97,7 +97,11 @@ def says_how_old_it_is(lab, browser):
         reading.picture(browser, "old")
         browser.run("Date.now = () => clock() + (12 * 3600 - 100) * 1000; 0")
         browser.wait_text("This session expires at", "main [role=alert]")
-        browser.run("Date.now = clock; 0")
+        # Setting the clock back during a connection attempt must not delay the next attempt.
+        browser.run("window.attempts = 0; window.realFetch = fetch; window.fetch = (...all) => (attempts++, realFetch(...all)); 0")
+        browser.wait("a new connection attempt", "attempts > 0")
+        browser.run("Date.now = clock; attempts = 0")
+        browser.wait("another connection attempt after the clock was set back", "attempts > 0")
     finally:
         lab.lab("resume", "nodo1")
     browser.wait("the page to be live again", "!document.querySelector('.lost, .live.stale')")
