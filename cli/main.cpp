@@ -169,7 +169,7 @@ std::vector<CommandGroup> command_groups() {
         {"membership", "Show the cluster membership and network links, or reload cluster.conf", membership_view::run}}},
       {"Hosts and quorum",
        {{"host", "Authenticate hosts to each other, and manage certificates and tokens", hosts::host_main},
-        {"quorum", "Show quorum, recover from quorum loss, or manage the quorum device", run_quorum},
+        {"quorum", "Show quorum status, recover from quorum loss, or manage the quorum device", run_quorum},
         {"keygen", "Create a cluster key file", cluster::keygen}}},
       {"Migration to Relevo",
        {{"import", "Import keepalived configuration files", keepalived::import_main},

@@ -131,7 +131,7 @@ int loss_main(const std::vector<std::string>& args) {
 
 int delay_main(const std::vector<std::string>& args) {
   return fault_verb({"relevo lab delay NODE TIME",
-                     "Delay a host's packets in each direction, by up to 10s.\n"
+                     "Delay a host's incoming and outgoing packets by TIME. The maximum is 10s.\n"
                      "This requires the sch_netem kernel module.\n\n"
                      "Example:\n"
                      "  relevo lab delay nodo1 5ms"},

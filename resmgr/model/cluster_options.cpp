@@ -87,7 +87,8 @@ const std::vector<ClusterOption>& cluster_options() {
       {"enable-startup-probes", boolean, "true", "",
        "Whether the cluster probes a joining node for resources that are already active."},
       {"fence-reaction", choice, "stop", "stop|panic",
-       "What a node does when it is notified that it has been fenced. 'stop' stops its resources and its resource "
+       "What a node does when it is notified that it has been fenced. With 'stop', it stops its resources and its "
+       "resource "
        "manager. 'panic' reboots the node immediately."},
       {"fence-remote-without-quorum", boolean, "true", "",
        "Accepted for compatibility with Pacemaker. Relevo does not support remote nodes."},

@@ -94,7 +94,7 @@ int top_main(const Args& args) {
       "Examples:\n"
       "  relevo membership top --sort latency\n"
       "  relevo membership top --once");
-  options.flag("--once", "Print one table after one interval and exit (implied by --json)", top.once);
+  options.flag("--once", "Collect statistics for one interval, print them and exit (implied by --json)", top.once);
   options.number("--interval", "Refresh the table every N milliseconds (default: 1000)", interval, 100, 3'600'000);
   options.value("--sort", "COLUMN", "Sort by node, loss, latency or traffic (default: node)", sort);
   if (const auto ended = parse(options, common, args)) return *ended;

@@ -306,7 +306,7 @@ int add(const Words& args) {
 
 int repair(const Words& args) {
   Options options("relevo vip repair",
-                  "Remove unsafe cluster properties set by earlier releases of 'vip add' and 'import keepalived'.\n"
+                  "Remove unsafe cluster properties that 'vip add' and 'import keepalived' set in earlier releases.\n"
                   "The properties are replaced with per-resource settings on each virtual IP.\n\n"
                   "Examples:\n"
                   "  relevo vip repair");

@@ -63,7 +63,7 @@ TEST_CASE("limits: references may not form a cycle, name another element, or mul
   const auto start = sample::document();
   CHECK_THAT(limit_error(start, {rule_location("a", R"(<rule id-ref="b-rule"/>)"),
                                  rule_location("b", R"(<rule id-ref="a-rule"/>)")}),
-             Catch::Contains("references itself"));
+             Catch::Contains("includes itself"));
   CHECK_THAT(limit_error(start, {rule_location("a", R"(<rule id-ref="a"/>)")}),
              Catch::Contains("does not refer to a rule"));
   std::vector<Operation> doubling{rule_location("l0", defined_expression("e"))};

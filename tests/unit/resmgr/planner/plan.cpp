@@ -136,7 +136,7 @@ TEST_CASE("plan: what may run on a lost node waits for its fence", "[scheduler]"
   };
   const auto is_told = [](const planner::Plan& plan, std::string_view why) {
     return std::any_of(plan.warnings.begin(), plan.warnings.end(), [&](const auto& w) {
-      return w.text().starts_with("resources on n1 cannot fail over until the node is fenced") &&
+      return w.text().starts_with("the resources of n1 cannot start on another node until it is fenced") &&
              w.text().find(why) != std::string::npos;
     });
   };
