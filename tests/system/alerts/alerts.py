@@ -45,7 +45,7 @@ def prepare(lab):
 
 def is_tried(lab):
     said = lab.sh("nodo1", "relevo", "alert", "test", "file")
-    expect("ran successfully" in said and [one[2:4] + one[7:] for one in lines(lab, "nodo1")] == [["node", "nodo1", "member"]], f"'alert test' calls it once, here: {said}")
+    expect("ran successfully" in said and [one[2:4] + one[7:] for one in lines(lab, "nodo1")] == [["node", "nodo1", "member"]], f"'alert test' runs the alert agent once on the local node: {said}")
     expect(lines(lab, "nodo2") == [], "and nowhere else")
 
 

@@ -95,7 +95,7 @@ def it_is_typed_on_a_node(lab):
     known = [lab.sh(node, "cat", "/var/lib/pcsd/known-hosts") for node in lab.nodes()]
     expect(known[0] == known[1] and set(json.loads(known[0])["known_hosts"]) == {ONE, TWO}, "pcs host auth on a node: all nodes keep that login")
     pcs(lab, "cluster", "stop", "--all", on="nodo1")
-    expect("not running" in members(lab) and "not running" in members(lab, "nodo2"), "and --all needs no file copied there")
+    expect("not running" in members(lab) and "not running" in members(lab, "nodo2"), "'pcs cluster stop --all' on a node stops both nodes without a copied configuration file")
     lab.sh("nodo2", "mkdir", "-p", "/run/home")
     pcs(lab, "cluster", "start", "--all", on="nodo2")
     wait_until("one ring of both", lambda: "2 of 2 nodes" in members(lab))
@@ -124,7 +124,7 @@ def it_is_changed_and_ended(lab):
 
 def logins_end(lab):
     lab.sh("nodo1", "relevo", "host", "tokens", "end", "all")
-    wait_until("the other host knows it", lambda: "No login tokens" in lab.sh("nodo2", "relevo", "host", "tokens"))
+    wait_until("the other node lists no login tokens", lambda: "No login tokens" in lab.sh("nodo2", "relevo", "host", "tokens"))
     said = pcs(lab, "cluster", "start", ONE, TWO, check=False)
     expect(all(f"Unable to authenticate to {name}" in said for name in (ONE, TWO)), "relevo host tokens end: that login is worth nothing on all hosts")
 

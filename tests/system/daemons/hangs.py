@@ -52,7 +52,7 @@ def alone(lab):
             wait_until("the others say that the node is not online",
                        lambda: f"{name}: online" not in lab.sh(others[0], "crm_mon", "-1", "-n"), 30)
             if daemon == MEMBERSHIP:
-                expect(f"{daemon}: not responding" in lab.sh(owner, "pcs", "status", check=False), "'pcs status' there says so")
+                expect(f"{daemon}: not responding" in lab.sh(owner, "pcs", "status", check=False), "'pcs status' on the affected node reports that the daemon is not responding")
             troubles = " ".join(status(lab, owner)["troubles"])
             expect(f"{daemon} is running but does not respond" in troubles and "supervisor is not running" in troubles, f"its own status says so: {troubles}")
         finally:

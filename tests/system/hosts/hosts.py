@@ -65,7 +65,7 @@ def greet(lab):
     key = lab.sh("nodo2", "relevo-hostd", "--key").strip()
     login = ["-u", "hacluster", "-p", "secret", "--fingerprint"]
     other = typed(lab, "nodo1", "", "pcs", "host", "auth", *HOSTS[2:], *login, key[::-1], check=False)
-    expect(other.returncode == 1 and f"{TWO} presented the host key {key}, which does not match --fingerprint. No password was sent" in other.stderr, "--fingerprint: a host with another key gets no password")
+    expect(other.returncode == 1 and f"{TWO} presented the host key {key}, which does not match --fingerprint. No password was sent" in other.stderr, "--fingerprint: no password is sent to a host whose key does not match")
     expect(f"{TWO}: key {key}\n{TWO}: Authorized" in typed(lab, "nodo1", "", "pcs", "host", "auth", *HOSTS[2:], *login, key).stdout, "a new key is shown, as the host itself shows it")
     done = typed(lab, "nodo1", "hacluster\nsecret\n", "pcs", "host", "auth", *HOSTS)
     expect(f"{ONE}: Authorized" in done.stdout and f"{TWO}: Authorized" in done.stdout, "pcs host auth: both hosts")
@@ -223,7 +223,7 @@ def know_each_other():
         lab.sh("nodo2", "pcs", "cluster", "stop", "nodo1", "nodo2")
         log = lab.sh("nodo2", "sh", "-c", "cat /var/log/relevo/resmgrd.log")
         expect(log.count("quick started on") == 1 and "quorum lost" not in log, "all are stopped together: nothing starts elsewhere first, and nobody is left without quorum")
-        expect("not running" in lab.sh("nodo1", "pcs", "cluster", "status", check=False), "stop --all without 'host auth': the cluster's key is enough")
+        expect("not running" in lab.sh("nodo1", "pcs", "cluster", "status", check=False), "'pcs cluster stop' stops another node with the cluster key, without 'host auth'")
         remember_together(lab)
         take_another_port(lab)
 

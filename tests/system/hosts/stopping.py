@@ -54,7 +54,7 @@ def end_the_command(lab, number, what):
     os.kill(command, number)
     said = stop.communicate(timeout=60)[1]
     wait_until("all to have stopped", lambda: not any(is_running(lab, node) for node in lab.nodes()), 60)
-    expect(number != signal.SIGINT or "will continue the operation" in said, f"{what}: all stop as they were told to")
+    expect(number != signal.SIGINT or "will continue the operation" in said, f"{what}: all nodes stop, and on SIGINT the command reports that the operation continues")
 
 
 def leave_a_dead_host(lab):

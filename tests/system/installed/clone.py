@@ -43,7 +43,7 @@ def test():
         said = types(PACKAGES)
         expect("-D_FORTIFY_SOURCE=2" in said and "-Wl,-z,now" in said, "packages are built with Debian's hardening flags")
         expect("relevo_" in said and not re.search("^[EW]:", said, re.M), "packages are built, and lintian has no error and no warning")
-        expect("Downtime after power-off" in types(INSTALL), "installed below /opt/relevo, the demonstration runs without the checkout")
+        expect("Downtime after power-off" in types(INSTALL), "the demo runs from an installation in /opt/relevo without the checkout")
         said = types(UNINSTALL)
         expect("'/opt/relevo': No such file" in said and said.splitlines()[-1] == "active", "'make uninstall' takes all of it away, and nothing else")
 

@@ -58,7 +58,7 @@ def by_hand():
     for host in (ONE, TWO):  # the first alone would wait for the other
         sh(host, "relevo cluster start --no-wait")
     wait_until("one ring of both", lambda: "2 of 2 nodes" in sh(TWO, "relevo cluster status", check=False))
-    expect(sh(ONE, "relevo cluster status").count("  running (PID ") == 2, "'relevo cluster start' starts both units, and the status names them")
+    expect(sh(ONE, "relevo cluster status").count("  running (PID ") == 2, "after 'relevo cluster start', the status shows both daemons as running")
 
 
 def keeps_running():
@@ -105,7 +105,7 @@ def is_shut_in():
     wait_until("one ring of both", lambda: "2 of 2 nodes" in sh(TWO, "pcs cluster status", check=False))
     expect(True, "the configuration is reloaded and keys are changed under it")
     said = sh(ONE, "systemctl show -P StatusText relevo-membershipd relevo-resmgrd").split("\n\n")
-    expect(len(said) == 2 and all(", nodes 1, 2; quorate: 2 of 2" in line for line in said), f"'systemctl status' tells ring and quorum of both daemons: {said}")
+    expect(len(said) == 2 and all(", nodes 1, 2; quorate: 2 of 2" in line for line in said), f"the systemd status of both daemons shows the membership and quorum: {said}")
 
 
 def administration_comes_back():

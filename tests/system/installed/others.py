@@ -43,10 +43,10 @@ def take_former_package(servers, node, lines):
     before = servers.sh(node, "pidof", "relevo-hostd")
     said = servers.type(node, f"dpkg -i {DEB}/relevo_*.deb")
     expect("relevo-hostd is now a separate package" in said and "relevo-arbiter" not in said and servers.sh(node, "pidof", "relevo-hostd") == before,
-           "an update of the one package tells that relevo-hostd, which runs on, has its own")
+           "an upgrade of only the relevo package reports that relevo-hostd is a separate package, and does not restart the daemon")
     said = servers.type(node, lines, folder=DEB)
     is_there = servers.sh(node, "systemctl", "is-enabled", "relevo-hostd").strip() == "enabled"
-    expect(is_there and set(before.split()) <= set(servers.sh(node, "pidof", "relevo-hostd").split()) and "separate package" not in said, "with its package it is there as before, the same process")
+    expect(is_there and set(before.split()) <= set(servers.sh(node, "pidof", "relevo-hostd").split()) and "separate package" not in said, "after its package is installed, relevo-hostd is still enabled and has not restarted")
     now = servers.type(node, "systemctl restart relevo-hostd; systemctl is-active relevo-hostd relevo-hostd-helper; pidof relevo-hostd").split()
     expect(now[:2] == ["active"] * 2 and not set(now) & set(before.split()), "restarted it is the new one, in two units")
 

@@ -81,7 +81,7 @@ def take_package(servers, lines):
 def take_checkout(servers, lines):
     servers.type("nodo2", lines)
     servers.type("nodo2", "rm -rf relevo")
-    expect("Downtime after power-off" in servers.type("nodo2", "relevo demo"), "installed from a checkout that is gone, the demonstration runs")
+    expect("Downtime after power-off" in servers.type("nodo2", "relevo demo"), "the installed demo runs after the checkout is deleted")
 
 
 def share_address(servers, line):

@@ -97,7 +97,7 @@ def test():
     with Lab(nodes=2) as lab:
         write(lab, BALANCING)
         only = bring(lab)
-        expect(only.returncode == 0 and "no virtual IP to import" in only.stdout and "continues to provide load balancing" in only.stdout, "load balancing alone: nothing to import")
+        expect(only.returncode == 0 and "no virtual IP to import" in only.stdout and "continues to provide load balancing" in only.stdout, "the import reports that a file with only load balancing has no virtual IP")
         write(lab, FILE + BALANCING)
         for node in lab.nodes():
             lab.sh(node, "keepalived", "--vrrp", "-f", "/etc/keepalived/keepalived.conf")

@@ -86,7 +86,7 @@ def test():
         lab.sh("nodo1", "relevo", "cluster", "stop")
         lab.wait_owner("nodo2", address=ADDRESS)
         lab.sh("nodo1", "relevo", "cluster", "start")
-        wait_until("the better server waits", lambda: "nodo1 150 (waiting" in lab.sh("nodo2", "relevo", "vip"))
+        wait_until("'relevo vip' shows the preemption delay of the higher-priority node", lambda: "nodo1 150 (waiting" in lab.sh("nodo2", "relevo", "vip"))
         expect(lab.owners(ADDRESS) == ["nodo2"], "the better server comes back, and waits")
         lab.wait_owner("nodo1", address=ADDRESS)
         expect(True, "then it takes the address")

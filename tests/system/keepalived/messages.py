@@ -103,7 +103,7 @@ def test():
         expect("CLOUD" in lab.sh("nodo2", "relevo", "vip"), "an instance that has only scripts is on one server, too")
         end_one(lab, "nodo1")
         lab.wait_owner("nodo2", address=ADDRESS)
-        wait_until("'relevo vip' tells why", lambda: "process app failing" in lab.sh("nodo1", "relevo", "vip"))
+        wait_until("'relevo vip' shows the failing process check", lambda: "process app failing" in lab.sh("nodo1", "relevo", "vip"))
         expect(True, "of two processes one is not enough")
         expect("profile" not in lab.sh("nodo2", "cat", "/etc/relevo/cluster.conf"), "whole seconds of advert_int change no times")
         lab.sh("nodo1", "relevo", "cluster", "stop")

@@ -61,7 +61,7 @@ def take_over(lab):
     expect(runs(lab, "nodo1") and runs(lab, "nodo2") and lab.owners(ADDRESS) == ["nodo1"], "and keepalived goes on")
     write(lab)
     done = bring(lab, "--take-over")
-    expect(done.returncode == 0 and "To roll back" in done.stdout, f"--take-over {done.stderr}")
+    expect(done.returncode == 0 and "To roll back" in done.stdout, f"--take-over succeeds and prints rollback instructions {done.stderr}")
     lab.wait_owner("nodo1", address=ADDRESS)
     wait_until("keepalived has ended on both", lambda: not runs(lab, "nodo1") and not runs(lab, "nodo2"))
     lab.sh("nodo1", "touch", "/tmp/broken")

@@ -28,7 +28,7 @@ def whole():
     gap = re.search(r"^Downtime after power-off: (\d+) ms$", out, re.M)
     expect(gap and int(gap.group(1)) <= 1000, f"the gap after a power failure is at most a second ({gap and gap.group(1)} ms)")
     for what in ("power-on", "standby", "unstandby"):
-        expect(re.search(rf"^Downtime after {what}: \d+ ms$", out, re.M), f"the gap after {what} is told")
+        expect(re.search(rf"^Downtime after {what}: \d+ ms$", out, re.M), f"the demo reports the downtime after {what}")
     expect(time.monotonic() - began < 60, "it takes less than a minute")
     wait_until(f"nothing is left {traces(demo.pid)}", lambda: not traces(demo.pid), 5)
 
@@ -41,7 +41,7 @@ def as_nobody():
         skip_part("the user nobody cannot read the build directory or cannot create user namespaces")
         return
     done = typed(f"{RELEVO} demo")
-    expect(done.returncode == 0 and "Downtime after power-off" in done.stdout, f"it runs without root's rights\n{done.stderr}")
+    expect(done.returncode == 0 and "Downtime after power-off" in done.stdout, f"the demo runs without root privileges\n{done.stderr}")
 
 
 def interrupted():

@@ -52,7 +52,7 @@ def story(net):
         n.know({})
         n.start()
     wait_for("without a name server they start again and find each other", lambda: all(members(n) == [1, 2] for n in nodes))
-    must(re.search(r"using the cached addresses for host names that cannot be resolved: h1.example.com, h2.example.com", nodes[0].said()), "and say so")
+    must(re.search(r"using the cached addresses for host names that cannot be resolved: h1.example.com, h2.example.com", nodes[0].said()), "the daemon logs that it uses the cached addresses")
 
     # The second host gets another address while both are off; the first one still finds no names.
     for n in nodes:

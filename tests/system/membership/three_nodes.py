@@ -161,7 +161,7 @@ def test_reload(nodes, probes):
     wait_for("a reload takes effect on every node", lambda: nodes[0].said().count(in_force) == 1)
     must("token: 5000" in nodes[1].read("cluster.conf"), "and stands in the file of the others")
     looked = lambda: run(*nodes[0].net.inside("n1", *nodes[0].options(), "--test"), check=False)
-    must(looked().returncode == 0 and "the configuration is valid; this host is node 1" in looked().stdout, "--test finds the file good, also beside a running daemon")
+    must(looked().returncode == 0 and "the configuration is valid; this host is node 1" in looked().stdout, "--test accepts a valid file while the daemon is running")
     nodes[0].write("cluster.conf", text.replace("cluster_name", "clustr_name"))
     must(looked().returncode == 1 and "line 3" in looked().stderr and "cluster_name" in looked().stderr, "--test names the line of a mistake")
     nodes[0].process.send_signal(signal.SIGHUP)
@@ -206,7 +206,7 @@ def test_damaged_state(nodes, probes):
     probes[2].stop()
     probes[2] = Told(nodes[2])
     wait_for("a node with a damaged ring number file comes back", all_have(probes, "1,2,3"))
-    must("invalid ring ID file header" in nodes[2].said(), "says what is damaged")
+    must("invalid ring ID file header" in nodes[2].said(), "the daemon logs that the ring ID file header is invalid")
     must(nodes[2].stored() > before, "and goes on behind its old numbers")
 
 

@@ -152,7 +152,7 @@ def users(tool):
 
 def blackbox(tool):
     out, _ = tool("nodo1", "corosync-blackbox")
-    expect(re.search(r"^\d{4}-\d\d-\d\d [\d:.]+ debug: local client \d+ connected", out, re.M), "the black box has what the log's level leaves out")
+    expect(re.search(r"^\d{4}-\d\d-\d\d [\d:.]+ debug: local client \d+ connected", out, re.M), "the black box contains debug messages that the log level excludes")
     tool("nodo1", "corosync-blackbox", "-h")
     tool("nodo1", "corosync-blackbox", "-x", code=1)
 

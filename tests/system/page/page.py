@@ -74,7 +74,7 @@ def changes_from_the_page(lab, browser):
     browser.run("""window.told = ''; new MutationObserver(() => window.told += document.getElementById('main').innerText)
       .observe(document.getElementById('main'), {childList: true, subtree: true}); 0""")
     browser.click("dialog footer .main")
-    browser.wait("the page to know where its address goes", f"window.told.includes('The virtual IP is moving to {successor}')")
+    browser.wait("the web UI to show the destination node of its virtual IP", f"window.told.includes('The virtual IP is moving to {successor}')")
     lab.wait_owner(successor)
     browser.wait("the same sheet to say that it is done", "document.querySelector('dialog .outcome .good')", 30)
     expect(changes(lab) == before + 1, "5: confirmed: the address moves, the sheet says when it is done, and the configuration has changed once")

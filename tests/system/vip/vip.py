@@ -46,10 +46,10 @@ def check_service(lab):
         lab.sh(node, "touch", "/tmp/ready")
         wait_until(f"all is well on {node}", lambda: not shown(lab)["priorities"][node]["failed"])
     told = lab.type("nodo1", f"relevo vip check {ADDRESS} process shop").stdout
-    expect("health checks: process shop" in told and "failing" not in told and lab.owners(ADDRESS) == ["nodo1"], f"other checks take their place {told}")
+    expect("health checks: process shop" in told and "failing" not in told and lab.owners(ADDRESS) == ["nodo1"], f"'vip check' replaces the previous health checks {told}")
     end_service(lab, "nodo1")
     lab.wait_owner("nodo2", address=ADDRESS)
-    wait_until("who fails, and since when", lambda: "nodo1: process shop failing for " in lab.type("nodo2", "relevo vip").stdout)
+    wait_until("'relevo vip' shows the node, the failing check and the duration of the failure", lambda: "nodo1: process shop failing for " in lab.type("nodo2", "relevo vip").stdout)
     expect(shown(lab)["priorities"]["nodo1"]["failed"] == ["process shop"], "the service ends there: the other server has the address, and both tell why")
     end_service(lab, "nodo2")
     wait_until("it fails on both", lambda: shown(lab)["priorities"]["nodo2"]["failed"])
@@ -86,7 +86,7 @@ def test():
         added = lab.type("nodo1", f"relevo vip add {ADDRESS} --check 'file /tmp/ready'").stdout
         alone = lab.type("nodo1", "relevo vip release", check=False)
         expect("no other node is available" in alone.stderr and lab.owners(ADDRESS) == ["nodo1"], "a single node refuses to release the virtual IP")
-        expect("nodo1 holds the virtual IP" in added, "one command on the first server: it has the address")
+        expect("nodo1 holds the virtual IP" in added, "'vip add' reports that the first node holds the virtual IP")
         line = re.search(r"^relevo vip join \S+$", added, re.M)[0]
         part = lab.type("nodo2", line[:-1], check=False)
         expect(part.returncode != 0 and "Paste the whole command" in part.stderr, "a truncated join command is reported as incomplete")
