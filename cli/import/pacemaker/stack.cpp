@@ -98,6 +98,11 @@ bool is_active(const std::string& unit) {
 
 bool is_stack_running(const Stack& stack) { return is_active(stack.membership_unit) || is_active(stack.manager_unit); }
 
+bool is_stack_stopping(const Stack& stack) {
+  return property_of(stack.manager_unit, "ActiveState") == "deactivating" ||
+         property_of(stack.membership_unit, "ActiveState") == "deactivating";
+}
+
 bool is_enabled(const Stack& stack) { return run_tool("systemctl", {"is-enabled", stack.manager_unit}).has_value(); }
 
 }  // namespace relevo::cli::migrate

@@ -36,6 +36,8 @@ Status write_cib(const Stack& stack, const cib::Document& document);
 [[nodiscard]] bool is_active(const std::string& unit);
 /// Returns whether either unit of the stack is active.
 [[nodiscard]] bool is_stack_running(const Stack& stack);
+/// Returns whether systemd is stopping a unit of the stack. Such a unit still counts as active.
+[[nodiscard]] bool is_stack_stopping(const Stack& stack);
 /// Returns whether the stack's resource manager starts at boot.
 [[nodiscard]] bool is_enabled(const Stack& stack);
 

@@ -75,6 +75,7 @@ class StackSwitcher {
 
  private:
   void mark_started();
+  Status wait_for_pending_stops();
   /// Announces that this node is ready, and waits until all nodes are.
   Status wait_until_all_ready();
   Status enter_maintenance();
@@ -299,7 +300,18 @@ void StackSwitcher::warn_of_differences() {
   if (!same) print_warning(msg::migrate::locations_unconfirmed(same.error().reason));
 }
 
+/// Waits for a stop that an interrupted run has requested. Otherwise the following steps would treat that stack as
+/// running, and a rollback would never start it again.
+Status StackSwitcher::wait_for_pending_stops() {
+  return waiter_.wait(daemon_timeout, [this]() -> Result<UserMessage> {
+    for (const auto* stack : {&direction_.from, &direction_.to})
+      if (is_stack_stopping(*stack)) return msg::migrate::stack_stopping(stack->name);
+    return UserMessage();
+  });
+}
+
 Status StackSwitcher::run() {
+  if (auto stopped = wait_for_pending_stops(); !stopped) return stopped;
   if (is_active(direction_.from.manager_unit)) {
     if (auto ready = wait_until_all_ready(); !ready) return ready;
     mark_started();

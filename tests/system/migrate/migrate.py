@@ -3,7 +3,7 @@
 A ping every 5 ms through the virtual IP loses nothing on either way, and processes go on. What speaks against a move stops it before
 anything changes; so does Ctrl-C while another node is waited for. Skipped where Corosync and Pacemaker are not installed.
 """
-from labkit import expect, main
+from labkit import expect, main, wait_until
 from oldcluster import NEW, OLD, OldCluster, finish, need_peers, read_until
 
 
@@ -49,13 +49,18 @@ def is_given_up(bed):
 def is_taken_back(bed):
     """Both are interrupted on the way, wherever they are, and change their mind."""
     owner = bed.owner()
+    # Pacemaker stops slowly on nodo2, so the rollback begins there while the stop is still in progress.
+    drop_in = "/run/systemd/system/pacemaker.service.d"
+    bed.script("nodo2", f"mkdir -p {drop_in}; printf '[Service]\\nExecStopPost=/bin/sleep 10\\n' > {drop_in}/slow.conf; systemctl daemon-reload")
     with bed.pinged():
         one, two = (bed.type(node, "go") for node in bed.nodes())
+        wait_until("Pacemaker begins to stop on nodo2", lambda: bed.states("pacemaker", ["nodo2"]) != {"active"}, 120)
         read_until(one, "Pacemaker has stopped")
         for node, typed in (("nodo1", one), ("nodo2", two)):
             bed.interrupt(node)
             finish(node, typed, "go", code=1)
         bed.on_all("back")
+    bed.script("nodo2", f"rm {drop_in}/slow.conf; systemctl daemon-reload")
     expect(bed.states(OLD) == {"active"} and bed.states(NEW) == {"inactive"} and bed.owner() == owner, "halfway there, 'back' makes it the Pacemaker cluster that it was")
     expect("maintenance" not in bed.script("nodo1", "cibadmin --query"), "and its maintenance mode is over")
 
