@@ -19,7 +19,7 @@ export function Facts({ resource, isShort = false }: { resource: Resource; isSho
         <div key={node}>
           <dt>{say("now.if_fails", { node: <NodeName of={node} /> })}</dt>
           <dd class={to ? "" : "alarm"}>
-            {to ? say("now.takes", { node: <NodeName of={to} />, time: seconds(about_ms) }) : say("now.nobody")}
+            {to ? say("now.takes", { node: <NodeName of={to} />, time: seconds(about_ms) }) : say("now.no_failover")}
           </dd>
         </div>
       ))}
