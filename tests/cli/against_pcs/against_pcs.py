@@ -15,40 +15,16 @@ import shlex
 import subprocess
 import sys
 import tempfile
-import xml.etree.ElementTree as tree
 from concurrent.futures import ThreadPoolExecutor
 
 HERE = os.path.dirname(os.path.abspath(__file__))
+sys.path.insert(0, os.path.dirname(HERE))
+from canonical_cib import canonical  # noqa: E402
+
 BASE = open(os.path.join(HERE, "base.xml"), encoding="utf-8").read()
 COROSYNC = "totem {\n  version: 2\n  cluster_name: shop\n  transport: knet\n}\nnodelist {\n" + "".join(
     f"  node {{\n    ring0_addr: 10.0.0.{n}\n    name: n{n}\n    nodeid: {n}\n  }}\n" for n in (1, 2, 3)
 ) + "}\nquorum {\n  provider: corosync_votequorum\n}\n"
-SECTIONS = "crm_config nodes resources constraints fencing-topology op_defaults rsc_defaults alerts acls tags status".split()
-# Their children are a set: the order in which they stand says nothing.
-UNORDERED = {"constraints", "operations", "cluster_property_set", "instance_attributes", "meta_attributes", "utilization", "nodes",
-             "acls", "fencing-topology"}
-
-
-def lines_of(node, depth=0):
-    """An element as lines, the same for documents that mean the same."""
-    attributes = " ".join(f'{name}="{value}"' for name, value in sorted(node.attrib.items()))
-    yield f"{'  ' * depth}<{node.tag}{' ' if attributes else ''}{attributes}>"
-    children = list(node)
-    if node.tag == "configuration":
-        children = sorted((c for c in children if len(c)), key=lambda c: SECTIONS.index(c.tag))
-    elif node.tag in UNORDERED:
-        children.sort(key=lambda c: (c.tag, c.get("id") or ""))
-    else:  # blocks of attributes may stand before or after what else there is, and an empty one says nothing
-        children = [c for c in children if c.tag != "operations" or len(c)]
-        children.sort(key=lambda c: c.tag if c.tag in UNORDERED else "~")
-    for child in children:
-        yield from lines_of(child, depth + 1)
-
-
-def canonical(text):
-    return list(lines_of(tree.fromstring(text).find("configuration")))
-
-
 BEFORE = canonical(BASE)
 
 
