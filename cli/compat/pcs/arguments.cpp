@@ -50,7 +50,7 @@ args::Table make_option_table() {
   auto listed = options_in_usages();
   // Scripts pass these options, which the manual does not list.
   listed.insert(listed.end(), {"--agent-validation", "--autodelete", "--brief", "--debug", "--no-expire-check", "--off",
-                               "--request-timeout=", "--strict"});
+                               "--request-timeout=", "--strict", "--yes", "--future", "--overwrite", "--no-stop", "--show-secrets", "--quiet", "--no-watchdog-validation", "--no-cluster-uuid", "--no-keys-sync"});
   for (const auto& name : listed)
     add(name.substr(0, name.find('=')), name.ends_with('=') ? args::Value::required : args::Value::none);
   for (const auto& [name, field] : flag_fields()) add(name, args::Value::none);

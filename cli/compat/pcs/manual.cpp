@@ -24,7 +24,8 @@ struct ManualEntry {
 const std::vector<ManualEntry>& manual_entries() {
   static const std::vector<ManualEntry> all = [] {
     std::vector<ManualEntry> out;
-    for (const auto text : {manual_of_other_commands(), manual_of_resources()}) {
+    for (const auto text :
+         {manual_of_resources(), manual_of_configuration(), manual_of_fencing(), manual_of_other_commands()}) {
       bool is_new = true;
       for (const auto& line : split(text, '\n')) {
         if (trim(line).empty()) continue;

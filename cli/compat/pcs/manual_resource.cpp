@@ -111,25 +111,6 @@ resource providers
   List the installed OCF providers.
 resource agents [CLASS[:PROVIDER]]
   List the names of all agents, or those of one standard or provider.
-resource defaults [config] [--full] [--all]
-  Show the resource defaults (default meta attributes). --all includes sets whose rules have expired.
-resource defaults [update] OPTION=VALUE...
-  Set default meta attributes for all resources that do not set their own.
-  Example: relevo resource defaults update resource-stickiness=100
-resource op defaults [config] [--full] [--all]
-  Show the operation defaults. --all includes sets whose rules have expired.
-resource op defaults [update] OPTION=VALUE...
-  Set default options, such as timeout, for all operations that do not set their own.
-resource defaults set create [id=ID] [score=SCORE] meta OPTION=VALUE... [rule CONDITION [and|or CONDITION]...]
-  Create a set of default meta attributes. If the set has a rule, it applies only when the rule matches.
-  CONDITION is 'resource CLASS:PROVIDER:TYPE' or 'date gt|lt DATE'.
-resource defaults set update ID [meta] OPTION=VALUE...
-  Change the values in a set of default meta attributes.
-resource defaults set remove|delete ID...
-  Delete sets of default meta attributes.
-resource op defaults set create|update|remove ...
-  Manage sets of default operation options. The syntax is the same as for 'resource defaults set'.
-  A rule can also contain the expression 'op ACTION [interval=TIME]'.
 )";
 }
 
