@@ -1,0 +1,1 @@
+relevo_library(common_sbd_io SHELL DEPS relevo_common_sbd relevo_common_io)
