@@ -52,6 +52,16 @@ std::optional<Decision> NodeChooser::is_better(NodeIndex a, Score score_a, NodeI
   return decide(a < b, Decision::name);
 }
 
+std::optional<NodeIndex> NodeChooser::only_allowed_node(const NodeScores& scores) const {
+  std::optional<NodeIndex> only;
+  for (std::uint32_t n = 0; n < scores.size(); ++n) {
+    if (!is_allowed(NodeIndex(n), scores[n].score(), {})) continue;
+    if (only) return std::nullopt;
+    only = NodeIndex(n);
+  }
+  return only;
+}
+
 std::optional<NodeChoice> NodeChooser::best_node(const NodeScores& scores, const std::vector<bool>& present,
                                                  const Utilization& needed, TieBreakOptions tie_break) const {
   struct Candidate {

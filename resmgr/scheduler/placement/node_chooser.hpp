@@ -29,6 +29,8 @@ class NodeChooser {
 
   /// Returns true if at least one node is allowed.
   [[nodiscard]] bool has_allowed_node(const NodeScores& scores, const Utilization& needed = {}) const;
+  /// Returns the allowed node if there is exactly one.
+  [[nodiscard]] std::optional<NodeIndex> only_allowed_node(const NodeScores& scores) const;
   /// Returns the best allowed node. `present` marks the nodes on which the resource counts as active.
   [[nodiscard]] std::optional<NodeChoice> best_node(const NodeScores& scores, const std::vector<bool>& present,
                                                     const Utilization& needed, TieBreakOptions tie_break = {}) const;

@@ -37,10 +37,10 @@ bool waits_to_reconnect(const ClusterState& cluster, InstanceIndex instance) {
                      [&](HistoryIndex r) { return cluster.histories[r].failed(); });
 }
 
-/// Returns true if a stopped resource may be active on a pending node, which cannot be probed yet.
+/// Returns true if a stopped instance may be active on a pending node, which cannot be probed yet.
 bool may_run_on_pending_node(const ClusterState& cluster, const Assignments& assignments, InstanceIndex instance) {
   const auto resource = cluster.instances[instance].resource;
-  if (!cluster.options.startup_probes || is_running(cluster, resource)) return false;
+  if (!cluster.options.startup_probes || !cluster.instances[instance].active.empty()) return false;
   const auto is_probed = [&](NodeIndex node) {
     // As in add_probes(), resource-discovery does not restrict implicit connections.
     if (cluster.resources[resource].part == BundlePart::connection) return true;

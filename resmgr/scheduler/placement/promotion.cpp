@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "resmgr/scheduler/input/attribute_sets.hpp"
 #include "resmgr/scheduler/placement/resource_queries.hpp"
 #include "resmgr/scheduler/scores/instance_scores.hpp"
 
@@ -152,10 +153,11 @@ std::optional<PromotionSelector::Candidate> PromotionSelector::candidate(Instanc
       log_score(ScoreCause::promote_failed, Score(-Score::infinity), first);
       return std::nullopt;
     }
-    auto score = agent_score(ctx_.cluster, instance, node);
     // With container-attribute-target=host, the score is an attribute of the host. It applies only to a replica that
     // is already active.
-    if (!score && host != node && assignment.current == node) score = agent_score(ctx_.cluster, instance, host);
+    const bool is_on_host = is_bundled && assignment.current == node &&
+                            value_of(meta_attributes(ctx_.cluster, p), "container-attribute-target") == "host";
+    const auto score = agent_score(ctx_.cluster, instance, is_on_host ? host : node);
     if (score) sum.add(*score);
     log_score(ScoreCause::agent, score.value_or(Score(0)), p);
     has_agent_score |= score.has_value();
@@ -166,7 +168,9 @@ std::optional<PromotionSelector::Candidate> PromotionSelector::candidate(Instanc
     log_score(ScoreCause::no_agent_score, Score(-1), first);
   }
   ScoreSum roles = role_scores_[host.value];
-  if (host != node) roles.add(role_scores_[node.value]);  // A constraint can also name the bundle node.
+  // A location constraint can also name the bundle node. A colocation always refers to the host.
+  for (std::optional at = first; at && host != node; at = ctx_.cluster.resources[*at].parent)
+    if (const auto& scores = ctx_.base_scores.promotion[*at]; !scores.empty()) roles.add(scores[node.value]);
   // compute_base_scores() has recorded the constraints that name the primitive itself. Record only the remainder.
   const auto& own = ctx_.base_scores.promotion[first];
   const auto logged = own.empty() ? Score(0) : own[host.value].score(), all = roles.score();
