@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "common/message/codes/general.hpp"
+#include "common/xml/encoding.hpp"
 #include "common/xml/scanner.hpp"
 
 namespace relevo::xml {
@@ -27,6 +28,8 @@ Result<std::unique_ptr<pugi::xml_document>> parse(std::string_view text, const L
 }  // namespace
 
 Result<std::unique_ptr<pugi::xml_document>> parse(std::string_view text, const Limits& limits) {
+  const auto utf8 = text.size() <= limits.max_bytes ? converted_to_utf8(text) : std::nullopt;
+  if (utf8) text = *utf8;
   return parse(text, limits, [&](pugi::xml_document& document) {
     return document.load_buffer(text.data(), text.size(), pugi::parse_default, pugi::encoding_utf8);
   });

@@ -10,8 +10,10 @@
 #include "common/base/bytes.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/general.hpp"
+#include "common/xml/encoding.hpp"
 #include "common/xml/parse.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/legacy_forms.hpp"
 #include "resmgr/cib/sections.hpp"
 #include "resmgr/cib/validate.hpp"
 
@@ -35,12 +37,14 @@ std::string to_string(const Version& version) {
 Document::Document() : xml_(std::make_unique<pugi::xml_document>()) { complete(xml_->append_child("cib")); }
 
 Result<Document> Document::parse(std::string_view text) {
+  if (auto utf8 = xml::converted_to_utf8(text)) return take(std::move(*utf8));
   auto tree = xml::parse(text, stored_limits);
   if (!tree) return pass(tree.error());
   return checked(std::move(*tree), [&](const pugi::xml_node& node) { return xml::line_of(text, node); });
 }
 
 Result<Document> Document::take(std::string text) {
+  if (auto utf8 = xml::converted_to_utf8(text)) text = std::move(*utf8);
   std::vector<std::ptrdiff_t> ends;  // of its lines: the tree leaves no text to count them in
   for (auto end = text.find('\n'); end != std::string::npos; end = text.find('\n', end + 1))
     ends.push_back(static_cast<std::ptrdiff_t>(end));
@@ -57,7 +61,12 @@ Result<Document> Document::take(std::string text) {
 Result<Document> Document::checked(std::unique_ptr<pugi::xml_document> tree,
                                    const std::function<std::size_t(const pugi::xml_node&)>& line_of) {
   const auto root = xml::first_element(*tree);
-  if (auto ok = check_document(root); !ok) {
+  auto ok = check_document(root);
+  if (!ok) {
+    convert_legacy_forms(root);
+    ok = check_document(root);
+  }
+  if (!ok) {
     const auto error = to_error(ok.error());
     if (const auto line = line_of(ok.error().node); line != 0)
       return fail(error.kind, msg::general::line(line, error.reason));

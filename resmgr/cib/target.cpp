@@ -1,6 +1,7 @@
 // Finds what an operation works on and what it brings along; see operation.hpp.
 #include "common/message/codes/cib.hpp"
 #include "common/message/codes/general.hpp"
+#include "common/xml/encoding.hpp"
 #include "common/xml/parse.hpp"
 #include "common/xml/tree.hpp"
 #include "common/xml/xpath.hpp"
@@ -58,6 +59,9 @@ Result<pugi::xml_node> one_target(const Work& work, const Operation& operation, 
 }
 
 Result<pugi::xml_node> input(const Operation& operation, std::unique_ptr<pugi::xml_document>& holder) {
+  // Nodes of earlier releases read only UTF-8, and every node must give a change the same result.
+  if (xml::converted_to_utf8(operation.xml))
+    if (auto ok = xml::check(operation.xml); !ok) return pass(ok.error());
   auto tree = xml::parse(operation.xml);
   if (!tree) return in_context(tree.error(), msg::cib::change_xml());
   holder = std::move(*tree);

@@ -7,6 +7,7 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/cib.hpp"
 #include "common/message/codes/general.hpp"
+#include "common/message/codes/model.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/limits.hpp"
 #include "resmgr/cib/properties.hpp"
@@ -37,10 +38,36 @@ void check_fencing(const Document& document, Notes& notes) {
 
 void check_options(const Document& document, Notes& notes) {
   for (const auto& set : document.section("crm_config").children("cluster_property_set"))
-    for (const auto& pair : set.children("nvpair"))
-      if (const auto* option = model::find_option(model::cluster_options(), xml::attribute_or(pair, "name")))
-        if (const auto ok = model::check_configured(*option, xml::attribute_or(pair, "value")); !ok)
-          notes.push_back({Level::error, msg::general::context(xml::path_of(pair), ok.error().reason)});
+    for (const auto& pair : set.children("nvpair")) {
+      const auto* option = model::find_option(model::cluster_options(), xml::attribute_or(pair, "name"));
+      if (option == nullptr) continue;
+      if (const auto ok = model::check_configured(*option, xml::attribute_or(pair, "value")); !ok)
+        notes.push_back({Level::error, msg::general::context(xml::path_of(pair), ok.error().reason)});
+      if (!option->has_effect) notes.push_back({Level::warning, msg::model::option_has_no_effect(option->name)});
+    }
+}
+
+/// A CIB from a later Pacemaker can rely on features or defaults that Relevo does not know.
+void check_format_versions(const Document& document, Notes& notes) {
+  const auto major_and_minor = [](std::string_view text) {
+    auto parts = split(text.substr(text.find('-') + 1), '.');
+    parts.resize(2);
+    return std::pair(parse_uint(parts[0]).value_or(0), parse_uint(parts[1]).value_or(0));
+  };
+  for (const auto& [name, newest] : {std::pair("validate-with", "pacemaker-4.0"), std::pair("crm_feature_set", "3.20")})
+    if (const auto value = xml::attribute_or(document.root(), name); major_and_minor(value) > major_and_minor(newest))
+      notes.push_back({Level::warning, msg::cib::newer_format(name, value, newest)});
+}
+
+void check_tag_members(const Document& document, Notes& notes) {
+  std::set<std::string_view> ids;
+  each_element(document.configuration(), [&](const pugi::xml_node& node) {
+    if (std::string_view(node.name()) != "obj_ref") ids.insert(xml::attribute_or(node, "id"));
+  });
+  for (const auto& tag : document.section("tags").children())
+    for (const auto& member : tag.children())
+      if (const auto id = xml::attribute_or(member, "id"); !ids.contains(id))
+        notes.push_back({Level::warning, msg::cib::unknown_tag_member(xml::attribute_or(tag, "id"), id)});
 }
 
 /// Two operations of one name and interval cannot be told apart.
@@ -100,6 +127,8 @@ Notes verify(const Document& document) {
   check_rules(document, notes);
   for (auto& message : limit_violations(document)) notes.push_back(Note{Level::error, std::move(message)});
   check_nodes(document, notes);
+  check_format_versions(document, notes);
+  check_tag_members(document, notes);
   std::stable_partition(notes.begin(), notes.end(), [](const Note& item) { return item.level == Level::error; });
   return notes;
 }

@@ -24,7 +24,14 @@ struct ClusterOption {
   std::string_view choices;        ///< the allowed values of a `choice`, separated by '|'
   std::string_view description;    ///< the description, as one sentence without a final period
   std::string_view alias_of = {};  ///< if set, this entry is an alias of that option, which has the description
+  bool has_effect = true;          ///< if false, setting the option causes a warning
 };
+
+/// Marks an option that Relevo accepts only for compatibility.
+[[nodiscard]] constexpr ClusterOption without_effect(ClusterOption option) {
+  option.has_effect = false;
+  return option;
+}
 
 /// Returns all cluster options, sorted by name.
 /// Names and defaults follow Pacemaker Explained, "Cluster options". The `relevo-*` options are specific to Relevo.

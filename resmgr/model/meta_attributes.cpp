@@ -52,16 +52,16 @@ const std::vector<ClusterOption>& meta_attributes() {
       {"relevo-start-alone", boolean, "false", "",
        "Whether the resource may start without quorum in a cluster of at most two nodes that has no fencing and no "
        "quorum device."},
-      {"remote-addr", text, "", "",
-       "Accepted for compatibility with Pacemaker. Relevo does not support remote or guest nodes."},
+      without_effect({"remote-addr", text, "", "",
+                      "Accepted for compatibility with Pacemaker. Relevo does not support remote or guest nodes."}),
       {"remote-allow-migrate", boolean, "false", "",
        "Accepted for compatibility with Pacemaker. Relevo does not support remote or guest nodes."},
-      {"remote-connect-timeout", duration, "60s", "",
-       "Accepted for compatibility with Pacemaker. Relevo does not support remote or guest nodes."},
+      without_effect({"remote-connect-timeout", duration, "60s", "",
+                      "Accepted for compatibility with Pacemaker. Relevo does not support remote or guest nodes."}),
       {"remote-node", text, "", "",
        "Accepted for compatibility with Pacemaker. Relevo does not support remote or guest nodes."},
-      {"remote-port", integer, "3121", "",
-       "Accepted for compatibility with Pacemaker. Relevo does not support remote or guest nodes."},
+      without_effect({"remote-port", integer, "3121", "",
+                      "Accepted for compatibility with Pacemaker. Relevo does not support remote or guest nodes."}),
       {"requires", choice, "", "nothing|quorum|fencing|unfencing",
        "What the resource requires before it can start. The default depends on the fencing configuration. With "
        "'nothing', the resource also runs without quorum."},
@@ -77,7 +77,8 @@ UserMessage meta_attribute_warning(const std::string& name, const std::string& v
   if (value.empty()) return {};  // an empty value removes the attribute
   if (const auto* attribute = find_option(meta_attributes(), name)) {
     const auto ok = check_value(*attribute, value);
-    return ok ? UserMessage() : ok.error().reason;
+    if (!ok) return ok.error().reason;
+    return attribute->has_effect ? UserMessage() : msg::model::option_has_no_effect(name);
   }
   const auto suggestion = did_you_mean(name, names_of(meta_attributes()));
   return suggestion ? msg::model::unknown_meta_attribute(name, *suggestion) : UserMessage();

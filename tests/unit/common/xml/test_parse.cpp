@@ -68,7 +68,7 @@ TEST_CASE("xml: entities, document types and processing instructions are refused
   CHECK_FALSE(error_of("<a b='&#x110000;'/>").empty());
   CHECK_FALSE(error_of("<a b='a & b'/>").empty());
   CHECK(error_of("<a><?php x ?></a>") == "line 1: processing instructions are not allowed");
-  CHECK(error_of("<?xml version='1.0' encoding='latin-1'?><a/>") == "line 1: the encoding must be UTF-8");
+  CHECK(error_of("<?xml version='1.0' encoding='KOI8-R'?><a/>") == "line 1: the encoding must be UTF-8");
 }
 
 TEST_CASE("xml: a document type without declarations of its own passes where it was asked for", "[xml]") {
