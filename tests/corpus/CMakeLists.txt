@@ -1,6 +1,6 @@
 # The public scheduler regression data in ../shared. The second word is the percentage of a tier's plans that must match.
 # tests/scheduler/crm_simulate/differences.txt gives the reason for each plan that does not.
-foreach(case IN ITEMS "tier1 100" "tier2 98" "tier3 95" "reasons")
+foreach(case IN ITEMS "tier1 100" "tier2 98" "tier3 95" "3.0 93" "reasons")
   string(REPLACE " " ";" words ${case})
   list(GET words 0 name)
   add_test(NAME corpus.${name} COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/corpus.py ${CMAKE_BINARY_DIR} ${words})

@@ -1,6 +1,7 @@
 """Checks the scheduler against the public regression data in ../shared.
 
 usage: corpus.py BUILD TIER PERCENT    at least PERCENT of the plans of TIER (tier1, tier2 or tier3) must match
+       corpus.py BUILD 3.0 PERCENT     the same for the cases that were added up to Pacemaker 3.0
        corpus.py BUILD reasons         every score and every action must have a reason
 """
 import re
@@ -29,6 +30,8 @@ def check_tier(build: Path, corpus: Path, tier: str, percent: int) -> bool:
 
 
 def main() -> int:
+    if sys.argv[2] == "3.0":
+        return 0 if check_tier(Path(sys.argv[1]), need_shared("corpus/scheduler-3.0"), "cases", int(sys.argv[3])) else 1
     build, corpus = Path(sys.argv[1]), need_shared("corpus/scheduler")
     passed = check_reasons(build, corpus) if sys.argv[2] == "reasons" else check_tier(build, corpus, sys.argv[2], int(sys.argv[3]))
     return 0 if passed else 1

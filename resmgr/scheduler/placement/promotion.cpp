@@ -153,10 +153,9 @@ std::optional<PromotionSelector::Candidate> PromotionSelector::candidate(Instanc
       log_score(ScoreCause::promote_failed, Score(-Score::infinity), first);
       return std::nullopt;
     }
-    // With container-attribute-target=host, the score is an attribute of the host. It applies only to a replica that
-    // is already active.
-    const bool is_on_host = is_bundled && assignment.current == node &&
-                            value_of(meta_attributes(ctx_.cluster, p), "container-attribute-target") == "host";
+    // With container-attribute-target=host, the score is an attribute of the host.
+    const bool is_on_host =
+        is_bundled && value_of(meta_attributes(ctx_.cluster, p), "container-attribute-target") == "host";
     const auto score = agent_score(ctx_.cluster, instance, is_on_host ? host : node);
     if (score) sum.add(*score);
     log_score(ScoreCause::agent, score.value_or(Score(0)), p);

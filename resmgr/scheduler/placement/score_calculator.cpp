@@ -176,9 +176,10 @@ void ScoreCalculator::add_dependent_scores(NodeScores& scores, ColocationIndex c
   if (search.depth >= max_colocation_depth) return;
   const Search deeper{search.visited, search.depth + 1, search.is_optional || !is_mandatory(colocation)};
   auto preference = total_scores(dependent, deeper, nullptr);
-  // A dependent that can run on only one node needs that node, so an anti-colocated primary tries to leave it.
-  if (const auto only = chooser_.only_allowed_node(preference); only && colocation.score < Score(0))
-    preference[only->value].add(Score(Score::infinity));
+  // A dependent that can run on only one node needs that node, so an anti-colocated primary tries to leave it. This
+  // does not apply to a mandatory anti-colocation, where it would override any stickiness of the primary.
+  if (colocation.score < Score(0) && !is_mandatory(colocation))
+    if (const auto only = chooser_.only_allowed_node(preference)) preference[only->value].add(Score(Score::infinity));
   if (!colocation.node_attribute.empty()) {
     const auto original = preference;  // Nodes with the same attribute value all get the best score among them.
     for (std::uint32_t n = 0; n < preference.size(); ++n)
