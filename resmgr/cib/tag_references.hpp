@@ -5,7 +5,7 @@
 
 namespace relevo::cib {
 
-/// Fails if a tag names a node or an unknown ID. Pacemaker accepts both, but releases up to 0.2 refuse such a CIB.
+/// Fails if a tag names a node or an unknown ID. Pacemaker accepts both, but earlier releases refuse such a CIB.
 Status check_tag_references(const Document& document);
 
 }  // namespace relevo::cib
