@@ -212,6 +212,11 @@ void other_sections(std::vector<OptionRow>& table) {
   resources.accept("watchdog_device", Kind::choice, msg::config::why_no_watchdog(), 0, 0, "off");
   resources.accept("watchdog_timeout", Kind::number, msg::config::why_no_watchdog());
   resources.move_to(table);
+  Rows fencing("fencing");
+  fencing.boolean("watchdog");
+  fencing.number("paused_until", 0, any);
+  fencing.number("sbd_version", 0, newest_version);
+  fencing.move_to(table);
   Rows uidgid("uidgid");
   uidgid.text("uid gid");
   uidgid.move_to(table);

@@ -95,6 +95,7 @@ std::span<const std::string_view> known_sections() {
                                                "logging.logger_subsys",
                                                "logging.logging_daemon",
                                                "system",
+                                               "fencing",
                                                "resources",
                                                "uidgid"};
   return known;

@@ -46,6 +46,7 @@ enum class MembershipFrame : std::uint16_t {
   flushed = 72,
   goodbye = 73,
   quorum_reason = 74,
+  watchdog = 75,  ///< an encoded watchdog::State
 };
 
 // ---- requests -------------------------------------------------------------------------------------------------

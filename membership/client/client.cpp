@@ -130,6 +130,7 @@ struct Client::Impl : std::enable_shared_from_this<Client::Impl> {
         // The view has the English text too, so a malformed frame must not end the connection.
         next_reason = ipc::decode_quorum_reason(in).value_or(ipc::QuorumReason{});
         return {};
+      case Type::watchdog: tell(handlers.on_watchdog, in); return {};
       case Type::quorum:
         return hand_over(ipc::decode_typed_quorum_view(in, std::exchange(next_reason, {})),
                          [this](auto v) { tell(handlers.on_quorum, quorum.emplace(std::move(v))); });

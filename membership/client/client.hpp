@@ -48,6 +48,8 @@ struct Handlers {
   std::function<void()> on_sign;
   /// The connection is gone (daemon died, was stopped, or ended it): the node must be taken as cut off. Called once.
   std::function<void(const std::string& reason)> on_lost;
+  /// Receives the encoded state of watchdog fencing, after the welcome and after each change.
+  std::function<void(BytesView state)> on_watchdog{};
 };
 
 /// A member of a group, wherever it runs.

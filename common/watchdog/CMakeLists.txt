@@ -1,0 +1,1 @@
+relevo_library(common_watchdog PURE DEPS relevo_common_base relevo_common_config)

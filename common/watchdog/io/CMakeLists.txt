@@ -1,0 +1,1 @@
+relevo_library(common_watchdog_io SHELL DEPS relevo_common_watchdog relevo_common_io)

@@ -1,0 +1,1 @@
+relevo_library(membership_watchdog PURE DEPS relevo_common_watchdog relevo_common_sbd relevo_membership_quorum)
