@@ -15,6 +15,7 @@
 #include <cstdlib>
 
 #include "cli/lab/guest_files.hpp"
+#include "cli/lab/host_devices.hpp"
 #include "cli/lab/verb.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/output.hpp"
@@ -89,7 +90,7 @@ Status join_host(const Machine& machine) {
   for (std::size_t i = 0; i < kinds.size(); ++i)
     if (::setns(fds[i].get(), kinds[i].flag) != 0)
       return fail(msg::lab::host_namespace_failed(kinds[i].name, io::errno_text(errno)));
-  return {};
+  return forbid_module_loading();
 }
 
 Result<pid_t> fork_in(const Lab& lab, const Host& host, const std::function<int()>& body) {

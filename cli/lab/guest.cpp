@@ -18,8 +18,10 @@
 #include "cli/lab/booting.hpp"
 #include "cli/lab/dns.hpp"
 #include "cli/lab/guest_files.hpp"
+#include "cli/lab/host_devices.hpp"
 #include "cli/lab/namespaces.hpp"
 #include "cli/lab/power_switch.hpp"
+#include "cli/lab/shared_disks.hpp"
 #include "cli/lab/store.hpp"
 #include "cli/lab/view.hpp"
 #include "cli/support/process.hpp"
@@ -120,7 +122,7 @@ void start_services(const Lab& lab, const Host& host) {
   }
 }
 
-[[noreturn]] void guest_main(const Lab& lab, const Host& host, int power, int report) {
+[[noreturn]] void guest_main(const Lab& lab, const Host& host, int power, const SimulatedWatchdog& watchdog, int report) {
   ::prctl(PR_SET_NAME, "relevo-init");
   sigset_t children;
   sigemptyset(&children);
@@ -128,10 +130,14 @@ void start_services(const Lab& lab, const Host& host) {
   sigprocmask(SIG_BLOCK, &children, nullptr);
   ::umask(022);
   const bool has_systemd = boots_systemd(lab, host);
-  auto done = has_systemd ? enter_cgroup(lab, host) : Status{};
+  const auto disks = shared_disk_devices(lab, host);
+  auto done = disks ? forbid_module_loading() : Status(pass(disks.error()));
+  if (done && has_systemd) done = enter_cgroup(lab, host);
   if (done) done = become_host(lab, host);
   if (done && host.role == Host::Role::node) done = bind_power_socket(power);
   if (done && has_systemd) done = prepare_boot(host);
+  if (done) done = create_disk_nodes(*disks);
+  if (done) done = watchdog.install();
   const auto text = done ? std::string("ready") : done.error().message;
   static_cast<void>(!::write(report, text.data(), text.size()));
   if (!done) ::_exit(1);
@@ -143,7 +149,7 @@ void start_services(const Lab& lab, const Host& host) {
 
 }  // namespace
 
-Result<pid_t> start_guest(const Lab& lab, const Host& host, int power_socket) {
+Result<pid_t> start_guest(const Lab& lab, const Host& host, int power_socket, const SimulatedWatchdog& watchdog) {
   std::array<int, 2> pipe{};
   if (::pipe2(pipe.data(), O_CLOEXEC) != 0) return fail(msg::lab::pipe_failed(io::errno_text(errno)));
   const io::Fd reader(pipe[0]);
@@ -153,7 +159,7 @@ Result<pid_t> start_guest(const Lab& lab, const Host& host, int power_socket) {
   if (child < 0) return fail(msg::lab::namespace_creation_failed(io::errno_text(errno)));
   if (child == 0) {
     ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-    guest_main(lab, host, power_socket, writer.get());
+    guest_main(lab, host, power_socket, watchdog, writer.get());
   }
   writer.reset();
   std::string text;

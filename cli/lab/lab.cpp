@@ -8,6 +8,7 @@
 #include "cli/lab/machine.hpp"
 #include "cli/lab/power.hpp"
 #include "cli/lab/power_switch.hpp"
+#include "cli/lab/shared_disks.hpp"
 #include "cli/lab/status.hpp"
 #include "cli/support/commands.hpp"
 
@@ -31,6 +32,10 @@ int run(const std::vector<std::string>& args) {
       {"loss", "Drop a percentage of a host's packets", loss_main},
       {"delay", "Delay a host's packets", delay_main},
       {"heal", "Remove all network faults", heal_main},
+      {"disk-fail", "Make a shared disk fail for one node", disk_fail_main},
+      {"disk-hang", "Make a shared disk hang for one node", disk_hang_main},
+      {"disk-repair", "Restore a node's access to a shared disk", disk_repair_main},
+      {"disk-holder", "", disk_holder_main},
       {"keeper", "", keeper_main},
       {"fence-agent", "", fence_agent_main},
   };

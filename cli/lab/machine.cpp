@@ -5,70 +5,57 @@
 #include <poll.h>
 #include <signal.h>
 #include <sys/prctl.h>
+#include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include <array>
 #include <cerrno>
 
+#include "cli/lab/background_command.hpp"
 #include "cli/lab/booting.hpp"
 #include "cli/lab/faults.hpp"
 #include "cli/lab/guest.hpp"
 #include "cli/lab/namespaces.hpp"
 #include "cli/lab/network.hpp"
 #include "cli/lab/power_switch.hpp"
+#include "cli/lab/simulated_watchdog.hpp"
 #include "cli/support/exit_codes.hpp"
-#include "cli/support/self.hpp"
 #include "common/base/text.hpp"
-#include "common/io/program.hpp"
 #include "common/message/codes/lab.hpp"
 
 namespace relevo::cli::lab {
 namespace {
 
-constexpr int report_fd = 3;  // where the keeper says "ready" or what went wrong
-
-/// Everything that the pipe brings until it is closed, for at most 20 s.
-Result<std::string> read_report(int fd) {
-  std::string text;
-  std::array<char, 1024> buffer{};
-  pollfd ready{fd, POLLIN, 0};
-  while (::poll(&ready, 1, 20000) > 0) {
-    const auto n = ::read(fd, buffer.data(), buffer.size());
-    if (n <= 0) return text;
-    text.append(buffer.data(), static_cast<std::size_t>(n));
-  }
-  return fail(msg::lab::keeper_timed_out());
-}
-
 Status start_keeper(const Lab& lab, const Host& host) {
-  std::array<int, 2> pipe{};
-  if (::pipe2(pipe.data(), O_CLOEXEC) != 0) return fail(msg::lab::pipe_failed(io::errno_text(errno)));
-  const io::Fd reader(pipe[0]);
-  io::Fd writer(pipe[1]);
-  static_assert(report_fd == 3, "the pipe is the descriptor after the standard streams");
-  const auto started =
-      io::start_detached({.path = self_path(), .name = "relevo", .arguments = {"lab", "keeper", lab.name, host.name}},
-                         {.descriptors = {io::null_device, io::null_device, io::null_device, writer.get()},
-                          .close_other_descriptors = true,
-                          .directory = "/"});
-  if (!started) return fail(msg::lab::host_start_failed(host.name, started.error().reason));
-  writer.reset();
-  const auto report = read_report(reader.get());
-  if (!report) return fail(msg::lab::host_start_failed(host.name, report.error().reason));
-  if (*report == "ready") return {};
-  return fail(msg::lab::host_start_failed(host.name, report->empty() ? msg::lab::keeper_exited() : verbatim(*report)));
+  const auto started = start_background_command({"lab", "keeper", lab.name, host.name});
+  return started ? Status{} : fail(msg::lab::host_start_failed(host.name, started.error().reason));
 }
 
-void report_and_close(std::string_view text) {
-  static_cast<void>(!::write(report_fd, text.data(), text.size()));
-  ::close(report_fd);
+/// Serves the host's power switch and watchdog. Returns true if the watchdog has expired, and false if the host's init
+/// process has exited.
+bool serve_host(const Lab& lab, const Host& host, const io::Fd& power, SimulatedWatchdog& watchdog, pid_t init) {
+  const io::Fd init_pidfd(static_cast<int>(::syscall(SYS_pidfd_open, init, 0)));
+  while (init_pidfd.valid()) {
+    // Only nodes listen on the socket. On other hosts, poll() would report the unconnected socket continuously.
+    std::vector<pollfd> watched{{init_pidfd.get(), POLLIN, 0},
+                                {host.role == Host::Role::node ? power.get() : -1, POLLIN, 0}};
+    for (const int fd : watchdog.descriptors()) watched.push_back({fd, POLLIN, 0});
+    if (::poll(watched.data(), watched.size(), watchdog.poll_timeout()) < 0) continue;
+    if (watched[0].revents != 0) break;
+    watchdog.serve();
+    if (watchdog.has_expired()) return true;
+    if (watched[1].revents != 0) serve_power_request(lab, host, power);
+  }
+  return false;
 }
 
 }  // namespace
 
 Status switch_on(const Lab& lab, const Host& host) {
   if (machine_of(lab, host)) return fail(ErrorKind::exists, msg::lab::host_already_on(host.name));
+  // The keeper of a host that has just reset itself may still be removing its network namespace.
+  if (const auto previous = recorded_machine(lab.name, host.name))
+    wait_until([&] { return !is_alive(previous->keeper); }, std::chrono::seconds(10));
   unplug(lab, host);  // leftovers of a host that died by itself
   auto done = plug_in(lab, host);
   if (done) done = apply_faults(lab);
@@ -99,7 +86,8 @@ int keeper_main(const std::vector<std::string>& args) {
     return exit_failed;
   }
   const auto power = make_power_socket();
-  const auto init = power ? start_guest(*lab, *host, power->get()) : Result<pid_t>(pass(power.error()));
+  SimulatedWatchdog watchdog(*lab, *host);
+  const auto init = power ? start_guest(*lab, *host, power->get(), watchdog) : Result<pid_t>(pass(power.error()));
   const auto first = init ? identify(*init) : std::nullopt;
   const auto self = identify(::getpid());
   if (!first || !self) {
@@ -110,13 +98,22 @@ int keeper_main(const std::vector<std::string>& args) {
     report_and_close(saved.error().message);
     return exit_failed;
   }
+  watchdog.attach(*init);
   report_and_close("ready");
-  serve_power_switch(*lab, *host, *power, *init);
+  const bool has_expired = serve_host(*lab, *host, *power, watchdog, *init);
+  if (has_expired) {
+    ::kill(*init, SIGKILL);
+    cut_cables(*lab, *host);
+  }
   int status = 0;
   while (::waitpid(*init, &status, 0) < 0 && errno == EINTR) continue;
+  // reboot(2) in a PID namespace reports a restart as SIGHUP. A node that fences itself uses that call.
+  const bool is_reset = has_expired || (watchdog.exists() && WIFSIGNALED(status) && WTERMSIG(status) == SIGHUP);
+  if (is_reset) record_reset(*lab, *host);
   // Also when the host ended itself (reboot, a fence agent's power-off): a dead host answers no packet.
   cut_cables(*lab, *host);
   unplug(*lab, *host);
+  if (is_reset && !watchdog.stays_off()) power_on_in_background(*lab, *host);
   return exit_ok;
 }
 

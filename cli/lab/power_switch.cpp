@@ -1,9 +1,7 @@
 // The server side of the lab's power switch. fence_agent.cpp is the client.
 #include "cli/lab/power_switch.hpp"
 
-#include <poll.h>
 #include <sys/socket.h>
-#include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -42,6 +40,10 @@ Status set_power(const Lab& lab, const Host& host, bool on, const Host* requeste
   return on ? switch_on(lab, host) : switch_off(lab, host);
 }
 
+void power_on_and_start(const Lab& lab, const Host& host) {
+  if (set_power(lab, host, true, nullptr) && !lab.bare) static_cast<void>(start_cluster_on(lab, host));
+}
+
 /// Performs a request and returns the text of the reply. For `reboot`, it only powers the node off.
 Result<std::string> execute_power_request(const Lab& lab, const Host& requester, const std::string& action,
                                           const std::string& target) {
@@ -71,8 +73,7 @@ void handle_power_connection(const Lab& lab, const Host& requester, const io::Fd
   ::shutdown(connection.get(), SHUT_WR);
   if (!done || (request[0] != "on" && request[0] != "reboot")) return;
   // The reply has been sent already, because fencing waits only for the node to go down, not for it to return.
-  const auto host = find_host(lab, request[1]);
-  if (host && set_power(lab, *host, true, nullptr) && !lab.bare) static_cast<void>(start_cluster_on(lab, *host));
+  if (const auto host = find_host(lab, request[1])) power_on_and_start(lab, *host);
 }
 
 }  // namespace
@@ -101,20 +102,18 @@ Status bind_power_socket(int socket) {
   return {};
 }
 
-void serve_power_switch(const Lab& lab, const Host& requester, const io::Fd& socket, pid_t init) {
-  const io::Fd init_pidfd(static_cast<int>(::syscall(SYS_pidfd_open, init, 0)));
-  // Only nodes listen on the socket. On other hosts, poll() would report the unconnected socket continuously.
-  std::array<pollfd, 2> watched{
-      {{init_pidfd.get(), POLLIN, 0}, {requester.role == Host::Role::node ? socket.get() : -1, POLLIN, 0}}};
-  while (init_pidfd.valid()) {
-    if (::poll(watched.data(), watched.size(), -1) < 0) continue;
-    if (watched[0].revents != 0) return;
-    while (::waitpid(-1, nullptr, WNOHANG) > 0) continue;  // reap the processes of earlier requests
-    const io::Fd connection(::accept4(socket.get(), nullptr, nullptr, SOCK_CLOEXEC));
-    if (!connection.valid() || ::fork() != 0) continue;
-    handle_power_connection(lab, requester, connection);
-    ::_exit(0);
-  }
+void serve_power_request(const Lab& lab, const Host& requester, const io::Fd& socket) {
+  while (::waitpid(-1, nullptr, WNOHANG) > 0) continue;  // reap the processes of earlier requests
+  const io::Fd connection(::accept4(socket.get(), nullptr, nullptr, SOCK_CLOEXEC));
+  if (!connection.valid() || ::fork() != 0) return;
+  handle_power_connection(lab, requester, connection);
+  ::_exit(0);
+}
+
+void power_on_in_background(const Lab& lab, const Host& host) {
+  if (::fork() != 0) return;
+  power_on_and_start(lab, host);
+  ::_exit(0);
 }
 
 }  // namespace relevo::cli::lab

@@ -18,8 +18,10 @@ constexpr const char* power_socket = "/run/relevo-lab-power/socket";  ///< the p
 Result<io::Fd> make_power_socket();
 /// Binds the socket to `power_socket` and listens on it. Call it inside the host, after its /run is mounted.
 Status bind_power_socket(int socket);
-/// Serves the requests of the host `requester` until its init process exits. Call it outside the host.
-void serve_power_switch(const Lab& lab, const Host& requester, const io::Fd& socket, pid_t init);
+/// Accepts one request of the host `requester`, and serves it in a child process. Call it outside the host.
+void serve_power_request(const Lab& lab, const Host& requester, const io::Fd& socket);
+/// Powers a node on in a child process, and starts the cluster on it unless the lab is bare.
+void power_on_in_background(const Lab& lab, const Host& host);
 
 /// Reads from a descriptor until end of file or an error.
 [[nodiscard]] std::string read_to_end(int fd);

@@ -7,6 +7,8 @@
 #include "cli/lab/namespaces.hpp"
 #include "cli/lab/power.hpp"
 #include "cli/lab/processes.hpp"
+#include "cli/lab/shared_disks.hpp"
+#include "cli/lab/simulated_watchdog.hpp"
 #include "cli/lab/store.hpp"
 #include "cli/lab/verb.hpp"
 #include "cli/support/exit_codes.hpp"
@@ -21,6 +23,7 @@ nlohmann::json host_json(const Lab& lab, const Host& host) {
                          {"namespace", namespace_of(lab, host)},
                          {"power", "off"},
                          {"paused", false},
+                         {"resets", reset_count(lab, host)},
                          {"pid", nullptr},
                          {"pids", nlohmann::json::array()},
                          {"addresses", nlohmann::json::array()},
@@ -91,12 +94,15 @@ int status_main(const std::vector<std::string>& args) {
   for (const auto& host : hosts_of(*lab))
     json[host.role == Host::Role::node ? "nodes" : "others"].push_back(host_json(*lab, host));
   if (const auto faults = load_faults(*lab)) json["faults"] = describe(*faults);
+  for (const auto& fault : describe_disk_faults(*lab)) json["faults"].push_back(fault);
   if (as_json) {
     print_json(json);
     return exit_ok;
   }
   for (const auto* group : {"nodes", "others"})
     for (const auto& host : json[group]) print_host(host);
+  for (const auto& node : json["nodes"])
+    if (node["resets"] > 0) say("resets of {}: {}", node["name"].get<std::string>(), node["resets"].get<std::uint64_t>());
   for (const auto& fault : json["faults"]) say("fault: {}", fault.get<std::string>());
   return exit_ok;
 }

@@ -73,7 +73,8 @@ nlohmann::json to_json(const Lab& lab) {
           {"links", lab.links},         {"vip", lab.vip},
           {"bare", lab.bare},           {"dns", lab.dns},
           {"systemd", lab.systemd},     {"ready", lab.ready},
-          {"owner_pid", lab.owner.pid}, {"owner_start", lab.owner.start}};
+          {"owner_pid", lab.owner.pid}, {"owner_start", lab.owner.start},
+          {"watchdog", lab.watchdog},   {"disks", lab.disks}};
 }
 
 Result<Lab> lab_from_json(const std::string& text) {
@@ -99,6 +100,8 @@ Result<Lab> lab_from_json(const std::string& text) {
   lab.bare = truth("bare");
   lab.dns = truth("dns");
   lab.systemd = truth("systemd");
+  lab.watchdog = static_cast<std::uint32_t>(std::min<std::uint64_t>(number("watchdog", 0), max_lab_watchdog_timeout));
+  lab.disks = static_cast<std::uint32_t>(std::min<std::uint64_t>(number("disks", 0), max_lab_disks));
   lab.ready = truth("ready");
   lab.owner = {static_cast<pid_t>(number("owner_pid", 0)), number("owner_start", 0)};
   if (auto named = check_lab_name(lab.name); !named) return pass(named.error());

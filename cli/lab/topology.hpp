@@ -13,6 +13,8 @@ namespace relevo::cli::lab {
 
 constexpr std::uint32_t max_nodes = 64;
 constexpr std::uint32_t max_lab_links = 8;
+constexpr std::uint32_t max_lab_disks = 4;  ///< one more than SBD accepts
+constexpr std::uint32_t max_lab_watchdog_timeout = 600;
 
 /// One host of a lab: a cluster node, the client, or the DNS server.
 struct Host {
@@ -34,6 +36,9 @@ struct Lab {
   bool systemd = false;  ///< the nodes boot a real one
   bool ready = false;  ///< `up` came to its end
   ProcessId owner;     ///< the lab dies with this process (demo); pid 0 = nobody
+
+  std::uint32_t watchdog = 0;  ///< the shortest timeout that the watchdogs grant, in seconds; 0 if there are none
+  std::uint32_t disks = 0;     ///< the number of shared disks
 };
 
 /// Lower-case letters, digits and dashes, at most 40: it becomes part of namespace and file names.

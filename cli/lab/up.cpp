@@ -9,6 +9,7 @@
 #include "cli/lab/lifecycle.hpp"
 #include "cli/lab/machine.hpp"
 #include "cli/lab/network.hpp"
+#include "cli/lab/shared_disks.hpp"
 #include "cli/lab/start_cluster.hpp"
 #include "cli/lab/store.hpp"
 #include "cli/lab/verb.hpp"
@@ -43,6 +44,7 @@ Status build(Lab& lab, const std::function<void(const std::string&)>& tell) {
   if (auto done = save(lab); !done) return done;
   if (auto done = make_key(lab); !done) return done;
   if (auto done = build_switch(lab); !done) return done;
+  if (auto done = create_shared_disks(lab); !done) return done;
   for (const auto& host : hosts_of(lab)) {
     if (auto done = switch_on(lab, host); !done) return done;
     tell(fmt::format("{:<7} {:<18} {}", host.name, namespace_of(lab, host), address_of(host, 0)));
@@ -81,7 +83,8 @@ Status bring_up(Lab lab, const std::function<void(const std::string&)>& tell) {
 
 int up_main(const std::vector<std::string>& args) {
   Lab lab;
-  auto options = lab_options({"relevo lab up [--nodes N] [--links N] [--vip ADDR/PREFIX] [--bare] [--dns] [--systemd]",
+  auto options = lab_options({"relevo lab up [--nodes N] [--links N] [--vip ADDR/PREFIX] [--bare] [--dns] [--systemd]"
+                              " [--watchdog[=MIN]] [--disk N]",
                               "Create simulated nodes and a client on this machine, and start a cluster on the nodes.\n"
                               "The nodes are named nodo1, nodo2, and so on. The lab does not change the network\n"
                               "of this machine.\n\n"
@@ -94,7 +97,13 @@ int up_main(const std::vector<std::string>& args) {
   options.flag("--bare", "Create only the hosts, without configuring or starting a cluster", lab.bare);
   options.flag("--systemd", "Boot systemd on each node, with the cluster units installed", lab.systemd);
   options.flag("--dns", "Add a name server that resolves www.example.com to the virtual IP", lab.dns);
+  bool has_watchdog = false;
+  std::uint32_t shortest_timeout = 1;
+  options.flag("--watchdog", "Give each node a simulated watchdog with this minimum timeout in seconds (default: 1)",
+               has_watchdog, shortest_timeout, 1, max_lab_watchdog_timeout);
+  options.number("--disk", "Give the nodes N shared disks, starting with /dev/lab-disk1", lab.disks, 1, max_lab_disks);
   if (const auto ended = options.words(0, 0).parse_or_end(args)) return *ended;
+  if (has_watchdog) lab.watchdog = shortest_timeout;
   if (lab.bare && !lab.vip.empty()) return print_usage_error(msg::lab::vip_needs_cluster());
   defer_interrupts();
   const auto up = bring_up(lab, [](const std::string& line) { print_line(line); });

@@ -9,6 +9,7 @@
 #include <cerrno>
 #include <filesystem>
 
+#include "cli/lab/host_devices.hpp"
 #include "cli/lab/store.hpp"
 #include "cli/support/self.hpp"
 #include "common/base/text.hpp"
@@ -147,6 +148,8 @@ Status build_view(const Lab& lab, const Host& host) {
   if (auto done = mount_fresh("/tmp", "mode=1777"); !done) return done;
   if (auto done = mount_fresh("/dev/shm", "mode=1777"); !done) return done;
   if (auto done = mount_kernel_views(); !done) return done;
+  if (auto done = mount_private_devices(); !done) return done;
+  if (auto done = mount_private_watchdog_class(); !done) return done;
   mask_kernel_buttons();
   // Last, since the disk itself lies below /run.
   if (auto done = mount_fresh("/run", "mode=0755"); !done) return done;

@@ -76,10 +76,22 @@ def undisturbed():
             signal.signal(number, handler)
 
 
+def need_disks() -> None:
+    """Skips a test that needs shared disks on a machine that cannot provide them."""
+    for device in ("/dev/fuse", "/dev/loop-control"):
+        try:
+            os.close(os.open(device, os.O_RDWR))
+        except OSError as error:
+            print(f"skipped: shared disks need {device}: {error.strerror}")
+            sys.exit(77)
+
+
 class Lab:
     """One lab with a name of its own. Nodes are nodo1.., their full names nodo1.example.com.."""
 
-    def __init__(self, nodes=3, vip=None, bare=False, dns=False, links=1, systemd=False):
+    def __init__(self, nodes=3, vip=None, bare=False, dns=False, links=1, systemd=False, watchdog=0, disks=0):
+        """`watchdog` is the shortest timeout of the simulated watchdogs in seconds, or 0 for none."""
+        self.watchdog, self.disks = int(watchdog), disks
         self.name = f"t{os.getpid()}"
         self.count, self.vip, self.bare, self.dns, self.links, self.systemd = nodes, vip, bare, dns, links, systemd
 
@@ -89,6 +101,8 @@ class Lab:
         words += ["--bare"] if self.bare else []
         words += ["--dns"] if self.dns else []
         words += ["--systemd"] if self.systemd else []
+        words += [f"--watchdog={self.watchdog}"] if self.watchdog else []
+        words += ["--disk", self.disks] if self.disks else []
         atexit.register(self.down)
         exit_on_signals()  # also for those that do not come by main()
         try:
@@ -128,6 +142,10 @@ class Lab:
 
     def status(self):
         return json.loads(self.lab("status", "--json").stdout)
+
+    def resets(self) -> dict[str, int]:
+        """Returns how often each node was reset by its watchdog or has rebooted itself."""
+        return {node["name"]: node["resets"] for node in self.status()["nodes"]}
 
     def addresses(self, node):
         """IPv4 addresses in the node's namespace, by the kernel's word."""

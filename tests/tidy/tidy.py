@@ -24,6 +24,7 @@ MAY_FORK = {
     "cli/lab/enter.cpp": "joins the namespaces of a lab host",
     "cli/lab/guest.cpp": "creates the namespaces of a lab host, and the processes of its services",
     "cli/lab/power_switch.cpp": "serves each fencing request in its own process",
+    "cli/lab/shared_disks.cpp": "serves the files behind the loop devices in another process",
     "cli/lab/start_cluster.cpp": "enters several lab hosts in parallel",
 }
 

@@ -1,7 +1,7 @@
 relevo_test(lab_parts SOURCES test_topology.cpp test_faults.cpp test_dns.cpp test_probe.cpp DEPS relevo_cli_lab relevo_common_config)
 relevo_test(cli_support SOURCES test_interrupt.cpp test_options.cpp test_restart_delay.cpp DEPS relevo_cli_commands_cluster relevo_cli_support)
 
-foreach(name IN ITEMS lab keygen cluster demo systemd)
+foreach(name IN ITEMS lab lab_devices keygen cluster demo systemd)
   add_test(NAME system.${name} COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py)
   set_tests_properties(system.${name} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 120 LABELS system RESOURCE_LOCK lab
     ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")
