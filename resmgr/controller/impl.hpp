@@ -30,6 +30,10 @@
 #include "resmgr/controller/node/synchronizer.hpp"
 #include "resmgr/controller/node/turn.hpp"
 #include "resmgr/controller/node/unmanaged_resources.hpp"
+#include "resmgr/controller/node/watchdog_calls.hpp"
+#include "resmgr/controller/node/watchdog_connection.hpp"
+#include "resmgr/controller/node/watchdog_guard.hpp"
+#include "resmgr/controller/node/watchdog_publisher.hpp"
 #include "resmgr/controller/node/watchers.hpp"
 #include "resmgr/controller/replica/replica.hpp"
 #include "resmgr/controller/sync/disks.hpp"
@@ -91,6 +95,12 @@ struct Controller::Impl {
   /// Applies `fence-reaction`, because this node has learned that it was fenced.
   void react_to_own_fence(Turn&);
   void log_fence_request(std::uint64_t number, Turn&);
+
+  // ---- watchdog fencing (on_watchdog.cpp)
+  void on(watchdog::State&&, Turn&);
+  void on(WatchdogAnswer&&, Turn&);
+  /// Executes the starts that the watchdog now guards, ends fence calls, and publishes the watchdog's state.
+  void advance_watchdog(Turn&);
 
   // ---- group views and sync rounds (on_membership.cpp, joining.cpp)
   void depart(const groups::Departure& departure, Turn&);
@@ -179,6 +189,12 @@ struct Controller::Impl {
   Fencing fencing;
   PowerChecks power_checks;
   LocalFenceCalls local_fence_calls;
+
+  // ---- watchdog fencing
+  WatchdogConnection watchdog_daemon;
+  WatchdogGuard watchdog_guard;
+  WatchdogCalls watchdog_calls;
+  WatchdogPublisher watchdog_publisher;
 
   // ---- clients and reports
   CommandQueue commands{settings.request_limit};

@@ -40,6 +40,8 @@ void Controller::Impl::on(ClientRequest&& input, Turn& turn) {
   if (std::holds_alternative<SnapshotRequest>(input.request)) {
     turn.reply(connection, id, snapshot());
   } else if (auto* apply = std::get_if<ApplyRequest>(&input.request)) {
+    if (auto ok = check_watchdog_change(apply->change, watchdog_daemon, node_view()); !ok)
+      return turn.reply(connection, id, ok.error());
     commands.submit_change(connection, id, std::move(apply->change), node_view(), turn);
   } else if (auto* cleanup = std::get_if<CleanupRequest>(&input.request)) {
     command(std::move(*cleanup));

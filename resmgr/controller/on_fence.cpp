@@ -3,6 +3,7 @@
 #include "common/message/codes/controller.hpp"
 #include "common/message/codes/event.hpp"
 #include "resmgr/controller/impl.hpp"
+#include "resmgr/model/watchdog_agents.hpp"
 
 namespace relevo::controller {
 namespace {
@@ -84,6 +85,8 @@ void Controller::Impl::on_fence_call(OpRequest&& m, Turn& turn) {
   power_checks.on_request(m);
   if (m.node != membership.name()) return;
   local_fence_calls.began(m.operation);
+  if (m.operation.meta.contains(model::self_fencing_mark))
+    return watchdog_calls.begin(std::move(m.operation), watchdog_daemon, node_view(), turn);
   execute(std::move(m.operation), turn);
 }
 

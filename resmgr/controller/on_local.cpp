@@ -47,6 +47,7 @@ void Controller::Impl::on(executor::OperationResult&& result, Turn& turn) {
   if (!executor::is_fence_call(result.operation)) local.ended(result);
   local_fence_calls.ended(result.operation);
   stopper.on_result(result);
+  watchdog_guard.on_result(result);
   if (!is_outdated)
     if (const auto event = alerting.event_for_result(membership.name(), result)) send_alert(*event, node_view(), turn);
   if (membership.has_sent_hello() && !is_outdated) send(OpResult{membership.name(), std::move(result)}, turn);

@@ -26,6 +26,7 @@ void Controller::Impl::on(MembershipLost&& input, Turn& turn) {
   turn.say(Level::error, msg::event::membership_daemon_lost(input.reason));
   sync.on_membership_lost(std::move(input.reason));
   membership.on_lost();
+  watchdog_daemon.set_state(std::nullopt);
   pause.on_membership_lost();
   shutdown.announce_again();
   cut_off.on_membership_lost(turn.now);
@@ -40,6 +41,7 @@ void Controller::Impl::on(PingAnswered&&, Turn& turn) { pause.on_ping_answered(t
 void Controller::Impl::on(Configuration&& input, Turn& turn) {
   divergence.on_membership_change();
   if (input.kind != Configuration::Kind::regular) return replica.ring_breaks(input.members);
+  watchdog_calls.on_ring(turn.now);
   for (const auto node : replica.set_ring(input)) {
     turn.say(Level::warning, msg::event::node_left_ring(replica.name_of(node)));
     leader.on_departure(replica, node, Standing::lost, turn.now);

@@ -101,7 +101,7 @@ void Controller::Impl::heard(const groups::Member& from, OpRequest&& m, Turn& tu
   }
   const bool accepted = replica.apply(m);
   leader.on_request(m, accepted, turn.now);
-  if (!accepted || m.node != membership.name()) return;
+  if (!accepted || watchdog_guard.delays(m, watchdog_daemon, node_view(), turn) || m.node != membership.name()) return;
   if (m.operation.task == "cancel") {
     const auto task = cancelled_task(m.operation);
     local.cancelled(m.operation.resource, task, m.operation.interval);

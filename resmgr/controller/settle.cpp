@@ -23,6 +23,7 @@ void Controller::Impl::settle(Turn& turn) {
   update_safe_mode(turn);
   grace.observe(replica, membership.is_connected(), sync.is_synced(), turn.now);
   turn.out.lease_extension = grace.lease_extension();
+  advance_watchdog(turn);
   update_local_state(turn);
   if (!shutdown.is_finished()) membership.join_when_ready(local.is_quiet(), turn);
   watch_round(turn);
@@ -41,6 +42,7 @@ void Controller::Impl::settle(Turn& turn) {
   turn.out.persist = disks.take_write(turn.now);
   turn.out.change_number = disks.change_number();
   save_restart_state(turn);
+  watchdog_guard.report(watchdog_daemon, node_view(), own_attributes, turn);
   watchers.push_changes(node_view(), turn);
   turn.out.may_renew_leases =
       !pause.is_paused() && !shutdown.is_finished() && cut_off.may_renew_leases(node_view(), turn.now);

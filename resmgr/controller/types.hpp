@@ -12,6 +12,7 @@
 #include "common/base/failure_grace.hpp"
 #include "common/base/note.hpp"
 #include "common/base/view.hpp"
+#include "common/watchdog/state.hpp"
 #include "membership/groups/types.hpp"
 #include "resmgr/cib/apply.hpp"
 #include "resmgr/cib/attributes/private.hpp"
@@ -101,6 +102,11 @@ struct Stored {
 struct AlertTrouble {
   UserMessage message;
 };
+/// The membership daemon's answer to a WatchdogCommand.
+struct WatchdogAnswer {
+  std::uint64_t id = 0;
+  UserMessage error{};  ///< empty after a success
+};
 struct ShutdownRequested {};
 /// Time went on.
 struct Tick {
@@ -153,7 +159,8 @@ struct ClientRequest {
 
 using Input = std::variant<Tick, Started, Connected, MembershipLost, Configuration, QuorumView, groups::GroupView,
                            groups::GroupMessage, PingAnswered, executor::OperationResult, Stored, ClientRequest,
-                           ClientGone, ShutdownRequested, LinksUp, AlertTrouble, FailureGrace>;
+                           ClientGone, ShutdownRequested, LinksUp, AlertTrouble, FailureGrace, watchdog::State,
+ WatchdogAnswer>;
 
 // ---- what goes out, performed top to bottom
 
@@ -198,6 +205,12 @@ struct CancelFenceCalls {
   bool kill_running = false;  ///< also kills the agents that are running
 };
 using ExecutorCommand = std::variant<Execute, CancelRecurring, CancelFenceCalls>;
+
+/// A command for the watchdog in the membership daemon. It is answered with WatchdogAnswer.
+struct WatchdogCommand {
+  std::uint64_t id = 0;
+  watchdog::Command command;
+};
 
 /// What a tool sees besides the CIB. The same fields as resmgr::Snapshot.
 struct Snapshot {
@@ -262,6 +275,8 @@ struct Output {
   bool join = false;   ///< join the group now
   bool leave = false;  ///< leave it
   bool ping = false;   ///< ask the membership daemon for a sign of life
+  std::vector<WatchdogCommand> watchdog_commands;
+  bool handled_self_reset = false;  ///< later processes of this boot must not receive watchdog::State::last_reset
   std::vector<Multicast> multicasts;
   std::vector<ExecutorCommand> commands;
   std::vector<Claim> claims;

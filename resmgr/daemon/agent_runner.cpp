@@ -8,12 +8,14 @@
 #include "common/io/file.hpp"
 #include "common/io/installation.hpp"
 #include "common/message/codes/resmgrd.hpp"
+#include "common/message/codes/self_fencing.hpp"
 #include "resmgr/daemon/agent_process.hpp"
 #include "resmgr/daemon/unit_runner.hpp"
 #include "resmgr/executor/agent_output.hpp"
 #include "resmgr/executor/core.hpp"
 #include "resmgr/executor/fence_agent.hpp"
 #include "resmgr/model/fence_agents.hpp"
+#include "resmgr/model/watchdog_agents.hpp"
 
 namespace relevo::resmgr {
 namespace {
@@ -126,6 +128,16 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
 
   void run_program(executor::Spawn& spawn) {
     const bool is_fence_agent = spawn.klass == "stonith";
+    // With watchdog fencing, these calls go to the membership daemon. Without it, the agent would report a success
+    // although no process reads its message. The exception is a cluster that runs the daemon of the sbd package.
+    const bool fences = spawn.task == "off" || spawn.task == "reboot";
+    if (fences && model::is_sbd_agent(spawn.type) && !io::file_exists("/run/sbd.pid")) {
+      ChildDone done;
+      done.token = spawn.token;
+      done.started = false;
+      done.error = msg::self_fencing::device_needs_watchdog(spawn.resource);
+      return deliver([done](Impl& self) { self.step(done); });
+    }
     const auto agent = !spawn.program.empty() ? program_at(spawn.program)
                        : is_fence_agent       ? find_fence_agent(options.fence_folders, spawn.type)
                                               : find_agent(options.ocf_folders, spawn.provider, spawn.type);

@@ -180,6 +180,7 @@ void Daemon::perform(controller::Output& output) {
   if (output.restart_state)
     if (auto saved = restart_files_.save(*output.restart_state); !saved) log::write(Level::error, saved.error().reason);
   if (output.left_safe_mode) crashes_->reset_count();
+  perform_watchdog(output);
   if (output.join && membership_) membership_->join(controller::group_name);
   if (output.ping && membership_) membership_->ping([this] { feed(controller::PingAnswered{}); });
   for (auto& multicast : output.multicasts) waiting_.push_back(std::move(multicast));

@@ -68,6 +68,8 @@ class Daemon {
   void on_welcome(const membership::Welcome& welcome);
   membership::Handlers handlers();
   void send_waiting();
+  void on_watchdog(BytesView payload);
+  void perform_watchdog(const controller::Output& output);
   void persist(controller::Persist what);
   void write_down(const std::vector<controller::Told>& told, std::uint64_t change_number);
   void record_configuration(controller::SupersededCib configuration, WallTime at);

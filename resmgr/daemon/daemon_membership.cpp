@@ -2,6 +2,8 @@
 #include <nlohmann/json.hpp>
 
 #include "common/base/quorum_line.hpp"
+#include "common/io/boot_id.hpp"
+#include "common/io/file.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/resmgrd.hpp"
 #include "resmgr/daemon/daemon.hpp"
@@ -26,6 +28,15 @@ FailureGrace failure_grace_in(const std::string& report) {
   grace.without_fencing = options.contains("grace_without_fencing") && options["grace_without_fencing"] == true;
   return grace;
 }
+
+std::string watchdog_command_text(const watchdog::Command& command) {
+  if (const auto* holdings = std::get_if<watchdog::Holdings>(&command)) return watchdog::hold_command(*holdings);
+  if (const auto* request = std::get_if<watchdog::FenceRequest>(&command)) return watchdog::fence_command(*request);
+  return watchdog::cancel_command(std::get<watchdog::CancelFence>(command).target);
+}
+
+/// This file contains the ID of the last boot in which a self-reset was reported.
+std::string reported_reset_path(const io::Root& root) { return root.state_dir() + "/self-reset-reported"; }
 
 }  // namespace
 
@@ -81,6 +92,28 @@ void Daemon::on_welcome(const membership::Welcome& welcome) {
   });
   if (!runner_) make_executor(local_name, fmt::format("{}", welcome.local));
   feed(std::move(connected));
+}
+
+void Daemon::on_watchdog(BytesView payload) {
+  auto state = watchdog::decode_state(payload);
+  if (!state) return log::write(Level::error, state.error().reason);
+  // A restart of the cluster services must not repeat the event, or undo an administrator's `unstandby`.
+  if (state->last_reset && io::read_file(reported_reset_path(root_)).value_or("") == io::boot_id()) state->last_reset.reset();
+  feed(std::move(*state));
+}
+
+void Daemon::perform_watchdog(const controller::Output& output) {
+  if (output.handled_self_reset)
+    loop_.offload(
+        [path = reported_reset_path(root_)] {
+          if (auto saved = io::write_file_durably(path, io::boot_id(), 0640); !saved) log::write(Level::warning, saved.error().reason);
+        },
+        [] {});
+  if (!membership_) return;
+  for (const auto& one : output.watchdog_commands)
+    membership_->control(watchdog_command_text(one.command), [this, id = one.id](const Status& answer) {
+      feed(controller::WatchdogAnswer{id, answer ? UserMessage() : answer.error().reason});
+    });
 }
 
 void Daemon::send_waiting() {

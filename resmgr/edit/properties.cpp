@@ -9,7 +9,9 @@
 #include "common/message/codes/edit.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
+#include "resmgr/cib/watchdog.hpp"
 #include "resmgr/edit/lookup.hpp"
+#include "resmgr/edit/watchdog_properties.hpp"
 #include "resmgr/model/cluster_options.hpp"
 
 namespace relevo::edit {
@@ -66,13 +68,12 @@ EditResult set_properties(const EditContext& context, const Pairs& pairs) {
     if (const auto ok = model::check_option(name, value); !ok) change.add_forceable_error(context, ok.error().reason);
     const bool turns_fencing_on =
         (name == "stonith-enabled" || name == "fencing-enabled") && parse_bool(value).value_or(false);
-    if (turns_fencing_on && context.live && !has_fence_device(context.document))
+    if (turns_fencing_on && context.live && !has_fence_device(context.document) &&
+        !cib::assumes_self_reset(context.document))
       change.warnings.push_back(msg::edit::no_fence_device());
     if (name == "enable-acl" && parse_bool(value).value_or(false) && context.live)
       change.warnings.push_back(msg::edit::acls_not_enforced());
-    if (model::canonical_name(name) == "stonith-watchdog-timeout" &&
-        parse_duration(value) != std::chrono::milliseconds(0))
-      change.add_error(msg::edit::watchdog_timeout_unsupported());
+    check_watchdog_property(context, name, value, change);
     // An alias with another value could take precedence over the new one.
     for (const auto& alias : aliases_in(values, name)) change.add(set_property(context.document, alias, value));
     change.add(set_property(context.document, name, value));

@@ -9,6 +9,7 @@
 #include "resmgr/executor/outcome.hpp"
 #include "resmgr/model/fence_agent_traits.hpp"
 #include "resmgr/model/ocf.hpp"
+#include "resmgr/model/watchdog_agents.hpp"
 
 namespace relevo::executor {
 namespace {
@@ -63,6 +64,10 @@ void Core::start_device(Resource& resource, Job job, Turn& turn) {
   auto& run = resource.run.emplace(Run{RunToken{}, std::move(job), turn.now, turn.wall});
   const auto& op = run.job.operation;
   if (op.task == "stop") return end_device(resource, model::ocf_ok, model::OpStatus::done, {}, turn);
+  if (model::is_built_in_fence_agent(op.type)) {
+    const int rc = is_probe(op) && !resource.active ? model::ocf_not_running : model::ocf_ok;
+    return end_device(resource, rc, model::OpStatus::done, {}, turn);
+  }
   // A start reads the metadata again, because the agent may have been upgraded. Fence calls use the old copy meanwhile.
   if (op.task != "start" || model::is_glue_plugin(op.type)) run.agent = known_agent(op.type);
   run_device(resource, turn);

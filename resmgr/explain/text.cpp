@@ -4,6 +4,9 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/explain.hpp"
 #include "common/message/codes/scheduler.hpp"
+#include "common/message/codes/self_fencing.hpp"
+#include "resmgr/cib/watchdog.hpp"
+#include "resmgr/scheduler/input/attribute_sets.hpp"
 
 namespace relevo::explain {
 
@@ -61,6 +64,7 @@ UserMessage unusable(const Node& node) {
   if (node.pending) return msg::explain::is_joining();
   if (node.shutdown) return msg::explain::is_shutting_down();
   if (node.standby_by_failure) return msg::explain::is_in_standby_after_failure();
+  if (scheduler::value_of(node.attributes, cib::watchdog_attribute::standby)) return msg::self_fencing::is_unarmed();
   if (node.standby) return msg::explain::is_in_standby();
   if (node.maintenance) return msg::explain::is_in_maintenance();
   if (node.health.value < 0) return msg::explain::is_unhealthy();

@@ -9,6 +9,7 @@
 #include "common/message/codes/verify.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/properties.hpp"
+#include "resmgr/explain/verify_watchdog.hpp"
 #include "resmgr/model/cluster_options.hpp"
 #include "resmgr/model/vip_score.hpp"
 
@@ -35,10 +36,10 @@ bool has_vip_resources(const cib::Document& document) {
 
 /// Returns the properties that the controller reads, and that are in a set with a rule. It skips such sets.
 std::vector<std::string> controller_properties_with_rule(const cib::Document& document) {
-  constexpr std::array<std::string_view, 11> read_by_controller{
+  constexpr std::array<std::string_view, 12> read_by_controller{
       "dc-deadtime",          "fence-reaction",       "no-quorum-policy", "relevo-guard-time",
       "relevo-process-grace", "shutdown-escalation",  "startup-fencing",  "stonith-action",
-      "stonith-enabled",      "stonith-max-attempts", "stonith-timeout"};
+      "stonith-enabled",      "stonith-max-attempts", "stonith-timeout",  "stonith-watchdog-timeout"};
   std::vector<std::string> names;
   for (const auto& set : document.section("crm_config").children("cluster_property_set")) {
     if (!set.child("rule")) continue;
@@ -82,6 +83,7 @@ std::vector<UserMessage> safety_warnings(const cib::Document& document,
   if (cib::bool_option(document, "enable-acl")) warnings.push_back(msg::verify::acl_not_enforced());
   for (const auto& name : controller_properties_with_rule(document))
     warnings.push_back(msg::verify::property_with_rule(name));
+  for (const auto& warning : watchdog_warnings(document, membership.has_value())) warnings.push_back(warning);
   if (legacy) warnings.push_back(*legacy);
   return warnings;
 }

@@ -12,6 +12,7 @@
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/model/fence_parameters.hpp"
 #include "resmgr/model/ocf.hpp"
+#include "resmgr/model/watchdog_agents.hpp"
 
 namespace relevo::fencer {
 namespace {
@@ -62,6 +63,13 @@ UserMessage failure_cause(const OperationResult& result) {
   return result.exit_reason.empty() ? msg::fencing::call_result(result.rc) : result.exit_reason;
 }
 
+/// Returns whether the configured delays differ between two nodes that fence each other.
+bool delay_decides_race(const JobRequest& request, const Parameters& parameters) {
+  const auto base = option(parameters, "pcmk_delay_base");
+  const bool is_per_node = !base.empty() && !parse_duration(base);
+  return request.delay.count() != 0 || is_per_node || time_option(parameters, "pcmk_delay_max", {}).count() > 0;
+}
+
 /// Removes `node` from the nodes that may run the device.
 void remove_runner(Device& device, const std::string& node) {
   std::erase_if(device.runners, [&](const Runner& runner) { return runner.node == node; });
@@ -96,6 +104,11 @@ void Job::plan_fence(const Level& level) {
   // outlet after the other would succeed although the node never lost power.
   const bool off_then_on = reboots && level.size() > 1;
   for (std::size_t d = 0; d < level.size(); ++d) {
+    // A node that has switched itself off could not be switched on again.
+    if (level[d].self_fencing) {
+      steps_.push_back({d, stays_off(level[d]) ? "off" : request_.action});
+      continue;
+    }
     // If the configuration does not say that the device can fence the target, the device is asked first.
     if (level[d].host_check != Device::HostCheck::known)
       steps_.push_back({d, level[d].host_check == Device::HostCheck::dynamic_list ? "list" : "status"});
@@ -107,7 +120,7 @@ void Job::plan_fence(const Level& level) {
   }
   // The target is fenced once all devices are off. A failure to switch it on again therefore does not fail the level.
   for (std::size_t d = 0; off_then_on && d < level.size(); ++d)
-    if (!level[d].unfences && !stays_off(level[d])) steps_.push_back({d, "on", true});
+    if (!level[d].unfences && !level[d].self_fencing && !stays_off(level[d])) steps_.push_back({d, "on", true});
 }
 
 void Job::plan_power_steps(const Level& level) {
@@ -129,11 +142,15 @@ std::vector<Call> Job::enter_level(Instant now) {
     // A storage or fabric device says nothing about power, so a level that contains one cannot prove a power loss.
     // Such a level is not used to restore power either: its `on` would give the node its storage back.
     const auto& level = levels_.front();
-    const auto storage = std::find_if(level.begin(), level.end(), [](const Device& d) { return d.unfences; });
+    const auto storage =
+        std::find_if(level.begin(), level.end(), [](const Device& d) { return d.unfences || d.self_fencing; });
     if (storage == level.end()) break;
     reasons_.push_back(msg::fencing::no_power_control(storage->id));
     levels_.erase(levels_.begin());
   }
+  // A device has accepted the target, so the watchdog does not apply to it unless the configuration says so.
+  if (has_sent_fence_call_ && !levels_.empty() && std::ranges::any_of(levels_.front(), &Device::is_fallback))
+    levels_.erase(levels_.begin());
   if (levels_.empty()) {
     if (reasons_.empty()) reasons_.push_back(msg::fencing::no_devices());
     finish(false);
@@ -167,6 +184,7 @@ std::vector<Call> Job::enter_step(Instant now) {
   // so the fence can still be canceled safely.
   const auto begins = is_fencing_task(step.task) ? std::max(now, end_of_delay(device, now)) : now;
   step_ends_ = begins + timeout_of(device.runners.front().parameters, step.task);
+  if (device.self_fencing) step_ends_ = std::max(step_ends_, begins + request_.self_fencing_timeout);
   if (begins == now) return call(now);
   call_at_ = begins;
   return {};
@@ -234,6 +252,9 @@ std::vector<Call> Job::call(Instant now) {
   if (const auto purpose = purpose_of(request_, step.task); !purpose.empty()) operation.meta["purpose"] = purpose;
   // The executor accepts the power status of a shared device only if the call selects the target by its plug.
   if (request_.purpose != Purpose::fence && device.shared) operation.meta["shared"] = "true";
+  if (device.self_fencing)
+    operation.meta[model::self_fencing_mark] =
+        delay_decides_race(request_, runner.parameters) ? model::self_fencing_delayed : "true";
   has_sent_fence_call_ = has_sent_fence_call_ || is_fencing_task(step.task);
   return {{runner.node, std::move(operation)}};
 }
@@ -258,6 +279,7 @@ std::vector<Call> Job::on_result(const std::string& node, const OperationResult&
     return call(now);
   }
   if (result.status == OpStatus::not_supported) return on_unsupported(result.exit_reason, now);
+  if (result.status == OpStatus::cancelled && device.self_fencing) return fail_step(reason, now);
   const bool ended = result.status == OpStatus::done;
   if (ended && request_.purpose == Purpose::check_power && step.task == "status")
     return on_power_status(node, result, now);
@@ -368,7 +390,8 @@ std::vector<Call> Job::withdraw(Instant now) {
   // Only the current level is restored. Outlets that an earlier, failed level has switched off stay off.
   const auto& level = levels_.front();
   for (std::size_t d = 0; d < level.size(); ++d)
-    if (std::ranges::find(done_by_, level[d].id) != done_by_.end()) steps_.push_back({d, "on", true});
+    if (!level[d].self_fencing && std::ranges::find(done_by_, level[d].id) != done_by_.end())
+      steps_.push_back({d, "on", true});
   reasons_.push_back(msg::fencing::target_returned());
   return enter_step(now);
 }
@@ -376,7 +399,8 @@ std::vector<Call> Job::withdraw(Instant now) {
 std::optional<Instant> Job::next_deadline() const { return run_ ? std::optional(run_->deadline) : call_at_; }
 
 void Job::finish(bool success) {
-  outcome_ = Outcome{success, join(done_by_, ","), last_node_, join_messages(reasons_, "; ")};
+  outcome_ = Outcome{success, join(done_by_, ","), last_node_, join_messages(reasons_, "; "),
+                     success && std::ranges::all_of(levels_.front(), &Device::self_fencing)};
 }
 
 }  // namespace relevo::fencer

@@ -35,6 +35,7 @@ struct JobRequest {
   std::chrono::milliseconds timeout{0};  ///< for each device; 0 selects stonith-timeout
   WallTime at{};                         ///< the time at which date rules in the configuration are evaluated
   Purpose purpose = Purpose::fence;      ///< `action` and `delay` apply to Purpose::fence only
+  std::chrono::milliseconds self_fencing_timeout{0};  ///< the least timeout of a call for watchdog fencing
 };
 
 /// One run of a fence agent.
@@ -47,9 +48,10 @@ struct Call {
 /// The final result of a job.
 struct Outcome {
   bool success = false;
-  std::string devices;  ///< the devices that succeeded, separated by commas
-  std::string node;     ///< the node that ran the last successful device
-  UserMessage reason;   ///< why the job failed; after a success, the errors that occurred before it
+  std::string devices;       ///< the devices that succeeded, separated by commas
+  std::string node;          ///< the node that ran the last successful device
+  UserMessage reason;        ///< why the job failed; after a success, the errors that occurred before it
+  bool self_fenced = false;  ///< the job succeeded, and its last level used only watchdog fencing
 };
 
 /// Tries the fencing levels of one target in order, until all devices of one level have succeeded.

@@ -18,10 +18,12 @@
 #include "common/xml/parse.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/metadata/services.hpp"
+#include "resmgr/metadata/watchdog_agents.hpp"
 #include "resmgr/model/agent_variables.hpp"
 #include "resmgr/model/fence_agent_traits.hpp"
 #include "resmgr/model/fence_agents.hpp"
 #include "resmgr/model/unit_name.hpp"
+#include "resmgr/model/watchdog_agents.hpp"
 
 namespace relevo::metadata {
 namespace {
@@ -125,10 +127,12 @@ Result<std::string> glue_metadata(const std::string& plugin) {
 /// Returns the metadata of a fence agent. `action`, `plug` and `port` are marked as optional, because the cluster
 /// supplies them.
 Result<std::string> fence_metadata(const Agent& agent) {
+  if (agent.type == model::sbd_plugin) return glue_metadata(agent.type).value_or(built_in_fence_metadata(agent.type));
   if (model::is_glue_plugin(agent.type)) return glue_metadata(agent.type);
   std::string program;
   for (const std::string dir : model::fence_agent_dirs)
     if (program.empty() && ::access((dir + "/" + agent.type).c_str(), X_OK) == 0) program = dir + "/" + agent.type;
+  if (program.empty() && agent.type == model::watchdog_agent) return built_in_fence_metadata(agent.type);
   if (!agent.type.starts_with("fence_") || program.empty())
     return fail(ErrorKind::not_found, msg::metadata::program_missing(model::fence_agent_dirs[0], agent.type));
   auto text = run_for_output({program, {"-o", "metadata"}, {}}, agent.type);

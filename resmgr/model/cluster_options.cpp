@@ -160,8 +160,8 @@ const std::vector<ClusterOption>& cluster_options() {
       {"stonith-timeout", duration, "60s", "",
        "How long a fencing action may take, unless the device sets its own timeout."},
       {"stonith-watchdog-timeout", duration, "0", "",
-       "The minimum time to wait for a node to be reset by its watchdog. With a negative value, Relevo calculates the "
-       "time. With 0, the cluster never assumes that a node has reset itself."},
+       "The minimum time to wait for a node to be reset by its watchdog. If it is unset or negative, Relevo calculates "
+       "the time. If it is explicitly set to 0, the cluster never assumes that a node has reset itself."},
       {"stop-all-resources", boolean, "false", "", "If true, the cluster stops all resources."},
       {"stop-orphan-actions", boolean, "true", "",
        "Whether the cluster cancels recurring operations that you delete from the configuration."},

@@ -18,9 +18,7 @@ bool is_listed(std::string_view name, std::initializer_list<std::string_view> na
 }  // namespace
 
 UserMessage why_agent_is_unsupported(std::string_view klass, std::string_view provider, std::string_view type) {
-  if (klass == "stonith")
-    return is_listed(type, {"fence_sbd", "fence_watchdog", "external/sbd"}) ? msg::model::needs_sbd(type)
-                                                                            : UserMessage();
+  if (klass == "stonith") return {};
   if (klass == "ocf") {
     if (provider == "pacemaker" && type == "remote") return msg::model::needs_pacemaker_remote();
     // Distributions ship these agents under different providers.

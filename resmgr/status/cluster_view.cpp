@@ -84,7 +84,7 @@ void put_options(ClusterView& cluster, const cib::Document& document, const Clus
   cluster.cluster_name = cib::text_option(document, "cluster-name");
   if (const auto version = cib::property(document, "dc-version")) cluster.dc_version = *version;
   cluster.fencing_enabled = options.fencing;
-  cluster.has_fence_device = std::any_of(facts.resources.begin(), facts.resources.end(),
+  cluster.has_fence_device = cib::assumes_self_reset(document) || std::any_of(facts.resources.begin(), facts.resources.end(),
                                          [](const auto& one) { return one.is_fence_device() && !one.orphan; });
   cluster.maintenance_mode = options.maintenance;
   cluster.symmetric = options.symmetric;
@@ -170,6 +170,8 @@ Result<ClusterView> build(const cib::Document& document, const resmgr::Snapshot&
     cluster.warnings.push_back(
         msg::status::probe_refused(probe.resource, probe.node, model::without_embedded_secrets(probe.reason)));
   for (auto& notice : cib::notices(document)) cluster.warnings.push_back(std::move(notice));
+  cluster.watchdogs = cib::node_watchdogs(document);
+  for (auto& warning : cib::watchdog_state_warnings(document)) cluster.warnings.push_back(std::move(warning));
   put_moved(cluster, document, facts);
   put_tickets(cluster, document);
   return cluster;

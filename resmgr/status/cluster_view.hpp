@@ -10,6 +10,7 @@
 #include "common/base/result.hpp"
 #include "common/message/message.hpp"
 #include "resmgr/cib/document.hpp"
+#include "resmgr/cib/watchdog.hpp"
 #include "resmgr/client/client.hpp"
 #include "resmgr/status/pacemaker/cluster_status.hpp"
 #include "resmgr/status/pacemaker/status_line.hpp"
@@ -48,6 +49,7 @@ struct ClusterView : ClusterStatus {
   StatusLines node_texts;                    ///< `nodes` as crm_mon's summary list
   std::vector<ResourceText> resource_texts;  ///< crm_mon's lines for each top-level resource
   std::vector<resmgr::Fence> fences;  ///< the newest first
+  std::vector<cib::NodeWatchdog> watchdogs;
   std::vector<BanLine> bans;
   std::vector<TicketLine> tickets;
   std::vector<std::string> moved;     ///< resources with a cli-prefer or cli-ban constraint in force

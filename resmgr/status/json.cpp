@@ -33,6 +33,10 @@ json failure(const FailedAction& f) {
           {"status", f.status}, {"at", f.at}, {"exit_reason", f.exit_reason}};
 }
 
+json node_watchdog(const cib::NodeWatchdog& w) {
+  return {{"node", w.node}, {"state", w.state}, {"grade", w.grade}, {"disks", w.disks}, {"problem", w.problem}};
+}
+
 template <class List, class Make>
 json list_of(const List& list, const Make& make) {
   auto out = json::array();
@@ -55,7 +59,7 @@ json resources_of(const ClusterView& cluster) {
 std::string resources_json(const ClusterView& cluster) { return resources_of(cluster).dump(2); }
 
 std::string to_json(const ClusterView& cluster) {
-  const json out{{"format", 1},
+  json out{{"format", 1},
                  {"cluster",
                   {{"name", cluster.cluster_name},
                    {"dc", cluster.dc},
@@ -72,6 +76,7 @@ std::string to_json(const ClusterView& cluster) {
                  {"moved", cluster.moved},
                  {"warnings", texts_of(cluster.warnings)},
                  {"safety_warnings", texts_of(cluster.safety_warnings)}};
+  if (!cluster.watchdogs.empty()) out["watchdogs"] = list_of(cluster.watchdogs, node_watchdog);
   return out.dump(2);
 }
 

@@ -66,6 +66,14 @@ void put_node_list(StatusLines& out, const ClusterView& cluster, bool detail) {
     out.insert(out.end(), cluster.node_texts.begin(), cluster.node_texts.end());
 }
 
+void put_watchdog_lines(StatusLines& out, const ClusterView& cluster) {
+  if (cluster.watchdogs.empty()) return;
+  add_title(out, "Watchdog Fencing");
+  for (const auto& one : cluster.watchdogs)
+    out.push_back(list_item(1, fmt::format("{}: {}{}{}", one.node, one.state, one.grade.empty() ? "" : " (" + one.grade + ")",
+                                           one.disks.empty() ? "" : ", " + one.disks + " disks usable")));
+}
+
 void put_warning_lines(StatusLines& out, const ClusterView& cluster) {
   for (const auto& warning : cluster.warnings) {
     out.emplace_back();
@@ -98,6 +106,7 @@ StatusLines status_lines(const ClusterView& cluster, const TextOptions& options)
   else if (options.failcounts)
     put_fail_counts_text(out, cluster);
   if (options.failures) put_failed_text(out, cluster, options.detail);
+  if (options.nodes && options.failures) put_watchdog_lines(out, cluster);
   put_fences_text(out, cluster, options);
   if (options.tickets) put_tickets_text(out, cluster);
   if (options.bans) put_bans_text(out, cluster, options.ban_prefix);

@@ -26,7 +26,7 @@ SELECTION = {
                duplicate_operations monitor_interval_changed operations_* not_a_group group_member_not_primitive
                group_member_has_parent already_in_group constraint_missing duplicate_constraint constraint_on_inner_resource
                invalid_role invalid_action *ban_created property_not_set no_fence_device acls_not_enforced
-               watchdog_timeout_unsupported *_ignored""",
+               *_ignored""",
     "event": "*",
     "executor": "agent_* invalid_exit_code *_for_urgent_stop *_unsupported unsupported_service_operation",
     "explain": """stays* starts stops moves migrates restarts recovers reloads promotes demotes repromotes no_node change_*
@@ -48,6 +48,7 @@ SELECTION = {
                  arbiter_pending arbiter_unreachable arbiter_refused minority_of_last_partition new_nodes_not_counted""",
     "resmgrd": "membership_unresponsive crash_loop orphan_unkillable agent_not_executable alert_*",
     "scheduler": "*",
+    "self_fencing": "*",
     "session": "address_owner_* *_address move_*",
     "status": "* !waiting_for_cluster !node_joining !cluster_stopped !select_* !command_timed_out !no_terminal",
     "verify": """*_conflict order_cycle cycle_* resource_unplaceable node_banned node_without_capacity quorum_ignored

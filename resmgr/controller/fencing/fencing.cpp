@@ -19,6 +19,7 @@ bool Fencing::has_called_device(const Replica& replica) const {
 
 Fencing::Task& Fencing::begin(const Replica& replica, const FenceEntry& entry, Instant now, WallTime wall) {
   fencer::JobRequest job_request{entry.record.target, entry.record.action, entry.delay, entry.timeout, wall};
+  job_request.self_fencing_timeout = self_fencing_timeout_;
   FenceJob job(replica, std::move(job_request), fence_key(entry.number, instance_), instance_ ^ entry.number, now);
   return tasks_.emplace(entry.number, Task{std::move(job)}).first->second;
 }
@@ -76,8 +77,8 @@ void Fencing::advance(Task& task, const FenceEntry& entry, Instant now, WallTime
     messages.emplace_back(Fenced{entry.number, false, "", "", reason, wall, !job.has_failed_call()});
     task.reported = true;
   } else if (outcome) {
-    messages.emplace_back(
-        Fenced{entry.number, outcome->success, outcome->node, outcome->devices, outcome->reason, wall});
+    messages.emplace_back(Fenced{entry.number, outcome->success, outcome->node, outcome->devices, outcome->reason, wall,
+                                 false, outcome->self_fenced});
     task.reported = true;
   } else if ((!entry.dispatched && !entry.planned) || now >= resume_at_ || !job.is_about_to_fence()) {
     // The condition holds back an `off` or `reboot` just after quorum has returned or a long pause has ended. The

@@ -5,6 +5,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "common/base/failure_grace.hpp"
@@ -28,6 +29,10 @@ class Fencing {
   /// Short pauses are ignored, so that an overloaded node still fences.
   void on_pause(Duration length, Instant now) {
     if (2 * length > grace_) resume_at_ = now + grace_;
+  }
+  /// Sets the least timeout of a call for watchdog fencing. Returns whether it has changed.
+  bool set_self_fencing_timeout(std::chrono::seconds timeout) {
+    return std::exchange(self_fencing_timeout_, timeout) != timeout;
   }
 
   /// Starts and advances the jobs. Returns the messages to send: OpRequest for a call, and Fenced for an outcome.
@@ -60,6 +65,7 @@ class Fencing {
   groups::Member self_;
   std::uint64_t instance_ = 0;
   Duration grace_ = default_failure_grace;
+  std::chrono::seconds self_fencing_timeout_{0};
   Instant resume_at_;                    ///< an interrupted fence makes no fencing call before this
   std::map<std::uint64_t, Task> tasks_;  ///< by entry number
 };

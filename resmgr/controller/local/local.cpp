@@ -179,6 +179,11 @@ bool LocalHistory::has_actives_besides(const std::set<std::string>& others) cons
                      [&](const auto& active) { return !others.contains(active.first); });
 }
 
+bool LocalHistory::may_have_active(const std::function<bool(const executor::Operation&)>& matches) const {
+  return std::ranges::any_of(actives_, [&](const auto& active) { return matches(active.second.operation); }) ||
+         std::ranges::any_of(unsettled_.operations(), matches);
+}
+
 std::vector<executor::Operation> LocalHistory::actives() const {
   std::vector<executor::Operation> all;
   for (const auto& [resource, active] : actives_) {

@@ -2,6 +2,7 @@
 // The cluster's copy of it is in the CIB's status.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <set>
 #include <string>
@@ -49,6 +50,8 @@ class LocalHistory {
   [[nodiscard]] const executor::Operation* running(const std::string& resource) const;
   [[nodiscard]] bool has_actives() const { return !actives_.empty(); }
   [[nodiscard]] bool has_actives_besides(const std::set<std::string>& others) const;
+  /// Returns whether `matches` accepts the operation of a resource that is active, or whose state is unsettled.
+  [[nodiscard]] bool may_have_active(const std::function<bool(const executor::Operation&)>& matches) const;
   /// actives() changed since the last call.
   [[nodiscard]] bool take_changed() { return std::exchange(changed_, false); }
 

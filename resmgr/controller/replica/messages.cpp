@@ -454,6 +454,9 @@ Result<Message> get_checksum(Reader& in) {
 void put(Writer& out, const FencePlanned& m) { put(out, m.request); }
 Result<Message> get_fence_planned(Reader& in) { return FencePlanned{get_fence_request(in)}; }
 
+/// The values of the optional byte that follows the time in Fenced.
+constexpr std::uint8_t fenced_by_device = 0, fenced_cancelled = 1, fenced_by_itself = 2;
+
 void put(Writer& out, const Fenced& m, std::uint8_t level) {
   out.u64(m.number);
   out.boolean(m.success);
@@ -463,7 +466,8 @@ void put(Writer& out, const Fenced& m, std::uint8_t level) {
   out.i64(m.at.seconds);
   // Every release that knows this message ignores what follows, so a queued one is harmless after a membership change.
   const auto encoded = encoded_reason(m.reason, level);
-  if (m.cancelled || !encoded.empty()) out.boolean(m.cancelled);
+  const auto kind = m.cancelled ? fenced_cancelled : m.self_fenced ? fenced_by_itself : fenced_by_device;
+  if (kind != fenced_by_device || !encoded.empty()) out.u8(kind);
   if (!encoded.empty()) out.text(encoded);
 }
 Result<Message> get_fenced(Reader& in) {
@@ -474,7 +478,9 @@ Result<Message> get_fenced(Reader& in) {
   m.devices = in.text(max_text);
   const auto reason = in.text(max_text);
   m.at.seconds = in.i64();
-  if (in.left() > 0) m.cancelled = in.u8() == 1;
+  const auto kind = in.left() > 0 ? in.u8() : fenced_by_device;
+  m.cancelled = kind == fenced_cancelled;
+  m.self_fenced = kind == fenced_by_itself;
   // A copy reads the encoded reason, so that a missing or malformed one does not invalidate the outcome.
   auto rest = in;
   m.reason = executor::decode_exit_reason(rest.text(max_encoded_reason), reason);

@@ -26,6 +26,8 @@ inline constexpr std::uint8_t safe_fencing_level = 3;
 inline constexpr std::uint8_t private_attributes_level = 3;
 /// From this one on, OpResult and Fenced carry their reason as a code with arguments, in addition to its text.
 inline constexpr std::uint8_t typed_reasons_level = 3;
+/// From this one on, a tag may name a node or an unknown ID.
+inline constexpr std::uint8_t any_tag_reference_level = 3;
 
 /// A transient node attribute.
 struct AttributeValue {
@@ -155,6 +157,8 @@ struct Fenced {
   UserMessage reason;             ///< why it failed; after decode(), its English text is exactly the sender's
   WallTime at;
   bool cancelled = false;  ///< the target returned before any device had run; from safe_fencing_level on
+  /// Only watchdog fencing was used, so the target may have stopped its resources instead of resetting.
+  bool self_fenced = false;
 };
 /// The devices of one fencing level report that a lost node is off.
 struct PoweredOff {

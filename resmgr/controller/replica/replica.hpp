@@ -224,7 +224,7 @@ class Replica {
   /// Returns whether the other of two nodes can still win the fence race after these devices have fenced it.
   [[nodiscard]] bool can_still_fence(NodeId peer, const Fenced& fenced) const;
   /// What a successful fence means for its target.
-  FenceEffect complete_fence(FenceEntry& entry, NodeId node);
+  FenceEffect complete_fence(FenceEntry& entry, NodeId node, bool self_fenced);
   [[nodiscard]] bool has_rebooted(const FenceEntry& entry, NodeId node) const;
   /// Cancels pending fences that are no longer justified, and marks members that a dispatched fence may still hit.
   void review_fences();

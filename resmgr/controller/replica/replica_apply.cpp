@@ -8,6 +8,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/attributes/private.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
+#include "resmgr/cib/tag_references.hpp"
 #include "resmgr/controller/replica/attribute_changes.hpp"
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/controller/replica/replica.hpp"
@@ -101,6 +102,9 @@ Answer Replica::run(const cib::Change& change, bool& configuration_changed) {
   }
   auto applied = cib::apply(cib_, change, feature_set());
   if (!applied) return applied.error();
+  // Earlier releases refuse a tag that names a node or an unknown ID, and all replicas must decide alike.
+  if (level() < any_tag_reference_level && applied->configuration_changed)
+    if (auto ok = cib::check_tag_references(applied->document); !ok) return ok.error();
   const auto before = cib_.version();
   set_cib(std::move(applied->document));
   configuration_changed = applied->configuration_changed;

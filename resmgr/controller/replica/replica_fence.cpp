@@ -9,6 +9,7 @@
 #include "common/message/codes/controller.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
+#include "resmgr/cib/watchdog.hpp"
 #include "resmgr/controller/replica/replica.hpp"
 #include "resmgr/executor/fence_agent.hpp"
 #include "resmgr/history/node_history.hpp"
@@ -32,7 +33,7 @@ bool is_within_tolerance(const FenceEntry& entry, const FenceRequest& request) {
 
 bool has_fence_device(const cib::Document& cib) {
   const auto is_device = [](const pugi::xml_node& node) { return xml::attribute_or(node, "class") == "stonith"; };
-  return !cib.section("resources").find_node(is_device).empty();
+  return !cib.section("resources").find_node(is_device).empty() || cib::assumes_self_reset(cib);
 }
 
 }  // namespace
@@ -325,12 +326,12 @@ FenceEffect Replica::apply(const Fenced& fenced) {
   const auto node = node_of(record.target);
   if (fenced.success && node && record.action != "on")
     still_fencing_peer_ = can_still_fence(*node, fenced) ? node : std::nullopt;
-  const auto effect = fenced.success && node ? complete_fence(*entry, *node) : FenceEffect::failed;
+  const auto effect = fenced.success && node ? complete_fence(*entry, *node, fenced.self_fenced) : FenceEffect::failed;
   review_fences();
   return effect;
 }
 
-FenceEffect Replica::complete_fence(FenceEntry& entry, NodeId node) {
+FenceEffect Replica::complete_fence(FenceEntry& entry, NodeId node, bool self_fenced) {
   const bool was_member = is_member(node);
   if (entry.record.action == "on") {
     if (was_member)
@@ -340,6 +341,12 @@ FenceEffect Replica::complete_fence(FenceEntry& entry, NodeId node) {
   // Below safe_fencing_level, no dispatch or boot ID is recorded. It is then unknown whether the target joined before
   // or after the device acted, so the success must not release its resources.
   if (entry.returned && !entry.dispatched) return FenceEffect::outdated;
+  if (self_fenced && level() >= safe_fencing_level && (entry.returned || !was_member)) {
+    // The target may have stopped its resources and kept running, so its process may rejoin. If it has already done so,
+    // it has reported its resources itself.
+    entry.fenced_incarnation = {};
+    if (was_member) return FenceEffect::outdated;
+  }
   if (entry.returned && was_member) {
     // The target joined between the call and its result. There are three cases:
     // - It has the boot ID that the call was aimed at. It has not rebooted, so the device acted after it joined, and

@@ -41,6 +41,8 @@ struct Device {
   bool unfences = false;
   bool shared = false;            ///< the configuration does not tie the device to one node
   std::size_t other_targets = 0;  ///< how many other nodes the device may be fencing at the same time
+  bool self_fencing = false;      ///< the membership daemon carries out the fence, through the target's watchdog
+  bool is_fallback = false;       ///< the implicit watchdog, which applies only if no other device accepts the target
 };
 
 /// A fencing level. It succeeds only if all its devices succeed.
@@ -59,7 +61,8 @@ struct FencingLevels {
   std::vector<UserMessage> reasons;  ///< why other levels or devices cannot be used
 };
 
-/// Returns the fencing levels for the target. Without a topology for it, each eligible device is a level of its own.
+/// Returns the fencing levels for the target. Without a topology for it, each eligible device is a level of its own,
+/// and watchdog fencing comes last.
 /// To unfence an online node, the result is one level with all devices that provide unfencing for it, if any do.
 [[nodiscard]] FencingLevels fencing_levels_for(const cib::Document& document, const FenceTarget& fence_target,
                                                WallTime now);

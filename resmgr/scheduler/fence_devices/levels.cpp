@@ -4,8 +4,12 @@
 
 #include "common/base/text.hpp"
 #include "common/message/codes/fencing.hpp"
+#include "common/message/codes/self_fencing.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/properties.hpp"
+#include "resmgr/cib/watchdog.hpp"
 #include "resmgr/model/pattern.hpp"
+#include "resmgr/model/watchdog_agents.hpp"
 #include "resmgr/scheduler/actions/unfencing.hpp"
 #include "resmgr/scheduler/fence_devices/devices.hpp"
 
@@ -59,15 +63,64 @@ bool serves_other_targets(const ClusterState& cluster, const std::string& device
   return false;
 }
 
+/// Adapts a device that stands for watchdog fencing, and returns any other device as it is.
+Result<Device> with_self_fencing(Result<Device> device, const cib::Document& document,
+                                 const FenceTarget& fence_target) {
+  if (!device) return device;
+  const bool is_enabled = cib::bool_option(document, "have-watchdog");
+  if (device->type == model::watchdog_agent) {
+    if (fence_target.unfence) return fail(msg::self_fencing::cannot_power_on());
+    if (!is_enabled) return fail(msg::self_fencing::device_needs_watchdog(device->id));
+    if (!cib::assumes_self_reset(document)) return fail(msg::self_fencing::timeout_is_zero());
+  } else if (!model::is_sbd_agent(device->type) || !is_enabled || fence_target.unfence) {
+    return device;
+  }
+  // The SBD agents are not run either. They wait only for msgwait, which can end before the target has reset.
+  device->self_fencing = true;
+  device->host_check = Device::HostCheck::known;
+  std::erase_if(device->runners,
+                [&](const Runner& runner) { return equals_ignoring_case(runner.node, fence_target.node); });
+  if (device->runners.empty()) return fail(msg::self_fencing::needs_other_node(fence_target.node));
+  return device;
+}
+
+Device implicit_watchdog(const FenceTarget& fence_target) {
+  Device device{model::implicit_watchdog_device, model::watchdog_agent};
+  for (const auto& node : fence_target.online) device.runners.push_back({node, {}});
+  return device;
+}
+
+/// Evaluates a device that a fencing level names. The name `watchdog` needs no resource.
+Result<Device> named_device(const ClusterState& cluster, const std::string& name, const FenceTarget& fence_target) {
+  const auto resource = scheduler::find_resource(cluster, name);
+  if (resource && cluster.resources[*resource].is_fence_device()) return device_for(cluster, *resource, fence_target);
+  if (name == model::implicit_watchdog_device) return implicit_watchdog(fence_target);
+  return fail(msg::fencing::device_missing(name));
+}
+
+/// Adds the implicit watchdog as the last level, unless a `fence_watchdog` device replaces it.
+void add_watchdog_fallback(const cib::Document& document, const ClusterState& cluster, const FenceTarget& fence_target,
+                           FencingLevels& selection) {
+  const bool is_configured = std::any_of(cluster.resources.begin(), cluster.resources.end(), [](const auto& resource) {
+    return resource.is_fence_device() && !resource.orphan && resource.type == model::watchdog_agent;
+  });
+  if (is_configured || !cib::bool_option(document, "have-watchdog")) return;
+  auto device = with_self_fencing(implicit_watchdog(fence_target), document, fence_target);
+  if (device) {
+    device->is_fallback = true;
+    selection.levels.push_back({std::move(*device)});
+  } else if (selection.levels.empty()) {
+    selection.reasons.push_back(device.error().reason);
+  }
+}
+
 /// Evaluates the devices of one level. Fails if any of them is unusable, because a partial level might leave the
 /// target with a second power supply or storage path.
-Result<Level> level_of(const ClusterState& cluster, const std::vector<std::string>& names,
-                       const FenceTarget& fence_target) {
+Result<Level> level_of(const cib::Document& document, const ClusterState& cluster,
+                       const std::vector<std::string>& names, const FenceTarget& fence_target) {
   Level level;
   for (const auto& name : names) {
-    const auto resource = scheduler::find_resource(cluster, name);
-    if (!resource || !cluster.resources[*resource].is_fence_device()) return fail(msg::fencing::device_missing(name));
-    auto device = device_for(cluster, *resource, fence_target);
+    auto device = with_self_fencing(named_device(cluster, name, fence_target), document, fence_target);
     if (!device) return pass(device.error());
     device->host_check = Device::HostCheck::known;  // the level assigns the device to the target, so no query is needed
     if (named_hosts(device->runners.front().parameters).empty())
@@ -106,7 +159,7 @@ FencingLevels fencing_levels_for(const cib::Document& document, const FenceTarge
   }
   const auto topology = topology_of(cluster, fence_target.node);
   for (const auto& [index, names] : topology) {
-    auto level = level_of(cluster, names, fence_target);
+    auto level = level_of(document, cluster, names, fence_target);
     if (level)
       selection.levels.push_back(std::move(*level));
     else
@@ -117,7 +170,7 @@ FencingLevels fencing_levels_for(const cib::Document& document, const FenceTarge
 
   for (const auto resource : cluster.resources.indexes()) {
     if (!cluster.resources[resource].is_fence_device() || cluster.resources[resource].orphan) continue;
-    auto device = device_for(cluster, resource, fence_target);
+    auto device = with_self_fencing(device_for(cluster, resource, fence_target), document, fence_target);
     if (!device) {
       selection.reasons.push_back(device.error().reason);
     } else {
@@ -130,6 +183,9 @@ FencingLevels fencing_levels_for(const cib::Document& document, const FenceTarge
     const auto& second = b.front();
     return first.priority != second.priority ? first.priority > second.priority : first.host_check < second.host_check;
   });
+  std::stable_partition(selection.levels.begin(), selection.levels.end(),
+                        [](const Level& level) { return level.front().type != model::watchdog_agent; });
+  add_watchdog_fallback(document, cluster, fence_target, selection);
   return selection;
 }
 

@@ -11,6 +11,7 @@
 #include "common/message/codes/controller.hpp"
 #include "common/message/codes/planner.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/watchdog.hpp"
 #include "resmgr/history/node_history.hpp"
 #include "resmgr/model/ocf.hpp"
 #include "resmgr/scheduler/fence_devices/devices.hpp"
@@ -82,6 +83,23 @@ void hold_unsafe_activations(const model::Holds& holds, Plan& plan) {
       withhold_activation(plan, action, msg::controller::blocked_by_fence(node));
     else if (holds.refused_resources.contains(plan.resources[action.resource].name))
       withhold_activation(plan, action, msg::controller::blocked_by_other_instance());
+  }
+}
+
+/// Withholds the starts and promotions on a node that cannot arm its watchdog, and the live migrations to it.
+void hold_unarmed_nodes(const cib::Document& document, Plan& plan) {
+  for (const auto& node : cib::node_watchdogs(document)) {
+    const auto blocker = node.start_blocker();
+    if (blocker.empty()) continue;
+    std::set<std::uint32_t> arriving;
+    for (Action& action : plan.actions) {
+      if (!action.runnable || !activates(action.task) || node_of_action(plan, action) != node.node) continue;
+      withhold_activation(plan, action, blocker);
+      arriving.insert(action.resource);
+    }
+    for (Action& action : plan.actions)
+      if (action.runnable && action.task == Task::migrate_to && arriving.contains(action.resource))
+        hold_action(plan, action, {HoldKind::withheld, blocker});
   }
 }
 
@@ -169,6 +187,7 @@ void apply_holds(const cib::Document& document, WallTime now, const PlanOptions&
   if (!options.skip_temporary_holds) delay_failing_starts(document, now, plan);
   hold_after_pause(holds, plan);
   hold_unsafe_activations(holds, plan);
+  hold_unarmed_nodes(document, plan);
   if (!options.skip_temporary_holds) hold_behind_pending_stops(document, plan);
   hold_dependents(HoldKind::waiting, plan);
   mark_blocked_placements(plan);

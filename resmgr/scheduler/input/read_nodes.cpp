@@ -3,6 +3,7 @@
 
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/watchdog.hpp"
 #include "resmgr/history/node_history.hpp"
 #include "resmgr/scheduler/input/read_context.hpp"
 #include "resmgr/scheduler/input/score_sum.hpp"
@@ -230,7 +231,7 @@ bool apply_node_attributes(Node& node) {
   const auto is_time = [&](std::string_view name) {
     return parse_int(value_of(node.attributes, name).value_or("0")).value_or(0) != 0;
   };
-  node.standby = is_on("standby");
+  node.standby = is_on("standby") || is_on(cib::watchdog_attribute::standby);
   node.maintenance = is_on("maintenance");
   node.shutdown = is_time("shutdown");
   node.probes = parse_bool(value_of(node.attributes, "resource-discovery-enabled").value_or("true")).value_or(true);

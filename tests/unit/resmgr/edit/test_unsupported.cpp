@@ -23,7 +23,7 @@ TEST_CASE("create: a resource that cannot work needs --force in a cluster, and g
   const relevo::edit::Agent file_system{"ocf", "heartbeat", "Filesystem"};
   const std::vector<std::pair<relevo::edit::Agent, relevo::edit::Pairs>> cases{
       {{"ocf", "pacemaker", "controld"}, {}}, {{"ocf", "heartbeat", "lvmlockd"}, {}},
-      {{"systemd", "", "dlm.service"}, {}},   {{"stonith", "", "fence_sbd"}, {}},
+      {{"systemd", "", "dlm.service"}, {}},   {{"systemd", "", "sbd"}, {}},
       {file_system, {{"fstype", "gfs2"}}},    {file_system, {{"options", "lrm://"}}}};
   for (const auto& [agent, parameters] : cases) {
     INFO(agent.type);

@@ -1,0 +1,59 @@
+// Combines the active resources, the unsettled operations and the failed probes of this node.
+#include "resmgr/controller/node/watchdog_holdings.hpp"
+
+#include <algorithm>
+#include <string_view>
+
+#include "resmgr/cib/quorum_exemptions.hpp"
+#include "resmgr/controller/replica/history.hpp"
+#include "resmgr/controller/sync/disks.hpp"
+#include "resmgr/executor/fence_agent.hpp"
+#include "resmgr/model/ocf.hpp"
+
+namespace relevo::controller {
+namespace {
+
+bool has_meta_attribute_rule(const cib::Document& cib) {
+  const auto is_conditional = [](const pugi::xml_node& element) {
+    return std::string_view(element.name()) == "meta_attributes" && !element.child("rule").empty();
+  };
+  return !cib.root().child("configuration").find_node(is_conditional).empty();
+}
+
+}  // namespace
+
+bool WatchdogHoldings::is_exempt(const std::string& resource) const {
+  return exempt_.contains(resource.substr(0, resource.find(':')));
+}
+
+bool WatchdogHoldings::needs_fencing(const executor::Operation& operation) const {
+  return !executor::is_fence_device(operation) && !is_exempt(operation.resource);
+}
+
+void WatchdogHoldings::read_configuration(const NodeView& node) {
+  const auto& cib = node.replica.cib();
+  const std::pair configuration(node.replica.lineage(), on_disk(cib.version()));
+  if (std::exchange(configuration_, configuration) == configuration) return;
+  // An exemption that depends on a rule may not apply, and a wrong one would allow a second copy.
+  exempt_.clear();
+  if (!has_meta_attribute_rule(cib)) exempt_ = cib::resources_exempt_from_quorum(cib, /*two_node=*/false);
+}
+
+void WatchdogHoldings::on_result(const executor::OperationResult& result) {
+  const auto& operation = result.operation;
+  if (executor::is_fence_device(operation) || result.status == model::OpStatus::cancelled) return;
+  const bool is_monitor = operation.task == "monitor";
+  // With these two codes the resource cannot run on this node, and no stop follows the probe.
+  const bool cannot_run = result.rc == model::ocf_not_installed || result.rc == model::ocf_invalid_parameter;
+  if (is_monitor && is_failure(result) && !cannot_run)
+    failed_monitors_.insert(operation.resource);
+  else if ((is_monitor || operation.task == "stop") && !is_failure(result))
+    failed_monitors_.erase(operation.resource);
+}
+
+bool WatchdogHoldings::has_any(const LocalHistory& local) const {
+  return local.may_have_active([this](const executor::Operation& operation) { return needs_fencing(operation); }) ||
+         !std::ranges::all_of(failed_monitors_, [this](const std::string& resource) { return is_exempt(resource); });
+}
+
+}  // namespace relevo::controller

@@ -1,0 +1,35 @@
+// Tracks whether a resource that needs fencing is or may be active on this node.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+
+#include "resmgr/controller/node/node_view.hpp"
+
+namespace relevo::controller {
+
+/// The other nodes accept "this node holds nothing" in place of a reset, so every doubt counts as an active resource.
+/// Unmanaged resources count too.
+class WatchdogHoldings {
+ public:
+  /// Returns false for a fence device, and for a resource with `requires=nothing`.
+  [[nodiscard]] bool needs_fencing(const executor::Operation& operation) const;
+  /// Reads the exempt resources again if the configuration has changed.
+  void read_configuration(const NodeView& node);
+  /// Records a result of the local executor.
+  void on_result(const executor::OperationResult& result);
+  /// Returns whether a resource that needs fencing is or may be active.
+  [[nodiscard]] bool has_any(const LocalHistory& local) const;
+
+ private:
+  [[nodiscard]] bool is_exempt(const std::string& resource) const;
+
+  std::set<std::string> exempt_;
+  std::optional<std::pair<std::uint64_t, cib::Version>> configuration_;  ///< the lineage and version of `exempt_`
+  std::set<std::string> failed_monitors_;  ///< the resources whose last probe or monitor did not show their state
+};
+
+}  // namespace relevo::controller

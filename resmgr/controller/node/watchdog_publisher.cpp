@@ -1,0 +1,128 @@
+// Derives node attributes and configuration changes from the watchdog state. They are ordinary writes, so members of
+// every release compute the same CIB.
+#include "resmgr/controller/node/watchdog_publisher.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include "common/base/text.hpp"
+#include "common/message/codes/self_fencing.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/cib/edit.hpp"
+#include "resmgr/model/text_validation.hpp"
+
+namespace relevo::controller {
+namespace {
+
+/// A node joins in standby after this many self-resets within an hour.
+constexpr std::uint32_t resets_before_standby = 3;
+/// Nodes that start together arm within this time. An earlier standby would give all resources to the first of them.
+constexpr auto usual_arming_time = std::chrono::seconds(3);
+constexpr auto change_retry_interval = std::chrono::seconds(2);
+
+const char* published_state(watchdog::Mode mode, bool is_overdue) {
+  switch (mode) {
+    case watchdog::Mode::armed:
+      return cib::watchdog_state::armed;
+    case watchdog::Mode::paused:
+      return cib::watchdog_state::paused;
+    case watchdog::Mode::no_device:
+      return cib::watchdog_state::no_device;
+    case watchdog::Mode::failed:
+      return cib::watchdog_state::failed;
+    case watchdog::Mode::starting:
+      return is_overdue ? cib::watchdog_state::waiting : cib::watchdog_state::arming;
+    case watchdog::Mode::unknown:
+    case watchdog::Mode::disabled:
+      break;
+  }
+  return "";
+}
+
+bool has_configured_standby(const NodeView& node) {
+  const auto is_standby = [](const pugi::xml_node& pair) {
+    return xml::attribute_or(pair, "name") == "standby" && parse_bool(xml::attribute_or(pair, "value")).value_or(false);
+  };
+  return !xml::child(node.replica.cib().section("nodes"), "node", node.uuid()).find_node(is_standby).empty();
+}
+
+}  // namespace
+
+void WatchdogPublisher::report_last_reset(const watchdog::State& state, const NodeView& node, Turn& turn) {
+  if (!state.last_reset || std::exchange(has_reported_reset_, true)) return;
+  turn.say(Level::warning, msg::self_fencing::was_reset(node.name(), state.last_reset->reason));
+  needs_standby_ = state.recent_resets >= resets_before_standby;
+  if (needs_standby_) turn.say(Level::error, msg::self_fencing::standby_after_resets(node.name(), state.recent_resets));
+  turn.out.handled_self_reset = !needs_standby_;
+}
+
+cib::NodeWatchdog WatchdogPublisher::describe(const watchdog::NodeState& own, const NodeView& node, Instant now) {
+  if (own.mode != watchdog::Mode::starting || !node.replica.quorum().quorate)
+    arming_since_.reset();
+  else if (!arming_since_)
+    arming_since_ = now;
+  const bool is_overdue = !own.problem.empty() || (arming_since_ && now >= *arming_since_ + usual_arming_time);
+  const auto* grade = own.grade == watchdog::Grade::hardware ? cib::hardware_grade : cib::best_effort_grade;
+  return {node.name(), published_state(own.mode, is_overdue), own.mode == watchdog::Mode::armed ? grade : "",
+          own.disks > 0 ? fmt::format("{}/{}", own.usable_disks, own.disks) : "",
+          own.problem.empty() ? "" : model::replace_invalid_bytes(own.problem.text())};
+}
+
+void WatchdogPublisher::publish(const WatchdogConnection& daemon, bool holds_resources, const NodeView& node,
+                                OwnAttributes& own_attributes, Turn& turn) {
+  if (!daemon.state()) return;
+  if (needs_standby_ && node.sync.is_synced() && node.replica.may_change() && has_configured_standby(node)) {
+    needs_standby_ = false;
+    turn.out.handled_self_reset = true;
+  }
+  const auto own = describe(daemon.node(node.id()), node, turn.now);
+  const auto blocker = own.start_blocker();
+  if (std::exchange(logged_blocker_, blocker) != blocker && !blocker.empty())
+    turn.say(Level::warning, msg::self_fencing::starts_nothing(blocker));
+  const auto set = [&](const std::string& name, const std::string& value) {
+    if (own_attributes.value(name).value_or("") != value)
+      own_attributes.write(name, value.empty() ? std::nullopt : std::optional(value));
+  };
+  // Running resources stay, because a mistake in the settings of all nodes would otherwise stop the whole cluster.
+  set(cib::watchdog_attribute::standby, needs_standby_ || (!blocker.empty() && !holds_resources) ? "true" : "");
+  set(cib::watchdog_attribute::state, own.state);
+  set(cib::watchdog_attribute::grade, own.grade);
+  set(cib::watchdog_attribute::disks, own.disks);
+  set(cib::watchdog_attribute::problem, own.problem);
+}
+
+std::optional<cib::Change> WatchdogPublisher::take_change(const WatchdogConnection& daemon, bool is_dc,
+                                                          const NodeView& node, Turn& turn) {
+  if (!daemon.state() || !node.sync.is_synced()) return std::nullopt;
+  const auto& document = node.replica.cib();
+  cib::Change change{{}, node.name(), "relevo-resmgrd", "root", turn.wall};
+  if (is_dc && cib::bool_option(document, "have-watchdog") != daemon.is_enabled())
+    change.operations =
+        cib::edit::set_cluster_property(document, "have-watchdog", daemon.is_enabled() ? "true" : "false");
+  else if (needs_standby_)
+    change.operations = cib::edit::set_node_attribute(document, node.uuid(), "standby", "on");
+  else
+    next_change_ = {};
+  if (change.operations.empty() || turn.now < next_change_ || !node.replica.may_change()) return std::nullopt;
+  next_change_ = turn.now + change_retry_interval;
+  return change;
+}
+
+Status check_watchdog_change(const cib::Change& change, const WatchdogConnection& daemon, const NodeView& node) {
+  if (!daemon.is_enabled()) return {};
+  const auto applied = cib::apply(node.replica.cib(), change);
+  if (!applied) return {};  // the error is reported when the change has been ordered
+  std::chrono::seconds timeout{0};
+  for (const auto& one : daemon.state()->nodes) timeout = std::max(timeout, one.timeout);
+  const bool has_disks = daemon.node(node.id()).disks > 0;
+  // A value that is already unsafe must not block other changes.
+  const auto before = cib::unsafe_watchdog_properties(node.replica.cib(), timeout, has_disks);
+  for (const auto& error : cib::unsafe_watchdog_properties(applied->document, timeout, has_disks))
+    if (std::ranges::find(before, error) == before.end()) return fail(error);
+  return {};
+}
+
+}  // namespace relevo::controller
