@@ -68,6 +68,7 @@ membership::Handlers Daemon::handlers() {
   };
   h.on_group = [this](const groups::GroupView& view) { feed(view); };
   h.on_message = [this](const groups::GroupMessage& message) { feed(message); };
+  h.on_watchdog = [this](BytesView payload) { on_watchdog(payload); };
   h.on_sign = [this] { tick(); };
   h.on_lost = [this](const std::string& reason) {
     on_state_(msg::resmgrd::membership_unresponsive().text());
